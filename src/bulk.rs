@@ -4,10 +4,15 @@
 //! The answers are those of [`Partitioner::place`] and of [`slot`](crate::redis::slot) for each line.
 
 use alloc::{vec, vec::Vec};
+use core::ops::Range;
 
 use crate::hash::crc16;
 use crate::partitioner::{PartitionCount, Partitioner, Placement, java};
-use crate::redis::{SLOTS, hashed_part};
+use crate::redis::{SLOTS, Slot};
+use crate::scan::Found;
+
+#[cfg(all(any(feature = "wasm", feature = "replay"), target_arch = "wasm32"))]
+pub(crate) mod wasm;
 
 /// How many keys went where.
 ///
@@ -41,20 +46,20 @@ pub fn partitions(row: &Partitioner, lines: &[u8], count: PartitionCount) -> Cou
     let mut counted = Counted { at: vec![0; count.get() as usize], elsewhere: 0 };
     if row.is_java() {
         // By far the most common rule has a loop of its own, in which nothing is left to be looked up for each key.
-        each(lines, |key, _| {
+        for key in each(lines).map(|line| &lines[line]) {
             if let Some(keys) = counted.at.get_mut((java(key) % count.get()) as usize) {
                 *keys += 1;
             }
-        });
+        }
         return counted;
     }
-    each(lines, |key, _| {
+    for key in each(lines).map(|line| &lines[line]) {
         let place = match row.place(Some(key), count) {
             Placement::At(partition) => counted.at.get_mut(partition as usize),
             _ => None,
         };
         *place.unwrap_or(&mut counted.elsewhere) += 1;
-    });
+    }
     counted
 }
 
@@ -68,59 +73,75 @@ pub fn partitions(row: &Partitioner, lines: &[u8], count: PartitionCount) -> Cou
 /// ```
 pub fn slots(lines: &[u8]) -> Vec<u32> {
     let mut counts = vec![0; SLOTS.into()];
-    each(lines, |key, braced| {
-        let hashed = if braced { hashed_part(key) } else { key };
-        if let Some(keys) = counts.get_mut(usize::from(crc16::sliced(hashed) % SLOTS)) {
-            *keys += 1;
-        }
-    });
+    slots_of(lines, each(lines), |slot| counts[usize::from(slot.get())] += 1);
     counts
 }
 
-/// Hands over every line, and whether a `{` stands in it.
-fn each(lines: &[u8], mut take: impl FnMut(&[u8], bool)) {
-    let (blocks, rest) = lines.as_chunks::<BLOCK>();
-    let mut last = [0; BLOCK];
-    last.iter_mut().zip(rest).for_each(|(to, byte)| *to = *byte);
-
-    // Where the line starts, and whether a `{` stood in an earlier block of it.
-    let (mut start, mut braced) = (0, false);
-    for (nth, block) in blocks.iter().chain([&last]).enumerate() {
-        let (mut ends, mut opens) = (marks(block, b'\n'), marks(block, b'{'));
-        while ends != 0 {
-            let end = nth * BLOCK + ends.trailing_zeros() as usize;
-            // All bits up to the lowest end.
-            let line = ends ^ (ends - 1);
-            take(lines.get(start..end).unwrap_or_default(), braced || opens & line != 0);
-            (start, braced) = (end + 1, false);
-            ends &= !line;
-            opens &= !line;
+/// Hands over the slot of each key of a text, in which they stand one after the other; whether any has a hash tag.
+#[inline]
+pub(crate) fn slots_of(text: &[u8], mut keys: impl Iterator<Item = Range<usize>>, mut take: impl FnMut(Slot)) -> bool {
+    let (mut parts, mut has_tags) = ([const { 0..0 }; crc16::TOGETHER], false);
+    loop {
+        let mut found = 0;
+        while found < parts.len()
+            && let Some(key) = keys.next()
+        {
+            parts[found] = key;
+            found += 1;
         }
-        braced |= opens != 0;
-    }
-    if let Some(line) = lines.get(start..).filter(|line| !line.is_empty()) {
-        take(line, braced);
+        if found == 0 {
+            return has_tags;
+        }
+        has_tags |= narrow_to_tags(text, &mut parts[..found]);
+        for sum in &crc16::many(text, &parts[..found])[..found] {
+            take(Slot::of_checksum(*sum));
+        }
     }
 }
 
-/// So many bytes are looked at together: several short keys at once.
-const BLOCK: usize = 64;
-
-/// A bit for each byte of a block that is this one, the first byte's the lowest.
-#[cfg(target_feature = "simd128")]
-fn marks(block: &[u8; BLOCK], byte: u8) -> u64 {
-    use core::arch::wasm32::{u8x16_bitmask, u8x16_eq, u8x16_splat, u64x2};
-
-    let (quarters, _) = block.as_chunks::<16>();
-    quarters.iter().rev().fold(0, |marks, quarter| {
-        let bits = u128::from_le_bytes(*quarter);
-        let bytes = u64x2(bits as u64, (bits >> 64) as u64);
-        (marks << 16) | u64::from(u8x16_bitmask(u8x16_eq(bytes, u8x16_splat(byte))))
-    })
+/// Leaves of each key its [`hashed_range`](crate::redis::hashed_range); whether any has a tag. Only braces are looked at, which most have not.
+#[inline(never)]
+fn narrow_to_tags(text: &[u8], keys: &mut [Range<usize>]) -> bool {
+    let (start, end) = (keys[0].start, keys[keys.len() - 1].end);
+    let (mut nth, mut tag, mut has_tags) = (0, None, false);
+    for at in Found::<b'{', b'}'>::new(&text[start..end]) {
+        let at = start + at;
+        while keys.get(nth).is_some_and(|key| key.end <= at) {
+            (nth, tag) = (nth + 1, None);
+        }
+        let Some(key) = keys.get_mut(nth).filter(|key| key.start <= at) else { continue };
+        match (text[at], tag) {
+            (b'{', None) => tag = Some(at + 1),
+            (b'}', Some(begin)) => {
+                if begin < at {
+                    (*key, has_tags) = (begin..at, true);
+                }
+                (nth, tag) = (nth + 1, None);
+            }
+            _ => {}
+        }
+    }
+    has_tags
 }
 
-/// The same without vectors.
-#[cfg(not(target_feature = "simd128"))]
-fn marks(block: &[u8; BLOCK], byte: u8) -> u64 {
-    block.iter().rev().fold(0, |marks, other| (marks << 1) | u64::from(*other == byte))
+/// Where each line stands, without its end.
+fn each(lines: &[u8]) -> Lines<'_> {
+    Lines { start: 0, len: lines.len(), ends: Found::new(lines) }
+}
+
+struct Lines<'a> {
+    start: usize,
+    len: usize,
+    ends: Found<'a, b'\n', b'\n'>,
+}
+
+impl Iterator for Lines<'_> {
+    type Item = Range<usize>;
+
+    #[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
+    #[inline(always)]
+    fn next(&mut self) -> Option<Range<usize>> {
+        let end = self.ends.next().or_else(|| (self.start < self.len).then_some(self.len))?;
+        Some(core::mem::replace(&mut self.start, end + 1)..end)
+    }
 }

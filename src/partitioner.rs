@@ -40,7 +40,8 @@ pub struct Partitioner {
 }
 
 /// What Java's rule divides by the count of partitions.
-#[inline]
+#[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
+#[inline(always)]
 pub(crate) fn java(key: &[u8]) -> u32 {
     murmur2(key) & i32::MAX.cast_unsigned()
 }

@@ -58,6 +58,11 @@ pub const FEWEST_CREATED: u16 = 3;
 pub struct Slot(u16);
 
 impl Slot {
+    /// The slot of bytes with this CRC-16.
+    pub(crate) const fn of_checksum(sum: u16) -> Self {
+        Self(sum % SLOTS)
+    }
+
     /// The slot of that number, or `None` from 16384 on.
     ///
     /// ```
@@ -89,7 +94,7 @@ impl Slot {
 /// assert_eq!(slot(b"").get(), 0);
 /// ```
 pub fn slot(key: &[u8]) -> Slot {
-    Slot(crc16(hashed_part(key)) % SLOTS)
+    Slot::of_checksum(crc16(hashed_part(key)))
 }
 
 /// The bytes of a key that decide its slot: the hash tag, or the whole key. Never empty unless the key is.

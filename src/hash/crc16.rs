@@ -8,7 +8,21 @@
 
 use crc::{CRC_16_XMODEM, Crc, Table};
 
-/// One table of 512 bytes: the wider ones are faster, but would be a tenth of the whole page.
+#[cfg(target_feature = "simd128")]
+mod many;
+#[cfg(target_feature = "simd128")]
+pub(crate) use many::many;
+
+/// So many keys get their checksums in one go.
+pub(crate) const TOGETHER: usize = 128;
+
+/// The checksums of up to [`TOGETHER`] parts of a text.
+#[cfg(not(target_feature = "simd128"))]
+pub(crate) fn many(text: &[u8], parts: &[core::ops::Range<usize>]) -> [u16; TOGETHER] {
+    core::array::from_fn(|at| parts.get(at).map_or(0, |part| sliced(&text[part.clone()])))
+}
+
+/// One table: the crate's wider ones are faster only for more bytes than most keys have.
 static XMODEM: Crc<u16, Table<1>> = Crc::<u16, Table<1>>::new(&CRC_16_XMODEM);
 
 /// The CRC-16/XMODEM of `bytes`, as a Redis server computes it.

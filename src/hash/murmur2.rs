@@ -6,8 +6,7 @@
 //! Empty input: hashed like any other, `0x106e08d9`. No key at all: see [`crate::partitioner`].
 //! Check: `foobar` → `-790332482` signed.
 //! Why our own: crates.io's `murmur2` 0.1.0 gives the same bits, but does not forbid `unsafe` and has had one release only.
-
-use super::words::little_endian;
+#![expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
 
 const SEED: u32 = 0x9747_b28c;
 const M: u32 = 0x5bd1_e995;
@@ -26,23 +25,31 @@ const M: u32 = 0x5bd1_e995;
 /// assert_eq!(murmur2(b"foobar") as i32, -790_332_482);
 /// assert_eq!(murmur2(b""), 0x106e_08d9);
 /// ```
-#[inline]
+#[inline(always)]
 pub fn murmur2(key: &[u8]) -> u32 {
-    with_tail(key, little_endian)
+    // The first, the middle and the last byte are all of one to three, and no branch has to guess how many there are.
+    with_tail(key, |tail| {
+        let byte = |at: usize| u32::from(tail[at]) << (8 * at);
+        byte(0) | byte(tail.len() / 2) | byte(tail.len() - 1)
+    })
 }
 
 /// The hash with the one to three bytes left over made a word by `tail_word`.
-#[inline]
-pub(super) fn with_tail(key: &[u8], tail_word: fn(&[u8]) -> u32) -> u32 {
-    let (blocks, tail) = key.as_chunks::<4>();
-
+#[inline(always)]
+pub(super) fn with_tail(key: &[u8], tail_word: impl Fn(&[u8]) -> u32) -> u32 {
     // Step 1: the length goes into the start value.
     let mut hash = SEED ^ key.len() as u32;
 
-    // Step 2: whole blocks.
-    for block in blocks {
-        let word = u32::from_le_bytes(*block).wrapping_mul(M);
-        hash = hash.wrapping_mul(M) ^ (word ^ (word >> 24)).wrapping_mul(M);
+    // Step 2: whole blocks; four in a turn, since a browser takes as long for a turn as for a block.
+    let mut tail = key;
+    while let Some((blocks, rest)) = tail.split_first_chunk::<16>() {
+        (hash, tail) = (mix(mix(mix(mix(hash, blocks, 0), blocks, 1), blocks, 2), blocks, 3), rest);
+    }
+    if let Some((blocks, rest)) = tail.split_first_chunk::<8>() {
+        (hash, tail) = (mix(mix(hash, blocks, 0), blocks, 1), rest);
+    }
+    if let Some((block, rest)) = tail.split_first_chunk::<4>() {
+        (hash, tail) = (mix(hash, block, 0), rest);
     }
 
     // Step 3: the one to three bytes left over, low byte first.
@@ -53,4 +60,11 @@ pub(super) fn with_tail(key: &[u8], tail_word: fn(&[u8]) -> u32) -> u32 {
     // Step 4: the last mix.
     hash = (hash ^ (hash >> 13)).wrapping_mul(M);
     hash ^ (hash >> 15)
+}
+
+/// The hash with one more of these blocks in it.
+#[inline(always)]
+fn mix(hash: u32, blocks: &[u8], nth: usize) -> u32 {
+    let word = u32::from_le_bytes(blocks.as_chunks().0[nth]).wrapping_mul(M);
+    hash.wrapping_mul(M) ^ (word ^ (word >> 24)).wrapping_mul(M)
 }

@@ -222,7 +222,6 @@ fn fix(redis: &Redis, keys: &[Placed]) -> Option<String> {
 }
 
 /// The Redis keys that go with a key, two as a rule.
-#[derive(Default)]
 struct Pair {
     keys: Vec<Vec<u8>>,
     slots: Vec<Slot>,
@@ -230,34 +229,13 @@ struct Pair {
 
 impl Pair {
     fn new(redis: &Redis, key: &[u8], key_b: &[u8], tags: bool) -> Self {
-        let mut pair = Self::default();
-        pair.set(redis, key, key_b, tags);
-        pair
-    }
-
-    /// The pair of another key, in the memory of this one: there may be many.
-    fn set(&mut self, redis: &Redis, key: &[u8], key_b: &[u8], tags: bool) {
-        self.slots.clear();
-        for (place, pattern) in redis.patterns().enumerate() {
-            if self.keys.len() <= place {
-                self.keys.push(Vec::new());
-            }
-            let key = text(if place == 1 { key_b } else { key });
-            if let Some(out) = self.keys.get_mut(place) {
-                out.clear();
-                Redis::fill_into(out, pattern, &key, tags);
-                self.slots.push(slot(out));
-            }
-        }
+        let fill = |(place, pattern)| Redis::fill(pattern, &text(if place == 1 { key_b } else { key }), tags);
+        let keys: Vec<_> = redis.patterns().enumerate().map(fill).collect();
+        Self { slots: keys.iter().map(|key| slot(key)).collect(), keys }
     }
 
     fn together(&self) -> bool {
         is_together(&self.slots)
-    }
-
-    /// Whether all are hashed from end to end, so that no brace decides.
-    fn whole(&self) -> bool {
-        self.keys.iter().all(|key| hashed_range(key) == (0..key.len()))
     }
 }
 

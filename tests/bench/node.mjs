@@ -12,7 +12,7 @@ const kafkajs = require('kafkajs/src/producer/partitioners/default/murmur2');
 const murmur2Partitioner = require('murmur2-partitioner');
 const clusterKeySlot = require('cluster-key-slot');
 
-const folder = new URL('../../target/replay/', import.meta.url);
+const folder = new URL('../../www/pkg/', import.meta.url);
 const engine = await import(new URL('copartition.js', folder));
 const { memory } = engine.initSync({ module: await readFile(new URL('copartition_bg.wasm', folder)) });
 

@@ -219,9 +219,7 @@ export async function change({ rows, distinct = rows, a = 6, b = 8, members = 3,
 }
 
 /** Keys to the counts of partitions on the page's own thread. */
-export async function keysHere(keyCount, count, rounds) {
-  const engine = await import('/target/replay/copartition.js');
-  await engine.default({ module_or_path: '/target/replay/copartition_bg.wasm' });
+export function keysHere(keyCount, count, rounds) {
   const lines = linesOf(keys(keyCount));
   const held = new engine.Lines(lines);
   const ways = {

@@ -8,12 +8,11 @@ use crate::project::{self, cargo, command, root};
 use crate::tools;
 use crate::{build, dist};
 
-/// Builds the site and the module for many keys, brings the other programs, and has all of them timed. They have a
+/// Builds the site, brings the other programs, and has all of them timed. They have a
 /// package of their own: who only runs the tests need not fetch them.
 pub fn run() -> Result {
     build::site()?;
     dist::packages()?;
-    build::replay()?;
     let target = root().join("target/bench");
     fs::create_dir_all(&target)?;
     project::run(&mut cargo("build --locked --release --package copartition-cli"))?;

@@ -1,10 +1,11 @@
 //! How the keys fall on slots and masters, as the tags are and as they could be.
 
-use alloc::{rc::Rc, string::String, vec, vec::Vec};
+use alloc::{borrow::Cow, rc::Rc, string::String, vec, vec::Vec};
 use serde::Serialize;
 
-use super::{Owners, Pair, Places, RedisReport, is_together, label, text};
+use super::{Owners, Places, RedisReport, is_together, label, text};
 use crate::{
+    bulk,
     order::descending,
     redis::{SLOTS, Slot, cluster::Cluster, slot},
     report::{kept::Kept, share, weight},
@@ -152,16 +153,39 @@ impl Default for Tagging {
     }
 }
 
+/// The keys of a row in both topics.
+struct Keys<'a> {
+    a: Cow<'a, [u8]>,
+    b: Cow<'a, [u8]>,
+    row: u32,
+    weight: u64,
+}
+
+/// So many rows get their slots together.
+const TOGETHER: usize = 256;
+
 impl Tagging {
-    fn add(&mut self, pair: &Pair, row: u32, weight: u64) {
-        self.load.add(&pair.slots, row, weight);
-        self.slots.extend_from_slice(&pair.slots);
-        self.width = pair.slots.len();
-        self.whole &= pair.whole();
-        if let [a, b] = pair.slots[..] {
-            let xor = a.get() ^ b.get();
-            self.xor = Some(self.xor.map_or((xor, true), |(first, same)| (first, same && first == xor)));
+    /// Adds the pairs of some rows, and gives their slots.
+    fn add(&mut self, redis: &Redis, keys: &[Keys], tags: bool) -> &[Slot] {
+        let (mut text, mut parts) = (Vec::new(), Vec::new());
+        for key in keys {
+            for (place, pattern) in redis.patterns().enumerate() {
+                let start = text.len();
+                Redis::fill_into(&mut text, pattern, if place == 1 { &key.b } else { &key.a }, tags);
+                parts.push(start..text.len());
+            }
         }
+        let known = self.slots.len();
+        self.whole &= !bulk::slots_of(&text, parts.into_iter(), |slot| self.slots.push(slot));
+        self.width = redis.patterns().count();
+        for (key, slots) in keys.iter().zip(self.slots[known..].chunks_exact(self.width)) {
+            self.load.add(slots, key.row, key.weight);
+            if let [a, b] = slots {
+                let xor = a.get() ^ b.get();
+                self.xor = Some(self.xor.map_or((xor, true), |(first, same)| (first, same && first == xor)));
+            }
+        }
+        &self.slots[known..]
     }
 
     pub(super) fn pairs(&self) -> impl Iterator<Item = &[Slot]> {
@@ -210,36 +234,44 @@ impl Slots {
 
     /// So many more rows; whether these were the last ones.
     fn go_on(&mut self, redis: &Redis, rows: &Table, most: usize) -> bool {
-        let (mut plain, mut tagged) = (Pair::default(), Pair::default());
         let two_keys = rows.columns().len() > 1;
+        let keys_of = |row: usize| {
+            let b = if two_keys { rows.cell(row, 1) } else { None };
+            let a = text(rows.cell(row, 0).or(b)?);
+            Some(Keys {
+                b: b.map_or_else(|| a.clone(), text),
+                a,
+                row: row as u32,
+                weight: rows.weight(row).thousandths(),
+            })
+        };
         let end = self.done.saturating_add(most).min(rows.len());
-        for row in self.done..end {
-            let key_a = rows.cell(row, 0);
-            let key_b = if two_keys { rows.cell(row, 1) } else { key_a };
-            let Some(key) = key_a.or(key_b) else { continue };
-            plain.set(redis, key, key_b.unwrap_or(key), false);
-            tagged.set(redis, key, key_b.unwrap_or(key), true);
-            let weight = rows.weight(row).thousandths();
-            let (key, row) = (text(key), row as u32);
-            self.plain.add(&plain, row, weight);
-            self.tagged.add(&tagged, row, weight);
-            let part = part(&key);
+        for first in (self.done..end).step_by(TOGETHER) {
+            self.add(redis, &(first..end).take(TOGETHER).filter_map(keys_of).collect::<Vec<_>>());
+        }
+        self.done = end;
+        end == rows.len()
+    }
+
+    fn add(&mut self, redis: &Redis, keys: &[Keys]) {
+        self.tagged.add(redis, keys, true);
+        let mut plain = self.plain.add(redis, keys, false).to_vec();
+        for (Keys { a: key, row, weight, .. }, slots) in keys.iter().zip(plain.chunks_exact_mut(self.plain.width)) {
+            let part = part(key);
             if part.len() < key.len() && self.example.is_empty() {
                 self.example = label(part);
             }
             // Braces around nothing are no tag: such a pair stays where it is.
             if !matches!(part, [] | [b'}', ..]) {
-                plain.slots.fill(tag(part));
+                slots.fill(tag(part));
             }
-            self.parts.add(&plain.slots, row, weight);
+            self.parts.add(slots, *row, *weight);
             let bytes = key.len() as u32;
             match self.lengths.iter_mut().find(|(other, _)| *other == bytes) {
                 Some((_, keys)) => *keys += 1,
                 None => self.lengths.push((bytes, 1)),
             }
         }
-        self.done = end;
-        end == rows.len()
     }
 
     /// The pairs as they are with tags, or without.

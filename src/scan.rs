@@ -1,0 +1,98 @@
+//! Finding bytes in much text, 64 at a time: a search of its own for each short line would take longer than its hash.
+#![expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
+
+/// So many bytes are looked at together: several short keys at once.
+const BLOCK: usize = 64;
+
+/// A bit for each byte from `low` to `high`, of the [`BLOCK`] bytes that begin at a place of a text; the first byte's is the lowest.
+/// The range may go on past 255 with 0.
+#[inline(always)]
+fn marks(text: &[u8], at: usize, low: u8, high: u8) -> u64 {
+    let rest = text.get(at..).unwrap_or_default();
+    match rest.first_chunk() {
+        Some(block) => of_block(block, low, high),
+        None => one_by_one(rest, low, high),
+    }
+}
+
+#[inline]
+fn one_by_one(bytes: &[u8], low: u8, high: u8) -> u64 {
+    bytes.iter().rev().fold(0, |marks, byte| (marks << 1) | u64::from(byte.wrapping_sub(low) <= high.wrapping_sub(low)))
+}
+
+#[cfg(target_feature = "simd128")]
+#[inline(always)]
+fn of_block(block: &[u8; BLOCK], low: u8, high: u8) -> u64 {
+    use core::arch::wasm32::{u8x16_bitmask, u8x16_le, u8x16_splat, u8x16_sub};
+
+    let quarter = |nth: usize| {
+        let above = u8x16_sub(vector(&block.as_chunks().0[nth]), u8x16_splat(low));
+        u64::from(u8x16_bitmask(u8x16_le(above, u8x16_splat(high.wrapping_sub(low))))) << (16 * nth)
+    };
+    quarter(0) | quarter(1) | quarter(2) | quarter(3)
+}
+
+/// 16 bytes as a vector.
+#[cfg(target_feature = "simd128")]
+#[inline(always)]
+pub(crate) fn vector(bytes: &[u8; 16]) -> core::arch::wasm32::v128 {
+    let bits = u128::from_le_bytes(*bytes);
+    core::arch::wasm32::u64x2(bits as u64, (bits >> 64) as u64)
+}
+
+#[cfg(not(target_feature = "simd128"))]
+#[inline(always)]
+fn of_block(block: &[u8; BLOCK], low: u8, high: u8) -> u64 {
+    // Compilers make vectors of the comparison; the product has the lowest bit of each of 8 bytes in its highest byte.
+    let found = block.map(|byte| u8::from(byte.wrapping_sub(low) <= high.wrapping_sub(low)));
+    let eight = |found: &[u8; 8]| u64::from_le_bytes(*found).wrapping_mul(0x0102_0408_1020_4080) >> 56;
+    found.as_chunks().0.iter().rev().fold(0, |marks, found| (marks << 8) | eight(found))
+}
+
+/// The places of all bytes from `LOW` to `HIGH` in a text.
+pub(crate) struct Found<'a, const LOW: u8, const HIGH: u8> {
+    text: &'a [u8],
+    block: usize,
+    /// Those of this block that are still to come.
+    marks: u64,
+}
+
+impl<'a, const LOW: u8, const HIGH: u8> Found<'a, LOW, HIGH> {
+    #[inline(always)]
+    pub(crate) fn new(text: &'a [u8]) -> Self {
+        Self { text, block: 0, marks: marks(text, 0, LOW, HIGH) }
+    }
+}
+
+impl<const LOW: u8, const HIGH: u8> Iterator for Found<'_, LOW, HIGH> {
+    type Item = usize;
+
+    #[inline(always)]
+    fn next(&mut self) -> Option<usize> {
+        while self.marks == 0 {
+            if self.block + BLOCK >= self.text.len() {
+                return None;
+            }
+            self.block += BLOCK;
+            self.marks = marks(self.text, self.block, LOW, HIGH);
+        }
+        let place = self.block + self.marks.trailing_zeros() as usize;
+        self.marks &= self.marks - 1;
+        Some(place)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Found;
+    use proptest::{collection::vec, prelude::any, prop_assert, proptest};
+
+    proptest! {
+        #[test]
+        fn it_finds_what_a_look_at_each_byte_finds(text in vec(any::<u8>(), 0..400)) {
+            let places = 0..text.len();
+            prop_assert!(Found::<b'\n', b'\n'>::new(&text).eq(places.clone().filter(|at| text[*at] == b'\n')));
+            prop_assert!(Found::<0x7f, b' '>::new(&text).eq(places.filter(|at| !text[*at].is_ascii_graphic())));
+        }
+    }
+}
