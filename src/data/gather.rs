@@ -2,8 +2,6 @@
 
 use alloc::{string::String, vec::Vec};
 
-use memchr::memchr_iter;
-
 use super::{
     Shape,
     cells::{Cell, Cells},
@@ -18,7 +16,7 @@ use super::{
     table::{NULL, Table},
     talk::is_talk_without_blanks,
 };
-use crate::scenario::Weight;
+use crate::{scan::Found, scenario::Weight};
 
 /// Which columns are kept, and which one is the weight, by their places from 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -293,25 +291,12 @@ impl Picker {
     }
 }
 
-/// Whether a line can be nothing but a key: letters, digits and marks of ASCII, and not a word for nothing.
+/// Whether a line of letters, digits and marks of ASCII can be nothing but a key: no word for nothing, and nothing that a tool says.
 #[inline]
 fn is_plain(line: &[u8]) -> bool {
-    const EACH: u64 = u64::MAX / 255;
-    // Of 8 bytes at once: none is 0x20 or less, and none 0x7f or more.
-    let is_graphic = |bytes: &[u8; 8]| {
-        let word = u64::from_le_bytes(*bytes);
-        (word.wrapping_sub(EACH * 0x21) | word.wrapping_add(EACH) | word) & (EACH * 0x80) == 0
-    };
-    let is_graphic = match line.last_chunk::<8>() {
-        Some(last) => is_graphic(last) && line.as_chunks::<8>().0.iter().all(is_graphic),
-        None => line.len() > 4 && line.iter().all(u8::is_ascii_graphic) || is_short_key(line),
-    };
-    is_graphic && line.len() < SPAN_LIMIT && !is_talk_without_blanks(line)
-}
-
-/// The same of up to 4 bytes.
-fn is_short_key(line: &[u8]) -> bool {
-    (1..5).contains(&line.len()) && line.iter().all(u8::is_ascii_graphic) && !is_null(line, Form::Lines)
+    (1..SPAN_LIMIT).contains(&line.len())
+        && (line.len() > 4 || !is_null(line, Form::Lines))
+        && !is_talk_without_blanks(line)
 }
 
 /// Whether a tool has printed this for nothing: `NULL`, `null`, the `\N` of dumps, `None` and `NaN` of pandas.
@@ -351,19 +336,23 @@ impl Sink for Picker {
             return (0, 0);
         }
         let (mut taken, mut count) = (0, 0_u32);
-        let mut ends = memchr_iter(b'\n', text);
+        // All but the letters, digits and marks of ASCII: in a plain line the first of these is its end.
+        let mut others = Found::<0x7f, b' '>::new(text);
+        let (mut keys, mut places) = ([&text[..0]; Table::TOGETHER], [0; Table::TOGETHER]);
         loop {
-            let (mut keys, mut places) = ([&text[..0]; Table::TOGETHER], [0; Table::TOGETHER]);
             let (mut begin, mut found) = (taken, 0);
             for (key, place) in keys.iter_mut().zip(&mut places) {
-                let Some(end) = ends.next() else { break };
-                let line = text.get(begin..end).unwrap_or_default();
-                let line = line.strip_suffix(b"\r").unwrap_or(line);
+                let Some(end) = others.next() else { break };
+                let line = &text[begin..end];
+                begin = match text[end..] {
+                    [b'\n', ..] => end + 1,
+                    [b'\r', b'\n', ..] => others.next().map_or(0, |end| end + 1),
+                    _ => break,
+                };
                 // What could be anything but a key is looked at closely.
                 if !is_plain(line) {
                     break;
                 }
-                begin = end + 1;
                 (*key, *place, found) = (line, begin, found + 1);
             }
             let added = self.table.add_keys(keys.get(..found).unwrap_or_default());

@@ -3,6 +3,7 @@
 //! Source: NH, from John Black and others, "UMAC: fast and secure message authentication", CRYPTO 1999: both halves of 8 bytes are added
 //! to secret numbers and multiplied with each other. Who does not know the seed finds no keys that collide, so none make the
 //! reading crawl. Only speed depends on it, never a result.
+#![expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
 
 use core::array;
 
@@ -36,54 +37,62 @@ impl Hasher {
     }
 
     /// The hash of a row: its cells end to end, and where each of them ends.
-    #[inline]
     pub(super) fn row(&self, bytes: &[u8], ends: &[u32]) -> u32 {
-        let hash = ends.iter().fold(self.sum(bytes), |hash, end| (hash ^ u64::from(*end)).wrapping_mul(self.factor));
-        (hash ^ (hash >> 32)) as u32
+        ends.iter().fold(self.sum(bytes), |hash, end| self.stir(hash ^ u64::from(*end))) as u32
     }
 
-    #[inline]
+    /// The same of a row that is one cell.
+    #[inline(always)]
+    pub(super) fn key(&self, key: &[u8]) -> u32 {
+        self.stir(self.sum(key) ^ key.len() as u64) as u32
+    }
+
+    #[inline(always)]
+    fn stir(&self, sum: u64) -> u64 {
+        let product = sum.wrapping_mul(self.factor);
+        product ^ (product >> 32)
+    }
+
+    #[inline(always)]
     fn sum(&self, bytes: &[u8]) -> u64 {
-        let (words, rest) = bytes.as_chunks::<8>();
-        let mut sum = (bytes.len() as u64).wrapping_mul(self.factor);
-        let add = |sum: u64, word: u64, (low, high): (u32, u32)| {
-            let product =
-                u64::from((word as u32).wrapping_add(low)) * u64::from(((word >> 32) as u32).wrapping_add(high));
-            sum.wrapping_add(product)
+        let product = |word: u64, (low, high): (u32, u32)| {
+            u64::from((word as u32).wrapping_add(low)) * u64::from(((word >> 32) as u32).wrapping_add(high))
         };
-        for (at, word) in words.iter().enumerate() {
-            let at = at % self.pairs.len();
+        let ([first, last], between) = words(bytes);
+        let mut sum = product(first, self.pairs[0]).wrapping_add(product(last, self.pairs[1]));
+        for (at, word) in between.iter().enumerate() {
+            let at = (at + 2) % self.pairs.len();
             if at == 0 {
-                sum = (sum ^ (sum >> 32)).wrapping_mul(self.factor);
+                sum = self.stir(sum);
             }
-            sum = add(sum, u64::from_le_bytes(*word), self.pairs[at]);
+            sum = sum.wrapping_add(product(u64::from_le_bytes(*word), self.pairs[at]));
         }
-        // The last 8 bytes once more, or fewer with nothing behind them.
-        let last = match (bytes.last_chunk::<8>(), rest.first_chunk::<4>(), rest.last_chunk::<4>()) {
-            _ if rest.is_empty() => return sum,
-            (Some(last), ..) => u64::from_le_bytes(*last),
-            (None, Some(first), Some(last)) => {
-                u64::from(u32::from_le_bytes(*first)) | u64::from(u32::from_le_bytes(*last)) << 32
-            }
-            _ => rest.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)),
-        };
-        add((sum ^ (sum >> 32)).wrapping_mul(self.factor), last, self.pairs[0])
+        sum
+    }
+}
+
+/// The first and the last 8 bytes of a text, and those between them; some may be there twice. Up to 16 bytes need no loop.
+#[inline(always)]
+fn words(bytes: &[u8]) -> ([u64; 2], &[[u8; 8]]) {
+    if let (Some(first), Some(last)) = (bytes.first_chunk(), bytes.last_chunk()) {
+        let between = if bytes.len() > 16 { bytes[8..bytes.len() - 1].as_chunks().0 } else { &[] };
+        ([u64::from_le_bytes(*first), u64::from_le_bytes(*last)], between)
+    } else if let (Some(first), Some(last)) = (bytes.first_chunk(), bytes.last_chunk()) {
+        ([u32::from_le_bytes(*first).into(), u32::from_le_bytes(*last).into()], &[])
+    } else {
+        ([bytes.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)), 0], &[])
     }
 }
 
 /// Whether two texts are the same, 8 bytes at a time: they are short, and a call for each would take longer.
-#[inline]
+#[inline(always)]
 pub(super) fn same(one: &[u8], other: &[u8]) -> bool {
     if one.len() != other.len() {
         return false;
     }
-    let [(words, rest), (other_words, other_rest)] = [one.as_chunks::<8>(), other.as_chunks::<8>()];
-    let word = |bytes: &[u8; 8]| u64::from_le_bytes(*bytes);
-    words.iter().zip(other_words).all(|(one, other)| word(one) == word(other))
-        && match (one.last_chunk::<8>(), other.last_chunk::<8>()) {
-            (Some(one), Some(other)) => word(one) == word(other),
-            _ => rest.iter().zip(other_rest).all(|(one, other)| one == other),
-        }
+    let ((edges, between), (other_edges, other_between)) = (words(one), words(other));
+    (edges[0] ^ other_edges[0]) | (edges[1] ^ other_edges[1]) == 0
+        && between.iter().zip(other_between).all(|(one, other)| u64::from_le_bytes(*one) == u64::from_le_bytes(*other))
 }
 
 #[cfg(test)]
@@ -103,6 +112,7 @@ mod tests {
                     let mut bytes = [0].repeat(len);
                     bytes.iter_mut().skip(at).take(1).for_each(|byte| *byte = 0x80);
                     hashes.insert(secret.row(&bytes, &[at as u32, len as u32]));
+                    assert_eq!(secret.key(&bytes), secret.row(&bytes, &[len as u32]));
                     count += 1;
                 }
             }

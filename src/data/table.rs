@@ -2,6 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
+mod keys;
 mod late;
 mod places;
 
@@ -49,9 +50,6 @@ pub struct Table {
 }
 
 impl Table {
-    /// So many rows are looked up together.
-    pub(super) const TOGETHER: usize = 32;
-
     pub(super) fn new(names: Vec<String>) -> Self {
         Self { names, ..Self::default() }
     }
@@ -192,45 +190,6 @@ impl Table {
             self.total = self.total.less(sum.less(left));
             *sum = left;
         }
-    }
-
-    /// Adds rows of one cell that weigh 1, and says how many could be: at most [`Table::TOGETHER`] of them are looked at.
-    ///
-    /// Each step is done for all before the next one: so memory is asked for many rows at once, and answers nearly as soon as for one.
-    pub(super) fn add_keys(&mut self, keys: &[&[u8]]) -> usize {
-        if self.is_late() {
-            let mut add = |key: &&[u8]| {
-                let ends = [key.len() as u32];
-                self.add_hashed(self.hasher.row(key, &ends), key, &ends, Weight::ONE).is_ok()
-            };
-            return keys.iter().take_while(|key| add(key)).count();
-        }
-        let keys = keys.get(..Self::TOGETHER).unwrap_or(keys);
-        let ([mut hashes, mut begins, mut ends], mut rows) = ([[0; Self::TOGETHER]; 3], [0; Self::TOGETHER]);
-        for (hash, key) in hashes.iter_mut().zip(keys) {
-            *hash = self.hasher.row(key, &[key.len() as u32]);
-        }
-        for (row, hash) in rows.iter_mut().zip(&hashes) {
-            *row = self.places.find(*hash, |_| true).map_or(0, |row| row + 1);
-        }
-        for ((begin, end), row) in begins.iter_mut().zip(&mut ends).zip(&rows) {
-            *end = row.checked_sub(1).and_then(|row| self.ends.get(row)).copied().unwrap_or(NULL);
-            *begin = row.checked_sub(2).and_then(|row| self.ends.get(row)).copied().unwrap_or(0) & !NULL;
-        }
-        for (at, key) in keys.iter().enumerate() {
-            let own = if ends[at] & NULL == 0 { self.bytes.get(begins[at] as usize..ends[at] as usize) } else { None };
-            let total = self.total.plus(Weight::ONE);
-            if own.is_some_and(|own| same(own, key))
-                && total <= Weight::MAX_SUM
-                && let Some(sum) = self.weights.get_mut(rows[at] - 1)
-            {
-                *sum = sum.plus(Weight::ONE);
-                self.total = total;
-            } else if self.add_hashed(hashes[at], key, &[key.len() as u32], Weight::ONE).is_err() {
-                return at;
-            }
-        }
-        keys.len()
     }
 
     /// Whether a row has these cells.

@@ -75,9 +75,14 @@ pub(super) fn is_talk(line: &[u8]) -> bool {
 }
 
 /// The same of a line without blanks: an exception of Java, what Excel says of its separator, the fence that a chat puts around code.
+#[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
+#[inline(always)]
 pub(super) fn is_talk_without_blanks(line: &[u8]) -> bool {
-    matches!(line.first(), Some(b'o' | b's' | b'`'))
-        && [&b"org.apache.kafka.common.errors."[..], b"sep=", b"```"].iter().any(|start| line.starts_with(start))
+    match line {
+        [b'o', b'r', b'g', b'.', rest @ ..] => rest.starts_with(b"apache.kafka.common.errors."),
+        [b's', b'e', b'p', b'=', ..] | [b'`', b'`', b'`', ..] => true,
+        _ => false,
+    }
 }
 
 /// Where a word is. The lines are short, and a searcher for long texts would be a tenth of the module.

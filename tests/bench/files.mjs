@@ -80,7 +80,11 @@ export async function fileTimes(chrome, rounds) {
       const page = await context.newPage();
       await page.goto(server.origin + address);
       const result = page.evaluate(way);
-      await page.locator('input[data-ready]').setInputFiles(file);
+      const input = page.locator('input[data-ready]');
+      await input.waitFor({ state: 'attached' });
+      // What a browser has to do for a new window is done before, as it is once a person has found a file.
+      await page.waitForTimeout(1500);
+      await input.setInputFiles(file);
       return await result;
     } finally {
       await context.close();

@@ -237,8 +237,13 @@ impl Head {
     fn sample(&self, form: Form, before: usize) -> (Sample, Vec<String>) {
         let mut sample = Sample::default();
         let mut reader = Reader::exploring(form, before);
-        // The sample takes no more rows than it wants; reading some more costs little.
-        reader.feed(&self.text, &mut sample);
+        for piece in self.text.chunks(HEAD / 16) {
+            reader.feed(piece, &mut sample);
+            // Later objects may have further fields.
+            if sample.is_full() && !form.has_objects() {
+                break;
+            }
+        }
         if self.whole {
             reader.finish(&mut sample);
         }

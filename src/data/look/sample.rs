@@ -23,6 +23,11 @@ pub(super) struct Sample {
 }
 
 impl Sample {
+    /// Whether it takes no more rows.
+    pub(super) const fn is_full(&self) -> bool {
+        self.rows.len() >= ROWS
+    }
+
     /// Whether more rows can be read than cannot.
     pub(super) fn is_good(&self) -> bool {
         self.rows.len() > self.bad
@@ -54,7 +59,7 @@ pub(super) fn values(rows: &[Row], place: usize) -> impl Iterator<Item = &String
 
 impl Sink for Sample {
     fn row(&mut self, _: u32, cells: &Cells) {
-        if self.rows.len() < ROWS {
+        if !self.is_full() {
             let text = |place| match cells.get(place) {
                 Cell::Text(text) => Some(lossy(text)),
                 Cell::Null | Cell::Missing => None,
@@ -64,7 +69,7 @@ impl Sink for Sample {
     }
 
     fn note(&mut self, _: u32, code: Code) {
-        if self.rows.len() < ROWS && !code.is_used() {
+        if !self.is_full() && !code.is_used() {
             self.bad += 1;
         }
     }

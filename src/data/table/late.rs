@@ -80,6 +80,27 @@ impl Table {
         true
     }
 
+    /// Keeps keys of so many bytes together as they come, each a row that weighs 1. There has to be room for them.
+    #[inline(never)]
+    pub(super) fn keep_keys(&mut self, keys: &[&[u8]], hashes: &[u32], bytes: usize) {
+        let mut end = self.bytes.len();
+        self.bytes.resize(end + bytes, 0);
+        self.ends.extend(keys.iter().map(|key| {
+            let place = &mut self.bytes[end..end + key.len()];
+            // A browser leaves the module to copy what has no fixed length, which takes longer than a short key.
+            if let (Some(first), Some(last), ..=16) = (key.first_chunk::<8>(), key.last_chunk::<8>(), key.len()) {
+                place.as_chunks_mut().0[0] = *first;
+                place[key.len() - 8..].as_chunks_mut().0[0] = *last;
+            } else {
+                place.copy_from_slice(key);
+            }
+            end += key.len();
+            end as u32
+        }));
+        self.weights.resize(self.ends.len(), Weight::ONE);
+        self.late.hashes.extend_from_slice(hashes);
+    }
+
     /// Has each row be found at once from now on.
     pub(super) fn leave(&mut self) {
         self.late.is_allowed = false;
@@ -100,20 +121,24 @@ impl Table {
         let mut firsts = Places::new(largest);
         let mut begin = 0;
         for end in ends {
-            firsts.clear();
-            for &(hash, row) in parts.get(begin..end).unwrap_or_default() {
-                let row = row as usize;
-                if let Some(first) = firsts.find(hash, |first| self.are_alike(first, row)) {
-                    self.weights[first] = self.weights[first].plus(self.weights[row]);
-                    is_first[row] = false;
-                } else {
-                    firsts.insert(hash, row);
-                }
-            }
+            self.tell_part(&parts[begin..end], &mut firsts, &mut is_first);
             begin = end;
         }
         self.late.hashes = hashes;
         self.keep_only(&is_first);
+    }
+
+    /// The same for a part. A browser compiles for speed only what is called again, so this is a call.
+    #[inline(never)]
+    fn tell_part(&mut self, part: &[(u32, u32)], firsts: &mut Places, is_first: &mut [bool]) {
+        firsts.clear();
+        for &(hash, row) in part {
+            let row = row as usize;
+            if let Some(first) = firsts.find_or_put(hash, row, |first| self.are_alike(first, row)) {
+                self.weights[first] = self.weights[first].plus(self.weights[row]);
+                is_first[row] = false;
+            }
+        }
     }
 
     fn are_alike(&self, one: usize, other: usize) -> bool {
