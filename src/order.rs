@@ -38,7 +38,11 @@ pub fn by(count: u32, before: &mut dyn FnMut(u32, u32) -> bool) -> Vec<u32> {
     sorted
 }
 
-fn sorted(pairs: Vec<(u64, u32)>) -> Vec<u32> {
+fn sorted(mut pairs: Vec<(u64, u32)>) -> Vec<u32> {
+    // Fewer numbers than a byte has values are compared sooner than counted.
+    if pairs.len() <= 256 {
+        pairs.sort_unstable();
+    }
     let mut sorting = Sorting::new(pairs);
     while !sorting.go_on() {}
     sorting.order()

@@ -6,6 +6,7 @@
 
 use alloc::{format, string::String, vec, vec::Vec};
 
+use js_sys::Array;
 use plotters_backend::{
     BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind, FontFamily,
     FontStyle, text_anchor::HPos,
@@ -16,9 +17,11 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
 use super::{
     MONO, SANS,
-    scene::{TEXT_SCALE, UNIT},
-    surface::{Heat, Surface},
+    scene::{TEXT_SCALE, UNIT, nearest},
+    surface::{Heat, Surface, each_dash},
 };
+
+mod texts;
 
 type Error = <CanvasBackend as DrawingBackend>::ErrorType;
 type Drawn = Result<(), DrawingErrorKind<Error>>;
@@ -52,7 +55,6 @@ impl Canvas {
     /// The backend for a canvas whose backing store has the size in CSS pixels times the pixel ratio.
     pub fn new(canvas: HtmlCanvasElement, width: f64, height: f64, ratio: f64) -> Option<Self> {
         let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-        context.set_line_join("round");
         context.set_text_baseline("alphabetic");
         // Fails for no number.
         let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
@@ -60,10 +62,14 @@ impl Canvas {
         Some(Self { inner, context, size: (width, height), ratio, told: Told::default() })
     }
 
+    fn texts(&self) -> &texts::Texts {
+        self.context.unchecked_ref()
+    }
+
     fn fill(&mut self, color: BackendColor) {
         let color = bytes(color);
         if self.told.fill != Some(color) {
-            self.context.set_fill_style_str(&css(color));
+            texts::with(&css(color), |color| self.texts().fill(color));
             self.told.fill = Some(color);
         }
     }
@@ -71,8 +77,11 @@ impl Canvas {
     fn stroke(&mut self, color: BackendColor, width: u32) {
         let color = bytes(color);
         if self.told.stroke != Some(color) {
-            self.context.set_stroke_style_str(&css(color));
+            texts::with(&css(color), |color| self.texts().stroke(color));
             self.told.stroke = Some(color);
+        }
+        if self.told.width.is_none() {
+            texts::with("round", |join| self.texts().join(join));
         }
         if self.told.width != Some(width) {
             self.context.set_line_width(f64::from(width) / UNIT);
@@ -93,11 +102,11 @@ impl Canvas {
         let scale = self.ratio / UNIT;
         let (from, to) = (f64::from(from.min(to)) * scale, f64::from(from.max(to)) * scale);
         let (start, end) = if to - from <= THIN * self.ratio {
-            let length = (to - from).round().max(1.0);
-            let start = ((from + to - length) / 2.0).round();
+            let length = nearest(to - from).max(1.0);
+            let start = nearest((from + to - length) / 2.0);
             (start, start + length)
         } else {
-            (from.round(), to.round())
+            (nearest(from), nearest(to))
         };
         (start / self.ratio, end / self.ratio)
     }
@@ -172,7 +181,7 @@ impl DrawingBackend for Canvas {
         let size = (style.size() / TEXT_SCALE / UNIT).round() as u32;
         let (bold, mono) = (matches!(style.style(), FontStyle::Bold), matches!(style.family(), FontFamily::Monospace));
         if self.told.font != Some((size, bold, mono)) {
-            self.context.set_font(&font(size, bold, mono));
+            texts::with(&font(size, bold, mono), |font| self.texts().font(font));
             self.told.font = Some((size, bold, mono));
         }
         let align = match style.anchor().h_pos {
@@ -181,11 +190,10 @@ impl DrawingBackend for Canvas {
             HPos::Center => "center",
         };
         if self.told.align != Some(align) {
-            self.context.set_text_align(align);
+            texts::with(align, |align| self.texts().align(align));
             self.told.align = Some(align);
         }
-        // Fails for no text.
-        let _ = self.context.fill_text(text, f64::from(x) / UNIT, f64::from(y) / UNIT);
+        texts::with(text, |text| self.texts().write(text, f64::from(x) / UNIT, f64::from(y) / UNIT));
         Ok(())
     }
 
@@ -201,6 +209,27 @@ impl DrawingBackend for Canvas {
 }
 
 impl Surface for Canvas {
+    fn dashes(&mut self, from: BackendCoord, to: BackendCoord, dash: [i32; 2], color: BackendColor) -> Drawn {
+        let dash_pixels = dash.map(|length| f64::from(length) / UNIT);
+        // One line would blur where its dashes end between pixels, and is more work than a few rectangles.
+        if to.0 - from.0 < 8 * (dash[0] + dash[1])
+            || dash_pixels.iter().any(|length| (length * self.ratio).fract() > 0.0)
+        {
+            return each_dash(self, from, to, dash, color);
+        }
+        let ((left, right), (top, bottom)) = (self.snap(from.0, to.0), self.snap(from.1, to.1));
+        self.stroke(color, ((bottom - top) * UNIT).round() as u32);
+        self.context.begin_path();
+        for x in [left, right] {
+            self.context.line_to(x, f64::midpoint(top, bottom));
+        }
+        // Both fail for no numbers.
+        let _ = self.context.set_line_dash(&Array::of2(&dash_pixels[0].into(), &dash_pixels[1].into()));
+        self.context.stroke();
+        let _ = self.context.set_line_dash(&Array::new());
+        Ok(())
+    }
+
     fn heat(&mut self, heat: &Heat) -> Drawn {
         let scale = self.ratio / UNIT;
         let [left, top] = [heat.place.0, heat.place.1].map(|at| (f64::from(at) * scale).round());
@@ -230,9 +259,9 @@ fn paint(heat: &Heat, width: f64, height: f64) -> Vec<u8> {
         for (color, sides) in cells.zip(edges.windows(2)) {
             let &[left, right] = sides else { continue };
             let Some(run) = pixels.get_mut(from * line + left..from * line + right) else { continue };
+            let [red, green, blue] = color.bytes();
             for pixel in run.as_chunks_mut::<4>().0 {
-                let [red, green, blue, _] = pixel;
-                [*red, *green, *blue] = color.bytes();
+                *pixel = [red, green, blue, 255];
             }
         }
         for below in from + 1..to {
@@ -245,7 +274,7 @@ fn paint(heat: &Heat, width: f64, height: f64) -> Vec<u8> {
 /// Red, green, blue and opacity.
 fn bytes(color: BackendColor) -> [u8; 4] {
     let (red, green, blue) = color.rgb;
-    [red, green, blue, (color.alpha * 255.0).round() as u8]
+    [red, green, blue, nearest(color.alpha * 255.0) as u8]
 }
 
 /// `#b9420aff`

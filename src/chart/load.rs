@@ -285,12 +285,12 @@ fn draw_fair(pen: &mut Pen, plot: &Plot) {
     let y = plot.y(plot.load.fair_share).max(plot.top - 18.0);
     if plot.load.fair_share <= plot.full {
         pen.level_dashed(plot.left, plot.right + 4.0, y, 1.5, theme.ink, FAIR_DASH);
-        // Over a bar in the colour of the ground, in step with the rest.
+        // Over a wide bar in the colour of the ground, in step with the rest.
         let step = FAIR_DASH[0] + FAIR_DASH[1];
         for (place, bar) in plot.load.bars.iter().enumerate().filter(|(_, bar)| bar.share > plot.load.fair_share) {
             let (left, right) = plot.sides(place);
             let from = plot.left + ((left - plot.left) / step).ceil() * step;
-            if plot.y(bar.share) < y - 1.0 {
+            if plot.bar >= WIDE_BAR && plot.y(bar.share) < y - 1.0 {
                 pen.level_dashed(from, right, y, 1.5, theme.surface, FAIR_DASH);
             }
         }
@@ -372,7 +372,9 @@ fn draw_numbers(pen: &mut Pen, plot: &Plot) {
     let name = |bar: &Bar| number::group(bar.first, bar.last);
     // The names grow from left to right, but for that of a last group which has fewer partitions.
     let widest = number::widest(&bars.iter().rev().take(2).map(name).collect::<Vec<_>>());
-    let every = number::every(plot.pitch, Type::STRONG.room(widest) + 6.0) as usize;
+    // Under narrow bars they are a scale, which is read better with air between them.
+    let air = if plot.bar < WIDE_BAR { 20.0 } else { 6.0 };
+    let every = number::every(plot.pitch, Type::STRONG.room(widest) + air) as usize;
     let y = plot.base + 14.0;
     for (place, bar) in bars.iter().enumerate().step_by(every) {
         let name = &name(bar);

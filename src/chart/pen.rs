@@ -70,12 +70,8 @@ impl<'a> Pen<'a> {
     }
 
     /// A dashed level line around a height.
-    pub(super) fn level_dashed(&mut self, x0: f64, x1: f64, y: f64, stroke: f64, color: Rgb, [on, off]: [f64; 2]) {
-        let mut x = x0;
-        while x < x1 {
-            self.rect(x, y - stroke / 2.0, on.min(x1 - x), stroke, color);
-            x += on + off;
-        }
+    pub(super) fn level_dashed(&mut self, x0: f64, x1: f64, y: f64, stroke: f64, color: Rgb, dash: [f64; 2]) {
+        self.scene.marks.push(Mark::Dashes([x0, y - stroke / 2.0, x1 - x0, stroke], dash, color));
     }
 
     /// A dashed outline, within a rectangle.

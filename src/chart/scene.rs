@@ -29,6 +29,8 @@ pub(super) type Point = (f64, f64);
 pub(super) enum Mark {
     /// A filled rectangle: left, top, width, height.
     Rect([f64; 4], Rgb),
+    /// The same in dashes from left to right: on and off.
+    Dashes([f64; 4], [f64; 2], Rgb),
     /// A line of a width.
     Path(Vec<Point>, f64, Rgb),
     /// A filled polygon and how opaque it is.
@@ -105,6 +107,14 @@ pub(super) fn play<DB: Surface>(scene: &Scene, backend: &mut DB) -> Result<(), D
         match mark {
             &Mark::Rect([x, y, width, height], color) => {
                 backend.draw_rect(units((x, y)), units((x + width, y + height)), &Stroke::fill(color, 1.0), true)?;
+            }
+            &Mark::Dashes([x, y, width, height], dash, color) => {
+                backend.dashes(
+                    units((x, y)),
+                    units((x + width, y + height)),
+                    dash.map(unit),
+                    backend_color(color, 1.0),
+                )?;
             }
             Mark::Path(points, width, color) => {
                 let stroke = Stroke { width: unit(*width) as u32, ..Stroke::fill(*color, 1.0) };
@@ -212,5 +222,10 @@ fn units((x, y): Point) -> (i32, i32) {
 
 /// CSS pixels as the nearest whole number of units.
 pub(super) fn unit(pixels: f64) -> i32 {
-    (pixels * UNIT).round() as i32
+    nearest(pixels * UNIT) as i32
+}
+
+/// As [`f64::round`], for which WebAssembly has no instruction; each mark needs it several times.
+pub(super) fn nearest(number: f64) -> f64 {
+    (number + 0.5_f64.next_down().copysign(number)).trunc()
 }

@@ -1,8 +1,8 @@
-//! What a picture needs of a backend beside what plotters asks for: a bitmap that is scaled up in one go.
+//! What a picture needs of a backend beside what plotters asks for: a bitmap that is scaled up, and a dashed line, each in one go.
 
 use alloc::vec::Vec;
 
-use plotters_backend::{DrawingBackend, DrawingErrorKind};
+use plotters_backend::{BackendColor, BackendCoord, DrawingBackend, DrawingErrorKind};
 
 use super::theme::Rgb;
 
@@ -10,6 +10,29 @@ use super::theme::Rgb;
 pub trait Surface: DrawingBackend {
     /// Draws the cells, each as large as the others up to one backend unit, without smoothing.
     fn heat(&mut self, heat: &Heat) -> Result<(), DrawingErrorKind<Self::ErrorType>>;
+
+    /// Fills a rectangle from left to right with dashes, so many units on and so many off; unless a backend knows better, one by one.
+    fn dashes(
+        &mut self,
+        from: BackendCoord,
+        to: BackendCoord,
+        dash: [i32; 2],
+        color: BackendColor,
+    ) -> Result<(), DrawingErrorKind<Self::ErrorType>> {
+        each_dash(self, from, to, dash, color)
+    }
+}
+
+/// [`Surface::dashes`] as a rectangle each.
+pub(super) fn each_dash<DB: DrawingBackend>(
+    backend: &mut DB,
+    from: BackendCoord,
+    to: BackendCoord,
+    [on, off]: [i32; 2],
+    color: BackendColor,
+) -> Result<(), DrawingErrorKind<DB::ErrorType>> {
+    let mut starts = (from.0..to.0).step_by((on + off).max(1) as usize);
+    starts.try_for_each(|x| backend.draw_rect((x, from.1), (to.0.min(x + on), to.1), &color, true))
 }
 
 /// A bitmap of few cells over a large area.

@@ -49,6 +49,8 @@ export class Recorder {
   /** @type {string[]} */
   #marks = [];
   #path = '';
+  /** How lines are dashed, as an attribute. */
+  #dash = '';
   /** The one circle that is the path, if it is. @type {string | null} */
   #circle = null;
   /** Marks of one colour that are still being put together. @type {Run | null} */
@@ -91,6 +93,11 @@ export class Recorder {
     if (ratio !== 1) throw new Error('a picture is recorded in CSS pixels');
   }
 
+  /** @param {number[]} lengths */
+  setLineDash(lengths) {
+    this.#dash = lengths.length > 0 ? ` stroke-dasharray="${lengths.map(px).join(' ')}"` : '';
+  }
+
   beginPath() {
     this.#path = '';
     this.#circle = null;
@@ -112,7 +119,7 @@ export class Recorder {
   }
 
   stroke() {
-    const ink = `fill="none" ${paint('stroke', this.strokeStyle)} stroke-width="${px(this.lineWidth)}"`;
+    const ink = `fill="none" ${paint('stroke', this.strokeStyle)} stroke-width="${px(this.lineWidth)}"${this.#dash}`;
     if (this.#circle !== null) this.#push(`<circle ${ink} ${this.#circle}/>`);
     else if (opaque(this.strokeStyle)) this.#add('stroke', ink, this.#path);
     else this.#push(`<path ${ink} d="${this.#path}"/>`);

@@ -81,6 +81,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let ground = pen.theme.chrome;
     let mut heat: Vec<Rgb> = vec![ground; (plot.rows * plot.columns) as usize];
     let mut heaviest = vec![-1.0; heat.len()];
+    let is_plain = [pen.look.hover, pen.look.focus, pen.look.pin] == [None; 3];
     for cell in cells {
         let share = share_of(cell);
         let place = (cell.a / plot.down * plot.columns + cell.b / plot.across) as usize;
@@ -88,7 +89,12 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
         // Of several that share a pixel the heaviest is seen.
         if share > *so_far {
             *so_far = share;
-            *color = tint(pen, cell, if most > 0.0 { share / most } else { 0.0 }, states.pair(cell.a, cell.b));
+            *color = tint(
+                pen,
+                cell,
+                if most > 0.0 { share / most } else { 0.0 },
+                if is_plain { State::Plain } else { states.pair(cell.a, cell.b) },
+            );
         }
     }
     pen.heat([plot.left, plot.top, plot.width, plot.height], plot.columns, heat, ground);
