@@ -74,6 +74,8 @@ pub struct Scenario {
     pub join: Join,
     /// A new partition count for one of the topics.
     pub change: Change,
+    /// Where the load of one topic is drawn: whether it is that of B. `None` is the topic with the hotter partition.
+    pub load_of_b: Option<bool>,
     /// The consumer group that reads both topics.
     pub consumers: Consumers,
     /// Whether it is a share group instead: several members then read one partition at once, and no assignor deals them out.
@@ -409,6 +411,7 @@ impl Default for Scenario {
             seen: Default::default(),
             join: Join::default(),
             change: Change::default(),
+            load_of_b: None,
             consumers: Consumers::default(),
             share_group: false,
             redis: Redis {

@@ -265,3 +265,13 @@ fn rows_that_are_made_already_are_taken_from_the_scenario_before() {
         assert_ne!(after, Scenario { ..before.clone() });
     }
 }
+
+#[test]
+fn the_hotter_topic_is_drawn_unless_the_link_names_one() {
+    for (link, of) in [("v1:", "a"), ("v1:a=8&b=6", "b"), ("v1:a=8&b=6&load.of=a", "a"), ("v1:load.of=b", "b")] {
+        let report = read(link);
+        assert_eq!((report.load.of, report.link.as_str()), (of, link));
+    }
+    assert_eq!(read("v1:load.of=b&load.of=").link, "v1:");
+    assert_eq!(issues("v1:load.of=c"), ["load.of not-a-choice a"]);
+}

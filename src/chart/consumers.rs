@@ -1,5 +1,5 @@
 //! Who consumes what: a row for each member, a column for each partition number, one line where a member has both sides. Topics that
-//! are not joined have no lines; in a share group each partition stands before all members.
+//! are not joined have no lines; in a share group each partition stands before all members. Few partitions are drawn as [`rails`].
 
 use alloc::{
     format,
@@ -20,6 +20,7 @@ use crate::{
 };
 
 mod counts;
+mod rails;
 
 /// Where the rows begin.
 const TOP: f64 = 24.0;
@@ -95,6 +96,13 @@ impl<'a> Plot<'a> {
         (width, if width < 12.0 { 8.0 } else { number::within(self.row - 6.0, 8.0, 26.0) })
     }
 
+    /// What stands in a box of a width: the topic's letter, and the number where all numbers have room.
+    fn name(&self, of: &Partitions, width: f64) -> String {
+        let letter = if of.topic == 0 { "A" } else { "B" };
+        let has_room = Type::STRONG.room(1 + (self.columns - 1).to_string().len()) + 2.0 <= width;
+        if of.number == of.last && has_room { format!("{letter}{}", of.number) } else { letter.into() }
+    }
+
     /// The middle of a box: topic A's is left in its column, topic B's right.
     fn place(&self, topic: usize, number: u32, row: usize) -> Point {
         let part = if topic == 0 { 0.25 } else { 0.75 };
@@ -104,6 +112,12 @@ impl<'a> Plot<'a> {
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let plot = Plot::new(pen, report);
+    if plot.is_joined
+        && !plot.is_shared
+        && let Some(rails) = rails::Rails::new(pen, report)
+    {
+        return rails.draw(pen, report, states);
+    }
     if plot.has_columns() {
         draw_columns(pen, &plot);
     }
@@ -137,7 +151,8 @@ fn draw_shared(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
             let place = (middle, f64::midpoint(plot.top(0), plot.bottom()));
             let size = (width, plot.bottom() - plot.top(0) - 12.0);
             let is_marked = marked.iter().any(|places| places[topic].is_some_and(|at| (number..=last).contains(&at)));
-            draw_box(pen, plot, place, size, &Partitions { topic, number, last, row: 0 }, is_marked, states);
+            let of = Partitions { topic, number, last, row: 0 };
+            draw_box(pen, &plot.name(&of, width), place, size, &of, is_marked, states);
         }
     }
 }
@@ -198,7 +213,7 @@ fn draw_numbers(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
             if let Some(row) = plot.row_of(owners, number) {
                 let is_marked = marked.iter().any(|places| places.get(topic) == Some(&Some(number)));
                 let (place, of) = (plot.place(topic, number, row), Partitions { topic, number, last: number, row });
-                draw_box(pen, plot, place, plot.size(), &of, is_marked, states);
+                draw_box(pen, &plot.name(&of, plot.size().0), place, plot.size(), &of, is_marked, states);
             }
         }
     }
@@ -211,9 +226,9 @@ fn marked(report: &Report, states: &States) -> Vec<[Option<u32>; 2]> {
 
 /// Where the boxes that moved were.
 fn draw_ghosts(pen: &mut Pen, plot: &Plot, owners: [&Vec<Option<u32>>; 2]) {
-    let Some(before) = &pen.look.before else { return };
+    let Some(before) = pen.look.traced() else { return };
     let (width, height) = plot.size();
-    for (topic, (now, then)) in owners.into_iter().zip(&before.report.consumers.owners).enumerate() {
+    for (topic, (now, then)) in owners.into_iter().zip(&before.consumers.owners).enumerate() {
         for number in 0..plot.columns {
             let (Some(now), Some(then)) = (plot.row_of(now, number), plot.row_of(then, number)) else { continue };
             if now != then {
@@ -256,7 +271,7 @@ struct Partitions {
 /// Topic A's partition is filled, topic B's an outline.
 fn draw_box(
     pen: &mut Pen,
-    plot: &Plot,
+    text: &str,
     (x, y): Point,
     (width, height): (f64, f64),
     &Partitions { topic, number, last, row }: &Partitions,
@@ -278,13 +293,9 @@ fn draw_box(
     if topic == 1 {
         pen.rect(left + 1.5, top + 1.5, width - 3.0, height - 3.0, theme.surface);
     }
-    let mut text = String::from(if topic == 0 { "A" } else { "B" });
-    if number == last && Type::STRONG.room(1 + (plot.columns - 1).to_string().len()) + 2.0 <= width {
-        text.push_str(&number.to_string());
-    }
     if Type::STRONG.room(text.len()) + 2.0 <= width && height >= 13.0 {
         let color = if topic == 0 { theme.surface } else { theme.ink };
-        pen.mid_text((x, y), Type::STRONG, color, &text);
+        pen.mid_text((x, y), Type::STRONG, color, text);
     }
     pen.hits.area(pick, [left, top, width, height], 1, row as u32);
 }

@@ -1,4 +1,4 @@
-//! The load of every partition of both topics, on one scale, stacked by key.
+//! The load of every partition of one topic or both, on one scale, stacked by key.
 
 use alloc::{string::String, vec::Vec};
 
@@ -68,7 +68,7 @@ impl Plot<'_> {
     }
 }
 
-pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
+pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &[&'static str]) {
     let (a, b) = (&report.load.a, &report.load.b);
     let high = |bar: &Bar| (bar.share + bar.random).max(bar.expected.unwrap_or(0.0));
     let highest = |load: &TopicLoad, so_far| load.bars.iter().map(high).fold(so_far, f64::max);
@@ -80,10 +80,11 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     // Records without a key may be many times those with one: their numbers take more room, up to a third.
     let widest = Type::LABEL.room(number::columns(&number::percent(full, &pen.look.labels))) + GAP;
     let (axis, fair) = (if widest < width / 3.0 { widest.max(46.0) } else { 46.0 }, 55.0);
-    let half = if pen.narrow() { width } else { (width - axis) / 2.0 };
-    for &(row, topic, name, load) in &[(0, "a", &report.settings.a.name, a), (1, "b", &report.settings.b.name, b)] {
+    let half = (width - axis) / topics.len() as f64;
+    for (row, &topic) in (0..).zip(topics) {
+        let (name, load) = if topic == "a" { (&report.settings.a.name, a) } else { (&report.settings.b.name, b) };
         let (left, right, top, bottom) = if pen.narrow() {
-            let each = height / 2.0;
+            let each = height / topics.len() as f64;
             (axis, width - fair, each * f64::from(row), each * f64::from(row + 1))
         } else {
             let left = axis + half * f64::from(row);
@@ -95,7 +96,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
         let plot = Plot { topic, name, load, left, right, top, base, full, pitch, bar };
         draw_scale(pen, &plot, step, pen.narrow() || row == 0);
         draw_plot(pen, &plot, report, states, row);
-        if let Some(was) = before {
+        if let Some(Report { load: was, .. }) = pen.look.traced() {
             draw_ghosts(pen, &plot, if topic == "a" { &was.a } else { &was.b });
         }
     }

@@ -62,6 +62,7 @@ fn held(scenario: &Scenario) -> Scenario {
     let (topic, count) = scenario.changed();
     let of_b = scenario.change.of_b;
     let mut held = Scenario {
+        load_of_b: None,
         data: Rc::clone(&scenario.data),
         drawn: None,
         rows: Rc::clone(&scenario.rows),

@@ -121,7 +121,6 @@ impl Voice<'_> {
                 topic("squareb", "legend.boxA", &settings.b),
                 entry("level flat", "legend.bothSides").filter(|_| has_sides),
                 entry("dashed", "legend.partedSides").filter(|_| has_sides),
-                entry("fair", "legend.fair").filter(|_| !self.is_shared()),
                 entry("", "legend.shared").filter(|_| self.is_shared()),
                 part("legend.busiest", consumers.drawn, consumers.members),
             ],

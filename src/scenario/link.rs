@@ -257,6 +257,7 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     out.number("keys", draw.keys, usual_draw.keys);
     out.number("change", scenario.change.count.map_or(0, PartitionCount::get), 0);
     out.put("change.of", "b", !scenario.change.of_b);
+    out.text("load.of", scenario.load_of_b.map_or("", |of_b| if of_b { "b" } else { "a" }), "");
     let (consumers, usual) = (&scenario.consumers, &standard.consumers);
     out.number("members", consumers.members, usual.members);
     out.text("assignor", scenario.assignor_id(), usual.assignor.id());
@@ -354,7 +355,7 @@ fn is_version(text: &str) -> bool {
 fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Vec<Issue>) {
     let bytes = decode(value);
     let text = &*String::from_utf8_lossy(&bytes);
-    let Scenario { a, b, join, change, consumers, share_group, redis, view, .. } = scenario;
+    let Scenario { a, b, join, change, load_of_b, consumers, share_group, redis, view, .. } = scenario;
     if let Some((side, of_topic)) = field.split_at_checked(1)
         && let Some(topic) = [("a", a), ("b", b)].into_iter().find_map(|(id, topic)| (id == side).then_some(topic))
         && read_topic(topic, field, of_topic, text, value, issues)
@@ -368,6 +369,8 @@ fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Ve
             change.count = Some(partitions(number(field, text, (1, MAX_PARTITIONS), before, issues)));
         }
         "change.of" => flag(field, text, ["a", "b"], &mut change.of_b, issues),
+        "load.of" if text.is_empty() => *load_of_b = None,
+        "load.of" => flag(field, text, ["a", "b"], load_of_b.get_or_insert_default(), issues),
         "join" => {
             let found = Join::from_id(text).map(|choice| *join = choice);
             choice(field, text, found, join.id(), issues);

@@ -1,6 +1,7 @@
 // What the panels look like with scrollbars that take room, with long keys, and to a hand that drags.
 
 import config from "../../playwright.config.mjs";
+import { choices } from "../engine.mjs";
 import { expect, go, open, settled, sideways, test } from "./support.mjs";
 
 // A browser without a window hides its scrollbars unless it is told not to.
@@ -15,8 +16,6 @@ const narrow = (page) => page.evaluate(() => {
   const root = document.querySelector("co-partition").shadowRoot;
   return [...root.querySelectorAll(".figure, .keys, .side, .tablebox, .side :is(th, td)")]
     .filter((element) => element.checkVisibility() && element.clientWidth > 0 && element.scrollWidth > element.clientWidth)
-    // What else could be the key may need more than there is beside an open table, if what is pressed stays in sight.
-    .filter((element) => !element.matches(".choices") || [...element.querySelectorAll("tbody button")].some((button) => button.getBoundingClientRect().right > element.getBoundingClientRect().right))
     .map((element) => `${element.className} ${element.textContent.slice(0, 30)}: ${element.scrollWidth} in ${element.clientWidth}`);
 });
 
@@ -120,25 +119,32 @@ test("on a phone the table that is asked for comes into view", async ({ page }) 
   await expect(page.locator('[data-table="mapping"] caption')).toBeInViewport();
 });
 
-test("on a screen of 1280 by 720 the picture of each panel is seen whole, and of Redis what explains it too", async ({ page }) => {
+for (const [what, tag, links] of [
+  ["panel", [], PANELS.map((id) => `v1:panel=${id}`)],
+  // BullMQ's command alone has four lines, and its answer six.
+  ["preset", "@full", choices().presets.filter(({ id }) => id !== "bullmq-906").map(({ link }) => link)],
+])
+  test(`on a screen of 1280 by 720 each ${what} is seen whole, in both languages`, { tag }, async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await open(page, "", false);
+    for (const link of links.flatMap((link) => [`${link}&lang=en`, `${link}&lang=id`])) {
+      await go(page, link);
+      const bottoms = await page.locator(".figure > *, .charts > *").evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().bottom));
+      expect.soft(Math.max(...bottoms), link).toBeCloseTo(720, 0);
+    }
+  });
+
+test("beside an open table the steps of Trace keep their values in their boxes", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await open(page, "v1:panel=mapping", false);
-  // The producer's panel has no picture.
-  for (const id of PANELS.filter((id) => id !== "producer")) {
-    await go(page, `v1:panel=${id}`);
-    await settled(page);
-    const bottoms = await page.locator(".charts .chart, .charts .steps").evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().bottom).filter(Boolean));
-    expect(bottoms.length, id).toBeGreaterThan(0);
-    expect(Math.max(...bottoms), id).toBeLessThanOrEqual(720);
-  }
-  await go(page, "v1:panel=redis");
-  await settled(page);
-  await expect(page.locator(".legend .sharing")).toBeInViewport({ ratio: 1 });
+  await open(page, "v1:panel=trace");
+  const over = await page.locator(".steps .box").evaluateAll((boxes) => boxes.map((box) => box.scrollWidth - box.clientWidth));
+  expect(over).toEqual(Array(10).fill(0));
 });
 
 test("another panel and another preset start at their top", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await open(page, "v1:panel=trace", false);
+  // Beside a table they are longer than the screen.
+  await open(page, "v1:panel=trace");
   const figure = page.locator(".figure");
   const scrolled = (by) => figure.evaluate((figure, by) => { figure.scrollTop += by; return figure.scrollTop; }, by);
   for (const pressed of ['[role="tab"][data-panel="load"]', '[data-preset="hot-region"]']) {

@@ -279,3 +279,22 @@ test("once the hand rests many keys have their marks and what else could be the 
   await canvas.press("Home");
   await expect(page.locator('[data-table="load"] tr[data-marked]')).toHaveCount(1);
 });
+
+test("the hotter topic is drawn, the other one at a press, and a way to spread the load is taken from its line", async ({ page }) => {
+  await open(page, "v1:a=8&b=6&panel=load", false);
+  const [chart, shares] = [page.locator('canvas[data-chart="load"]'), page.locator(".ways .number")];
+  const pointed = async () => {
+    await chart.press("Home");
+    return page.locator('[aria-live="polite"].hidden').last();
+  };
+  await expect(chart).toHaveAccessibleName(/partition of notifications\./);
+  await expect(await pointed()).toContainText("notifications");
+  await expect(shares).toHaveText(["20 %", "24 %", "25 %", "54 %"]);
+  await page.locator('[data-field="load.of"][data-value="a"]').click();
+  await expect(page).toHaveURL(/load\.of=a/);
+  await expect(await pointed()).toContainText("market-updates");
+  await expect(shares.last()).toHaveText("33 %");
+  await page.locator(".ways button").first().click();
+  await expect(page).toHaveURL(/a\.salt=4.*b\.salt=4/);
+  await expect(page.locator(".ways [data-certain] .number")).toHaveText("20 %");
+});

@@ -12,9 +12,15 @@ export class Charts {
     this.#stage = stage;
   }
 
+  /** The engine's name of a chart. The full page draws the load of one topic, and has a switch for the other. @param {string} chart */
+  #drawn(chart) {
+    const { host, session: { report } } = this.#stage;
+    return chart === 'load' && host.controls === 'all' && report ? `load-${report.load.of}` : chart;
+  }
+
   /** In pixels. @param {string} chart @param {number} width */
   height(chart, width) {
-    return /** @type {import('./engine.js').Engine} */ (this.#stage.session.engine).chartHeight(chart, width);
+    return /** @type {import('./engine.js').Engine} */ (this.#stage.session.engine).chartHeight(this.#drawn(chart), width);
   }
 
   /** What charts are drawn from; worked out once more where the engine was started anew for another element. */
@@ -26,12 +32,12 @@ export class Charts {
 
   /** The mark at a place. @param {string} chart @param {number} x @param {number} y */
   hit(chart, x, y) {
-    return this.#view?.hit(chart, x, y) ?? null;
+    return this.#view?.hit(this.#drawn(chart), x, y) ?? null;
   }
 
   /** The next mark on a way. @param {string} chart @param {Pick | null} from @param {string} way */
   step(chart, from, way) {
-    return this.#view?.step(chart, from, way) ?? null;
+    return this.#view?.step(this.#drawn(chart), from, way) ?? null;
   }
 
   /**
@@ -49,7 +55,7 @@ export class Charts {
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
     const focused = canvas.matches(':focus-visible') ? focus : null;
     const marks = { hover: person.hovered ?? undefined, pin: person.pinned ?? undefined, focus: focused ?? undefined };
-    return view.draw(chart, canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, ...marks, gone: before.gone });
+    return view.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, ...marks, gone: before.gone });
   }
 
   /**
@@ -63,7 +69,7 @@ export class Charts {
   picture(chart, canvas, width, height, ratio) {
     const { session, person } = this.#stage;
     const gone = session.before.isKept ? 1 : -1;
-    this.#view?.draw(chart, canvas, { width, height, ratio, dark: this.isDark, labels: this.#labels, pin: person.pinned ?? undefined, gone });
+    this.#view?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, labels: this.#labels, pin: person.pinned ?? undefined, gone });
   }
 
   /**
@@ -76,7 +82,7 @@ export class Charts {
    */
   drawTried(chart, canvas, width, height, ratio) {
     const { session: { tried }, room } = this.#stage;
-    tried?.draw(chart, canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, gone: 1 });
+    tried?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, gone: Infinity });
   }
 
   get isDark() {

@@ -375,7 +375,7 @@ export class Stage {
     // Few keys never take long: where they did once, the machine was busy.
     const isFew = most > QUICK && report.keys.distinct <= MANY;
     session.try(session.cost < most || isFew || session.hasTried(link) ? link : '');
-    frame.showTried(session.tried?.say(session.speech.language).sentence.lead ?? null);
+    frame.showTried(session.tried?.caption(session.speech.language, report.load.of) ?? null);
   }
 
   #draw() {

@@ -30,7 +30,7 @@ export class ChartView {
   #stage;
   #id;
   #width = 0;
-  /** the room that it was given, where it has more than it wants */
+  /** the room that it was given, which may be more or less than it wants */
   #height = 0;
   /** @type {Pick | null} */
   #focus = null;
@@ -120,10 +120,10 @@ export class ChartView {
     const width = this.#width;
     if (width === 0) return;
     const wanted = this.#stage.height(this.#id, width);
-    if (this.element.style.minHeight !== `${wanted}px`) this.element.style.minHeight = `${wanted}px`;
+    this.element.style.setProperty('--wanted', `${wanted}px`);
     // The canvas takes no room itself, so what it is given does not hang on what it has.
     this.#height = Math.floor(this.element.clientHeight);
-    const height = Math.max(wanted, this.#height);
+    const height = this.#height || wanted;
     const ratio = (devicePixelRatio || 1) * (canvasZoom(this.canvas) || 1);
     const canvas = this.canvas;
     const [across, down] = [Math.round(width * ratio), Math.round(height * ratio)];

@@ -105,9 +105,10 @@ export class Frame {
 
     this.says = new Sentence(choices, edit, signal);
     this.notice = el('p', { class: 'issue', part: 'notice', role: 'status', hidden: true });
-    this.drawn = el('div');
+    this.drawn = el('div', { class: 'instead' });
+    this.below = el('div', { class: 'below' });
     // What is made anew with each report is heard here.
-    this.drawn.addEventListener('click', (event) => {
+    for (const part of [this.drawn, this.below]) part.addEventListener('click', (event) => {
       const button = /** @type {Element} */ (event.target).closest('[data-set]');
       for (const [field, text] of JSON.parse(button?.getAttribute('data-set') ?? '[]')) edit(field, text);
     }, { signal });
@@ -116,7 +117,6 @@ export class Frame {
       const [side, id] = input.dataset.seen?.split(':') ?? [];
       if (id !== undefined) actions.saw(side === 'b' ? 'b' : 'a', Number(id), input.value);
     }, { signal });
-    this.below = el('div', { class: 'below' });
     this.below.addEventListener('click', ({ target }) => {
       const cell = /** @type {Element} */ (target).closest('[data-table="consumers-strip"] td');
       if (!cell || this.#now?.controls === 'none') return;
@@ -129,7 +129,8 @@ export class Frame {
     this.answer = new AnswerView(this.says.element, this.notice);
     this.figure = el('section', { class: 'figure', part: 'figure', id: panelId }, this.cards.element, this.figures, this.legend.element, this.cards.below, this.share.element);
     this.measures = el('div', { class: 'measures' });
-    this.side = el('section', { class: 'side', part: 'tables', id: `${panelId}-side` }, this.measures, this.notes.element);
+    this.ownTables = el('div', { class: 'owntables' });
+    this.side = el('section', { class: 'side', part: 'tables', id: `${panelId}-side` }, this.measures, this.ownTables, this.notes.element);
     const unfold = (/** @type {boolean} */ is) => {
       setAttribute(this.element, 'data-open', is);
       setAttribute(this.tableButton, 'aria-expanded', is ? 'true' : 'false');
@@ -250,12 +251,12 @@ export class Frame {
         tell: (id, values) => { if (this.#now) this.say(this.#now.words.text(id, values)); },
       }, this.#signal);
       this.#tables.set(id, table);
-      // What else the records could be keyed by is chosen there, and so stands under its chart.
+      // It has more columns than there is room for.
       if (id === 'load-choices') {
         table.element.classList.add('choices');
         table.namesCells = true;
-        this.figures.append(table.element);
-      } else if (id !== 'redis-command') this.notes.element.before(table.element);
+      }
+      if (id !== 'redis-command') this.ownTables.before(table.element);
     }
     return table;
   }
@@ -300,6 +301,8 @@ export class Frame {
     this.#showNotice(now, cards);
     patch(this.drawn, figure ? [figure(now)] : []);
     this.#nameCharts(now);
+    // How low a picture of rows may become, see style.css.
+    this.figures.style.setProperty('--rows', String(panel === 'redis' ? report.redis.drawn : report.consumers.drawn));
     this.#rails?.update(report, controls !== 'none');
     this.share.update(words, controls !== 'none');
   }
@@ -347,7 +350,8 @@ export class Frame {
     this.#brought = panel;
     this.figure.scrollTop = this.side.scrollTop = 0;
     const [row, box] = [this.tabs.getBoundingClientRect(), tab.getBoundingClientRect()];
-    if (box.right > row.right || box.left < row.left) this.tabs.scrollLeft += box.left - row.left - 8;
+    // In the middle, so that its neighbours on both sides are seen.
+    if (box.right > row.right || box.left < row.left) this.tabs.scrollLeft += box.left - row.left - (row.width - box.width) / 2;
   }
 
   /** @param {Report} report @param {Words} words @param {boolean} whole */
@@ -364,6 +368,7 @@ export class Frame {
     for (const [id, tab] of this.tabOf) {
       const chosen = id === report.settings.panel;
       setText(tab, words.text(`tabs.${id}`));
+      setAttribute(tab, 'title', words.text(`tabs.asks.${id}`));
       setAttribute(tab, 'aria-selected', chosen ? 'true' : 'false');
       setAttribute(tab, 'tabindex', chosen ? 0 : -1);
       if (chosen) setAttribute(this.figure, 'aria-labelledby', tab.id);
@@ -372,15 +377,19 @@ export class Frame {
 
   #showBelow() {
     if (!this.#now) return;
-    const below = PANELS[this.#now.report.settings.panel].below?.(this.#now);
-    const numbers = measures(this.#now);
-    patch(this.below, below ? [below] : []);
-    patch(this.measures, numbers ? [numbers] : []);
+    const { below, tables } = PANELS[this.#now.report.settings.panel];
+    for (const [holder, make] of /** @type {const} */ ([[this.below, below], [this.ownTables, tables], [this.measures, measures]])) {
+      const made = make?.(this.#now);
+      // What is still to come keeps the room that it had.
+      if (made instanceof Element && made.hasAttribute('data-waits') && holder.firstElementChild?.className === made.className) setAttribute(holder.firstElementChild, 'data-waits', true);
+      else patch(holder, made ? [made] : []);
+    }
   }
 
   /** @param {Now} now */
-  #nameCharts({ said, words, still }) {
-    for (const { id, title, label } of said.charts) {
+  #nameCharts({ report, said, words, still, controls }) {
+    for (const { id, title, label: ofBoth } of said.charts) {
+      const label = id === 'load' && controls === 'all' ? words.text('load.chart', { topic: report.settings[report.load.of].name }) : ofBoth;
       const chart = this.#chart(id);
       chart.view.label(still ? label : `${label} ${words.text('chartLabel.keys')}`, still);
       setText(chart.title, title ?? '');
@@ -408,7 +417,7 @@ export class Frame {
     return now?.controls === 'all' && BESIDE.includes(now.report.settings.panel) ? this.fix.shown?.set ?? [] : [];
   }
 
-  /** @param {import('../pkg/copartition.js').Text | null} answer what the fix comes to; nothing where there is none, or not yet */
+  /** @param {string | null} answer what the fix comes to; nothing where there is none, or not yet */
   showTried(answer) {
     const now = this.#now;
     if (!now) return;

@@ -1,7 +1,6 @@
 // What a fix would come to, drawn beside what is so now, from a report of its own.
 
 import { el, setAttribute, setText } from '../ui/dom.js';
-import { plain } from '../ui/said.js';
 import { ChartView } from './chart-view.js';
 
 /** @typedef {import('../element/words.js').Words} Words */
@@ -22,13 +21,13 @@ export class Tried {
     this.element = el('div', { class: 'tried', hidden: true }, el('h3', {}, this.title, ' ', this.answer));
   }
 
-  /** @param {string} chart @param {import('../pkg/copartition.js').Text | null} answer @param {Words} words */
+  /** @param {string} chart @param {string | null} answer @param {Words} words */
   update(chart, answer, words) {
     this.now.hidden = this.element.hidden = answer === null;
     if (answer === null) return;
     setText(this.now, words.text('fix.now'));
     setText(this.title, words.text('fix.with'));
-    setText(this.answer, plain(answer));
+    setText(this.answer, answer);
     let view = this.#views.get(chart);
     if (!view) {
       // It is looked at only: what can be pointed at stands beside it.
@@ -38,7 +37,7 @@ export class Tried {
       this.#views.set(chart, view);
       this.element.append(view.element);
     }
-    view.label(`${words.text('fix.with')}: ${plain(answer)}`, true);
+    view.label(`${words.text('fix.with')}: ${answer}`, true);
     for (const [id, other] of this.#views) other.element.hidden = id !== chart;
   }
 

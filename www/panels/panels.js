@@ -1,9 +1,11 @@
 // What each panel has beside its sentence, charts and tables, which the engine knows.
 
+import { answers, clientTables } from './clients.js';
 import { strip } from './consumers.js';
+import { ways } from './load.js';
 import { brokenOrder } from './order.js';
 import { producer } from './producer.js';
-import { clientTables, steps } from './trace.js';
+import { steps } from './trace.js';
 
 /** @typedef {import('../figure/frame.js').Now} Now */
 /**
@@ -11,6 +13,7 @@ import { clientTables, steps } from './trace.js';
  * @property {'topics' | 'redis' | 'consumers' | 'change' | 'load'} cards which settings stand above the charts
  * @property {(now: Now) => Node} [figure] what stands there in place of charts
  * @property {(now: Now) => Node | null} [below] what stands under the charts
+ * @property {(now: Now) => Node | null} [tables] what stands behind the tables that the engine knows
  */
 
 /** @type {Record<string, Panel>} */
@@ -18,9 +21,9 @@ export const PANELS = {
   mapping: { cards: 'topics' },
   producer: { cards: 'topics', figure: producer },
   alignment: { cards: 'topics' },
-  load: { cards: 'load' },
+  load: { cards: 'load', below: ways },
   consumers: { cards: 'consumers', below: strip },
   change: { cards: 'change', below: brokenOrder },
-  trace: { cards: 'topics', figure: steps, below: clientTables },
+  trace: { cards: 'topics', figure: steps, below: answers, tables: clientTables },
   redis: { cards: 'redis' },
 };

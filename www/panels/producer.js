@@ -15,28 +15,28 @@ import { keyNode } from '../ui/said.js';
 const ASKED = 8;
 /** So many records that fit nobody are listed, and so many marked. */
 const [LISTED, MARKED] = [4, 200];
+/** So many rules stand before the fold. */
+const BEST = 5;
 const SVG = 'http://www.w3.org/2000/svg';
 /** The drawing's own units: its width, the height of a partition, and the place for its number. */
-const [WIDTH, LANE, EDGE] = [400, 30, 34];
+const [WIDTH, LANE, EDGE] = [400, 26, 34];
 
 /** What stands in place of charts. @param {Now} now */
 export function producer(now) {
   const { evidence } = now.report;
   const seen = /** @type {const} */ (['a', 'b']).flatMap((side) => (evidence[side] ? [{ side, found: evidence[side] }] : []));
-  return el('div', { class: 'producer' }, ...(seen.length > 0 ? seen.map(({ side, found }) => topic(side, found, now)) : [asked('a', now), causes(now)]));
+  return el('div', { class: seen.length > 0 ? 'producer' : 'producer asks' }, ...(seen.length > 0 ? seen.map(({ side, found }) => topic(side, found, now)) : [asked('a', now), causes(now)]));
 }
 
 /** @param {'a' | 'b'} side @param {Found} found @param {Now} now */
 function topic(side, found, now) {
-  const { report, words } = now;
-  const { name } = report.settings[side];
+  const { name } = now.report.settings[side];
   const few = found.keys <= ASKED;
   return el('section', { 'data-topic': side, 'aria-label': name },
     found.course ? course(found, found.course, now) : el('div', { class: 'against' }, ...found.against.map((one) => lanes(one, found, name, now))),
     el('div', { class: 'lists' }, ...misfits(found, now), ...taken(found, now)),
     candidates(side, found, now),
-    ...(few ? [asked(side, now)] : []),
-    el('p', {}, el('button', { type: 'button', class: 'plain', 'data-set': JSON.stringify([[`${side}.seen`, '']]) }, words.text('producer.forget'))));
+    ...(few ? [asked(side, now)] : []));
 }
 
 /** The client's name, with what it takes to choose it. @param {string} id @param {Now} now */
@@ -161,10 +161,14 @@ function candidates(side, found, now) {
         ...(others.length > 0 ? [' ', el('small', { title: others.join(', ') }, words.text('producer.alike', { n: others.length }, others.length))] : [])),
       el('span', { class: 'number' }, words.number(one.explained)), bar, take);
   });
+  const open = Math.max(BEST, found.candidates.map(({ certain }) => certain).lastIndexOf(true) + 1);
   return el('div', { class: 'candidates' },
     el('p', { class: 'heads' }, el('b', {}, words.text('producer.list')), el('span', {}, words.text('producer.of', { n: found.observed }, found.observed)),
       el('span', { class: 'chance' }, words.text('producer.chance', { n: words.number(Math.round(found.byChance)) }))),
-    el('ol', {}, ...rows));
+    el('ol', {}, ...rows.slice(0, open)),
+    el('footer', {},
+      ...(rows.length > open ? [el('details', {}, el('summary', {}, words.text('clients.more', { n: rows.length - open })), el('ol', {}, ...rows.slice(open)))] : []),
+      el('button', { type: 'button', class: 'plain', 'data-set': JSON.stringify([[`${side}.seen`, '']]) }, words.text('producer.forget'))));
 }
 
 /** One number beside a key: where somebody saw it. @param {'a' | 'b'} side @param {Now} now */

@@ -92,10 +92,10 @@ export class CommandBox {
       this.pipeline.replaceChildren(words.text(`pipeline.${command.pipeline}`, { client }));
       if (command.pipelineError !== '') this.pipeline.append(' ', el('code', {}, command.pipelineError));
     }
-    // One command as it is sent by hand: its answer stands on a line, and what the panel's own says first is not said again.
-    const isOne = answers?.rows.length === 1 && !command.text.includes('\n') && command.client === '' && command.node === null;
-    setAttribute(this.element, 'data-one', isOne ? (command.standard ? 'pair' : 'typed') : null);
-    this.text.input.rows = isOne ? 1 : 2;
+    // One command: its answer has the whole width, and what the panel's own says first is not said again.
+    const isOne = answers?.rows.length === 1 && !command.text.includes('\n');
+    setAttribute(this.element, 'data-one', isOne ? (command.standard && command.client === '' && command.node === null ? 'pair' : 'typed') : null);
+    this.text.input.rows = isOne && command.text.length < 60 ? 1 : 2;
     this.#showMended(report, words);
   }
 

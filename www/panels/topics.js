@@ -6,6 +6,7 @@ import { badge, el, setAttribute, setText } from '../ui/dom.js';
 import { asToolbar, oneStop } from '../ui/one-stop.js';
 import { GroupBar } from './group-bar.js';
 import { KeyedBy } from './keyed-by.js';
+import { LoadBar } from './load.js';
 import { RedisCard } from './redis-card.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
@@ -152,6 +153,7 @@ export class Cards {
     this.topics = el('div', { class: 'topics' }, this.a.element, this.b.element, ...this.a.issues, ...this.b.issues, this.rest);
 
     this.#make = {
+      load: () => new LoadBar(edit, signal),
       consumers: () => new GroupBar(choices, edit, signal),
       change: () => new ChangeBar(choices, edit, signal),
       redis: () => new RedisCard(choices, edit, signal),

@@ -39,19 +39,29 @@ pub(crate) fn many(text: &[u8], parts: &[Range<usize>]) -> [u16; TOGETHER] {
     }
     let mut sums = [0; TOGETHER];
     for (sums, keys) in sums.as_chunks_mut::<8>().0.iter_mut().zip(folded.as_chunks::<8>().0) {
-        let eight = (0..8).fold(zero, |sums, at| {
-            let of = |key: usize| u16::from_le_bytes(keys[key][at]);
-            let words = u16x8(of(0), of(1), of(2), of(3), of(4), of(5), of(6), of(7));
-            let high_first = xor(u16x8_shl(words, 8), u16x8_shr(words, 8));
-            let digits = xor(sums, high_first);
-            let fours = xor(digits, u16x8_shr(digits, 4));
-            let quotient = xor(xor(fours, u16x8_shr(fours, 8)), u16x8_shr(digits, 11));
-            xor(xor(quotient, u16x8_shl(quotient, 5)), u16x8_shl(quotient, 12))
-        });
-        let eight = bytes(eight);
+        let eight = bytes(four_words(four_words(zero, keys, 0), keys, 4));
         *sums = core::array::from_fn(|key| u16::from_le_bytes(eight.as_chunks().0[key]));
     }
     sums
+}
+
+/// Eight keys, each folded into eight words.
+type Eight = [[[u8; 2]; 8]; 8];
+
+#[inline(always)]
+fn four_words(sums: v128, keys: &Eight, at: usize) -> v128 {
+    word(word(word(word(sums, keys, at), keys, at + 1), keys, at + 2), keys, at + 3)
+}
+
+/// The checksums with one more word of each key.
+#[inline(always)]
+fn word(sums: v128, keys: &Eight, at: usize) -> v128 {
+    let of = |key: usize| u16::from_le_bytes(keys[key][at]);
+    let words = u16x8(of(0), of(1), of(2), of(3), of(4), of(5), of(6), of(7));
+    let digits = xor(sums, xor(u16x8_shl(words, 8), u16x8_shr(words, 8)));
+    let fours = xor(digits, u16x8_shr(digits, 4));
+    let quotient = xor(xor(fours, u16x8_shr(fours, 8)), u16x8_shr(digits, 11));
+    xor(xor(quotient, u16x8_shl(quotient, 5)), u16x8_shl(quotient, 12))
 }
 
 /// 16 bytes with the checksum of the first so many of a text.

@@ -44,6 +44,24 @@ impl Voice<'_> {
         Sentence::new(self.say(&id, &values), self.with_others(Text::join([why].into_iter().chain(drawn))))
     }
 
+    /// What stands over the picture of the open panel: its answer, or in Load that for the topic which is drawn, `a` or `b`.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
+    ///
+    /// let (scenario, issues) = link::read("v1:panel=load", None);
+    /// let caption = Voice::new(&report(&scenario, issues), &Words::of(Lang::En)).caption("b");
+    /// assert!(caption.plain().starts_with("The busiest partition has 33"));
+    /// ```
+    pub fn caption(&self, topic: &str) -> Text {
+        let load = if topic == "b" { &self.report.load.b } else { &self.report.load.a };
+        match load.busiest_share {
+            _ if self.report.settings.panel != "load" => self.sentence().lead,
+            None => Text::default(),
+            share => self.say("say.load.busiest", &[("share", self.share(share))]),
+        }
+    }
+
     /// What the records without a key add to the busiest partition.
     fn no_key_there(&self, load: &TopicLoad) -> Text {
         let Some(row) = load.rows.iter().find(|row| Some(row.partition) == load.busiest) else {
@@ -75,6 +93,10 @@ impl Voice<'_> {
         }
         if load.verdict == Some("hot-partition") && self.report.keys.counted {
             return self.say("say.load.records", &values);
+        }
+        let busiest = load.rows.iter().find(|row| Some(row.partition) == load.busiest);
+        if let (Some("too-few-keys"), Some(keys @ 2..)) = (load.verdict, busiest.map(|row| row.keys)) {
+            return self.say("say.load.meet", &[&values[..], &[("m", keys.into())]].concat());
         }
         self.say_of(&format!("say.load.{}", load.verdict.unwrap_or_default()), &values, load.keys)
     }
