@@ -8,7 +8,7 @@ use anstyle::Style;
 use copartition::data::{Choice, Code, Form, Gatherer, HEAD, Note, Reading, Shape, look_as};
 use copartition::report::label;
 use copartition::say::{SaidReading, Words};
-use copartition::scenario::{Issue, Scenario, Table, link};
+use copartition::scenario::{Given, Issue, Scenario, Seen, Table, link};
 
 use crate::asked::Asked;
 use crate::nearest::{nearest, plain};
@@ -37,24 +37,25 @@ fn are_given() -> bool {
 
 /// What is asked about, with the keys of standard input where there are any.
 pub fn scenario(asked: &Asked, args: &args::Given) -> Result<(Scenario, Vec<Issue>)> {
-    let given = are_given().then(|| read(io::stdin().lock(), asked, args)).transpose()?;
-    let given = given.map(|table| (Rc::new(table), Vec::new()));
-    let counted = given.as_ref().and_then(|(table, _)| table.counted());
+    let given = are_given().then(|| read(io::stdin().lock(), asked, args)).transpose()?.unwrap_or_default();
+    let counted = given.rows.as_ref().and_then(|(table, _)| table.counted());
     let (scenario, issues) = match counted {
-        None => link::read_with(&asked.link, given, None),
+        // A link says so where what was seen comes beside it.
+        None if given.seen[0].is_some() => link::read_beside(&format!("{}&a.seen=*", asked.link), &given, None),
+        None => link::read_beside(&asked.link, &given, None),
         // What is asked for beside that can be no other count or client.
         Some(counted) => {
             let link = format!("{counted}&{}", asked.link.trim_start_matches("v1:"));
-            let as_counted = link::read_with(counted, given.clone(), None).0;
-            link::read_with(&link, given, Some(&as_counted))
+            let as_counted = link::read_beside(counted, &given, None).0;
+            link::read_beside(&link, &given, Some(&as_counted))
         }
     };
     asked.refuse(&issues, scenario.data.columns())?;
     Ok((scenario, issues))
 }
 
-/// Reads all keys, and tells on standard error what was read of them.
-fn read(input: impl Read, asked: &Asked, args: &args::Given) -> Result<Table> {
+/// Reads all keys, with their partitions as those of topic A, and tells on standard error what was read of them.
+fn read(input: impl Read, asked: &Asked, args: &args::Given) -> Result<Given> {
     let mut file = Inside::of(input, &asked.words)?;
     let mut piece = Vec::new();
     file.piece(HEAD, &mut piece)?;
@@ -64,13 +65,13 @@ fn read(input: impl Read, asked: &Asked, args: &args::Given) -> Result<Table> {
     let names = names(&shape);
     let choice = Choice { columns: columns(&shape, &names, asked)?, weight: weight(&shape, &names, asked, args)? };
     // Nobody can make keys that collide where nobody knows how they are hashed.
-    let seed = RandomState::new().build_hasher().finish();
-    let mut gatherer = Gatherer::new(&shape, &choice).with_seed(seed).for_size(0);
+    let secret = RandomState::new().build_hasher().finish();
+    let mut gatherer = Gatherer::seeing(&shape, &choice, shape.sight().as_ref()).with_seed(secret).for_size(0);
     while !piece.is_empty() {
         gatherer.feed(&piece);
         file.piece(PIECE, &mut piece)?;
     }
-    let mut table = gatherer.finish();
+    let (mut table, seen) = gatherer.finish_seeing();
     let mut reading = Reading::of(&shape, &choice, &table);
     if let Some(name) = &file.sheet {
         reading.form = if name.is_empty() {
@@ -85,7 +86,9 @@ fn read(input: impl Read, asked: &Asked, args: &args::Given) -> Result<Table> {
     }
     tell(&reading, &table.notes, args.weight.is_some(), &asked.words)?;
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
-    Ok(Table::from_bytes(&table.to_bytes()).unwrap_or_default())
+    let rows = |table: copartition::data::Table| Table::from_bytes(&table.to_bytes()).unwrap_or_default();
+    let seen = seen.map(|seen| Rc::new(Seen::new(rows(seen), "a.seen", &mut Vec::new())));
+    Ok(Given { rows: Some((Rc::new(rows(table)), Vec::new())), seen: [seen, None] })
 }
 
 /// The names by which columns can be chosen: their own, or else their numbers; the one of plain lines has none.

@@ -41,6 +41,7 @@ pub const FIELDS: &[&str] = &[
     "keys",
     "change",
     "change.of",
+    "load.of",
     "members",
     "assignor",
     "steps",

@@ -254,3 +254,22 @@ fn records_by_partition_are_known_and_no_other_count_is_taken() {
     let ended = run("a=12", Some(pairs));
     assert!(ended.status == 2 && ended.said.contains("counted with 6"), "{}", ended.said);
 }
+
+/// The records are some of what kcat 1.7.1 printed for a topic that librdkafka had written.
+#[test]
+fn records_with_their_partitions_name_who_wrote_them() {
+    let said = out("panel=producer", Some(include_bytes!("kcat.tsv")));
+    assert!(said.starts_with("market-updates follows librdkafka’s rule: 20 of 20"), "{said}");
+}
+
+#[test]
+fn a_fix_says_what_its_line_needs() {
+    for (asked, needs) in [
+        ("b=6 panel=consumers members=4 assignor=kafkajs", "First add the assigner"),
+        ("b=6 panel=consumers members=4 assignor=platformatic-roundrobin", "No assignor that is known"),
+        ("a.format=long b=6 b.client=kafka-python rows=1;2;3", "big-endian"),
+    ] {
+        let said = out(asked, None);
+        assert!(said.contains(needs), "{said}");
+    }
+}
