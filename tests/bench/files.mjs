@@ -82,9 +82,12 @@ export async function fileTimes(chrome, rounds) {
       const result = page.evaluate(way);
       const input = page.locator('input[data-ready]');
       await input.waitFor({ state: 'attached' });
-      // What a browser has to do for a new window is done before, as it is once a person has found a file.
+      const asked = page.waitForEvent('filechooser');
+      if (way === ours) await page.getByRole('button', { name: 'Paste or open' }).click();
+      await (way === ours ? page.locator('[data-act="file"]') : input).click();
+      // As long as a person looks for the file.
       await page.waitForTimeout(1500);
-      await input.setInputFiles(file);
+      await (await asked).setFiles(file);
       return await result;
     } finally {
       await context.close();

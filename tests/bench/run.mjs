@@ -47,7 +47,7 @@ try {
   console.log('First paints ...');
   Object.assign(paints, await page.paints(31));
   console.log('Files ...');
-  Object.assign(files, await page.files(3));
+  Object.assign(files, await page.files(7));
   console.log('Keys in Chromium ...');
   Object.assign(here, await page.ask('keysHere', KEYS, COUNT, 11));
   console.log('Pictures ...');
@@ -137,7 +137,7 @@ ${table(['', 'at least', 'reached', '', 'without the copy'], goals)}
 ## Keys to partitions
 
 ${KEYS.toLocaleString('en-GB')} keys (stock symbols, users with a number, UUIDs) as bytes with one on each line, to the number of keys of each of ${COUNT} partitions, by the Java
-client's rule. The ratios are ours to theirs. Ours is the library's counter, compiled as the engine of the site is; the page does not call it yet.
+client's rule. The ratios are ours to theirs. Ours is the library's counter in the module of the site; reports find hashes and slots by the same code.
 
 ${keysTable(
   [
@@ -220,7 +220,7 @@ ${paintsTable}
 ## Files
 
 Milliseconds from the press that opens a dump of a topic, 100 MB with a key on each line, to the picture, on a page that has read no file before; and what ${named('@duckdb/duckdb-wasm')}
-takes in the same browser to group it by key and give the 1,000 heaviest, its module compiled before.
+takes in the same browser to group it by key and give the 1,000 heaviest, its module compiled before. In both the dialog for files is open for 1.5 s first, in which ours starts its worker.
 
 ${table(
   ['different keys', 'ours, to the picture', 'theirs, to the groups', 'ratio'],
@@ -258,7 +258,7 @@ Once for all changes, milliseconds for typed lines: to read them, and the first 
 
 ${givingTable([...changes.rows, ...changes.keys.slice(0, 2)])}
 
-The module of the counter took ${mebibytes(memoryNow())} MiB for all of the above.
+For the keys in Node.js the module took ${mebibytes(memoryNow())} MiB.
 `;
 await writeFile(new URL('../../docs/benchmarks.md', import.meta.url), text);
 console.log(`\n${text}`);

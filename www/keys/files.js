@@ -157,6 +157,11 @@ export class DataIn {
     this.#show();
   }
 
+  /** Starts the reader while a person looks for a file; should that fail, it is said when the file comes. */
+  expect() {
+    this.#reader.look('').catch(() => {});
+  }
+
   /** A file, or what was pasted. @param {Blob} blob @param {string} name */
   async open(blob, name) {
     this.clear();

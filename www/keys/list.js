@@ -62,7 +62,10 @@ export class KeyList {
     this.#data = new DataIn(stage, signal);
     this.file = el('input', { type: 'file', class: 'hidden', tabindex: -1, 'aria-hidden': 'true' });
     this.choose = el('button', { type: 'button', 'data-act': 'file' });
-    this.choose.addEventListener('click', () => this.file.click(), { signal });
+    this.choose.addEventListener('click', () => {
+      this.file.click();
+      this.#data.expect();
+    }, { signal });
     this.file.addEventListener('change', () => {
       this.#open(this.file.files?.[0]);
       this.file.value = '';
