@@ -54,6 +54,7 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("by-count-phone", Chart::ByCount, PHONE, "v1:", "id dark"),
     ("by-count-moved", Chart::ByCount, WIDE, "v1:by=keys", "before=v1:a=5&b=6&by=keys gone=1"),
     ("by-count-past-the-last", Chart::ByCount, WIDE, "v1:a=40&b=200", "keys=300"),
+    ("load-b", Chart::LoadB, WIDE, "v1:", ""),
     ("load-default", Chart::Load, WIDE, "v1:", ""),
     ("load-hot-region", Chart::Load, WIDE, HOT_REGION, ""),
     ("load-pinned-dark", Chart::Load, WIDE, "v1:", "pin=key:0 dark"),
@@ -74,6 +75,7 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
         "before=v1:members=3&panel=consumers gone=1",
     ),
     ("consumers-phone", Chart::Consumers, PHONE, TRAP, "id"),
+    ("consumers-tight", Chart::Consumers, WIDE, "v1:a=12&b=12&assignor=uniform", ""),
     ("consumers-32", Chart::Consumers, WIDE, "v1:a=32&b=32&members=20&assignor=sticky", "keys=300"),
     ("consumers-many", Chart::Consumers, WIDE, "v1:a=1000&b=1000&members=100&assignor=uniform", "keys=1000"),
     ("consumers-apart", Chart::Consumers, WIDE, "v1:members=9&join=none&panel=consumers", "hover=key:0"),
@@ -325,7 +327,7 @@ fn a_step_leads_down_the_lanes_and_over_to_the_other_topic() {
 
 #[test]
 fn heights_change_between_phone_and_wide_figures_only() {
-    for &chart in Chart::ALL {
+    for &chart in Chart::ALL.iter().chain(&[Chart::LoadA, Chart::LoadB]) {
         let same = |one: f64, other: f64| chart.height(one).to_bits() == chart.height(other).to_bits();
         assert!(same(288.0, 479.0) && same(480.0, 920.0) && Chart::from_id(chart.id()) == Some(chart));
     }
@@ -524,7 +526,7 @@ fn pictures_hold_for_few_and_many() {
                     &format!("v1:a={a}&b={b}&masters={}&members={}&assignor=roundrobin", a.min(1_000), b.min(20)),
                     Some(&rows),
                 );
-                for &chart in Chart::ALL {
+                for &chart in Chart::ALL.iter().chain(&[Chart::LoadA, Chart::LoadB]) {
                     for (width, lang) in [(288.0, "id"), (480.0, "id"), (692.0, "en")] {
                         let look = Told(lang).look(chart, width);
                         if let Err(error) = check(chart, &report, &look) {
@@ -559,7 +561,7 @@ proptest! {
         let (tags, by_keys, width) = options;
         let (tags, by) = (if tags { "on" } else { "off" }, if by_keys { "keys" } else { "traffic" });
         let report = reported(&format!("v1:a={a}&b={b}&masters={masters}&tags={tags}&by={by}&b.client={client}&a.null={null}", null = masters % 9), Some(&rows));
-        for &chart in Chart::ALL {
+        for &chart in Chart::ALL.iter().chain(&[Chart::LoadA, Chart::LoadB]) {
             let mut look = Told("").look(chart, f64::from(width));
             let (_, hits) = record(chart, &report, &look);
             let nth = |place: usize| {

@@ -55,7 +55,7 @@ impl Canvas {
     /// The backend for a canvas whose backing store has the size in CSS pixels times the pixel ratio.
     pub fn new(canvas: HtmlCanvasElement, width: f64, height: f64, ratio: f64) -> Option<Self> {
         let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-        context.set_text_baseline("alphabetic");
+        texts::with("alphabetic", |line| context.unchecked_ref::<texts::Texts>().baseline(line));
         // Fails for no number.
         let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
         let inner = CanvasBackend::with_canvas_object(canvas)?;
@@ -279,7 +279,7 @@ fn bytes(color: BackendColor) -> [u8; 4] {
 
 /// `#b9420aff`
 fn css(color: [u8; 4]) -> String {
-    format!("#{}", crate::hash::hex(&color))
+    ["#", &crate::hash::hex(&color)].concat()
 }
 
 /// `600 12px system-ui, …`

@@ -291,7 +291,9 @@ fn draw_box(
     }
     pen.rect(left, top, width, height, theme.ink);
     if topic == 1 {
-        pen.rect(left + 1.5, top + 1.5, width - 3.0, height - 3.0, theme.surface);
+        // A low one needs the room for its number.
+        let stroke = if (13.0..18.0).contains(&height) { 1.0 } else { 1.5 };
+        pen.rect(left + stroke, top + stroke, width - 2.0 * stroke, height - 2.0 * stroke, theme.surface);
     }
     if Type::STRONG.room(text.len()) + 2.0 <= width && height >= 13.0 {
         let color = if topic == 0 { theme.surface } else { theme.ink };

@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use super::{
     Labels, number,
     pen::{FAIR_DASH, GHOST_DASH, Pen},
-    scene::Type,
+    scene::{Type, nearest},
     state::{State, States},
     theme::Rgb,
 };
@@ -54,7 +54,7 @@ struct Plot<'a> {
 impl Plot<'_> {
     /// The height of a share, on whole pixels.
     fn y(&self, share: f64) -> f64 {
-        self.base - ((self.base - self.top) * share / self.full).round()
+        self.base - nearest((self.base - self.top) * share / self.full)
     }
 
     fn middle(&self, bar: usize) -> f64 {
@@ -63,8 +63,8 @@ impl Plot<'_> {
 
     /// The sides of a bar.
     fn sides(&self, bar: usize) -> (f64, f64) {
-        let left = (self.middle(bar) - self.bar / 2.0).round();
-        (left, (left + self.bar).round())
+        let left = nearest(self.middle(bar) - self.bar / 2.0);
+        (left, left + self.bar)
     }
 }
 
@@ -81,6 +81,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &
     let widest = Type::LABEL.room(number::columns(&number::percent(full, &pen.look.labels))) + GAP;
     let (axis, fair) = (if widest < width / 3.0 { widest.max(46.0) } else { 46.0 }, 55.0);
     let half = (width - axis) / topics.len() as f64;
+    let mut plots = Vec::new();
     for (row, &topic) in (0..).zip(topics) {
         let (name, load) = if topic == "a" { (&report.settings.a.name, a) } else { (&report.settings.b.name, b) };
         let (left, right, top, bottom) = if pen.narrow() {
@@ -99,6 +100,12 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &
         if let Some(Report { load: was, .. }) = pen.look.traced() {
             draw_ghosts(pen, &plot, if topic == "a" { &was.a } else { &was.b });
         }
+        plots.push(plot);
+    }
+    // Over all lines, and together: a canvas is slow to change its font.
+    for plot in &plots {
+        draw_totals(pen, plot);
+        draw_numbers(pen, plot);
     }
 }
 
@@ -145,6 +152,7 @@ fn draw_scale(pen: &mut Pen, plot: &Plot, step: f64, numbers: bool) {
 
 fn draw_plot(pen: &mut Pen, plot: &Plot, report: &Report, states: &States, row: u32) {
     let theme = pen.theme;
+    pen.scene.marks.reserve(2 * plot.load.bars.len());
     for (place, bar) in plot.load.bars.iter().enumerate() {
         let pick = Pick::Partition { topic: plot.topic, partition: bar.first, last: bar.last };
         let x = plot.middle(place) - plot.pitch / 2.0;
@@ -161,15 +169,18 @@ fn draw_plot(pen: &mut Pen, plot: &Plot, report: &Report, states: &States, row: 
     }
     pen.rect(plot.left, plot.base, plot.right - plot.left, 1.0, theme.edge);
     draw_fair(pen, plot);
-    draw_totals(pen, plot);
-    draw_numbers(pen, plot);
+    let topic = number::cut(plot.name, 18);
+    let text = number::fill_all(pen.look.labels.partition_of(), &[("topic", &topic)]);
+    pen.mid_text((f64::midpoint(plot.left, plot.right), plot.base + 32.0), Type::LABEL, theme.ink3, &text);
 }
 
 /// The pieces of a bar, heaviest first from the base, and the rest of it.
 fn draw_bar(pen: &mut Pen, plot: &Plot, place: usize, bar: &Bar, report: &Report, states: &States, row: u32) {
     let theme = pen.theme;
     let (left, right) = plot.sides(place);
-    draw_random(pen, plot, place, bar);
+    if bar.random > 0.0 {
+        draw_random(pen, plot, place, bar);
+    }
     if bar.share <= 0.0 {
         pen.rect(left, plot.base - 2.0, right - left, 2.0, theme.edge);
         return;
@@ -366,7 +377,7 @@ fn draw_hot(pen: &mut Pen, plot: &Plot, x: f64, y: f64, text: &str) {
     }
 }
 
-/// The partitions' numbers, and whose they are.
+/// The partitions' numbers.
 fn draw_numbers(pen: &mut Pen, plot: &Plot) {
     let theme = pen.theme;
     let bars = &plot.load.bars;
@@ -387,7 +398,4 @@ fn draw_numbers(pen: &mut Pen, plot: &Plot) {
         }
         pen.mid_text((x, y), Type::STRONG, theme.ink, name);
     }
-    let topic = number::cut(plot.name, 18);
-    let text = number::fill_all(pen.look.labels.partition_of(), &[("topic", &topic)]);
-    pen.mid_text((f64::midpoint(plot.left, plot.right), plot.base + 32.0), Type::LABEL, theme.ink3, &text);
 }

@@ -22,6 +22,8 @@ extern "C" {
     pub(super) fn stroke(this: &Texts, color: &JsValue);
     #[wasm_bindgen(method, setter = lineJoin)]
     pub(super) fn join(this: &Texts, join: &JsValue);
+    #[wasm_bindgen(method, setter = textBaseline)]
+    pub(super) fn baseline(this: &Texts, line: &JsValue);
     #[wasm_bindgen(method, setter = font)]
     pub(super) fn font(this: &Texts, font: &JsValue);
     #[wasm_bindgen(method, setter = textAlign)]

@@ -7,7 +7,7 @@ use crate::{
     chart::{
         number,
         pen::{OFF_DASH_SHORT, Pen, curve},
-        scene::Type,
+        scene::{Point, Type},
         state::States,
     },
     report::{MemberRow, Pick, Report},
@@ -19,6 +19,8 @@ const MOST: usize = 12;
 const HIGH: [f64; 2] = [13.0, 24.0];
 /// How wide a partition is.
 const WIDE: f64 = 24.0;
+/// From each rail towards the other one.
+const INWARDS: [f64; 2] = [1.0, -1.0];
 
 /// A member, and where it stands.
 struct Lane<'a> {
@@ -64,22 +66,35 @@ impl<'a> Rails<'a> {
         let mut lanes: Vec<_> = rows.iter().map(lane).collect();
         let (room, count) = (pen.look.height - TOP - 4.0, lanes.len() as f64);
         let places: f64 = lanes.iter().map(Lane::places).sum();
-        // Air between the members goes before larger boxes.
-        let pitch = ((room - 8.0 * count) / places).floor().clamp(HIGH[0], HIGH[1]);
+        // Air between the members goes before larger boxes. Where even the smallest have no room, every other one steps aside.
+        let tight = (room - count * (HIGH[0] + 1.0)) / (places - count).max(1.0);
+        let pitch = if places * HIGH[0] + count <= room {
+            ((room - 8.0 * count) / places).clamp(HIGH[0], HIGH[1])
+        } else {
+            tight
+        }
+        .floor();
         let mut top = TOP;
         for lane in &mut lanes {
             (lane.top, lane.height) = (top, lane.places() * pitch + ((room - places * pitch) / count).floor());
             top += lane.height;
         }
-        (places * pitch + count <= room).then_some(Self { lanes, pitch, x: [112.0, (pen.look.width - 60.0).round()] })
+        (pitch > HIGH[0] / 2.0).then_some(Self { lanes, pitch, x: [112.0, (pen.look.width - 60.0).round()] })
     }
 
-    /// The lane of a partition, and the height of its middle.
-    fn find(&self, topic: usize, number: u32) -> Option<(usize, f64)> {
+    /// The lane of a partition, and its middle.
+    fn find(&self, topic: usize, number: u32) -> Option<(usize, Point)> {
         self.lanes.iter().enumerate().find_map(|(nth, lane)| {
-            let place = lane.numbers[topic].iter().position(|other| *other == number)? as f64;
-            Some((nth, (lane.top + lane.height / 2.0 + (place + 0.5 - lane.places() / 2.0) * self.pitch).round()))
+            let place = lane.numbers[topic].iter().position(|other| *other == number)?;
+            let aside = if self.pitch < HIGH[0] && place % 2 == 1 { WIDE + 2.0 } else { 0.0 };
+            let y = lane.top + lane.height / 2.0 + (place as f64 + 0.5 - lane.places() / 2.0) * self.pitch;
+            Some((nth, (self.x[topic] + INWARDS[topic] * aside, y.round())))
         })
+    }
+
+    /// How far the boxes reach from a rail towards the other one.
+    fn reach(&self) -> f64 {
+        WIDE / 2.0 + if self.pitch < HIGH[0] { WIDE + 2.0 } else { 0.0 }
     }
 
     pub(super) fn draw(&self, pen: &mut Pen, report: &Report, states: &States) {
@@ -90,34 +105,36 @@ impl<'a> Rails<'a> {
             pen.rect(x - 1.0, TOP, 2.0, bottom - TOP, theme.ink);
             pen.mid_text((x, 12.0), Type::STRONG, theme.ink, letter);
         }
-        let (left, right) = (self.x[0] + WIDE / 2.0, self.x[1] - WIDE / 2.0);
+        let (left, right) = (self.x[0] + self.reach(), self.x[1] - self.reach());
         for number in 0..MOST as u32 {
-            match (self.find(0, number), self.find(1, number)) {
-                (Some((one, y)), Some((other, _))) if one == other => pen.level(left, right, y, 3.0, theme.on),
-                (Some((_, from)), Some((_, to))) => {
-                    pen.dashed(&curve((left, from), (right, to)), 1.5, theme.off, OFF_DASH_SHORT)
-                }
-                _ => {}
+            let (Some((one, from)), Some((other, to))) = (self.find(0, number), self.find(1, number)) else { continue };
+            if one == other {
+                pen.level(from.0, to.0, from.1, 3.0, theme.on);
+            } else {
+                let line = [&[from][..], &curve((left, from.1), (right, to.1)), &[to]].concat();
+                pen.dashed(&line, 1.5, theme.off, OFF_DASH_SHORT);
             }
         }
         let marked = marked(report, states);
         for (topic, number) in (0..2).flat_map(|topic| (0..MOST as u32).map(move |number| (topic, number))) {
-            let Some((row, y)) = self.find(topic, number) else { continue };
+            let Some((row, place)) = self.find(topic, number) else { continue };
             let is_marked = marked.iter().any(|places| places[topic] == Some(number));
             let of = Partitions { topic, number, last: number, row };
             let size = (WIDE, (self.pitch - 2.0).max(HIGH[0]));
-            draw_box(pen, &number.to_string(), (self.x[topic], y), size, &of, is_marked, states);
-            self.draw_trace(pen, &of, y);
+            draw_box(pen, &number.to_string(), place, size, &of, is_marked, states);
+            self.draw_trace(pen, &of, place.1);
         }
     }
 
-    /// Who had a partition before, where that was another member.
+    /// Who had a partition before, where that was another member and there is room to say it.
     fn draw_trace(&self, pen: &mut Pen, of: &Partitions, y: f64) {
         let was = pen.look.traced().and_then(|before| *before.consumers.owners[of.topic].get(of.number as usize)?);
-        let Some(was) = was.filter(|was| *was != self.lanes[of.row].row.member) else { return };
+        let Some(was) = was.filter(|was| *was != self.lanes[of.row].row.member && self.pitch >= HIGH[0]) else {
+            return;
+        };
         let text = number::fill(pen.look.labels.was(), &format!("m{was}"));
         let room = Type::LABEL.room(number::columns(&text)) + 4.0;
-        let middle = self.x[of.topic] + (WIDE + room + 8.0) / if of.topic == 0 { 2.0 } else { -2.0 };
+        let middle = self.x[of.topic] + INWARDS[of.topic] * (self.reach() + 4.0 + room / 2.0);
         pen.rect(middle - room / 2.0, y - 6.0, room, 12.0, pen.theme.chrome);
         pen.mid_text((middle, y), Type::LABEL, pen.theme.ink2, &text);
     }
