@@ -74,10 +74,10 @@ impl Hasher {
 /// The first and the last 8 bytes of a text, and those between them; some may be there twice. Up to 16 bytes need no loop.
 #[inline(always)]
 fn words(bytes: &[u8]) -> ([u64; 2], &[[u8; 8]]) {
-    if let (Some(first), Some(last)) = (bytes.first_chunk(), bytes.last_chunk()) {
+    if let (Some(first), Some(last)) = (bytes.first_chunk::<8>(), bytes.last_chunk()) {
         let between = if bytes.len() > 16 { bytes[8..bytes.len() - 1].as_chunks().0 } else { &[] };
         ([u64::from_le_bytes(*first), u64::from_le_bytes(*last)], between)
-    } else if let (Some(first), Some(last)) = (bytes.first_chunk(), bytes.last_chunk()) {
+    } else if let (Some(first), Some(last)) = (bytes.first_chunk::<4>(), bytes.last_chunk()) {
         ([u32::from_le_bytes(*first).into(), u32::from_le_bytes(*last).into()], &[])
     } else {
         ([bytes.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)), 0], &[])

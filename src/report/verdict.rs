@@ -205,7 +205,8 @@ fn columns(scenario: &Scenario, fixes: &mut Vec<Fix>) {
             && !column.as_bytes().contains(&b'`')
         {
             let command = [
-                "CREATE STREAM `",
+                // Else the query begins behind the records that are there.
+                "SET 'auto.offset.reset'='earliest'; CREATE STREAM `",
                 &topic.name,
                 "-by-",
                 column,

@@ -171,7 +171,8 @@ impl Voice<'_> {
             fixes.extend(["a", "b"].into_iter().filter_map(|side| self.fix_for_ascii(side)));
         }
         let advice = match verdict.id {
-            _ if off.count() == 0 || !fixes.is_empty() => None,
+            _ if off.clone().count() == 0 || !fixes.is_empty() => None,
+            _ if off.clone().all(|light| light.id == "consumers") => Some("fix.noAssignor"),
             "key-differs" => Some("fix.sameKey"),
             // Any other format can be followed.
             "bytes-differ" => Some("fix.ownName"),
@@ -208,11 +209,13 @@ impl Voice<'_> {
                 return self.own_tools(topic);
             }
             let client = client.map(|client| names::client(client, &self.words));
+            // Java's serializers need not be told.
+            let order = if matches!(fix.format, Some("integer" | "long")) { ", big-endian" } else { "" };
             let id = if client.is_some() { "fix.client.own" } else { "fix.format.own" };
             let values = [
                 ("client", client.unwrap_or_default().into()),
                 ("topic", self.name(topic).into()),
-                ("format", (&*format).into()),
+                ("format", format!("{format}{order}").into()),
             ];
             self.say(id, &values).plain()
         };
@@ -233,6 +236,8 @@ impl Voice<'_> {
             Some(_) if self.report.settings.assignor == "franz-go-cooperative-sticky" => {
                 "fix.not.assignor.franz-go".to_owned()
             }
+            // KafkaJS does not come with it.
+            Some("copartition") => "fix.not.assignor.ours".to_owned(),
             Some(_) if !line.as_ref().is_some_and(|line| line.contains(',')) => "fix.not.assignor.broker".to_owned(),
             _ => format!("fix.not.{}", fix.id),
         };

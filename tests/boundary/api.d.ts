@@ -1625,6 +1625,10 @@ export interface LoadReport {
      */
     hotter: string | null;
     /**
+     * `a` or `b`, the topic that is drawn where only one is: as the scenario says, or else the hotter one.
+     */
+    of: 'a' | 'b';
+    /**
      * What else the records could be keyed by; empty unless the panel is open, and while many rows are listed in part only.
      */
     choices: ChoiceRow[];
@@ -2608,6 +2612,26 @@ export class Language {
 }
 
 /**
+ * Lines of keys that stay in the module's memory.
+ */
+export class Lines {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Takes the bytes over.
+     */
+    constructor(bytes: Uint8Array | number[]);
+    /**
+     * [`bulk::partitions`], and last the keys that no hash placed.
+     */
+    partitions(id: string, count: number): Uint32Array | undefined;
+    /**
+     * [`bulk::slots`].
+     */
+    slots(): Uint32Array;
+}
+
+/**
  * A file: what it is, and then the whole of it.
  */
 export class Reader {
@@ -2701,6 +2725,10 @@ export class View {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
+    /**
+     * What stands over the picture of the open panel, see [`Voice::caption`].
+     */
+    caption(language: Language, topic: string): string;
     /**
      * Some rows of a table as CSV, its heads before the first; `undefined` past the last. The view has to be a whole one.
      */

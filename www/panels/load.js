@@ -5,7 +5,7 @@ import { el, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 
 /** So many ways have a line; the way of today always has one. */
-const LISTED = 6;
+const LISTED = 5;
 
 /** The switch between the topics. */
 export class LoadBar {
