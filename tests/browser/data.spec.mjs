@@ -115,3 +115,22 @@ test("a page that was written with many keys has them all, and its counts can be
   await expect(sentence(page)).toContainText("of 30,000 keys line up.");
   await expect(page.locator("co-partition")).toContainText("orders");
 });
+
+test("a file with more keys than the open text field holds is not written out for it", async ({ page }) => {
+  await open(page, "", false);
+  await page.getByRole("button", { name: "Paste or open" }).click();
+  await page.evaluate(async () => {
+    const { View } = await import("./pkg/copartition.js");
+    const { rows } = View.prototype;
+    window.written = 0;
+    View.prototype.rows = function () {
+      window.written += 1;
+      return rows.call(this);
+    };
+  });
+  const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('[data-act="file"]').click()]);
+  await dialog.setFiles({ name: "keys.txt", mimeType: "text/plain", buffer: Buffer.from(Array.from({ length: 60_000 }, (_, nth) => `order-${nth}\n`).join("")) });
+  await expect(sentence(page)).toContainText("60,000");
+  await expect(page.locator('textarea[data-field="rows"]')).toBeHidden();
+  expect(await page.evaluate(() => window.written)).toBe(0);
+});

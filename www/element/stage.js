@@ -396,7 +396,7 @@ export class Stage {
   #tell() {
     const { frame, input, person: { changed }, session: { report } } = this;
     if (!frame || !report) return;
-    if (this.hasOtherKeys) frame.keys.refreshText();
+    if (this.hasOtherKeys) frame.keys.refreshText(report);
     this.hasOtherKeys = false;
     const fields = [...changed];
     changed.clear();

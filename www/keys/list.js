@@ -250,8 +250,10 @@ export class KeyList {
     return !this.editor.hidden;
   }
 
-  /** Shows the keys as they are now, as after a preset or a link. */
-  refreshText() {
+  /** Shows the keys as they are now, as after a preset or a link. @param {import('../element/engine.js').Report} report */
+  refreshText({ keys }) {
+    // Of many keys the list hears a frame later, and to write millions out only to find them too many takes seconds.
+    this.#rows = keys.rows.length + keys.more;
     if (!this.editing) return;
     const text = this.#textNow();
     if (text === null) this.#showText(false);
