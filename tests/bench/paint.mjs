@@ -1,43 +1,80 @@
-// From the start of a navigation to the first paint, in a new process of the browser each time: the site beside an empty page.
+// From the start of a navigation to the first paint, in a new process of the browser each time: the site beside an empty page and the first release.
 
 import { serve } from './server.mjs';
 import { median } from './timing.mjs';
 
-const page = (body) => `<!doctype html><html lang="en"><meta charset="utf-8"><title>Bench</title>${body}`;
-/** A page that is empty but for its ground, which is painted, and one with a word, for which a font is needed. */
-const OTHERS = { '/empty': page('<body bgcolor="#eeeeee">'), '/word': page('<p>Word') };
+/** A page that is empty but for its ground, which is painted. */
+const OTHERS = { '/empty': '<!doctype html><html lang="en"><meta charset="utf-8"><title>Bench</title><body bgcolor="#eeeeee">' };
 
 /** As long as the slowest of the pages takes: what asks a page before that holds it up. */
 const SETTLED = 1500;
 
-/** Median milliseconds of each page: to its first paint, and to when it can be changed. */
+/** In a page, before its own scripts. */
+function watch() {
+  addEventListener('cp-ready', () => performance.mark('ready'));
+  window.longest = 0;
+  new PerformanceObserver((tasks) => {
+    window.longest = Math.max(window.longest, ...tasks.getEntries().map(({ duration }) => duration));
+  }).observe({ type: 'longtask' });
+}
+
+/** In a page: milliseconds from a press on Load until its chart is painted. */
+async function pressLoad() {
+  const root = document.querySelector('co-partition').shadowRoot;
+  const pressed = performance.now();
+  root.querySelector('[role="tab"][data-panel="load"]').click();
+  do await new Promise(requestAnimationFrame); while (!root.querySelector('canvas[data-chart="load"]')?.style.height);
+  await new Promise((painted) => setTimeout(painted));
+  return performance.now() - pressed;
+}
+
+/** One load in a new context: of a page without the element, of a site, or of a frame on a phone. */
+async function load(chrome, address, kind) {
+  const context = await chrome.newContext({ viewport: { width: kind === 'phone' ? 390 : 1280, height: 800 } });
+  try {
+    const tab = await context.newPage();
+    await tab.addInitScript(watch);
+    if (kind === 'phone') {
+      const tools = await context.newCDPSession(tab);
+      await tools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+      await tools.send('Network.enable');
+      await tools.send('Network.emulateNetworkConditions', { offline: false, latency: 60, downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8 });
+    }
+    // What a new window has to do is done before.
+    await tab.waitForTimeout(1000);
+    await tab.goto(address);
+    if (kind) await tab.waitForTimeout(SETTLED);
+    const names = ['first-paint', ...(kind ? ['ready'] : [])];
+    await tab.waitForFunction((names) => names.every((name) => performance.getEntriesByName(name).length > 0), names, { polling: 200 });
+    const [longest, paint, live] = await tab.evaluate((names) => [window.longest, ...names.map((name) => performance.getEntriesByName(name)[0].startTime)], names);
+    if (kind === 'site' && await tab.locator('.fallback svg').count() === 0) throw new Error(`${address} has no chart in its first paint`);
+    return { paint, live, longest, press: kind === 'site' ? await tab.evaluate(pressLoad) : undefined };
+  } finally {
+    await context.close();
+  }
+}
+
+/** Median milliseconds of each page: to its first paint, to when it can be changed, of its longest task, and of the first press on Load. */
 export async function firstPaints(chrome, rounds) {
-  const server = await serve(OTHERS);
-  const pages = { empty: 'empty', word: 'word', site: '' };
-  const taken = Object.fromEntries(Object.keys(pages).map((name) => [name, { paint: [], live: [] }]));
+  const [now, released] = [await serve(OTHERS), await serve({}, 'target/bench/released/dist/site')];
+  const pages = {
+    empty: [`${now.origin}/empty`],
+    released: [released.origin, 'site'],
+    site: [now.origin, 'site'],
+    again: [released.origin, 'site'],
+    phone: [`${now.origin}/embed.html`, 'phone'],
+  };
+  const taken = Object.fromEntries(Object.keys(pages).map((name) => [name, []]));
   try {
     for (let round = -1; round < rounds; round++) {
-      for (const [name, path] of Object.entries(pages)) {
-        const context = await chrome.newContext({ viewport: { width: 1280, height: 800 } });
-        const tab = await context.newPage();
-        await tab.addInitScript(() => addEventListener('cp-ready', () => performance.mark('ready')));
-        // What a new tab has to do is done before.
-        await tab.waitForTimeout(300);
-        await tab.goto(`${server.origin}/${path}`);
-        await tab.waitForTimeout(SETTLED);
-        const [paint, live, charts] = await tab.evaluate(() => [
-          ...['first-paint', 'ready'].map((entry) => performance.getEntriesByName(entry)[0]?.startTime),
-          document.querySelectorAll('.fallback svg').length,
-        ]);
-        if (!paint || (name === 'site' && !(live && charts))) throw new Error(`${name} is not what it was to be`);
-        await context.close();
-        if (round < 0) continue;
-        taken[name].paint.push(paint);
-        taken[name].live.push(live);
+      for (const [name, page] of Object.entries(pages)) {
+        const times = await load(chrome, ...page);
+        if (round >= 0) taken[name].push(times);
       }
     }
   } finally {
-    await server.close();
+    await Promise.all([now.close(), released.close()]);
   }
-  return Object.fromEntries(Object.entries(taken).map(([name, { paint, live }]) => [name, { paint: median(paint), live: median(live) }]));
+  const medians = (loads) => Object.fromEntries(Object.keys(loads[0]).map((what) => [what, median(loads.map((times) => times[what]))]));
+  return Object.fromEntries(Object.entries(taken).map(([name, loads]) => [name, medians(loads)]));
 }

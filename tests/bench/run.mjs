@@ -45,7 +45,7 @@ const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [] }, {}, {}];
 try {
   console.log('First paints ...');
-  Object.assign(paints, await page.paints(31));
+  Object.assign(paints, await page.paints(15));
   console.log('Files ...');
   Object.assign(files, await page.files(7));
   console.log('Keys in Chromium ...');
@@ -111,12 +111,14 @@ const givingTable = (rows) =>
   );
 
 const paintsTable = table(
-  ['', 'first paint', 'after that of the empty page', 'can be changed'],
-  Object.entries({ empty: 'an empty page', word: 'a page of one word', site: 'the site: the chart of the default with it' }).map(([name, said]) => [
-    said,
-    ...[paints[name].paint, paints[name].paint - paints.empty.paint].map(number),
-    paints[name].live ? number(paints[name].live) : '',
-  ]),
+  ['', 'first paint', 'can be changed', 'longest task', 'first press on Load'],
+  Object.entries({
+    empty: 'an empty page',
+    site: 'the site: the chart of the default with it',
+    released: 'the site of 0.1.0',
+    again: 'the site of 0.1.0 once more, for the spread',
+    phone: '`embed.html` on a phone: 390 px, a processor four times slower, 9 Mbit/s and 60 ms',
+  }).map(([name, said]) => [said, ...['paint', 'live', 'longest', 'press'].map((what) => (paints[name][what] ? number(paints[name][what]) : ''))]),
 );
 
 const [hundredThousand, million, tenMillion] = changes.rows.slice(2);
@@ -213,7 +215,7 @@ ${table(
 
 ## First paint
 
-Milliseconds from the start of a navigation, in a process of the browser that has shown nothing before, without a cache, from a server on the same machine; 31 loads each.
+Milliseconds from the start of a navigation, in a process of the browser that has shown nothing before, without a cache, from a server on the same machine; 15 loads each.
 
 ${paintsTable}
 

@@ -6,7 +6,6 @@ import { extname } from 'node:path';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { gzipSync } from 'node:zlib';
 
-const SITE = new URL('../../dist/site/', import.meta.url);
 const KINDS = {
   '.html': 'text/html', '.css': 'text/css', '.js': 'text/javascript', '.json': 'application/json', '.svg': 'image/svg+xml', '.wasm': 'application/wasm',
 };
@@ -14,7 +13,7 @@ const KINDS = {
 if (!isMainThread) {
   const kept = new Map();
   const answer = async (path) => {
-    const from = workerData[path] ?? new URL(`.${path === '/' ? '/index.html' : path}`, SITE).href;
+    const from = workerData.others[path] ?? new URL(`.${path === '/' ? '/index.html' : path}`, workerData.site).href;
     const text = from.startsWith('file:') ? await readFile(new URL(from)) : from;
     return { type: KINDS[extname(path)] ?? 'text/html', body: gzipSync(text) };
   };
@@ -35,9 +34,11 @@ if (!isMainThread) {
 /**
  * Serves the site.
  * @param {Record<string, string>} others by their path what stands beside it: a text, or the address of a file
+ * @param {string} [folder] where it is, from the root of the project
  */
-export async function serve(others) {
-  const worker = new Worker(new URL(import.meta.url), { workerData: others });
+export async function serve(others, folder = 'dist/site') {
+  const site = new URL(`../../${folder}/`, import.meta.url).href;
+  const worker = new Worker(new URL(import.meta.url), { workerData: { others, site } });
   const port = await new Promise((resolve, reject) => worker.once('message', resolve).once('error', reject));
   return { origin: `http://127.0.0.1:${port}`, close: () => worker.terminate() };
 }
