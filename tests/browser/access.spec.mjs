@@ -405,8 +405,8 @@ test("each chart is one tab stop, and its keys are as everywhere", { tag: "@full
         await settled(page);
         pictures.add(await canvas.evaluate((canvas) => canvas.toDataURL()));
       }
-      // Counts stand in one row.
-      if (chart !== "by-count") expect(pictures.size, `${chart}: up or down`).toBeGreaterThan(1);
+      // Counts stand in one row, and so do the bars of one topic.
+      if (!["by-count", "load"].includes(chart)) expect(pictures.size, `${chart}: up or down`).toBeGreaterThan(1);
       await expect(canvas, "the focus stays").toBeFocused();
       const before = await sentence(page).textContent();
       await page.keyboard.press("Enter");

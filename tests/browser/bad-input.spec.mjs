@@ -119,7 +119,7 @@ test("thousands of partitions become groups and say so", { tag: "@full" }, async
   await panel(page, "mapping");
   await expect(sentence(page)).toContainText("Past 64 partitions: the matrix.");
   await panel(page, "load");
-  await expect(page.locator(".side .more").filter({ visible: true })).toHaveText("9,000 more");
+  await expect(page.locator('[data-table="load"] + .more')).toHaveText("9,000 more");
 });
 
 test("a link that is damaged, hostile or of another version still gives a picture", async ({ page }) => {

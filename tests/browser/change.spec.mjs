@@ -182,7 +182,7 @@ for (const [chart, link, name, text] of [
   ["mapping", "v1:panel=change&change=9", "change", "12"],
   ["matrix", "v1:panel=alignment", "a", "5"],
   ["by-count", "v1:panel=alignment", "a", "5"],
-  ["load", "v1:panel=load", "b", "6"],
+  ["load", "v1:panel=load&load.of=b", "b", "6"],
   ["consumers", "v1:panel=consumers", "members", "4"],
   ["slots", "v1:panel=redis", "redis.a", "m:<key>"],
 ]) {

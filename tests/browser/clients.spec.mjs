@@ -306,3 +306,11 @@ test("on a phone clients and formats are a touch away", async ({ page }) => {
   const wide = await page.evaluate(() => document.documentElement.scrollWidth);
   expect(wide).toBeLessThanOrEqual(360);
 });
+
+test("under the steps the answers of both topics' clients come first, a line each", async ({ page }) => {
+  await open(page, "v1:b=6&b.client=sarama-hash&pin=BBCA&panel=trace", false);
+  const rows = page.locator('[data-table="answers"] tbody tr');
+  await expect(rows.locator("b")).toHaveText(["Java", "Sarama"]);
+  expect((await rows.locator(".number").allTextContents()).slice(0, 3)).toEqual(["0", "5", "2"]);
+  await expect(rows.nth(2)).toContainText("librdkafka");
+});

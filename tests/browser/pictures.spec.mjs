@@ -46,7 +46,7 @@ function geometry() {
     return { x, y: y + scrollY, w: width, h: height };
   };
   const boxes = {};
-  for (const name of ["answer", "lamp", "sentence", "lights", "fix", "tabrow", "figure", "settings", "topics", "charts", "legend", "keys", "side", "steps", "cells", "groupbar", "commands", "choices"]) {
+  for (const name of ["answer", "lamp", "sentence", "lights", "fix", "tabrow", "figure", "settings", "topics", "charts", "legend", "keys", "side", "steps", "cells", "groupbar", "commands", "ways"]) {
     const element = [...root.querySelectorAll(`.${name}`)].find(visible);
     if (element) boxes[name] = box(element);
   }
@@ -90,7 +90,8 @@ function geometry() {
 /** What of a box does not depend on the fonts of the machine. */
 function fixed(name, box, width) {
   const { x, y, w, h } = box;
-  if (name.startsWith("canvas ")) return { x, w, h };
+  // In the wide layout a picture has the height that the words leave.
+  if (name.startsWith("canvas ")) return width >= 1100 ? { x, w } : { x, w, h };
   if (["sentence", "lights", "charts", "legend"].includes(name)) return null;
   // The wide layout is one screen of rows and columns; others grow with their words.
   if (width >= 1100 && ["answer", "lamp", "fix", "tabrow", "figure", "keys", "side"].includes(name)) return { x, y, w, h };

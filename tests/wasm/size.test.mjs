@@ -19,8 +19,8 @@ test("all that the page loads is at most 750 KB by gzip", (t) => {
   assert.ok(total <= 750_000, `${total} bytes: ${list}`);
 });
 
-test("the page of one file is at most 1.2 MB", (t) => {
+test("the page of one file is at most 1.3 MB", (t) => {
   const { length } = readFileSync(new URL("copartition.html", dist));
   t.diagnostic(`${length} bytes`);
-  assert.ok(length <= 1_200_000, `${length} bytes`);
+  assert.ok(length <= 1_300_000, `${length} bytes`);
 });

@@ -53,7 +53,7 @@ function clientTable(trace, now, isShort) {
     const icon = el('span', { class: 'icon' });
     setSign(icon, tone(group));
     const answer = tone(group) === 'random' ? words.text(`way.${way}`) : words.text(`clients.${tone(group)}`);
-    return el('tr', { 'data-rows': group.map(({ row }) => row).join(' ') },
+    return el('tr', { 'data-rows': isShort ? null : group.map(({ row }) => row).join(' ') },
       el('td', { 'data-col': 'answer' }, icon, el('span', { class: 'hidden' }, answer)),
       ...sides.map((side) => el('td', { class: 'number', 'data-col': side }, place(group[0][side], way, words))),
       el('td', { 'data-col': 'clients' }, ...(isShort ? firstNames : clientNames)(group.map(({ row }) => row), now)));
