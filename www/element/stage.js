@@ -190,11 +190,12 @@ export class Stage {
     const frame = (this.frame ??= this.#build(offers, signal));
     const steps = /** @type {(() => unknown)[]} */ ([
       () => this.#work(),
+      () => void this.session.speech,
       () => {
         this.room.prepare(frame.element, this.host.controls !== 'all');
         this.#paint();
-        frame.updateRest();
       },
+      () => frame.updateRest(),
       () => void frame.element.offsetHeight,
       () => {
         this.#draw();
@@ -412,6 +413,7 @@ export class Stage {
     return this.#guarded(() => {
       const { frame, session } = this;
       if (!frame || !session.report || !session.view || !this.room.isTaken || this.#isEnough) return undefined;
+      for (const card of [frame.cards.a, frame.cards.b]) card.offerAll();
       const { keys, alignment, load, consumers, redis, settings } = session.report;
       const late = (settings.panel === 'consumers' && consumers.strip.length === 0) || (settings.panel === 'load' && load.choices.length === 0);
       if (keys.more || alignment.more || load.more || consumers.more || redis.more || late) {

@@ -37,6 +37,7 @@ export function loadWords(lang) {
 export class Words {
   /** @type {Record<string, Entry>} */
   #entries;
+  /** Made when it is needed: the first use of `Intl` holds a page up for some 30 ms. @type {Intl.NumberFormat | undefined} */
   #numbers;
 
   /** @param {string} lang @param {string} json */
@@ -45,7 +46,6 @@ export class Words {
     /** The file as the engine reads it. */
     this.json = json;
     this.#entries = JSON.parse(json);
-    this.#numbers = new Intl.NumberFormat(lang, { maximumFractionDigits: 3 });
   }
 
   /** @param {string} id */
@@ -85,11 +85,13 @@ export class Words {
 
   /** Several things in a sentence. @param {string[]} names */
   list(names) {
-    return new Intl.ListFormat(this.lang).format(names);
+    return names.length < 2 ? names.join('') : new Intl.ListFormat(this.lang).format(names);
   }
 
   /** A number to a thousandth. @param {number} value */
   number(value) {
+    if (Number.isInteger(value) && value >= 0 && value < 1000) return String(value);
+    this.#numbers ??= new Intl.NumberFormat(this.lang, { maximumFractionDigits: 3 });
     return this.#numbers.format(value);
   }
 

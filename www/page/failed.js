@@ -1,5 +1,5 @@
 // Says that a part of the page did not load, where nothing else can: a script or a style sheet that is missing or was cut off. The first
-// script of its page and no module, so that it hears of all others.
+// script of its page and no module, so that it hears of all others; what the first paint needs is preloaded before it, so as not to wait for it.
 {
   const LINES = {
     en: { why: 'A part of this page did not load: ', again: 'Try again', file: 'From a disk this page needs to be one file. Open instead: ' },

@@ -32,6 +32,8 @@ let spoken = null;
 
 /** The presets, as far as they can be had: the bar does without. */
 const presetsOf = () => choices().then(({ presets }) => presets, () => []);
+// So the engine is compiled while the words are on their way.
+presetsOf();
 
 async function bar() {
   const now = { lang: fromLink('lang'), theme: fromLink('theme') };

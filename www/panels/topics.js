@@ -18,6 +18,10 @@ import { RedisCard } from './redis-card.js';
 /** @typedef {{element: HTMLElement, below?: HTMLElement, update: (now: Now, draft: Drafts, issue: Issues) => void}} PanelCard */
 
 class TopicCard {
+  /** Whether its list has all clients: at first it has the chosen one alone, since hundreds would hold up the first picture. */
+  #hasAll = false;
+  #showClient = () => {};
+
   /**
    * @param {'a' | 'b'} id
    * @param {Choices} choices
@@ -40,6 +44,7 @@ class TopicCard {
       press.preventDefault();
       search(id);
     }, { signal });
+    this.client.element.addEventListener('focus', () => this.offerAll(), { signal });
     this.format = new Select(`${id}.format`, edit, signal);
     this.schema = new SmallNumber(`${id}.schema`, edit, signal);
     this.pattern = new TextField(`${id}.pattern`, edit, signal);
@@ -68,6 +73,12 @@ class TopicCard {
       this.keyed.salted,
       el('label', { class: 'row nullshare' }, this.nullLabel, this.nullShare.element, '%'),
       el('p', { class: 'row' }, this.bytesLabel, this.bytes));
+  }
+
+  /** Fills the list of clients. */
+  offerAll() {
+    this.#hasAll = true;
+    this.#showClient();
   }
 
   /**
@@ -99,12 +110,16 @@ class TopicCard {
     const { client, format, schema, pattern, shards, nullShare } = report.settings[id];
     const of = { topic: name };
     this.keyed.update(report, words, draft, issue);
-    // Whole words where there is little room: what the list to search has to say of each is left out here.
-    this.client.offer(words.lang, () => offers.clients.map(({ title, options }) => ({
-      title,
-      options: options.map(({ id, text }) => ({ id, text: offers.clientNames.get(id)?.title ?? text })),
-    })));
-    this.client.update({ value: client, label: words.text('topic.clientOf', of), issue: issue(`${id}.client`) });
+    this.#showClient = () => {
+      const isListed = (/** @type {{id: string}} */ option) => this.#hasAll || client.startsWith(option.id);
+      // Whole words where there is little room: what the list to search has to say of each is left out here.
+      this.client.offer(this.#hasAll ? words.lang : `${words.lang} ${client}`, () => offers.clients.filter(({ options }) => options.some(isListed)).map(({ title, options }) => ({
+        title,
+        options: options.filter(isListed).map(({ id, text }) => ({ id, text: offers.clientNames.get(id)?.title ?? text })),
+      })));
+      this.client.update({ value: client, label: words.text('topic.clientOf', of), issue: issue(`${id}.client`) });
+    };
+    this.#showClient();
     this.format.offer(words.lang, () => [{ title: '', options: this.choices.formats.map((id) => ({ id, text: words.text(id === 'text' ? 'format.text.short' : `format.${id}`) })) }]);
     this.format.update({ value: format, label: words.text('topic.formatOf', of), issue: issue(`${id}.format`) });
     setText(this.schemaLabel, words.text('topic.schema'));

@@ -112,7 +112,7 @@ impl Load {
     /// Keys and weights master by master.
     fn masters(&self, count: usize, owners: &Owners) -> Vec<Sum> {
         let mut masters = vec![Sum::default(); count];
-        for (slot, sum) in (0..).map_while(Slot::new).zip(&self.slots) {
+        for (slot, sum) in (0..).map_while(Slot::new).zip(&self.slots).filter(|(_, sum)| sum.keys > 0) {
             if let Some(master) = owners.of(slot).and_then(|master| masters.get_mut(usize::from(master))) {
                 master.keys += sum.keys;
                 master.weight = master.weight.saturating_add(sum.weight);
