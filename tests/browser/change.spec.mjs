@@ -132,8 +132,12 @@ test("R resets and ? tells what keys there are, but not where something is typed
   await open(page, "v1:b=6&panel=load");
   const canvas = page.locator('canvas[data-chart="load"]');
   const help = page.locator(".issue", { hasText: "R: Reset" });
+  await settled(page);
+  await canvas.focus();
+  const place = await canvas.boundingBox();
   await canvas.press("?");
   await expect(help).toBeVisible();
+  expect(await canvas.boundingBox()).toEqual(place);
   await canvas.press("?");
   await expect(help).toBeHidden();
   for (const key of ["r", "?"]) await field(page, "b.name").press(key);
@@ -290,4 +294,16 @@ test("the order that breaks is shown with a key that moves, and not where none d
   await expect(order.locator(".spot > b")).toHaveText([String(row.a), String(row.b)]);
   await go(page, "v1:panel=change&change=12&rows=TLKM");
   await expect(order).toHaveCount(0);
+});
+
+test("a figure asks the question of its preset, until the reader makes it another scenario", async ({ page }) => {
+  await article(page, { figure: '<co-partition preset="hot-region"></co-partition>' });
+  const question = page.locator(".question");
+  await expect(question).toBeVisible();
+  await expect(question).toContainText("would more partitions help?");
+  const room = () => question.evaluate(({ offsetHeight }) => offsetHeight);
+  const before = await room();
+  await field(page, "a").fill("4");
+  await expect(question).toBeHidden();
+  expect(await room()).toBe(before);
 });

@@ -3,7 +3,7 @@
 import { weighed } from '../keys/weights.js';
 import { bytesOf } from './engine.js';
 import { EMPTY, FIELDS } from './input.js';
-import { DRAW, PAINT, WORK } from './loop.js';
+import { DRAW, WORK } from './loop.js';
 import { loadWords, speaks } from './words.js';
 
 /** @typedef {import('./engine.js').Pick} Pick */
@@ -182,14 +182,6 @@ export class Person {
     if (next === pinned || !report) return;
     const key = keyOf(next) === null ? null : shownIn(report).keys.rows.find((row) => row.id === keyOf(next))?.key ?? null;
     room.tell('cp-pin', { pick: next, key, text: next === null ? '' : session.describe(next) });
-  }
-
-  /** Asks which keys of the keyboard can be used here, or no longer. */
-  help() {
-    const [keys, reset] = ['chartLabel.keys', 'keys.reset'].map((id) => this.#stage.session.words?.text(id));
-    const help = `${keys} R: ${reset}.`;
-    this.#stage.notice = this.#stage.notice === help ? '' : help;
-    this.#stage.loop.ask(PAINT);
   }
 }
 

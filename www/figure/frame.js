@@ -22,7 +22,7 @@ import { Tried } from './tried.js';
 /** @typedef {import('../element/engine.js').Pick} Pick */
 /** @typedef {import('../element/engine.js').Report} Report */
 /** @typedef {import('../element/words.js').Words} Words */
-/** @typedef {import('./chart-view.js').Stage & import('../keys/list.js').KeyStage & import('../share/share.js').ShareStage & {edit: import('../ui/controls.js').Edit, help: () => void, drawTried: import('./chart-view.js').Stage['draw'], otherFix: () => void, putBy: (side: 'a' | 'b', client: string) => number | null, saw: (side: 'a' | 'b', id: number, text: string) => void}} Actions */
+/** @typedef {import('./chart-view.js').Stage & import('../keys/list.js').KeyStage & import('../share/share.js').ShareStage & {edit: import('../ui/controls.js').Edit, drawTried: import('./chart-view.js').Stage['draw'], otherFix: () => void, putBy: (side: 'a' | 'b', client: string) => number | null, saw: (side: 'a' | 'b', id: number, text: string) => void}} Actions */
 /**
  * @typedef {object} Now What is to be shown.
  * @property {Report} report
@@ -37,6 +37,7 @@ import { Tried } from './tried.js';
  * @property {string} notice a sentence of the element's own
  * @property {string | null} before what was said of what is kept to compare with
  * @property {string} controls how much can be set: `all`, `basic`, `none`
+ * @property {string} preset the one that the page around names, if any
  * @property {boolean} still whether it is a picture only
  * @property {boolean} touched whether a person changed what was given
  * @property {string | null} full the address of the full page, with this scenario
@@ -55,6 +56,8 @@ export class Frame {
   #speak;
   /** the panel whose tab was brought into sight */
   #brought = '';
+  /** the preset whose question stands above the answer */
+  #asked = '';
   /** @type {Map<string, {view: ChartView, title: HTMLElement}>} */
   #charts = new Map();
   /** @type {Map<string, TableView>} */
@@ -123,7 +126,8 @@ export class Frame {
       edit('members', cell.getAttribute('data-col') ?? '');
       edit('assignor', cell.closest('tr')?.getAttribute('data-assignor') ?? '');
     }, { signal });
-    this.figures = el('div', { class: 'charts', part: 'charts' }, this.drawn, this.tried.now, this.tried.element, this.below);
+    this.help = el('p', { class: 'issue help', hidden: true });
+    this.figures = el('div', { class: 'charts', part: 'charts' }, this.drawn, this.tried.now, this.tried.element, this.below, this.help);
     this.share = new Share({ ...actions, shown: () => this.#shown(), say: (text) => this.say(text) }, signal);
     this.legend.element.append(this.share.button);
     this.answer = new AnswerView(this.says.element, this.notice);
@@ -150,7 +154,7 @@ export class Frame {
       setAttribute(element, 'part', part);
     // The page around may have keys of its own, and cannot see into what somebody types here.
     this.element.addEventListener('keydown', (event) => {
-      const act = { r: actions.reset, '?': actions.help }[event.key.toLowerCase()];
+      const act = { r: actions.reset, '?': () => this.#help() }[event.key.toLowerCase()];
       if (act && !isOurs(event) && !isShortcut(event) && this.#now?.controls !== 'none') {
         event.preventDefault();
         act();
@@ -176,6 +180,15 @@ export class Frame {
     const panel = panels[to[event.key] % panels.length];
     edit('panel', panel);
     this.tabOf.get(panel)?.focus();
+  }
+
+  /** Tells which keys of the keyboard can be used, or no longer: over the picture, so that nothing moves. */
+  #help() {
+    const [keys, reset] = ['chartLabel.keys', 'keys.reset'].map((id) => this.#now?.words.text(id));
+    const text = `${keys} R: ${reset}.`;
+    setText(this.help, text);
+    this.help.hidden = !this.help.hidden;
+    if (!this.help.hidden) this.say(text);
   }
 
   /** Back up to what is new, without motion; the focus stays. An article, of which this is only a part, keeps its place. */
@@ -290,15 +303,20 @@ export class Frame {
     if (controls === 'none') this.legend.measure.element.hidden = true;
     if (now.still) this.legend.hint.hidden = true;
     this.keys.presets.recognise(report.link);
-    const asked = this.keys.presets.current && `question.${this.keys.presets.current.id}`;
+    const preset = this.keys.presets.current?.id ?? '';
+    // A figure asks where its article names the preset. After a change the question keeps its room, so that nothing moves under the hand.
+    if (whole || !now.touched) this.#asked = whole || preset === now.preset ? preset : '';
+    const asked = `question.${this.#asked}`;
+    setAttribute(this.says.question, 'data-past', preset !== this.#asked);
     this.says.update(said.sentence, report, words, {
-      question: whole && asked && words.has(asked) ? words.text(asked) : '',
+      question: words.has(asked) ? words.text(asked) : '',
       held: now.held === null ? '' : now.describe(now.held),
       before: now.before,
       handles: controls !== 'none',
       whole,
     });
     this.#showNotice(now, cards);
+    this.help.hidden = true;
     patch(this.drawn, figure ? [figure(now)] : []);
     this.#nameCharts(now);
     // How low a picture of rows may become, see style.css.
