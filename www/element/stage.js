@@ -357,7 +357,7 @@ export class Stage {
       before: before.view?.sentence(language, panel === 'change' ? 'mapping' : panel) ?? null,
       notice: [linkIssue === null ? '' : words.text(`link.${linkIssue}`), this.lacksWords ? words.text('state.noLanguage') : '', this.notice].filter(Boolean).join(' '),
       controls,
-      preset: this.host.preset,
+      named: this.host.preset,
       still: this.host.static,
       touched: this.person.untouched !== null,
       full: full === null ? null : `${full.split('#')[0]}#${report.link}`,

@@ -37,7 +37,7 @@ import { Tried } from './tried.js';
  * @property {string} notice a sentence of the element's own
  * @property {string | null} before what was said of what is kept to compare with
  * @property {string} controls how much can be set: `all`, `basic`, `none`
- * @property {string} preset the one that the page around names, if any
+ * @property {string} named the preset that the page around names, if any
  * @property {boolean} still whether it is a picture only
  * @property {boolean} touched whether a person changed what was given
  * @property {string | null} full the address of the full page, with this scenario
@@ -305,7 +305,7 @@ export class Frame {
     this.keys.presets.recognise(report.link);
     const preset = this.keys.presets.current?.id ?? '';
     // A figure asks where its article names the preset. After a change the question keeps its room, so that nothing moves under the hand.
-    if (whole || !now.touched) this.#asked = whole || preset === now.preset ? preset : '';
+    if (whole || !now.touched) this.#asked = whole || preset === now.named ? preset : '';
     const asked = `question.${this.#asked}`;
     setAttribute(this.says.question, 'data-past', preset !== this.#asked);
     this.says.update(said.sentence, report, words, {
