@@ -27,12 +27,16 @@ fn read(file: impl AsRef<Path>) -> String {
     fs::read_to_string(root().join(file)).unwrap()
 }
 
-fn file(lang: Lang) -> String {
-    read(format!("src/say/{}.json", lang.id()))
+/// The text of every message file of a language.
+fn files(lang: Lang) -> Vec<String> {
+    let name = format!("{}.json", lang.id());
+    let features = fs::read_dir(root().join("src/say/messages")).unwrap().map(|entry| entry.unwrap().path());
+    let features = features.filter(|path| path.to_string_lossy().ends_with(&name));
+    features.chain([root().join("src/say").join(&name)]).map(read).collect()
 }
 
 fn words(lang: Lang) -> Map<String, Value> {
-    serde_json::from_str(&file(lang)).unwrap()
+    files(lang).iter().flat_map(|text| serde_json::from_str::<Map<_, _>>(text).unwrap()).collect()
 }
 
 /// Every script of the page, in whatever folder; the generated ones are not ours.
@@ -74,7 +78,7 @@ fn placeholders(text: &str) -> BTreeSet<&str> {
 #[test]
 fn no_words_stand_twice() {
     for lang in [Lang::En, Lang::Id] {
-        let text = file(lang);
+        let text = files(lang).concat();
         // A second entry of one name silently takes the place of the first.
         let lines = text.lines().filter(|line| line.starts_with("  \"")).count();
         assert_eq!(lines, words(lang).len(), "{}", lang.id());

@@ -13,7 +13,7 @@ import { Language, Session } from "../engine.mjs";
 
 const read = (name) => readFileSync(new URL(`../../${name}`, import.meta.url), "utf8");
 const languages = ["en", "id"].map((lang) => {
-  const words = new Words(lang, read(`src/say/${lang}.json`));
+  const words = new Words(lang, read(`www/pkg/${lang}.json`));
   return { lang, words, language: new Language(lang, words.json), courses: coursesOf(JSON.parse(read("www/lesson/lessons.json")), JSON.parse(read(`www/lesson/${lang}.json`))) };
 });
 const [english] = languages;

@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 import { Words } from "../../www/element/words.js";
 
-const [en, id] = ["en", "id"].map((lang) => new Words(lang, readFileSync(new URL(`../../src/say/${lang}.json`, import.meta.url), "utf8")));
+const [en, id] = ["en", "id"].map((lang) => new Words(lang, readFileSync(new URL(`../../www/pkg/${lang}.json`, import.meta.url), "utf8")));
 
 test("a share that is not quite nothing or everything never reads as if it were", () => {
   for (const [share, english, indonesian] of [
