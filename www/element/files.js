@@ -51,11 +51,21 @@ export const outOf = (file, coming) => coming.catch((error) => { throw Object.as
 /** An address of a file, for a link to it. @param {File} file */
 export const href = async (file) => (inside(file) ? URL.createObjectURL(await (await load(file)).blob()) : ADDRESSES[file]().href);
 
+/**
+ * The text of a style sheet with its imports inlined, because a constructed sheet ignores `@import`. A bundled sheet has none.
+ * @param {Response} response @returns {Promise<string>}
+ */
+async function withImports(response) {
+  if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
+  const parts = (await response.text()).split(/^@import '(.+)';$/m);
+  return (await Promise.all(parts.map((part, at) => (at % 2 ? fetch(new URL(part, response.url)).then(withImports) : part)))).join('');
+}
+
 /** A style sheet, loaded once; rejects where it cannot be had. @param {'style.css' | 'lesson/lesson.css'} file */
 export function sheetOf(file) {
   let sheet = sheets.get(file);
   if (!sheet) {
-    sheet = outOf(file, load(file).then(async (answer) => new CSSStyleSheet().replace(await answer.text())));
+    sheet = outOf(file, load(file).then(async (answer) => new CSSStyleSheet().replace(await withImports(answer))));
     sheet.catch(() => sheets.delete(file));
     sheets.set(file, sheet);
   }

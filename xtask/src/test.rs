@@ -43,7 +43,7 @@ const STEPS: [Step; 19] = [
     step("redis", Scope::Full, |_| redis()),
     step("engines", Scope::Full, |_| engines()),
     step("npm", Scope::Quick, |_| tools::packages()),
-    step("lint", Scope::Quick, |_| project::run(tools::from_npm("oxlint/bin/oxlint")?.arg("--deny-warnings"))),
+    step("lint", Scope::Quick, |_| lint()),
     step("build", Scope::Quick, |_| build::site()),
     step("replay", Scope::Quick, |_| build::replay()),
     step("types", Scope::Quick, |_| types()),
@@ -118,6 +118,12 @@ fn native_tests() -> Command {
     cargo(
         "test --locked --package copartition --package copartition-cli --features copartition/svg,copartition/data,copartition/say",
     )
+}
+
+/// Lints all JavaScript and checks the formatting of JavaScript and CSS.
+fn lint() -> Result {
+    project::run(tools::from_npm("oxlint/bin/oxlint")?.arg("--deny-warnings"))?;
+    project::run(tools::from_npm("prettier/bin/prettier.cjs")?.args(["--check", "{www,tests,xtask}/**/*.{js,mjs,css}"]))
 }
 
 fn docs() -> Result {
