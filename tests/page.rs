@@ -179,14 +179,14 @@ fn numbers_are_written_as_each_language_writes_them() {
     let [en, id] = [Lang::En, Lang::Id].map(Words::of);
     // What is not quite nothing or everything never reads as if it were.
     for (share, english, indonesian) in [
-        (Some(0.0), "0 %", "0%"),
-        (Some(1.0), "100 %", "100%"),
-        (Some(0.25), "25 %", "25%"),
-        (Some(1.0 / 6.0), "16.7 %", "16,7%"),
-        (Some(0.000_4), "< 0.1 %", "< 0,1%"),
-        (Some(0.000_6), "0.1 %", "0,1%"),
-        (Some(0.999_4), "99.9 %", "99,9%"),
-        (Some(0.999_6), "> 99.9 %", "> 99,9%"),
+        (Some(0.0), "0%", "0%"),
+        (Some(1.0), "100%", "100%"),
+        (Some(0.25), "25%", "25%"),
+        (Some(1.0 / 6.0), "16.7%", "16,7%"),
+        (Some(0.000_4), "< 0.1%", "< 0,1%"),
+        (Some(0.000_6), "0.1%", "0,1%"),
+        (Some(0.999_4), "99.9%", "99,9%"),
+        (Some(0.999_6), "> 99.9%", "> 99,9%"),
         (None, "–", "–"),
     ] {
         assert_eq!([en.share(share), id.share(share)], [english, indonesian]);

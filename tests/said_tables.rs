@@ -103,7 +103,7 @@ fn what_is_more_than_text_is_a_piece_of_its_own() {
         said(link, |voice| voice.table(table).unwrap().rows[row].cells[cell].pieces().to_vec())
     };
     let none = pieces("v1:b.client=kcat/librdkafka-random", "mapping", [0, 2]);
-    let title = "random: one drawn for each record or batch";
+    let title = "Random: a new partition for each record or batch";
     assert_eq!(none, [Piece::Way { way: "random", text: "random".into(), title: title.into() }]);
 
     let command = pieces("v1:panel=redis", "redis-command", [0, 1]);

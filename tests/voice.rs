@@ -76,10 +76,13 @@ fn a_picture_says_what_it_is_of() {
         "market:{<key>}, notif:{<key>}, alert:{<key>}"
     );
     let label = |link: &str| Voice::new(&read(link), &words).chart_label("mapping");
-    assert_eq!(label("v1:"), "Chart: partitions of market-updates left, of notifications right, keys between.");
+    assert_eq!(
+        label("v1:"),
+        "Chart: each key connects its partition in market-updates (left) to its partition in notifications (right)."
+    );
     assert_eq!(
         label("v1:panel=change"),
-        "Chart: partitions of market-updates now left, after the change right, keys between."
+        "Chart: each key connects its current partition in market-updates (left) to its new partition (right)."
     );
 }
 
@@ -90,8 +93,5 @@ fn subtasks_with_a_key_group_more_are_the_cause_and_not_chance() {
     let report = report(&scenario, issues);
     let sentence = Voice::new(&report, &Words::of(Lang::En)).sentence();
     let text = sentence.rest.plain();
-    assert!(
-        text.contains("256 key groups do not divide by 170, so 86 subtasks have one more than the others."),
-        "{text}"
-    );
+    assert!(text.contains("256 key groups are not divisible by 170, so 86 subtasks get an extra group."), "{text}");
 }

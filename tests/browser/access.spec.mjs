@@ -37,7 +37,7 @@ test("a head sorts up, then down, then not at all, by keyboard", async ({ page }
   expect(await column(page, "mapping", "key")).toEqual([...first].sort());
   await expect(page.locator("[aria-sort]"), "one column only").toHaveCount(1);
   await sort(page, "mapping", "key", "Sorted by key, descending.");
-  await sort(page, "mapping", "key", "In the first order again.");
+  await sort(page, "mapping", "key", "Original order restored.");
   expect(await column(page, "mapping", "key")).toEqual(first);
   await expect(page.locator("[aria-sort]")).toHaveCount(0);
   // By mouse the whole head is pressed, with the letter of a topic too.
@@ -119,7 +119,7 @@ test("a row means the same key after sorting", async ({ page }) => {
   await row.hover();
   await expect(item).toHaveAttribute("data-marked", "true");
   await row.click();
-  await expect(sentence(page)).toContainText("TLKM is on partition 5");
+  await expect(sentence(page)).toContainText("TLKM goes to partition 5");
   await expect(row).toHaveAttribute("data-pinned", "true");
   await page.mouse.move(5, 5);
   // The mark goes with its row, and stands on no other.
@@ -133,7 +133,7 @@ test("a row means the same key after sorting", async ({ page }) => {
   await expect(rows(page, "mapping").nth(1)).toBeFocused();
   await expect(page.locator(".keylist li", { hasText: "BBRI" })).toHaveAttribute("data-marked", "true");
   await page.keyboard.press("Enter");
-  await expect(sentence(page)).toContainText("BBRI is on partition 0");
+  await expect(sentence(page)).toContainText("BBRI goes to partition 0");
 });
 
 test("what cannot be sorted has no buttons", { tag: "@full" }, async ({ page }) => {

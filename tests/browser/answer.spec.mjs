@@ -6,11 +6,11 @@ const lead = (page) => sentence(page).getByRole("heading");
 
 test("a fix is tried where it stands, undone, and what is left to look at takes its place", async ({ page }) => {
   await open(page, "", false);
-  await expect(lead(page)).toHaveText("Only 1 of 10 keys lines up.");
+  await expect(lead(page)).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
   const fix = page.locator(".fix");
   await expect(fix).toContainText("Raise market-updates to 8 partitions");
   await fix.getByRole("button", { name: "Try it" }).click();
-  await expect(lead(page)).toHaveText("All 10 keys line up.");
+  await expect(lead(page)).toHaveText("All 10 keys have the same partition in both topics.");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
   // The button is gone, and the focus with it is not.
   expect(await page.evaluate(() => document.activeElement.shadowRoot.activeElement?.textContent)).toBe("Look next");
@@ -18,13 +18,13 @@ test("a fix is tried where it stands, undone, and what is left to look at takes 
   await expect(lead(page)).toContainText("Uneven load");
   await page.locator("#undo").click();
   await page.locator("#undo").click();
-  await expect(lead(page)).toHaveText("Only 1 of 10 keys lines up.");
+  await expect(lead(page)).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
 });
 
 test("what the fix comes to stands beside what is so now, and goes when it was taken", async ({ page }) => {
   await open(page, "v1:b=6&members=4&assignor=roundrobin&panel=consumers", false);
   const tried = page.locator(".tried");
-  await expect(tried).toContainText("With the fix All 10 keys have one consumer for both topics.");
+  await expect(tried).toContainText("With the fix All 10 keys have the same consumer in both topics.");
   await expect(tried.locator("canvas")).toBeVisible();
   expect(await page.evaluate(() => document.querySelector("co-partition").report.consumers.keysTogether)).toBe(0);
   await page.getByRole("button", { name: "Try it" }).click();
@@ -38,11 +38,11 @@ test("a client is found by its language, by keys alone", async ({ page }) => {
   const select = page.locator('select[data-field="b.client"]');
   await select.focus();
   await page.keyboard.press("Enter");
-  const picker = page.getByRole("dialog", { name: "Who writes notifications?" });
+  const picker = page.getByRole("dialog", { name: "Which client writes to notifications?" });
   await expect(picker.getByRole("searchbox")).toBeFocused();
   await axe(page, "co-partition");
   await page.keyboard.type("cobol");
-  await expect(picker).toContainText("Nothing of that name.");
+  await expect(picker).toContainText("No match.");
   await picker.getByRole("searchbox").fill("golang");
   await page.keyboard.press("ArrowDown");
   await expect(picker).toContainText("Sarama puts BBCA on partition 1.");
@@ -50,7 +50,7 @@ test("a client is found by its language, by keys alone", async ({ page }) => {
   await expect(picker).toBeHidden();
   await expect(select).toBeFocused();
   await expect(select).toHaveValue("sarama-hash");
-  await expect(lead(page)).toHaveText("Only 2 of 10 keys line up.");
+  await expect(lead(page)).toHaveText("Only 2 of 10 keys have the same partition in both topics.");
 });
 
 test("a command that was typed is mended with what its own keys share", async ({ page }) => {

@@ -70,7 +70,7 @@ test("far from the screen nothing is loaded, then nothing is worked out, and bot
   await settled(page);
   expect(await page.evaluate(() => window.work)).toEqual({ evaluate: 0, draw: 0 });
   await element.scrollIntoViewIfNeeded();
-  await expect(element.locator(".sentence")).toContainText("All 10 keys line up");
+  await expect(element.locator(".sentence")).toContainText("All 10 keys have the same partition");
   expect(await page.evaluate(() => window.work.draw)).toBeGreaterThan(0);
 });
 
@@ -79,7 +79,7 @@ test("a static picture keeps no engine, changes by no hand, and is drawn again a
   await article(page, { figure: '<co-partition static preset="aligned"></co-partition>' });
   const element = page.locator("co-partition");
   await drawn(element);
-  await expect(element.locator(".sentence")).toContainText("All 10 keys line up");
+  await expect(element.locator(".sentence")).toContainText("All 10 keys have the same partition");
   await settled(page);
   await watchWork(page);
   await page.evaluate(() => { window.heard = []; for (const name of ["cp-pin", "cp-change"]) addEventListener(name, () => window.heard.push(name)); });
@@ -180,7 +180,7 @@ test("an engine that cannot be had is told, and said in place of the figure", { 
   await article(page, { figure: '<co-partition></co-partition><co-partition id="full"><p>One of ten keys lines up.</p></co-partition>' });
   await expect(page.locator("co-partition .failed").first()).toContainText("the figure cannot be shown");
   await page.locator("#full").scrollIntoViewIfNeeded();
-  await expect(page.locator("#full .failed")).toContainText("below stands an example");
+  await expect(page.locator("#full .failed")).toContainText("The example below is read-only");
   await expect(page.locator("#full > p")).toBeVisible();
   expect((await page.evaluate(() => window.heard)).every((error) => error.includes("WebAssembly"))).toBe(true);
   expect((await page.evaluate(() => window.heard)).length).toBe(2);

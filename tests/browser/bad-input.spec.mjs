@@ -15,12 +15,12 @@ test("what cannot be is named beside its field, keeps the nearest, and stays as 
   await open(page, "v1:a=7");
   const count = field(page, "a");
   for (const [typed, said, partitions] of [
-    ["0", "1 is the least: kept at 1.", 1],
-    ["-1", "1 is the least: kept at 1.", 1],
-    ["1.5", "Only whole numbers: kept at 1.", 1],
-    ["10001", "10,000 is the most: kept at 10,000.", 10000],
-    ["abc", "“abc” is not a number: kept at 10,000.", 10000],
-    ["", "Nothing typed: kept at 10,000.", 10000],
+    ["0", "0 is below the minimum. Using 1.", 1],
+    ["-1", "-1 is below the minimum. Using 1.", 1],
+    ["1.5", "“1.5” is not a whole number. Using 1.", 1],
+    ["10001", "10,001 is above the maximum. Using 10,000.", 10000],
+    ["abc", "“abc” is not a number. Still using 10,000.", 10000],
+    ["", "Enter a number. Still using 10,000.", 10000],
   ]) {
     await count.fill(typed);
     await expect(await issueOf(page, "a")).toHaveText(said);
@@ -35,13 +35,13 @@ test("what cannot be is named beside its field, keeps the nearest, and stays as 
   await expect(await issueOf(page, "a")).toBeHidden();
 
   await field(page, "a.name").fill("market updates");
-  await expect(await issueOf(page, "a.name")).toContainText("Kafka takes 1 to 249 letters, digits");
+  await expect(await issueOf(page, "a.name")).toContainText("Use 1 to 249 letters, digits");
   await expect(page.locator(".fix code")).toContainText("--topic market-updates ");
   await panel(page, "redis");
   await field(page, "redis.a").fill("market:");
-  await expect(await issueOf(page, "redis.a")).toContainText("<key> is missing");
+  await expect(await issueOf(page, "redis.a")).toContainText("must contain <key>");
   await field(page, "masters").fill("2");
-  await expect(await issueOf(page, "masters")).toContainText("no cluster with fewer than 3 masters");
+  await expect(await issueOf(page, "masters")).toContainText("needs at least 3 masters");
   expect(await column(page, "masters", "slots")).toEqual(["0–8191", "8192–16383"]);
 });
 
@@ -54,9 +54,9 @@ test("what is typed while the tables are completed is shown", { tag: "@full" }, 
   await open(page, "v1:a=1000&b=1000");
   const count = field(page, "a");
   await count.fill("10001");
-  await expect(await issueOf(page, "a")).toHaveText("10,000 is the most: kept at 10,000.");
+  await expect(await issueOf(page, "a")).toContainText("is above the maximum. Using 10,000.");
   await count.fill("abc");
-  await expect(await issueOf(page, "a")).toHaveText("“abc” is not a number: kept at 10,000.");
+  await expect(await issueOf(page, "a")).toHaveText("“abc” is not a number. Still using 10,000.");
 });
 
 test("odd keys and wrong weights are shown, routed, told apart and said", async ({ page }) => {
@@ -70,7 +70,7 @@ test("odd keys and wrong weights are shown, routed, told apart and said", async 
   const rows = await table(page, "mapping");
   expect(rows[0].weight).toBe("3.5");
   expect(rows.at(-1)).toEqual({ key: "no key", a: "random", b: "random", "lines-up": "random", weight: "3" });
-  await expect(sentence(page)).toContainText("Records without a key (weight 3) go to a random partition.");
+  await expect(sentence(page)).toContainText("Records with a null key (weight 3) go to a random partition.");
   expect(await page.locator(".frame img").count()).toBe(0);
 
   // Half a surrogate pair is what the Java client makes of it.
@@ -80,7 +80,7 @@ test("odd keys and wrong weights are shown, routed, told apart and said", async 
     box.value = "a\ud800b,1\n";
     box.dispatchEvent(new Event("input", { bubbles: true }));
   });
-  await expect(page.locator(".keys > .issue")).toContainText("Line 1: half a character; the Java client writes ? for it.");
+  await expect(page.locator(".keys > .issue")).toContainText("Line 1 has an unpaired surrogate, which the Java client encodes as “?”.");
   const [lone] = await table(page, "mapping");
   expect([lone.a, lone.b]).toEqual([plain.a, plain.b]);
   expect(lone.key).toBe("a\\xed\\xa0\\x80b");
@@ -91,7 +91,7 @@ test("odd keys and wrong weights are shown, routed, told apart and said", async 
   const weights = Object.fromEntries((await table(page, "mapping")).map((row) => [row.key, row.weight]));
   expect(weights).toEqual({ c: "1,000,000,000", e: "5", b: "1", "f,abc": "1", "h,1": "2", '"g': "1", d: "0.123", a: "0" });
   const said = page.locator(".keys > .issue");
-  for (const part of ["Line 1: a weight below 0", "Line 2: “NaN” is not a weight", "Line 3: a weight over", "Line 4: rounded", "Line 6: no number after the comma", "Line 7: the quotes do not close", "Line 8: more than one comma"])
+  for (const part of ["Line 1 has a negative weight", "Line 2: “NaN” is not a valid weight", "Line 3 exceeds the maximum weight", "Line 4: weight rounded", "Line 6: no number after the comma", "Line 7 has an unclosed quote", "Line 8 has several commas"])
     await expect(said).toContainText(part);
   await expect(page.locator('textarea[data-field="rows"]')).toHaveValue(text);
 });
@@ -100,24 +100,24 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   test.slow();
   await open(page, "v1:b=12");
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
-  await expect(sentence(page)).toContainText("of 100,000 keys line up", { timeout: 15_000 });
+  await expect(sentence(page)).toContainText("of 100,000 keys have the same partition", { timeout: 15_000 });
   await expect(page.locator(".side .more").filter({ visible: true }).first()).toHaveText("99,000 more");
-  await expect(page.locator(".answer > .issue")).toContainText("The keys are too long for a link");
+  await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:b=12&data=100000");
   await panel(page, "load");
   const keys = (await table(page, "load")).filter((row) => row.topic === "market-updates").map((row) => Number(row.keys.replace(/,/g, "")));
   expect(keys.reduce((sum, count) => sum + count)).toBe(100_000);
-  await expect(page.locator(".keys > .issue")).toContainText("Too many lines to show as text.");
+  await expect(page.locator(".keys > .issue")).toContainText("Too many lines to edit as text.");
   // Without what the tab keeps of them, as when somebody else opens the link.
   await open(page, "v1:b=12&data=100000");
-  await expect(page.locator(".keys > .issue")).toContainText("The link's 100,000 keys were too many to be in it.");
+  await expect(page.locator(".keys > .issue")).toContainText("The original 100,000 keys did not fit in the link.");
 });
 
 test("thousands of partitions become groups and say so", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:a=10000&b=500&panel=alignment");
   expect((await column(page, "alignment", "a")).every((cell) => /^\d+–\d+$/.test(cell))).toBe(true);
   await panel(page, "mapping");
-  await expect(sentence(page)).toContainText("Past 64 partitions: the matrix.");
+  await expect(sentence(page)).toContainText("Above 64 partitions, the chart is a matrix.");
   await panel(page, "load");
   await expect(page.locator('[data-table="load"] + .more')).toHaveText("9,000 more");
 });
@@ -125,11 +125,11 @@ test("thousands of partitions become groups and say so", { tag: "@full" }, async
 test("a link that is damaged, hostile or of another version still gives a picture", async ({ page }) => {
   await open(page);
   for (const [link, said] of [
-    ["v1:a=6&b=%zz&rows=BBCA,x&%00=1", "not known"],
-    ["v7:a=6&b=8", "version v7, read as v1"],
-    ["v1:a.name=%3Cscript%3Ealert(1)%3C/script%3E&foo=%22%3E%3Cimg src=x onerror=alert(1)%3E", "not known"],
-    ["v1:a=6&ro", "not known"],
-    ["v1:lang=xx&panel=foo&masters=abc", "panel: “foo” is not one of the choices"],
+    ["v1:a=6&b=%zz&rows=BBCA,x&%00=1", "unknown link field"],
+    ["v7:a=6&b=8", "version v7 is unknown. Reading it as v1"],
+    ["v1:a.name=%3Cscript%3Ealert(1)%3C/script%3E&foo=%22%3E%3Cimg src=x onerror=alert(1)%3E", "unknown link field"],
+    ["v1:a=6&ro", "unknown link field"],
+    ["v1:lang=xx&panel=foo&masters=abc", "panel: “foo” is not a valid option"],
   ]) {
     await go(page, link);
     await expect(page.locator(".answer > .issue"), link).toContainText(said);
@@ -139,7 +139,7 @@ test("a link that is damaged, hostile or of another version still gives a pictur
   await go(page, "v1:rows=");
   for (const id of ["mapping", "alignment", "load", "redis"]) {
     await panel(page, id);
-    await expect(sentence(page)).toContainText("No key, nothing to route.");
+    await expect(sentence(page)).toContainText("No keys to route.");
   }
 });
 
@@ -154,8 +154,8 @@ test("what is wrong with a link is said in the language that it chooses", { tag:
 
 test("a link with more keys than a link is written with keeps them", async ({ page }) => {
   await open(page, `v1:b=6&rows=${Array.from({ length: 5_000 }, (_, n) => `user-${n}`).join(";")}`);
-  await expect(sentence(page)).toContainText("All 5,000 keys line up.");
-  await expect(page.locator(".answer > .issue")).toContainText("too long for a link");
+  await expect(sentence(page)).toContainText("All 5,000 keys have the same partition in both topics.");
+  await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
   await page.getByRole("button", { name: "One partition more in market-updates" }).click();
   await expect(sentence(page)).toContainText("of 5,000 keys");
   await settled(page);

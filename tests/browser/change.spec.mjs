@@ -17,13 +17,13 @@ async function drag(page, name, pixels) {
 
 test("a count in the sentence is dragged, and the hand keeps it while the words change", async ({ page }) => {
   await open(page);
-  await expect(sentence(page)).toContainText("Only 1 of 10 keys lines up. 6 partitions against 8.");
+  await expect(sentence(page)).toContainText("Only 1 of 10 keys has the same partition in both topics. market-updates has 6 partitions; notifications has 8.");
   await drag(page, "b", -20);
-  await expect(sentence(page)).toContainText("All 10 keys line up. 6 and 6 partitions.");
+  await expect(sentence(page)).toContainText("All 10 keys have the same partition in both topics. market-updates has 6 partitions; notifications has 6.");
   await expect(field(page, "b")).toHaveValue("6");
   await page.mouse.move(0, 300);
   await expect(field(page, "b")).toHaveValue("1");
-  await expect(sentence(page)).toContainText("6 partitions against 1.");
+  await expect(sentence(page)).toContainText("market-updates has 6 partitions; notifications has 1.");
   await page.mouse.up();
   await page.mouse.move(900, 300);
   await settled(page);
@@ -36,7 +36,7 @@ test("it is stepped by keys, keeps the focus, and says what it is", async ({ pag
   await a.focus();
   await page.keyboard.press("ArrowUp");
   await page.keyboard.press("ArrowRight");
-  await expect(sentence(page)).toContainText("All 10 keys line up. 8 and 8 partitions.");
+  await expect(sentence(page)).toContainText("All 10 keys have the same partition in both topics. 8 and 8 partitions.");
   await expect(a).toBeFocused();
   await expect(a).toHaveAttribute("aria-valuenow", "8");
   await expect(a).toHaveAttribute("role", "spinbutton");
@@ -46,7 +46,7 @@ test("it is stepped by keys, keeps the focus, and says what it is", async ({ pag
   await page.keyboard.press("ArrowDown");
   await settled(page);
   await expect(a).toHaveText("1");
-  await expect(sentence(page)).toContainText("1 partition against 8.");
+  await expect(sentence(page)).toContainText("market-updates has 1 partition; notifications has 8.");
   expect(await link(page)).toBe("v1:a=1");
 });
 
@@ -69,19 +69,19 @@ test("a finger drags it sideways", async ({ browser }) => {
 
 test("members, masters and the new count are handles too; where nothing can be set there are none", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=consumers");
-  await expect(sentence(page)).toContainText("3 members, 6 and 8 partitions.");
+  await expect(sentence(page)).toContainText("3 consumers read topics with 6 and 8 partitions.");
   await handle(page, "members").press("ArrowUp");
   await expect(field(page, "members")).toHaveValue("4");
   await panel(page, "change");
-  await expect(sentence(page)).toContainText("when 6 partitions become 12");
+  await expect(sentence(page)).toContainText("when you go from 6 partitions to 12");
   await handle(page, "change").press("ArrowDown");
-  await expect(sentence(page)).toContainText("when 6 partitions become 11");
+  await expect(sentence(page)).toContainText("when you go from 6 partitions to 11");
   await expect(handle(page, "change")).toBeFocused();
   await handle(page, "a").press("ArrowUp");
-  await expect(sentence(page)).toContainText("when 7 partitions become 11");
+  await expect(sentence(page)).toContainText("when you go from 7 partitions to 11");
   await panel(page, "redis");
   await handle(page, "masters").press("ArrowUp");
-  await expect(sentence(page)).toContainText("CROSSSLOT: the two keys are in different slots. 4 masters.");
+  await expect(sentence(page)).toContainText("CROSSSLOT: the two keys are in different slots. The cluster has 4 masters.");
   await page.evaluate(() => document.querySelector("co-partition").setAttribute("controls", "none"));
   await expect(page.locator("[data-scrub]")).toHaveCount(0);
 });
@@ -224,13 +224,13 @@ test("steps are undone and done again, by the bar as by the browser, after a rel
   await expect(undo).toHaveAttribute("aria-disabled", "true");
   await expect(redo).toHaveAttribute("aria-disabled", "true");
   await undo.press("Enter");
-  await expect(page.locator("#name")).toHaveText("6 against 8");
+  await expect(page.locator("#name")).toHaveText("6 vs 8");
   // A preset is a step by itself, and what is changed next is another one.
   await preset(page, "aligned");
-  await expect(page.locator("#name")).toHaveText("Baseline, aligned");
+  await expect(page.locator("#name")).toHaveText("Co-partitioned");
   await expect(undo).toHaveAttribute("aria-disabled", "false");
   await field(page, "b").fill("9");
-  await expect(page.locator("#name")).toHaveText("Baseline, aligned, changed");
+  await expect(page.locator("#name")).toHaveText("Co-partitioned, changed");
   await undo.click();
   await expect(field(page, "b")).toHaveValue("6");
   await expect(redo).toHaveAttribute("aria-disabled", "false");
@@ -251,7 +251,7 @@ test("steps are undone and done again, by the bar as by the browser, after a rel
   await expect(field(page, "b")).toHaveValue("9");
   await expect(redo).toHaveAttribute("aria-disabled", "true");
   await panel(page, "load");
-  await expect(page.locator("#name")).toHaveText("Baseline, aligned, changed");
+  await expect(page.locator("#name")).toHaveText("Co-partitioned, changed");
 });
 
 test("what is kept as before stands below, in the picture and in every panel, until it is let go of", async ({ page }) => {
@@ -264,15 +264,15 @@ test("what is kept as before stands below, in the picture and in every panel, un
   await keep.click();
   await expect(keep).toHaveAttribute("aria-pressed", "true");
   const was = page.locator(".was");
-  await expect(was).toHaveText("Before: 6 and 6 partitions. All 10 keys line up.");
+  await expect(was).toHaveText("Before: market-updates has 6 partitions; notifications has 6. All 10 keys have the same partition in both topics.");
   await field(page, "b").fill("8");
   await settled(page);
-  await expect(was).toHaveText("Before: 6 and 6 partitions. All 10 keys line up.");
+  await expect(was).toHaveText("Before: market-updates has 6 partitions; notifications has 6. All 10 keys have the same partition in both topics.");
   const kept = await picture(page);
   await panel(page, "load");
-  await expect(was).toContainText("Before: 6 and 6 partitions. Uneven load: partition 0 has 54 % of the traffic.");
+  await expect(was).toContainText("Before: market-updates has 6 partitions; notifications has 6. Uneven load: partition 0 has 54% of the traffic.");
   await panel(page, "redis");
-  await expect(was).toHaveText("Before: 3 masters. CROSSSLOT: the two keys are in different slots.");
+  await expect(was).toHaveText("Before: The cluster has 3 masters. CROSSSLOT: the two keys are in different slots.");
   await panel(page, "mapping");
   await settled(page);
   expect(await picture(page)).toBe(kept);
@@ -289,7 +289,7 @@ test("what is kept as before stands below, in the picture and in every panel, un
 test("the order that breaks is shown with a key that moves, and not where none does", async ({ page }) => {
   await open(page, "v1:panel=change&change=12", false);
   const order = page.locator(".order");
-  await expect(order).toContainText("seven records of BBCA");
+  await expect(order).toContainText("seven records with key BBCA");
   const row = await page.evaluate(() => document.querySelector("co-partition").report.change.held.keys.rows.find(({ key }) => key === "BBCA"));
   await expect(order.locator(".spot > b")).toHaveText([String(row.a), String(row.b)]);
   await go(page, "v1:panel=change&change=12&rows=TLKM");
@@ -300,7 +300,7 @@ test("a figure asks the question of its preset, until the reader makes it anothe
   await article(page, { figure: '<co-partition preset="hot-region"></co-partition>' });
   const question = page.locator(".question");
   await expect(question).toBeVisible();
-  await expect(question).toContainText("would more partitions help?");
+  await expect(question).toContainText("Would more partitions help?");
   const room = () => question.evaluate(({ offsetHeight }) => offsetHeight);
   const before = await room();
   await field(page, "a").fill("4");

@@ -40,15 +40,15 @@ test("a client that has no such setting is said to have none", { tag: "@full" },
   await expect(cost(page)).toContainText("Neither client can follow the other");
   await expect(page.locator(".fix button.copy")).toBeHidden();
   await select(page, "b.client").selectOption("custom");
-  await expect(sentence(page)).toContainText("What this partitioner does is not computed here.");
+  await expect(sentence(page)).toContainText("This partitioner is not simulated.");
   await panel(page, "change");
   await go(page, "v1:a.client=custom&panel=change");
-  await expect(sentence(page)).toContainText("What this partitioner does is not computed here.");
+  await expect(sentence(page)).toContainText("This partitioner is not simulated.");
   await go(page, "v1:a.client=java-round-robin&panel=change");
-  await expect(sentence(page)).toContainText("a new count breaks no order that there was.");
+  await expect(sentence(page)).toContainText("there is no per-key ordering to break.");
   // It hashes keys, but these are no text.
   await go(page, "v1:a=6&b=6&b.client=event-hubs&b.format=hex&rows=ff;fe");
-  await expect(sentence(page)).toContainText("The client takes text, and these bytes are none.");
+  await expect(sentence(page)).toContainText("these bytes are not valid text.");
 });
 
 test("every rule that differs has its light, its silence and its fix", async ({ page }) => {
@@ -56,7 +56,7 @@ test("every rule that differs has its light, its silence and its fix", async ({ 
   await expect(verdict(page)).toHaveAttribute("data-verdict", "count-differs");
   for (const id of ["key", "count", "partitioner"]) await expect(light(page, id)).toHaveAttribute("data-on", "false");
   await expect(light(page, "key")).toContainText("text and JSON string");
-  await expect(page.locator('[data-side="mapping"] .notes')).toContainText("bytes of the keys differ");
+  await expect(page.locator('[data-side="mapping"] .notes')).toContainText("key bytes differ");
   await expect(page.locator(".leaves")).toContainText("1 of 5");
   await page.getByRole("button", { name: "Next fix" }).click();
   await page.getByRole("button", { name: "Next fix" }).click();
@@ -90,10 +90,10 @@ test("a setting that is right for ASCII is better than none", { tag: "@full" }, 
 test("what is the same at this count is not called luck of these keys", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:a=8&b=8&b.client=platformatic");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned-by-luck");
-  await expect(page.locator('[data-side="mapping"] .notes')).toContainText("it holds for every key, since it is a power of two");
+  await expect(page.locator('[data-side="mapping"] .notes')).toContainText("Every key matches because this partition count is a power of two");
   await field(page, "a").fill("1");
   await field(page, "b").fill("1");
-  await expect(page.locator('[data-side="mapping"] .notes')).toContainText("With one partition on each side there is nothing to choose.");
+  await expect(page.locator('[data-side="mapping"] .notes')).toContainText("With one partition per topic, every key matches.");
 });
 
 test("the Java client's serializer is a line of its configuration", { tag: "@full" }, async ({ page }) => {
@@ -108,12 +108,12 @@ test("a key that its format cannot take is left out, counted, and kept as typed"
   await typeKeys(page, "1,3\n2,1\nabc,4\n99999999999999999999,1\n");
   await select(page, "a.format").selectOption("long");
   const issue = page.locator(`#${await select(page, "a.format").getAttribute("aria-describedby")}`);
-  await expect(issue).toContainText("“abc” is no number of this kind: left out.");
-  await expect(issue).toContainText("is out of this number's range: left out.");
+  await expect(issue).toContainText("Skipped “abc”: not a valid number for this format.");
+  await expect(issue).toContainText("out of range for this format.");
   await expect(select(page, "a.format")).toHaveAttribute("aria-invalid", "true");
-  await expect(sentence(page)).toContainText("2 keys are left out");
+  await expect(sentence(page)).toContainText("2 keys were skipped");
   const rows = await table(page, "mapping");
-  expect(rows.find((row) => row.key === "abc")).toMatchObject({ a: "left out", b: "left out", "lines-up": "left out" });
+  expect(rows.find((row) => row.key === "abc")).toMatchObject({ a: "skipped", b: "skipped", "lines-up": "skipped" });
   await expect(page.locator('textarea[data-field="rows"]')).toHaveValue("1,3\n2,1\nabc,4\n99999999999999999999,1\n");
   await select(page, "a.format").selectOption("text");
   await expect(issue).toBeHidden();
@@ -130,7 +130,7 @@ test("the bytes are always there, with a schema id among them and in either form
   await field(page, "a.schema").fill("258");
   await expect(bytes).toHaveText("00 00 00 01 02 42 42 43 41");
   await field(page, "a.schema").fill("0");
-  await expect(page.locator(`#${await field(page, "a.schema").getAttribute("aria-describedby")}`)).toHaveText("1 is the least: kept at 1.");
+  await expect(page.locator(`#${await field(page, "a.schema").getAttribute("aria-describedby")}`)).toHaveText("0 is below the minimum. Using 1.");
   await select(page, "b.format").selectOption("schema-registry");
   await field(page, "b.schema").fill("2");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "bytes-differ");
@@ -150,41 +150,41 @@ test("the bytes are always there, with a schema id among them and in either form
 
 test("what a client draws is spread, said to be random, and in no share", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b.client=librdkafka-random");
-  await expect(sentence(page)).toContainText("librdkafka random does not look at keys: on average 12.5 % of the traffic lines up.");
+  await expect(sentence(page)).toContainText("librdkafka random ignores keys, so on average 12.5% of the traffic matches.");
   expect(new Set(await column(page, "mapping", "b"))).toEqual(new Set(["random"]));
   await panel(page, "load");
   const rows = await table(page, "load");
   expect(rows.filter((row) => row.topic === "notifications").map((row) => [row.keys, row.weight, row.random])).toEqual(Array(8).fill(["0", "0", "≈ 12.5"]));
-  expect(rows[0]).toMatchObject({ keys: "3", weight: "54", share: "54 %", random: "0" });
+  expect(rows[0]).toMatchObject({ keys: "3", weight: "54", share: "54%", random: "0" });
   await more(page);
   await field(page, "a.null").fill("20");
-  await expect(sentence(page)).toContainText("Records without a key (weight 25) go to a random partition.");
+  await expect(sentence(page)).toContainText("Records with a null key (weight 25) go to a random partition.");
   expect((await table(page, "load"))[0].random).toBe("≈ 4.17");
   await field(page, "a.null").fill("100");
-  await expect(page.locator(`#${await field(page, "a.null").getAttribute("aria-describedby")}`)).toHaveText("99 is the most: kept at 99.");
+  await expect(page.locator(`#${await field(page, "a.null").getAttribute("aria-describedby")}`)).toHaveText("100 is above the maximum. Using 99.");
 });
 
 test("records without a key go where the client sends them", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:a.null=50&a.client=librdkafka-consistent&panel=load");
-  await expect(sentence(page)).toContainText("Records without a key (weight 100) go to partition 0.");
+  await expect(sentence(page)).toContainText("Records with a null key (weight 100) go to partition 0.");
   expect((await table(page, "load"))[0]).toMatchObject({ partition: "0", weight: expect.stringMatching(/^1\d\d$/) });
 });
 
 test("where only the members differ, the paths part at the last step", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&members=4&assignor=roundrobin&panel=trace");
-  await expect(sentence(page)).toHaveText("BBCA is on partition 0 in both topics. 6 and 6 partitions. Every step is the same. m0 reads one side, m2 the other.");
+  await expect(sentence(page)).toHaveText("BBCA goes to partition 0 in both topics. market-updates has 6 partitions; notifications has 6. Every step is the same. Consumer m0 reads it from one topic, m2 from the other.");
   await expect(page.locator(".box.at-member")).toHaveText(["market-updatesm0", "notificationsm2"]);
   await expect(page.locator(".box.own")).toHaveCount(2);
   // Kinesis shares out the whole hash: nothing but the counts differs. And a key that a format cannot take is not the client's fault.
   await go(page, "v1:a.client=kinesis&b.client=kinesis&panel=trace");
-  await expect(sentence(page)).toContainText("BBCA is on partition 4 in market-updates, on 6 in notifications. 6 partitions against 8. The hash is the same");
+  await expect(sentence(page)).toContainText("BBCA goes to partition 4 in market-updates and 6 in notifications. market-updates has 6 partitions; notifications has 8. The hash is the same");
   await go(page, "v1:a.format=uuid&panel=trace");
-  await expect(sentence(page)).toContainText("BBCA is left out");
+  await expect(sentence(page)).toContainText("BBCA was skipped");
 });
 
 test("every step of a key for both topics, and where every other client sends it", async ({ page }) => {
   await open(page, "v1:panel=trace");
-  await expect(sentence(page)).toHaveText("BBCA is on partition 0 in market-updates, on 2 in notifications. 6 partitions against 8. The hash is the same, but it is divided by 6 and by 8.");
+  await expect(sentence(page)).toHaveText("BBCA goes to partition 0 in market-updates and 2 in notifications. market-updates has 6 partitions; notifications has 8. The hash is the same, but it is taken modulo 6 vs 8.");
   const steps = Object.fromEntries((await table(page, "trace")).map((row) => [row.step, [row.a, row.b]]));
   expect(steps).toMatchObject({
     text: ["BBCA", "BBCA"],
@@ -193,7 +193,7 @@ test("every step of a key for both topics, and where every other client sends it
     hex: ["0xc9ecb712", "0xc9ecb712"],
     unsigned: ["3387733778", "3387733778"],
     signed: ["-907233518", "-907233518"],
-    "sign step": ["1240250130", "1240250130"],
+    "sign handling": ["1240250130", "1240250130"],
     divisor: ["6", "8"],
     partition: ["0", "2"],
     member: ["m0", "m0"],
@@ -210,8 +210,8 @@ test("every step of a key for both topics, and where every other client sends it
   // Programs that are built on a client stand beside it.
   await expect(page.locator('tr[data-rows~="librdkafka-consistent-random"] [data-col="clients"]').first()).toContainText("librdkafka, confluent-kafka-python, ");
   await page.locator(".keylist li", { hasText: "UNVR" }).click();
-  await expect(sentence(page)).toContainText("UNVR is on partition 3 in both topics.");
-  await expect(sentence(page)).toContainText("By luck both numbers are the same.");
+  await expect(sentence(page)).toContainText("UNVR goes to partition 3 in both topics.");
+  await expect(sentence(page)).toContainText("The partitions match by chance.");
 });
 
 test("a missing mask is invisible at 8 and breaks half of the keys at 6", { tag: "@full" }, async ({ page }) => {
@@ -252,15 +252,15 @@ test("presets from public reports show their numbers and lead to the report", { 
     const report = page.locator("[data-side]:visible .notes a");
     await expect(report).toHaveAttribute("href", /^https:\/\/github\.com\/[\w-]+\/[\w-]+\/issues\/\d+$/);
     await expect(report).toHaveAttribute("rel", "noopener noreferrer");
-    await expect(page.locator("[data-side]:visible .notes")).toContainText("Reported");
+    await expect(page.locator("[data-side]:visible .notes")).toContainText("Bug report");
   }
 });
 
 test("a link that names no client keeps the one before, and says so", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.client=nobody&a.format=xml&join=outer&a.null=-1");
   await expect(select(page, "b.client")).toHaveValue("java");
-  await expect(page.locator(`#${await select(page, "b.client").getAttribute("aria-describedby")}`)).toHaveText("“nobody” is not one of the choices: kept java.");
-  await expect(page.locator(".answer > .issue")).toContainText("“outer” is not one of the choices");
+  await expect(page.locator(`#${await select(page, "b.client").getAttribute("aria-describedby")}`)).toHaveText("“nobody” is not a valid option. Still using java.");
+  await expect(page.locator(".answer > .issue")).toContainText("“outer” is not a valid option");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
 });
 

@@ -26,7 +26,7 @@ test("consumers: the shares that were computed by hand", { tag: "@full" }, async
     for (const [at, members] of [2, 3, 4, 6, 8].entries()) {
       await field(page, "members").fill(String(members));
       await expect(page.locator('table[data-table="consumers"] tbody tr')).toHaveCount(members);
-      const shown = Number((await measure(page, "keys").textContent()).replace(" %", ""));
+      const shown = Number((await measure(page, "keys").textContent()).replace("%", ""));
       const most = shares[at] % 100 === 0 ? 0 : 1;
       expect(Math.abs(shown - shares[at]), `${b} ${assignor} ${members}: ${shown}`).toBeLessThanOrEqual(most);
     }
@@ -38,7 +38,7 @@ test("consumers: where only the members part them, the topics themselves are sai
   for (const id of ["mapping", "trace"]) {
     await panel(page, id);
     await expect(verdict(page)).toHaveAttribute("data-verdict", "parted-consumers");
-    await expect(page.locator(`[data-side="${id}"] .notes`)).toContainText("Same bytes, same hash, same divisor.");
+    await expect(page.locator(`[data-side="${id}"] .notes`)).toContainText("so every possible key matches.");
     await expect(page.locator(`[data-side="${id}"] .notes`)).not.toContainText("streams.");
   }
 });
@@ -86,12 +86,12 @@ test("consumers: who reads what, and what mends it", async ({ page }) => {
   await expect(verdict(page)).toHaveAttribute("data-verdict", "pairs-parted");
   await expect(light(page)).toHaveAttribute("data-on", "false");
   await expect(light(page)).toContainText("0 of 10 together");
-  await expect(sentence(page)).toContainText("No consumer gets both sides of any key.");
+  await expect(sentence(page)).toContainText("No key has the same consumer in both topics.");
   expect(await table(page, "consumers")).toEqual([
-    { member: "m0", a: "0, 4", b: "2", together: "0", weight: "76", share: "38 %" },
-    { member: "m1", a: "1, 5", b: "3", together: "0", weight: "24", share: "12 %" },
-    { member: "m2", a: "2", b: "0, 4", together: "0", weight: "76", share: "38 %" },
-    { member: "m3", a: "3", b: "1, 5", together: "0", weight: "24", share: "12 %" },
+    { member: "m0", a: "0, 4", b: "2", together: "0", weight: "76", share: "38%" },
+    { member: "m1", a: "1, 5", b: "3", together: "0", weight: "24", share: "12%" },
+    { member: "m2", a: "2", b: "0, 4", together: "0", weight: "76", share: "38%" },
+    { member: "m3", a: "3", b: "1, 5", together: "0", weight: "24", share: "12%" },
   ]);
   await expect(page.locator(".fix code")).toContainText("partition.assignment.strategy=org.apache.kafka.clients.consumer.RangeAssignor");
   await select(page, "assignor").selectOption("range");
@@ -120,7 +120,7 @@ test("consumers: a group by keyboard alone", async ({ page }) => {
   await act(page, "join").focus();
   await page.keyboard.press("Enter");
   await expect(sentence(page)).toContainText("This step moved");
-  await expect(page.locator('[data-side="consumers"] .notes')).toContainText("Two rebalances");
+  await expect(page.locator('[data-side="consumers"] .notes')).toContainText("two rebalances");
   await expect.poll(() => new URL(page.url()).hash).toContain("steps=join");
   await select(page, "who").selectOption("1");
   await act(page, "leave").press("Enter");
@@ -146,19 +146,19 @@ test("consumers: what no group can be is named beside its field", { tag: "@full"
   const members = field(page, "members");
   const issue = async () => page.locator(`#${await members.getAttribute("aria-describedby")}`);
   for (const [typed, said, count] of [
-    ["0", "1 is the least: kept at 1.", 1],
-    ["1001", "1,000 is the most: kept at 1,000.", 48],
-    ["two", "“two” is not a number: kept at 1,000.", 48],
+    ["0", "0 is below the minimum. Using 1.", 1],
+    ["1001", "1,001 is above the maximum. Using 1,000.", 48],
+    ["two", "“two” is not a number. Still using 1,000.", 48],
   ]) {
     await members.fill(typed);
     await expect(await issue()).toHaveText(said);
     await expect.poll(() => column(page, "consumers", "member").then(({ length }) => length)).toBeGreaterThanOrEqual(count);
   }
   await members.fill("9");
-  await expect(sentence(page)).toContainText("3 of 9 consumers have nothing to read.");
+  await expect(sentence(page)).toContainText("3 of 9 consumers are idle.");
   await expect(measure(page, "idle")).toHaveText("3 of 9");
   await open(page, "v1:b=6&panel=consumers&steps=join;dance;leave:7");
-  await expect(page.locator(".groupbar .issue").filter({ visible: true })).toHaveText("2 parts are no steps that the group can take here, the first is “dance”: left out.");
+  await expect(page.locator(".groupbar .issue").filter({ visible: true })).toHaveText("Skipped 2 steps that are invalid for this group, starting with “dance”.");
   await axe(page);
 });
 
@@ -173,9 +173,9 @@ test("consumers: the presets show their problem, and the lines that mend it", { 
   // What a box of the chart is, for those who hear it.
   await page.locator('canvas[data-chart="consumers"]').focus();
   await page.keyboard.press("Home");
-  await expect(page.locator("[aria-live]")).toHaveText("member m0: 0 of market-updates, 0 of notifications, 54 % of the load");
+  await expect(page.locator("[aria-live]")).toHaveText("consumer m0: 0 of market-updates, 0 of notifications, 54% of the load");
   await page.keyboard.press("End");
-  await expect(page.locator("[aria-live]")).toHaveText("notifications partition 5: 1 key, 14 %, with member m5");
+  await expect(page.locator("[aria-live]")).toHaveText("notifications partition 5: 1 key, 14%, assigned to consumer m5");
 });
 
 test("consumers: one key can be the load", { tag: "@full" }, async ({ page }) => {
@@ -193,9 +193,9 @@ test("consumers: our assigner is copied as text", async ({ page, context }) => {
 
 test("consumers: a pinned key says who gets its sides", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=consumers&pin=TLKM");
-  await expect(sentence(page)).toContainText("TLKM is on partition 5 in market-updates, on 1 in notifications. m2 reads one side, m0 the other.");
+  await expect(sentence(page)).toContainText("TLKM goes to partition 5 in market-updates and 1 in notifications. Consumer m2 reads it from one topic, m0 from the other.");
   await panel(page, "mapping");
-  await expect(sentence(page)).toContainText("TLKM is on partition 5");
+  await expect(sentence(page)).toContainText("TLKM goes to partition 5");
 });
 
 test("consumers: a group that joins nothing is asked for work and balance alone", async ({ page }) => {
@@ -206,9 +206,9 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await select(page, "join").focus();
   await page.keyboard.press("End");
   await expect(select(page, "join")).toHaveValue("none");
-  await expect(sentence(page)).toContainText("3 of 9 consumers have nothing to read.");
+  await expect(sentence(page)).toContainText("3 of 9 consumers are idle.");
   await expect(page.locator(".lights li")).toHaveText([/work for all\?/, /even load\?/]);
-  await expect(page.locator(".keylist")).not.toContainText("two members");
+  await expect(page.locator(".keylist")).not.toContainText("different consumers");
   // The strip has the same numbers for every assignor, and the fix is measured.
   const cell = (id, size) => page.locator(`table[data-table="consumers-strip"] [data-assignor="${id}"] [data-col="${size}"]`);
   await expect(cell("range", 9)).toHaveText("3 idle");
@@ -220,7 +220,7 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await axe(page);
   // In other panels nothing has to line up, and the choice is behind the dots again.
   await panel(page, "alignment");
-  await expect(sentence(page)).toContainText("Nothing has to line up: the topics are not joined.");
+  await expect(sentence(page)).toContainText("The topics are not joined, so partitions need not match.");
   await expect(select(page, "join")).toBeHidden();
 });
 
@@ -228,13 +228,13 @@ test("consumers: a share group has no numbers, and says what to take for a join"
   await open(page, "v1:b=6&panel=consumers");
   await select(page, "assignor").selectOption("share");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "pairs-shared");
-  await expect(sentence(page)).toContainText("No consumer is sure to get both sides of a key.");
+  await expect(sentence(page)).toContainText("No consumer is guaranteed to get a key from both topics.");
   await expect.poll(() => new URL(page.url()).hash).toContain("assignor=share");
   expect(await table(page, "consumers")).toEqual(["m0", "m1", "m2"].map((member) => ({ member, a: "any", b: "any" })));
   // What a box of the chart is, for those who hear it.
   await page.locator('canvas[data-chart="consumers"]').focus();
   await page.keyboard.press("Home");
-  await expect(page.locator("[aria-live]")).toHaveText("member m0: records of any partition");
+  await expect(page.locator("[aria-live]")).toHaveText("consumer m0: records from any partition");
   await axe(page);
   await select(page, "join").selectOption("none");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "members-share");

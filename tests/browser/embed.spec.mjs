@@ -81,7 +81,7 @@ async function keepsFallback(page, problems, why) {
   await expect(page.locator(".fallback")).toBeVisible();
   await expect(page.locator("co-partition .frame")).toBeHidden();
   await expect(page.locator("co-partition .failed")).toHaveCount(1);
-  await expect(page.locator(".fallback figcaption")).toContainText("Only 1 of 10 keys lines up.");
+  await expect(page.locator(".fallback figcaption")).toContainText("Only 1 of 10 keys has the same partition in both topics.");
   problems.splice(0);
 }
 
@@ -90,7 +90,7 @@ test("where WebAssembly is refused the fallback stays, and says why", async ({ p
     delete window.WebAssembly;
   });
   await page.goto("/");
-  await keepsFallback(page, problems, "does not run WebAssembly");
+  await keepsFallback(page, problems, "WebAssembly is unavailable");
   expect((await page.locator(".fallback td[data-col='b']").allTextContents()).map(Number)).toEqual([2, 6, 1, 6, 0, 0, 7, 3, 6, 2]);
 });
 
@@ -100,15 +100,15 @@ test("a policy that refuses WebAssembly leaves the fallback", { tag: "@full" }, 
     await route.fulfill({ response: answer, body: (await answer.text()).replace(" 'wasm-unsafe-eval'", "") });
   });
   await page.goto("/");
-  await keepsFallback(page, problems, "does not run WebAssembly");
+  await keepsFallback(page, problems, "WebAssembly is unavailable");
   await axe(page, "co-partition");
 });
 
 for (const [file, why] of [
-  ["pkg/copartition_bg.wasm", "A part of this figure did not load"],
-  ["pkg/copartition.js", "A part of this figure did not load"],
-  ["pkg/en.json", "A part of this figure did not load"],
-  ["style.css", "A part of this figure did not load"],
+  ["pkg/copartition_bg.wasm", "Part of this figure failed to load"],
+  ["pkg/copartition.js", "Part of this figure failed to load"],
+  ["pkg/en.json", "Part of this figure failed to load"],
+  ["style.css", "Part of this figure failed to load"],
 ])
   test(`without ${file} the fallback stays`, { tag: "@full" }, async ({ page, problems }) => {
     await page.route(`**/${file}`, (route) => route.fulfill({ status: 404, body: "not here" }));
@@ -128,7 +128,7 @@ for (const [what, fails] of [
       await route.fulfill({ response: answer, body: `${await answer.text()}\n(${fails})({ View });` });
     });
     await page.goto("/");
-    await keepsFallback(page, problems, "A part of this figure did not load or does not run here");
+    await keepsFallback(page, problems, "Part of this figure failed to load or run");
   });
 
 test("an engine that aborts is started anew for all elements, nothing typed is lost, and what aborts it twice is taken back", async ({ page }) => {
@@ -149,7 +149,7 @@ test("an engine that aborts is started anew for all elements, nothing typed is l
     element.edit("a", "5");
   });
   const notice = first.locator('[part="notice"]');
-  await expect(notice).toContainText("was started anew");
+  await expect(notice).toContainText("Restarted after an internal error");
   await expect.poll(() => counts(first)).toEqual([5, 6]);
   // The other has lost its picture with it, and makes another one once it is asked for something.
   await second.locator("canvas").first().hover();
@@ -158,7 +158,7 @@ test("an engine that aborts is started anew for all elements, nothing typed is l
   await expect.poll(() => counts(second)).toEqual([4, 3]);
   await field(first, "a").fill("13");
   await expect.poll(() => counts(first)).toEqual([5, 6]);
-  await expect(notice).toContainText("was started anew");
+  await expect(notice).toContainText("Restarted after an internal error");
   await field(first, "a").fill("6");
   await expect(first.locator("[data-verdict]")).toHaveAttribute("data-verdict", "aligned");
 });

@@ -169,7 +169,7 @@ test("a PNG has one to four times the size, and is called after panel and preset
   const [[width, height]] = sizes;
   expect(width).toBe((await page.locator('canvas[data-chart="mapping"]').evaluate((canvas) => canvas.clientWidth)) + 32);
   expect(sizes).toEqual([1, 2, 3, 4].map((scale) => [width * scale, height * scale]));
-  await expect(share(page).locator(".hint").last()).toHaveText("copartition-mapping-six-against-eight.png was handed to the browser.");
+  await expect(share(page).locator(".hint").last()).toHaveText("Download of copartition-mapping-six-against-eight.png started.");
 });
 
 test("a picture that the browser cannot make is refused in words", { tag: "@full" }, async ({ page }) => {
@@ -180,7 +180,7 @@ test("a picture that the browser cannot make is refused in words", { tag: "@full
   });
   await share(page).locator('[data-value="4"]').click();
   await act(page, "save-png").click();
-  await expect(share(page)).toContainText("At 4× the picture would be larger than this browser can make.");
+  await expect(share(page)).toContainText("At 4× the image exceeds this browser's size limit.");
 });
 
 test("an SVG is well-formed whatever the keys hold", async ({ page }) => {
@@ -283,7 +283,7 @@ test("Markdown has the sentence, the table and the link", async ({ page, baseURL
   await open(page, "v1:rows=a%7Cb;c%60d;_x_&b=6");
   await openBox(page);
   const text = await copied(page, act(page, "copy-markdown"));
-  expect(text).toBe(`**All 3 keys line up.** Same count, same bytes, same rule: a join finds every new record.
+  expect(text).toBe(`**All 3 keys have the same partition in both topics.** Key bytes and partitioners also match, so a join finds every new record.
 
 - market-updates: 6 partitions, written by Java, keys as text, UTF-8
 - notifications: 6 partitions, written by Java, keys as text, UTF-8
@@ -371,7 +371,7 @@ test("the link is the page's, and says what was typed into it", async ({ page, b
   await expect(share(page)).not.toContainText("typed keys");
   expect(await copied(page, act(page, "copy-link"))).toBe(`${baseURL}#v1:b=6`);
   await go(page, "v1:b=6&rows=secret;other");
-  await expect(share(page)).toContainText("The link and the code hold typed keys.");
+  await expect(share(page)).toContainText("The link and embed code include typed keys.");
   expect(await copied(page, act(page, "copy-link"))).toBe(`${baseURL}#v1:b=6&rows=secret;other`);
   await go(page, "v1:b=6&rows=secret;other&lang=id");
   await expect(share(page)).toContainText("Link dan kodenya memuat key yang diketik.");
@@ -385,11 +385,11 @@ test("where the clipboard is refused the text is there to be copied by hand", { 
     navigator.clipboard.writeText = navigator.clipboard.write = () => Promise.reject(new DOMException("no", "NotAllowedError"));
   });
   await act(page, "copy-frame").click();
-  await expect(share(page)).toContainText("This page may not copy here.");
+  await expect(share(page)).toContainText("Clipboard access is blocked.");
   const box = share(page).locator("textarea");
   await expect(box).toBeFocused();
   expect(await box.evaluate((box) => box.value.slice(box.selectionStart, box.selectionEnd))).toMatch(/^<iframe .*<\/iframe>\n$/);
-  await expect(page.locator("[aria-live]")).toHaveText(/This page may not copy here/);
+  await expect(page.locator("[aria-live]")).toHaveText(/Clipboard access is blocked/);
   await axe(page, "co-partition");
   await act(page, "save-svg").click();
   await expect(box).toBeHidden();
@@ -402,12 +402,12 @@ test("a frame that may not save says so, and shows what it made", { tag: "@full"
   const inner = page.frameLocator("iframe");
   await inner.locator(".sharing").click();
   await inner.locator('[data-act="save-png"]').click();
-  await expect(inner.locator(".share")).toContainText("This frame may not save files. Save the picture from its own menu");
+  await expect(inner.locator(".share")).toContainText("Downloads are blocked in this frame. Right-click");
   await expect(inner.locator(".share img")).toBeVisible();
   expect(await inner.locator(".share img").evaluate((image) => image.decode().then(() => image.naturalWidth))).toBeGreaterThan(700);
   await inner.locator(".tablebutton").click();
   await inner.locator(".csv:visible").click();
-  await expect(inner.locator(".share")).toContainText("This frame may not save files. The text is selected");
+  await expect(inner.locator(".share")).toContainText("Downloads are blocked in this frame. Copy the selected text");
   await expect(inner.locator(".share img")).toBeHidden();
   expect(await inner.locator(".share textarea").inputValue()).toMatch(/^key,market-updates,notifications,lines up,weight\nBBCA,/);
   problems.splice(0);
@@ -423,7 +423,7 @@ test("nothing of it is loaded before it is wanted, and what cannot be loaded is 
   await settled(page);
   expect(asked).toEqual([]);
   await page.locator(".sharing").click();
-  await expect(share(page)).toContainText("This could not be loaded.");
+  await expect(share(page)).toContainText("Could not load this feature.");
   expect(asked.length).toBeGreaterThan(0);
   problems.splice(0);
 });
@@ -475,7 +475,7 @@ test("a whole figure for an article is copied, with a word about addresses that 
   await open(page, "v1:pin=UNVR");
   await openBox(page);
   const code = await copied(page, act(page, "copy-figure"));
-  await expect(share(page)).toContainText("addresses of this computer");
+  await expect(share(page)).toContainText("URLs point to this computer");
   expect(code.trimEnd().split("\n").every((line) => line.trim() !== "")).toBe(true);
   // Where no script runs it says and shows what the page does.
   const [sentence, keys] = await page.locator("co-partition").evaluate((element) => [element.sentence, element.report.keys.rows.length]);

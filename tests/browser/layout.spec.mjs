@@ -62,7 +62,7 @@ test("what is dragged is a number, not the text around it", async ({ page }) => 
   // Text that is not held can be selected, with the numbers in it.
   await page.mouse.move(5, 5);
   await page.locator(".says").click({ clickCount: 3, position: { x: 90, y: 36 } });
-  expect(await page.evaluate(() => getSelection().toString())).toContain("partitions against");
+  expect(await page.evaluate(() => getSelection().toString())).toContain("partitions; notifications has");
 });
 
 test("the end of a rail is dragged to another count, by mouse and by finger", async ({ browser }) => {

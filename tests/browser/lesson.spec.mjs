@@ -98,16 +98,16 @@ test("what a step shows stands in the address, and Back and a reload lead there"
   await expect(page.locator(".compared")).toHaveText("At least 5 fewer than you guessed.");
   await press(page, "PageDown");
   await expect.poll(() => page.evaluate(() => location.hash)).toBe("#v1:lesson=partitions&lesson.step=3&lesson.guess=3&lesson.change=1&b=7&lang=en");
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys line up.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys have the same partition in both topics.");
   await page.reload();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys line up.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys have the same partition in both topics.");
   await page.goBack();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys lines up.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
   await page.getByRole("button", { name: "Close the lesson" }).click();
-  await expect(page.locator(".says")).toContainText("Only 1 of 10 keys lines up.");
+  await expect(page.locator(".says")).toContainText("Only 1 of 10 keys has the same partition in both topics.");
   await expect(page.locator("header h1")).toBeVisible();
   await page.goBack();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys lines up.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
 });
 
 test("people can put their own name in as the key", async ({ page }) => {
@@ -115,7 +115,7 @@ test("people can put their own name in as the key", async ({ page }) => {
   await press(page, "3");
   await page.getByLabel("Your name as the key").fill("Siti, 7 & <b>");
   await page.keyboard.press("Enter");
-  await expect(page.locator("[data-answer] h2")).toContainText("Siti, 7 & <b> is on partition");
+  await expect(page.locator("[data-answer] h2")).toContainText("Siti, 7 & <b> goes to partition");
 });
 
 test("to a room everything is large, and only what belongs there", async ({ page }) => {
@@ -150,7 +150,7 @@ test("a code leads phones to the question once the page knows its address", asyn
     await route.fulfill({ response: answer, body: (await answer.text()).replace('name="copartition-address" content=""', 'name="copartition-address" content="https://example.org/copartition/"') });
   });
   await open(page, `${place("partitions", 3, "en")}&view=present`);
-  await expect(page.getByRole("img", { name: "Code that opens step 3" })).toBeVisible();
+  await expect(page.getByRole("img", { name: "QR code for step 3" })).toBeVisible();
   await page.unroute("**/");
   await open(page, `${place("partitions", 3, "en")}&view=present`);
   await expect(page.locator(".code")).toHaveCount(0);
@@ -159,7 +159,7 @@ test("a code leads phones to the question once the page knows its address", asyn
 test("a puzzle says by itself when it is solved", async ({ page }) => {
   await open(page, place("puzzles", 1, "en"));
   await expect(page.locator("[data-solved]")).toHaveCount(0);
-  const salt = page.getByLabel("salt for hot keys");
+  const salt = page.getByLabel("salt buckets for hot keys");
   for (const [value, solved] of [["4", 0], ["8", 0], ["14", 1]]) {
     await salt.fill(value);
     await settled(page);
@@ -182,20 +182,20 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
 test("a trainer's own lesson, made on the page, opens on another machine", async ({ page, browser, context, baseURL }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "/#v1:lesson=new");
-  await page.getByRole("button", { name: "Start it" }).click();
+  await page.getByRole("button", { name: "Start lesson" }).click();
   await expect(page.getByText("A step needs a question.")).toBeVisible();
-  await page.getByLabel("Name of the lesson").fill("Our topics");
+  await page.getByLabel("Lesson title").fill("Our topics");
   await page.getByLabel("Scenario").fill("a=4");
   await page.getByLabel("Question").fill("How many <b>of ours</b>?");
-  await expect(page.getByText("A link begins with v1:")).toBeVisible();
+  await expect(page.getByText("Expected a link that starts with v1:")).toBeVisible();
   await expect(page.getByLabel("Scenario")).toHaveValue("a=4");
   await page.getByLabel("Scenario").fill("https://example.org/#v1:a=4&b=4&rows=x;y;z");
   await page.getByLabel("Changes").fill("b=5");
-  await page.getByLabel("To take home").fill("Ask first.");
-  await page.getByLabel("Name of the lesson").focus();
+  await page.getByLabel("Takeaway").fill("Ask first.");
+  await page.getByLabel("Lesson title").focus();
   await settled(page);
   await axe(page, "co-partition");
-  await page.getByRole("button", { name: "Copy its link" }).click();
+  await page.getByRole("button", { name: "Copy lesson link" }).click();
   await expect(page.locator("[data-done]")).toHaveCount(1);
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
@@ -204,7 +204,7 @@ test("a trainer's own lesson, made on the page, opens on another machine", async
   await open(there, `/#${link.split("#")[1]}`);
   await expect(there.locator(".ask h2")).toHaveText("How many <b>of ours</b>?");
   await press(there, "PageDown");
-  await expect(there.locator("[data-answer] h2")).toHaveText("All 3 keys line up.");
+  await expect(there.locator("[data-answer] h2")).toHaveText("All 3 keys have the same partition in both topics.");
   await expect(there.locator(".take strong")).toHaveText("Ask first.");
   await other.close();
 });
@@ -215,7 +215,7 @@ test("a lesson beside the page is read, and what is wrong with one is said", asy
   await page.route("**/bad.json", lesson([{ link: "v1:", question: "?", figure: "no.such.place" }, {}]));
   await open(page, "/#v1:lesson=talk.json");
   await expect(page.locator(".ask h2")).toHaveText("All of them?");
-  for (const [name, text] of [["bad.json", "2.question: A step needs a question."], ["none", "There is no lesson “none”."], ["..%2Fx.json", "is no file beside the page"], ["gone.json", "gone.json does not stand beside the page"]]) {
+  for (const [name, text] of [["bad.json", "2.question: A step needs a question."], ["none", "There is no lesson “none”."], ["..%2Fx.json", "must be a file hosted with this page"], ["gone.json", "Could not load gone.json"]]) {
     await open(page, `/#v1:lesson=${name}`);
     await expect(page.getByRole("alert")).toContainText(text);
   }
@@ -229,8 +229,8 @@ test("on paper there is each question and no answer", async ({ page }) => {
   await expect(page.locator(".sheet > ol > li")).toHaveCount(lessons.partitions.length);
   await expect(page.locator(".lesson .talk")).toBeHidden();
   const text = await page.locator(".sheet").innerText();
-  expect(text).toContain("How many of 10 keys keep their number?");
-  for (const answer of ["1 of 10", "54 %", "48 %", "lines up"]) expect(text).not.toContain(answer);
+  expect(text).toContain("How many of the 10 keys land on the same partition in both topics?");
+  for (const answer of ["1 of 10", "54%", "48%", "same partition"]) expect(text).not.toContain(answer);
 });
 
 test("in an article a lesson asks in its place, and leaves the page its keys", async ({ page }) => {
@@ -241,11 +241,11 @@ test("in an article a lesson asks in its place, and leaves the page its keys", a
   const height = () => page.locator("#after").evaluate((after) => after.offsetTop);
   const before = await height();
   await page.locator("[data-guess]").nth(2).click();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys lines up.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
   await settled(page);
   expect(await height()).toBe(before);
   await page.keyboard.press("PageDown");
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys lines up.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
   await expect(page.getByRole("button", { name: "Present" })).toHaveCount(0);
   await axe(page, "co-partition");
 

@@ -57,18 +57,18 @@ test("Back undoes what was done step by step, and Forward does it again", async 
   await expect.poll(() => hash(page)).toBe("#v1:panel=load");
   await page.goBack();
   await expect(page.locator('[data-preset="hot-region"]')).toHaveAttribute("aria-current", "true");
-  await expect(sentence(page)).toContainText("70 %");
+  await expect(sentence(page)).toContainText("70%");
   const hot = hash(page);
   expect(hot).toContain("rows=jakarta");
   await page.goBack();
   await expect.poll(() => hash(page)).toBe("#v1:panel=load");
-  await expect(sentence(page)).toContainText("partition 0 has 54 % of the traffic");
+  await expect(sentence(page)).toContainText("partition 0 has 54% of the traffic");
   await page.goBack();
   await expect(page.locator('[role="tab"][data-panel="mapping"]')).toHaveAttribute("aria-selected", "true");
   expect(hash(page)).toBe("");
   await page.goForward();
   await page.goForward();
-  await expect(sentence(page)).toContainText("70 %");
+  await expect(sentence(page)).toContainText("70%");
   expect(hash(page)).toBe(hot);
 });
 
@@ -76,7 +76,7 @@ test("an address may name the first panel, and shows the same preset", async ({ 
   await open(page, "v1:panel=redis");
   await expect(page.locator("#name")).toHaveText("CROSSSLOT");
   await page.evaluate(() => { location.hash = "v1:panel=mapping"; });
-  await expect(page.locator("#name")).toHaveText("6 against 8");
+  await expect(page.locator("#name")).toHaveText("6 vs 8");
 });
 
 test("a hand that scrubs makes one entry, and after a rest another", async ({ page }) => {
@@ -133,7 +133,7 @@ test("data too long for a link survives a reload, and Back to other data", { tag
   await open(page, "v1:b=12");
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
   await expect(sentence(page)).toContainText("of 100,000 keys", { timeout: 20_000 });
-  await expect(notice(page)).toContainText("which holds 40,000 characters of them (such as 1,000 keys of 39)");
+  await expect(notice(page)).toContainText("limit of 40,000 characters (about 1,000 keys of 39 characters)");
   await expect(note(page)).toHaveText("Keys not in the link; kept on reload");
   const rows = await table(page, "mapping");
   await page.clock.fastForward(REST);
@@ -164,7 +164,7 @@ test("commands too long for a link survive a reload", { tag: "@full" }, async ({
   const command = `MGET ${users(1500).map((key) => `{a}${key}`).join(" ")}`;
   const box = page.locator('textarea[data-field="redis.command"]');
   await box.fill(command);
-  await expect(page.locator(".figure")).toContainText("Too long for a link, which holds 8,000 characters of it");
+  await expect(page.locator(".figure")).toContainText("exceeds the link limit of 8,000 characters");
   await page.clock.fastForward(REST);
   await page.reload();
   await expect(box).toHaveValue(command);
@@ -180,7 +180,7 @@ test("commands too long for a link are no harm where no panel shows them", { tag
 });
 
 for (const [lang, pinned, commands, box] of [
-  ["en", "Link: the pinned key; rest kept on reload", "Link: Redis commands; rest kept on reload", "The link and the code hold Redis commands, the pinned key, and cluster addresses."],
+  ["en", "Link: the pinned key; rest kept on reload", "Link: Redis commands; rest kept on reload", "The link and embed code include Redis commands, the pinned key, and cluster addresses."],
   ["id", "Link: key tersemat; sisa aman saat reload", "Link: perintah Redis; sisa aman saat reload", "Link dan kodenya memuat perintah Redis, key tersemat, dan alamat cluster."],
 ])
   test(`what is still in a link without its keys is named wherever the link is spoken of, ${lang}`, async ({ page }) => {
@@ -220,7 +220,7 @@ test("where nothing can be kept the page says so before", { tag: "@full" }, asyn
   await typeKeys(page, users(6000).join("\n"));
   await expect(note(page)).toHaveText("Keys not in the link; lost on reload");
   await page.reload();
-  await expect(page.locator(".keys > .issue")).toContainText("The link's 6,000 keys were too many to be in it.");
+  await expect(page.locator(".keys > .issue")).toContainText("The original 6,000 keys did not fit in the link.");
 });
 
 test("of links that come at once the last one holds, and an edit after it counts; a compressed one is taken by address and attribute too", async ({ page }) => {
@@ -255,7 +255,7 @@ test("of links that come at once the last one holds, and an edit after it counts
     element.setAttribute("link", `${one}&panel=load`);
     document.querySelector("main").prepend(element);
   }, one);
-  await expect(page.locator("co-partition").first().locator(".says")).toContainText("33.3 % of the traffic");
+  await expect(page.locator("co-partition").first().locator(".says")).toContainText("33.3% of the traffic");
   expect(await page.locator("co-partition").first().evaluate((element) => element.link)).toBe("v1:b=6&rows=a;b;c&panel=load");
 });
 
@@ -278,8 +278,8 @@ test("the first picture of a compressed link is no other one", async ({ page }) 
 for (const [name, damage, said, shown] of [
   ["cut", (whole) => whole.slice(0, 1200), "The link is damaged: a part of it is missing", /All \d{3} keys/],
   ["changed", (whole) => `${whole.slice(0, 1200)}${whole[1200] === "A" ? "B" : "A"}${whole.slice(1201)}`, "The link is damaged", /All \d{3} keys/],
-  ["empty", () => "v1z:", "nothing of it can be read", /1 of 10 keys/],
-  ["nonsense", () => "v1z:AAAAAAAA!", "nothing of it can be read", /1 of 10 keys/],
+  ["empty", () => "v1z:", "corrupted and cannot be read", /1 of 10 keys/],
+  ["nonsense", () => "v1z:AAAAAAAA!", "corrupted and cannot be read", /1 of 10 keys/],
 ]) {
   test(`a compressed link that is ${name} gives what is left of it, and says so`, { tag: name === "cut" ? [] : "@full" }, async ({ page }) => {
     await open(page);
@@ -300,8 +300,8 @@ test("a link that unpacks without end is stopped", { tag: "@full" }, async ({ pa
     return `v1z:${await pack(new TextEncoder().encode(`v1:b=6&rows=${"A;".repeat(20_000_000)}`))}`;
   });
   await page.evaluate((bomb) => { location.hash = bomb; }, bomb);
-  await expect(notice(page)).toContainText("unpacks to more than a million characters");
-  await expect(sentence(page)).toContainText("The one key");
+  await expect(notice(page)).toContainText("decompresses to more than a million characters");
+  await expect(sentence(page)).toContainText("The key has");
 });
 
 test("the page says that typed keys are in the link, and nothing moves", { tag: "@full" }, async ({ page, context }) => {
@@ -318,7 +318,7 @@ test("the page says that typed keys are in the link, and nothing moves", { tag: 
     await preset(page, "hot-region");
     await expect(note(page)).toHaveText("Keys stay in this page");
     await typeKeys(page, "secret,1\n");
-    await expect(note(page)).toHaveText("The link holds typed keys");
+    await expect(note(page)).toHaveText("Link includes typed keys");
     await expect(note(page)).toBeVisible();
     expect(await boxes()).toEqual(before);
     await typeKeys(page, users(900).join("\n"));
@@ -328,7 +328,7 @@ test("the page says that typed keys are in the link, and nothing moves", { tag: 
     expect(await boxes()).toEqual(before);
   }
   await page.getByRole("button", { name: "Copy link" }).click();
-  await expect(note(page)).toHaveText("Copied. Some chats cut so long a link.");
+  await expect(note(page)).toHaveText("Copied. Chat apps may truncate long links.");
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   expect(copied).toBe(page.url());
   expect(new URL(copied).hash).toMatch(/^#v1z:/);
@@ -346,7 +346,7 @@ for (const [link, keys] of [["v1:rows=BBCA,24;UNVR,18;secret,3", ["BBCA", "UNVR"
     }).observe({ type: "layout-shift", buffered: true });
   });
   await open(page, link, false);
-  await expect(note(page)).toHaveText("The link holds typed keys");
+  await expect(note(page)).toHaveText("Link includes typed keys");
   await settled(page);
   expect(await page.evaluate(() => window.moved)).toBe(0);
   expect(await column(page, "mapping", "key")).toEqual(keys);

@@ -71,12 +71,12 @@ test("a draw is set by its seed, and what cannot be drawn is said beside it", as
 
 test("symbol against user: the row is what lines up", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.key=user&workload=ticks");
-  await expect(sentence(page)).toContainText(/^Only \d+ of \d+ rows line up\./);
+  await expect(sentence(page)).toContainText(/^Only \d+ of \d+ rows have the same partition in both topics\./);
   await expect(page.locator(".fix code")).toContainText("PARTITION BY `symbol`;");
   expect((await column(page, "mapping", "key"))[0]).toMatch(/^[A-Z]{4} · user-\d+$/);
   await page.locator(".keylist li").first().click();
   await expect(page.locator('.keylist li[aria-selected="true"]')).toHaveCount(1);
-  await expect(sentence(page)).toContainText("is on partition");
+  await expect(sentence(page)).toContainText("goes to partition");
   for (const id of ["alignment", "load", "consumers", "change", "trace", "redis"]) {
     await panel(page, id);
     await expect(sentence(page)).not.toHaveText("");
@@ -85,17 +85,17 @@ test("symbol against user: the row is what lines up", { tag: "@full" }, async ({
 
 test("a new count, from the side of one topic or the other", async ({ page }) => {
   await open(page, "v1:panel=change");
-  await expect(sentence(page)).toHaveText(/^7 of 10 keys move when 6 partitions become 12\. .* 12 is a multiple of 6, so on average 50\s% of all keys stay\./);
-  await expect(page.locator('[data-side="change"] .notes')).toContainText("3 keys keep their partition, and their order.");
+  await expect(sentence(page)).toHaveText(/^7 of 10 keys move when you go from 6 partitions to 12\. .* 12 is a multiple of 6, so 50% of random keys would stay\./);
+  await expect(page.locator('[data-side="change"] .notes')).toContainText("3 keys keep their partition and ordering.");
   expect((await table(page, "change"))[0]).toEqual({ key: "BBCA", before: "0", after: "6", moves: "moves", weight: "24" });
   await field(page, "change").fill("7");
-  await expect(sentence(page)).toContainText("when 6 partitions become 7");
+  await expect(sentence(page)).toContainText("when you go from 6 partitions to 7");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:change=7&panel=change");
   const row = (await table(page, "change-curve")).find(({ count }) => count === "6");
-  expect(row).toEqual({ count: "6", moved: "0 %", traffic: "0 %", ratio: "3.24", together: "10 %" });
+  expect(row).toEqual({ count: "6", moved: "0%", traffic: "0%", ratio: "3.24", together: "10%" });
   await page.getByRole("button", { name: "notifications", exact: true }).click();
-  await expect(sentence(page)).toContainText("when 8 partitions become 7");
-  await expect(page.locator('[data-side="change"] .notes')).toContainText("Kafka can add partitions and cannot remove any.");
+  await expect(sentence(page)).toContainText("when you go from 8 partitions to 7");
+  await expect(page.locator('[data-side="change"] .notes')).toContainText("Kafka cannot reduce a partition count.");
   await field(page, "change").fill("-4");
   await expect(page.locator(".groupbar.change .issue")).toBeVisible();
   await page.locator('[data-chart="mapping"]').focus();
@@ -112,7 +112,7 @@ test("columns of a file are offered as keys, and what could not be read is named
   await page.locator(".dots").first().click();
   await page.locator('select[data-field="a.key"]').selectOption("region");
   await page.locator('select[data-field="b.key"]').selectOption("region");
-  await expect(heaviest(page)).toHaveText(/^jakarta75 %/);
+  await expect(heaviest(page)).toHaveText(/^jakarta75%/);
   // As weights the prices have a decimal comma, which is said and not hidden.
   await page.locator('select[data-field="data.weight"]').selectOption({ label: "price" });
   await expect(notes(page).first()).toContainText("40 weights were read with a decimal comma.");
@@ -233,7 +233,7 @@ test("a large file is read beside the page, and can be cancelled", { tag: "@full
   await give(page, "large.csv", rows);
   await expect(said(page)).toContainText("400,000 rows", { timeout: 20_000 });
   // A column of customers tells more apart than one of regions.
-  await expect(heaviest(page)).toHaveText(/^c-00.5 %/);
+  await expect(heaviest(page)).toHaveText(/^c-00.5%/);
   // What was read is beside the link, which says so; a preset takes its place.
   await preset(page, "hot-region");
   await expect(page.locator(".keylist li")).toHaveCount(5);
@@ -259,7 +259,7 @@ test("with many keys lists and tables follow sentence and charts by a frame, and
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(resolve))));
     return [sentence, at, same()];
   });
-  expect(sentence).toContain("6 partitions against 9.");
+  expect(sentence).toContain("market-updates has 6 partitions; notifications has 9.");
   expect([at, later]).toEqual([false, true]);
 });
 
@@ -289,12 +289,12 @@ test("the hotter topic is drawn, the other one at a press, and a way to spread t
   };
   await expect(chart).toHaveAccessibleName(/partition of notifications\./);
   await expect(await pointed()).toContainText("notifications");
-  await expect(shares).toHaveText(["20 %", "24 %", "25 %", "54 %"]);
+  await expect(shares).toHaveText(["20%", "24%", "25%", "54%"]);
   await page.locator('[data-field="load.of"][data-value="a"]').click();
   await expect(page).toHaveURL(/load\.of=a/);
   await expect(await pointed()).toContainText("market-updates");
-  await expect(shares.last()).toHaveText("33 %");
+  await expect(shares.last()).toHaveText("33%");
   await page.locator(".ways button").first().click();
   await expect(page).toHaveURL(/a\.salt=4.*b\.salt=4/);
-  await expect(page.locator(".ways [data-certain] .number")).toHaveText("20 %");
+  await expect(page.locator(".ways [data-certain] .number")).toHaveText("20%");
 });

@@ -22,7 +22,7 @@ test("six against eight: one of ten symbols lines up", async ({ page }) => {
   expect(rows.filter((row) => row["lines-up"] === "yes").map((row) => row.key)).toEqual(["UNVR"]);
   expect(rows.map((row) => Number(row.weight))).toEqual([24, 18, 14, 12, 8, 8, 6, 4, 3, 3]);
   await expect(verdict(page)).toHaveAttribute("data-verdict", "count-differs");
-  await expect(sentence(page)).toHaveText("Only 1 of 10 keys lines up. 6 partitions against 8. So a join by partition misses 96 % of the traffic.");
+  await expect(sentence(page)).toHaveText("Only 1 of 10 keys has the same partition in both topics. market-updates has 6 partitions; notifications has 8. A join misses 96% of the traffic.");
 });
 
 test("six against six: ten of ten", { tag: "@full" }, async ({ page }) => {
@@ -38,16 +38,16 @@ test("every count of topic B has its share, and chance beside it", { tag: "@full
   const rows = await table(page, "alignment-by-count");
   expect(rows.map((row) => Number(row.count))).toEqual(Array.from({ length: 16 }, (_, at) => at + 1));
   expect(rows.map((row) => row.keys)).toEqual(
-    [30, 40, 70, 20, 20, 100, 20, 10, 30, 20, 10, 30, 10, 20, 20, 0].map((share) => `${share} %`),
+    [30, 40, 70, 20, 20, 100, 20, 10, 30, 20, 10, 30, 10, 20, 20, 0].map((share) => `${share}%`),
   );
   expect(rows.map((row) => row.weight)).toEqual(
-    [54, 60, 79, 7, 36, 100, 30, 4, 41, 36, 18, 21, 4, 30, 36, 0].map((share) => `${share} %`),
+    [54, 60, 79, 7, 36, 100, 30, 4, 41, 36, 18, 21, 4, 30, 36, 0].map((share) => `${share}%`),
   );
-  expect(rows[7].chance).toBe("25 %");
-  expect(rows[6].chance).toBe("14.3 %");
+  expect(rows[7].chance).toBe("25%");
+  expect(rows[6].chance).toBe("14.3%");
   const cells = await table(page, "alignment");
   expect(cells.find((cell) => cell.a === "0" && cell.b === "6")).toEqual({ a: "0", b: "6", keys: "2", weight: "30" });
-  await expect(sentence(page)).toHaveText("Only 1 of 10 keys lines up. 6 partitions against 8. On average 25 % of all keys would. Of all counts from 1 to 16, only 6 lines every key up.");
+  await expect(sentence(page)).toHaveText("Only 1 of 10 keys has the same partition in both topics. market-updates has 6 partitions; notifications has 8. For random keys, 25% would match. All keys match only when the partition count of notifications is 6 (checked 1–16).");
 });
 
 test("the loads of both topics", { tag: "@full" }, async ({ page }) => {
@@ -56,7 +56,7 @@ test("the loads of both topics", { tag: "@full" }, async ({ page }) => {
   const weights = (topic) => rows.filter((row) => row.topic === topic).map((row) => Number(row.weight));
   expect(weights("market-updates")).toEqual([54, 6, 19, 4, 3, 14]);
   expect(weights("notifications")).toEqual([16, 14, 27, 4, 0, 0, 33, 6]);
-  expect(rows[0].share).toBe("54 %");
+  expect(rows[0].share).toBe("54%");
   await expect(page.locator('[data-measure="ratio"] [data-topic="a"]')).toHaveText("3.24");
   await expect(page.locator('[data-measure="idle"] [data-topic="b"]')).toHaveText("2 of 8");
 });
@@ -64,12 +64,12 @@ test("the loads of both topics", { tag: "@full" }, async ({ page }) => {
 test("regions: three partitions, a hot one, and more traffic than keys in line", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await typeKeys(page, "jakarta,70\nbandung,10\nsurabaya,8\nmedan,7\nmakassar,5\n");
-  await expect(sentence(page)).toContainText("Only 2 of 5 keys line up.");
-  await expect(sentence(page)).toContainText("misses 23 % of the traffic");
+  await expect(sentence(page)).toContainText("Only 2 of 5 keys have the same partition in both topics.");
+  await expect(sentence(page)).toContainText("misses 23% of the traffic");
   for (const id of ["a", "b"]) await field(page, id).fill("3");
   await panel(page, "load");
   const rows = (await table(page, "load")).filter((row) => row.topic === "market-updates");
-  expect(rows.map((row) => row.share)).toEqual(["23 %", "70 %", "7 %"]);
+  expect(rows.map((row) => row.share)).toEqual(["23%", "70%", "7%"]);
   await expect(sentence(page)).toHaveText(/jakarta has 70\s% of the traffic\..*Partition 1 of market-updates has 2\.10× the average/);
   for (const [count, skew] of [[6, "4.20"], [8, "5.60"], [12, "8.40"], [24, "16.80"]]) {
     await field(page, "a").fill(String(count));
@@ -95,5 +95,5 @@ test("Redis: no untagged pair shares a slot, every tagged one does", { tag: "@fu
 
 test("region tags on three masters put 85, 0 and 15 per cent on them", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis&tags=on&rows=jakarta,70;bandung,10;surabaya,8;medan,7;makassar,5");
-  expect(await column(page, "masters", "share")).toEqual(["85 %", "0 %", "15 %"]);
+  expect(await column(page, "masters", "share")).toEqual(["85%", "0%", "15%"]);
 });

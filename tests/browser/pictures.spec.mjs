@@ -208,13 +208,13 @@ for (const width of Object.keys(HEIGHTS).map(Number)) {
           const share = (colour) => seen[id]?.[colour] ?? 0;
           return [
             ...known.filter((colour) => share(colour) < MISSED).map((colour) => `${id}: ${colour} is gone`),
-            ...Object.keys(colours).filter((colour) => !known.includes(colour) && share(colour) > NEW).map((colour) => `${id}: ${colour} is new, ${(share(colour) * 100).toFixed(2)} %`),
+            ...Object.keys(colours).filter((colour) => !known.includes(colour) && share(colour) > NEW).map((colour) => `${id}: ${colour} is new, ${(share(colour) * 100).toFixed(2)}%`),
           ];
         });
         expect.soft(changed, `in which colours: ${name}, ${theme}`).toEqual([]);
 
         const differs = existsSync(file) ? await empty.evaluate(difference, { pngs: [url(png), url(readFileSync(file))], channel: CHANNEL }) : null;
-        const told = differs === null ? "no kept picture of this size" : `${(differs * 100).toFixed(2)} % of the pixels differ from the kept picture`;
+        const told = differs === null ? "no kept picture of this size" : `${(differs * 100).toFixed(2)}% of the pixels differ from the kept picture`;
         info.annotations.push({ type: "pixels", description: `${name}-${theme}: ${told}` });
         if (differs === null || differs > TOLD) console.log(`${name}-${theme}: ${told}`);
       }

@@ -25,7 +25,7 @@ test("pasted lines of kcat name the client, the reason and the line that mends t
   await open(page, "v1:b=6", false);
   await paste(page, kcat);
   await expect(page.locator("[role='tab'][aria-selected='true']")).toHaveText("Producer");
-  await expect(page.locator(".sentence")).toContainText("follows Sarama’s rule: 50 of 50 records fit it");
+  await expect(page.locator(".sentence")).toContainText("matches Sarama’s partitioner: 50 of 50 records");
   await expect(page.locator(".fix code")).toContainText("sarama.NewMurmur2Partitioner");
   // The link has all of it.
   await expect.poll(() => page.evaluate(() => document.querySelector("co-partition").link)).toContain("a.seen=");
@@ -47,7 +47,7 @@ test("where a topic was raised, a course of time shows when, and marks what fits
     return `${key},${partition},${new Date(Date.UTC(2026, 2, 3, 6, at)).toISOString()}\n`;
   });
   await paste(page, `key,partition,timestamp\n${records.join("")}`);
-  await expect(page.locator(".sentence")).toContainText("was raised from 6 to 12 partitions");
+  await expect(page.locator(".sentence")).toContainText("grew from 6 to 12 partitions");
   const course = page.locator(".course");
   await expect(course.locator(".writer")).toHaveText([/since 2026-03-03 08:/, /until 2026-03-03 08:/]);
   await expect(course.locator(".odd .at")).toHaveCount(1);
@@ -65,7 +65,7 @@ test("a partition typed beside a key is taken, and a word is refused beside the 
   const other = page.locator("[data-seen='a:1']");
   await other.fill("six");
   await other.press("Tab");
-  await expect(page.locator(".where .issue")).toContainText("“six” is no partition");
+  await expect(page.locator(".where .issue")).toContainText("“six” is not a valid partition");
   await expect(other).toHaveValue("six");
   expect((await evidence()).a.observed).toBe(1);
 });

@@ -30,13 +30,13 @@ test("MGET of the pair stands there, follows it, and says why it is refused", as
   const [row] = await table(page, "redis-command");
   expect(row).toMatchObject({ line: "1", command: "MGET market:BBCA notif:BBCA", keys: "2", slots: "9301 7647", answer: "CROSSSLOT" });
   expect(row.reason).toContain("CROSSSLOT Keys in request don't hash to the same slot");
-  expect(row.reason).toContain("both on master 1. A command needs one slot; one master is not enough.");
+  expect(row.reason).toContain("Both are on master 1, but a command needs a single slot.");
   expect(await page.locator('[data-col="command"] [data-blamed] .hashed').allTextContents()).toEqual(["market:BBCA", "notif:BBCA"]);
   await expect(page.locator('[data-light="command"]')).toContainText("CROSSSLOT");
   await expect(page.locator(".mended")).toContainText("MGET market:{BBCA} notif:{BBCA}");
   await page.locator('button[data-field="tags"][data-value="on"]').click();
   await expect(box(page)).toHaveValue("MGET market:{BBCA} notif:{BBCA}");
-  expect((await table(page, "redis-command"))[0]).toMatchObject({ slots: "12355", answer: "ok", reason: "Slot 12355, which master 2 serves." });
+  expect((await table(page, "redis-command"))[0]).toMatchObject({ slots: "12355", answer: "ok", reason: "Slot 12355 is served by master 2." });
   expect(await page.locator('[data-col="command"] .hashed').allTextContents()).toEqual(["BBCA", "BBCA"]);
   await expect(page.locator(".mended")).toBeHidden();
 });
@@ -49,7 +49,7 @@ test("each line is answered by the master that is asked, a transaction at its en
   await choice(page, "node").selectOption("0");
   expect(await column(page, "redis-command", "answer")).toEqual(["ok", "MOVED", "MOVED", "EXECABORT", "ok"]);
   await expect(reasons(page).nth(1)).toContainText("MOVED 9301 127.0.0.1:7001");
-  await expect(reasons(page).nth(1)).toContainText("Slot 9301 is on master 1, not on 0.");
+  await expect(reasons(page).nth(1)).toContainText("Slot 9301 is on master 1, not 0.");
   // A cluster client follows at once.
   await choice(page, "node").selectOption("");
   await type(page, "GET market:BBCA");
@@ -62,29 +62,29 @@ test("what is wrong is told in the server's words where it has some", { tag: "@f
   const rows = await table(page, "redis-command");
   expect(rows.map(({ line, answer }) => [line, answer])).toEqual([["1", "–"], ["2", "ERR"], ["3", "ERR"], ["4", "ok"], ["5", "ok"], ["7", "ERR"]]);
   expect(rows[0]).toMatchObject({ command: 'GET "a', slots: "" });
-  expect(rows[0].reason).toContain("Invalid argument(s)The quotes do not balance");
+  expect(rows[0].reason).toContain("Invalid argument(s)redis-cli does not send a line with unbalanced quotes");
   expect(rows[1].reason).toContain("ERR unknown command 'NOSUCH', with args beginning with: 'a' ");
   expect(rows[2].reason).toContain("ERR wrong number of arguments for 'get' command");
-  expect(rows[3].reason).toContain("Its other arguments are not keys");
+  expect(rows[3].reason).toContain("Other arguments are not keys");
   expect(rows[3]).toMatchObject({ keys: "2", command: 'EVAL "return 1" 2 {x}1 {x}2 y z' });
   expect(await page.locator('tr:nth-child(4) [data-col="command"] .hashed').allTextContents()).toEqual(["x", "x"]);
   expect(rows[4].command).toBe("SET ␀{\\xff} 1");
   await type(page, "");
-  await expect(page.locator(".commands")).toContainText("Nothing typed, nothing to ask.");
+  await expect(page.locator(".commands")).toContainText("Type a command to check it.");
 });
 
 test("a client library splits, refuses, passes on, or finds another slot", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis");
   await type(page, "MGET market:BBCA notif:BBCA\nGET {}{a}");
   for (const [id, said] of [
-    ["node-redis", "splits it by slot, without a word"],
-    ["redis-py", "does not send it: RedisClusterException: MGET - all keys must map to the same key slot"],
-    ["ioredis", "passes it on, and raises: ReplyError: CROSSSLOT"],
+    ["node-redis", "silently splits it by slot"],
+    ["redis-py", "rejects it before sending: RedisClusterException: MGET - all keys must map to the same key slot"],
+    ["ioredis", "sends it and raises: ReplyError: CROSSSLOT"],
   ]) {
     await choice(page, "client").selectOption(id);
     await expect(reasons(page).first()).toContainText(said);
   }
-  await expect(reasons(page).nth(1)).toContainText("ioredis 6.0.0 finds slot 10276 for {}{a}, which is not the server's");
+  await expect(reasons(page).nth(1)).toContainText("ioredis 6.0.0 computes slot 10276 for {}{a}, unlike the server");
   await expect.poll(() => new URL(page.url()).hash).toContain("redis.client=ioredis");
   await page.reload();
   await expect(box(page)).toHaveValue("MGET market:BBCA notif:BBCA\nGET {}{a}");
@@ -93,10 +93,10 @@ test("a client library splits, refuses, passes on, or finds another slot", { tag
 
 test("several commands are judged as one pipeline too", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis&redis.client=node-redis");
-  const said = page.locator(".commands").getByText("Sent as one pipeline");
+  const said = page.locator(".commands").getByText("As a pipeline");
   await expect(said).toBeHidden();
   await type(page, "SET market:BBCA 1\nSET market:BBRI 2");
-  await expect(said).toHaveText("Sent as one pipeline, node-redis 6.3.1 asks the node of the first key only, and raises: Error: MOVED 5407 127.0.0.1:7000");
+  await expect(said).toHaveText("As a pipeline, node-redis 6.3.1 sends everything to the first key's node and raises: Error: MOVED 5407 127.0.0.1:7000");
   await choice(page, "client").selectOption("");
   await expect(said).toBeHidden();
 });
@@ -117,9 +117,9 @@ test("a megabyte is asked about as far as it is shown, and stays out of the link
   await open(page, "v1:panel=redis");
   const text = "MGET market:BBCA notif:BBCA\n".repeat((1 << 20) / 28);
   await paste(page, text);
-  await expect(page.locator(".commands .more")).toHaveText("37,399 more lines are not asked: 50 at once.");
-  await expect(page.locator(".commands > .issue").filter({ visible: true })).toHaveText("Too long for a link, which holds 8,000 characters of it: it works here, and stays out of the link.");
-  await page.getByRole("button", { name: "One master more" }).click();
+  await expect(page.locator(".commands .more")).toHaveText("37,399 more lines were skipped: the limit is 50.");
+  await expect(page.locator(".commands > .issue").filter({ visible: true })).toHaveText("This exceeds the link limit of 8,000 characters. It works here but is not included in the link.");
+  await page.getByRole("button", { name: "Add a master" }).click();
   await settled(page);
   expect((await box(page).inputValue()).length).toBe(text.length);
   expect((await table(page, "redis-command")).length).toBe(50);
@@ -146,18 +146,18 @@ test("a pasted cluster owns the slots, and says what it lacks", async ({ page })
   await layout(page).fill("10.0.0.1:6379@0-99,200-12354\n10.0.0.2:6379@100-250,12356-16383\nnoise");
   const said = page.locator(".layout .issue");
   await expect(said).toContainText("Line 3 could not be read.");
-  await expect(said).toContainText("Slots that no master owns: 12355.");
-  await expect(said).toContainText("Slots that are named twice: 200-250.");
+  await expect(said).toContainText("Unassigned slots: 12355.");
+  await expect(said).toContainText("Slots assigned twice: 200-250.");
   await page.locator(".layout summary").click();
   await expect(said).toBeHidden();
   await type(page, "GET market:{BBCA}");
   expect(await column(page, "redis-command", "answer")).toEqual(["CLUSTERDOWN"]);
   await expect(said).toBeHidden();
   await page.locator(".layout summary").click();
-  await page.getByRole("button", { name: "Back to the ranges of redis-cli" }).click();
+  await page.getByRole("button", { name: "Reset to redis-cli's default ranges" }).click();
   expect(await column(page, "masters", "slots")).toEqual(["0–5460", "5461–10922", "10923–16383"]);
   await layout(page).fill("nothing of the kind");
-  await expect(said).toHaveText("Line 1 could not be read. No master is in this text.");
+  await expect(said).toHaveText("Line 1 could not be read. No master found. Paste the output of CLUSTER SLOTS, SHARDS or NODES.");
   await expect(layout(page)).toHaveValue("nothing of the kind");
   await page.locator('[data-preset="crossslot"]').click();
   await expect(layout(page)).toHaveValue("");
@@ -167,11 +167,11 @@ test("a pasted cluster owns the slots, and says what it lacks", async ({ page })
 test("why it never happens is worked out for the patterns and the masters at hand", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis");
   const note = page.locator('[data-note="never"], [data-note="differences"]');
-  await expect(note).toContainText("4 bytes, 10 keys: xor 14730, so never one slot. 25 % of such pairs share a master here");
+  await expect(note).toContainText("4 bytes, 10 keys: XOR 14730, so never the same slot. 25% of such pairs share a master");
   await page.locator('input[type="text"][data-field="masters"]').fill("4");
-  await expect(note).toContainText("0 % of such pairs share a master here");
+  await expect(note).toContainText("0% of such pairs share a master");
   await page.locator('input[type="text"][data-field="redis.b"]').fill("market:<key>");
-  await expect(note).toContainText("xor 0, so always one slot");
+  await expect(note).toContainText("XOR 0, so always the same slot");
 });
 
 test("tags side by side, and the slot that cannot be split", { tag: "@full" }, async ({ page }) => {
@@ -179,13 +179,13 @@ test("tags side by side, and the slot that cannot be split", { tag: "@full" }, a
   await typeKeys(page, "jkt:1,60\njkt:2,20\nbdg:1,20\n");
   const rows = await table(page, "redis-tags");
   expect(rows.map((row) => [row.tag, row.pairs, row.slots, row["busiest-slot"]])).toEqual([
-    ["none", "0", "6", "30 %"],
-    ["whole key {jkt:1}", "3", "3", "60 %"],
-    ["its first part {jkt}", "3", "2", "80 %"],
-    ["one for all {app}", "3", "1", "100 %"],
+    ["none", "0", "6", "30%"],
+    ["whole key {jkt:1}", "3", "3", "60%"],
+    ["first segment {jkt}", "3", "2", "80%"],
+    ["constant {app}", "3", "1", "100%"],
   ]);
-  expect((await table(page, "redis-slots"))[0]).toMatchObject({ key: "jkt:1", keys: "2", share: "60 %" });
-  await expect(page.locator(".notes").filter({ visible: true })).toContainText("has 60 % of the traffic, 2 keys. No resharding divides a slot");
+  expect((await table(page, "redis-slots"))[0]).toMatchObject({ key: "jkt:1", keys: "2", share: "60%" });
+  await expect(page.locator(".notes").filter({ visible: true })).toContainText("has 60% of the traffic from 2 keys. Resharding can move a slot but cannot split it");
 });
 
 test("a typed command is answered by the newest server, unless another was chosen", async ({ page }) => {
@@ -272,9 +272,9 @@ test("a command may have keys of more than two patterns", async ({ page }) => {
   await expect(page.locator(".patterns .hashed")).toHaveText(["audit:BBCA", "log:BBCA"]);
   await expect(sentence(page)).toContainText("CROSSSLOT: the keys are in different slots.");
   await page.locator('button[data-field="tags"][data-value="on"]').click();
-  await expect(sentence(page)).toContainText("Every set of keys can go into one command.");
+  await expect(sentence(page)).toContainText("Every set of keys can be used in one command.");
   await more.fill("audit:<key>;log:");
-  await expect(page.locator(".patterns .issue")).toContainText("“log:” is left out: a pattern has <key> in it");
+  await expect(page.locator(".patterns .issue")).toContainText("Skipped “log:”: a pattern must contain <key>");
   await expect(more).toHaveValue("audit:<key>;log:");
   // Whoever folds it away keeps it so.
   await more.fill("audit:<key>");

@@ -91,10 +91,10 @@ test("the link holds what was set, and gives it back", async ({ page }) => {
 test("a preset, and back to the start of its panel", async ({ page }) => {
   await open(page);
   await preset(page, "hot-region");
-  await expect(sentence(page)).toContainText("70 %");
+  await expect(sentence(page)).toContainText("70%");
   await expect(page.locator('[data-preset="hot-region"]')).toHaveAttribute("aria-current", "true");
   await page.keyboard.press("r");
-  await expect(sentence(page)).toContainText("partition 0 has 54 % of the traffic");
+  await expect(sentence(page)).toContainText("partition 0 has 54% of the traffic");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:panel=load");
 });
 
@@ -108,11 +108,11 @@ test("what is pointed at is marked everywhere, and what is pinned stays", async 
   await expect(item).not.toHaveAttribute("data-marked", "true");
   await item.click();
   await expect(item).toHaveAttribute("aria-selected", "true");
-  await expect(sentence(page)).toHaveText(/TLKM is on partition 5 in market-updates, on 1 in notifications\./);
+  await expect(sentence(page)).toHaveText(/TLKM goes to partition 5 in market-updates and 1 in notifications\./);
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:pin=TLKM");
   await page.keyboard.press("Escape");
   await page.locator(".keylist").press("Escape");
-  await expect(sentence(page)).toContainText("misses 96 % of the traffic");
+  await expect(sentence(page)).toContainText("misses 96% of the traffic");
 
   const canvas = page.locator('canvas[data-chart="mapping"]');
   const box = await canvas.boundingBox();
@@ -125,7 +125,7 @@ test("what is pointed at is marked everywhere, and what is pinned stays", async 
       break;
     }
   }
-  await expect(sentence(page)).toContainText("UNVR is on partition 3");
+  await expect(sentence(page)).toContainText("UNVR goes to partition 3");
 });
 
 test("everything by keyboard alone", async ({ page }) => {
@@ -154,9 +154,9 @@ test("everything by keyboard alone", async ({ page }) => {
   await expect(page.locator("tr[data-marked]").first()).toBeVisible();
   await page.keyboard.press("End");
   await page.keyboard.press("Enter");
-  await expect(sentence(page)).not.toContainText("misses 96 % of the traffic");
+  await expect(sentence(page)).not.toContainText("misses 96% of the traffic");
   await page.keyboard.press("Escape");
-  await expect(sentence(page)).toContainText("misses 96 % of the traffic");
+  await expect(sentence(page)).toContainText("misses 96% of the traffic");
   const tab = page.locator('[role="tab"][aria-selected="true"]');
   await tab.focus();
   for (const next of ["producer", "alignment", "load", "consumers", "change", "trace", "redis", "mapping"]) {
@@ -171,10 +171,10 @@ test("Indonesian words and numbers, from the reader's language or the link", { t
   const page = await context.newPage();
   await open(page, "v1:panel=alignment");
   await expect(page.locator("html")).toHaveAttribute("lang", "id");
-  await expect(sentence(page)).toHaveText("Hanya 1 dari 10 key yang selaras. 6 partition lawan 8. Kalau acak, rata-rata 25% dari semua key. Dari jumlah 1 sampai 16, hanya 6 yang membuat semua key selaras.");
+  await expect(sentence(page)).toHaveText("Hanya 1 dari 10 key yang selaras. market-updates punya 6 partition; notifications punya 8. Kalau acak, rata-rata 25% dari semua key. Semua key selaras hanya jika notifications punya 6 partition (diperiksa 1–16).");
   expect((await column(page, "alignment-by-count", "chance"))[0]).toBe("16,7%");
   await page.getByRole("button", { name: "English" }).click();
-  await expect(sentence(page)).toContainText("Only 1 of 10 keys lines up");
+  await expect(sentence(page)).toContainText("Only 1 of 10 keys has the same partition in both topics");
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   await context.close();
 });

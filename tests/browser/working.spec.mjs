@@ -38,7 +38,7 @@ test("a large group says that it is being worked out, and can be stopped", async
     window.isStopping = true;
     location.hash = link;
   }, LARGE);
-  expect(await (await stopped(page)).jsonValue()).toContain("Still working this out.");
+  expect(await (await stopped(page)).jsonValue()).toContain("Still computing.");
   await expect(working(page)).toHaveCount(0);
   await settled(page);
   expect(await sentence(page).innerText()).toBe(before);
@@ -50,7 +50,7 @@ test("what is stopped before there is a picture can be tried again", async ({ pa
   await stopAtOnce(page);
   await page.addInitScript(() => { window.isStopping = true; });
   await page.goto(`/#${LARGE}`);
-  await expect(page.getByText("It was stopped before there was anything to show.")).toBeVisible();
+  await expect(page.getByText("Stopped before a result was available.")).toBeVisible();
   await onSlowMachine(page, 1);
   await page.getByRole("button", { name: "Try again" }).click();
   await expect(page.locator("co-partition .frame")).toBeVisible();

@@ -329,7 +329,7 @@ test("embed.html shows the figure of the default before its engine runs, and nev
     await page.goto(`${hosts}/site/embed.html${address}`);
     await expect(page.locator("co-partition .failed")).toContainText("WebAssembly");
     const figure = page.locator("co-partition figure");
-    if (isThere) await expect(figure).toContainText("Only 1 of 10 keys lines up.");
+    if (isThere) await expect(figure).toContainText("Only 1 of 10 keys has the same partition in both topics.");
     else await expect(figure).toHaveCount(0);
     expect(await figure.isVisible()).toBe(isThere);
   }
@@ -363,9 +363,9 @@ test("copartition.html teaches without a network, and the folder beside it says 
   const { element, outside } = await openFile(page);
   await drawn(element);
   await page.getByRole("link", { name: "Lessons" }).click();
-  await expect(page.locator(".ask h2")).toHaveText("Where does BBCA go, and where tomorrow?");
+  await expect(page.locator(".ask h2")).toHaveText("Which partition do they go to?");
   await page.keyboard.press("3");
-  await expect(page.locator("[data-answer] .compared")).toHaveText("You guessed right.");
+  await expect(page.locator("[data-answer] .compared")).toHaveText("Correct.");
   expect(outside()).toEqual([]);
   // Browsers let no module be loaded from a disk.
   await page.goto(pathToFileURL(root("dist/site/index.html")).href);

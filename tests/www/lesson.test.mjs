@@ -61,14 +61,14 @@ test("the hour teaches what it says it does", () => {
     return [right[0], told(wanted, english.words), ...step.changes.map((_, change) => told(figure(reports[change + 1], step.result), english.words))];
   });
   assert.deepEqual(outcomes, [
-    ["Always to the same one", "", ""],
-    ["50 to 75 %", "54 %", "41.8 %", "30 %"],
+    ["Always the same one", "", ""],
+    ["50 to 75%", "54%", "41.8%", "30%"],
     ["0 to 2", "1 of 10", "2 of 10", "10 of 10"],
     ["6", "6", "3 of 10", "10 of 10"],
     ["0 to 2", "0 of 10", "10 of 10"],
-    ["No", "", "34.3 %"],
-    ["60 to 100 %", "70 %", "70 %", "70 %"],
-    ["40 to 60 %", "48 %", "48 %", "26.1 %"],
+    ["No", "", "34.3%"],
+    ["60 to 100%", "70%", "70%", "70%"],
+    ["40 to 60%", "48%", "48%", "26.1%"],
     ["0 to 2", "0 of 10", "10 of 10", "10 of 10"],
     ["3", "3 of 9", "0 of 6", "6 of 12"],
     ["6 to 8", "7 of 10", "8 of 10", "7 of 10"],
@@ -79,7 +79,7 @@ test("the hour teaches what it says it does", () => {
 test("with other keys another guess is right, and the question names their number", () => {
   const step = english.courses.get("six-against-eight").steps[0];
   const { guesses, say, right } = shown(step, english, "v1:rows=UNVR;a;b;c");
-  assert.equal(say(step.question), "How many of 4 keys keep their number?");
+  assert.equal(say(step.question), "How many of the 4 keys land on the same partition in both topics?");
   assert.deepEqual(guesses.map(({ text }) => text), ["0 or 1", "2 or 3", "4"]);
   const together = work("v1:rows=UNVR;a;b;c").alignment.keysTogether;
   assert.deepEqual(right, [["0 or 1", "2 or 3", "4"][Math.floor(together / 2)]]);
@@ -97,13 +97,13 @@ test("a guess is read as people write it", () => {
   const { words } = english;
   assert.deepEqual(guess("3", words), { from: 3, to: 3, text: "3" });
   assert.deepEqual(guess(" 1-2 ", words), { from: 1, to: 2, text: "1 or 2" });
-  assert.deepEqual(guess("25–50 %", words), { from: 0.25, to: 0.5, text: "25 to 50 %" });
+  assert.deepEqual(guess("25–50%", words), { from: 0.25, to: 0.5, text: "25 to 50%" });
   assert.deepEqual(guess("10 = All of them", words), { from: 10, to: 10, text: "All of them" });
   assert.deepEqual(guess("!aligned = No", words), { is: "!aligned", text: "No" });
   const one = { value: 1, of: 10, kind: "count" };
   assert.equal(compared(guess("6-8", words), one, words), "At least 5 fewer than you guessed.");
   assert.equal(compared(guess("0", words), one, words), "1 more than you guessed.");
-  assert.equal(compared(guess("1", words), one, words), "You guessed right.");
+  assert.equal(compared(guess("1", words), one, words), "Correct.");
 });
 
 test("a place of the report is its own and nothing inherited", () => {

@@ -10,11 +10,11 @@ const [en, id] = ["en", "id"].map((lang) => new Words(lang, readFileSync(new URL
 
 test("a share that is not quite nothing or everything never reads as if it were", () => {
   for (const [share, english, indonesian] of [
-    [0, "0 %", "0%"],
-    [0.0001, "1 %", "1%"],
-    [0.25, "25 %", "25%"],
-    [0.9999, "99 %", "99%"],
-    [1, "100 %", "100%"],
+    [0, "0%", "0%"],
+    [0.0001, "1%", "1%"],
+    [0.25, "25%", "25%"],
+    [0.9999, "99%", "99%"],
+    [1, "100%", "100%"],
   ]) assert.deepEqual([en.share(share), id.share(share)], [english, indonesian]);
 });
 
@@ -24,8 +24,8 @@ test("numbers carry the language's marks", () => {
 });
 
 test("one and many have their own form where the language has them", () => {
-  assert.equal(en.text("clients.groups", { n: 1 }, 1), "1 answer");
-  assert.equal(en.text("clients.groups", { n: 2 }, 2), "2 answers");
+  assert.equal(en.text("clients.groups", { n: 1 }, 1), "1 result");
+  assert.equal(en.text("clients.groups", { n: 2 }, 2), "2 results");
   assert.equal(id.text("clients.groups", { n: 1 }, 1), "1 jawaban");
 });
 

@@ -110,6 +110,6 @@ export class Words {
 
 /** What is said where no words can be had. @type {Record<string, Words>} */
 export const WITHOUT = {
-  en: new Words('en', '{"state.missing": "A part of this figure did not load ({file}).", "state.again": "Try again"}'),
+  en: new Words('en', '{"state.missing": "Part of this figure failed to load ({file}).", "state.again": "Try again"}'),
   id: new Words('id', '{"state.missing": "Ada bagian gambar ini yang gagal dimuat ({file}).", "state.again": "Coba lagi"}'),
 };

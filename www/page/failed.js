@@ -2,7 +2,7 @@
 // script of its page and no module, so that it hears of all others; what the first paint needs is preloaded before it, so as not to wait for it.
 {
   const LINES = {
-    en: { why: 'A part of this page did not load: ', again: 'Try again', file: 'From a disk this page needs to be one file. Open instead: ' },
+    en: { why: 'Part of this page failed to load: ', again: 'Try again', file: 'To run without a web server, open the single-file version: ' },
     id: { why: 'Ada bagian halaman ini yang gagal dimuat: ', again: 'Coba lagi', file: 'Dari disk, halaman ini harus berupa satu berkas. Buka saja: ' },
   };
 
