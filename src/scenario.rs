@@ -31,6 +31,7 @@ pub mod rows;
 pub mod seen;
 mod shards;
 pub mod table;
+mod topic_id;
 pub(crate) mod weight;
 mod written;
 
@@ -44,6 +45,7 @@ pub use shards::Shards;
 #[cfg(feature = "say")]
 pub(crate) use shards::id_of;
 pub use table::{Row, Table};
+pub use topic_id::{MAX_TOPICS, TopicId};
 pub use weight::Weight;
 pub use written::Written;
 
@@ -144,6 +146,13 @@ pub struct Change {
     pub count: Option<PartitionCount>,
     /// Whether topic B changes, and not topic A.
     pub of_b: bool,
+}
+
+impl Change {
+    /// The topic that changes.
+    pub const fn topic(self) -> TopicId {
+        if self.of_b { TopicId::B } else { TopicId::A }
+    }
 }
 
 impl Topic {
@@ -441,6 +450,11 @@ impl View {
 }
 
 impl Scenario {
+    /// One topic of the compared pair.
+    pub(crate) fn side(&self, id: TopicId) -> &Topic {
+        id.select(&self.a, &self.b)
+    }
+
     /// The id of the group's assignor, or the one that stands for a share group.
     pub(crate) fn assignor_id(&self) -> &'static str {
         if self.share_group { consumers::SHARE_GROUP } else { self.consumers.assignor.id() }
@@ -448,7 +462,7 @@ impl Scenario {
 
     /// The topic that changes, and its new count.
     pub fn changed(&self) -> (&Topic, PartitionCount) {
-        let topic = if self.change.of_b { &self.b } else { &self.a };
+        let topic = self.side(self.change.topic());
         (topic, self.change.count.unwrap_or_else(|| partitions(topic.partitions.get().saturating_mul(2))))
     }
 }

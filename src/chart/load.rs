@@ -15,6 +15,7 @@ use crate::{
         KeyRow, Pick, Report, TopicLoad,
         load::{Bar, Piece},
     },
+    scenario::TopicId,
 };
 
 /// From so many times the mean on the busiest partition is called hot.
@@ -83,7 +84,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &
     let half = (width - axis) / topics.len() as f64;
     let mut plots = Vec::new();
     for (row, &topic) in (0..).zip(topics) {
-        let (name, load) = if topic == "a" { (&report.settings.a.name, a) } else { (&report.settings.b.name, b) };
+        let (name, load) = TopicId::named(topic).select((&report.settings.a.name, a), (&report.settings.b.name, b));
         let (left, right, top, bottom) = if pen.narrow() {
             let each = height / topics.len() as f64;
             (axis, width - fair, each * f64::from(row), each * f64::from(row + 1))
@@ -98,7 +99,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &
         draw_scale(pen, &plot, step, pen.narrow() || row == 0);
         draw_plot(pen, &plot, report, states, row);
         if let Some(Report { load: was, .. }) = pen.look.traced() {
-            draw_ghosts(pen, &plot, if topic == "a" { &was.a } else { &was.b });
+            draw_ghosts(pen, &plot, TopicId::named(topic).select(&was.a, &was.b));
         }
         plots.push(plot);
     }
@@ -203,7 +204,7 @@ fn draw_bar(pen: &mut Pen, plot: &Plot, place: usize, bar: &Bar, report: &Report
         return;
     }
     let hidden = states.any_standing_out(|row| {
-        let at = if plot.topic == "a" { row.a } else { row.b };
+        let at = TopicId::named(plot.topic).select(row.a, row.b);
         at.is_some_and(|at| (bar.first..=bar.last).contains(&at))
             && !bar.pieces.iter().take(drawn).any(|piece| piece.id == row.id)
     });

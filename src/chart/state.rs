@@ -6,6 +6,7 @@ use super::Look;
 use crate::{
     order::ascending,
     report::{KeyRow, Pick, Report},
+    scenario::TopicId,
 };
 
 /// How much a mark stands out; the later the more.
@@ -59,7 +60,7 @@ impl<'a> Meant<'a> {
         match self.pick {
             Some(Pick::Pair { a: at_a, b: at_b }) => at_a / group == a / group && at_b / group == b / group,
             Some(Pick::Partition { topic, partition, last }) => {
-                let at = if *topic == "a" { a } else { b };
+                let at = TopicId::named(topic).select(a, b);
                 at / group >= partition / group && at / group <= last / group
             }
             _ => self.pairs.binary_search(&joined(a, b)).is_ok(),

@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::{Placed, Places, placed::at, share};
 use crate::{
     partitioner::{Partitioner, Rule, catalog},
-    scenario::{Scenario, Topic},
+    scenario::{Scenario, Topic, TopicId},
 };
 
 /// How many of the keys two clients send to different partitions.
@@ -44,7 +44,8 @@ pub(super) fn report(scenario: &Scenario, places: &Places) -> Agreement {
     }
     let keys: Vec<Placed> = places.ranked().keys().filter(|key| !key.left_out).take(MAX_KEYS).collect();
     let size = heads.len();
-    let (at_a, at_b) = (placements(&scenario.a, false, &heads, &keys), placements(&scenario.b, true, &heads, &keys));
+    let (at_a, at_b) =
+        (placements(&scenario.a, TopicId::A, &heads, &keys), placements(&scenario.b, TopicId::B, &heads, &keys));
     let mut elsewhere = Vec::with_capacity(size * size);
     for row in 0..size {
         for column in 0..size {
@@ -56,11 +57,11 @@ pub(super) fn report(scenario: &Scenario, places: &Places) -> Agreement {
 }
 
 /// Where each class sends each key, key by key; [`NOWHERE`] where it has no partition of its own.
-fn placements(topic: &Topic, is_b: bool, heads: &[&Partitioner], keys: &[Placed]) -> Vec<u32> {
+fn placements(topic: &Topic, id: TopicId, heads: &[&Partitioner], keys: &[Placed]) -> Vec<u32> {
     let written = topic.written();
     let mut out = Vec::with_capacity(heads.len() * keys.len());
     for key in keys {
-        let bytes = written.bytes(if is_b { key.key_b } else { key.key }).unwrap_or_default();
+        let bytes = written.bytes(id.select(key.key, key.key_b)).unwrap_or_default();
         out.extend(heads.iter().map(|head| at(head.place(Some(&bytes), topic.partitions)).unwrap_or(NOWHERE)));
     }
     out

@@ -8,7 +8,7 @@ use crate::{
     copartition::{Alignment, Cell, chance_between, gcd},
     order::descending,
     partitioner::Rule,
-    scenario::{Measure, Scenario, Topic, Written, partitions},
+    scenario::{Measure, Scenario, Topic, TopicId, Written, partitions},
 };
 
 /// How many keys, and how much weight, have the same partition in both topics.
@@ -237,7 +237,7 @@ fn by_count(
     all: &Alignment,
     chance: impl Fn(u32) -> Option<f64>,
 ) -> Vec<CountRow> {
-    let sums = places.at_counts(true, &counts(scenario), false);
+    let sums = places.at_counts(TopicId::B, &counts(scenario), false);
     (sums.counts.iter().copied())
         .zip(&sums.sums)
         .map(|(count, &(keys, together))| CountRow {

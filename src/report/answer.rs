@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     partitioner::{Placement, Rule, catalog::resolve},
-    scenario::{Join, consumers::SHARE_GROUP},
+    scenario::{Join, Panel, consumers::SHARE_GROUP},
 };
 
 /// What the open panel answers. [`Verdict`](super::Verdict) is about the alignment, whatever is open.
@@ -31,20 +31,22 @@ pub struct Answer {
 }
 
 /// What a panel answers, by its id.
-pub(crate) fn of(report: &Report, panel: &str) -> Answer {
+pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
     let has_typed_commands = !report.redis.command.standard && !report.redis.command.rows.is_empty();
     let id = match panel {
-        "redis" if has_typed_commands => Some(redis(report)),
-        "change" | "trace" | "redis" if report.keys.counted => Some("needs-keys"),
-        "load" | "consumers" | "change" if report.keys.distinct == 0 && report.keys.no_key_weight == 0.0 => {
+        Panel::Redis if has_typed_commands => Some(redis(report)),
+        Panel::Change | Panel::Trace | Panel::Redis if report.keys.counted => Some("needs-keys"),
+        Panel::Load | Panel::Consumers | Panel::Change
+            if report.keys.distinct == 0 && report.keys.no_key_weight == 0.0 =>
+        {
             Some("no-keys")
         }
-        "load" => load(report),
-        "consumers" => consumers(report),
-        "change" => change(report),
-        "producer" => Some(producer(report)),
-        "redis" => Some(redis(report)),
-        _ => None,
+        Panel::Load => load(report),
+        Panel::Consumers => consumers(report),
+        Panel::Change => change(report),
+        Panel::Producer => Some(producer(report)),
+        Panel::Redis => Some(redis(report)),
+        Panel::Mapping | Panel::Alignment | Panel::Trace => None,
     };
     let id = id.unwrap_or_else(|| alignment(report));
     let tone = match id {

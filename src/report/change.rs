@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     change::keeps_remainders,
-    scenario::{Consumers, Join, Panel, Scenario, Topic, keyed::keyed_as},
+    scenario::{Consumers, Join, Panel, Scenario, Topic, TopicId, keyed::keyed_as},
 };
 
 /// What another partition count does to a topic.
@@ -52,15 +52,15 @@ pub struct CurveRow {
 pub(super) fn prepare(scenario: &Scenario, most: usize) -> bool {
     let held = held(scenario);
     let counts = alignment::counts(&held);
-    let of_held = Asked { counts: &counts, of_b: true, for_change: false };
-    let of_topics = Asked { counts: &counts, of_b: scenario.change.of_b, for_change: true };
+    let of_held = Asked { counts: &counts, id: TopicId::B, for_change: false };
+    let of_topics = Asked { counts: &counts, id: scenario.change.topic(), for_change: true };
     placed::prepare(&held, Some(of_held), most) && placed::prepare(scenario, Some(of_topics), most)
 }
 
 /// The topic before, as topic A, and after, as topic B.
 fn held(scenario: &Scenario) -> Scenario {
     let (topic, count) = scenario.changed();
-    let of_b = scenario.change.of_b;
+    let id = scenario.change.topic();
     let mut held = Scenario {
         load_of_b: None,
         data: Rc::clone(&scenario.data),
@@ -78,10 +78,10 @@ fn held(scenario: &Scenario) -> Scenario {
     };
     if scenario.rows.columns().len() > 1 {
         let kept = Kept::with(&scenario.rows);
-        let there = kept.held.get(&|kept| (kept.0, kept.1) == (of_b, topic.partitions));
+        let there = kept.held.get(&|kept| (kept.0, kept.1) == (id, topic.partitions));
         let there = there.unwrap_or_else(|| {
             let rows = keyed_as(&scenario.data, &topic.keyed, topic.partitions);
-            kept.held.keep((of_b, topic.partitions, Rc::new(rows)))
+            kept.held.keep((id, topic.partitions, Rc::new(rows)))
         });
         held.rows = Rc::clone(&there.2);
     }
@@ -92,18 +92,18 @@ fn held(scenario: &Scenario) -> Scenario {
 
 pub(super) fn report(scenario: &Scenario, places: &Places, listed: usize, part: Option<&Range<usize>>) -> ChangeReport {
     let (topic, count) = scenario.changed();
-    let of_b = scenario.change.of_b;
+    let id = scenario.change.topic();
     let held = held(scenario);
     let (held_report, own) = work_out(&held, Vec::new(), listed, part);
     // Each key was hashed once and is divided by every count.
     let by_count = &held_report.alignment.by_count;
     let counts: Vec<u32> = by_count.iter().map(|row| row.count).collect();
-    let there = own.at_counts(true, &counts, false);
+    let there = own.at_counts(TopicId::B, &counts, false);
     let loads = there.loads.get_or_init(|| {
         let counts = there.of.counts(there.counts.iter().copied());
         counts.loads(own.each().map(|(row, _, weight)| (row, weight)))
     });
-    let sums = places.at_counts(of_b, &counts, true);
+    let sums = places.at_counts(id, &counts, true);
     let keys = places.alignment().keys;
     let curve = (by_count.iter().zip(loads).zip(&sums.sums))
         .map(|((row, load), &(together, _))| CurveRow {
@@ -115,7 +115,7 @@ pub(super) fn report(scenario: &Scenario, places: &Places, listed: usize, part: 
         })
         .collect();
     ChangeReport {
-        of: if of_b { "b" } else { "a" },
+        of: id.id(),
         keeps_remainders: keeps_remainders(topic.partitions, count),
         held: Box::new(held_report),
         curve,

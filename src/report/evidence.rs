@@ -11,7 +11,7 @@ use super::{AlignmentReport, ConsumersReport, Verdict, label, verdict};
 use crate::{
     key::Format,
     partitioner::PartitionCount,
-    scenario::{Client, Panel, Scenario, Seen, Topic},
+    scenario::{Client, Panel, Scenario, Seen, Topic, TopicId},
 };
 
 mod causes;
@@ -158,18 +158,18 @@ pub(super) fn report(
     consumers: &ConsumersReport,
     listed: usize,
 ) -> Evidence {
-    let [mut a, mut b] = [false, true].map(|is_b| found(scenario, is_b, usize::MAX).map(|found| (*found).clone()));
+    let [mut a, mut b] = TopicId::PAIR.map(|id| found(scenario, id, usize::MAX).map(|found| (*found).clone()));
     let taken = taken(scenario, [a.as_ref(), b.as_ref()]);
     let is_open = scenario.view.panel == Panel::Producer;
-    for (found, is_b) in [(&mut a, false), (&mut b, true)] {
+    for (found, id) in [(&mut a, TopicId::A), (&mut b, TopicId::B)] {
         if let Some(found) = found {
             found.misfits.truncate(listed);
             let written = taken.as_ref().unwrap_or(scenario);
-            found.together = together(written, is_b);
-            mark_alike(written, is_b, &mut found.candidates);
+            found.together = together(written, id);
+            mark_alike(written, id, &mut found.candidates);
             if is_open {
-                found.against = against(written, is_b, found);
-                found.places = key_places(scenario, is_b);
+                found.against = against(written, id, found);
+                found.places = key_places(scenario, id);
             }
         }
     }
@@ -185,15 +185,13 @@ pub(super) fn report(
 
 /// Does a part of the work, about so many rows of it; whether all is done.
 pub(super) fn prepare(scenario: &Scenario, rows: usize) -> bool {
-    [false, true]
-        .into_iter()
-        .all(|is_b| scenario.seen[usize::from(is_b)].is_empty() || found(scenario, is_b, rows).is_some())
+    TopicId::PAIR.into_iter().all(|id| scenario.seen[id.index()].is_empty() || found(scenario, id, rows).is_some())
 }
 
 /// Who wrote a topic; `None` where nothing was seen, or where there is more work than was asked for.
-fn found(scenario: &Scenario, is_b: bool, rows: usize) -> Option<Rc<Found>> {
-    let seen = &scenario.seen[usize::from(is_b)];
-    let topic = if is_b { &scenario.b } else { &scenario.a };
+fn found(scenario: &Scenario, id: TopicId, rows: usize) -> Option<Rc<Found>> {
+    let seen = &scenario.seen[id.index()];
+    let topic = scenario.side(id);
     if seen.is_empty() {
         return None;
     }
@@ -352,10 +350,10 @@ fn taken(scenario: &Scenario, found: [Option<&Found>; 2]) -> Option<Scenario> {
 }
 
 /// How many records of a topic stand where the other one has their key.
-fn together(scenario: &Scenario, is_b: bool) -> Option<u32> {
-    let other = if is_b { &scenario.a } else { &scenario.b };
+fn together(scenario: &Scenario, id: TopicId) -> Option<u32> {
+    let other = scenario.side(id.other());
     let tried = Tried::of(other)?;
-    let seen = &scenario.seen[usize::from(is_b)];
+    let seen = &scenario.seen[id.index()];
     let kept: Rc<Kept> = seen.table().kept.others();
     Fits::all(seen, &kept).pass(tried).map(|pass| pass.records)
 }

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     partitioner::PartitionCount,
-    scenario::{Table, Written, hashed::Hashed, kept::Last},
+    scenario::{Table, TopicId, Written, hashed::Hashed, kept::Last},
 };
 
 /// All that is kept.
@@ -20,8 +20,8 @@ pub(crate) struct Kept {
     pub(crate) blurred: RefCell<Option<([Written; 2], bool)>>,
     /// For each topic its own keys, where rows have two.
     pub(crate) own: [OnceCell<Rc<Own>>; 2],
-    /// The rows as one of the topics has them for itself, topic B or not, and the count that may decide about a salt.
-    pub(crate) held: Last<(bool, PartitionCount, Rc<Table>)>,
+    /// The rows as one of the topics has them for itself, which topic, and the count that may decide about a salt.
+    pub(crate) held: Last<(TopicId, PartitionCount, Rc<Table>)>,
     /// Where the rows go, the last two times, and which of them is the older one.
     pub(crate) gathered: [Last<Gathered>; 2],
     pub(crate) next_gathered: Cell<bool>,

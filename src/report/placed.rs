@@ -11,7 +11,7 @@ use crate::{
     key,
     order::ascending,
     partitioner::Placement,
-    scenario::{Issue, Scenario, Table, Topic, hashed::Hashed, issue},
+    scenario::{Issue, Scenario, Table, Topic, TopicId, hashed::Hashed, issue},
 };
 
 mod gather;
@@ -110,8 +110,8 @@ pub(crate) struct Places<'a> {
 #[derive(Clone, Copy)]
 pub(super) struct Asked<'a> {
     pub(super) counts: &'a [u32],
-    /// Whether they are topic B's.
-    pub(super) of_b: bool,
+    /// The topic whose counts they are.
+    pub(super) id: TopicId,
     /// Whether Change asks, beside Alignment.
     pub(super) for_change: bool,
 }
@@ -123,16 +123,18 @@ pub(super) fn prepare(scenario: &Scenario, asked: Option<Asked>, most: usize) ->
         return true;
     }
     let column = usize::from(rows.columns().len() > 1);
-    let mut places =
-        Places::empty(scenario, [rows.hashed(&scenario.a, 0, false), rows.hashed(&scenario.b, column, true)]);
+    let mut places = Places::empty(
+        scenario,
+        [rows.hashed(&scenario.a, 0, TopicId::A), rows.hashed(&scenario.b, column, TopicId::B)],
+    );
     let kept = Kept::with(rows);
     if kept.gathered.iter().all(|last| last.get(&|gathered| gathered.is(&places)).is_none()) {
         places.gather_on(most);
         return false;
     }
     // A row is held against every count.
-    asked.is_none_or(|Asked { counts, of_b, for_change }| {
-        places.count_on(of_b, counts, for_change, (most / 8).max(1)).is_some()
+    asked.is_none_or(|Asked { counts, id, for_change }| {
+        places.count_on(id, counts, for_change, (most / 8).max(1)).is_some()
     })
 }
 
@@ -142,7 +144,7 @@ impl<'a> Places<'a> {
         let topics = [&scenario.a, &scenario.b];
         let rows = &*scenario.rows;
         let two_keys = rows.columns().len() > 1;
-        let hashed = [rows.hashed(topics[0], 0, false), rows.hashed(topics[1], usize::from(two_keys), true)];
+        let hashed = [rows.hashed(topics[0], 0, TopicId::A), rows.hashed(topics[1], usize::from(two_keys), TopicId::B)];
         let same_bytes = topics[0].written() == topics[1].written() && !two_keys;
         let without = topics.map(|topic| topic.place(None));
         let named = |pin: &Vec<u8>| (0..rows.len()).find(|&row| rows.name(row).is_some_and(|name| *name == **pin));
@@ -291,17 +293,17 @@ impl<'a> Places<'a> {
 
     /// How many keys, and how much weight, a topic would have where the other one has them, at each count: worked out once, whatever
     /// its own count is. Change asks beside Alignment.
-    pub(crate) fn at_counts(&self, of_b: bool, counts: &[u32], change: bool) -> Rc<AtCounts> {
+    pub(crate) fn at_counts(&self, id: TopicId, counts: &[u32], change: bool) -> Rc<AtCounts> {
         loop {
-            if let Some(sums) = self.count_on(of_b, counts, change, usize::MAX) {
+            if let Some(sums) = self.count_on(id, counts, change, usize::MAX) {
                 return sums;
             }
         }
     }
 
     /// The same, where no more than so many rows were missing; else the next time some are there.
-    pub(crate) fn count_on(&self, of_b: bool, counts: &[u32], change: bool, most: usize) -> Option<Rc<AtCounts>> {
-        let (one, other) = if of_b { (1, 0) } else { (0, 1) };
+    pub(crate) fn count_on(&self, id: TopicId, counts: &[u32], change: bool, most: usize) -> Option<Rc<AtCounts>> {
+        let (one, other) = (id.index(), id.other().index());
         let [of, beside] = [&self.hashed[one], &self.hashed[other]];
         let at = self.topics[other].partitions;
         let kept = Kept::with(self.rows);

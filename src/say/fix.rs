@@ -22,7 +22,7 @@ use crate::{
         load::{ChoiceRow, TopicLoad},
         verdict::raise,
     },
-    scenario::Join,
+    scenario::{Join, Panel, TopicId},
 };
 
 /// A change that mends something.
@@ -77,32 +77,32 @@ fn with_both(new: &str, old: &str) -> Option<String> {
 
 impl Voice<'_> {
     /// What mends the answer that a panel gives, and what to do where nothing does.
-    pub(super) fn fixes(&self, panel: &str, answer: &str) -> (Vec<SaidFix>, Option<String>) {
+    pub(super) fn fixes(&self, panel: Panel, answer: &str) -> (Vec<SaidFix>, Option<String>) {
         match (panel, answer) {
-            ("redis", _) => self.fixes_for_redis(answer),
-            ("producer", "nothing-seen" | "few-records" | "no-keys") => (Vec::from([self.bring()]), None),
-            ("producer", "no-rule") => (Vec::new(), Some(self.words.text("noRule.body"))),
-            ("producer", "written-alike") => (Vec::new(), None),
-            ("producer", _) => self.fixes_for_found(),
-            ("load", "hot-key" | "hot-partition" | "too-few-keys") => {
+            (Panel::Redis, _) => self.fixes_for_redis(answer),
+            (Panel::Producer, "nothing-seen" | "few-records" | "no-keys") => (Vec::from([self.bring()]), None),
+            (Panel::Producer, "no-rule") => (Vec::new(), Some(self.words.text("noRule.body"))),
+            (Panel::Producer, "written-alike") => (Vec::new(), None),
+            (Panel::Producer, _) => self.fixes_for_found(),
+            (Panel::Load, "hot-key" | "hot-partition" | "too-few-keys") => {
                 let fixes: Vec<_> = self.same_count().into_iter().chain(self.better_key()).collect();
                 // With much data the others are worked out later.
                 let is_known = !self.report.load.choices.is_empty();
                 let advice = (fixes.is_empty() && is_known).then(|| self.words.text("fix.load.none"));
                 (fixes, advice)
             }
-            ("change", "keys-move") => (Vec::from([self.raise_both()]), None),
-            ("consumers", "idle-members" | "hot-member") if !self.is_joined() => self.fixes_for_members(answer),
-            ("consumers", "idle-members") => {
+            (Panel::Change, "keys-move") => (Vec::from([self.raise_both()]), None),
+            (Panel::Consumers, "idle-members" | "hot-member") if !self.is_joined() => self.fixes_for_members(answer),
+            (Panel::Consumers, "idle-members") => {
                 let idle = self.report.consumers.idle;
                 (Vec::new(), Some(self.some("fix.idle", idle).plain()))
             }
             // Such a join does not ask for both sides.
-            ("consumers", "pairs-parted") if self.report.settings.join != Join::Keyed.id() => {
+            (Panel::Consumers, "pairs-parted") if self.report.settings.join != Join::Keyed.id() => {
                 (Vec::new(), Some(self.words.text(&format!("why.{}", self.report.settings.join))))
             }
             // Whatever else differs, a share group never gives one member both sides.
-            ("consumers", "pairs-shared") => (self.fixes_for_group(), None),
+            (Panel::Consumers, "pairs-shared") => (self.fixes_for_group(), None),
             _ => self.fixes_for_topics(),
         }
     }
@@ -146,7 +146,7 @@ impl Voice<'_> {
         let mut taken = Vec::new();
         for (side, _, found) in self.seen() {
             let Some(now) = found.now() else { continue };
-            let topic = if side == "a" { &mut report.settings.a } else { &mut report.settings.b };
+            let topic = TopicId::named(side).select(&mut report.settings.a, &mut report.settings.b);
             (topic.client, topic.format, topic.partitions) = (now.client.clone(), now.format, now.partitions);
             taken.extend([
                 [side.to_owned(), now.partitions.to_string()],
@@ -185,7 +185,7 @@ impl Voice<'_> {
 
     fn sides(&self, side: &str) -> (&TopicSettings, &TopicSettings) {
         let Report { settings, .. } = self.report;
-        if side == "a" { (&settings.a, &settings.b) } else { (&settings.b, &settings.a) }
+        TopicId::named(side).select((&settings.a, &settings.b), (&settings.b, &settings.a))
     }
 
     fn fix(&self, fix: &Fix) -> SaidFix {

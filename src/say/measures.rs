@@ -9,7 +9,10 @@ use alloc::{
 use serde::Serialize;
 
 use super::Voice;
-use crate::report::{Report, load::TopicLoad};
+use crate::{
+    report::{Report, load::TopicLoad},
+    scenario::Panel,
+};
 
 /// A number under a chart.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -48,10 +51,12 @@ impl Voice<'_> {
     /// # Ok::<(), &str>(())
     /// ```
     pub fn measures(&self) -> Vec<SaidMeasure> {
-        let mut measures: Vec<_> = match self.report.settings.panel {
-            "load" => LOAD.map(|(id, value)| self.measure("load", id, self.of_load(value).into())).into(),
-            "consumers" => self.of_consumers(),
-            _ => Vec::new(),
+        let mut measures: Vec<_> = match self.report.panel() {
+            Panel::Load => LOAD.map(|(id, value)| self.measure("load", id, self.of_load(value).into())).into(),
+            Panel::Consumers => self.of_consumers(),
+            Panel::Mapping | Panel::Producer | Panel::Alignment | Panel::Change | Panel::Trace | Panel::Redis => {
+                Vec::new()
+            }
         };
         measures.retain(|measure| !self.report.keys.counted || !matches!(measure.id, "keys" | "chance"));
         measures
@@ -106,17 +111,17 @@ impl Voice<'_> {
             let text = || self.say(id, &[("n", shown.into()), ("m", all.into())]).plain();
             (shown < all).then(|| LegendEntry { swatch: "", text: text() })
         };
-        let entries = match settings.panel {
-            "alignment" => {
+        let entries = match self.report.panel() {
+            Panel::Alignment => {
                 vec![entry("same", "legend.same"), entry("other", "legend.other"), entry("chance", "legend.chance")]
             }
-            "load" => vec![
+            Panel::Load => vec![
                 entry("fair", "legend.fair"),
                 entry("rest", "legend.rest"),
                 entry("tick", "legend.expected").filter(|_| !settings.workload.is_empty()),
                 entry("drawn", "legend.drawn").filter(|_| has_drawn),
             ],
-            "consumers" => vec![
+            Panel::Consumers => vec![
                 topic("squarea", "legend.boxA", &settings.a),
                 topic("squareb", "legend.boxA", &settings.b),
                 entry("level flat", "legend.bothSides").filter(|_| has_sides),
@@ -124,18 +129,18 @@ impl Voice<'_> {
                 entry("", "legend.shared").filter(|_| self.is_shared()),
                 part("legend.busiest", consumers.drawn, consumers.members),
             ],
-            "change" => {
+            Panel::Change => {
                 vec![entry("level", "legend.stays"), entry("dashed", "legend.moves"), entry("chance", "legend.chance")]
             }
-            "producer" => Vec::new(),
-            "trace" => vec![
+            Panel::Producer => Vec::new(),
+            Panel::Trace => vec![
                 entry("level", "legend.sameStep"),
                 entry("dashed", "legend.otherStep"),
                 entry("same", "legend.agree"),
                 entry("other", "legend.elsewhere"),
                 entry("much", "legend.others"),
             ],
-            "redis" => vec![
+            Panel::Redis => vec![
                 topic(tagged("squarea ghost", "squarea"), "legend.squareA", &settings.a),
                 topic(tagged("squareb ghost", "squareb"), "legend.squareA", &settings.b),
                 entry(tagged("squarec ghost", "squarec"), "legend.squareMore")
@@ -144,7 +149,7 @@ impl Voice<'_> {
                 entry(tagged("ring full", "ring"), tagged("legend.ringOn", "legend.ringOff")),
                 part("legend.heaviest", redis.drawn, redis.pairs),
             ],
-            _ => {
+            Panel::Mapping => {
                 let [on, off] = match mapping.form {
                     "lines" => ["level", "crosses"],
                     "matrix" => ["same", "other"],

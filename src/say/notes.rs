@@ -20,7 +20,10 @@ use crate::{
         catalog::{COMPARED, Flaw, resolve, row},
     },
     report::{KeyRow, Report, load::TopicLoad},
-    scenario::preset::{self, Preset},
+    scenario::{
+        Panel, TopicId,
+        preset::{self, Preset},
+    },
 };
 
 mod consumers;
@@ -102,15 +105,15 @@ impl Voice<'_> {
     /// assert_eq!(titles, [("lines", "Lines up"), ("why", "Why"), ("streams", "What Kafka Streams does")]);
     /// ```
     pub fn notes(&self) -> Vec<Note> {
-        let notes = match self.report.settings.panel {
-            "alignment" => self.notes_of_alignment(),
-            "load" => self.notes_of_load(),
-            "consumers" => consumers::notes(self),
-            "change" => self.notes_of_change(),
-            "producer" => self.notes_of_producer(),
-            "trace" => self.notes_of_trace(),
-            "redis" => self.notes_of_redis(),
-            _ => [self.lines_up(), self.note("why", self.why())]
+        let notes = match self.report.panel() {
+            Panel::Alignment => self.notes_of_alignment(),
+            Panel::Load => self.notes_of_load(),
+            Panel::Consumers => consumers::notes(self),
+            Panel::Change => self.notes_of_change(),
+            Panel::Producer => self.notes_of_producer(),
+            Panel::Trace => self.notes_of_trace(),
+            Panel::Redis => self.notes_of_redis(),
+            Panel::Mapping => [self.lines_up(), self.note("why", self.why())]
                 .into_iter()
                 .chain(writers::schema(self))
                 .chain(writers::note(self))
@@ -316,7 +319,7 @@ impl Voice<'_> {
             .map(|(id, topic, load)| {
                 let title = if load.no_key.weight > 0.0 { "heaviest.keyed" } else { "heaviest.title" };
                 let of = if keys.by_row { format!(": {}", self.name(topic)) } else { String::new() };
-                let id = if id == "a" { "heaviest-a" } else { "heaviest-b" };
+                let id = TopicId::named(id).select("heaviest-a", "heaviest-b");
                 Note { id, title: self.words.text(title) + &of, body: vec![self.heaviest(load)] }
             })
             .collect();
@@ -360,7 +363,7 @@ impl Voice<'_> {
             ];
             self.note(id, [self.say_of(id, &values, count)])
         };
-        let other = if change.of == "a" { &settings.b } else { &settings.a };
+        let other = TopicId::named(change.of).select(&settings.b, &settings.a);
         let both = change.curve.iter().find(|row| row.count == to && row.together.is_some()).map(|row| {
             let values = [
                 ("share", self.share(row.together)),

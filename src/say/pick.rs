@@ -13,7 +13,7 @@ use crate::{
         AlignmentReport, ChangeReport, KeyRow, PartitionRow, Pick, Report, TopicLoad, TopicSettings, label,
         redis::MasterRow,
     },
-    scenario::{PLACEHOLDER, Redis},
+    scenario::{PLACEHOLDER, Panel, Redis, TopicId},
 };
 
 /// So many ranges of slots are named of a master.
@@ -70,15 +70,15 @@ impl Voice<'_> {
     pub fn subject(&self) -> String {
         let Report { settings, change, .. } = self.report;
         let (a, b) = (&settings.a, &settings.b);
-        if settings.panel == "redis" {
+        if self.report.panel() == Panel::Redis {
             let more = settings.more_patterns.split(';').filter(|more| !more.is_empty());
             let patterns = [&*settings.pattern_a, &settings.pattern_b].into_iter().chain(more);
             let filled = patterns.map(|pattern| label(&Redis::fill(pattern, PLACEHOLDER.as_bytes(), settings.tags)));
             return filled.collect::<Vec<_>>().join(", ");
         }
         match change {
-            Some(change) => self.topic(if change.of == "a" { a } else { b }),
-            None if settings.panel == "consumers" => {
+            Some(change) => self.topic(TopicId::named(change.of).select(a, b)),
+            None if self.report.panel() == Panel::Consumers => {
                 [self.topic(a), self.topic(b), names::assignor(settings.assignor, &self.words)].join("; ")
             }
             None => [self.topic(a), self.topic(b)].join("; "),
@@ -123,7 +123,7 @@ impl Voice<'_> {
         let [topic_a, topic_b] =
             [("topicA", &settings.a), ("topicB", &settings.b)].map(|(id, topic)| (id, self.name(topic).into()));
         Some(match *pick {
-            Pick::Key { id } if settings.panel == "redis" => {
+            Pick::Key { id } if self.report.panel() == Panel::Redis => {
                 self.redis_keys(redis.rows.iter().find(|row| row.id == id)?)?
             }
             Pick::Key { id } => {
@@ -186,7 +186,7 @@ impl Voice<'_> {
         let Report { consumers, load, settings, .. } = self.report;
         let [owners_a, owners_b] = &consumers.owners;
         let (topic, load, owners) =
-            if topic == "a" { (&settings.a, &load.a, owners_a) } else { (&settings.b, &load.b, owners_b) };
+            TopicId::named(topic).select((&settings.a, &load.a, owners_a), (&settings.b, &load.b, owners_b));
         let name = self.name(topic);
         let Some(row) = row_of_partition(load, partition, last) else {
             return format!("{name} {}", range(partition, last, "–")).into();
@@ -200,7 +200,7 @@ impl Voice<'_> {
         let id = if self.report.keys.counted { "pick.recordsOf" } else { "pick.partition" };
         let said = self.say_of(id, &values, row.keys);
         match owners.get(partition as usize).copied().flatten() {
-            Some(owner) if settings.panel == "consumers" => {
+            Some(owner) if self.report.panel() == Panel::Consumers => {
                 self.say("pick.owned", &[("partition", said.into()), ("n", owner.to_string().into())])
             }
             _ => said,
@@ -224,7 +224,7 @@ impl Voice<'_> {
                 self.say_of("pick.flow", &values, n)
             }
             Pick::Partition { topic, partition, last } => {
-                let (load, said) = if topic == "a" { (&load.a, "pick.before") } else { (&load.b, "pick.after") };
+                let (load, said) = TopicId::named(topic).select((&load.a, "pick.before"), (&load.b, "pick.after"));
                 let Some(row) = row_of_partition(load, partition, last) else {
                     return Some(range(partition, last, "–").into());
                 };

@@ -15,6 +15,7 @@ use super::{
 use crate::{
     partitioner::{Rule, catalog::resolve},
     report::{KeyRow, NoKey, Report, TopicSettings, TraceReport, TraceSide, answer::is_computed},
+    scenario::Panel,
 };
 
 mod cause;
@@ -50,35 +51,39 @@ impl Sentence {
 impl Voice<'_> {
     /// The sentence of the open panel.
     pub fn sentence(&self) -> Sentence {
-        self.sentence_of(self.report.settings.panel)
+        self.headline(self.report.panel())
     }
 
     /// The sentence that another panel has for the same report, by its id.
     pub fn sentence_of(&self, panel: &str) -> Sentence {
+        self.headline(Panel::from_id(panel).unwrap_or_default())
+    }
+
+    pub(super) fn headline(&self, panel: Panel) -> Sentence {
         let pin = self.report.settings.pin;
         let pinned = pin.and_then(|id| self.report.shown().keys.rows.iter().find(|row| row.id == id));
         let (sentence, of_key) = match panel {
-            "alignment" => (self.alignment(), pinned.map(|row| self.pinned(row))),
-            "load" => (self.load(), pinned.map(|row| self.pinned(row))),
-            "consumers" => (self.consumers(), pinned.map(|row| self.pinned_for_members(row))),
-            "change" => (self.change(), None),
-            "producer" => (self.producer(), None),
+            Panel::Alignment => (self.alignment(), pinned.map(|row| self.pinned(row))),
+            Panel::Load => (self.load(), pinned.map(|row| self.pinned(row))),
+            Panel::Consumers => (self.consumers(), pinned.map(|row| self.pinned_for_members(row))),
+            Panel::Change => (self.change(), None),
+            Panel::Producer => (self.producer(), None),
             // It is about one key anyway.
-            "trace" => (self.trace(), None),
-            "redis" => (self.redis(), pinned.and_then(|row| self.pinned_in_redis(row))),
-            _ => (self.mapping(), pinned.map(|row| self.pinned(row))),
+            Panel::Trace => (self.trace(), None),
+            Panel::Redis => (self.redis(), pinned.and_then(|row| self.pinned_in_redis(row))),
+            Panel::Mapping => (self.mapping(), pinned.map(|row| self.pinned(row))),
         };
         Sentence { counts: self.counts(panel), rest: of_key.unwrap_or(sentence.rest), ..sentence }
     }
 
     /// What the sentence is about, in numbers that can be set.
-    fn counts(&self, panel: &str) -> Text {
+    fn counts(&self, panel: Panel) -> Text {
         let Report { settings, consumers, .. } = self.report;
         let count = |field, value| Value::from(Piece::Count { count: field, text: self.words.count(value) });
         let (a, b) = (settings.a.partitions, settings.b.partitions);
         match panel {
-            "change" | "producer" => Text::default(),
-            "consumers" => {
+            Panel::Change | Panel::Producer => Text::default(),
+            Panel::Consumers => {
                 // After joins and leaves it is no setting any more.
                 let members = consumers.members;
                 let members_text = if settings.steps.is_empty() { count("members", members) } else { members.into() };
@@ -86,13 +91,15 @@ impl Voice<'_> {
                 self.say_of("say.counts.consumers", &values, members)
             }
             // Those of a pasted cluster are no setting.
-            "redis" if !settings.layout.is_empty() => Text::default(),
-            "redis" => {
+            Panel::Redis if !settings.layout.is_empty() => Text::default(),
+            Panel::Redis => {
                 let masters = settings.masters.into();
                 self.say_of("say.counts.redis", &[("masters", count("masters", masters))], masters)
             }
             _ if a == b => self.say("say.counts.same", &[("a", count("a", a)), ("b", count("b", b))]),
-            _ => self.say_of("say.counts", &[("a", count("a", a)), ("b", count("b", b))], a),
+            Panel::Mapping | Panel::Alignment | Panel::Load | Panel::Trace => {
+                self.say_of("say.counts", &[("a", count("a", a)), ("b", count("b", b))], a)
+            }
         }
     }
 

@@ -15,7 +15,10 @@ use super::{
     text::{Piece, Text},
     words::{NOTHING, Value},
 };
-use crate::report::{KeyRow, Pick, TopicSettings, load::choices::ChoiceRow};
+use crate::{
+    report::{KeyRow, Pick, TopicSettings, load::choices::ChoiceRow},
+    scenario::Panel,
+};
 
 mod producer;
 mod redis;
@@ -77,18 +80,18 @@ impl SaidRow {
 impl Voice<'_> {
     /// The names of the open panel's tables, that of the chart first. Beside them there are `load-choices` and `redis-command`.
     pub fn tables(&self) -> &'static [&'static str] {
-        match self.report.settings.panel {
-            "alignment" if self.report.keys.counted => &["alignment"],
-            "alignment" => &["alignment-by-count", "alignment"],
-            "load" => &["load"],
-            "consumers" => &["consumers"],
-            "change" => &["change", "change-curve", "change-flows"],
-            "producer" if self.seen().is_empty() => &["producer-causes"],
-            "producer" if self.seen().iter().all(|(.., found)| found.writers().count() == 0) => &["producer"],
-            "producer" => &["producer", "producer-misfits", "producer-change"],
-            "trace" => &["trace"],
-            "redis" => &["redis", "masters", "redis-slots", "redis-tags"],
-            _ => &["mapping"],
+        match self.report.panel() {
+            Panel::Alignment if self.report.keys.counted => &["alignment"],
+            Panel::Alignment => &["alignment-by-count", "alignment"],
+            Panel::Load => &["load"],
+            Panel::Consumers => &["consumers"],
+            Panel::Change => &["change", "change-curve", "change-flows"],
+            Panel::Producer if self.seen().is_empty() => &["producer-causes"],
+            Panel::Producer if self.seen().iter().all(|(.., found)| found.writers().count() == 0) => &["producer"],
+            Panel::Producer => &["producer", "producer-misfits", "producer-change"],
+            Panel::Trace => &["trace"],
+            Panel::Redis => &["redis", "masters", "redis-slots", "redis-tags"],
+            Panel::Mapping => &["mapping"],
         }
     }
 

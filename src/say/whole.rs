@@ -7,7 +7,7 @@ use super::{LegendEntry, Note, SaidMeasure, SaidVerdict, Sentence, Voice, names,
 use crate::{
     partitioner::Rule,
     report::{Report, TopicSettings},
-    scenario::{Issue, link},
+    scenario::{Issue, Panel, link},
 };
 
 /// So much is shown of what could not be taken.
@@ -82,16 +82,16 @@ pub struct SaidChart {
 }
 
 /// The pictures of each panel. Trace and Producer have none: what they show is text.
-fn charts(panel: &str, has_keys: bool) -> &'static [&'static str] {
+fn charts(panel: Panel, has_keys: bool) -> &'static [&'static str] {
     match panel {
-        "alignment" if !has_keys => &["matrix"],
-        "alignment" => &["matrix", "by-count"],
-        "load" => &["load"],
-        "consumers" => &["consumers"],
-        "change" => &["mapping", "by-count"],
-        "trace" | "producer" => &[],
-        "redis" => &["slots"],
-        _ => &["mapping"],
+        Panel::Alignment if !has_keys => &["matrix"],
+        Panel::Alignment => &["matrix", "by-count"],
+        Panel::Load => &["load"],
+        Panel::Consumers => &["consumers"],
+        Panel::Change => &["mapping", "by-count"],
+        Panel::Trace | Panel::Producer => &[],
+        Panel::Redis => &["slots"],
+        Panel::Mapping => &["mapping"],
     }
 }
 
@@ -180,6 +180,6 @@ impl Voice<'_> {
                 label: self.chart_label(id),
             }
         };
-        charts(settings.panel, !self.report.keys.counted).iter().map(chart).collect()
+        charts(self.report.panel(), !self.report.keys.counted).iter().map(chart).collect()
     }
 }

@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::{Candidate, Found, rules::Tried};
 use crate::{
     key::Format,
-    scenario::{Client, Scenario, partitions},
+    scenario::{Client, Scenario, TopicId, partitions},
 };
 
 /// Where records stand, held against where a rule puts their keys.
@@ -55,27 +55,27 @@ const LANES: u32 = 24;
 const DRAWN: usize = 20_000;
 
 /// What a candidate does with the keys of its topic.
-fn rule(scenario: &Scenario, is_b: bool, one: &Candidate) -> Option<Tried> {
-    let format = Format::from_id(one.format, if is_b { &scenario.b } else { &scenario.a }.schema)?;
+fn rule(scenario: &Scenario, id: TopicId, one: &Candidate) -> Option<Tried> {
+    let format = Format::from_id(one.format, scenario.side(id).schema)?;
     Tried::new(Client::from_id(&one.client)?.partitioner(), format, partitions(one.partitions))
 }
 
 /// Marks the candidates that put keys where the other topic has them.
-pub(super) fn mark_alike(scenario: &Scenario, is_b: bool, candidates: &mut [Candidate]) {
-    let other = if is_b { &scenario.a } else { &scenario.b };
+pub(super) fn mark_alike(scenario: &Scenario, id: TopicId, candidates: &mut [Candidate]) {
+    let other = scenario.side(id.other());
     let Some(theirs) = Tried::of(other) else { return };
     for one in candidates {
         let is_alike =
             |own: Tried| (own.format, own.count) == (theirs.format, theirs.count) && own.rule.agrees(&theirs.rule);
-        one.as_other = rule(scenario, is_b, one).is_some_and(is_alike);
+        one.as_other = rule(scenario, id, one).is_some_and(is_alike);
     }
 }
 
 /// The records of a topic against the first candidate, and against the other topic.
-pub(super) fn against(scenario: &Scenario, is_b: bool, found: &Found) -> Vec<Against> {
-    let seen = &scenario.seen[usize::from(is_b)];
-    let other = if is_b { &scenario.a } else { &scenario.b };
-    let own = found.candidates.first().and_then(|best| Some((best.client.clone(), rule(scenario, is_b, best)?)));
+pub(super) fn against(scenario: &Scenario, id: TopicId, found: &Found) -> Vec<Against> {
+    let seen = &scenario.seen[id.index()];
+    let other = scenario.side(id.other());
+    let own = found.candidates.first().and_then(|best| Some((best.client.clone(), rule(scenario, id, best)?)));
     let theirs = Tried::of(other);
     let rules = [own, theirs.map(|tried| (other.client.id().to_owned(), tried))];
     if seen.len() > DRAWN {
@@ -101,12 +101,12 @@ pub(super) fn against(scenario: &Scenario, is_b: bool, found: &Found) -> Vec<Aga
 /// So many of the heaviest keys are listed beside the picture.
 const LISTED: usize = 50;
 
-pub(super) fn key_places(scenario: &Scenario, is_b: bool) -> Vec<KeySeen> {
-    let (seen, rows) = (&scenario.seen[usize::from(is_b)], &scenario.rows);
+pub(super) fn key_places(scenario: &Scenario, id: TopicId) -> Vec<KeySeen> {
+    let (seen, rows) = (&scenario.seen[id.index()], &scenario.rows);
     if seen.len() > DRAWN {
         return Vec::new();
     }
-    let column = usize::from(is_b && rows.columns().len() > 1);
+    let column = usize::from(id == TopicId::B && rows.columns().len() > 1);
     let listed = rows.by_weight().iter().take(LISTED);
     let ids: BTreeMap<&[u8], u32> = listed.filter_map(|row| Some((rows.cell(*row as usize, column)?, *row))).collect();
     // By its id the most records of each key that are in one partition, and this partition.

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::{
     report::placed::at,
-    scenario::{Keyed, Scenario, Table, Topic, hashed::Hashed, keyed::salted},
+    scenario::{Keyed, Scenario, Table, Topic, TopicId, hashed::Hashed, keyed::salted},
     skew,
 };
 
@@ -90,8 +90,8 @@ impl Plain {
     fn new(scenario: &Scenario, columns: &[String]) -> Self {
         let one = scenario.data.columns().len() < 2;
         let table = if one { Rc::clone(&scenario.data) } else { scenario.data.plain(columns) };
-        let sides = [(&scenario.a, false), (&scenario.b, true)].map(|(topic, is_b)| {
-            let hashed = table.hashed(topic, 0, is_b);
+        let sides = [(&scenario.a, TopicId::A), (&scenario.b, TopicId::B)].map(|(topic, id)| {
+            let hashed = table.hashed(topic, 0, id);
             let places =
                 (0..table.len()).map(|row| (hashed.at(row, topic.partitions), table.weight(row).thousandths()));
             let load = skew::load(topic.partitions, places);

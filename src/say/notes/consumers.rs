@@ -12,6 +12,7 @@ use crate::{
         text::{Piece, Text},
         words::Value,
     },
+    scenario::TopicId,
 };
 
 /// So many moves are named, and so many members.
@@ -90,7 +91,7 @@ fn moves(voice: &Voice) -> Vec<Block> {
 
 fn one_move(voice: &Voice, row: &MoveRow) -> Text {
     let Report { settings, .. } = voice.report;
-    let topic = if row.topic == "a" { &settings.a } else { &settings.b };
+    let topic = TopicId::named(row.topic).select(&settings.a, &settings.b);
     let id = match (row.from, row.to) {
         (None, _) => "moves.orphan",
         (_, None) => "moves.nobody",

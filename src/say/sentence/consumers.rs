@@ -9,7 +9,7 @@ use super::{
 use crate::{
     assignor::Assignor,
     report::{KeyRow, Report, answer},
-    scenario::{Join, consumers::SHARE_GROUP},
+    scenario::{Join, Panel, consumers::SHARE_GROUP},
 };
 
 impl Voice<'_> {
@@ -48,7 +48,7 @@ impl Voice<'_> {
 
     pub(super) fn consumers(&self) -> Sentence {
         let Report { consumers, keys, .. } = self.report;
-        match answer::of(self.report, "consumers").id {
+        match answer::of(self.report, Panel::Consumers).id {
             "members-share" => {
                 let lead = self.say_of("say.shared.all", &[("m", consumers.members.into())], consumers.members);
                 return Sentence::new(lead, self.with_others(self.say("say.shared.order", &[])));

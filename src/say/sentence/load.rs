@@ -9,6 +9,8 @@ use super::{
 use crate::{
     partitioner::{PartitionCount, Reduction, Rule, catalog::resolve, key_groups},
     report::{TopicSettings, load::TopicLoad},
+    scenario::Panel,
+    scenario::TopicId,
 };
 
 impl Voice<'_> {
@@ -54,9 +56,9 @@ impl Voice<'_> {
     /// assert!(caption.plain().starts_with("The busiest partition has 33"));
     /// ```
     pub fn caption(&self, topic: &str) -> Text {
-        let load = if topic == "b" { &self.report.load.b } else { &self.report.load.a };
+        let load = TopicId::named(topic).select(&self.report.load.a, &self.report.load.b);
         match load.busiest_share {
-            _ if self.report.settings.panel != "load" => self.sentence().lead,
+            _ if self.report.panel() != Panel::Load => self.sentence().lead,
             None => Text::default(),
             share => self.say("say.load.busiest", &[("share", self.share(share))]),
         }

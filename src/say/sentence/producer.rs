@@ -9,6 +9,7 @@ use crate::{
         evidence::{Candidate, Found, JoinSeen, Telling},
     },
     say::{Voice, names, text::Text, time::minute, words::Value},
+    scenario::TopicId,
 };
 
 /// So many places of the key to look up next are named.
@@ -28,7 +29,7 @@ impl Voice<'_> {
             return Sentence::new(self.say("producer.nothing", &[]), self.say("producer.nothing.rest", &[]));
         };
         let (lead, why) = self.who(topic, found);
-        let other = if *side == "a" { &self.report.settings.b } else { &self.report.settings.a };
+        let other = TopicId::named(side).select(&self.report.settings.b, &self.report.settings.a);
         let join = match self.report.evidence.join {
             Some(join) if join.keys > 0 => self.joined(join),
             _ => self.found_by_join(found, other),
