@@ -13,6 +13,9 @@ mod catalog;
 #[cfg(feature = "svg")]
 #[path = "programs/chart.rs"]
 mod chart;
+#[cfg(feature = "say")]
+#[path = "programs/csv.rs"]
+mod csv;
 #[cfg(feature = "data")]
 #[path = "programs/data.rs"]
 mod data;
@@ -30,6 +33,9 @@ mod report;
 #[cfg(feature = "report")]
 #[path = "programs/scenario.rs"]
 mod scenario;
+#[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/signatures.rs"]
+mod signatures;
 #[cfg(feature = "svg")]
 #[path = "programs/svg.rs"]
 mod svg;
@@ -50,7 +56,7 @@ compile_error!("a feature no longer brings those that it builds on");
 fn features_have_their_names() {
     let manifest = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("Cargo.toml")).unwrap();
     let features = manifest.split("[features]").nth(1).unwrap().split("\n[").next().unwrap();
-    for name in ["default", "report", "data", "reader", "chart", "svg", "wasm", "replay", "hifijson"] {
+    for name in ["default", "report", "data", "reader", "say", "chart", "svg", "wasm", "replay", "hifijson"] {
         assert!(features.lines().any(|line| line.starts_with(&format!("{name} = ["))), "no feature {name}");
     }
 }

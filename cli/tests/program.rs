@@ -1,5 +1,7 @@
 //! The program as people run it: what it prints, and how it ends.
 
+mod released;
+
 use std::io::Write;
 use std::process::{Command, Stdio};
 use std::{fs, thread};

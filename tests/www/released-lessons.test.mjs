@@ -1,0 +1,52 @@
+// Lesson links and files that were shared from de58252. Never edited to fit.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+import { courseOf } from '../../www/lesson/course.js';
+import { placeIn } from '../../www/lesson/place.js';
+
+test('a step number opens the same step', () => {
+  const { lessons, puzzles } = JSON.parse(readFileSync(new URL('../../www/lesson/lessons.json', import.meta.url)));
+  const now = { ...lessons, puzzles: Object.keys(puzzles) };
+  const released = {
+    partitions: [
+      'same-key',
+      'even-load',
+      'other-count',
+      'multiple',
+      'other-client',
+      'luck',
+      'hot-key',
+      'salt',
+      'one-consumer',
+      'idle',
+      'new-count',
+      'one-slot',
+    ],
+    'six-against-eight': ['other-count', 'multiple', 'other-client'],
+    puzzles: ['hot-partition', 'together', 'command'],
+  };
+  for (const [name, steps] of Object.entries(released)) assert.deepEqual(now[name].slice(0, steps.length), steps);
+});
+
+test('a link opens a custom lesson with every field', async () => {
+  const step = {
+    link: 'v1:a=12&b=16&rows=shop-1,40;shop-2,30',
+    lead: '{settings.a.name} & more',
+    question: 'How many of {alignment.keys}?',
+    figure: 'alignment.keysTogether of alignment.keys',
+    guesses: ['0', '1-2', '3 = All'],
+    take: 'Same count first.',
+  };
+  const file = JSON.stringify({ title: 'Our topics', steps: [{ ...step, changes: ['a=8&b=12'] }] });
+  const place = placeIn(
+    `v1:lesson=own&lesson.step=1&lesson.guess=2&lesson.change=1&view=present&lesson.text=${encodeURIComponent(file)}`,
+  );
+  assert.deepEqual([place.step, place.guess, place.change, place.presents], [1, 2, 1, true]);
+  const { title, steps } = await courseOf(place, 'en');
+  assert.equal(title, 'Our topics');
+  for (const [name, value] of Object.entries(step)) assert.deepEqual(steps[0][name], value, name);
+  assert.deepEqual(Object.fromEntries(steps[0].changes[0].set), { a: '8', b: '12' });
+});
