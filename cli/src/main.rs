@@ -11,7 +11,6 @@ mod packed;
 mod papers;
 mod partitions;
 mod table;
-mod workbook;
 
 use std::io::{self, Write};
 use std::process::ExitCode;

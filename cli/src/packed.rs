@@ -3,10 +3,10 @@
 use std::io::{Cursor, Read};
 
 use copartition::say::Words;
+use copartition_workbook::{Fault, first_sheet};
 use flate2::read::MultiGzDecoder;
 
 use crate::Result;
-use crate::workbook::{Fault, first_sheet};
 
 /// What is in a file; any other file is as it is.
 pub struct Inside<'a> {
@@ -43,10 +43,9 @@ impl<'a> Inside<'a> {
                         damaged: None,
                     });
                 }
-                Err(Fault::Locked) => return Err(said("locked").into()),
-                Err(Fault::Damaged) => return Err(said("damaged").into()),
                 // The reader says what to do with it.
                 Err(Fault::Other) => input = Box::new(Cursor::new(file)),
+                Err(fault) => return Err(said(fault.id()).into()),
             }
         }
         Ok(Self { input, sheet: None, damaged: None })

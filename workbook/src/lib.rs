@@ -1,38 +1,170 @@
-//! Workbooks for the page: a module of its own, which only they need.
-#![cfg(target_arch = "wasm32")]
+//! The first sheet of a workbook as CSV, with its cells as people see them. Used by the CLI and, as WebAssembly, by the page.
 
-use wasm_bindgen::prelude::*;
+mod limits;
+#[cfg(target_arch = "wasm32")]
+mod wasm;
 
-// The program reads them too, and is published without this crate.
-#[path = "../../cli/src/workbook.rs"]
-mod workbook;
+use std::collections::BTreeSet;
+use std::fmt::Write;
+use std::io::Cursor;
 
-use workbook::Fault;
+use calamine::{DataRef, ExcelDateTime, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError};
 
-/// A sheet as CSV.
-#[wasm_bindgen]
-pub struct Sheet(workbook::Sheet);
+/// A sheet with its name.
+#[derive(Default)]
+pub struct Sheet {
+    /// Empty where the workbook has no other sheet.
+    pub name: String,
+    /// Its rows; nothing where no sheet has any.
+    pub csv: String,
+}
 
-#[wasm_bindgen]
-impl Sheet {
-    /// The first sheet with cells; else throws `other`, `locked` or `damaged`.
-    #[wasm_bindgen(constructor)]
-    pub fn new(file: &[u8]) -> Result<Self, String> {
-        let id = |fault| match fault {
-            Fault::Other => "other",
-            Fault::Locked => "locked",
-            Fault::Damaged => "damaged",
-        };
-        workbook::first_sheet(file).map(Self).map_err(|fault| id(fault).into())
+/// Why there is no sheet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fault {
+    /// The file is something else.
+    Other,
+    /// A password keeps it shut.
+    Locked,
+    /// The archive or its XML is invalid.
+    Damaged,
+    /// The workbook expands beyond a size limit.
+    TooLarge,
+}
+
+impl Fault {
+    /// The id that selects the error message.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Other => "other",
+            Self::Locked => "locked",
+            Self::Damaged => "damaged",
+            Self::TooLarge => "too-large",
+        }
     }
+}
 
-    /// Its name; empty where the workbook has no other sheet.
-    pub fn name(&self) -> String {
-        self.0.name.clone()
+impl From<XlsxError> for Fault {
+    fn from(error: XlsxError) -> Self {
+        match error {
+            XlsxError::Password => Self::Locked,
+            XlsxError::FileNotFound(_) | XlsxError::RelationshipNotFound => Self::Other,
+            _ => Self::Damaged,
+        }
     }
+}
 
-    /// Its rows, which it has no longer after that.
-    pub fn csv(self) -> Vec<u8> {
-        self.0.csv.into_bytes()
+/// The first sheet that people see and that has several columns, or else any cells.
+pub fn first_sheet(file: &[u8]) -> Result<Sheet, Fault> {
+    let is_zip = file.starts_with(b"PK");
+    if is_zip {
+        limits::check_archive(file)?;
+    }
+    let mut book = Xlsx::new(Cursor::new(file)).map_err(|error| match error.into() {
+        Fault::Damaged if !is_zip => Fault::Other,
+        fault => fault,
+    })?;
+    let is_seen =
+        |sheet: &&calamine::Sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible;
+    let names: Vec<_> = book.sheets_metadata().iter().filter(is_seen).map(|sheet| sheet.name.clone()).collect();
+    let mut lone = None;
+    for name in &names {
+        let (csv, columns) = csv(&mut book, name)?;
+        let sheet = Sheet { name: if names.len() > 1 { name.clone() } else { String::new() }, csv };
+        match columns {
+            0 => {}
+            // A list of keys, or what is to be read first of all.
+            1 => lone = lone.or(Some(sheet)),
+            _ => return Ok(sheet),
+        }
+    }
+    Ok(lone.unwrap_or_default())
+}
+
+/// The rows of a sheet, and how many columns they have; rows and columns without any cell are left out.
+fn csv(book: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<(String, usize), Fault> {
+    let mut reader = book.worksheet_cells_reader(name)?;
+    let digits: Vec<usize> = reader.styles().iter().map(digits).collect();
+    // All texts in one piece, and where each cell has its own: a stray cell far away makes no larger table.
+    let (mut text, mut cells, mut columns) = (String::new(), Vec::new(), BTreeSet::new());
+    while let Some((cell, style)) = reader.next_cell_with_style_id()? {
+        let (start, (row, column)) = (text.len(), cell.get_position());
+        write(cell.get_value(), digits.get(style).copied().unwrap_or_default(), &mut text);
+        if text.len() > limits::CSV_BYTES || cells.len() > limits::CELLS {
+            return Err(Fault::TooLarge);
+        }
+        if text.len() > start {
+            columns.insert(column);
+            cells.push((row, column, start..text.len()));
+        }
+    }
+    let rows = || cells.chunk_by(|one, next| one.0 == next.0);
+    // Empty cells take a separator too, so a sparse sheet can be far larger than its text.
+    let size = rows().count().saturating_mul(columns.len()).saturating_add(text.len());
+    if size > limits::CSV_BYTES {
+        return Err(Fault::TooLarge);
+    }
+    let mut csv = String::with_capacity(size);
+    for row in rows() {
+        let mut row = row.iter().peekable();
+        for (place, column) in columns.iter().enumerate() {
+            csv.push_str(if place > 0 { "," } else { "" });
+            let cell = row.next_if(|cell| cell.1 == *column);
+            quote(cell.and_then(|cell| text.get(cell.2.clone())).unwrap_or_default(), &mut csv);
+        }
+        csv.push('\n');
+    }
+    Ok((csv, columns.len()))
+}
+
+/// How many digits a number has at least: `00042` has the format `00000`.
+fn digits(style: &Style) -> usize {
+    let format = style.number_format.as_ref().map(|format| format.format_code.as_str()).unwrap_or_default();
+    if format.bytes().all(|sign| sign == b'0') { format.len().min(255) } else { 0 }
+}
+
+/// A cell as it is shown, but for what would change its value: no marks between thousands, no rounding, dates by ISO 8601.
+fn write(cell: &DataRef, digits: usize, text: &mut String) {
+    // Nothing fails that writes into a text.
+    let _ = match cell {
+        DataRef::Empty => Ok(()),
+        DataRef::Float(number) if number.fract() == 0.0 => write!(text, "{number:0digits$.0}"),
+        DataRef::DateTime(time) => date(time, text),
+        DataRef::Bool(is) => text.write_str(if *is { "TRUE" } else { "FALSE" }),
+        DataRef::Error(error) => write!(text, "{error}"),
+        DataRef::Int(number) => write!(text, "{number:0digits$}"),
+        DataRef::Float(number) => write!(text, "{number}"),
+        DataRef::String(said) | DataRef::DateTimeIso(said) | DataRef::DurationIso(said) => text.write_str(said),
+        DataRef::SharedString(said) => text.write_str(said),
+    };
+}
+
+/// A day, a time, or both.
+fn date(time: &ExcelDateTime, text: &mut String) -> std::fmt::Result {
+    let days = time.as_f64();
+    if time.is_duration() {
+        let seconds = (days * 86_400.0).round() as i64;
+        return write!(text, "{:02}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
+    }
+    let (year, month, day, hour, minute, second, milli) = time.to_ymd_hms_milli();
+    if days >= 1.0 {
+        write!(text, "{year:04}-{month:02}-{day:02}")?;
+    }
+    if days.fract() != 0.0 || days < 1.0 {
+        let between = if days >= 1.0 { "T" } else { "" };
+        write!(text, "{between}{hour:02}:{minute:02}:{second:02}")?;
+    }
+    if milli > 0 { write!(text, ".{milli:03}") } else { Ok(()) }
+}
+
+/// Adds a field, in quotes where it needs them.
+fn quote(field: &str, csv: &mut String) {
+    if field.contains([',', '"', '\n', '\r']) {
+        csv.push('"');
+        csv.push_str(&field.replace('"', "\"\""));
+        csv.push('"');
+    } else {
+        csv.push_str(field);
     }
 }

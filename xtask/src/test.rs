@@ -116,7 +116,7 @@ fn native() -> Result {
 /// The tests of the library and of the program that is made with it: together they need it compiled once.
 fn native_tests() -> Command {
     cargo(
-        "test --locked --package copartition --package copartition-cli --features copartition/svg,copartition/data,copartition/say",
+        "test --locked --package copartition --package copartition-cli --package copartition-workbook --features copartition/svg,copartition/data,copartition/say",
     )
 }
 
