@@ -6,12 +6,14 @@
 //! Empty input: 0, which many clients never ask for: they send the empty key elsewhere, see [`crate::partitioner`].
 //! Check: `123456789` → `0xcbf43926`.
 
-use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
+use crc::{CRC_32_ISO_HDLC, Crc, Table};
 
 use super::java_string::each_code_unit;
 
-/// Without a table, as keys are short.
-static ISO_HDLC: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
+/// Each lane is a 1 KiB lookup table, which the page would have to download.
+const LANES: usize = if cfg!(target_arch = "wasm32") { 1 } else { 16 };
+
+static ISO_HDLC: Crc<u32, Table<LANES>> = Crc::<u32, Table<LANES>>::new(&CRC_32_ISO_HDLC);
 
 /// The CRC-32 of `key`: any `u32`; for no bytes at all it is 0.
 ///
