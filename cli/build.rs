@@ -1,15 +1,18 @@
-//! Puts the page into the program where it lies beside this file, as it does in a release.
+//! Embeds the single-file page: the one that `COPARTITION_PAGE` names, or the one in the published crate.
 
-use std::path::Path;
+use std::{env, fs, io};
 
-const PAGE: &str = "copartition.html";
-
-fn main() {
+fn main() -> io::Result<()> {
     println!("cargo::rustc-check-cfg=cfg(has_page)");
-    let has_page = Path::new(PAGE).exists();
-    // A file that is missing would count as changed each time.
-    println!("cargo::rerun-if-changed={}", if has_page { PAGE } else { "build.rs" });
-    if has_page {
+    println!("cargo::rerun-if-env-changed=COPARTITION_PAGE");
+    let page = match env::var_os("COPARTITION_PAGE") {
+        Some(path) => Some(fs::canonicalize(path)?),
+        None => fs::canonicalize("copartition.html").ok(),
+    };
+    if let Some(page) = page {
+        println!("cargo::rerun-if-changed={}", page.display());
+        println!("cargo::rustc-env=PAGE_PATH={}", page.display());
         println!("cargo::rustc-cfg=has_page");
     }
+    Ok(())
 }

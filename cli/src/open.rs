@@ -14,9 +14,9 @@ use copartition::scenario::link;
 use crate::asked::Asked;
 use crate::{Result, args, keys};
 
-/// The page of this release; a program that was built from a checkout, or from its address, has none.
+/// The single-file page, if `build.rs` found one.
 #[cfg(has_page)]
-const PAGE: Option<&str> = Some(include_str!("../copartition.html"));
+const PAGE: Option<&str> = Some(include_str!(env!("PAGE_PATH")));
 #[cfg(not(has_page))]
 const PAGE: Option<&str> = None;
 

@@ -4,7 +4,7 @@ use std::fs;
 
 use crate::Result;
 use crate::dist;
-use crate::project::{self, cargo, command, output, root, run};
+use crate::project::{self, command, output, root, run};
 use crate::tools;
 
 /// Builds everything out of what is committed, lists it with its size, and says how it is published.
@@ -13,8 +13,8 @@ pub fn run_dry(options: &[&str]) -> Result {
     let missing = missing(&version)?;
     dist::all(options)?;
     let tarball = dist::tarball()?;
-    println!("\n--- the crate");
-    run(&mut cargo("publish --dry-run --locked --no-verify --allow-dirty --package copartition"))?;
+    println!("\n--- the crates");
+    dist::for_crates("publish --dry-run --no-verify")?;
     println!("\n--- the npm package");
     run(command(tools::npm().ok_or("npm is missing")?)
         .args(["publish", "--dry-run", "--access", "public"])
@@ -26,7 +26,7 @@ pub fn run_dry(options: &[&str]) -> Result {
         println!("{}{size}", entry.file_name().to_string_lossy());
     }
     if missing.is_empty() {
-        println!("\n{version} is ready: docs/release.md has the last press.");
+        println!("\n{version} is ready: docs/release.md has the publishing commands.");
         return Ok(());
     }
     Err(format!("{version} is not ready: {}", missing.join("; ")).into())
