@@ -8,7 +8,7 @@ import init, { Sheet } from '../pkg/workbook.js';
  * @typedef {object} Inside
  * @property {Blob} blob
  * @property {string} [sheet] the name of the workbook's sheet; empty where it has no other
- * @property {'damaged' | 'locked'} [fault] why it stays as it is
+ * @property {'damaged' | 'locked' | 'too-large'} [fault] why it stays as it is
  */
 
 /** How packed files begin; a workbook with a password is packed as older ones are. */
@@ -65,7 +65,7 @@ async function sheetOf(blob) {
     return { blob: new Blob([/** @type {BlobPart} */ (sheet.csv())]), sheet: name };
   } catch (fault) {
     if (fault === 'other') return { blob };
-    if (fault === 'damaged' || fault === 'locked') return { blob, fault };
+    if (fault === 'damaged' || fault === 'locked' || fault === 'too-large') return { blob, fault };
     throw fault;
   }
 }
