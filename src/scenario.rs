@@ -26,12 +26,14 @@ pub(crate) mod kept;
 pub mod keyed;
 pub(crate) mod layout;
 pub mod link;
+mod literal;
 pub mod preset;
 pub mod rows;
 pub mod seen;
 mod shards;
 pub mod table;
 mod topic_id;
+mod topics;
 pub(crate) mod weight;
 mod written;
 
@@ -46,6 +48,7 @@ pub use shards::Shards;
 pub(crate) use shards::id_of;
 pub use table::{Row, Table};
 pub use topic_id::{MAX_TOPICS, TopicId};
+pub use topics::{Assumed, OtherTopic};
 pub use weight::Weight;
 pub use written::Written;
 
@@ -68,8 +71,16 @@ pub struct Scenario {
     pub rows: Rc<Table>,
     /// The first topic.
     pub a: Topic,
-    /// The second topic.
+    /// The second topic. Ignored if the scenario has [one topic](Self::single).
     pub b: Topic,
+    /// The third and later topics.
+    pub others: Vec<OtherTopic>,
+    /// Whether topic A is the only topic.
+    pub single: bool,
+    /// Settings that are left over from an example.
+    pub assumed: Vec<Assumed>,
+    /// Whether Redis keys are hashed as typed; `None` for the default, see [`Scenario::has_literal_keys`].
+    pub literal_keys: Option<bool>,
     /// Where records of topic A and of topic B were really seen.
     pub seen: [Rc<Seen>; 2],
     /// How the two topics are joined.
@@ -156,6 +167,12 @@ impl Change {
 }
 
 impl Topic {
+    /// The weight of the [null share](Self::null_share), given that of the records with a key.
+    pub(crate) fn null_weight(&self, keyed: u64) -> u64 {
+        let percent = u64::from(self.null_share);
+        keyed.saturating_mul(percent) / 100_u64.saturating_sub(percent).max(1)
+    }
+
     /// What its client computes.
     pub fn partitioner(&self) -> &Partitioner {
         self.client.partitioner()
@@ -395,17 +412,6 @@ pub(crate) fn partitions(count: u32) -> PartitionCount {
 impl Default for Scenario {
     /// The six-against-eight problem.
     fn default() -> Self {
-        let topic = |name: &str, count| Topic {
-            name: name.to_string(),
-            partitions: partitions(count),
-            shards: Shards::default(),
-            client: Client::default(),
-            format: Format::default(),
-            schema: 1,
-            pattern: DEBEZIUM.to_string(),
-            null_share: 0,
-            keyed: Keyed::default(),
-        };
         let mut symbols = Table::of(Vec::from([String::new()]));
         for (key, weight) in SYMBOLS {
             symbols.push([Some(key.as_bytes())], Weight::whole(weight));
@@ -415,8 +421,12 @@ impl Default for Scenario {
             rows: Rc::clone(&data),
             data,
             drawn: None,
-            a: topic("market-updates", 6),
-            b: topic("notifications", 8),
+            a: Topic::default_for(TopicId::A),
+            b: Topic::default_for(TopicId::B),
+            others: Vec::new(),
+            single: false,
+            assumed: Vec::new(),
+            literal_keys: None,
             seen: Default::default(),
             join: Join::default(),
             change: Change::default(),
@@ -475,7 +485,11 @@ impl Redis {
 
     /// All patterns, those of topics A and B first.
     pub fn patterns(&self) -> impl Iterator<Item = &str> {
-        [&self.pattern_a, &self.pattern_b].into_iter().chain(&self.more_patterns).map(String::as_str)
+        [&self.pattern_a, &self.pattern_b]
+            .into_iter()
+            .chain(&self.more_patterns)
+            .map(String::as_str)
+            .filter(|pattern| !pattern.is_empty())
     }
 
     /// The Redis key that a pattern makes of a key: every placeholder replaced, in braces where tags are on.

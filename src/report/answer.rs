@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::{
     Report,
     load::HOT,
-    redis::{CommandReport, CommandRow, RedisReport},
+    redis::{CommandReport, CommandRow, HotTag, RedisReport},
 };
 use crate::{
     partitioner::{Placement, Rule, catalog::resolve},
@@ -23,6 +23,9 @@ pub struct Answer {
     /// - in Change `keys-stay` or `keys-move`
     /// - in Producer `written-alike` or `written-apart` where the client is certain, `several-writers`, `few-records`, `no-rule`, or `nothing-seen`
     /// - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot` or `refused`
+    /// - with one topic `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
+    /// - with three or more topics `topics-differ` where the compared pair matches and another topic does not
+    /// - with literal Redis keys `placed`, `hot-tag`, `uneven-masters` or `even-masters`
     /// - elsewhere the id of the verdict, or `not-computed` where nobody knows how a client hashes
     /// - `no-keys` where there is nothing to answer, and `needs-keys` where only numbers of records are known
     pub id: &'static str,
@@ -46,14 +49,18 @@ pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
         Panel::Change => change(report),
         Panel::Producer => Some(producer(report)),
         Panel::Redis => Some(redis(report)),
+        Panel::Alignment if report.is_single() => Some("one-topic"),
+
         Panel::Mapping | Panel::Alignment | Panel::Trace => None,
     };
     let id = id.unwrap_or_else(|| alignment(report));
     let tone = match id {
         "aligned" | "written-alike" | "not-needed" | "even-load" | "drawn-load" | "pairs-together" | "even-members"
-        | "members-share" | "keys-stay" | "one-slot" | "answered" => "on",
+        | "members-share" | "keys-stay" | "one-slot" | "answered" | "placed" | "identified" | "even-masters" => "on",
         "aligned-by-luck" => "luck",
-        "not-computed" | "no-keys" | "needs-keys" | "nothing-seen" | "few-records" | "no-rule" => "random",
+        "not-computed" | "no-keys" | "needs-keys" | "nothing-seen" | "few-records" | "no-rule" | "one-topic" => {
+            "random"
+        }
         _ => "off",
     };
     Answer { id, tone }
@@ -62,6 +69,9 @@ pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
 fn alignment(report: &Report) -> &'static str {
     let Report { alignment, settings, verdict, .. } = report;
     match verdict.id {
+        _ if report.is_single() && alignment.keys > 0 => "placed",
+        _ if report.is_single() && alignment.undecided > 0 => "not-computed",
+        _ if report.is_single() => "no-keys",
         // Nobody knows whether the hash differs.
         "hash-differs" if !is_computed(&settings.a.client) || !is_computed(&settings.b.client) => "not-computed",
         // Without keys nothing is to be judged.
@@ -95,6 +105,9 @@ fn consumers(report: &Report) -> Option<&'static str> {
         () if !is_joined => Some("even-members"),
         () if consumers.keys == 0 => None,
         () if consumers.keys_together < consumers.keys => Some("pairs-parted"),
+        () if is_keyed && (consumers.split.is_some() || report.outlier_pair().is_some()) && consumers.members > 1 => {
+            Some("topics-differ")
+        }
         () if consumers.idle > 0 => Some("idle-members"),
         () => Some("pairs-together"),
     }
@@ -118,6 +131,7 @@ fn producer(report: &Report) -> &'static str {
         0 if found.observed == 0 => "no-keys",
         0 if found.more_keys > 0 => "few-records",
         0 => "no-rule",
+        1 if report.is_single() => "identified",
         1 if evidence.join.is_some_and(|join| join.keys > 0 && join.apart == 0) => "written-alike",
         1 if found.together == Some(found.observed) && evidence.join.is_none() => "written-alike",
         1 => "written-apart",
@@ -136,9 +150,30 @@ fn redis(report: &Report) -> &'static str {
     }
     match () {
         () if redis.pairs == 0 => "no-keys",
+        () if report.settings.literal_keys => literal_keys(redis),
         () if redis.together < redis.pairs => "crossslot",
         () if busiest_master(redis).is_some() => "uneven-masters",
         () => "one-slot",
+    }
+}
+
+/// With fewer keys per master, an uneven spread is mostly chance.
+const KEYS_PER_MASTER: usize = 10;
+
+fn literal_keys(redis: &RedisReport) -> &'static str {
+    let masters = redis.masters.len();
+    let is_hot = |share: Option<f64>| share.is_some_and(|share| share * masters as f64 >= HOT);
+    let hot_master = |number| redis.masters.iter().any(|master| Some(master.master) == number && is_hot(master.share));
+    // A tag is the cause if it alone is the excess that makes a master hot.
+    let is_cause = |tag: &HotTag| {
+        tag.keys > 1 && hot_master(tag.master) && is_hot(tag.share.map(|share| share + 1.0 / masters as f64))
+    };
+    let is_weighted = redis.masters.iter().any(|master| master.weight > f64::from(master.keys));
+    match () {
+        () if redis.pairs == 1 || (!is_weighted && (redis.pairs as usize) < KEYS_PER_MASTER * masters) => "placed",
+        () if redis.hot_tags.first().is_some_and(is_cause) => "hot-tag",
+        () if redis.masters.iter().any(|master| is_hot(master.share)) => "uneven-masters",
+        () => "even-masters",
     }
 }
 

@@ -63,6 +63,10 @@ fn held(scenario: &Scenario) -> Scenario {
     let id = scenario.change.topic();
     let mut held = Scenario {
         load_of_b: None,
+        others: Vec::new(),
+        single: false,
+        assumed: Vec::new(),
+        literal_keys: Some(scenario.has_literal_keys()),
         data: Rc::clone(&scenario.data),
         drawn: None,
         rows: Rc::clone(&scenario.rows),
@@ -111,7 +115,7 @@ pub(super) fn report(scenario: &Scenario, places: &Places, listed: usize, part: 
             moved_keys: row.share_keys.map(|stays| 1.0 - stays),
             moved_weight: row.share_weight.map(|stays| 1.0 - stays),
             max_over_mean: *load,
-            together: share(together.into(), keys),
+            together: share(together.into(), keys).filter(|_| !scenario.single),
         })
         .collect();
     ChangeReport {

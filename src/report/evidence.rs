@@ -176,8 +176,12 @@ pub(super) fn report(
     let [seen_a, seen_b] = &scenario.seen;
     Evidence {
         join: join(seen_a, seen_b),
-        verdict: taken.map(|taken| verdict::report(&taken, alignment, consumers)),
-        causes: if is_open && a.is_none() && b.is_none() { causes::report(scenario) } else { Vec::new() },
+        verdict: taken.filter(|_| !scenario.single).map(|taken| verdict::report(&taken, alignment, consumers)),
+        causes: if is_open && !scenario.single && a.is_none() && b.is_none() {
+            causes::report(scenario)
+        } else {
+            Vec::new()
+        },
         a,
         b,
     }
@@ -351,7 +355,7 @@ fn taken(scenario: &Scenario, found: [Option<&Found>; 2]) -> Option<Scenario> {
 
 /// How many records of a topic stand where the other one has their key.
 fn together(scenario: &Scenario, id: TopicId) -> Option<u32> {
-    let other = scenario.side(id.other());
+    let other = scenario.topic(id.other())?;
     let tried = Tried::of(other)?;
     let seen = &scenario.seen[id.index()];
     let kept: Rc<Kept> = seen.table().kept.others();

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     partitioner::PartitionCount,
-    scenario::{Table, TopicId, Written, hashed::Hashed, kept::Last},
+    scenario::{Table, Topic, TopicId, Written, hashed::Hashed, kept::Last},
 };
 
 /// All that is kept.
@@ -39,6 +39,8 @@ pub(crate) struct Kept {
     /// What every assignor keeps together, and what is being tried for that.
     pub(crate) tried: Last<Tried>,
     pub(crate) trying: Cell<Option<Tried>>,
+    /// The weight per partition of topics outside the compared pair.
+    pub(crate) topic_weights: RefCell<Vec<(Topic, Rc<[u64]>)>>,
 }
 
 impl Kept {

@@ -13,11 +13,13 @@ use crate::{
 mod command;
 mod difference;
 mod load;
+mod tags;
 
 pub use command::{CommandReport, CommandRow, Word};
 pub use difference::DifferenceRow;
 pub(crate) use load::Slots;
 pub use load::{MasterRow, SlotRow, TagRow};
+pub use tags::HotTag;
 
 /// What a cluster makes of the pairs.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -57,6 +59,10 @@ pub struct RedisReport {
     pub slots: Vec<SlotRow>,
     /// What other tags would do.
     pub tags: Vec<TagRow>,
+    /// The number of slots that have keys.
+    pub slots_used: u32,
+    /// The heaviest hash tags of literal keys.
+    pub hot_tags: Vec<HotTag>,
     /// What the nodes answer to the commands.
     pub command: CommandReport,
 }
@@ -103,11 +109,11 @@ pub struct RedisKey {
 
 /// Finds the slots of so many rows; whether those of all are known.
 pub(super) fn prepare(scenario: &Scenario, rows: usize) -> bool {
-    Slots::work_on(&scenario.redis, &scenario.rows, rows).is_some()
+    Slots::work_on(&scenario.effective_redis(), &scenario.rows, rows).is_some()
 }
 
 pub(super) fn report(scenario: &Scenario, places: Option<&Places>, listed: Range<usize>) -> RedisReport {
-    let redis = &scenario.redis;
+    let redis = &*scenario.effective_redis();
     let cluster = redis.cluster();
     let owners = Owners(cluster.owners());
     let slots = places.map_or_else(Default::default, |places| Slots::of(redis, places.rows));
@@ -134,6 +140,8 @@ pub(super) fn report(scenario: &Scenario, places: Option<&Places>, listed: Range
         masters: Vec::new(),
         slots: Vec::new(),
         tags: Vec::new(),
+        slots_used: 0,
+        hot_tags: Vec::new(),
         command: CommandReport::default(),
     };
     let all = report.together == report.pairs;
@@ -142,7 +150,9 @@ pub(super) fn report(scenario: &Scenario, places: Option<&Places>, listed: Range
     let spoken = pinned.or_else(|| places?.ranked().keys().find(decides));
     report.spoken = spoken.as_ref().map(|key| row(redis, &owners, key));
     slots.tell(&mut report, redis.tags, &cluster, &owners, places);
-    let pair = spoken.map(|key| Pair::new(redis, key.key, key.key_b, redis.tags).keys);
+    let pair = spoken
+        .filter(|_| !scenario.has_literal_keys())
+        .map(|key| Pair::new(redis, key.key, key.key_b, redis.tags).keys);
     report.command = command::report(redis, &cluster, &owners, pair);
     report
 }

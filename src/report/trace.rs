@@ -93,7 +93,7 @@ pub(super) fn report(scenario: &Scenario, places: &Places, owners: &[Vec<Option<
         {
             Some("divisor")
         }
-        () => (a.member != b.member).then_some("member"),
+        () => (!scenario.single && a.member != b.member).then_some("member"),
     };
     let clients = in_a.zip(in_b).map(|(in_a, in_b)| {
         let place = |row: &Partitioner| {

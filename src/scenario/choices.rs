@@ -4,8 +4,8 @@ use alloc::vec::Vec;
 use serde::Serialize;
 
 use super::{
-    Join, Lang, MAX_MASTERS, MAX_MORE_PATTERNS, MAX_PARTITIONS, MIN_SLOTS, Measure, Panel, Theme, consumers, keyed,
-    link, preset,
+    Join, Lang, MAX_MASTERS, MAX_MORE_PATTERNS, MAX_PARTITIONS, MAX_TOPICS, MIN_SLOTS, Measure, Panel, Theme,
+    consumers, keyed, link, preset,
 };
 use crate::{
     key::Format,
@@ -44,6 +44,8 @@ pub struct Choices {
     pub presets: Vec<PresetChoice>,
     /// Partitions of a topic at most.
     pub max_partitions: u32,
+    /// The maximum number of topics.
+    pub max_topics: u32,
     /// Masters of a cluster at most.
     pub max_masters: u16,
     /// Members of a group at most.
@@ -117,6 +119,7 @@ impl Choices {
             redis_servers: Server::ALL.iter().map(|server| Named { id: server.id(), name: server.name() }).collect(),
             presets: presets.map(|one| PresetChoice { id: one.id, link: one.link, source: one.source }).collect(),
             max_partitions: MAX_PARTITIONS,
+            max_topics: MAX_TOPICS as u32,
             max_masters: MAX_MASTERS,
             max_members: consumers::MAX_MEMBERS,
             max_steps: consumers::MAX_STEPS as u32,

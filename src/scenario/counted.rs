@@ -43,7 +43,8 @@ impl Table {
 /// which would be worked out.
 fn topics(link: &str) -> String {
     let fields = link.trim_start_matches(link::VERSION).split('&');
-    let fields = fields.filter(|field| matches!(field.as_bytes(), [b'a' | b'b', b'=' | b'.', ..]));
+    let fields =
+        fields.filter(|field| matches!(field.as_bytes(), [b'a' | b'b', b'=' | b'.', ..]) || *field == "topics=1");
     fields.collect::<Vec<_>>().join("&")
 }
 
@@ -54,6 +55,12 @@ impl Scenario {
         let Some(link) = self.data.counted() else { return };
         let is_change = before.is_some_and(|before| before.data.counted() == Some(link));
         let counted = link::read(&topics(link), None).0;
+        let (asked, count) = (self.topic_count(), counted.topic_count());
+        if asked != count && (is_change || asked != 2) {
+            issue::tell(issues, "topics", "counted", &asked.to_string(), &count.to_string());
+        }
+        self.set_topic_count(count);
+        self.mirror();
         for (side, topic, counted) in [("a", &mut self.a, counted.a), ("b", &mut self.b, counted.b)] {
             let name = topic.name.clone();
             let given = replace(topic, Topic { name, ..counted });

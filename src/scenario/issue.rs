@@ -72,6 +72,8 @@ pub const CODES: &[&str] = &[
     "seen-not-in-link",
     "not-shards",
     "shards-apart",
+    "too-many-topics",
+    "not-a-pair",
 ];
 
 /// How many line numbers an issue names.

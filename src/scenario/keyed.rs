@@ -8,7 +8,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{Issue, Scenario, Table, Topic, Weight, issue};
+use super::{Issue, Scenario, Table, Topic, TopicId, Weight, issue};
 use crate::partitioner::PartitionCount;
 
 /// What a topic's records are keyed by.
@@ -89,10 +89,16 @@ fn salt(key: &mut Vec<u8>, buckets: u32, bucket: u32) {
 impl Scenario {
     /// Whether both topics have the same key in every record, as far as their columns and salts say.
     pub fn keyed_alike(&self) -> bool {
-        let [a, b] = [&self.a, &self.b].map(|topic| (self.columns_of(topic), topic.keyed.salt.max(1)));
-        let spread = self.a.keyed.salt < 2 || self.a.keyed.hot_only == self.b.keyed.hot_only;
-        let hot = !self.a.keyed.hot_only || self.a.keyed.salt < 2 || self.a.partitions == self.b.partitions;
-        a == b && spread && hot
+        self.have_same_key(&self.a, &self.b)
+    }
+
+    /// The same for any two topics.
+    pub(crate) fn have_same_key(&self, one: &Topic, other: &Topic) -> bool {
+        let (a, b) = (&one.keyed, &other.keyed);
+        let columns = a.columns == b.columns || self.columns_of(one) == self.columns_of(other);
+        let spread = a.salt < 2 || a.hot_only == b.hot_only;
+        let hot = !a.hot_only || a.salt < 2 || one.partitions == other.partitions;
+        columns && a.salt.max(1) == b.salt.max(1) && spread && hot
     }
 
     /// The names of the columns that a topic's key has.
@@ -114,23 +120,29 @@ impl Scenario {
             self.rows = Rc::clone(&self.data);
             return;
         }
-        let names = self.data.columns();
-        for (field, keyed) in [("a.key", &mut self.a.keyed), ("b.key", &mut self.b.keyed)] {
-            keyed.columns.retain(|column| {
+        let data = Rc::clone(&self.data);
+        let names = data.columns();
+        for id in (0..self.topic_count()).map_while(TopicId::new) {
+            self.entry_mut(id).0.keyed.columns.retain(|column| {
                 let there = names.contains(column);
                 // Where there is but one column there is nothing to choose, and nothing to complain of.
                 if !there && names.len() > 1 {
-                    issue::tell(issues, field, "no-column", column, "");
+                    issue::tell(issues, &[id.id(), ".key"].concat(), "no-column", column, "");
                 }
                 there
             });
+        }
+        self.mirror();
+        if self.lists_literal_keys() {
+            self.rows = self.literal_rows(before);
+            return;
         }
         let [salt_a, salt_b] = [&self.a, &self.b].map(|topic| topic.keyed.salt);
         let same_salt = self.keyed_alike() || salt_a == salt_b;
         let combinations = if same_salt { salt_a.max(1) } else { salt_a.max(1) * salt_b.max(1) };
         if self.data.len() * combinations as usize > MAX_ROWS && combinations > 1 {
             for (field, keyed) in [("a.salt", &mut self.a.keyed), ("b.salt", &mut self.b.keyed)] {
-                if keyed.salt > 1 {
+                if keyed.salt > 1 && !(self.single && field == "b.salt") {
                     issue::tell(issues, field, "too-many-rows", "", "");
                 }
                 keyed.salt = 0;
@@ -145,6 +157,7 @@ impl Scenario {
             one.keyed == other.keyed && (!one.keyed.hot_only || one.partitions == other.partitions)
         };
         if let Some(before) = before
+            && !before.lists_literal_keys()
             && Rc::ptr_eq(&before.data, &self.data)
             && same(&before.a, &self.a)
             && same(&before.b, &self.b)

@@ -16,24 +16,23 @@ use alloc::{
 };
 
 use super::{
-    Client, Consumers, Drawn, Given, Issue, Join, Lang, MAX_EVENTS, MAX_KEYS, MAX_MASTERS, MAX_MORE_PATTERNS,
-    MAX_NULL_SHARE, MAX_PARTITIONS, MAX_SCHEMA, MAX_ZIPF, MIN_SLOTS, Measure, PLACEHOLDER, Panel, Redis, Scenario,
-    Seen, Shards, Table, Theme, Topic, Weight,
+    Assumed, Consumers, Drawn, Given, Issue, Join, Lang, MAX_EVENTS, MAX_KEYS, MAX_MASTERS, MAX_MORE_PATTERNS,
+    MAX_PARTITIONS, MAX_ZIPF, MIN_SLOTS, Measure, PLACEHOLDER, Panel, Redis, Scenario, Seen, Table, Theme, Weight,
     consumers::{MAX_MEMBERS, SHARE_GROUP},
-    is_topic_name, issue,
-    keyed::MAX_SALT,
-    layout, partitions, place_of, preset, rows,
+    issue, layout, partitions, place_of, preset, rows,
     table::{self, MAX_COLUMNS},
     weight::Wrong,
 };
 use crate::{
     assignor::Assignor,
     hash::hex_digit,
-    key::{Format, encoded::hex_value},
+    key::encoded::hex_value,
     partitioner::PartitionCount,
     redis::{SLOTS, client::Client as Library, server::Server},
     simulate::Workload,
 };
+
+mod topics;
 
 /// How a link begins.
 pub(super) const VERSION: &str = "v1:";
@@ -85,6 +84,16 @@ pub fn read_with(
 
 /// The same with all that a link may be too short for.
 pub fn read_beside(link: &str, given: &Given, before: Option<&Scenario>) -> (Scenario, Vec<Issue>) {
+    read_all(link, given, &[], before)
+}
+
+/// The same with the observed records of the third and later topics, for fields such as `t3.seen=*`.
+pub fn read_all(
+    link: &str,
+    given: &Given,
+    other_records: &[Option<Rc<Seen>>],
+    before: Option<&Scenario>,
+) -> (Scenario, Vec<Issue>) {
     let mut scenario = Scenario::default();
     let mut issues = Vec::new();
     let mut link = link.trim();
@@ -105,8 +114,7 @@ pub fn read_beside(link: &str, given: &Given, before: Option<&Scenario>) -> (Sce
     };
     let (mut absent, mut steps, mut step) = (None, "", None);
     let (mut columns, mut rows, mut draw) = ("", None, Draw::default());
-    let mut formats = Vec::new();
-    let mut seen = [""; 2];
+    let mut topics = topics::Parser::default();
     for part in fields.split('&').filter(|part| !part.is_empty()) {
         let (field, value) = part.split_once('=').unwrap_or((part, ""));
         match field {
@@ -116,27 +124,21 @@ pub fn read_beside(link: &str, given: &Given, before: Option<&Scenario>) -> (Sce
             "workload" | "events" | "seed" | "zipf" | "keys" => draw.read(field, value, &mut issues),
             "steps" => steps = value,
             "step" => step = Some(value),
-            "a.seen" => seen[0] = value,
-            "b.seen" => seen[1] = value,
             // Where one is in a lesson, and how the page shows it: no part of the scenario.
             "view" => {}
             _ if field.split('.').next() == Some("lesson") => {}
             _ => {
                 let before = issues.len();
-                read_field(&mut scenario, field, value, &mut issues);
-                if issues.len() == before && field.ends_with(".format") {
-                    formats.push(field);
+                if !topics.field(&mut scenario, field, value, &mut issues) {
+                    read_field(&mut scenario, field, value, &mut issues);
+                }
+                if issues.len() == before {
+                    scenario.assumed.retain(|assumed| Some(*assumed) != Assumed::set_by(field));
                 }
             }
         }
     }
-    // Some programs have a format of their own, and which program it is may stand behind the schema.
-    for (field, topic) in [("a.format", &mut scenario.a), ("b.format", &mut scenario.b)] {
-        if !formats.contains(&field) {
-            topic.format = topic.client.writes();
-        }
-        topic.format = topic.format.with_schema(topic.schema);
-    }
+    topics.finish(&mut scenario, &[&given.seen, other_records].concat(), before, &mut issues);
     // Who can leave depends on how many there are, which may stand behind it.
     let consumers = &mut scenario.consumers;
     consumers.read_steps(&decode_text(steps), &mut issues);
@@ -162,10 +164,6 @@ pub fn read_beside(link: &str, given: &Given, before: Option<&Scenario>) -> (Sce
         scenario.data = Rc::clone(&before.data);
     }
     scenario.choose(before, &mut issues);
-    for (side, (field, text)) in ["a.seen", "b.seen"].into_iter().zip(seen).enumerate() {
-        let there = before.map(|before| &before.seen[side]);
-        scenario.seen[side] = read_seen(field, text, given.seen[side].as_ref(), there, &mut issues);
-    }
     for (field, (_, fits)) in [("redis.command", write_command(&scenario)), ("redis.layout", write_layout(&scenario))] {
         if !fits {
             issue::tell(&mut issues, field, "not-in-link", "", "");
@@ -209,36 +207,7 @@ pub fn write_whole(scenario: &Scenario) -> String {
 fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     let standard = Scenario::default();
     let mut out = Fields { link: String::from(VERSION), topic: "" };
-    for (side, topic, usual) in [("a", &scenario.a, &standard.a), ("b", &scenario.b, &standard.b)] {
-        out.topic = side;
-        let keyed = &topic.keyed;
-        out.number("", topic.partitions.get(), usual.partitions.get());
-        let shards = topic.shards.write(topic.partitions);
-        out.text(".shards", &shards, "");
-        out.text(".name", &encode(topic.name.as_bytes(), PLAIN), &usual.name);
-        out.text(".client", topic.client.id(), usual.client.id());
-        out.text(".format", topic.format.id(), topic.client.writes().id());
-        out.number(".schema", topic.schema, usual.schema);
-        out.put(".pattern", &encode(topic.pattern.as_bytes(), PATTERN), topic.pattern == usual.pattern);
-        out.number(".null", topic.null_share.into(), usual.null_share.into());
-        out.put(".key", &write_names(&keyed.columns), keyed.columns.is_empty());
-        out.number(".salt", if keyed.salt < 2 { 0 } else { keyed.salt }, 0);
-        out.put(".salted", "hot", !keyed.hot_only);
-    }
-    out.topic = "";
-    out.text("join", scenario.join.id(), standard.join.id());
-    let mut complete = true;
-    for (side, seen) in ["a", "b"].into_iter().zip(&scenario.seen).filter(|(_, seen)| !seen.is_empty()) {
-        out.topic = side;
-        let rows = write_rows(seen.table(), most);
-        if rows.len() <= most {
-            out.put(".seen", &rows, false);
-        } else {
-            complete = false;
-            out.put(".seen", &format!("{BESIDE}{}", seen.len()), false);
-        }
-    }
-    out.topic = "";
+    let mut complete = topics::write(&mut out, scenario, most);
     if scenario.drawn.is_none() && scenario.data != standard.data {
         let rows = write_rows(&scenario.data, most);
         complete &= rows.len() <= most;
@@ -266,6 +235,11 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     let (redis, usual) = (&scenario.redis, &standard.redis);
     out.number("masters", redis.masters.into(), usual.masters.into());
     out.put("tags", "on", !redis.tags);
+    out.text(
+        "redis.keys",
+        scenario.literal_keys.map_or("", |literal| if literal { "literal" } else { "patterns" }),
+        "",
+    );
     out.text("redis.a", &encode(redis.pattern_a.as_bytes(), PATTERN), &usual.pattern_a);
     out.text("redis.b", &encode(redis.pattern_b.as_bytes(), PATTERN), &usual.pattern_b);
     let more = redis.more_patterns.iter().map(|text| encode(text.as_bytes(), PATTERN)).collect::<Vec<_>>();
@@ -285,6 +259,8 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     out.put("pin", &encode(pin.unwrap_or_default(), PLAIN), pin.is_none());
     out.text("lang", view.lang.map(Lang::id).unwrap_or_default(), "");
     out.text("theme", view.theme.id(), Theme::default().id());
+    // Last, because a later field is no longer assumed.
+    out.text("assumed", &scenario.assumed.iter().map(|one| one.field()).collect::<Vec<_>>().join(","), "");
     (out.link, complete)
 }
 
@@ -355,13 +331,7 @@ fn is_version(text: &str) -> bool {
 fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Vec<Issue>) {
     let bytes = decode(value);
     let text = &*String::from_utf8_lossy(&bytes);
-    let Scenario { a, b, join, change, load_of_b, consumers, share_group, redis, view, .. } = scenario;
-    if let Some((side, of_topic)) = field.split_at_checked(1)
-        && let Some(topic) = [("a", a), ("b", b)].into_iter().find_map(|(id, topic)| (id == side).then_some(topic))
-        && read_topic(topic, field, of_topic, text, value, issues)
-    {
-        return;
-    }
+    let Scenario { join, change, load_of_b, consumers, share_group, literal_keys, redis, view, .. } = scenario;
     match field {
         "change" if text.is_empty() => change.count = None,
         "change" => {
@@ -384,6 +354,7 @@ fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Ve
         "masters" => {
             redis.masters = number(field, text, (1, MAX_MASTERS.into()), redis.masters.into(), issues) as u16;
         }
+        "redis.keys" => flag(field, text, ["patterns", "literal"], literal_keys.get_or_insert_default(), issues),
         "redis.a" => pattern(field, text, &mut redis.pattern_a, MAX_PATTERN, issues),
         "redis.b" => pattern(field, text, &mut redis.pattern_b, MAX_PATTERN, issues),
         "redis.more" => more_patterns(field, text, redis, issues),
@@ -423,53 +394,6 @@ fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Ve
         "pin" => view.pin = (!value.is_empty()).then_some(bytes),
         _ => issue::tell(issues, "link", "unknown-field", field, ""),
     }
-}
-
-/// Reads a field of a topic, named without the topic's letter; whether there is one of that name.
-fn read_topic(
-    topic: &mut Topic,
-    field: &str,
-    of_topic: &str,
-    text: &str,
-    value: &str,
-    issues: &mut Vec<Issue>,
-) -> bool {
-    match of_topic {
-        "" => {
-            let before = topic.partitions.get();
-            topic.partitions = partitions(number(field, text, (1, MAX_PARTITIONS), before, issues));
-            // Another count is of equal ranges.
-            topic.shards = Shards::default();
-        }
-        ".shards" if text.is_empty() => topic.shards = Shards::default(),
-        ".shards" => match Shards::read(text) {
-            Ok((shards, count)) => (topic.shards, topic.partitions) = (shards, count),
-            Err((code, given)) => issue::tell(issues, field, code, &given, ""),
-        },
-        ".name" => name(field, text, topic, issues),
-        ".client" => {
-            let found = Client::from_id(text).map(|client| topic.client = client);
-            choice(field, text, found, topic.client.id(), issues);
-        }
-        ".format" => {
-            let found = Format::from_id(text, topic.schema).map(|format| topic.format = format);
-            choice(field, text, found, topic.format.id(), issues);
-        }
-        ".schema" => {
-            topic.schema = number(field, text, (1, MAX_SCHEMA), topic.schema, issues);
-        }
-        ".pattern" => pattern(field, text, &mut topic.pattern, MAX_KEY_PATTERN, issues),
-        ".null" => {
-            let most = MAX_NULL_SHARE.into();
-            topic.null_share = number(field, text, (0, most), topic.null_share.into(), issues) as u8;
-        }
-        // The plus between columns is no part of their names, where it is encoded.
-        ".key" => topic.keyed.columns = read_names(value),
-        ".salt" => topic.keyed.salt = number(field, text, (0, MAX_SALT), topic.keyed.salt, issues),
-        ".salted" => flag(field, text, ["all", "hot"], &mut topic.keyed.hot_only, issues),
-        _ => return false,
-    }
-    true
 }
 
 /// One of two words.
@@ -593,14 +517,6 @@ fn number(field: &str, text: &str, (least, most): (u32, u32), before: u32, issue
     kept
 }
 
-fn name(field: &str, text: &str, topic: &mut Topic, issues: &mut Vec<Issue>) {
-    if is_topic_name(text) {
-        topic.name = text.into();
-    } else {
-        issue::tell(issues, field, "not-a-topic-name", text, &topic.name);
-    }
-}
-
 fn pattern(field: &str, text: &str, kept: &mut String, most: usize, issues: &mut Vec<Issue>) {
     if text.len() > most {
         issue::tell(issues, field, "too-long", text, kept);
@@ -643,30 +559,6 @@ fn more_patterns(field: &str, text: &str, redis: &mut Redis, issues: &mut Vec<Is
             issue::tell(issues, field, "not-a-pattern", text, "");
         }
     }
-}
-
-/// What was seen in a topic: as the link says, or beside it where it has no room; what was there before is taken where it is the same.
-fn read_seen(
-    field: &str,
-    text: &str,
-    given: Option<&Rc<Seen>>,
-    before: Option<&Rc<Seen>>,
-    issues: &mut Vec<Issue>,
-) -> Rc<Seen> {
-    if text.is_empty() {
-        return Rc::default();
-    }
-    // A key has this sign encoded, and a partition behind it.
-    if let Some(count) = decode_text(text).strip_prefix(BESIDE).filter(|_| !text.contains('+')) {
-        if given.is_none() {
-            issue::tell(issues, field, "seen-not-in-link", count, "");
-        }
-        return given.cloned().unwrap_or_default();
-    }
-    let width = text.split(';').find(|row| !row.is_empty()).map_or(2, |row| row.split('+').count());
-    let columns = Seen::columns(width).join("+");
-    let seen = Seen::new(read_rows(field, &columns, text, issues), field, issues);
-    before.filter(|before| ***before == seen).cloned().unwrap_or_else(|| Rc::new(seen))
 }
 
 fn read_rows(field: &str, columns: &str, value: &str, issues: &mut Vec<Issue>) -> Table {

@@ -11,6 +11,14 @@ pub struct Preset {
     pub source: Option<&'static str>,
 }
 
+/// Whether a canonical link has no keys of its own, or those of a preset.
+pub(crate) fn has_example_keys(link: &str) -> bool {
+    fn keys(link: &str) -> Option<&str> {
+        link.trim_start_matches("v1:").split('&').find(|field| field.starts_with("rows=") || field.starts_with("data="))
+    }
+    keys(link).is_none_or(|own| ALL.iter().any(|preset| keys(preset.link) == Some(own)))
+}
+
 /// Five regions of a shop with 70 per cent of the traffic in one of them.
 macro_rules! regions {
     ($rest:literal) => {

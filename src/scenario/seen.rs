@@ -226,6 +226,24 @@ pub struct Given {
 }
 
 impl Given {
+    /// The observed records of the third and later topics. In the [bytes](Self::from_bytes) they follow the rows, each as a length and a table.
+    pub fn other_records(bytes: &[u8]) -> Vec<Option<Rc<Seen>>> {
+        let size =
+            |length: &[u8; 4]| Some(u32::from_le_bytes(*length)).filter(|size| *size < u32::MAX).unwrap_or(0) as usize;
+        let head = bytes.strip_prefix(MAGIC).and_then(|rest| rest.split_first_chunk::<12>());
+        let rest = head.and_then(|(lengths, rest)| {
+            lengths.as_chunks().0.iter().try_fold(rest, |rest, length| rest.get(size(length)..))
+        });
+        let (mut rest, mut records) = (rest.unwrap_or_default(), Vec::new());
+        while let Some((part, after)) =
+            rest.split_first_chunk().and_then(|(length, rest)| rest.split_at_checked(size(length)))
+        {
+            records.push(Table::from_bytes(part).map(|table| Rc::new(Seen(table))));
+            rest = after;
+        }
+        records
+    }
+
     /// From bytes: `CPG1`, three lengths in 32 bits with their low byte first, and as many bytes as each says. They are what was seen
     /// in topic A and in topic B as [tables](Table::from_bytes), and the rows, as a table or as typed lines. A length of 2^32 - 1 has
     /// no bytes, and stands for none. Bytes that begin otherwise are rows.

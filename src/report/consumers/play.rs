@@ -7,8 +7,8 @@ use crate::{
         Assignment, Assignor, Group, Member,
         measure::{Move, cooperative_with},
     },
-    report::kept::Kept,
-    scenario::{Consumers, Scenario, consumers::Step},
+    report::{kept::Kept, topics::ordered},
+    scenario::{Consumers, Scenario, TopicId, consumers::Step},
 };
 
 /// What came of the steps, as far as they are played.
@@ -31,16 +31,22 @@ pub(crate) struct Played {
     pub revoked: u32,
 }
 
-/// Names and counts of both topics.
-pub(super) type Topics = [(String, u32); 2];
+/// The names and partition counts of all topics, in subscription order.
+pub(super) type Topics = Vec<(String, u32)>;
 
 pub(super) fn topics(scenario: &Scenario) -> Topics {
-    [&scenario.a, &scenario.b].map(|topic| (topic.name.clone(), topic.partitions.get()))
+    ordered(scenario).into_iter().map(|(_, topic)| (topic.name.clone(), topic.partitions.get())).collect()
 }
 
-/// A group of so many members that all read both topics.
+/// The positions of topics A and B in that order. A missing topic is past the end, where it has no partitions.
+pub(super) fn pair(scenario: &Scenario) -> [u32; 2] {
+    let topics = ordered(scenario);
+    TopicId::PAIR.map(|id| topics.iter().position(|(other, _)| *other == id).unwrap_or(topics.len()) as u32)
+}
+
+/// A group of consumers that subscribe to all topics.
 pub(super) fn group(topics: &Topics, members: u32) -> Group {
-    Group::even(&topics.each_ref().map(|(name, partitions)| (name.as_str(), *partitions)), members)
+    Group::even(&topics.iter().map(|(name, partitions)| (name.as_str(), *partitions)).collect::<Vec<_>>(), members)
 }
 
 /// All steps, from what is kept as far as they were played.
@@ -126,7 +132,7 @@ impl Played {
         }
         self.rebalances += 1;
         let is_done = self.rebalances > last;
-        if is_done {
+        if is_done && last > 0 {
             self.moves = self.assigned.moves(&self.group);
         }
         is_done

@@ -74,14 +74,15 @@ impl Burden {
 }
 
 /// What an assignor makes of a group that comes anew: what one member gets from both topics, and how many keys that line up are parted.
-fn together(group: &Group, assigned: &Assignment, cells: &[Cell]) -> (Alignment, u64) {
-    reach(cells, &[assigned.owners(group, 0), assigned.owners(group, 1)])
+fn together(group: &Group, assigned: &Assignment, pair: [u32; 2], cells: &[Cell]) -> (Alignment, u64) {
+    reach(cells, &pair.map(|topic| assigned.owners(group, topic)))
 }
 
 /// What every assignor keeps together in groups that come anew, as far as it is worked out.
 pub(crate) struct Tried {
     /// What it hangs on, beside the rows.
-    by: [Topic; 2],
+    by: Vec<Topic>,
+    pair: [u32; 2],
     topics: Topics,
     cells: Vec<Cell>,
     weights: Weights,
@@ -95,7 +96,8 @@ impl Tried {
         kept.trying.take().filter(|tried| tried.is(scenario)).unwrap_or_else(|| {
             let (cells, weights) = of();
             Self {
-                by: [scenario.a.clone(), scenario.b.clone()],
+                by: scenario.topics().map(|(_, topic)| topic.clone()).collect(),
+                pair: play::pair(scenario),
                 topics: play::topics(scenario),
                 cells,
                 weights,
@@ -105,7 +107,7 @@ impl Tried {
     }
 
     fn is(&self, scenario: &Scenario) -> bool {
-        self.by.each_ref() == [&scenario.a, &scenario.b]
+        self.by.iter().eq(scenario.topics().map(|(_, topic)| topic))
     }
 
     /// One more group; whether it was the last one.
@@ -114,7 +116,7 @@ impl Tried {
         let Some((assignor, size)) = groups.nth(self.found.len()) else { return true };
         let group = play::group(&self.topics, size);
         let assigned = assignor.assign(&group).unwrap_or_default();
-        let together = together(&group, &assigned, &self.cells).0;
+        let together = together(&group, &assigned, self.pair, &self.cells).0;
         self.found.push((together, Burden::of(&group, &assigned, &self.weights.loads(&group, &assigned))));
         groups.next().is_none()
     }
@@ -178,7 +180,7 @@ pub(super) fn mends(scenario: &Scenario, members: u32, cells: &[Cell]) -> Option
     let is_other = keeper != scenario.consumers.assignor;
     let group = play::group(&play::topics(scenario), members);
     let assigned = keeper.assign(&group).unwrap_or_default();
-    (is_other && together(&group, &assigned, cells).1 == 0).then_some(keeper.id())
+    (is_other && together(&group, &assigned, play::pair(scenario), cells).1 == 0).then_some(keeper.id())
 }
 
 /// The clients that can leave it to the broker to assign, by the group protocol of KIP-848.

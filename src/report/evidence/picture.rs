@@ -62,8 +62,7 @@ fn rule(scenario: &Scenario, id: TopicId, one: &Candidate) -> Option<Tried> {
 
 /// Marks the candidates that put keys where the other topic has them.
 pub(super) fn mark_alike(scenario: &Scenario, id: TopicId, candidates: &mut [Candidate]) {
-    let other = scenario.side(id.other());
-    let Some(theirs) = Tried::of(other) else { return };
+    let Some(theirs) = scenario.topic(id.other()).and_then(Tried::of) else { return };
     for one in candidates {
         let is_alike =
             |own: Tried| (own.format, own.count) == (theirs.format, theirs.count) && own.rule.agrees(&theirs.rule);
@@ -76,7 +75,7 @@ pub(super) fn against(scenario: &Scenario, id: TopicId, found: &Found) -> Vec<Ag
     let seen = &scenario.seen[id.index()];
     let other = scenario.side(id.other());
     let own = found.candidates.first().and_then(|best| Some((best.client.clone(), rule(scenario, id, best)?)));
-    let theirs = Tried::of(other);
+    let theirs = Tried::of(other).filter(|_| !scenario.single);
     let rules = [own, theirs.map(|tried| (other.client.id().to_owned(), tried))];
     if seen.len() > DRAWN {
         return Vec::new();

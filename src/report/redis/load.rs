@@ -3,7 +3,7 @@
 use alloc::{borrow::Cow, rc::Rc, string::String, vec, vec::Vec};
 use serde::Serialize;
 
-use super::{Owners, Places, RedisReport, is_together, label, text};
+use super::{Owners, Places, RedisReport, is_together, label, tags::Tags, text};
 use crate::{
     bulk,
     order::descending,
@@ -202,6 +202,7 @@ pub(crate) struct Slots {
     pub(super) plain: Tagging,
     pub(super) tagged: Tagging,
     parts: Load,
+    tags: Tags,
     example: String,
     /// How many keys have so many bytes, in the order in which they came up.
     pub(super) lengths: Vec<(u32, u32)>,
@@ -226,6 +227,7 @@ impl Slots {
             .filter(is)
             .unwrap_or_else(|| Self { patterns: redis.patterns().map(String::from).collect(), ..Self::default() });
         if slots.go_on(redis, rows, most) {
+            slots.tags.finish();
             return Some(kept.slots.keep(slots));
         }
         kept.slotting.set(Some(slots));
@@ -254,6 +256,13 @@ impl Slots {
     }
 
     fn add(&mut self, redis: &Redis, keys: &[Keys]) {
+        if self.is_literal() {
+            self.plain.add(redis, keys, false);
+            for key in keys {
+                self.tags.add(&key.a, key.weight);
+            }
+            return;
+        }
         self.tagged.add(redis, keys, true);
         let mut plain = self.plain.add(redis, keys, false).to_vec();
         for (Keys { a: key, row, weight, .. }, slots) in keys.iter().zip(plain.chunks_exact_mut(self.plain.width)) {
@@ -272,6 +281,11 @@ impl Slots {
                 None => self.lengths.push((bytes, 1)),
             }
         }
+    }
+
+    /// Whether each row is one Redis key, so that there are no pairs to tag.
+    fn is_literal(&self) -> bool {
+        self.patterns.len() == 1
     }
 
     /// The pairs as they are with tags, or without.
@@ -318,6 +332,11 @@ impl Slots {
                     key: label(key.key),
                 });
             }
+        }
+        report.slots_used = now.slots.iter().filter(|sum| sum.keys > 0).count() as u32;
+        if self.is_literal() {
+            report.hot_tags = self.tags.rows(owners, now.total);
+            return;
         }
         let first = places.and_then(Places::given_first).map(|key| label(key.key)).unwrap_or_default();
         let mut one = TagRow {

@@ -1,0 +1,81 @@
+//! The hash tags that literal keys share.
+
+use alloc::{string::String, vec, vec::Vec};
+use serde::Serialize;
+
+use super::{Owners, label};
+use crate::{
+    redis::{hashed_range, slot},
+    report::share,
+    scenario::{Table, Weight},
+};
+
+/// A hash tag and its load.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+pub struct HotTag {
+    /// The tag with its braces.
+    pub tag: String,
+    /// Its slot.
+    pub slot: u16,
+    /// The master of that slot; `null` if the slot is unassigned.
+    pub master: Option<u16>,
+    /// The number of keys that have it.
+    pub keys: u32,
+    /// Their share of the weight.
+    pub share: Option<f64>,
+}
+
+/// How many tags are listed.
+const LISTED: usize = 5;
+
+/// Aggregates keys by hash tag.
+pub(super) struct Tags {
+    /// The tag of each tagged key, until all keys are added.
+    pending: Table,
+    /// Tag, number of keys and weight, heaviest first.
+    heaviest: Vec<(Vec<u8>, u32, u64)>,
+}
+
+impl Default for Tags {
+    fn default() -> Self {
+        Self { pending: Table::new([""]), heaviest: Vec::new() }
+    }
+}
+
+impl Tags {
+    pub(super) fn add(&mut self, key: &[u8], weight: u64) {
+        let hashed = hashed_range(key);
+        if hashed.start > 0 {
+            self.pending.push([key.get(hashed.start - 1..=hashed.end)], Weight::of(weight));
+        }
+    }
+
+    /// Keeps the heaviest tags.
+    pub(super) fn finish(&mut self) {
+        let (firsts, tags) = core::mem::take(self).pending.distinct_with_firsts();
+        let mut keys = vec![0; firsts.len()];
+        for first in firsts {
+            keys[first as usize] += 1;
+        }
+        keys.retain(|keys| *keys > 0);
+        let row =
+            |row: usize| (tags.cell(row, 0).unwrap_or_default().into(), keys[row], tags.weight(row).thousandths());
+        self.heaviest = tags.by_weight().iter().take(LISTED).map(|index| row(*index as usize)).collect();
+    }
+
+    pub(super) fn rows(&self, owners: &Owners, total: u64) -> Vec<HotTag> {
+        let row = |(tag, keys, weight): &(Vec<u8>, u32, u64)| {
+            let slot = slot(tag);
+            HotTag {
+                tag: label(tag),
+                slot: slot.get(),
+                master: owners.of(slot),
+                keys: *keys,
+                share: share(*weight, total),
+            }
+        };
+        self.heaviest.iter().map(row).collect()
+    }
+}

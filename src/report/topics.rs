@@ -1,0 +1,116 @@
+//! Groups three or more topics into classes of co-partitioned topics.
+
+use alloc::{string::String, vec::Vec};
+use serde::Serialize;
+
+use super::Report;
+use crate::{
+    order::{by, descending},
+    scenario::{Scenario, Topic, TopicId},
+};
+
+/// A topic in the overview.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+pub struct TopicRow {
+    /// The prefix of its link fields, see [`TopicId::id`].
+    pub id: &'static str,
+    /// Its name.
+    pub name: String,
+    /// Its partition count.
+    pub partitions: u32,
+    /// The id of its client.
+    pub client: String,
+    /// The id of its key format.
+    pub format: &'static str,
+    /// Topics of one class are co-partitioned. Class 0 is the largest.
+    pub class: u32,
+    /// What differs from class 0: any of `key`, `count` and `partitioner`.
+    pub differs: Vec<&'static str>,
+}
+
+/// The topics in an order that does not depend on which pair is compared: by name if there are more than two.
+pub(super) fn ordered(scenario: &Scenario) -> Vec<(TopicId, &Topic)> {
+    let topics: Vec<_> = scenario.topics().collect();
+    if topics.len() <= 2 {
+        return topics;
+    }
+    let name = |index: u32| &topics[index as usize].1.name;
+    by(topics.len() as u32, &mut |one, other| name(one) < name(other))
+        .into_iter()
+        .map(|index| topics[index as usize])
+        .collect()
+}
+
+/// The requirements of co-partitioning that two topics do not meet.
+fn differences(scenario: &Scenario, a: &Topic, b: &Topic) -> Vec<&'static str> {
+    let same_count = a.partitions == b.partitions;
+    let checks = [
+        ("key", a.written() == b.written() && scenario.have_same_key(a, b)),
+        ("count", same_count),
+        ("partitioner", a.partitioner().agrees(b.partitioner()) && (!same_count || a.divides_as(b))),
+    ];
+    checks.into_iter().filter(|(_, holds)| !holds).map(|(id, _)| id).collect()
+}
+
+pub(super) fn report(scenario: &Scenario) -> Vec<TopicRow> {
+    if scenario.topic_count() <= 2 {
+        return Vec::new();
+    }
+    let mut classes: Vec<Vec<(TopicId, &Topic)>> = Vec::new();
+    for (id, topic) in ordered(scenario) {
+        let matches =
+            |first: &Topic| first.partitions == topic.partitions && differences(scenario, first, topic).is_empty();
+        match classes.iter_mut().find(|class| matches(class[0].1)) {
+            Some(class) => class.push((id, topic)),
+            None => classes.push([(id, topic)].into()),
+        }
+    }
+    let order = descending(classes.iter().map(|class| class.len() as u64));
+    let reference = classes[order[0] as usize][0].1;
+    let mut rows = Vec::new();
+    for (class, index) in (0..).zip(order) {
+        rows.extend(classes[index as usize].iter().map(|(id, topic)| TopicRow {
+            id: id.id(),
+            name: topic.name.clone(),
+            partitions: topic.partitions.get(),
+            client: topic.client.id().into(),
+            format: topic.format.id(),
+            class,
+            differs: if class == 0 { Vec::new() } else { differences(scenario, reference, topic) },
+        }));
+    }
+    rows
+}
+
+/// Fails the verdict of a co-partitioned pair if another topic differs.
+pub(super) fn extend_verdict(report: &mut Report) {
+    if report.outlier_pair().is_some() {
+        report.verdict.id = "topics-differ";
+        report.verdict.fixes.clear();
+        for check in &mut report.verdict.lights {
+            check.on &= !report.topics.iter().any(|topic| topic.differs.contains(&check.id));
+        }
+    }
+}
+
+/// The parts of a serialised [`Report`] that describe topic B or the pair, as dotted paths in which `*` is every item of a
+/// list. With one topic they repeat topic A in Rust, whose types are fixed, and are `null` in the CLI's JSON and the element's `report`.
+pub const SECOND_TOPIC: &[&str] = &[
+    "settings.b",
+    "alignment",
+    "keys.rows.*.b",
+    "keys.rows.*.wayB",
+    "keys.rows.*.memberB",
+    "load.b",
+    "load.choices.*.ratioB",
+    "load.choices.*.busiestB",
+    "consumers.rows.*.b",
+    "consumers.shareKeys",
+    "consumers.shareWeight",
+    "consumers.strip.*.keys",
+    "consumers.strip.*.traffic",
+    "trace.b",
+    "trace.clients.*.b",
+];

@@ -1,0 +1,248 @@
+//! The link fields of the topics: `topics`, `pair`, `assumed`, and those that start with a [`TopicId`].
+
+use alloc::{format, rc::Rc, string::ToString, vec::Vec};
+
+use super::{
+    BESIDE, Fields, MAX_KEY_PATTERN, PATTERN, PLAIN, choice, decode_text, encode, flag, number, pattern, read_names,
+    read_rows, write_names, write_rows,
+};
+use crate::{
+    key::Format,
+    scenario::{
+        Assumed, Client, Issue, Join, MAX_NULL_SHARE, MAX_PARTITIONS, MAX_SCHEMA, MAX_TOPICS, Scenario, Seen, Shards,
+        Topic, TopicId, is_topic_name, issue, keyed::MAX_SALT, partitions,
+    },
+};
+
+/// The default name of a scenario's only topic, which is not the example's.
+const ONLY_TOPIC: &str = "my-topic";
+
+/// Parses the fields in order, and holds those that depend on later fields.
+#[derive(Default)]
+pub(super) struct Parser<'a> {
+    /// Topics with an explicit key format.
+    formats: Vec<TopicId>,
+    is_a_named: bool,
+    seen: Vec<(TopicId, &'a str, &'a str)>,
+    pair: &'a str,
+}
+
+impl<'a> Parser<'a> {
+    /// Applies a field. Returns `false` if it is not about topics.
+    pub(super) fn field(
+        &mut self,
+        scenario: &mut Scenario,
+        field: &'a str,
+        value: &'a str,
+        issues: &mut Vec<Issue>,
+    ) -> bool {
+        let (prefix, suffix) = field.split_at(field.find('.').unwrap_or(field.len()));
+        let is_too_many = |digits: &str| digits.parse::<u64>().is_ok_and(|count| count > MAX_TOPICS as u64);
+        let mut too_many = |digits| issue::tell(issues, "topics", "too-many-topics", digits, &MAX_TOPICS.to_string());
+        match (field, TopicId::from_id(prefix)) {
+            ("topics", _) if is_too_many(value) => too_many(value),
+            ("topics", _) => {
+                let count =
+                    number(field, &decode_text(value), (1, MAX_TOPICS as u32), scenario.topic_count() as u32, issues);
+                scenario.set_topic_count(count as usize);
+            }
+            ("pair", _) => self.pair = value,
+            ("assumed", _) => scenario.assumed = assumed(&decode_text(value), issues),
+            (_, Some(id)) => {
+                let (topic, _) = scenario.entry_mut(id);
+                let known = issues.len();
+                if suffix == ".seen" {
+                    self.seen.retain(|(other, ..)| *other != id);
+                    self.seen.push((id, field, value));
+                } else if !read_topic(topic, field, suffix, &decode_text(value), value, issues) {
+                    return false;
+                }
+                if issues.len() == known {
+                    self.formats.extend((suffix == ".format").then_some(id));
+                    self.is_a_named |= field == "a.name";
+                }
+                // Whoever configures a second topic has one.
+                scenario.assumed.retain(|assumed| *assumed != Assumed::Topics || id == TopicId::A || suffix == ".key");
+            }
+            _ => return prefix.strip_prefix('t').filter(|digits| is_too_many(digits)).map(too_many).is_some(),
+        }
+        true
+    }
+
+    /// Applies what had to wait for the last field. `given` has each topic's records that are too many for a link.
+    pub(super) fn finish(
+        self,
+        scenario: &mut Scenario,
+        given: &[Option<Rc<Seen>>],
+        before: Option<&Scenario>,
+        issues: &mut Vec<Issue>,
+    ) {
+        let count = scenario.topic_count();
+        for id in (0..count).map_while(TopicId::new) {
+            let (topic, seen) = scenario.entry_mut(id);
+            // Some clients have their own default format.
+            if !self.formats.contains(&id) {
+                topic.format = topic.client.writes();
+            }
+            topic.format = topic.format.with_schema(topic.schema);
+            if let Some((_, field, text)) = self.seen.iter().find(|(other, ..)| *other == id) {
+                let cached = before
+                    .into_iter()
+                    .flat_map(|before| before.topics().filter_map(|(id, _)| Some(before.entry(id)?.1)));
+                *seen = read_seen(field, text, given.get(id.index()).and_then(Option::as_ref), cached, issues);
+            }
+        }
+        if scenario.single && !self.is_a_named {
+            scenario.a.name = ONLY_TOPIC.into();
+        }
+        scenario.assumed.retain(|assumed| match assumed {
+            Assumed::Partitions(id) | Assumed::Client(id) => id.index() < count,
+            Assumed::Topics => count == 2,
+            Assumed::Consumers | Assumed::Masters => true,
+        });
+        if !self.pair.is_empty() {
+            select_pair(scenario, &decode_text(self.pair), issues);
+        }
+    }
+}
+
+fn assumed(text: &str, issues: &mut Vec<Issue>) -> Vec<Assumed> {
+    let mut all = Vec::new();
+    for field in text.split(',').filter(|field| !field.is_empty()) {
+        let found = Assumed::set_by(field).map(|one| all.extend((!all.contains(&one)).then_some(one)));
+        choice("assumed", field, found, "", issues);
+    }
+    all
+}
+
+/// Moves two topics, given by id or name, to the front.
+fn select_pair(scenario: &mut Scenario, text: &str, issues: &mut Vec<Issue>) {
+    let find = |word: &str| {
+        let by_id = TopicId::from_id(word).filter(|id| id.index() < scenario.topic_count());
+        by_id.or_else(|| scenario.topics().find(|(_, topic)| topic.name == word).map(|(id, _)| id))
+    };
+    match text.split_once(',').and_then(|(a, b)| Some([find(a)?, find(b)?])) {
+        Some(pair) if pair[0] != pair[1] => {
+            let rest = scenario.topics().map(|(id, _)| id).filter(|id| !pair.contains(id));
+            scenario.rearrange(&pair.into_iter().chain(rest).collect::<Vec<_>>());
+        }
+        _ => issue::tell(issues, "pair", "not-a-pair", text, ""),
+    }
+}
+
+/// Writes the topics and their join. Returns whether each topic's observed records fit in `most` characters.
+pub(super) fn write(out: &mut Fields, scenario: &Scenario, most: usize) -> bool {
+    out.number("topics", scenario.topic_count() as u32, 2);
+    for (id, topic) in scenario.topics() {
+        out.topic = id.id();
+        let mut usual = Topic::default_for(id);
+        if scenario.single {
+            // Always written, so that the topic keeps its name when a later field adds a topic.
+            usual.name.clear();
+        }
+        let keyed = &topic.keyed;
+        out.number("", topic.partitions.get(), usual.partitions.get());
+        let shards = topic.shards.write(topic.partitions);
+        out.text(".shards", &shards, "");
+        out.text(".name", &encode(topic.name.as_bytes(), PLAIN), &usual.name);
+        out.text(".client", topic.client.id(), usual.client.id());
+        out.text(".format", topic.format.id(), topic.client.writes().id());
+        out.number(".schema", topic.schema, usual.schema);
+        out.put(".pattern", &encode(topic.pattern.as_bytes(), PATTERN), topic.pattern == usual.pattern);
+        out.number(".null", topic.null_share.into(), usual.null_share.into());
+        out.put(".key", &write_names(&keyed.columns), keyed.columns.is_empty());
+        out.number(".salt", if keyed.salt < 2 { 0 } else { keyed.salt }, 0);
+        out.put(".salted", "hot", !keyed.hot_only);
+    }
+    out.topic = "";
+    out.put("join", scenario.join.id(), scenario.single || scenario.join == Join::default());
+    let mut complete = true;
+    for (id, _) in scenario.topics() {
+        let Some((_, seen)) = scenario.entry(id).filter(|(_, seen)| !seen.is_empty()) else { continue };
+        out.topic = id.id();
+        let rows = write_rows(seen.table(), most);
+        complete &= rows.len() <= most;
+        out.put(".seen", &if rows.len() <= most { rows } else { format!("{BESIDE}{}", seen.len()) }, false);
+    }
+    out.topic = "";
+    complete
+}
+
+/// Reads a field of a topic, named without the topic's letter; whether there is one of that name.
+fn read_topic(
+    topic: &mut Topic,
+    field: &str,
+    of_topic: &str,
+    text: &str,
+    value: &str,
+    issues: &mut Vec<Issue>,
+) -> bool {
+    match of_topic {
+        "" => {
+            let before = topic.partitions.get();
+            topic.partitions = partitions(number(field, text, (1, MAX_PARTITIONS), before, issues));
+            // Another count is of equal ranges.
+            topic.shards = Shards::default();
+        }
+        ".shards" if text.is_empty() => topic.shards = Shards::default(),
+        ".shards" => match Shards::read(text) {
+            Ok((shards, count)) => (topic.shards, topic.partitions) = (shards, count),
+            Err((code, given)) => issue::tell(issues, field, code, &given, ""),
+        },
+        ".name" => name(field, text, topic, issues),
+        ".client" => {
+            let found = Client::from_id(text).map(|client| topic.client = client);
+            choice(field, text, found, topic.client.id(), issues);
+        }
+        ".format" => {
+            let found = Format::from_id(text, topic.schema).map(|format| topic.format = format);
+            choice(field, text, found, topic.format.id(), issues);
+        }
+        ".schema" => {
+            topic.schema = number(field, text, (1, MAX_SCHEMA), topic.schema, issues);
+        }
+        ".pattern" => pattern(field, text, &mut topic.pattern, MAX_KEY_PATTERN, issues),
+        ".null" => {
+            let most = MAX_NULL_SHARE.into();
+            topic.null_share = number(field, text, (0, most), topic.null_share.into(), issues) as u8;
+        }
+        // The plus between columns is no part of their names, where it is encoded.
+        ".key" => topic.keyed.columns = read_names(value),
+        ".salt" => topic.keyed.salt = number(field, text, (0, MAX_SALT), topic.keyed.salt, issues),
+        ".salted" => flag(field, text, ["all", "hot"], &mut topic.keyed.hot_only, issues),
+        _ => return false,
+    }
+    true
+}
+
+fn name(field: &str, text: &str, topic: &mut Topic, issues: &mut Vec<Issue>) {
+    if is_topic_name(text) {
+        topic.name = text.into();
+    } else {
+        issue::tell(issues, field, "not-a-topic-name", text, &topic.name);
+    }
+}
+
+/// What was seen in a topic: as the link says, or beside it where it has no room; what was there before is taken where it is the same.
+fn read_seen<'a>(
+    field: &str,
+    text: &str,
+    given: Option<&Rc<Seen>>,
+    mut before: impl Iterator<Item = &'a Rc<Seen>>,
+    issues: &mut Vec<Issue>,
+) -> Rc<Seen> {
+    if text.is_empty() {
+        return Rc::default();
+    }
+    // A key has this sign encoded, and a partition behind it.
+    if let Some(count) = decode_text(text).strip_prefix(BESIDE).filter(|_| !text.contains('+')) {
+        if given.is_none() {
+            issue::tell(issues, field, "seen-not-in-link", count, "");
+        }
+        return given.cloned().unwrap_or_default();
+    }
+    let width = text.split(';').find(|row| !row.is_empty()).map_or(2, |row| row.split('+').count());
+    let columns = Seen::columns(width).join("+");
+    let seen = Seen::new(read_rows(field, &columns, text, issues), field, issues);
+    before.find(|before| ***before == seen).cloned().unwrap_or_else(|| Rc::new(seen))
+}

@@ -1,0 +1,59 @@
+//! Redis keys that are hashed as typed, without a pattern.
+
+use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
+
+use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
+use crate::redis::{
+    command::{Found, find_on},
+    pasted,
+};
+
+impl Scenario {
+    /// Whether Redis keys are hashed as typed. That is the default with one topic.
+    pub fn has_literal_keys(&self) -> bool {
+        self.literal_keys.unwrap_or(self.single)
+    }
+
+    /// The Redis settings in effect: literal keys have one pattern, which adds nothing.
+    pub(crate) fn effective_redis(&self) -> Cow<'_, Redis> {
+        if !self.has_literal_keys() {
+            return Cow::Borrowed(&self.redis);
+        }
+        let (pattern_a, pattern_b, more_patterns) = (PLACEHOLDER.into(), String::new(), Vec::new());
+        Cow::Owned(Redis { tags: false, pattern_a, pattern_b, more_patterns, ..self.redis.clone() })
+    }
+
+    /// Whether the open panel lists literal Redis keys, which no salt or second key column applies to.
+    pub(super) fn lists_literal_keys(&self) -> bool {
+        self.view.panel == Panel::Redis && self.has_literal_keys()
+    }
+
+    /// The rows of that panel. Without keys of the user's own, they are the keys of the user's commands.
+    pub(super) fn literal_rows(&self, before: Option<&Self>) -> Rc<Table> {
+        if let Some(commands) = self.redis.command.as_ref().filter(|_| self.data == Self::default().data) {
+            let keys = self.keys_of(commands);
+            return before
+                .filter(|before| *before.rows == keys)
+                .map_or_else(|| keys.into(), |before| Rc::clone(&before.rows));
+        }
+        let is_same = |before: &&Self| {
+            before.lists_literal_keys() && Rc::ptr_eq(&before.data, &self.data) && before.a.keyed == self.a.keyed
+        };
+        match before.filter(is_same) {
+            _ if self.data.columns().len() == 1 => Rc::clone(&self.data),
+            Some(before) => Rc::clone(&before.rows),
+            None => self.data.plain(&self.a.keyed.columns),
+        }
+    }
+
+    fn keys_of(&self, commands: &[u8]) -> Table {
+        let mut keys = Table::new([""]);
+        for words in pasted::commands(commands).into_iter().filter_map(|line| line.words) {
+            let Found::Command(command) = find_on(self.redis.server, &words) else { continue };
+            for key in command.positions(&words).into_iter().filter_map(|at| words.get(at as usize)) {
+                keys.push([Some(key.as_slice())], Weight::ONE);
+            }
+        }
+        keys.distinct()
+    }
+}

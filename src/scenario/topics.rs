@@ -1,0 +1,170 @@
+//! A scenario's list of topics: one, the pair A and B, or the pair and further topics.
+
+use alloc::{borrow::Cow, format, rc::Rc, vec::Vec};
+
+use super::{Client, DEBEZIUM, Format, Join, Keyed, MAX_TOPICS, Scenario, Seen, Shards, Topic, TopicId, partitions};
+
+/// The third or a later topic.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OtherTopic {
+    /// Its settings.
+    pub topic: Topic,
+    /// The partitions in which its records were observed.
+    pub seen: Rc<Seen>,
+}
+
+/// A setting that still has an example's value, although the keys are the user's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Assumed {
+    /// A topic's partition count.
+    Partitions(TopicId),
+    /// A topic's client.
+    Client(TopicId),
+    /// That there is a second topic.
+    Topics,
+    /// The number of consumers.
+    Consumers,
+    /// The number of Redis masters.
+    Masters,
+}
+
+impl Assumed {
+    /// The link field that sets the value.
+    pub fn field(self) -> Cow<'static, str> {
+        match self {
+            Self::Partitions(topic) => topic.id().into(),
+            Self::Client(topic) => format!("{}.client", topic.id()).into(),
+            Self::Topics => "topics".into(),
+            Self::Consumers => "members".into(),
+            Self::Masters => "masters".into(),
+        }
+    }
+
+    /// The value that a link field sets.
+    pub(super) fn set_by(field: &str) -> Option<Self> {
+        match field.split_once('.').unwrap_or((field, "")) {
+            ("topics", "") => Some(Self::Topics),
+            ("members", "") => Some(Self::Consumers),
+            ("masters", "") | ("redis", "layout") => Some(Self::Masters),
+            (topic, "" | "shards") => TopicId::from_id(topic).map(Self::Partitions),
+            (topic, "client") => TopicId::from_id(topic).map(Self::Client),
+            _ => None,
+        }
+    }
+}
+
+impl Topic {
+    /// The default settings of the topic at this position.
+    pub fn default_for(id: TopicId) -> Self {
+        let (name, count) = match id {
+            TopicId::A => ("market-updates".into(), 6),
+            TopicId::B => ("notifications".into(), 8),
+            _ => (format!("topic-{}", id.index() + 1), 6),
+        };
+        Self {
+            name,
+            partitions: partitions(count),
+            shards: Shards::default(),
+            client: Client::default(),
+            format: Format::default(),
+            schema: 1,
+            pattern: DEBEZIUM.into(),
+            null_share: 0,
+            keyed: Keyed::default(),
+        }
+    }
+}
+
+impl Scenario {
+    /// Whether topic A is the only topic.
+    pub const fn is_single(&self) -> bool {
+        self.single
+    }
+
+    /// The number of topics, 1 to [`MAX_TOPICS`].
+    pub fn topic_count(&self) -> usize {
+        if self.single { 1 } else { (2 + self.others.len()).min(MAX_TOPICS) }
+    }
+
+    /// All topics in order.
+    ///
+    /// ```
+    /// use copartition::scenario::link;
+    ///
+    /// let (scenario, _) = link::read("v1:t3=12", None);
+    /// let counts: Vec<_> = scenario.topics().map(|(id, topic)| (id.id(), topic.partitions.get())).collect();
+    /// assert_eq!(counts, [("a", 6), ("b", 8), ("t3", 12)]);
+    /// ```
+    pub fn topics(&self) -> impl Iterator<Item = (TopicId, &Topic)> {
+        (0..).map_while(|index| TopicId::new(index).and_then(|id| Some((id, self.topic(id)?))))
+    }
+
+    /// A topic, if the scenario has it.
+    pub fn topic(&self, id: TopicId) -> Option<&Topic> {
+        self.entry(id).map(|(topic, _)| topic)
+    }
+
+    /// A topic and its observed records.
+    pub(super) fn entry(&self, id: TopicId) -> Option<(&Topic, &Rc<Seen>)> {
+        match id.index() {
+            index if index >= self.topic_count() => None,
+            index @ (0 | 1) => Some((self.side(id), &self.seen[index])),
+            index => self.others.get(index - 2).map(|other| (&other.topic, &other.seen)),
+        }
+    }
+
+    /// The same, mutable. A third or later topic is added if it is missing.
+    pub(super) fn entry_mut(&mut self, id: TopicId) -> (&mut Topic, &mut Rc<Seen>) {
+        let Some(index) = id.index().checked_sub(2) else {
+            return (id.select(&mut self.a, &mut self.b), &mut self.seen[id.index()]);
+        };
+        self.set_topic_count(self.topic_count().max(id.index() + 1));
+        let other = &mut self.others[index];
+        (&mut other.topic, &mut other.seen)
+    }
+
+    /// Removes the last topics, or appends topics with default settings.
+    pub fn set_topic_count(&mut self, count: usize) {
+        self.single = count < 2;
+        self.others.truncate(count.saturating_sub(2));
+        let added = (2 + self.others.len()..count).map_while(TopicId::new);
+        self.others.extend(added.map(|id| OtherTopic { topic: Topic::default_for(id), seen: Rc::default() }));
+    }
+
+    /// Keeps these topics, in this order: the first two become the compared pair. Call [`Scenario::choose`] afterwards.
+    ///
+    /// ```
+    /// use copartition::scenario::{Scenario, TopicId};
+    ///
+    /// let mut scenario = Scenario::default();
+    /// scenario.rearrange(&[TopicId::B]);
+    /// assert_eq!((scenario.topic_count(), scenario.a.partitions.get()), (1, 8));
+    /// ```
+    pub fn rearrange(&mut self, order: &[TopicId]) {
+        let old = self.clone();
+        let kept: Vec<_> = order.iter().filter_map(|id| Some((*id, old.entry(*id)?))).collect();
+        self.set_topic_count(kept.len());
+        for (id, (_, (topic, seen))) in (0..).map_while(TopicId::new).zip(&kept) {
+            let entry = self.entry_mut(id);
+            (*entry.0, *entry.1) = ((*topic).clone(), Rc::clone(seen));
+        }
+        let moved = |id| kept.iter().position(|(old, _)| *old == id).and_then(TopicId::new);
+        let follow = |assumed: &Assumed| match *assumed {
+            Assumed::Partitions(id) => moved(id).map(Assumed::Partitions),
+            Assumed::Client(id) => moved(id).map(Assumed::Client),
+            Assumed::Topics => None,
+            other => Some(other),
+        };
+        self.assumed = old.assumed.iter().filter_map(follow).collect();
+        self.mirror();
+    }
+
+    /// With one topic, makes B an unjoined copy of A, so that code written for a pair sees no second topic.
+    pub(crate) fn mirror(&mut self) {
+        if self.single {
+            self.b = self.a.clone();
+            self.seen[1] = Rc::default();
+            (self.join, self.change.of_b, self.load_of_b) = (Join::None, false, None);
+        }
+    }
+}
