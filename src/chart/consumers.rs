@@ -43,6 +43,7 @@ struct Plot<'a> {
     columns: u32,
     pitch: f64,
     is_joined: bool,
+    topics: u32,
     is_shared: bool,
 }
 
@@ -64,6 +65,7 @@ impl<'a> Plot<'a> {
             columns,
             pitch: (right - left) / f64::from(columns),
             is_joined: report.settings.join != Join::None.id(),
+            topics: report.settings.topics,
             is_shared,
         }
     }
@@ -81,7 +83,7 @@ impl<'a> Plot<'a> {
     }
 
     fn has_columns(&self) -> bool {
-        self.columns <= MAX_COLUMNS && self.pitch >= LEAST_PITCH
+        self.topics <= 2 && self.columns <= MAX_COLUMNS && self.pitch >= LEAST_PITCH
     }
 
     /// The row of the member that has a partition, if that one is drawn.
@@ -92,12 +94,15 @@ impl<'a> Plot<'a> {
 
     /// The size of a partition's box.
     fn size(&self) -> (f64, f64) {
-        let width = number::within((self.pitch * 0.38).floor(), 6.0, 30.0);
+        let width = number::within((self.pitch * 0.76 / f64::from(self.topics)).floor(), 6.0, 30.0);
         (width, if width < 12.0 { 8.0 } else { number::within(self.row - 6.0, 8.0, 26.0) })
     }
 
     /// What stands in a box of a width: the topic's letter, and the number where all numbers have room.
     fn name(&self, of: &Partitions, width: f64) -> String {
+        if self.topics == 1 {
+            return number::group(of.number, of.last);
+        }
         let letter = if of.topic == 0 { "A" } else { "B" };
         let has_room = Type::STRONG.room(1 + (self.columns - 1).to_string().len()) + 2.0 <= width;
         if of.number == of.last && has_room { format!("{letter}{}", of.number) } else { letter.into() }
@@ -105,14 +110,21 @@ impl<'a> Plot<'a> {
 
     /// The middle of a box: topic A's is left in its column, topic B's right.
     fn place(&self, topic: usize, number: u32, row: usize) -> Point {
-        let part = if topic == 0 { 0.25 } else { 0.75 };
+        let part = if self.topics == 1 {
+            0.5
+        } else if topic == 0 {
+            0.25
+        } else {
+            0.75
+        };
         ((self.left + self.pitch * (f64::from(number) + part)).round(), self.middle(row).round())
     }
 }
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let plot = Plot::new(pen, report);
-    if plot.is_joined
+    if plot.topics == 2
+        && plot.is_joined
         && !plot.is_shared
         && let Some(rails) = rails::Rails::new(pen, report)
     {
@@ -128,8 +140,10 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     }
     if plot.has_columns() {
         draw_numbers(pen, &plot, report, states);
-    } else {
+    } else if plot.topics == 2 {
         counts::draw(pen, &plot);
+    } else {
+        counts::draw_totals(pen, &plot);
     }
     draw_loads(pen, &plot, report);
 }
@@ -138,7 +152,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
 fn draw_shared(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let marked = marked(report, states);
     let topics = [&report.settings.a, &report.settings.b];
-    for (topic, settings) in topics.into_iter().enumerate() {
+    for (topic, settings) in topics.into_iter().enumerate().take(plot.topics as usize) {
         let last = settings.partitions - 1;
         let boxes =
             if plot.has_columns() { (0..=last).map(|number| (number, number)).collect() } else { vec![(0, last)] };

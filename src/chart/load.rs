@@ -271,6 +271,8 @@ fn draw_piece(
     let row = report.keys.rows.iter().find(|row: &&KeyRow| row.id == piece.id);
     let key = row.and_then(|row| row.key_b.as_ref().filter(|_| plot.topic == "b").or(row.key.as_ref()));
     let Some(name) = key.filter(|name| !name.is_empty()) else { return };
+    // A shorter label would not identify the key.
+    let name = &super::key_labels::fit(report, name, (((width - 1.0) / Type::KEY.room(1)) as usize).max(7));
     let room = Type::KEY.room(number::columns(name));
     let Some(middle) = clear_of(plot.y(plot.load.fair_share), y, high) else { return };
     if room + 16.0 <= width {

@@ -5,15 +5,19 @@
 use alloc::string::ToString;
 
 use super::{
-    Look, matrix, number,
+    Look, key_labels, matrix, number,
     pen::Pen,
     scene::{Anchor, Type},
     state::{State, States},
 };
-use crate::report::{Pick, Report, TopicLoad, load::Bar};
+use crate::{
+    report::{Pick, Report, TopicLoad, load::Bar},
+    scenario::TopicId,
+};
 
 mod bands;
 mod lines;
+mod partitions;
 
 /// From so many CSS pixels on a lane has room for a line of text.
 const TEXT_LANE: f64 = 15.0;
@@ -22,13 +26,14 @@ const SHARE_LANE: f64 = 34.0;
 /// From so many on a number has room above two names.
 const HEAD_LANE: f64 = 42.0;
 
-/// The two sides, by the names that picks have for them.
-const TOPICS: [&str; 2] = ["a", "b"];
+/// The largest share of the width that each topic's key labels may take.
+const MAX_LABEL_SHARE: f64 = 0.38;
 
 /// Draws the mapping in the form that the report says.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     match report.mapping.form {
         "lines" => lines::compose(pen, report, states),
+        "partitions" => partitions::compose(pen, report, states),
         "matrix" => matrix::compose(pen, report, states),
         _ => bands::compose(pen, report, states),
     }
@@ -42,7 +47,7 @@ struct Lanes {
     lane: f64,
     /// Where the first one begins.
     top: f64,
-    /// How far the rails are from the outer sides: those of the page's cards meet them there.
+    /// How far the rails are from the outer sides, which depends on the longest key.
     rail: f64,
     width: f64,
     narrow: bool,
@@ -57,10 +62,24 @@ impl Lanes {
         let (top, bottom) = if narrow { (11.0, 3.0) } else { (14.0, 8.0) };
         let all = f64::from(counts[0].max(counts[1]).max(1));
         let lane = ((pen.look.height - top - bottom) / all).floor().max(1.0);
-        let keys = report.keys.rows.iter().filter_map(|row| row.key.as_deref());
-        let long = report.mapping.form == "lines" && keys.map(number::columns).any(|columns| columns > 5);
+        let columns = if report.mapping.form == "lines" { key_labels::widest(report) } else { 0 };
+        let long = columns > 5;
         let head = if narrow && long && lane >= HEAD_LANE { 18.0 } else { 0.0 };
-        Self { counts, lane, top, rail: if narrow { 72.0 } else { 132.0 }, width: pen.look.width, narrow, head }
+        let mut lanes =
+            Self { counts, lane, top, rail: if narrow { 72.0 } else { 132.0 }, width: pen.look.width, narrow, head };
+        let wanted = (lanes.margins() + Type::KEY.room(columns)).ceil();
+        lanes.rail = lanes.rail.max(wanted.min((lanes.width * MAX_LABEL_SHARE).floor()));
+        lanes
+    }
+
+    /// The width of a lane's label column that is not available for keys.
+    fn margins(&self) -> f64 {
+        match (self.narrow, self.has_shares()) {
+            (true, _) if self.head > 0.0 => 13.0,
+            (true, _) => 35.0,
+            (_, true) => 62.0,
+            (_, false) => 48.0,
+        }
     }
 
     /// The middle of a side's rail.
@@ -218,7 +237,7 @@ impl Lanes {
 
 /// A lane as a pick.
 fn partition(side: usize, lane: u32) -> Pick {
-    Pick::Partition { topic: TOPICS[side], partition: lane, last: lane }
+    Pick::Partition { topic: TopicId::PAIR[side].id(), partition: lane, last: lane }
 }
 
 /// What may have a box with its name: what is pinned, and what is hovered or else focused.

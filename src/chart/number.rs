@@ -6,6 +6,7 @@ use alloc::{
 };
 
 use super::Labels;
+pub(super) use crate::say::shorten::{columns, cut};
 use crate::{copartition::Cell, report::Report, scenario::Measure};
 
 /// A count with thousands marks: `10,000`.
@@ -114,42 +115,9 @@ pub fn content(report: &Report, cell: &Cell, labels: &Labels) -> String {
     }
 }
 
-/// How many columns of a fixed-width font a text takes.
-pub fn columns(text: &str) -> usize {
-    text.chars().map(width).sum()
-}
-
 /// How many columns the widest of these texts takes; 0 of none.
 pub fn widest(texts: &[String]) -> usize {
     texts.iter().map(|text| columns(text)).fold(0, usize::max)
-}
-
-/// A text in so many columns at most: what is left out in the middle is the part that names have in common least often at
-/// neither end, so `user-00017` and `user-00018` still differ.
-pub fn cut(text: &str, most: usize) -> String {
-    if columns(text) <= most {
-        return text.to_string();
-    }
-    let room = most.saturating_sub(1);
-    let tail_room = room / 2;
-    let (mut left, mut used) = (columns(text), 0);
-    let (mut head, mut tail) = (0, text.len());
-    for (at, character) in text.char_indices() {
-        if left <= tail_room {
-            tail = tail.min(at);
-        }
-        left -= width(character);
-        used += width(character);
-        if used <= room - tail_room {
-            head = at + character.len_utf8();
-        }
-    }
-    format!("{}…{}", text.get(..head).unwrap_or_default(), text.get(tail..).unwrap_or_default())
-}
-
-/// Characters of East Asian scripts and pictures take two columns; those that fonts lack as well, to be safe.
-const fn width(character: char) -> usize {
-    if matches!(character, '\u{1100}'..='\u{115f}' | '\u{2e80}'..) { 2 } else { 1 }
 }
 
 /// The nearest value within these limits.

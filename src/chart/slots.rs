@@ -4,7 +4,7 @@ use alloc::{string::ToString, vec::Vec};
 
 use super::{
     hit::Shape,
-    number,
+    key_labels, number,
     pen::{OFF_DASH_SHORT, Pen},
     scene::Type,
     state::{State, States},
@@ -34,6 +34,9 @@ struct Plot {
 impl Plot {
     fn new(pen: &Pen, report: &Report) -> Self {
         let (left, side) = if pen.narrow() { (72.0, 28.0) } else { (84.0, 62.0) };
+        let wanted = (20.0 + Type::KEY.room(key_labels::widest(report))).ceil();
+        let left = wanted.min((pen.look.width * 0.42).floor()).max(left);
+        let side = if report.settings.literal_keys { 52.0 } else { side };
         let rows = report.redis.rows.len().min(MAX_ROWS);
         let row = number::within(((pen.look.height - TOP) / rows.max(1) as f64).floor(), 16.0, 24.0);
         Self { left, right: pen.look.width - side, row, rows, shown: report.settings.slots }
@@ -90,14 +93,18 @@ fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
         if states.focused(&pick) {
             pen.focus_ring(area);
         }
-        let name = if row.key.is_empty() { "\"\"" } else { row.key.as_str() };
+
         let (font, color) = match state {
             State::Dim => (Type::KEY, theme.ink3),
             State::Plain => (Type::KEY, theme.ink),
             _ => (Type::STRONG_KEY, theme.ink),
         };
-        pen.start_text((8.0, y), font, color, &number::cut(name, columns));
+        pen.start_text((8.0, y), font, color, &key_labels::fit(report, &row.key, columns));
         pen.hits.area(pick, area, 0, place as u32 + 1);
+        if let [key] = &row.keys[..] {
+            pen.end_text((width - 2.0, y), font, color, &key.slot.to_string());
+            continue;
+        }
         let sign = (width - if pen.narrow() { 12.0 } else { 14.0 }, y - 0.5);
         match (state, row.together) {
             (State::Dim, true) => pen.disc(sign, 7.0, theme.line2),
@@ -113,7 +120,7 @@ fn draw_axis(pen: &mut Pen, plot: &Plot, report: &Report) {
     let theme = pen.theme;
     let labels = &pen.look.labels;
     pen.start_text((8.0, 8.0), Type::LABEL, theme.ink3, labels.slot());
-    if !pen.narrow() {
+    if !pen.narrow() && !report.settings.literal_keys {
         pen.end_text((pen.look.width, BLOCKS[0] + BLOCKS[1] / 2.0), Type::LABEL, theme.ink3, labels.one_slot());
     }
     let end = plot.right - Type::LABEL.room(5) - 8.0;
@@ -188,6 +195,8 @@ fn name_master(pen: &mut Pen, from: f64, width: f64, report: &Report, master: &M
         pen.start_text((from + 8.0, middle), Type::STRONG, theme.ink, &name);
         if keys_too && width >= name_room + keys_room + 16.0 {
             pen.end_text((from + width - 8.0, middle), Type::LABEL, theme.ink3, &keys);
+        } else if let Some(share) = master.share.filter(|_| keys_too && sides == 1 && width >= name_room + 52.0) {
+            pen.end_text((from + width - 8.0, middle), Type::LABEL, theme.ink3, &number::percent(share, labels));
         }
     } else if width >= 26.0 {
         pen.mid_text((from + width / 2.0, middle), Type::STRONG, theme.ink, &master.master.to_string());
@@ -203,6 +212,9 @@ fn draw_pair(pen: &mut Pen, y: f64, plot: &Plot, row: &RedisRow, state: State) {
     let ground = if state.stands_out() { theme.sunken } else { theme.surface };
     let y = y - 0.5;
     let slots: Vec<u16> = row.keys.iter().map(|key| key.slot).collect();
+    if slots.len() == 1 {
+        return draw_squares(pen, plot, y, &slots, ink, ground);
+    }
     let other = &row.other_slots;
     let others_together = other.windows(2).all(|slots| slots[0] == slots[1]);
     if row.together {

@@ -23,6 +23,7 @@ impl Voice<'_> {
     /// ```
     pub fn figure(&self, picture: &str) -> String {
         let Sentence { counts, lead, rest } = self.sentence();
+        let rest = Text::join([rest, self.assumptions()]);
         let table = self.first_table(TAKEN_ROWS);
         format!(
             "<figure lang=\"{}\">\n<figcaption>\n<p><strong>{}</strong></p>\n<p>{}</p>\n</figcaption>\n{picture}{}</figure>\n",

@@ -79,6 +79,11 @@ impl Voice<'_> {
     /// What mends the answer that a panel gives, and what to do where nothing does.
     pub(super) fn fixes(&self, panel: Panel, answer: &str) -> (Vec<SaidFix>, Option<String>) {
         match (panel, answer) {
+            (_, "topics-differ" | "hot-tag") => (Vec::new(), Some(self.words.text(&format!("advice.{answer}")))),
+            (_, "uneven-masters") if self.report.settings.literal_keys => {
+                (Vec::new(), Some(self.words.text("advice.uneven-masters")))
+            }
+            (_, "identified") => (Vec::new(), None),
             (Panel::Redis, _) => self.fixes_for_redis(answer),
             (Panel::Producer, "nothing-seen" | "few-records" | "no-keys") => (Vec::from([self.bring()]), None),
             (Panel::Producer, "no-rule") => (Vec::new(), Some(self.words.text("noRule.body"))),

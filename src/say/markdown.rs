@@ -17,11 +17,14 @@ impl Voice<'_> {
     /// ```
     pub fn markdown(&self, fix: &str, table: Option<&SaidTable>) -> String {
         let Sentence { lead, rest, .. } = self.sentence();
+        let rest = Text::join([rest, self.assumptions()]);
         let mut parts =
             Vec::from([format!("**{}** {}", marked(&lead, false), marked(&rest, false)).trim_end().to_owned()]);
         if self.report.settings.panel != "redis" {
-            let topics = self.topics().map(|(_, topic, _)| format!("- {}", escaped(&self.written_by(topic).line)));
-            parts.push(topics.join("\n"));
+            let topics =
+                self.shown_topics().map(|(_, topic, _)| format!("- {}", escaped(&self.written_by(topic).line)));
+            parts.push(topics.collect::<Vec<_>>().join("\n"));
+            parts.extend(self.table("topics").filter(|table| !table.rows.is_empty()).map(|table| lines(&table)));
         }
         let fixes = self.verdict().fixes;
         if let Some(fix) = fixes.iter().find(|one| one.id == fix).or(fixes.first()) {

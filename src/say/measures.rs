@@ -47,12 +47,12 @@ impl Voice<'_> {
     /// let report = report(&link::read("v1:panel=load", None).0, Vec::new());
     /// let measures = Voice::new(&report, &Words::of(Lang::En)).measures();
     /// let idle = measures.iter().find(|measure| measure.id == "idle").ok_or("a measure")?;
-    /// assert_eq!((idle.label.as_str(), &*idle.values), ("idle partitions", &["0 of 6".to_string(), "2 of 8".to_string()][..]));
+    /// assert_eq!((idle.label.as_str(), &*idle.values), ("empty partitions", &["0 of 6".to_string(), "2 of 8".to_string()][..]));
     /// # Ok::<(), &str>(())
     /// ```
     pub fn measures(&self) -> Vec<SaidMeasure> {
         let mut measures: Vec<_> = match self.report.panel() {
-            Panel::Load => LOAD.map(|(id, value)| self.measure("load", id, self.of_load(value).into())).into(),
+            Panel::Load => LOAD.map(|(id, value)| self.measure("load", id, self.of_load(value))).into(),
             Panel::Consumers => self.of_consumers(),
             Panel::Mapping | Panel::Producer | Panel::Alignment | Panel::Change | Panel::Trace | Panel::Redis => {
                 Vec::new()
@@ -66,8 +66,8 @@ impl Voice<'_> {
         SaidMeasure { id, label: self.words.text(&format!("{panel}.{id}")), values }
     }
 
-    fn of_load(&self, value: OfLoad) -> [String; 2] {
-        self.topics().map(|(_, topic, load)| value(self, load, topic.partitions))
+    fn of_load(&self, value: OfLoad) -> Vec<String> {
+        self.shown_topics().map(|(_, topic, load)| value(self, load, topic.partitions)).collect()
     }
 
     fn of_consumers(&self) -> Vec<SaidMeasure> {
@@ -96,7 +96,7 @@ impl Voice<'_> {
     ///
     /// let report = report(&Scenario::default(), Vec::new());
     /// let legend = Voice::new(&report, &Words::of(Lang::En)).legend();
-    /// assert_eq!((legend[0].swatch, legend[0].text.as_str()), ("level", "lines up, level"));
+    /// assert_eq!((legend[0].swatch, legend[0].text.as_str()), ("level", "same partition"));
     /// ```
     pub fn legend(&self) -> Vec<LegendEntry> {
         let Report { settings, mapping, consumers, redis, .. } = self.report;
@@ -112,6 +112,16 @@ impl Voice<'_> {
             (shown < all).then(|| LegendEntry { swatch: "", text: text() })
         };
         let entries = match self.report.panel() {
+            Panel::Mapping if self.report.is_single() => vec![entry("", "legend.partitions")],
+            Panel::Alignment | Panel::Trace if self.report.is_single() => Vec::new(),
+            Panel::Consumers if settings.topics != 2 => vec![
+                topic("squarea", "legend.assigned", &settings.a),
+                entry("", "legend.shared").filter(|_| self.is_shared()),
+                part("legend.busiest", consumers.drawn, consumers.members),
+            ],
+            Panel::Redis if settings.literal_keys => {
+                vec![entry("squarea", "legend.slot"), part("legend.heaviest", redis.drawn, redis.pairs)]
+            }
             Panel::Alignment => {
                 vec![entry("same", "legend.same"), entry("other", "legend.other"), entry("chance", "legend.chance")]
             }

@@ -102,10 +102,15 @@ impl Voice<'_> {
     /// let report = report(&link::read("v1:b=6", None).0, Vec::new());
     /// let notes = Voice::new(&report, &Words::of(Lang::En)).notes();
     /// let titles: Vec<_> = notes.iter().map(|note| (note.id, note.title.as_str())).collect();
-    /// assert_eq!(titles, [("lines", "Lines up"), ("why", "Why"), ("streams", "What Kafka Streams does")]);
+    /// assert_eq!(titles, [("lines", "Same partition"), ("why", "Why"), ("streams", "What Kafka Streams does")]);
     /// ```
     pub fn notes(&self) -> Vec<Note> {
         let notes = match self.report.panel() {
+            Panel::Mapping | Panel::Alignment | Panel::Trace
+                if self.report.is_single() || self.report.verdict.id == "topics-differ" =>
+            {
+                writers::schema(self).into_iter().chain(writers::note(self)).collect()
+            }
             Panel::Alignment => self.notes_of_alignment(),
             Panel::Load => self.notes_of_load(),
             Panel::Consumers => consumers::notes(self),
@@ -440,7 +445,8 @@ impl Voice<'_> {
             self.note("tags", [self.say("tags.text", &[])].into_iter().chain(no_part)),
             self.note("which", [self.say("which.text", &[])]),
         ];
-        never.into_iter().chain(notes).collect()
+        // Literal keys have no tag options to compare.
+        never.into_iter().chain(notes).filter(|note| note.id != "tags" || !redis.tags.is_empty()).collect()
     }
 }
 

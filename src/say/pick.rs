@@ -71,17 +71,21 @@ impl Voice<'_> {
         let Report { settings, change, .. } = self.report;
         let (a, b) = (&settings.a, &settings.b);
         if self.report.panel() == Panel::Redis {
+            if settings.literal_keys {
+                return self.some("assumed.masters", self.report.redis.masters.len() as u32).plain();
+            }
             let more = settings.more_patterns.split(';').filter(|more| !more.is_empty());
             let patterns = [&*settings.pattern_a, &settings.pattern_b].into_iter().chain(more);
             let filled = patterns.map(|pattern| label(&Redis::fill(pattern, PLACEHOLDER.as_bytes(), settings.tags)));
             return filled.collect::<Vec<_>>().join(", ");
         }
+        let topics = self.shown_topics().map(|(_, topic, _)| self.topic(topic)).collect::<Vec<_>>().join("; ");
         match change {
             Some(change) => self.topic(TopicId::named(change.of).select(a, b)),
             None if self.report.panel() == Panel::Consumers => {
-                [self.topic(a), self.topic(b), names::assignor(settings.assignor, &self.words)].join("; ")
+                [topics, names::assignor(settings.assignor, &self.words)].join("; ")
             }
-            None => [self.topic(a), self.topic(b)].join("; "),
+            None => topics,
         }
     }
 
@@ -166,6 +170,10 @@ impl Voice<'_> {
                     ("n", member.to_string().into()),
                     ("a", runs(&row.a).into()),
                     ("b", runs(&row.b).into()),
+                    (
+                        "partitions",
+                        self.say_of("say.partitions", &[("n", row.partitions.into())], row.partitions).into(),
+                    ),
                     ("share", self.share(row.share)),
                     topic_a,
                     topic_b,

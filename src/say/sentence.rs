@@ -14,15 +14,20 @@ use super::{
 };
 use crate::{
     partitioner::{Rule, catalog::resolve},
-    report::{KeyRow, NoKey, Report, TopicSettings, TraceReport, TraceSide, answer::is_computed},
+    report::{
+        KeyRow, NoKey, Report, TopicSettings, TraceReport, TraceSide,
+        answer::{self, is_computed},
+    },
     scenario::Panel,
 };
 
 mod cause;
 mod consumers;
+mod literal;
 mod load;
 mod producer;
 mod redis;
+mod topics;
 
 /// What stands above a picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -63,15 +68,22 @@ impl Voice<'_> {
         let pin = self.report.settings.pin;
         let pinned = pin.and_then(|id| self.report.shown().keys.rows.iter().find(|row| row.id == id));
         let (sentence, of_key) = match panel {
-            Panel::Alignment => (self.alignment(), pinned.map(|row| self.pinned(row))),
+            Panel::Alignment if self.report.is_single() => {
+                (Sentence::new(self.say("single.alignment", &[]), self.say("single.alignment.rest", &[])), None)
+            }
+            Panel::Alignment => (self.all_topics(self.alignment()), pinned.map(|row| self.pinned(row))),
             Panel::Load => (self.load(), pinned.map(|row| self.pinned(row))),
-            Panel::Consumers => (self.consumers(), pinned.map(|row| self.pinned_for_members(row))),
+            Panel::Consumers => (
+                self.all_assignments(answer::of(self.report, panel).id, self.consumers()),
+                pinned.map(|row| self.pinned_for_members(row)),
+            ),
             Panel::Change => (self.change(), None),
             Panel::Producer => (self.producer(), None),
             // It is about one key anyway.
+            Panel::Trace if self.report.verdict.id == "topics-differ" => (self.all_topics(self.trace()), None),
             Panel::Trace => (self.trace(), None),
             Panel::Redis => (self.redis(), pinned.and_then(|row| self.pinned_in_redis(row))),
-            Panel::Mapping => (self.mapping(), pinned.map(|row| self.pinned(row))),
+            Panel::Mapping => (self.all_topics(self.mapping()), pinned.map(|row| self.pinned(row))),
         };
         Sentence { counts: self.counts(panel), rest: of_key.unwrap_or(sentence.rest), ..sentence }
     }
@@ -87,7 +99,15 @@ impl Voice<'_> {
                 // After joins and leaves it is no setting any more.
                 let members = consumers.members;
                 let members_text = if settings.steps.is_empty() { count("members", members) } else { members.into() };
-                let values = [("members", members_text), ("a", count("a", a)), ("b", count("b", b))];
+                let values = [
+                    ("members", members_text),
+                    ("topic", self.name(&settings.a).into()),
+                    ("topics", settings.topics.into()),
+                    ("n", consumers.partitions.into()),
+                    ("partitions", self.say_of("say.partitions", &[("n", count("a", a))], a).into()),
+                    ("a", count("a", a)),
+                    ("b", count("b", b)),
+                ];
                 self.say_of("say.counts.consumers", &values, members)
             }
             // Those of a pasted cluster are no setting.
@@ -96,9 +116,16 @@ impl Voice<'_> {
                 let masters = settings.masters.into();
                 self.say_of("say.counts.redis", &[("masters", count("masters", masters))], masters)
             }
-            _ if a == b => self.say("say.counts.same", &[("a", count("a", a)), ("b", count("b", b))]),
+
+            // The overview of the topics has them.
+            _ if settings.topics > 2 => Text::default(),
             Panel::Mapping | Panel::Alignment | Panel::Load | Panel::Trace => {
-                self.say_of("say.counts", &[("a", count("a", a)), ("b", count("b", b))], a)
+                let [topic_a, topic_b] = self.topics().map(|(_, topic, _)| self.name(topic).into());
+                self.say_of(
+                    "say.counts",
+                    &[("topicA", topic_a), ("topicB", topic_b), ("a", count("a", a)), ("b", count("b", b))],
+                    a,
+                )
             }
         }
     }
@@ -117,7 +144,7 @@ impl Voice<'_> {
     fn undecided(&self) -> Sentence {
         let Report { settings, alignment, .. } = self.report;
         let without: Vec<_> =
-            self.topics().into_iter().filter(|(.., load)| load.keys == 0).map(|(_, topic, _)| topic).collect();
+            self.shown_topics().filter(|(.., load)| load.keys == 0).map(|(_, topic, _)| topic).collect();
         let topic = match without[..] {
             [topic] => self.name(topic),
             _ => self.words.text("topic.both"),
@@ -125,7 +152,7 @@ impl Voice<'_> {
         let hashes =
             |topic: &&TopicSettings| resolve(&topic.client).is_some_and(|row| matches!(row.rule, Rule::Hash(..)));
         let client = Value::from(self.client(without.last().unwrap_or(&&settings.b)));
-        let rest = match alignment.expected {
+        let rest = match alignment.expected.filter(|_| !self.report.is_single()) {
             _ if without.iter().any(|topic| !is_computed(&topic.client)) => self.say("say.undecided.custom", &[]),
             // It hashes keys, but not these: some clients take text only.
             _ if without.iter().any(hashes) => {
@@ -232,6 +259,9 @@ impl Voice<'_> {
         if alignment.keys == 0 {
             return if alignment.undecided > 0 { self.undecided() } else { self.nothing() };
         }
+        if self.report.is_single() {
+            return self.single_topic();
+        }
         let form = match mapping.form {
             "widest" => {
                 let covers = self.share(Some(mapping.covers));
@@ -275,13 +305,14 @@ impl Voice<'_> {
         let last = (1..).zip(&alignment.by_count).filter(|(place, row)| row.count == *place).count() as u32;
         let counts: Vec<_> = alignment.all_line_up.iter().filter(|&&count| count <= last).collect();
         let named = counts.iter().take(6).map(|count| self.words.count(**count)).collect::<Vec<_>>().join(", ");
+        let topic = ("topic", Value::from(self.name(&self.report.settings.b)));
         let rest = match counts.len() {
             _ if self.report.keys.counted => self.missed(),
             0 => self.say("say.alignment.no", &[("last", last.into())]),
-            1 => self.say("say.alignment.only", &[("last", last.into()), ("count", named.into())]),
+            1 => self.say("say.alignment.only", &[topic, ("last", last.into()), ("count", named.into())]),
             more => {
                 let counts = if more > 6 { named + " …" } else { named };
-                self.say("say.alignment.these", &[("last", last.into()), ("counts", counts.into())])
+                self.say("say.alignment.these", &[topic, ("last", last.into()), ("counts", counts.into())])
             }
         };
         let chance = alignment.chance.filter(|chance| *chance < 1.0);

@@ -20,8 +20,10 @@ use crate::{
     scenario::Panel,
 };
 
+mod literal;
 mod producer;
 mod redis;
+mod topics;
 mod trace;
 
 /// A table.
@@ -78,9 +80,14 @@ impl SaidRow {
 }
 
 impl Voice<'_> {
-    /// The names of the open panel's tables, that of the chart first. Beside them there are `load-choices` and `redis-command`.
+    /// The names of the open panel's tables, that of the chart first. Beside them there are `topics`, `load-choices` and `redis-command`.
     pub fn tables(&self) -> &'static [&'static str] {
         match self.report.panel() {
+            Panel::Alignment if self.report.is_single() => &[],
+            Panel::Producer if self.report.is_single() && self.seen().is_empty() => &[],
+            Panel::Redis if self.report.settings.literal_keys => {
+                &["redis-keys", "masters", "redis-slots", "redis-hot-tags"]
+            }
             Panel::Alignment if self.report.keys.counted => &["alignment"],
             Panel::Alignment => &["alignment-by-count", "alignment"],
             Panel::Load => &["load"],
@@ -118,7 +125,7 @@ impl Voice<'_> {
 
     /// Whether a table has a row for each key, of which there may be a million: see [`report_part`](crate::report::report_part).
     pub fn lists_keys(id: &str) -> bool {
-        matches!(id, "mapping" | "change" | "redis")
+        matches!(id, "mapping" | "change" | "redis" | "redis-keys")
     }
 
     /// The first table of the open panel with so many rows at most, and how many more there are.
@@ -133,7 +140,10 @@ impl Voice<'_> {
 
 type Make = fn(&Maker) -> SaidTable;
 
-const TABLES: [(&str, Make); 19] = [
+const TABLES: &[(&str, Make)] = &[
+    ("topics", topics::overview),
+    ("redis-keys", literal::keys),
+    ("redis-hot-tags", literal::tags),
     ("mapping", mapping),
     ("alignment-by-count", by_count),
     ("alignment", alignment),
@@ -177,13 +187,14 @@ impl Maker<'_> {
         let mut all = rows.into_iter().skip(self.part.start);
         let rows = all.by_ref().take(self.part.len()).map(row).collect();
         self.more.set(more + all.count() as u32);
-        SaidTable {
+        let table = SaidTable {
             id: self.id,
             caption: self.voice.say(&format!("table.{}", self.id), &[]),
             columns: columns.into(),
             rows,
             more: self.voice.some("table.more", more).plain(),
-        }
+        };
+        if self.voice.report.is_single() { topics::without_second_topic(table) } else { table }
     }
 
     fn word(&self, id: &str) -> String {
@@ -325,7 +336,7 @@ fn load(maker: &Maker) -> SaidTable {
         is_drawn.then(|| maker.number("random", "table.drawn")),
     ];
     let columns: Vec<_> = columns.into_iter().flatten().collect();
-    let rows = topics.into_iter().flat_map(|topic| topic.2.rows.iter().map(move |row| (topic, row)));
+    let rows = maker.voice.shown_topics().flat_map(|topic| topic.2.rows.iter().map(move |row| (topic, row)));
     maker.table(
         columns,
         rows,
@@ -430,11 +441,13 @@ fn consumers(maker: &Maker) -> SaidTable {
     let Voice { report, words, .. } = maker.voice;
     let [a, b] = maker.topics().map(|column| SaidColumn { is_number: false, ..column });
     let is_shared = maker.voice.is_shared();
+    let has_total = report.settings.topics > 2 && !is_shared;
     let has_sides = maker.voice.is_joined() && !is_shared;
     let columns = [
         Some(maker.text("member", "table.member")),
         Some(a),
         Some(b),
+        has_total.then(|| maker.number("partitions", "table.allPartitions")),
         has_sides.then(|| maker.number("together", "table.together")),
         (!is_shared).then(|| maker.number("weight", "table.weight")),
         (!is_shared).then(|| maker.number("share", "table.share")),
@@ -448,6 +461,7 @@ fn consumers(maker: &Maker) -> SaidTable {
                 Some(format!("m{}", row.member)),
                 Some(partitions(&row.a)),
                 Some(partitions(&row.b)),
+                has_total.then(|| words.count(row.partitions)),
                 has_sides.then(|| words.count(row.together)),
                 (!is_shared).then(|| words.weight(row.weight)),
                 (!is_shared).then(|| words.share(row.share)),

@@ -3,7 +3,7 @@
 use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{LegendEntry, Note, SaidMeasure, SaidVerdict, Sentence, Voice, names, number::cut};
+use super::{LegendEntry, Note, SaidMeasure, SaidVerdict, Sentence, Text, Voice, names, number::cut};
 use crate::{
     partitioner::Rule,
     report::{Report, TopicSettings},
@@ -20,6 +20,8 @@ const MOST_OF_AN_ISSUE: usize = 40;
 pub struct Said {
     /// The sentence above the picture.
     pub sentence: Sentence,
+    /// The example values that it assumes; may be empty.
+    pub assumed: Text,
     /// What the scenario comes to, and what mends it.
     pub verdict: SaidVerdict,
     /// What could not be taken as it stood, field by field.
@@ -82,9 +84,10 @@ pub struct SaidChart {
 }
 
 /// The pictures of each panel. Trace and Producer have none: what they show is text.
-fn charts(panel: Panel, has_keys: bool) -> &'static [&'static str] {
-    match panel {
-        Panel::Alignment if !has_keys => &["matrix"],
+fn charts(report: &Report) -> &'static [&'static str] {
+    match report.panel() {
+        Panel::Alignment if report.is_single() => &[],
+        Panel::Alignment if report.keys.counted => &["matrix"],
         Panel::Alignment => &["matrix", "by-count"],
         Panel::Load => &["load"],
         Panel::Consumers => &["consumers"],
@@ -105,15 +108,16 @@ impl Voice<'_> {
     /// let report = report(&scenario, issues);
     /// let said = Voice::new(&report, &Words::of(Lang::En)).all();
     /// assert_eq!(said.verdict.id, "count-differs");
-    /// assert_eq!(said.issues[0].text, "1 is the least: kept at 1.");
+    /// assert_eq!(said.issues[0].text, "0 is below the minimum. Using 1.");
     /// assert_eq!(said.tables, ["mapping"]);
     /// ```
     pub fn all(&self) -> Said {
         Said {
             sentence: self.sentence(),
+            assumed: self.assumptions(),
             verdict: self.verdict(),
             issues: self.report.issues.iter().map(|issue| self.issue(issue)).collect(),
-            topics: self.topics().map(|(_, topic, _)| self.written_by(topic)).into(),
+            topics: self.shown_topics().map(|(_, topic, _)| self.written_by(topic)).collect(),
             charts: self.charts(),
             legend: self.legend(),
             measures: self.measures(),
@@ -180,6 +184,6 @@ impl Voice<'_> {
                 label: self.chart_label(id),
             }
         };
-        charts(self.report.panel(), !self.report.keys.counted).iter().map(chart).collect()
+        charts(self.report).iter().map(chart).collect()
     }
 }

@@ -47,3 +47,28 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
         pen.rect(bars + long(one), (y - 3.0).round(), long(other), 6.0, colors[1]);
     }
 }
+
+/// The number of each consumer's partitions in all topics, as a bar with one segment per partition if there is room.
+pub(super) fn draw_totals(pen: &mut Pen, plot: &Plot) {
+    let (theme, labels) = (pen.theme, &pen.look.labels);
+    let most = plot.rows.iter().map(|row| row.partitions).fold(1, u32::max);
+    let left = plot.left + 24.0 + Type::LABEL.room(number::count(most, labels).len());
+    let each = ((plot.right - left) / f64::from(most)).min(32.0);
+    let height = (plot.row - 4.0).min(18.0);
+    pen.start_text((left, 11.0), Type::LABEL, theme.ink3, labels.partitions());
+    for (place, row) in plot.rows.iter().enumerate() {
+        let y = plot.middle(place);
+        pen.end_text((left - 8.0, y), Type::LABEL, theme.ink, &number::count(row.partitions, labels));
+        let (segments, width) =
+            if each < 6.0 { (1, each * f64::from(row.partitions)) } else { (row.partitions, each.floor() - 2.0) };
+        for segment in 0..segments {
+            pen.rect(
+                left.round() + each.floor() * f64::from(segment),
+                (y - height / 2.0).round(),
+                width,
+                height,
+                theme.ink,
+            );
+        }
+    }
+}

@@ -234,7 +234,7 @@ fn draw_label(pen: &mut Pen, lanes: &Lanes, bands: &[Band], report: &Report, sta
             _ => None,
         };
         let (what, how): (String, String) = match named {
-            Some(name) => (number::cut(name, 18), pair),
+            Some(name) => (number::cut(name, if lanes.narrow { 18 } else { 40 }), pair),
             None => (pair, band.content.clone()),
         };
         let color = if band.level() { pen.theme.on } else { pen.theme.off };

@@ -10,7 +10,7 @@ use super::{Lanes, labelled};
 use crate::{
     chart::{
         hit::Shape,
-        number,
+        key_labels, number,
         pen::{DRAWN_DASH, GHOST_DASH, OFF_DASH, OFF_DASH_SHORT, Pen, curve, whole},
         scene::{Point, Type, UNIT},
         state::{State, States},
@@ -110,7 +110,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     }
     ghosts::mark(pen, &lanes, &drawn, &left);
     for line in &drawn {
-        draw_names(pen, &lanes, line);
+        draw_names(pen, &lanes, report, line);
     }
     for note in more {
         let x = lanes.edge_at(note.side, lanes.rail - 12.0);
@@ -259,7 +259,7 @@ fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {
     }
 }
 
-fn draw_names(pen: &mut Pen, lanes: &Lanes, line: &Line) {
+fn draw_names(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     let theme = pen.theme;
     let out = line.state.stands_out();
     let (font, color) = match (line.state, line.level()) {
@@ -268,7 +268,7 @@ fn draw_names(pen: &mut Pen, lanes: &Lanes, line: &Line) {
         (_, false) => (if out { Type::STRONG_KEY } else { Type::KEY }, theme.ink),
     };
     let color = if line.key.key.as_deref() == Some("") && !out { theme.ink3 } else { color };
-    let name = number::cut(&line.name(), name_columns(lanes));
+    let name = key_labels::fit(report, &line.name(), name_columns(lanes));
     for side in 0..2 {
         if line.named[side] && line.lanes[side] != NOWHERE {
             let (_, anchor) = Lanes::anchors(side);
@@ -280,13 +280,7 @@ fn draw_names(pen: &mut Pen, lanes: &Lanes, line: &Line) {
 
 /// How much of a name there is room for between the number, or its share, and the rail.
 fn name_columns(lanes: &Lanes) -> usize {
-    let taken = match (lanes.narrow, lanes.has_shares()) {
-        (true, _) if lanes.head > 0.0 => 1.0,
-        (true, _) => 23.0,
-        (_, true) => 50.0,
-        (_, false) => 36.0,
-    };
-    ((lanes.rail - 12.0 - taken) / Type::KEY.room(1)).floor() as usize
+    ((lanes.rail - lanes.margins()) / Type::KEY.room(1)).floor() as usize
 }
 
 /// Where the marks are, down the lanes of A with the keys in each, then down those of B.
@@ -346,7 +340,7 @@ fn draw_labels(pen: &mut Pen, lanes: &Lanes, drawn: &[Line], states: &States) {
         {
             place.1 = top + height * 1.5 + 6.0;
         }
-        let name = number::cut(&line.name(), 18);
+        let name = number::cut(&line.name(), if lanes.narrow { 24 } else { 40 });
         let focus = states.focused(&line.pick());
         let at = |lane: u32| if lane == NOWHERE { "?".to_string() } else { lane.to_string() };
         let way = format!("{} → {}", at(line.lanes[0]), at(line.lanes[1]));

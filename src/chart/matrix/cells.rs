@@ -156,7 +156,7 @@ fn cell_text(pen: &Pen, grid: &Grid, report: &Report, cell: &Cell) -> Option<(St
     let name = here.next().filter(|_| cell.keys == 1 && !report.keys.counted).and_then(|row| row.key.as_deref());
     let fit = (room / Type::KEY.room(1)).floor() as usize;
     if let Some(name) = name.filter(|name| !name.is_empty() && fit >= number::columns(name).min(6)) {
-        return Some((number::cut(name, fit), Type::KEY));
+        return Some((crate::chart::key_labels::fit(report, name, fit), Type::KEY));
     }
     let long = number::content(report, cell, labels);
     let short = if report.keys.counted { long.clone() } else { number::count(cell.keys as u32, labels) };

@@ -28,8 +28,8 @@ pub(super) fn notes(voice: &Voice) -> Vec<Note> {
     let is_joined = voice.is_joined();
     let notes = [
         (settings.step > 0).then(|| voice.note("moves", moves(voice))),
-        is_joined.then(|| voice.note("kept", iter::once(kept(voice)).chain(drawn(voice)))),
-        is_kafkajs.then(|| voice.note("ours", [voice.say("ours.text", &[])])),
+        (is_joined && settings.topics == 2).then(|| voice.note("kept", iter::once(kept(voice)).chain(drawn(voice)))),
+        (is_kafkajs && settings.topics > 1).then(|| voice.note("ours", [voice.say("ours.text", &[])])),
         has_keys.then(|| voice.note("hotmember", [members(voice)])),
         Some(voice.note("assignor", users(voice))),
         is_joined.then(|| voice.note("tasks", [voice.say("tasks.text", &[])])),
@@ -91,7 +91,13 @@ fn moves(voice: &Voice) -> Vec<Block> {
 
 fn one_move(voice: &Voice, row: &MoveRow) -> Text {
     let Report { settings, .. } = voice.report;
-    let topic = TopicId::named(row.topic).select(&settings.a, &settings.b);
+    let topic = match voice.report.topics.iter().find(|topic| topic.id == row.topic) {
+        Some(topic) => Piece::Text(voice.topic_names(&[topic])),
+        None => Piece::Topic {
+            topic: row.topic,
+            text: voice.name(TopicId::named(row.topic).select(&settings.a, &settings.b)),
+        },
+    };
     let id = match (row.from, row.to) {
         (None, _) => "moves.orphan",
         (_, None) => "moves.nobody",
@@ -99,7 +105,7 @@ fn one_move(voice: &Voice, row: &MoveRow) -> Text {
     };
     let member = |member: Option<u32>| Value::from(member.map(|member| member.to_string()).unwrap_or_default());
     let values = [
-        ("topic", Piece::Topic { topic: row.topic, text: voice.name(topic) }.into()),
+        ("topic", topic.into()),
         ("n", row.partition.to_string().into()),
         ("from", member(row.from)),
         ("to", member(row.to)),

@@ -25,6 +25,7 @@ impl Voice<'_> {
 
     /// Which members read a key, where it has any in both topics.
     pub(in super::super) fn readers(&self, a: Option<u32>, b: Option<u32>) -> Option<Text> {
+        let b = if self.report.is_single() { a } else { b };
         let id = if a == b { "say.consumers.pin.on" } else { "say.consumers.pin.off" };
         Some(self.say(id, &[("n", a?.to_string().into()), ("m", b?.to_string().into())]))
     }
@@ -97,7 +98,7 @@ impl Voice<'_> {
     /// That another order of the topics gives another answer, where the leader draws it.
     fn drawn(&self) -> Text {
         let settings = &self.report.settings;
-        if !Assignor::from_id(settings.assignor).is_some_and(Assignor::draws_topics) {
+        if self.report.is_single() || !Assignor::from_id(settings.assignor).is_some_and(Assignor::draws_topics) {
             return Text::default();
         }
         self.say("say.consumers.drawn", &[("a", self.name(&settings.a).into())])
@@ -150,7 +151,7 @@ impl Voice<'_> {
     /// Why members have nothing to read: there are too many of them, or the assignor gives others several partitions.
     fn why_idle(&self) -> Text {
         let Report { consumers, settings, .. } = self.report;
-        let partitions = settings.a.partitions + settings.b.partitions;
+        let partitions = consumers.partitions;
         if consumers.members == partitions + consumers.idle {
             return self.say("say.members.many", &[("n", partitions.into())]);
         }

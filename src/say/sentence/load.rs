@@ -41,7 +41,7 @@ impl Voice<'_> {
         ];
         let why =
             if load.no_key.partition == load.busiest { self.no_key_there(load) } else { self.because(topic, load) };
-        let drawn = topics.iter().filter(|(.., load)| load.keys == 0 && load.random_weight > 0.0);
+        let drawn = self.shown_topics().filter(|(.., load)| load.keys == 0 && load.random_weight > 0.0);
         let drawn = drawn.map(|(_, topic, _)| self.say("say.load.drawnIn", &[("topic", self.name(topic).into())]));
         Sentence::new(self.say(&id, &values), self.with_others(Text::join([why].into_iter().chain(drawn))))
     }

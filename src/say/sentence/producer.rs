@@ -150,7 +150,11 @@ impl Voice<'_> {
 
     /// How the topic is set otherwise than it was written.
     fn other_settings(&self, topic: &TopicSettings, one: &Candidate) -> Text {
-        let count = (one.partitions != topic.partitions).then(|| self.some("producer.otherCount", one.partitions));
+        let count = (one.partitions != topic.partitions).then(|| {
+            let values =
+                [("topic", self.name(topic).into()), ("n", one.partitions.into()), ("set", topic.partitions.into())];
+            self.say_of("producer.otherCount", &values, one.partitions)
+        });
         let format = (one.format != topic.format).then(|| {
             let format = self.words.text(&format!("format.{}", one.format));
             self.say("producer.otherFormat", &[("format", format.into())])

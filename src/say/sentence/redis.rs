@@ -19,7 +19,7 @@ use crate::report::{
 impl Voice<'_> {
     /// Where the Redis keys of one key are, and whether they may go into one command.
     pub(in super::super) fn redis_keys(&self, row: &RedisRow) -> Option<Text> {
-        let [a, b, rest @ ..] = &row.keys[..] else { return None };
+        let [a, b, rest @ ..] = &row.keys[..] else { return row.keys.first().map(|key| self.literal_key(key)) };
         let slot = |key: &RedisKey| Value::from(key.slot.to_string());
         let values = [("a", redis_key(a).into()), ("b", redis_key(b).into()), ("slotA", slot(a)), ("slotB", slot(b))];
         let mut text = self.say("say.redis.pin", &values);
@@ -47,6 +47,9 @@ impl Voice<'_> {
         let (pairs, together, same) = (redis.pairs, redis.together, redis.same_master_only);
         if pairs == 0 {
             return self.nothing();
+        }
+        if settings.literal_keys {
+            return self.literal_keys();
         }
         let many = if settings.more_patterns.is_empty() { "" } else { ".many" };
         let say = |id: &str| self.say_of(&format!("{id}{many}"), &[("n", together.into()), ("m", pairs.into())], pairs);

@@ -1,0 +1,32 @@
+//! Names the example values that an answer about the user's keys depends on.
+
+use alloc::{format, vec::Vec};
+
+use super::{Text, Voice, names};
+use crate::scenario::Panel;
+
+impl Voice<'_> {
+    /// A sentence that lists the open panel's assumed values; empty if there are none.
+    pub fn assumptions(&self) -> Text {
+        let settings = &self.report.settings;
+        let is_assumed = |field: &str| settings.assumed.iter().any(|assumed| assumed == field);
+        let mut parts = Vec::new();
+        if self.report.panel() == Panel::Redis {
+            parts.extend(is_assumed("masters").then(|| self.some("assumed.masters", settings.masters.into())));
+        } else {
+            parts.extend(is_assumed("topics").then(|| self.say("assumed.topics", &[])));
+            for (id, topic, _) in self.shown_topics() {
+                let count = is_assumed(id).then(|| self.some("say.partitions", topic.partitions).plain());
+                let client = is_assumed(&format!("{id}.client")).then(|| names::title(&topic.client, &self.words));
+                let values = count.into_iter().chain(client).collect::<Vec<_>>().join(", ");
+                parts.extend((!values.is_empty()).then(|| format!("{} ({values})", self.name(topic)).into()));
+            }
+            let has_consumers = self.report.panel() == Panel::Consumers && is_assumed("members");
+            parts.extend(has_consumers.then(|| self.some("assumed.consumers", self.report.consumers.members)));
+        }
+        if parts.is_empty() {
+            return Text::default();
+        }
+        self.say("assumed.list", &[("list", parts.iter().map(Text::plain).collect::<Vec<_>>().join("; ").into())])
+    }
+}
