@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use copartition::redis::answer::{Connection, Reason};
 use copartition::redis::cluster::OpenSlot;
 use copartition::redis::command::{Command, Keys, all};
-use copartition::redis::{server::Server, slot, topology, typed};
+use copartition::redis::{slot, topology, typed};
 
 use draw::Draw;
 use server::{Reply, Servers};
@@ -27,7 +27,10 @@ fn a_real_cluster_answers_as_the_core_does() {
     let servers = Servers::start();
     slots_are_the_servers(&servers);
     the_table_is_the_servers(&servers);
-    words_are_redis_clis(&servers);
+    // valkey-cli has its own quoting rules.
+    if !servers.is_valkey() {
+        words_are_redis_clis(&servers);
+    }
     commands_are_answered_alike(&servers);
     transactions_are_answered_alike(&servers);
     half_moved_slots_are_answered_alike(&servers);
@@ -209,7 +212,7 @@ fn half_moved_slots_are_answered_alike(servers: &Servers) {
             let lines = draw.over_half_moved();
             // Valkey looks at a transaction over such a slot in another order, which the core does not follow.
             let is_transaction = lines.iter().any(|words| words[0].eq_ignore_ascii_case(b"MULTI"));
-            if is_transaction && servers.server >= Server::Valkey8_1 {
+            if is_transaction && servers.is_valkey() {
                 continue;
             }
             let mut theirs = servers.connect(place);
@@ -222,7 +225,7 @@ fn half_moved_slots_are_answered_alike(servers: &Servers) {
         }
     }
     let mut met = vec![Reason::Ask, Reason::TryAgain, Reason::Moved, Reason::CrossSlot, Reason::Runs];
-    met.extend((servers.server < Server::Valkey8_1).then_some(Reason::ExecAbort));
+    met.extend((!servers.is_valkey()).then_some(Reason::ExecAbort));
     for reason in met {
         assert!(reasons.get(reason.id()).is_some_and(|times| *times > 2), "{reason:?} of {reasons:?}");
     }

@@ -162,7 +162,7 @@ impl<'a> Connection<'a> {
     fn judge(&mut self, words: &[Vec<u8>], answer: &mut Answer, text: &mut Vec<u8>) -> Reason {
         let command = match find_on(self.server, words) {
             Found::Command(command) => command,
-            unknown => return self.refuse(refusal::unknown(unknown, words, text)),
+            unknown => return self.refuse(refusal::unknown(self.server, unknown, words, text)),
         };
         let open = self.transaction.is_some();
         let exec = command.letter == mark::EXEC;
@@ -180,7 +180,7 @@ impl<'a> Connection<'a> {
             return self.refuse(Reason::NotInTransaction);
         }
         let mut keys = Vec::new();
-        for position in command.positions(words) {
+        for position in command.positions_on(self.server, words) {
             let at = KeyAt { command: self.sent, word: position };
             keys.push(Key { at, bytes: word(words, position as usize).into() });
         }

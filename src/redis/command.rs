@@ -8,6 +8,7 @@
 
 mod keys;
 pub(super) mod positions;
+mod specs;
 
 use alloc::vec::Vec;
 
@@ -18,7 +19,7 @@ use positions::{counted, migrate, range, stored, streams};
 pub use keys::Keys;
 pub(super) use keys::mark;
 
-/// One line for each pair of a kind of keys and a number of words: the servers by their places in [`Server::ALL`] where not all know it,
+/// One line for each pair of a kind of keys and a number of words: the servers by their discriminants where not all know it,
 /// a letter for [`Keys`], the arity, `|` and the container of subcommands, then the names. Text, because that is the smallest form to send to a browser.
 const TABLE: &str = include_str!("command/table.txt");
 
@@ -43,7 +44,7 @@ pub struct Command {
     pub keys: Keys,
     /// Whether Redis 7.0 does not know it yet.
     pub newer: bool,
-    /// The servers that know it, a bit each in the order of [`Server::ALL`].
+    /// The servers that know it, a bit each by discriminant.
     servers: u8,
     /// Its letter in the table, which may be a [`mark`].
     pub(super) letter: u8,
@@ -169,6 +170,12 @@ impl Command {
     pub fn takes(&self, words: usize) -> bool {
         let number = usize::from(self.arity.unsigned_abs());
         if self.arity < 0 { words >= number } else { words == number }
+    }
+
+    /// The [positions](Self::positions) of the keys by which this server routes the command.
+    pub(crate) fn positions_on(&self, server: Server, words: &[Vec<u8>]) -> Vec<u32> {
+        let by_specs = if server == Server::Redis8_8 { specs::positions(self, words) } else { None };
+        by_specs.unwrap_or_else(|| self.positions(words))
     }
 
     /// The positions of the keys, in the order in which routing looks at them; none where they cannot be told.

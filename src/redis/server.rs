@@ -1,6 +1,6 @@
 //! The servers that answer: which commands each knows, and how it words what it refuses.
 //!
-//! Source: Redis 7.0.15, 7.4.1 and 8.2.3, Valkey 8.1.8 and 9.1.2, each asked; `tests/vectors/redis`.
+//! Source: Redis 7.0.15, 7.4.1, 8.2.3 and 8.8.0, Valkey 8.1.8 and 9.1.2, each asked; `tests/vectors/redis`.
 
 /// A server by the version that was asked.
 ///
@@ -26,6 +26,8 @@ pub enum Server {
     Valkey8_1,
     /// Valkey 9.1.
     Valkey9_1,
+    /// Redis 8.8. Its module commands are taken to be those of 8.2.
+    Redis8_8,
 }
 
 impl Server {
@@ -36,11 +38,12 @@ impl Server {
     ///
     /// assert_eq!(Server::ALL.first(), Some(&Server::default()));
     /// ```
-    pub const ALL: [Self; 5] = [Self::Redis7_0, Self::Redis7_4, Self::Redis8_2, Self::Valkey8_1, Self::Valkey9_1];
+    pub const ALL: [Self; 6] =
+        [Self::Redis7_0, Self::Redis7_4, Self::Redis8_2, Self::Redis8_8, Self::Valkey8_1, Self::Valkey9_1];
 
     /// The newest of Redis: who types a command on the page asks this one, as long as no link and no person says another. A link that names
     /// none means [`Server::default`], as it always did.
-    pub const NEWEST: Self = Self::Redis8_2;
+    pub const NEWEST: Self = Self::Redis8_8;
 
     /// Its name in links and reports: ASCII, and for ever the same.
     ///
@@ -52,6 +55,7 @@ impl Server {
             Self::Redis7_0 => "redis-7.0",
             Self::Redis7_4 => "redis-7.4",
             Self::Redis8_2 => "redis-8.2",
+            Self::Redis8_8 => "redis-8.8",
             Self::Valkey8_1 => "valkey-8.1",
             Self::Valkey9_1 => "valkey-9.1",
         }
@@ -67,6 +71,7 @@ impl Server {
             Self::Redis7_0 => "Redis 7.0",
             Self::Redis7_4 => "Redis 7.4",
             Self::Redis8_2 => "Redis 8.2",
+            Self::Redis8_8 => "Redis 8.8",
             Self::Valkey8_1 => "Valkey 8.1",
             Self::Valkey9_1 => "Valkey 9.1",
         }

@@ -57,6 +57,10 @@ impl Servers {
         }
     }
 
+    pub fn is_valkey(&self) -> bool {
+        matches!(self.server, Server::Valkey8_1 | Server::Valkey9_1)
+    }
+
     pub fn address(&self, place: usize) -> String {
         format!("127.0.0.1:{}", self.ports[place])
     }

@@ -18,7 +18,7 @@ pub(super) fn say(reason: Reason, what: &str, text: &mut Vec<u8>) -> Reason {
 }
 
 /// `commandCheckExistence`: the name, and the words after it as far as they can be shown.
-pub(super) fn unknown(found: Found, words: &[Vec<u8>], text: &mut Vec<u8>) -> Reason {
+pub(super) fn unknown(server: Server, found: Found, words: &[Vec<u8>], text: &mut Vec<u8>) -> Reason {
     if found == Found::UnknownSubcommand {
         text.extend_from_slice(b"ERR unknown subcommand '");
         text.extend_from_slice(shown(word(words, 1), SHOWN));
@@ -28,6 +28,9 @@ pub(super) fn unknown(found: Found, words: &[Vec<u8>], text: &mut Vec<u8>) -> Re
     }
     text.extend_from_slice(b"ERR unknown command '");
     text.extend_from_slice(shown(word(words, 0), SHOWN));
+    if server == Server::Redis8_8 && words.len() < 2 {
+        return say(Reason::UnknownCommand, "'", text);
+    }
     text.extend_from_slice(b"', with args beginning with: ");
     let full = text.len() + SHOWN;
     for word in words.iter().skip(1) {
@@ -45,7 +48,9 @@ pub(super) fn wrong_arity(command: &Command, text: &mut Vec<u8>) {
     let exec = command.letter == mark::EXEC;
     let before = if exec { "EXECABORT Transaction discarded because of:" } else { "ERR" };
     let parted = if command.container.is_empty() { "" } else { "|" };
-    for part in [before, " wrong number of arguments for '", command.container, parted, command.name, "' command"] {
+    // The vector set commands, the only ones that start with a V, are registered in capitals.
+    let name = if command.name.starts_with('v') { command.name.to_ascii_uppercase() } else { command.name.into() };
+    for part in [before, " wrong number of arguments for '", command.container, parted, &name, "' command"] {
         text.extend_from_slice(part.as_bytes());
     }
 }
@@ -81,6 +86,11 @@ pub(super) fn of_arguments(server: Server, command: &Command, words: &[Vec<u8>],
         mark::LIST_POP if words.len() > 3 => return wrong_number(command, text),
         mark::UNROUTED if words.len() < 4 => return wrong_number(command, text),
         mark::UNROUTED if integer(word(1)).is_none_or(|number| number < 1) => "invalid numkeys value or out of range",
+        mark::MSETEX => match integer(word(1)) {
+            None | Some(..1 | 0x8000_0000..) => "invalid numkeys value",
+            Some(pairs) if pairs > (words.len() as i64 - 2) / 2 => "wrong number of key-value pairs",
+            Some(_) => "",
+        },
         mark::GROUP => {
             let Some(what) = of_group(words) else {
                 text.extend_from_slice(b"ERR unknown subcommand or wrong number of arguments for '");
@@ -255,7 +265,7 @@ fn of_streams(server: Server, words: &[Vec<u8>], of_group: bool) -> &'static str
     while position < words.len() {
         let left = words.len() - position - 1;
         let number = integer(word(words, position + 1));
-        match keyword(word(words, position), &["noack", "count", "block", "streams", "group"]) {
+        match keyword(word(words, position), &["noack", "count", "block", "streams", "group", "claim"]) {
             Some(0) if !of_group => {
                 return "The NOACK option is only supported by XREADGROUP. You called XREAD instead.";
             }
@@ -272,7 +282,7 @@ fn of_streams(server: Server, words: &[Vec<u8>], of_group: bool) -> &'static str
                     (_, true) => {
                         "Unbalanced 'xreadgroup' list of streams: for each stream key an ID or '>' must be specified."
                     }
-                    (Server::Redis8_2, false) => {
+                    (Server::Redis8_2 | Server::Redis8_8, false) => {
                         "Unbalanced 'xread' list of streams: for each stream key an ID, '+', or '$' must be specified."
                     }
                     _ => "Unbalanced 'xread' list of streams: for each stream key an ID or '$' must be specified.",
@@ -286,6 +296,12 @@ fn of_streams(server: Server, words: &[Vec<u8>], of_group: bool) -> &'static str
                 group = true;
                 position += 3;
             }
+            Some(5) if left > 0 && server == Server::Redis8_8 => match number {
+                _ if !of_group => return "The CLAIM option is only supported by XREADGROUP. You called XREAD instead.",
+                None => return "min-idle-time is not an integer or out of range",
+                Some(..0) => return "min-idle-time must be a positive integer",
+                Some(_) => position += 2,
+            },
             _ => break,
         }
     }

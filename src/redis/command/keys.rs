@@ -43,7 +43,7 @@ impl Keys {
             b'f' => Self::Range(2, -1, 1),
             b'g' | mark::BY_FIRST => Self::Range(1, -2, 1),
             b'T' => Self::Range(1, -1, 3),
-            mark::UNROUTED => Self::Counted(0, 1, 2),
+            mark::UNROUTED | mark::MSETEX => Self::Counted(0, 1, 2),
             b'k' | mark::SINTERCARD | mark::POP => Self::Counted(0, 1, 1),
             mark::FCALL | mark::EVAL | mark::EVALSHA | mark::BLOCKING_POP => Self::Counted(0, 2, 1),
             b't' => Self::Counted(1, 2, 1),
@@ -97,6 +97,8 @@ pub mod mark {
     pub const GROUP: u8 = b'G';
     /// It has keys, but goes to whichever node is asked: Valkey's MSETEX.
     pub const UNROUTED: u8 = b'u';
+    /// Redis's MSETEX, which is routed by its keys.
+    pub const MSETEX: u8 = b'U';
     /// It goes where its first key is, whatever the others are: JSON.MGET.
     pub const BY_FIRST: u8 = b'J';
 }

@@ -290,7 +290,7 @@ impl CommandRow {
     /// Takes in what can be told from the words alone.
     fn read(&mut self, server: Server, words: Vec<Vec<u8>>, owners: &Owners, row: usize) -> Sent {
         let found = find_on(server, &words);
-        let keys = if let Found::Command(command) = found { command.positions(&words) } else { Vec::new() };
+        let keys = if let Found::Command(command) = found { command.positions_on(server, &words) } else { Vec::new() };
         self.script = matches!(found, Found::Command(Command { keys: Keys::Counted(0, 2, 1), arity: -3, .. }));
         let mut sent = Sent { row, words, keys, first: None };
         for at in (0..).take(sent.words.len().min(MAX_WORDS)) {
