@@ -10,6 +10,8 @@ use proptest::sample::{Index, subsequence};
 
 #[path = "assignors/kafkajs.rs"]
 mod kafkajs;
+#[path = "assignors/librdkafka.rs"]
+mod librdkafka;
 #[path = "assignors/ours.rs"]
 mod ours;
 
