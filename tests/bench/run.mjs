@@ -30,7 +30,7 @@ function goal(what, least, theirs, ours, resident) {
 
 function keysTable(rows, ours) {
   const line = ([name, milliseconds]) => [name, millions(milliseconds), times(milliseconds / ours.resident), times(milliseconds / ours.copied)];
-  return table(['', 'million keys a second', 'ours, bytes in the module', 'ours, bytes copied in first'], rows.map(line));
+  return table(['', 'million keys/s', 'ours, without copy', 'ours, with copy'], rows.map(line));
 }
 
 console.log('Keys in Node ...');
@@ -65,18 +65,18 @@ try {
   await page.close();
 }
 
-goal('partitions, beside kafkajs', 150, placed.kafkajs, placed.copied, placed.resident);
-goal('partitions, beside murmur2-partitioner given texts', 10, placed.murmur2PartitionerText, placed.copied, placed.resident);
-goal('partitions, beside murmur2-partitioner given Buffers', 10, placed.murmur2Partitioner, placed.copied, placed.resident);
-goal('partitions, beside plain JavaScript in Node', 4, placed.js, placed.copied, placed.resident);
-goal('partitions, beside plain JavaScript in Chromium', 4, here.js, here.copied, here.resident);
-goal('slots, beside cluster-key-slot', 12, slots.clusterKeySlot, slots.copied, slots.resident);
-goal('slots with hash tags, beside cluster-key-slot', 12, tagged.clusterKeySlot, tagged.copied, tagged.resident);
-goal('the filter for query engines, beside a bare copy of lines', 0.67, filter.copy, filter.java);
-for (const count of [64, 1000]) goal(`bars of ${count} partitions, beside Chart.js`, 10, bars[count].theirs.sync, bars[count].ours.sync);
-goal('256 × 256 matrix, beside ECharts', 40, matrix.theirs.sync, matrix.ours.sync);
-for (const [name, keys, least] of [['few', '100,000 different keys', 3], ['many', '6.3 million different keys', 1.5]]) {
-  goal(`a file with ${keys}, beside duckdb-wasm`, least, files[name].theirs, files[name].ours);
+goal('partitions vs kafkajs', 150, placed.kafkajs, placed.copied, placed.resident);
+goal('partitions vs murmur2-partitioner with strings', 10, placed.murmur2PartitionerText, placed.copied, placed.resident);
+goal('partitions vs murmur2-partitioner with Buffers', 10, placed.murmur2Partitioner, placed.copied, placed.resident);
+goal('partitions vs plain JavaScript in Node', 4, placed.js, placed.copied, placed.resident);
+goal('partitions vs plain JavaScript in Chromium', 4, here.js, here.copied, here.resident);
+goal('slots vs cluster-key-slot', 12, slots.clusterKeySlot, slots.copied, slots.resident);
+goal('slots with hash tags vs cluster-key-slot', 12, tagged.clusterKeySlot, tagged.copied, tagged.resident);
+goal('CLI filter vs copying lines', 0.67, filter.copy, filter.java);
+for (const count of [64, 1000]) goal(`bars of ${count} partitions vs Chart.js`, 10, bars[count].theirs.sync, bars[count].ours.sync);
+goal('256 × 256 matrix vs ECharts', 40, matrix.theirs.sync, matrix.ours.sync);
+for (const [name, keys, least] of [['few', '100,000 distinct keys', 3], ['many', '6.3 million distinct keys', 1.5]]) {
+  goal(`a file with ${keys} vs duckdb-wasm`, least, files[name].theirs, files[name].ours);
 }
 
 const picture = (what, theirs, { ours, theirs: taken }) => [
@@ -89,7 +89,7 @@ const picture = (what, theirs, { ours, theirs: taken }) => [
 
 const changeTable = (rows) =>
   table(
-    ['rows', 'distinct keys', 'partitions', 'members', 'scenario to report', 'report to objects', 'four charts', 'painted', 'whole change', 'µs a row', 'MiB'],
+    ['rows', 'distinct keys', 'partitions', 'consumers', 'scenario to report', 'report to objects', 'four charts', 'painted', 'total', 'µs/row', 'MiB'],
     rows.map(({ rows, distinct, a, b, members, evaluate, report, draw, paint, whole, memory }) => [
       rows.toLocaleString('en-GB'),
       distinct.toLocaleString('en-GB'),
@@ -102,7 +102,7 @@ const changeTable = (rows) =>
 
 const givingTable = (rows) =>
   table(
-    ['rows', 'distinct keys', 'give the data', 'first report', 'both, µs a row'],
+    ['rows', 'distinct keys', 'parse', 'first report', 'both, µs/row'],
     rows.map(({ rows, distinct, give, first }) => [
       rows.toLocaleString('en-GB'),
       distinct.toLocaleString('en-GB'),
@@ -111,13 +111,13 @@ const givingTable = (rows) =>
   );
 
 const paintsTable = table(
-  ['', 'first paint', 'can be changed', 'longest task', 'first press on Load'],
+  ['', 'first paint', 'interactive', 'longest task', 'first click on Load'],
   Object.entries({
     empty: 'an empty page',
-    site: 'the site: the chart of the default with it',
-    released: 'the site of 0.1.0',
-    again: 'the site of 0.1.0 once more, for the spread',
-    phone: '`embed.html` on a phone: 390 px, a processor four times slower, 9 Mbit/s and 60 ms',
+    site: 'the site, including the default chart',
+    released: 'version 0.1.0',
+    again: 'version 0.1.0 repeated, to show variance',
+    phone: '`embed.html` on a phone: 390 px, 4× CPU throttling, 9 Mbit/s and 60 ms',
   }).map(([name, said]) => [said, ...['paint', 'live', 'longest', 'press'].map((what) => (paints[name][what] ? number(paints[name][what]) : ''))]),
 );
 
@@ -126,39 +126,39 @@ const perRow = ({ whole, rows }) => whole / rows;
 
 const text = `# Benchmarks
 
-Written by \`cargo xtask bench\`, all of it in one run: Node.js ${process.versions.node} and Chromium ${page.version} on ${availableParallelism()} processors.
-Only the ratios say something: another machine has other times, and on a busy one the ratios swing by a third. All that is compared takes turns,
-and the median is shown. Nothing is timed before its answer was compared with that of the others.
+Generated by \`cargo xtask bench\` in a single run, with Node.js ${process.versions.node} and Chromium ${page.version} on ${availableParallelism()} processors.
+Compare ratios, since absolute times depend on the machine. On a busy machine, ratios vary by a third. Implementations run interleaved,
+and the tables show medians. Their results are checked against each other before timing.
 
-## What was to be reached
+## Targets
 
-Ratios of time. What counts has the bytes copied into the module each time; the last column is for bytes that are there already.
+Speedup over each baseline. Targets include copying the input into WebAssembly memory; the last column excludes it.
 
-${table(['', 'at least', 'reached', '', 'without the copy'], goals)}
+${table(['', 'target', 'measured', 'met', 'without the copy'], goals)}
 
 ## Keys to partitions
 
-${KEYS.toLocaleString('en-GB')} keys (stock symbols, users with a number, UUIDs) as bytes with one on each line, to the number of keys of each of ${COUNT} partitions, by the Java
-client's rule. The ratios are ours to theirs. Ours is the library's counter in the module of the site; reports find hashes and slots by the same code.
+${KEYS.toLocaleString('en-GB')} keys (stock symbols, numbered users, UUIDs), as newline-separated bytes, are counted into ${COUNT} partitions with the Java
+client's partitioner. Ratios are our throughput divided by the row's. “Ours” is the bulk counter in the site's WebAssembly module; reports use the same hashing code.
 
 ${keysTable(
   [
-    ['ours, bytes in the module', placed.resident],
-    ['ours, bytes copied in first', placed.copied],
+    ['ours, without copy', placed.resident],
+    ['ours, with copy', placed.copied],
     ['plain JavaScript, bytes', placed.js],
-    [`${named('murmur2-partitioner')}, Buffers on the bytes`, placed.murmur2Partitioner],
-    [`${named('murmur2-partitioner')}, texts that are there`, placed.murmur2PartitionerText],
-    [`${named('kafkajs')}, the hash of its default partitioner, Buffers on the bytes`, placed.kafkajs],
+    [`${named('murmur2-partitioner')}, Buffer views`, placed.murmur2Partitioner],
+    [`${named('murmur2-partitioner')}, existing strings`, placed.murmur2PartitionerText],
+    [`${named('kafkajs')}, default partitioner hash, Buffer views`, placed.kafkajs],
   ],
   placed,
 )}
 
-In Chromium, on the page's own thread:
+In Chromium, on the main thread:
 
 ${keysTable(
   [
-    ['ours, bytes in the module', here.resident],
-    ['ours, bytes copied in first', here.copied],
+    ['ours, without copy', here.resident],
+    ['ours, with copy', here.copied],
     ['plain JavaScript, bytes', here.js],
   ],
   here,
@@ -166,14 +166,14 @@ ${keysTable(
 
 ## Keys to slots
 
-The same keys to the number of keys of each Redis Cluster slot.
+The same keys are counted by Redis Cluster slot.
 
 ${keysTable(
   [
-    ['ours, bytes in the module', slots.resident],
-    ['ours, bytes copied in first', slots.copied],
+    ['ours, without copy', slots.resident],
+    ['ours, with copy', slots.copied],
     ['plain JavaScript, bytes', slots.js],
-    [`${named('cluster-key-slot')}, texts that are there`, slots.clusterKeySlot],
+    [`${named('cluster-key-slot')}, existing strings`, slots.clusterKeySlot],
   ],
   slots,
 )}
@@ -182,31 +182,31 @@ With a hash tag in one of four keys:
 
 ${keysTable(
   [
-    ['ours, bytes in the module', tagged.resident],
-    ['ours, bytes copied in first', tagged.copied],
+    ['ours, without copy', tagged.resident],
+    ['ours, with copy', tagged.copied],
     ['plain JavaScript, bytes', tagged.js],
-    [`${named('cluster-key-slot')}, texts that are there`, tagged.clusterKeySlot],
+    [`${named('cluster-key-slot')}, existing strings`, tagged.clusterKeySlot],
   ],
   tagged,
 )}
 
-## The filter
+## CLI filter
 
-Seconds for 10 million lines such as \`user-1234567\` on one core, from a file to nowhere: \`copartition partitions\`, built for release, and a program in Rust that copies lines.
+Seconds for 10 million lines such as \`user-1234567\` on one core, read from a file with output discarded: \`copartition partitions\` (release build) vs a Rust program that copies lines.
 
 ${table(
-  ['', 'seconds', 'million keys a second'],
+  ['', 'seconds', 'million keys/s'],
   [['copy the lines', filter.copy], ['Java', filter.java], ['Sarama', filter.sarama], ['librdkafka', filter.librdkafka]].map(([name, taken]) => [name, number(taken / 1000), number(10_000 / taken)]),
 )}
 
-## Pictures
+## Charts
 
-Milliseconds to redraw with other numbers, 1200 × 600 pixels, animation off: the call, and in brackets the call with everything painted.
-Ours is drawn from a report that is there (see below what it takes). Both have the load of both topics; ours stacks each
-bar by its keys, and where there are more than 256 bars each stands for a few partitions. The matrix has ${matrix.cells.toLocaleString('en-GB')} cells with keys.
+Milliseconds to redraw with new data at 1200 × 600 pixels, without animation. Values in parentheses include painting.
+Ours renders a precomputed report (timed under Full updates). Both bar charts show the load of both topics; ours stacks each
+bar by key and groups partitions above 256 bars. The matrix has ${matrix.cells.toLocaleString('en-GB')} non-empty cells.
 
 ${table(
-  ['', 'beside', 'ours', 'theirs', 'ratio'],
+  ['', 'baseline', 'ours', 'theirs', 'ratio'],
   [
     ...[64, 1000].map((count) => picture(`bars, ${count.toLocaleString('en-GB')} partitions`, named('chart.js'), bars[count])),
     picture('matrix, 256 × 256', named('echarts'), matrix),
@@ -215,52 +215,52 @@ ${table(
 
 ## First paint
 
-Milliseconds from the start of a navigation, in a process of the browser that has shown nothing before, without a cache, from a server on the same machine; 15 loads each.
+Milliseconds from navigation start, with a fresh browser process, no cache and a local server; 15 loads each.
 
 ${paintsTable}
 
 ## Files
 
-Milliseconds from the press that opens a dump of a topic, 100 MB with a key on each line, to the picture, on a page that has read no file before; and what ${named('@duckdb/duckdb-wasm')}
-takes in the same browser to group it by key and give the 1,000 heaviest, its module compiled before. In both the dialog for files is open for 1.5 s first, in which ours starts its worker.
+Milliseconds from opening a 100 MB topic dump (one key per line) to the rendered chart, on a page that has not yet read a file. The baseline is the time ${named('@duckdb/duckdb-wasm')}
+takes in the same browser to group it by key and return the top 1,000, with its module precompiled. In both cases the file dialog is first open for 1.5 s, during which ours starts its worker.
 
 ${table(
-  ['different keys', 'ours, to the picture', 'theirs, to the groups', 'ratio'],
+  ['distinct keys', 'ours, to chart', 'theirs, to query result', 'ratio'],
   [['100,000', files.few], ['6.3 million', files.many]].map(([keys, { ours, theirs }]) => [keys, number(ours), number(theirs), times(theirs / ours)]),
 )}
 
-## Whole changes
+## Full updates
 
-Milliseconds from another link on the same data to four painted charts (mapping, matrix, alignment by count, load), with the module of the site, and
-the memory that this module has taken in the end. The link gives topic B one more partition each time. Its parts: work the scenario out, hand the report to
-the page, ask for the charts, wait until they are painted. The data was given before, once, see below. The report lists 1,000 rows; up to 2,000 it is also that of
-all panels, past that of the open one. The page asks for a shorter one first, and for this one when that is drawn.
+Milliseconds from a scenario change to four painted charts (mapping, matrix, alignment by count, load), and the final memory size of the site's module.
+Each change adds one partition to topic B. The phases are: compute the report, convert it to JavaScript objects, render the charts and wait for paint.
+The data is loaded beforehand (see below). The report lists 1,000 rows. It covers all panels for up to 2,000 input rows, and only the open panel above that.
+The page renders a shorter report first, then requests this one.
 
-How it grows with rows:
+By row count:
 
 ${changeTable(changes.rows)}
 
-A row of a million costs ${times(perRow(million) / perRow(hundredThousand))} what one of a hundred thousand costs, and one of ten million ${times(perRow(tenMillion) / perRow(million))} what one of a million costs.
+The per-row cost at 1 million rows is ${times(perRow(million) / perRow(hundredThousand))} that at 100,000. At 10 million rows it is ${times(perRow(tenMillion) / perRow(million))} that at 1 million.
 
-With distinct keys:
+By distinct keys:
 
 ${changeTable(changes.keys)}
 
-With partitions:
+By partition count:
 
 ${changeTable(changes.partitions)}
 
-With members of the consumer group:
+By consumer group size:
 
 ${changeTable(changes.members)}
 
-## Giving the data
+## Loading data
 
-Once for all changes, milliseconds for typed lines: to read them, and the first report on them.
+One-time cost, in milliseconds, of parsing typed lines and computing the first report.
 
 ${givingTable([...changes.rows, ...changes.keys.slice(0, 2)])}
 
-For the keys in Node.js the module took ${mebibytes(memoryNow())} MiB.
+In the Node.js key benchmarks, the module used ${mebibytes(memoryNow())} MiB.
 `;
 await writeFile(new URL('../../docs/benchmarks.md', import.meta.url), text);
 console.log(`\n${text}`);

@@ -288,7 +288,7 @@ test("Markdown has the sentence, the table and the link", async ({ page, baseURL
 - market-updates: 6 partitions, written by Java, keys as text, UTF-8
 - notifications: 6 partitions, written by Java, keys as text, UTF-8
 
-| key | market-updates | notifications | lines up | weight |
+| key | market-updates | notifications | match | weight |
 | :-- | --: | --: | :-- | --: |
 | \`a\\|b\` | ${await row(page, 0)} | yes | 1 |
 | \`\`c\`d\`\` | ${await row(page, 1)} | yes | 1 |

@@ -70,7 +70,7 @@ test("regions: three partitions, a hot one, and more traffic than keys in line",
   await panel(page, "load");
   const rows = (await table(page, "load")).filter((row) => row.topic === "market-updates");
   expect(rows.map((row) => row.share)).toEqual(["23%", "70%", "7%"]);
-  await expect(sentence(page)).toHaveText(/jakarta has 70\s% of the traffic\..*Partition 1 of market-updates has 2\.10× the average/);
+  await expect(sentence(page)).toHaveText(/jakarta has 70% of the traffic\..*Partition 1 of market-updates has 2\.10× the average/);
   for (const [count, skew] of [[6, "4.20"], [8, "5.60"], [12, "8.40"], [24, "16.80"]]) {
     await field(page, "a").fill(String(count));
     await expect(page.locator('[data-measure="ratio"] [data-topic="a"]')).toHaveText(skew);

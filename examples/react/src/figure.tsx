@@ -6,7 +6,7 @@ export function Figure({ preset }: { preset: string }) {
   return (
     <>
       <co-partition preset={preset} oncp-change={({ detail }) => setLink(detail.link)} style={{ display: 'flow-root', minHeight: 780 }}>
-        <p>With 6 partitions against 8, one of ten keys lines up.</p>
+        <p>With 6 vs 8 partitions, only one of ten keys matches.</p>
       </co-partition>
       <p>{link && `Set to ${link}`}</p>
     </>

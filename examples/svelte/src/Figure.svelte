@@ -6,6 +6,6 @@
 </script>
 
 <co-partition {preset} oncp-change={({ detail }) => (link = detail.link)} style="display: flow-root; min-height: 780px">
-  <p>With 6 partitions against 8, one of ten keys lines up.</p>
+  <p>With 6 vs 8 partitions, only one of ten keys matches.</p>
 </co-partition>
 {#if link}<p>Set to {link}</p>{/if}

@@ -8,7 +8,7 @@ const link = ref('');
 
 <template>
   <co-partition :preset="preset" style="display: flow-root; min-height: 780px" @cp-change="(event) => (link = event.detail.link)">
-    <p>With 6 partitions against 8, one of ten keys lines up.</p>
+    <p>With 6 vs 8 partitions, only one of ten keys matches.</p>
   </co-partition>
   <p v-if="link">Set to {{ link }}</p>
 </template>
