@@ -18,7 +18,7 @@ impl Voice<'_> {
     ///
     /// let report = report(&Scenario::default(), Vec::new());
     /// let html = Voice::new(&report, &Words::of(Lang::En)).figure("");
-    /// assert!(html.contains("<strong>Only 1 of 10 keys has the same partition in both topics.</strong>"));
+    /// assert!(html.contains("<strong>Only 1 of 10 keys has matching partitions.</strong>"));
     /// assert!(html.contains("<bdi>UNVR</bdi>"));
     /// ```
     pub fn figure(&self, picture: &str) -> String {

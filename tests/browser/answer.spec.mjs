@@ -6,11 +6,11 @@ const lead = (page) => sentence(page).getByRole("heading");
 
 test("a fix is tried where it stands, undone, and what is left to look at takes its place", async ({ page }) => {
   await open(page, "", false);
-  await expect(lead(page)).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
+  await expect(lead(page)).toHaveText("Only 1 of 10 keys has matching partitions.");
   const fix = page.locator(".fix");
   await expect(fix).toContainText("Raise market-updates to 8 partitions");
   await fix.getByRole("button", { name: "Try it" }).click();
-  await expect(lead(page)).toHaveText("All 10 keys have the same partition in both topics.");
+  await expect(lead(page)).toHaveText("All 10 keys have matching partitions.");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
   // The button is gone, and the focus with it is not.
   expect(await page.evaluate(() => document.activeElement.shadowRoot.activeElement?.textContent)).toBe("Look next");
@@ -18,7 +18,7 @@ test("a fix is tried where it stands, undone, and what is left to look at takes 
   await expect(lead(page)).toContainText("Uneven load");
   await page.locator("#undo").click();
   await page.locator("#undo").click();
-  await expect(lead(page)).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
+  await expect(lead(page)).toHaveText("Only 1 of 10 keys has matching partitions.");
 });
 
 test("what the fix comes to stands beside what is so now, and goes when it was taken", async ({ page }) => {
@@ -50,7 +50,7 @@ test("a client is found by its language, by keys alone", async ({ page }) => {
   await expect(picker).toBeHidden();
   await expect(select).toBeFocused();
   await expect(select).toHaveValue("sarama-hash");
-  await expect(lead(page)).toHaveText("Only 2 of 10 keys have the same partition in both topics.");
+  await expect(lead(page)).toHaveText("Only 2 of 10 keys have matching partitions.");
 });
 
 test("a command that was typed is mended with what its own keys share", async ({ page }) => {

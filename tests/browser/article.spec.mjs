@@ -70,7 +70,7 @@ test("far from the screen nothing is loaded, then nothing is worked out, and bot
   await settled(page);
   expect(await page.evaluate(() => window.work)).toEqual({ evaluate: 0, draw: 0 });
   await element.scrollIntoViewIfNeeded();
-  await expect(element.locator(".sentence")).toContainText("All 10 keys have the same partition");
+  await expect(element.locator(".sentence")).toContainText("All 10 keys have matching partitions");
   expect(await page.evaluate(() => window.work.draw)).toBeGreaterThan(0);
 });
 
@@ -79,7 +79,7 @@ test("a static picture keeps no engine, changes by no hand, and is drawn again a
   await article(page, { figure: '<co-partition static preset="aligned"></co-partition>' });
   const element = page.locator("co-partition");
   await drawn(element);
-  await expect(element.locator(".sentence")).toContainText("All 10 keys have the same partition");
+  await expect(element.locator(".sentence")).toContainText("All 10 keys have matching partitions");
   await settled(page);
   await watchWork(page);
   await page.evaluate(() => { window.heard = []; for (const name of ["cp-pin", "cp-change"]) addEventListener(name, () => window.heard.push(name)); });

@@ -65,11 +65,11 @@ test("odd keys and wrong weights are shown, routed, told apart and said", async 
   await typeKeys(page, `nul\0key,1\n"cr\r\nlf",1\n😀,1\n\u202eabc,1\n"",2\n,3\nBBCA ,1\n${huge},1\ndup,1\ndup,2.5\n<img src=x onerror=alert(1)>,1\n`);
   const keys = await column(page, "mapping", "key");
   expect(keys.slice(0, 2)).toEqual(["dup", '""']);
-  expect(keys).toEqual(expect.arrayContaining(["nul␀key", "cr␍␊lf".replace("␍␊", "␊"), "😀", "\\u{202e}abc", "BBCA·", "no key", "<img src=x onerror=alert(1)>"]));
+  expect(keys).toEqual(expect.arrayContaining(["nul␀key", "cr␍␊lf".replace("␍␊", "␊"), "😀", "\\u{202e}abc", "BBCA·", "null key", "<img src=x onerror=alert(1)>"]));
   expect(keys.find((key) => key.startsWith("xxx"))).toBe(`${"x".repeat(120)}…`);
   const rows = await table(page, "mapping");
   expect(rows[0].weight).toBe("3.5");
-  expect(rows.at(-1)).toEqual({ key: "no key", a: "random", b: "random", "lines-up": "random", weight: "3" });
+  expect(rows.at(-1)).toEqual({ key: "null key", a: "random", b: "random", "lines-up": "random", weight: "3" });
   await expect(sentence(page)).toContainText("Records with a null key (weight 3) go to a random partition.");
   expect(await page.locator(".frame img").count()).toBe(0);
 
@@ -100,7 +100,7 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   test.slow();
   await open(page, "v1:b=12");
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
-  await expect(sentence(page)).toContainText("of 100,000 keys have the same partition", { timeout: 15_000 });
+  await expect(sentence(page)).toContainText("of 100,000 keys have matching partitions", { timeout: 15_000 });
   await expect(page.locator(".side .more").filter({ visible: true }).first()).toHaveText("99,000 more");
   await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:b=12&data=100000");
@@ -154,7 +154,7 @@ test("what is wrong with a link is said in the language that it chooses", { tag:
 
 test("a link with more keys than a link is written with keeps them", async ({ page }) => {
   await open(page, `v1:b=6&rows=${Array.from({ length: 5_000 }, (_, n) => `user-${n}`).join(";")}`);
-  await expect(sentence(page)).toContainText("All 5,000 keys have the same partition in both topics.");
+  await expect(sentence(page)).toContainText("All 5,000 keys have matching partitions.");
   await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
   await page.getByRole("button", { name: "One partition more in market-updates" }).click();
   await expect(sentence(page)).toContainText("of 5,000 keys");

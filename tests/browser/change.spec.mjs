@@ -17,9 +17,9 @@ async function drag(page, name, pixels) {
 
 test("a count in the sentence is dragged, and the hand keeps it while the words change", async ({ page }) => {
   await open(page);
-  await expect(sentence(page)).toContainText("Only 1 of 10 keys has the same partition in both topics. market-updates has 6 partitions; notifications has 8.");
+  await expect(sentence(page)).toContainText("Only 1 of 10 keys has matching partitions. market-updates has 6 partitions; notifications has 8.");
   await drag(page, "b", -20);
-  await expect(sentence(page)).toContainText("All 10 keys have the same partition in both topics. market-updates has 6 partitions; notifications has 6.");
+  await expect(sentence(page)).toContainText("All 10 keys have matching partitions. market-updates has 6 partitions; notifications has 6.");
   await expect(field(page, "b")).toHaveValue("6");
   await page.mouse.move(0, 300);
   await expect(field(page, "b")).toHaveValue("1");
@@ -36,7 +36,7 @@ test("it is stepped by keys, keeps the focus, and says what it is", async ({ pag
   await a.focus();
   await page.keyboard.press("ArrowUp");
   await page.keyboard.press("ArrowRight");
-  await expect(sentence(page)).toContainText("All 10 keys have the same partition in both topics. 8 and 8 partitions.");
+  await expect(sentence(page)).toContainText("All 10 keys have matching partitions. market-updates has 8 partitions; notifications has 8.");
   await expect(a).toBeFocused();
   await expect(a).toHaveAttribute("aria-valuenow", "8");
   await expect(a).toHaveAttribute("role", "spinbutton");
@@ -264,10 +264,10 @@ test("what is kept as before stands below, in the picture and in every panel, un
   await keep.click();
   await expect(keep).toHaveAttribute("aria-pressed", "true");
   const was = page.locator(".was");
-  await expect(was).toHaveText("Before: market-updates has 6 partitions; notifications has 6. All 10 keys have the same partition in both topics.");
+  await expect(was).toHaveText("Before: market-updates has 6 partitions; notifications has 6. All 10 keys have matching partitions.");
   await field(page, "b").fill("8");
   await settled(page);
-  await expect(was).toHaveText("Before: market-updates has 6 partitions; notifications has 6. All 10 keys have the same partition in both topics.");
+  await expect(was).toHaveText("Before: market-updates has 6 partitions; notifications has 6. All 10 keys have matching partitions.");
   const kept = await picture(page);
   await panel(page, "load");
   await expect(was).toContainText("Before: market-updates has 6 partitions; notifications has 6. Uneven load: partition 0 has 54% of the traffic.");

@@ -61,7 +61,7 @@ test("every rule that differs has its light, its silence and its fix", async ({ 
   await page.getByRole("button", { name: "Next fix" }).click();
   await page.getByRole("button", { name: "Next fix" }).click();
   await expect(fix(page)).toContainText("a serializer that writes text, UTF-8");
-  await expect(cost(page)).toContainText("Still different: count, partitioner.");
+  await expect(cost(page)).toContainText("Still different: partition count, partitioner.");
   await page.getByRole("button", { name: "Next fix" }).click();
   await expect(page.locator(".fix")).toContainText("Write the keys of market-updates as JSON string");
   // A GlobalKTable is looked up by the bytes of a key, and by nothing else.
@@ -194,9 +194,9 @@ test("every step of a key for both topics, and where every other client sends it
     unsigned: ["3387733778", "3387733778"],
     signed: ["-907233518", "-907233518"],
     "sign handling": ["1240250130", "1240250130"],
-    divisor: ["6", "8"],
+    modulo: ["6", "8"],
     partition: ["0", "2"],
-    member: ["m0", "m0"],
+    consumer: ["m0", "m0"],
   });
   await expect(page.locator(".box.own.at-divisor[data-first]")).toHaveCount(2);
   // The same key on every client, those that agree together.

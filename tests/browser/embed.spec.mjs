@@ -81,7 +81,7 @@ async function keepsFallback(page, problems, why) {
   await expect(page.locator(".fallback")).toBeVisible();
   await expect(page.locator("co-partition .frame")).toBeHidden();
   await expect(page.locator("co-partition .failed")).toHaveCount(1);
-  await expect(page.locator(".fallback figcaption")).toContainText("Only 1 of 10 keys has the same partition in both topics.");
+  await expect(page.locator(".fallback figcaption")).toContainText("Only 1 of 10 keys has matching partitions.");
   problems.splice(0);
 }
 

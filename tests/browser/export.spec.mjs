@@ -283,7 +283,7 @@ test("Markdown has the sentence, the table and the link", async ({ page, baseURL
   await open(page, "v1:rows=a%7Cb;c%60d;_x_&b=6");
   await openBox(page);
   const text = await copied(page, act(page, "copy-markdown"));
-  expect(text).toBe(`**All 3 keys have the same partition in both topics.** Key bytes and partitioners also match, so a join finds every new record.
+  expect(text).toBe(`**All 3 keys have matching partitions.** Key bytes and partitioners also match, so a join finds every new record.
 
 - market-updates: 6 partitions, written by Java, keys as text, UTF-8
 - notifications: 6 partitions, written by Java, keys as text, UTF-8

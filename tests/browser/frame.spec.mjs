@@ -36,7 +36,7 @@ test("flags are the attributes, and the link stands in the fragment", { tag: "@f
   await expect(frame.locator("co-partition .settings")).toBeHidden();
   expect(await frame.locator("co-partition a.full").getAttribute("href")).toMatch(/\/index\.html#v1:a=12&/);
   const plain = await embed(page, "embed.html?preset=aligned&static");
-  await expect(plain.locator("co-partition .sentence")).toContainText("All 10 keys have the same partition");
+  await expect(plain.locator("co-partition .sentence")).toContainText("All 10 keys have matching partitions");
   expect(await plain.locator("co-partition").evaluate((element) => [element.static, element.controls])).toEqual([true, "none"]);
 });
 

@@ -98,16 +98,16 @@ test("what a step shows stands in the address, and Back and a reload lead there"
   await expect(page.locator(".compared")).toHaveText("At least 5 fewer than you guessed.");
   await press(page, "PageDown");
   await expect.poll(() => page.evaluate(() => location.hash)).toBe("#v1:lesson=partitions&lesson.step=3&lesson.guess=3&lesson.change=1&b=7&lang=en");
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys have the same partition in both topics.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
   await page.reload();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys have the same partition in both topics.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
   await page.goBack();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
   await page.getByRole("button", { name: "Close the lesson" }).click();
-  await expect(page.locator(".says")).toContainText("Only 1 of 10 keys has the same partition in both topics.");
+  await expect(page.locator(".says")).toContainText("Only 1 of 10 keys has matching partitions.");
   await expect(page.locator("header h1")).toBeVisible();
   await page.goBack();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
 });
 
 test("people can put their own name in as the key", async ({ page }) => {
@@ -204,7 +204,7 @@ test("a trainer's own lesson, made on the page, opens on another machine", async
   await open(there, `/#${link.split("#")[1]}`);
   await expect(there.locator(".ask h2")).toHaveText("How many <b>of ours</b>?");
   await press(there, "PageDown");
-  await expect(there.locator("[data-answer] h2")).toHaveText("All 3 keys have the same partition in both topics.");
+  await expect(there.locator("[data-answer] h2")).toHaveText("All 3 keys have matching partitions.");
   await expect(there.locator(".take strong")).toHaveText("Ask first.");
   await other.close();
 });
@@ -230,7 +230,7 @@ test("on paper there is each question and no answer", async ({ page }) => {
   await expect(page.locator(".lesson .talk")).toBeHidden();
   const text = await page.locator(".sheet").innerText();
   expect(text).toContain("How many of the 10 keys land on the same partition in both topics?");
-  for (const answer of ["1 of 10", "54%", "48%", "same partition"]) expect(text).not.toContain(answer);
+  for (const answer of ["1 of 10", "54%", "48%", "Same key, same partition"]) expect(text).not.toContain(answer);
 });
 
 test("in an article a lesson asks in its place, and leaves the page its keys", async ({ page }) => {
@@ -241,11 +241,11 @@ test("in an article a lesson asks in its place, and leaves the page its keys", a
   const height = () => page.locator("#after").evaluate((after) => after.offsetTop);
   const before = await height();
   await page.locator("[data-guess]").nth(2).click();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
   await settled(page);
   expect(await height()).toBe(before);
   await page.keyboard.press("PageDown");
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has the same partition in both topics.");
+  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
   await expect(page.getByRole("button", { name: "Present" })).toHaveCount(0);
   await axe(page, "co-partition");
 

@@ -40,7 +40,7 @@ for (const [file, how, said = file, tag = "@full"] of [
     await axe(page);
     await page.unroute(`**/${file}`);
     await again(page).click();
-    await expect(sentence(page)).toContainText("All 10 keys have the same partition in both topics.");
+    await expect(sentence(page)).toContainText("All 10 keys have matching partitions.");
     await expect(line).toHaveCount(0);
     await expect(page.getByRole("button", { name: "Copy link" })).toBeVisible();
     problems.splice(0);
@@ -67,7 +67,7 @@ test("what one element could not load is there for all once it is, and each lose
   await page.evaluate(() => document.querySelector("main").append(document.createElement("co-partition")));
   const lines = page.locator("co-partition .failed");
   // The example stays where it is the answer.
-  await expect(page.getByText("Only 1 of 10 keys has the same partition in both topics.")).toBeVisible();
+  await expect(page.getByText("Only 1 of 10 keys has matching partitions.")).toBeVisible();
   await page.locator("co-partition").last().scrollIntoViewIfNeeded();
   await expect(lines).toHaveCount(2);
   await page.unroute("**/*.wasm");
@@ -86,7 +86,7 @@ test("another link, or the network, is another try", { tag: "@full" }, async ({ 
   await page.unroute("**/*.wasm");
   await context.setOffline(true);
   await context.setOffline(false);
-  await expect(sentence(page)).toContainText("All 10 keys have the same partition in both topics.");
+  await expect(sentence(page)).toContainText("All 10 keys have matching partitions.");
   problems.splice(0);
 });
 
@@ -98,7 +98,7 @@ test("without a network the language stays, a sentence says why, and later it ca
   await indonesian.click();
   await expect(page.locator("co-partition [part=notice]")).toContainText("Could not load that language");
   await expect(english).toHaveAttribute("aria-pressed", "true");
-  await expect(sentence(page)).toContainText("All 10 keys have the same partition in both topics.");
+  await expect(sentence(page)).toContainText("All 10 keys have matching partitions.");
   expect(await page.evaluate(() => [document.documentElement.lang, document.querySelector("co-partition").link])).toEqual(["en", "v1:b=6"]);
   await context.setOffline(false);
   await indonesian.click();

@@ -22,7 +22,7 @@ test("six against eight: one of ten symbols lines up", async ({ page }) => {
   expect(rows.filter((row) => row["lines-up"] === "yes").map((row) => row.key)).toEqual(["UNVR"]);
   expect(rows.map((row) => Number(row.weight))).toEqual([24, 18, 14, 12, 8, 8, 6, 4, 3, 3]);
   await expect(verdict(page)).toHaveAttribute("data-verdict", "count-differs");
-  await expect(sentence(page)).toHaveText("Only 1 of 10 keys has the same partition in both topics. market-updates has 6 partitions; notifications has 8. A join misses 96% of the traffic.");
+  await expect(sentence(page)).toHaveText("Only 1 of 10 keys has matching partitions. market-updates has 6 partitions; notifications has 8. A join misses 96% of the traffic.");
 });
 
 test("six against six: ten of ten", { tag: "@full" }, async ({ page }) => {
@@ -47,7 +47,7 @@ test("every count of topic B has its share, and chance beside it", { tag: "@full
   expect(rows[6].chance).toBe("14.3%");
   const cells = await table(page, "alignment");
   expect(cells.find((cell) => cell.a === "0" && cell.b === "6")).toEqual({ a: "0", b: "6", keys: "2", weight: "30" });
-  await expect(sentence(page)).toHaveText("Only 1 of 10 keys has the same partition in both topics. market-updates has 6 partitions; notifications has 8. For random keys, 25% would match. All keys match only when the partition count of notifications is 6 (checked 1–16).");
+  await expect(sentence(page)).toHaveText("Only 1 of 10 keys has matching partitions. market-updates has 6 partitions; notifications has 8. For random keys, 25% would match. All keys match only when notifications has 6 (checked 1–16).");
 });
 
 test("the loads of both topics", { tag: "@full" }, async ({ page }) => {
@@ -64,7 +64,7 @@ test("the loads of both topics", { tag: "@full" }, async ({ page }) => {
 test("regions: three partitions, a hot one, and more traffic than keys in line", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await typeKeys(page, "jakarta,70\nbandung,10\nsurabaya,8\nmedan,7\nmakassar,5\n");
-  await expect(sentence(page)).toContainText("Only 2 of 5 keys have the same partition in both topics.");
+  await expect(sentence(page)).toContainText("Only 2 of 5 keys have matching partitions.");
   await expect(sentence(page)).toContainText("misses 23% of the traffic");
   for (const id of ["a", "b"]) await field(page, id).fill("3");
   await panel(page, "load");

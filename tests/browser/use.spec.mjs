@@ -84,7 +84,7 @@ test("the link holds what was set, and gives it back", async ({ page }) => {
   expect(await column(page, "redis", "key")).toEqual(["b,c", "a"]);
   await panel(page, "mapping");
   await expect(field(page, "a.name")).toHaveValue("prices");
-  expect((await table(page, "mapping")).at(-1)).toEqual({ key: "no key", a: "random", b: "random", "lines-up": "random", weight: "3" });
+  expect((await table(page, "mapping")).at(-1)).toEqual({ key: "null key", a: "random", b: "random", "lines-up": "random", weight: "3" });
   await page.goBack().catch(() => {});
 });
 
@@ -174,7 +174,7 @@ test("Indonesian words and numbers, from the reader's language or the link", { t
   await expect(sentence(page)).toHaveText("Hanya 1 dari 10 key yang selaras. market-updates punya 6 partition; notifications punya 8. Kalau acak, rata-rata 25% dari semua key. Semua key selaras hanya jika notifications punya 6 partition (diperiksa 1–16).");
   expect((await column(page, "alignment-by-count", "chance"))[0]).toBe("16,7%");
   await page.getByRole("button", { name: "English" }).click();
-  await expect(sentence(page)).toContainText("Only 1 of 10 keys has the same partition in both topics");
+  await expect(sentence(page)).toContainText("Only 1 of 10 keys has matching partitions");
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   await context.close();
 });

@@ -329,7 +329,7 @@ test("embed.html shows the figure of the default before its engine runs, and nev
     await page.goto(`${hosts}/site/embed.html${address}`);
     await expect(page.locator("co-partition .failed")).toContainText("WebAssembly");
     const figure = page.locator("co-partition figure");
-    if (isThere) await expect(figure).toContainText("Only 1 of 10 keys has the same partition in both topics.");
+    if (isThere) await expect(figure).toContainText("Only 1 of 10 keys has matching partitions.");
     else await expect(figure).toHaveCount(0);
     expect(await figure.isVisible()).toBe(isThere);
   }

@@ -47,7 +47,7 @@ test("each preset and each lesson has a page with title, answer and a picture at
     assert.match(`${title}: ${text}`, /^[^:]+: \d+ questions\. Guess first, then see\.$/);
     assert.equal(refresh, `0; url=../#v1:lesson=${lesson}`);
   }
-  assert.match(head(folder, "six-against-eight")["og:description"], /^Only 1 of 10 keys has the same partition in both topics\. /);
+  assert.match(head(folder, "six-against-eight")["og:description"], /^Only 1 of 10 keys has matching partitions\. /);
   assert.equal(head(folder)["copartition-pages"], "https://example.org/keys/");
   assert.equal(head(folder)["og:image"], "https://example.org/keys/six-against-eight/card.png");
 });
