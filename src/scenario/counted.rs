@@ -35,7 +35,7 @@ impl Table {
 
     /// The key of a row of counted records, where it has one of its own.
     pub(crate) fn counted_key(&self, row: usize) -> Option<&[u8]> {
-        self.cell(row, 2).filter(|name| !name.is_empty())
+        self.cell(row, 2).filter(|name| self.columns().len() > 2 && !name.is_empty())
     }
 }
 
