@@ -17,7 +17,7 @@ const PAGE = '<!doctype html><meta charset="utf-8"><title>Bench</title><input ty
 const BYTES = 100e6;
 
 /** A dump of a topic: a key on each line, of so many different ones; each comes in turn where they are as many as lines. */
-async function dump(path, distinct) {
+export async function dump(path, distinct) {
   const out = createWriteStream(path);
   let [written, seed] = [0, 1];
   for (let line = 0; written < BYTES;) {

@@ -4,6 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 
 import { browser } from './browser.mjs';
+import { cliTimes } from './cli.mjs';
 import { filterTimes } from './filter.mjs';
 import { memoryNow, partitionTimes, slotTimes } from './node.mjs';
 
@@ -41,6 +42,9 @@ const tagged = slotTimes(KEYS, true, 11);
 console.log('The filter ...');
 const filter = filterTimes(7);
 
+console.log('The CLI ...');
+const cli = await cliTimes(5);
+
 const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [] }, {}, {}];
 try {
@@ -73,6 +77,7 @@ goal('partitions vs plain JavaScript in Chromium', 4, here.js, here.copied, here
 goal('slots vs cluster-key-slot', 12, slots.clusterKeySlot, slots.copied, slots.resident);
 goal('slots with hash tags vs cluster-key-slot', 12, tagged.clusterKeySlot, tagged.copied, tagged.resident);
 goal('CLI filter vs copying lines', 0.67, filter.copy, filter.java);
+goal('CLI filter, librdkafka vs Java', 0.67, filter.java, filter.librdkafka);
 for (const count of [64, 1000]) goal(`bars of ${count} partitions vs Chart.js`, 10, bars[count].theirs.sync, bars[count].ours.sync);
 goal('256 × 256 matrix vs ECharts', 40, matrix.theirs.sync, matrix.ours.sync);
 for (const [name, keys, least] of [['few', '100,000 distinct keys', 3], ['many', '6.3 million distinct keys', 1.5]]) {
@@ -227,6 +232,16 @@ takes in the same browser to group it by key and return the top 1,000, with its 
 ${table(
   ['distinct keys', 'ours, to chart', 'theirs, to query result', 'ratio'],
   [['100,000', files.few], ['6.3 million', files.many]].map(([keys, { ours, theirs }]) => [keys, number(ours), number(theirs), times(theirs / ours)]),
+)}
+
+## Files in the CLI
+
+Milliseconds from process start to exit on the same 100 MB files. \`copartition FILE\` counts the keys on one core, partitions them for two topics and prints its answer.
+Native DuckDB ${cli.version} groups them on all cores and prints the 20 most frequent. A ratio above 1 means that the CLI is faster.
+
+${table(
+  ['distinct keys', 'copartition', 'DuckDB', 'ratio'],
+  [['100,000', cli.few], ['6.3 million', cli.many]].map(([keys, { ours, theirs }]) => [keys, number(ours), number(theirs), times(theirs / ours)]),
 )}
 
 ## Full updates

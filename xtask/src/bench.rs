@@ -22,7 +22,9 @@ pub fn run() -> Result {
     let folder: PathBuf = root().join("tests/bench");
     let npm = tools::npm().ok_or("npm is missing")?;
     project::run(command(npm).args(["ci", "--no-audit", "--no-fund"]).current_dir(folder))?;
-    project::run(command(node).arg("tests/bench/run.mjs").env("CHROMIUM", tools::chromium()?))
+    project::run(
+        command(node).arg("tests/bench/run.mjs").env("CHROMIUM", tools::chromium()?).env("DUCKDB", tools::duckdb()?),
+    )
 }
 
 /// Builds the site of the first release in a folder, once: loads are timed beside it.

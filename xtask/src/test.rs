@@ -34,13 +34,14 @@ const fn step(name: &'static str, since: Scope, run: fn(Scope) -> Result) -> Ste
     Step { name, since, run }
 }
 
-const STEPS: [Step; 19] = [
+const STEPS: [Step; 20] = [
     step("format", Scope::Quick, |_| project::run(&mut cargo("fmt --all --check"))),
     step("clippy", Scope::Quick, |_| clippy()),
     step("native", Scope::Quick, |_| native()),
     step("core", Scope::Quick, |_| core()),
     step("docs", Scope::Full, |_| docs()),
     step("redis", Scope::Full, |_| redis()),
+    step("kcat", Scope::Full, |_| kcat()),
     step("engines", Scope::Full, |_| engines()),
     step("npm", Scope::Quick, |_| tools::packages()),
     step("lint", Scope::Quick, |_| lint()),
@@ -147,6 +148,12 @@ fn core() -> Result {
 fn redis() -> Result {
     tools::redis()?;
     project::run(native_tests().args(["--test", "cluster", "--", "--ignored"]))
+}
+
+/// The documented kcat command, against librdkafka's mock cluster.
+fn kcat() -> Result {
+    tools::kcat()?;
+    project::run(native_tests().args(["--test", "program", "--", "--ignored", "kcat"]))
 }
 
 /// The recipes for query engines, in those.

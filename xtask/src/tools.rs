@@ -85,6 +85,11 @@ pub fn redis() -> Result {
     if missing() { Err("Redis is still missing after its installation".into()) } else { Ok(()) }
 }
 
+/// kcat, which includes librdkafka's mock cluster.
+pub fn kcat() -> Result {
+    if on_path("kcat").is_none() { install("kcat", &["kcat"]) } else { Ok(()) }
+}
+
 /// Hugo.
 pub fn hugo() -> Result<PathBuf> {
     if on_path("hugo").is_none() {
@@ -96,10 +101,23 @@ pub fn hugo() -> Result<PathBuf> {
 /// A Python with query engines, for the recipes of `docs/any-size.md`; Spark needs Java beside it.
 pub fn engines() -> Result<PathBuf> {
     const PACKAGES: [&str; 6] =
-        ["pyspark==3.5.10", "pandas==3.1.2", "setuptools<81", "chdb==4.5.1", "duckdb-cli==2.0.1", "polars==2.2.0"];
+        ["pyspark==3.5.10", "pandas==3.1.2", "setuptools<81", "chdb==4.5.1", DUCKDB, "polars==2.2.0"];
     if on_path("java").is_none() {
         install("Java", &["default-jre-headless"])?;
     }
+    python_with(&PACKAGES)
+}
+
+const DUCKDB: &str = "duckdb-cli==2.0.1";
+
+/// The native `duckdb` executable. The script that pip puts on the path would add Python's start-up time.
+pub fn duckdb() -> Result<PathBuf> {
+    let script = "import duckdb_cli; print(duckdb_cli.__path__[0])";
+    Ok(PathBuf::from(output(command(python_with(&[DUCKDB])?).args(["-c", script]))?).join("duckdb"))
+}
+
+/// The Python of a virtual environment that has these packages.
+fn python_with(packages: &[&str]) -> Result<PathBuf> {
     let folder = root().join("target/engines");
     let python = folder.join("bin/python");
     if !python.is_file() {
@@ -108,7 +126,7 @@ pub fn engines() -> Result<PathBuf> {
         }
         run(command("python3").args(["-m", "venv"]).arg(&folder))?;
     }
-    run(command(&python).args(["-m", "pip", "install", "--quiet"]).args(PACKAGES))?;
+    run(command(&python).args(["-m", "pip", "install", "--quiet"]).args(packages))?;
     Ok(python)
 }
 

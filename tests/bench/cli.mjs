@@ -1,0 +1,42 @@
+// `copartition FILE` beside native DuckDB on the same 100 MB, as whole processes.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { dump } from './files.mjs';
+import { times } from './timing.mjs';
+
+const CLI = fileURLToPath(new URL('../../target/release/copartition', import.meta.url));
+const QUERY = `SELECT key, count(*) AS n
+  FROM read_csv('keys.txt', auto_detect = false, header = false, delim = '\\t', quote = '', escape = '', columns = {'key': 'VARCHAR'})
+  GROUP BY key ORDER BY n DESC LIMIT 20`;
+
+/** The record counts in a printed table: the last field of each key's row. */
+const counts = (output) => [...output.matchAll(/^account-\d+[, ](?:.* )?(\d+)$/gm)].map(([, count]) => Number(count));
+
+/** Median milliseconds of both, for 100,000 distinct keys and for unique keys. */
+export async function cliTimes(rounds) {
+  const cwd = await mkdtemp(join(tmpdir(), 'copartition-'));
+  const run = (program, ...args) =>
+    execFileSync(program, args, { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+  const ways = {
+    ours: () => run(CLI, 'keys.txt', '--a', '6', '--b', '8', '--lang', 'en'),
+    theirs: () => run(process.env.DUCKDB, '-csv', '-c', QUERY),
+  };
+  try {
+    const result = { version: run(process.env.DUCKDB, '--version').split(' ')[0] };
+    for (const [name, distinct] of Object.entries({ few: 100_000, many: 0 })) {
+      await dump(join(cwd, 'keys.txt'), distinct);
+      const expected = counts(ways.theirs());
+      assert.equal(expected.length, 20);
+      result[name] = times(ways, rounds, (way, output) => assert.deepEqual(counts(output), expected, way));
+    }
+    return result;
+  } finally {
+    await rm(cwd, { recursive: true });
+  }
+}
