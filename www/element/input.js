@@ -80,15 +80,25 @@ export class Input {
 
   /** Rows, or those of the link, take the place of those there were, and of what was drawn. @param {Uint8Array | null} rows @param {Report | null} report */
   replace(rows, report) {
-    const [seenA, seenB] = partsOf(this.data.rows);
-    this.data = { rows: together([seenA, seenB, rows]) };
+    const [seenA, seenB, , ...others] = partsOf(this.data.rows);
+    this.data = { rows: together([seenA, seenB, rows, ...others]) };
     if (report?.settings.workload !== '') this.drafts.set('workload', '');
   }
 
   /** Where the records of a topic stand, as the reader of files says it. @param {'a' | 'b'} side @param {Uint8Array | null} seen */
   see(side, seen) {
-    const [seenA, seenB, rows] = partsOf(this.data.rows);
-    this.data = { rows: together(side === 'a' ? [seen, seenB, rows] : [seenA, seen, rows]) };
+    const [seenA, seenB, rows, ...others] = partsOf(this.data.rows);
+    this.data = { rows: together(side === 'a' ? [seen, seenB, rows, ...others] : [seenA, seen, rows, ...others]) };
+  }
+
+  /** Takes a link whose topics are in a new order; their records follow them. @param {string} link @param {number[]} order the old position of each topic */
+  rearrange(link, order) {
+    const [seenA, seenB, rows, ...others] = partsOf(this.data.rows);
+    const seen = [seenA, seenB, ...others];
+    const [a, b = null, ...rest] = order.map((index) => seen[index] ?? null);
+    if (seen.some(Boolean)) this.data = { rows: together([a, b, rows, ...rest]) };
+    this.link = link;
+    for (const field of this.drafts.keys()) if (/^(a|b|t\d+)(\.|$)/.test(field)) this.drafts.delete(field);
   }
 
   /**

@@ -2,6 +2,7 @@
 
 import { weighed } from '../keys/weights.js';
 import { bytesOf } from './engine.js';
+import { Example } from './example.js';
 import { EMPTY, FIELDS } from './input.js';
 import { DRAW, WORK } from './loop.js';
 import { loadWords, speaks } from './words.js';
@@ -16,6 +17,9 @@ const PAUSE = 200;
 /** Nothing moves where a person changed only these. */
 const STILL = ['link', 'panel', 'pin', 'by', 'slots', 'lang', 'theme'];
 
+/** Whoever edits one of these works with Redis key patterns. */
+const PATTERN_FIELDS = ['redis.keys', 'redis.a', 'redis.b', 'redis.more'];
+
 export class Person {
   #stage;
   /** The fields that were changed since the last picture. @type {Set<string>} */
@@ -28,6 +32,7 @@ export class Person {
   held = null;
   /** The language that was chosen last. */
   #language = '';
+  example = new Example();
 
   /** @param {import('./stage.js').Stage} stage */
   constructor(stage) {
@@ -49,6 +54,21 @@ export class Person {
   #change(field) {
     this.untouched ??= this.#stage.input.asked;
     this.changed.add(field);
+    this.example.edited.add(field);
+  }
+
+  /** The user's keys replace the example's: what is left of the example becomes assumed. */
+  #leaveExample() {
+    const { host, input } = this.#stage;
+    if (this.example.key === null || host.controls !== 'all') return;
+    input.drafts.set('assumed', this.example.leave(input.asked).join(','));
+    this.#preferLiteralKeys();
+  }
+
+  /** In the Redis panel the user's keys are hashed as typed, unless the user chose patterns. */
+  #preferLiteralKeys() {
+    const { input } = this.#stage;
+    if (input.panel === 'redis' && !PATTERN_FIELDS.some((field) => this.example.edited.has(field))) input.drafts.set('redis.keys', 'literal');
   }
 
   /** Sets a field. @param {string} field as in a link @param {string} text */
@@ -72,6 +92,8 @@ export class Person {
     if (field === 'workload') input.drawInstead(text !== '', session.report, session.view);
     // Keys as a link has them take the place of those that were typed.
     if (field === 'rows') input.replace(null, session.report);
+    // A command without the example's keys is about keys of its own.
+    if (field === 'redis.command' && text !== '' && session.report?.settings.exampleKeys && !text.includes(this.example.key ?? '')) this.#preferLiteralKeys();
     input.drafts.set(field, text);
     this.#stage.notice = '';
     loop.ask(WORK, true);
@@ -81,6 +103,7 @@ export class Person {
   type(text) {
     const { input, session, loop } = this.#stage;
     this.#change('rows');
+    if (typeof text === 'string' && !text.includes(this.example.key ?? '')) this.#leaveExample();
     input.replace(typeof text === 'string' ? bytesOf(text) : text, session.report);
     if (session.cost > SLOW) loop.askLater(PAUSE);
     else loop.ask(WORK, true);
@@ -89,9 +112,21 @@ export class Person {
   /** Adds a key, or several. @param {string} lines */
   add(lines) {
     const { input, session, loop } = this.#stage;
+    const settings = session.report?.settings;
+    // The example shows a join. Elsewhere a typed key is the question, and replaces the example.
+    const replaces = this.example.key !== null && settings?.exampleKeys && (settings.topics === 1 || settings.panel === 'redis');
+    if (replaces) return this.replace(`${lines}\n`);
+    if (this.example.key !== null) this.example.added += `${lines}\n`;
     this.type(`${input.text(session.view)}${lines}\n`);
     this.#stage.hasOtherKeys = true;
     loop.ask(WORK, true);
+  }
+
+  /** Replaces all keys with the user's own. @param {string} text */
+  replace(text) {
+    this.#leaveExample();
+    this.#stage.hasOtherKeys = true;
+    this.type(text);
   }
 
   /** Gives a key another weight. @param {number} id @param {number} weight */
@@ -104,6 +139,7 @@ export class Person {
     const { input, session, loop } = this.#stage;
     this.#stage.hasOtherKeys = !isTyped;
     this.#change('rows');
+    if (!isTyped) this.#leaveExample();
     input.replace(bytes, session.report);
     if (key !== null) for (const topic of ['a.key', 'b.key']) input.drafts.set(topic, key);
     loop.ask(WORK);

@@ -80,6 +80,13 @@ export class Session {
     return speechOf(/** @type {Engine} */ (this.engine), /** @type {import('./words.js').Words} */ (this.words));
   }
 
+  /** A copy of the report for the host page. With one topic, the parts about topic B are `null`. */
+  get exported() {
+    const report = structuredClone(this.report);
+    if (report?.settings.topics === 1) for (const path of this.engine?.secondTopic().split('\n') ?? []) clear(report, path.split('.'));
+    return report;
+  }
+
   /** What a mark means, in words. @param {import('./engine.js').Pick} pick */
   describe(pick) {
     return this.view?.mark(this.speech.language, pick) ?? '';
@@ -243,4 +250,11 @@ export class Session {
     this.#session = null;
     this.#handed = null;
   }
+}
+
+/** Sets the value at a path to `null`; `*` is every item of a list. @param {any} value @param {string[]} path */
+function clear(value, [name, ...rest]) {
+  if (!value) return;
+  if (rest.length === 0) value[name] = null;
+  else for (const item of name === '*' ? value : [value[name]]) clear(item, rest);
 }

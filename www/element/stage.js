@@ -13,6 +13,7 @@ import { AGAIN, DRAW, Loop, PAINT, WORK } from './loop.js';
 import { Person, shownIn } from './person.js';
 import { Room } from './room.js';
 import { ALL_ROWS, FIRST_ROWS, Session } from './session.js';
+import { Topics } from './topics.js';
 import { el } from '../ui/dom.js';
 import { WITHOUT, loadWords } from './words.js';
 import { Working } from './working.js';
@@ -119,6 +120,7 @@ export class Stage {
   restore(link, beside = null) {
     const restored = this.input.restore(link, beside, () => {
       this.person.held = null;
+      this.person.example.reset();
       this.hasOtherKeys = true;
       if (this.#failure) return this.enter();
       // The same panel keeps its room.
@@ -337,6 +339,14 @@ export class Stage {
     const report = session.evaluate(asked, input.data, listed, ({ settings, mapping }) =>
       !person.moves ? null : settings.panel === 'mapping' && mapping.form === 'lines' ? 'travels' : 'moves');
     input.settle(asked, report);
+    person.example.follow(report, input.presets);
+  }
+
+  /** The report and view with every edit applied, including those not yet painted. */
+  current() {
+    const { session } = this;
+    if (this.loop.isStale || !session.view || this.input.link !== session.report?.link) this.#evaluate(FIRST_ROWS);
+    return /** @type {{report: import('./engine.js').Report, view: import('./engine.js').View}} */ ({ report: session.report, view: session.view });
   }
 
   #paint() {
@@ -350,7 +360,8 @@ export class Stage {
       table: (id) => session.view?.table(session.speech.language, id, 0, ALL_ROWS),
       describe: (pick) => session.describe(pick),
       offers,
-      words,
+      words: report.settings.topics === 1 ? words.variant('@one') : words,
+      isMixed: this.person.example.added !== '',
       dark: this.#charts.isDark,
       held: this.person.held,
       draft: (field) => input.drafts.get(field),
@@ -370,7 +381,7 @@ export class Stage {
     const { frame, input, session, session: { report } } = this;
     if (!frame || !report) return;
     const { step, a, b } = report.settings;
-    const dealt = (step + 1) * (a.partitions + b.partitions);
+    const dealt = (step + 1) * report.consumers.partitions;
     const pairs = Math.min(report.keys.distinct, Math.max(a.partitions, b.partitions) ** 2);
     const set = Math.max(dealt, pairs) > MANY_DEALT ? [] : frame.tries;
     const link = set.length === 0 ? '' : [input.asked, ...set.map(([field, text]) => linkField(field, text))].join('&');
@@ -467,6 +478,9 @@ export class Stage {
       edit: (field, text) => person.edit(field, text),
       type: (text) => person.type(text),
       add: (lines) => person.add(lines),
+      removeExample: () => person.replace(person.example.added),
+      topics: new Topics(this),
+      bounds: (chart, pick) => session.view?.bounds(chart, pick) ?? [],
       weigh: (id, weight) => person.weigh(id, weight),
       table: (bytes, key, isTyped) => person.takeTable(bytes, key, isTyped),
       seen: (seen, side, was) => person.takeSeen(seen, side, was),
@@ -498,7 +512,7 @@ export class Stage {
         return working;
       },
       whole: () => {
-        if (this.loop.isStale || !session.view) this.#evaluate(FIRST_ROWS);
+        this.current();
         return session.whole(input.asked);
       },
     }, signal);

@@ -48,6 +48,20 @@ export class Words {
     this.#entries = JSON.parse(json);
   }
 
+  /** @type {Map<string, Words>} */
+  #variants = new Map();
+
+  /** The same words, in which an entry with this suffix overrides the entry without it. @param {string} suffix */
+  variant(suffix) {
+    let words = this.#variants.get(suffix);
+    if (!words) {
+      words = new Words(this.lang, this.json);
+      for (const [id, entry] of Object.entries(this.#entries)) if (id.endsWith(suffix)) words.#entries[id.slice(0, -suffix.length)] = entry;
+      this.#variants.set(suffix, words);
+    }
+    return words;
+  }
+
   /** @param {string} id */
   has(id) {
     return id in this.#entries;

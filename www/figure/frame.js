@@ -3,10 +3,12 @@
 import { CommandBox } from '../panels/redis-command.js';
 import { Cards } from '../panels/topics.js';
 import { PANELS } from '../panels/panels.js';
+import { FIRST_ROWS } from '../element/session.js';
 import { KeyList } from '../keys/list.js';
 import { Share } from '../share/share.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
 import { AnswerView } from './answer-view.js';
+import { Assumed } from './assumed.js';
 import { ChartView } from './chart-view.js';
 import { FixView } from './fix-view.js';
 import { Foot } from './foot.js';
@@ -22,7 +24,7 @@ import { Tried } from './tried.js';
 /** @typedef {import('../element/engine.js').Pick} Pick */
 /** @typedef {import('../element/engine.js').Report} Report */
 /** @typedef {import('../element/words.js').Words} Words */
-/** @typedef {import('./chart-view.js').Stage & import('../keys/list.js').KeyStage & import('../share/share.js').ShareStage & {edit: import('../ui/controls.js').Edit, drawTried: import('./chart-view.js').Stage['draw'], otherFix: () => void, putBy: (side: 'a' | 'b', client: string) => number | null, saw: (side: 'a' | 'b', id: number, text: string) => void}} Actions */
+/** @typedef {import('./chart-view.js').Stage & import('../keys/list.js').KeyStage & import('../share/share.js').ShareStage & {edit: import('../ui/controls.js').Edit, drawTried: import('./chart-view.js').Stage['draw'], otherFix: () => void, topics: import('../element/topics.js').Topics, bounds: (chart: string, pick: Pick) => ArrayLike<number>, putBy: (side: 'a' | 'b', client: string) => number | null, saw: (side: 'a' | 'b', id: number, text: string) => void}} Actions */
 /**
  * @typedef {object} Now What is to be shown.
  * @property {Report} report
@@ -32,6 +34,7 @@ import { Tried } from './tried.js';
  * @property {import('../element/session.js').Offers} offers what can be chosen, and what that is called
  * @property {Words} words
  * @property {boolean} dark
+ * @property {boolean} isMixed whether the user added keys to the example's
  * @property {Pick | null} held what is pinned and is no key
  * @property {(field: string) => string | undefined} draft what was typed into a field and could not be taken
  * @property {string} notice a sentence of the element's own
@@ -87,7 +90,7 @@ export class Frame {
       this.#toTop();
     };
     this.tried = new Tried(actions, signal);
-    this.cards = new Cards(choices, edit, (side) => this.#searchClient(side), signal);
+    this.cards = new Cards(choices, edit, (side) => this.#searchClient(side), actions.topics, signal);
     this.legend = new Legend(choices.measures, edit, signal);
     const open = (/** @type {string} */ link) => {
       actions.open(link);
@@ -107,6 +110,12 @@ export class Frame {
     this.tabs.addEventListener('keydown', (event) => this.#tabKey(event, [...choices.panels], edit), { signal });
 
     this.says = new Sentence(choices, edit, signal);
+    this.assumed = new Assumed((field, text) => {
+      // The pressed button goes away.
+      this.tabOf.get(this.#now?.report.settings.panel ?? '')?.focus({ preventScroll: true });
+      edit(field, text);
+    }, signal);
+    this.says.element.append(this.assumed.element);
     this.notice = el('p', { class: 'issue', part: 'notice', role: 'status', hidden: true });
     this.drawn = el('div', { class: 'instead' });
     this.below = el('div', { class: 'below' });
@@ -248,7 +257,7 @@ export class Frame {
     if (!chart) {
       chart = { view: new ChartView(id, this.#actions, this.#signal), title: el('h3', { hidden: true }) };
       this.#charts.set(id, chart);
-      if (id === 'mapping') this.#rails = new Rails(chart.view, this.#choices.maxPartitions, this.#actions.edit, this.#signal);
+      if (id === 'mapping') this.#rails = new Rails(chart.view, this.#choices.maxPartitions, this.#actions, this.#signal);
       this.tried.element.before(chart.title, chart.view.element);
     }
     return chart;
@@ -283,6 +292,8 @@ export class Frame {
     setAttribute(this.element, 'lang', words.lang);
     setAttribute(this.element, 'data-dark', now.dark);
     setAttribute(this.element, 'data-panel', panel);
+    setAttribute(this.element, 'data-single', report.settings.topics === 1);
+    this.element.style.setProperty('--key-length', String(Math.max(0, ...report.keys.rows.slice(0, FIRST_ROWS).map(({ key }) => key?.length ?? 0))));
     setAttribute(this.element, 'data-controls', controls);
     setAttribute(this.element, 'data-still', now.still);
     const whole = controls === 'all';
@@ -316,6 +327,7 @@ export class Frame {
       whole,
     });
     this.#showNotice(now, cards);
+    this.assumed.update(now);
     this.help.hidden = true;
     patch(this.drawn, figure ? [figure(now)] : []);
     this.#nameCharts(now);
@@ -334,7 +346,7 @@ export class Frame {
     const own = [...DATA_FIELDS, ...FIELDS[cards], ...(report.settings.panel === 'producer' ? SEEN_FIELDS : [])];
     const fields = new Set(said.issues.map(({ field }) => field).filter((field) => !own.includes(field)));
     const text = [
-      ...[...fields].map((field) => (field === 'link' ? this.#issue(field) : `${field}: ${this.#issue(field)}`)),
+      ...[...fields].map((field) => (['link', 'topics'].includes(field) ? this.#issue(field) : `${field}: ${this.#issue(field)}`)),
       notice,
       report.linkComplete ? '' : words.text('state.incomplete', { most: maxLinkRows, each: maxLinkRows / 1000 - 1 }),
     ].filter(Boolean).join(' ');
@@ -356,6 +368,7 @@ export class Frame {
     if (this.#commands) this.#commands.element.hidden = panel !== 'redis' || controls !== 'all';
     if (panel === 'redis') this.#commands?.update(this.#now, draft, this.#issue);
     this.keys.update(report, words, draft, this.#issue);
+    this.keys.removeExample.hidden = !this.#now.isMixed;
     this.showTables();
   }
 

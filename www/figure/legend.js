@@ -28,13 +28,13 @@ export class Legend {
    * @param {Words} words
    */
   update(legend, report, words) {
-    const { panel, by, join } = report.settings;
+    const { panel, by, join, topics } = report.settings;
     patch(this.list, legend.map(({ swatch, text }) =>
       el('li', {}, ...(swatch === '' ? [] : [el('span', { class: `swatch ${swatch}`, 'aria-hidden': 'true' })]), text)));
     setText(this.hint, words.text('legend.drag'));
-    this.hint.hidden = panel !== 'mapping' || report.mapping.form === 'matrix';
+    this.hint.hidden = panel !== 'mapping' || report.mapping.form === 'matrix' || topics === 1;
     // Of records that were counted by partition no keys are known, and the load of members is traffic.
-    this.measure.element.hidden = !MEASURED.includes(panel) || report.keys.counted || (panel === 'consumers' && join === 'none');
+    this.measure.element.hidden = !MEASURED.includes(panel) || report.keys.counted || (panel === 'consumers' && join === 'none') || (panel === 'alignment' && topics === 1);
     this.measure.update(by, words.text('measure.label'), (id) => words.text(id === 'keys' && report.keys.byRow ? 'measure.keys@rows' : `measure.${id}`));
     setAttribute(this.element, 'data-panel', panel);
   }

@@ -31,10 +31,10 @@ export class Rails {
   /**
    * @param {import('./chart-view.js').ChartView} chart
    * @param {number} most partitions
-   * @param {import('../ui/controls.js').Edit} edit
+   * @param {import('./frame.js').Actions} actions
    * @param {AbortSignal} signal
    */
-  constructor(chart, most, edit, signal) {
+  constructor(chart, most, { edit, bounds }, signal) {
     this.ends = SIDES.map((side, at) => {
       const end = el('span', { class: 'railend', 'data-rail': side, 'aria-hidden': 'true' });
       let [count, lane] = [1, 1];
@@ -50,8 +50,8 @@ export class Rails {
       return end;
     });
     chart.element.append(...this.ends);
-    chart.onDraw = (width, height) => {
-      const { rail, top, lane } = lanesIn(width, height, this.#counts);
+    chart.onDraw = (width) => {
+      const [, top = 0, rail = 0, lane = 1] = Array.from(bounds('mapping', 'partition:a:0:0'));
       this.#lane = lane;
       this.ends.forEach(({ style }, at) => {
         style.insetInlineStart = `${at === 0 ? rail : width - rail}px`;
@@ -64,6 +64,6 @@ export class Rails {
   update({ settings, mapping }, canSet) {
     this.#counts = [settings.a.partitions, settings.b.partitions];
     // Where cells stand for lanes there are no rails.
-    for (const end of this.ends) end.hidden = !canSet || settings.panel !== 'mapping' || mapping.form === 'matrix';
+    for (const end of this.ends) end.hidden = !canSet || settings.panel !== 'mapping' || mapping.form === 'matrix' || settings.topics === 1;
   }
 }

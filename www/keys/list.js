@@ -1,7 +1,7 @@
 // The keys: a list to look at and to pin from, a field to add one, and the same as text to type or paste into.
 
 import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
-import { cutKey, keyNode } from '../ui/said.js';
+import { keyNode } from '../ui/said.js';
 import { IssueText, freshId } from '../ui/controls.js';
 import { alike } from './alike.js';
 import { DataIn } from './files.js';
@@ -24,6 +24,7 @@ import { stepped } from './weights.js';
  * @property {() => string} text the keys as text
  * @property {(id: number) => Uint8Array} bytes those of a key
  * @property {() => void} reset
+ * @property {() => void} removeExample keeps only the keys that the user added
  * @property {(link: string) => void} open a preset
  * @property {import('../ui/controls.js').Edit} edit
  * @property {(reading: string) => import('../pkg/copartition.js').SaidReading | null} read says what was read of a file
@@ -94,8 +95,13 @@ export class KeyList {
     this.done = el('button', { type: 'button' });
     this.editor = el('div', { class: 'editor', hidden: true },
       this.text, this.forms, this.hint, el('p', { class: 'buttons' }, this.done, this.choose, this.file), this.recipes.element, this.draw.element);
+    this.removeExample = el('button', { type: 'button', class: 'plain removeexample', hidden: true });
+    this.removeExample.addEventListener('click', () => {
+      this.input.focus();
+      stage.removeExample();
+    }, { signal });
     this.view = el('div', {},
-      el('p', { class: 'listhead', 'aria-hidden': 'true' }, this.headKey, this.headWeight, this.headA, this.headB), this.list, this.empty, this.form);
+      el('p', { class: 'listhead', 'aria-hidden': 'true' }, this.headKey, this.headWeight, this.headA, this.headB), this.list, this.empty, this.form, this.removeExample);
     this.presets = new Presets(presets, stage.open, signal);
     this.element = el('section', { class: 'keys', role: 'region' },
       el('header', {}, this.title, this.summary), this.#data.element, this.view, this.editor, this.issue.element, this.presets.element);
@@ -357,7 +363,10 @@ export class KeyList {
       return found && new Map(found.places.map(({ id, partition }) => [id, partition]));
     });
     const heads = panel === 'producer' ? seen.map((places, at) => (places ? words.text('producer.seen') : 'AB'[at])) : panel === 'change' ? ['keys.old', 'keys.new'].map((id) => words.text(id)) : redis ? [words.text('keys.slot'), words.text('keys.slot')] : ['A', 'B'];
-    setText(this.headA, heads[0]);
+    const isSingle = redis ? report.settings.literalKeys : report.settings.topics === 1 && panel !== 'change';
+    setAttribute(this.view, 'data-one-place', isSingle);
+    setText(this.removeExample, words.text('assumed.removeKeys'));
+    setText(this.headA, isSingle && heads[0] === 'A' ? words.text(members ? 'table.member' : 'table.partition') : heads[0]);
     setText(this.headB, heads[1]);
     setAttribute(this.text, 'aria-label', words.text('keys.text'));
     setText(this.hint, words.text(this.#named ? 'keys.tableHint' : 'keys.textHint'));
@@ -379,7 +388,7 @@ export class KeyList {
     // Without a join nobody needs both sides, and nobody knows who gets them in a share group.
     const isApart = members && join === 'none';
     const isShared = members && assignor === 'share';
-    const typed = !this.#named && !this.#measured.isLong && workload === '' && a.salt + b.salt === 0;
+    const typed = !this.#named && !this.#measured.isLong && workload === '' && a.salt + b.salt === 0 && !(redis && isSingle && report.settings.exampleKeys);
     // Of records that were counted by partition only the heaviest keys have names.
     this.#none = words.text(keys.counted ? 'table.otherKeys' : 'keys.none');
     this.#weights = new Map(typed ? shown.map(({ id, weight }) => [id, weight]) : []);
@@ -425,7 +434,7 @@ export class KeyList {
     const shown = (/** @type {string | null} */ key) => (key === null ? el('em', { class: 'nokey' }, this.#none) : keyNode(key));
     // Both where the topics are keyed in different ways.
     const bytes = this.#alike.get(row.id);
-    const key = row.keyB === null ? (row.key === null || bytes ? shown(row.key) : cutKey(row.key)) : el('span', { class: 'twokeys' }, shown(row.key), ' · ', shown(row.keyB));
+    const key = row.keyB === null ? shown(row.key) : el('span', { class: 'twokeys' }, shown(row.key), ' · ', shown(row.keyB));
     patch(name, bytes ? [key, ' ', el('small', { title: bytes.all }, bytes.part)] : [key]);
     setText(answer, words.text(answers[on === null ? 0 : on ? 1 : 2]));
     bar.style.setProperty('--share', String(row.weight / heaviest));

@@ -37,6 +37,7 @@ export class ChangeBar {
     const { a, b } = report.settings;
     const topic = of === 'a' ? a : b;
     setAttribute(this.element, 'aria-label', words.text('tabs.change'));
+    /** @type {HTMLElement} */ (this.ofLabel.parentElement).hidden = report.settings.topics === 1;
     setText(this.ofLabel, words.text('change.of'));
     this.of.update(of, words.text('change.ofLabel'), (id) => (id === 'a' ? a.name : b.name));
     setText(this.fromTo, words.text('change.fromTo', { n: topic.partitions }));

@@ -43,11 +43,11 @@ function clientTable(trace, now, isShort) {
   const own = said.topics[0].row;
   const tone = (/** @type {ClientRow[]} */ group) =>
     group[0].a === null || group[0].b === null ? 'random' : group.some(({ row }) => row === own) ? 'on' : group[0].a === trace.a.partition ? 'luck' : 'off';
-  const rank = (/** @type {ClientRow[]} */ group) => ({ on: 1e6, random: -1e6 }[/** @type {string} */ (tone(group))] ?? 0) + (group.some(({ row }) => row === said.topics[1].row) ? 1e3 : 0) + group.length;
+  const rank = (/** @type {ClientRow[]} */ group) => ({ on: 1e6, random: -1e6 }[/** @type {string} */ (tone(group))] ?? 0) + (group.some(({ row }) => row === said.topics[1]?.row) ? 1e3 : 0) + group.length;
   const sorted = [...groups.values()].sort((one, other) => rank(other) - rank(one));
   const { settings } = report;
   /** @type {('a' | 'b')[]} */
-  const sides = isShort && settings.a.partitions === settings.b.partitions && trace.clients.every(({ a, b }) => a === b) ? ['a'] : ['a', 'b'];
+  const sides = (isShort || settings.topics === 1) && settings.a.partitions === settings.b.partitions && trace.clients.every(({ a, b }) => a === b) ? ['a'] : ['a', 'b'];
   const rows = sorted.slice(0, isShort ? LINES : undefined).map((group) => {
     const [{ way }] = group;
     const icon = el('span', { class: 'icon' });

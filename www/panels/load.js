@@ -19,7 +19,7 @@ export class LoadBar {
   /** @param {import('../figure/frame.js').Now} now */
   update({ report: { load, settings }, words, controls }) {
     // A figure in an article draws both.
-    this.element.hidden = controls !== 'all';
+    this.element.hidden = controls !== 'all' || settings.topics === 1;
     setText(this.label, words.text('load.of'));
     this.of.update(load.of, words.text('load.ofLabel'), (id) => settings[id === 'a' ? 'a' : 'b'].name);
   }

@@ -156,6 +156,10 @@ export class RedisCard {
     this.patternB = new PatternCard('b', edit, signal);
     this.tagsLabel = el('span', { 'aria-hidden': 'true' });
     this.tags = new Choice('tags', ['off', 'on'], edit, signal);
+    this.keysLabel = el('span', { 'aria-hidden': 'true' });
+    this.keys = new Choice('redis.keys', ['literal', 'patterns'], edit, signal);
+    this.keysRow = el('div', { class: 'row' }, this.keysLabel, this.keys.element);
+    this.tagsRow = el('div', { class: 'row' }, this.tagsLabel, this.tags.element);
     this.mastersLabel = el('span', { 'aria-hidden': 'true' });
     this.masters = new NumberField('masters', edit, signal);
     this.pasted = el('b', { hidden: true });
@@ -165,8 +169,7 @@ export class RedisCard {
     this.atomic = new AtomicBox();
     this.element = el('div', { class: 'groupbar redis' },
       el('div', { class: 'row' }, this.mastersLabel, this.masters.stepper, this.pasted),
-      el('div', { class: 'row' }, this.tagsLabel, this.tags.element),
-      this.masters.issue.element);
+      this.keysRow, this.tagsRow, this.masters.issue.element);
     this.below = el('div', { class: 'cards redis' }, this.patternA.element, this.patternB.element,
       el('div', { class: 'under' }, this.more.element, this.layout.element, this.atomic.element, this.zoom.element));
   }
@@ -177,9 +180,12 @@ export class RedisCard {
    * @param {(field: string) => string} issue
    */
   update({ report, words, controls }, draft, issue) {
-    const { tags, masters } = report.settings;
-    this.patternA.update(report, words, draft, issue);
-    this.patternB.update(report, words, draft, issue);
+    const { tags, masters, literalKeys } = report.settings;
+    for (const part of [this.patternA.element, this.patternB.element, this.more.element, this.tagsRow]) part.hidden = literalKeys;
+    if (!literalKeys) for (const pattern of [this.patternA, this.patternB]) pattern.update(report, words, draft, issue);
+    this.keysRow.hidden = controls !== 'all';
+    setText(this.keysLabel, words.text('literal.mode'));
+    this.keys.update(literalKeys ? 'literal' : 'patterns', words.text('literal.modeLabel'), (id) => words.text(`literal.mode.${id}`));
     setText(this.tagsLabel, words.text('redis.tags'));
     this.tags.update(tags ? 'on' : 'off', words.text('redis.tagsLabel'), (id) => words.text(`redis.${id}`));
     setText(this.mastersLabel, words.text('redis.masters'));

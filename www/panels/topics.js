@@ -7,6 +7,7 @@ import { asToolbar, oneStop } from '../ui/one-stop.js';
 import { GroupBar } from './group-bar.js';
 import { KeyedBy } from './keyed-by.js';
 import { LoadBar } from './load.js';
+import { Overview } from './overview.js';
 import { RedisCard } from './redis-card.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
@@ -58,9 +59,10 @@ class TopicCard {
     this.nullShare = new SmallNumber(`${id}.null`, edit, signal);
     const more = el('button', { type: 'button', class: 'dots plain', 'aria-expanded': 'false' }, '⋯');
     this.more = more;
+    this.remove = el('button', { type: 'button', class: 'plain removetopic', 'data-act': `remove-${id}` }, '×');
     this.issues = [this.name, this.count, this.client, this.format, this.schema, this.pattern, this.shards, this.nullShare, this.keyed.column, this.keyed.salt].map(({ issue }) => issue.element);
     this.written = el('div', { class: 'written' },
-      el('p', { class: 'title' }, badge(id === 'a' ? 'A' : 'B'), this.name.input),
+      el('p', { class: 'title' }, badge(id === 'a' ? 'A' : 'B'), this.name.input, this.remove),
       el('p', { class: 'by' }, this.client.element, this.format.element, more));
     oneStop(this.written, signal);
     this.element = el('div', { class: `topic ${id}`, role: 'group' }, this.count.stepper, this.written);
@@ -96,6 +98,8 @@ class TopicCard {
     setAttribute(this.element, 'aria-label', topic);
     setAttribute(this.rest, 'aria-label', name);
     setText(this.restTitle, name);
+    for (const label of ['aria-label', 'title']) setAttribute(this.remove, label, words.text('topics.remove', { topic: name }));
+    this.remove.hidden = controls !== 'all' || report.settings.topics === 1;
     setAttribute(this.more, 'aria-label', words.text('topic.more.label', { topic: name }));
     this.name.update({ value: name, draft: draft(`${id}.name`), issue: issue(`${id}.name`), label: words.text('topic.name', { topic }) });
     this.count.update({
@@ -153,9 +157,10 @@ export class Cards {
    * @param {Choices} choices
    * @param {import('../ui/controls.js').Edit} edit
    * @param {(side: 'a' | 'b') => void} search opens the list of clients that can be searched
+   * @param {import('../element/topics.js').Topics} topics
    * @param {AbortSignal} signal
    */
-  constructor(choices, edit, search, signal) {
+  constructor(choices, edit, search, topics, signal) {
     this.#most = choices.maxPartitions;
     this.a = new TopicCard('a', choices, edit, search, signal);
     this.b = new TopicCard('b', choices, edit, search, signal);
@@ -165,7 +170,17 @@ export class Cards {
     this.joined = el('label', { class: 'join' }, this.joinLabel, this.join.element);
     this.rest = el('div', { class: 'rests', hidden: true }, this.a.rest, this.b.rest, this.joined);
     for (const { more } of [this.a, this.b]) more.addEventListener('click', () => this.#open(this.rest.hidden), { signal });
-    this.topics = el('div', { class: 'topics' }, this.a.element, this.b.element, ...this.a.issues, ...this.b.issues, this.rest);
+    this.addLabel = el('span');
+    const add = (this.add = el('button', { type: 'button', class: 'plain addtopic', 'data-act': 'add-topic' }, '+', this.addLabel));
+    add.addEventListener('click', () => topics.add(), { signal });
+    const remove = (/** @type {string} */ id) => {
+      // The pressed button may go away.
+      add.focus();
+      topics.remove(id);
+    };
+    for (const card of [this.a, this.b]) card.remove.addEventListener('click', () => remove(card.id), { signal });
+    this.overview = new Overview({ remove, select: (id, side) => topics.select(id, side) }, signal);
+    this.topics = el('div', { class: 'topics' }, this.a.element, add, this.b.element, ...this.a.issues, ...this.b.issues, this.rest);
 
     this.#make = {
       load: () => new LoadBar(edit, signal),
@@ -173,7 +188,7 @@ export class Cards {
       change: () => new ChangeBar(choices, edit, signal),
       redis: () => new RedisCard(choices, edit, signal),
     };
-    this.element = el('div', { class: 'settings' }, this.topics);
+    this.element = el('div', { class: 'settings' }, this.overview.element, this.topics);
     /** What stands below the charts. */
     this.below = el('div', {});
   }
@@ -193,6 +208,11 @@ export class Cards {
   update(now, shown, draft, issue) {
     const { report, words } = now;
     this.topics.hidden = shown === 'redis';
+    this.overview.update(now, shown !== 'redis');
+    for (const part of [this.b.element, this.b.rest, this.joined]) part.hidden = report.settings.topics === 1;
+    this.add.hidden = now.controls !== 'all';
+    setText(this.addLabel, words.text('topics.add'));
+    for (const label of ['aria-label', 'title']) setAttribute(this.add, label, words.text('topics.add'));
     if (this.#make[shown] && !this.#own[shown]) {
       const card = this.#own[shown] = this.#make[shown]();
       this.element.append(card.element);

@@ -12,19 +12,6 @@ const DRAWN = ['random', 'sticky', 'round-robin'];
 /** A key as it is shown: isolated from the direction of the text around it. @param {string} key */
 export const keyNode = (key) => el('bdi', { class: key === '' ? 'key empty' : 'key', title: key.length > 9 ? key : null }, key === '' ? '""' : key);
 
-/** So many signs at the end of a key stay where there is no room: keys often differ there only. */
-const END = 4;
-
-/** A key that is cut in its middle where there is too little room. @param {string} key */
-export function cutKey(key) {
-  const signs = [...key];
-  const node = keyNode(key);
-  if (signs.length <= END + 2) return node;
-  node.classList.add('cut');
-  node.replaceChildren(el('span', {}, signs.slice(0, -END).join('')), signs.slice(-END).join(''));
-  return node;
-}
-
 /** A Redis key with its hashed part marked. @param {{before: string, hashed: string, after: string, blamed?: boolean}} key */
 export const redisKey = ({ before, hashed, after, blamed = false }) =>
   el('bdi', { class: 'key', 'data-blamed': blamed }, before, el('span', { class: 'hashed' }, hashed), after);
