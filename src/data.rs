@@ -1,8 +1,9 @@
-//! Files of keys: text of any usual form in, distinct rows of the chosen columns with their weights out.
+//! Reads keys from files and tool output into distinct rows with weights.
 //!
-//! First [`look`] at the beginning of a file: it says what the file is and which columns it offers. Then a [`Gatherer`] reads the
-//! whole of it, in pieces cut anywhere, for the columns that were chosen. Nothing is lost in silence: what cannot be read is counted
-//! under a [`Code`] with its first line numbers, and the rest is used.
+//! [`sniff()`] (or [`look`], without options) finds the format and the column roles from the start of the input. A [`Gatherer`]
+//! then reads all of it, in chunks cut anywhere. Rejected rows are counted under a [`Code`], and [`warnings()`] lists what is ambiguous.
+//!
+//! Each module imports only those before it: `model`, `text`, `table`, `format`, `sniff`, `aggregate`.
 //!
 //! ```
 //! use copartition::data::{Gatherer, look};
@@ -23,38 +24,42 @@
 //! assert_eq!((table.notes[0].code.id(), &table.notes[0].lines[..]), ("too-few-fields", &[5][..]));
 //! ```
 
-mod cells;
-mod decode;
-mod delimited;
-mod form;
-mod gather;
-mod grid;
-mod hash;
-mod json;
-mod lines;
-mod look;
-mod named;
-mod names;
-mod note;
-mod number;
-mod reader;
+mod aggregate;
+mod format;
+mod model;
 mod reading;
-mod sight;
-mod split;
+mod serialize;
+mod sniff;
 mod table;
-mod talk;
-mod tell;
-mod tool;
-mod values;
+mod text;
 #[cfg(all(feature = "reader", target_arch = "wasm32"))]
 pub mod wasm;
 
-pub use decode::Encoding;
-pub use form::{Form, Separator};
-pub use gather::{Choice, Gatherer, read};
-pub use look::{Column, HEAD, Shape, look, look_as};
-pub use note::{Code, Note};
-pub use reader::{ROW_LIMIT, SPAN_LIMIT};
-pub use reading::{Doubt, ReadColumn, Reading};
-pub use sight::Sight;
+pub use aggregate::{Gatherer, warnings};
+pub use model::{
+    Choice, Code, Column, Doubt, Encoding, Form, HEAD, Note, Options, ROW_LIMIT, SNIFF_LIMIT, SPAN_LIMIT, Separator,
+    Setting, Shape, Sight, UnknownColumn, Warning, WarningKind,
+};
+pub use reading::{ReadColumn, Reading};
+pub use sniff::{look, look_as, sniff};
 pub use table::{TABLE_LIMIT, Table};
+
+/// Reads a whole text by what is most likely meant, and says what was read.
+///
+/// ```
+/// use copartition::data::read;
+///
+/// let (table, reading) = read(b"    954 order-1\n     31 order-2\n");
+/// let rows: Vec<_> = table.iter().map(|(cells, weight)| (cells[0], weight.to_string())).collect();
+/// assert_eq!(rows, [(Some(&b"order-1"[..]), "954".into()), (Some(&b"order-2"[..]), "31".into())]);
+/// assert_eq!(reading.form, "uniq");
+/// ```
+pub fn read(text: &[u8]) -> (Table, Reading) {
+    let shape = look(text);
+    let choice = shape.proposal();
+    let mut gatherer = Gatherer::new(&shape, &choice);
+    gatherer.feed(text);
+    let table = gatherer.finish();
+    let reading = Reading::of(&shape, &choice, &table);
+    (table, reading)
+}

@@ -385,7 +385,7 @@ fn files_without_rows_say_so() {
     check(b"\xff\xfe", Form::Empty, &[], &["file-empty@[1]"]);
     check(b"PK\x03\x04\0\0rows\n", Form::Binary, &[], &["file-compressed@[1]"]);
     check(b"\0\x01rows\n", Form::Binary, &[], &["file-binary@[1]"]);
-    check(b"key,count\n", COMMA, &["key=1"], &[]);
+    check(b"key,count\n", COMMA, &[], &[]);
 }
 
 #[test]
@@ -589,6 +589,10 @@ fn file() -> impl Strategy<Value = Vec<u8>> {
         "{\"a\":[{\"k\":1}",
         "{\"a\":1,\"b\":2",
         "Partition:2",
+        "-1\t",
+        "1\ta\t0\t7\t1772547185250\n",
+        "ConsumerRecord(topic = t, key = a, value = ",
+        "{\"records\":{\"t-0\":[{\"partition\":0,\"offset\":1}",
         ":",
         "'",
     ]);

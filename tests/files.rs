@@ -69,7 +69,7 @@ fn each_file_gives_its_keys() {
         ("account-region.ndjson", "json: account_id", &["100234=1", "100877=1"]),
         ("country-code.csv", "comma: customer", &["c-1=1", "c-2=1"]),
         ("customer-id-region-count.txt", "mysql: customer_id / COUNT(*)", &["1001=1204", "1002=377"]),
-        ("redpanda-console.json", "json-array: key.payload", &["order-1=1", "order-2=1"]),
+        ("redpanda-console.json", "redpanda-console: key.payload", &["order-1=1", "order-2=1"]),
         ("flink-tableau.txt", "flink: region / cnt, 1 passed", &["jakarta=1204", "medan=377"]),
         ("message-key.ndjson", "json: message_key", &["c-17=1", "c-18=1"]),
         ("console-consumer-partition.txt", "console-consumer: ", &["order-1=2", "order-2=1"]),
@@ -253,7 +253,7 @@ fn numbers_beside_keys_count_only_where_something_says_so() {
 fn the_key_is_the_column_that_tells_things_apart() {
     check(&[
         ("kcat -J", b"{\"topic\":\"t\",\"partition\":3,\"offset\":9,\"tstype\":\"create\",\"ts\":1760000000000,\"broker\":1,\"key\":\"c-7\",\"payload\":\"{}\"}\n{\"topic\":\"t\",\"partition\":0,\"offset\":4,\"tstype\":\"create\",\"ts\":1760000000009,\"broker\":2,\"key\":null,\"payload\":\"{}\"}\n", "kcat: key", &["c-7=1", "∅=1"]),
-        ("rpk topic consume", b"{\n  \"topic\": \"t\",\n  \"key\": \"c-7\",\n  \"value\": \"x\",\n  \"timestamp\": 1760000000000,\n  \"partition\": 2,\n  \"offset\": 0\n}\n{\n  \"topic\": \"t\",\n  \"key\": \"c-9\",\n  \"value\": \"y\",\n  \"timestamp\": 1760000000001,\n  \"partition\": 0,\n  \"offset\": 1\n}\n", "json-array: key", &["c-7=1", "c-9=1"]),
+        ("rpk topic consume", b"{\n  \"topic\": \"t\",\n  \"key\": \"c-7\",\n  \"value\": \"x\",\n  \"timestamp\": 1760000000000,\n  \"partition\": 2,\n  \"offset\": 0\n}\n{\n  \"topic\": \"t\",\n  \"key\": \"c-9\",\n  \"value\": \"y\",\n  \"timestamp\": 1760000000001,\n  \"partition\": 0,\n  \"offset\": 1\n}\n", "rpk: key", &["c-7=1", "c-9=1"]),
         ("a constant in front", b"tenant,user_id,region\nt1,u-7,west\nt1,u-9,east\n", "comma: user_id", &["u-7=1", "u-9=1"]),
         ("an index without a name", b",venue\n0,IDX\n1,OTC\n2,IDX\n", "comma: venue", &["IDX=2", "OTC=1"]),
         ("names of columns alone", b"pelanggan;kota\nani;bogor\nbudi;depok\n", "semicolon: pelanggan", &["ani=1", "budi=1"]),
@@ -408,18 +408,18 @@ fn one_line_says_what_was_read() {
     for (text, english, indonesian) in [
         (
             &b" region | count \n--------+-------\n bogor  |    12\n depok  |     3\n(2 rows)\n"[..],
-            "psql table: key region, weight count, 2 rows, 1 line passed over",
+            "psql table: key region, weight count, 2 rows, 1 line skipped",
             "tabel psql: key region, bobot count, 2 baris data, 1 baris dilewati",
         ),
         (
             b"Partition:2\tc-7\tx\nPartition:0\tc-9\ty\nProcessed a total of 2 messages\n",
-            "console consumer: key column 2, each row counts once, partition Partition, 2 rows, 1 line passed over",
+            "console consumer: key column 2, each row counts once, partition Partition, 2 rows, 1 line skipped",
             "console consumer: key kolom 2, tiap baris dihitung satu, partition Partition, 2 baris data, 1 baris dilewati",
         ),
         (b"c-7\n", "lines: 1 row", "baris teks: 1 baris data"),
         (
             b"+---+-----+\n|key|count|\n+---+-----+\n|a..|    1|\n|a...|   2|\n+---+-----+\n",
-            "Spark table: key key, weight count, 2 rows, 1 key was cut when it was printed, so its partition is wrong",
+            "Spark table: key key, weight count, 2 rows, 1 key was truncated by the tool, so its partition is wrong",
             "tabel Spark: key key, bobot count, 2 baris data, 1 key terpotong saat dicetak, jadi partition-nya salah",
         ),
     ] {

@@ -5,7 +5,10 @@ use alloc::{borrow::Cow, string::String, vec::Vec};
 use hifijson::{SliceLexer, token::Lex as _, value};
 use serde::Serialize;
 
-use super::{Choice, Code, Shape, Table};
+use super::{
+    model::{Choice, Code, Doubt, Shape},
+    table::Table,
+};
 
 /// A column that was used.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -14,17 +17,6 @@ pub struct ReadColumn {
     pub place: u32,
     /// Its name; empty where the file has none.
     pub name: String,
-}
-
-/// Numbers that may be counts, or as well the partitions of the keys beside them: nothing in the file says which.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Doubt {
-    /// The place of their column, from 0.
-    pub column: u32,
-    /// A key, to ask with.
-    pub key: String,
-    /// The number beside it.
-    pub number: String,
 }
 
 /// What was read of a file or a pasted text.

@@ -2,15 +2,14 @@
 
 use alloc::{string::String, vec::Vec};
 
+mod hash;
 mod keys;
 mod late;
 mod places;
 
-use super::{
-    Code, Note,
-    hash::{Hasher, same},
-};
-use crate::scenario::Weight;
+use super::model::{Code, Note};
+use crate::{hash::hex_digit, scenario::Weight};
+use hash::{Hasher, same};
 use late::Late;
 use places::Places;
 
@@ -38,6 +37,11 @@ pub struct Table {
     pub notes: Vec<Note>,
     /// How many lines were passed over: what a tool says around its data.
     pub passed: u32,
+    /// The first line numbers of those.
+    pub(super) passed_lines: Vec<u32>,
+    /// The number of empty lines skipped.
+    pub(super) empty_lines: u32,
+    is_hex: bool,
     /// The cells end to end, and where each of them ends: a million small vectors would take as long as the reading.
     bytes: Vec<u8>,
     ends: Vec<u32>,
@@ -216,6 +220,34 @@ impl Table {
         self.weights.pop();
         self.total = sum;
         (self.rows_read, self.passed) = (self.rows_read.saturating_sub(1), self.passed.saturating_add(1));
+    }
+
+    /// Whether the keys are hex digits, to be hashed with [`Format::Hex`](crate::key::Format::Hex). That is so when a binary key
+    /// has bytes that the text format would replace.
+    pub const fn is_hex(&self) -> bool {
+        self.is_hex
+    }
+
+    /// The same table with one column in hex.
+    pub(super) fn into_hex(mut self, column: usize) -> Self {
+        let (mut bytes, mut ends) = (Vec::new(), Vec::new());
+        for (at, end) in self.ends.iter().enumerate() {
+            let cell = self.cell(at).unwrap_or_default();
+            if at % self.names.len() == column {
+                bytes.extend(cell.iter().flat_map(|byte| [hex_digit(byte >> 4), hex_digit(byte & 15)]));
+            } else {
+                bytes.extend_from_slice(cell);
+            }
+            ends.push(bytes.len() as u32 | end & NULL);
+        }
+        (self.bytes, self.ends, self.is_hex) = (bytes, ends, true);
+        self
+    }
+
+    /// The first value of a column that passes a test. Every such value contains `byte`, so most tables need one quick scan.
+    pub(super) fn find_value(&self, column: usize, byte: u8, test: fn(&[u8]) -> bool) -> Option<&[u8]> {
+        memchr::memchr(byte, &self.bytes)?;
+        (0..self.len()).filter_map(|row| self.cell(row * self.names.len() + column)).find(|cell| test(cell))
     }
 
     fn cell(&self, cell: usize) -> Option<&[u8]> {

@@ -9,7 +9,9 @@ use core::panic::PanicInfo;
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 
-use super::{Choice, Form, Gatherer, HEAD, ReadColumn, Reading, Shape, Sight, Table, look_as};
+use super::{
+    Choice, Form, Gatherer, Options, ReadColumn, Reading, SNIFF_LIMIT, Shape, Sight, Table, look_as, serialize, sniff,
+};
 use crate::scenario::table::name_columns;
 
 /// Smaller than the standard one by kilobytes, and quick for many small pieces. Where both are one module, that has its own.
@@ -26,7 +28,7 @@ fn panic(_: &PanicInfo) -> ! {
 /// How many bytes at the beginning of a file are to be looked at.
 #[wasm_bindgen(js_name = headLength)]
 pub fn head_length() -> usize {
-    HEAD
+    SNIFF_LIMIT
 }
 
 /// A file: what it is, and then the whole of it.
@@ -47,8 +49,26 @@ impl Reader {
     /// Looks at the beginning of a file; a form that is not known and a header that is not given are found out.
     #[wasm_bindgen(constructor)]
     pub fn new(head: &[u8], form: &str, header: Option<bool>) -> Self {
+        Self::of(look_as(head, Form::from_id(form), header))
+    }
+
+    /// The same with any [`Options`], as `name=value` pairs separated by NUL; nothing if one names an unknown column.
+    pub fn sniff(head: &[u8], settings: &str) -> Option<Self> {
+        let mut options = Options::default();
+        for (name, value) in settings.split('\0').filter_map(|setting| setting.split_once('=')) {
+            options.set(name, value);
+        }
+        sniff(head, &options).ok().map(Self::of)
+    }
+
+    /// The warnings, first rows and banner lines as JSON, once the input is read.
+    pub fn review(&self) -> String {
+        serialize::review(&self.shape, &self.table)
+    }
+
+    fn of(shape: Shape) -> Self {
         Self {
-            shape: look_as(head, Form::from_id(form), header),
+            shape,
             gatherer: None,
             columns: Vec::new(),
             weight: None,

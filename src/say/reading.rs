@@ -5,10 +5,10 @@
 //!
 //! let (_, reading) = read(b" region  | count \n---------+-------\n jakarta |  1204\n medan   |   377\n(2 rows)\n");
 //! let said = SaidReading::of(&reading, &Words::of(Lang::En));
-//! assert_eq!(said.line.plain(), "psql table: key region, weight count, 2 rows, 1 line passed over");
+//! assert_eq!(said.line.plain(), "psql table: key region, weight count, 2 rows, 1 line skipped");
 //! ```
 
-use alloc::{format, string::String};
+use alloc::{format, string::String, vec::Vec};
 
 use serde::Serialize;
 
@@ -18,7 +18,7 @@ use super::{
     words::{Value, Words},
 };
 use crate::{
-    data::{ReadColumn, Reading},
+    data::{ReadColumn, Reading, Setting, Warning},
     scenario::counted::is_counted,
 };
 
@@ -95,4 +95,31 @@ fn question(reading: &Reading, words: &Words) -> Option<SaidGroup> {
         language: String::new(),
         options: [answer("count"), answer("partition")].into(),
     })
+}
+
+/// A warning for the terminal, ending with the flags that decide. It contains user text, unescaped.
+pub fn warning_line(warning: &Warning, words: &Words) -> String {
+    let id = format!("warning.{}", warning.kind.id());
+    let other = warning.alternative.first().map_or("", |(_, value)| value);
+    let values = [("subject", warning.subject.as_str()), ("other", other), ("n", &words.count(warning.count))];
+    let mut parts = Vec::from([words.with(&id, &values, warning.count)]);
+    if !warning.alternative.is_empty() {
+        let flags: Vec<String> = warning.alternative.iter().map(flag).collect();
+        parts.push(format!("{}: {}.", words.with(&format!("{id}.action"), &values, 1), flags.join(" ")));
+    }
+    parts.extend(warning.confirm.iter().map(|setting| format!("{}: {}.", words.text("warning.keep"), flag(setting))));
+    parts.join(" ")
+}
+
+/// A setting as a flag of the CLI, quoted for a shell.
+fn flag((name, value): &Setting) -> String {
+    let name = if *name == "partition" { "partition-column" } else { name };
+    match (name, value.as_str()) {
+        ("header" | "base64", "true") => format!("--{name}"),
+        ("header" | "base64", _) => format!("--no-{name}"),
+        _ if value.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte)) => {
+            format!("--{name} {value}")
+        }
+        _ => format!("--{name} '{}'", value.replace('\'', "'\\''")),
+    }
 }

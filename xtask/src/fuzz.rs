@@ -8,10 +8,11 @@ use crate::Result;
 use crate::project::{self, cargo, command, root, wipe};
 
 /// Each with the files that it starts from; of a list each line is one.
-const PARSERS: [(&str, &str); 6] = [
+const PARSERS: [(&str, &str); 7] = [
     ("links", "tests/links/released.txt"),
     ("rows", "tests/data/files"),
     ("files", "tests/data/files"),
+    ("records", "tests/data/cases"),
     ("commands", "tests/data/files"),
     ("layouts", "tests/redis"),
     ("tables", "tests/redis"),

@@ -5,8 +5,8 @@
 
 use core::hint::black_box;
 
-use super::{NULL, TABLE_LIMIT, Table};
-use crate::{data::hash::same, scenario::Weight};
+use super::{NULL, TABLE_LIMIT, Table, hash::same};
+use crate::scenario::Weight;
 
 impl Table {
     /// So many rows are looked up together.

@@ -6,7 +6,7 @@
 use std::{env, sync::LazyLock};
 
 use copartition::{
-    data::{Gatherer, HEAD, look},
+    data::{Form, Gatherer, Options, sniff, warnings},
     redis::{client::ALL, command, pasted, topology, typed},
     scenario::{link, rows},
 };
@@ -16,10 +16,11 @@ static CHECK: LazyLock<fn(&[u8])> = LazyLock::new(|| match env::var("PARSER").as
     Ok("links") => links,
     Ok("rows") => typed_rows,
     Ok("files") => files,
+    Ok("records") => records,
     Ok("commands") => commands,
     Ok("layouts") => layouts,
     Ok("tables") => tables,
-    other => panic!("PARSER is {other:?}, not one of links, rows, files, commands, layouts, tables"),
+    other => panic!("PARSER is {other:?}, not one of links, rows, files, records, commands, layouts, tables"),
 });
 
 fuzz_target!(|bytes: &[u8]| CHECK(bytes));
@@ -48,14 +49,29 @@ fn tables(bytes: &[u8]) {
     typed_rows(&[b"CPT1", bytes].concat());
 }
 
-/// Cut anywhere, a file gives the same.
 fn files(bytes: &[u8]) {
-    let (cut, bytes) = bytes.split_first().map_or((1, bytes), |(cut, rest)| (usize::from(*cut) + 1, rest));
-    let shape = look(&bytes[..bytes.len().min(HEAD)]);
+    chunked(bytes, &Options::default());
+}
+
+/// Tool output, as detected and in a format that the last byte selects.
+fn records(bytes: &[u8]) {
+    files(bytes);
+    let selector = usize::from(bytes.last().copied().unwrap_or(0));
+    let mut options = Options::default();
+    options.form = Some(Form::ALL[selector % Form::ALL.len()].0);
+    options.base64 = Some(selector > 127);
+    chunked(bytes, &options);
+}
+
+/// The result does not depend on where the input is cut.
+fn chunked(bytes: &[u8], options: &Options) {
+    let cut = bytes.len() % 61 + 1;
+    let shape = sniff(bytes, options).unwrap();
     let [whole, parts] = [usize::MAX, cut].map(|size| {
-        let mut gatherer = Gatherer::new(&shape, &shape.proposal());
+        let mut gatherer = Gatherer::seeing(&shape, &shape.proposal(), shape.sight().as_ref());
         bytes.chunks(size).for_each(|chunk| gatherer.feed(chunk));
-        gatherer.finish().to_bytes()
+        let (table, seen) = gatherer.finish_seeing();
+        (table.to_bytes(), seen.map(|seen| seen.to_bytes()), warnings(&shape, &table))
     });
     assert!(whole == parts, "cut into {cut}");
 }

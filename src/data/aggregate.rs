@@ -1,0 +1,373 @@
+//! Aggregates the whole input into distinct keys, their weights and their observed partitions.
+
+mod key;
+mod observed;
+mod warnings;
+
+use alloc::{string::String, vec::Vec};
+
+use super::{
+    format::reader::{Reader, Sink},
+    model::{Choice, Code, Dialect, Form, Note, SPAN_LIMIT, Shape, Sight, Style, diagnostic},
+    table::{NULL, Table},
+    text::{
+        banner::is_banner_without_blanks,
+        cells::{Cell, Cells},
+        decode::Decoder,
+        is_null, number, unlabelled,
+    },
+};
+use crate::{key::has_lone_surrogate, scan::Found, scenario::Weight};
+use key::KeyDecoder;
+use observed::Sighted;
+pub use warnings::warnings;
+
+/// Reads a file in chunks, cut anywhere, and adds up the weights of each combination of values.
+///
+/// ```
+/// use copartition::data::{Choice, Gatherer, look};
+///
+/// let file = b"{\"region\":\"medan\",\"customer\":7}\n{\"customer\":7}\n{\"customer\":7}\n";
+/// let mut gatherer = Gatherer::new(&look(file), &Choice { columns: vec![1, 0], weight: None });
+/// gatherer.feed(file);
+/// let table = gatherer.finish();
+/// assert_eq!(table.names, ["customer", "region"]);
+/// let rows: Vec<_> = table.iter().map(|(cells, weight)| (cells, weight.thousandths())).collect();
+/// assert_eq!(rows[0], (vec![Some(&b"7"[..]), Some(b"medan")], 1_000));
+/// assert_eq!(rows[1], (vec![Some(&b"7"[..]), None], 2_000));
+/// ```
+pub struct Gatherer {
+    decoder: Decoder,
+    reader: Reader,
+    picker: Picker,
+    /// How many bytes the file has, where that is known, and how many were read.
+    size: Option<usize>,
+    fed: usize,
+}
+
+impl Gatherer {
+    /// Begins a file of this shape. A column that the shape does not have is missing from every row.
+    pub fn new(shape: &Shape, choice: &Choice) -> Self {
+        Self::seeing(shape, choice, None)
+    }
+
+    /// The same, and gathers where the records stand, see [`Gatherer::finish_seeing`].
+    ///
+    /// ```
+    /// use copartition::{data::{Gatherer, look}, scenario::{Seen, Table}};
+    ///
+    /// let file = b"{\"partition\":3,\"ts\":1760000000000,\"key\":\"c-7\"}\n{\"partition\":0,\"ts\":1760000000001,\"key\":\"c-9\"}\n";
+    /// let shape = look(file);
+    /// let mut gatherer = Gatherer::seeing(&shape, &shape.proposal(), shape.sight().as_ref());
+    /// gatherer.feed(file);
+    /// let (table, seen) = gatherer.finish_seeing();
+    /// assert_eq!(table.len(), 2);
+    /// let seen = seen.and_then(|seen| Table::from_bytes(&seen.to_bytes())).ok_or("partitions")?;
+    /// let seen = Seen::new(seen, "a.seen", &mut Vec::new());
+    /// assert_eq!(seen.at(0).map(|one| (one.partition, one.times)), Some((3, Some([1_760_000_000_000; 2]))));
+    /// # Ok::<(), &str>(())
+    /// ```
+    pub fn seeing(shape: &Shape, choice: &Choice, sight: Option<&Sight>) -> Self {
+        let chosen = choice.columns.get(..Choice::COLUMNS).unwrap_or(&choice.columns);
+        let name = |&column: &u32| {
+            let column = shape.columns.get(column as usize);
+            column.map(|column| column.name.clone()).unwrap_or_default()
+        };
+        // Of an object only the chosen fields are taken, so their places are among those.
+        let mut names: Vec<String> = Vec::new();
+        let mut place = |column: &u32| {
+            if !shape.form.has_objects() {
+                return *column as usize;
+            }
+            let name = name(column);
+            names.iter().position(|known| *known == name).unwrap_or_else(|| {
+                names.push(name);
+                names.len() - 1
+            })
+        };
+        let column = |place: &u32| shape.columns.get(*place as usize);
+        let label = |place: &u32| column(place).map(|column| column.label.clone()).unwrap_or_default();
+        let key = shape.choice.columns.first();
+        let is_binary =
+            shape.coding.base64 || shape.form == Form::KcatLength || shape.tool == "kcat" && shape.form.is_json();
+        let mut picker = Picker {
+            key_decoder: key.filter(|_| shape.coding.base64 || shape.coding.null_flag.is_some()).map(|key| {
+                KeyDecoder::new(place(key), shape.coding.base64, shape.coding.null_flag.as_ref().map(&mut place))
+            }),
+            binary_key: chosen.iter().position(|column| is_binary && Some(column) == key),
+            missing: (!shape.coding.optional).then_some(Code::FieldMissing),
+            labels: chosen.iter().map(label).collect(),
+            style: choice.weight.as_ref().and_then(column).map(|column| column.style).unwrap_or_default(),
+            has_nulls: shape.has_nulls,
+            columns: chosen.iter().map(&mut place).collect(),
+            weight: choice.weight.as_ref().map(&mut place),
+            sighted: sight.map(|sight| {
+                Sighted::new(sight.columns().map(|column| column.map(|column| (place(&column), label(&column)))))
+            }),
+            changes: shape.columns.iter().position(|column| column.name == "op").filter(|_| shape.tool == "flink"),
+            form: shape.form,
+            other_bytes: if shape.encoding.is_utf16() { Code::LoneSurrogate } else { Code::NotUtf8 },
+            table: Table::new(chosen.iter().map(name).collect()),
+            bytes: Vec::new(),
+            ends: Vec::new(),
+        };
+        (1..=shape.titles).for_each(|line| picker.pass(line));
+        match shape.form {
+            Form::Empty => diagnostic::add(&mut picker.table.notes, Code::Empty, 1),
+            Form::Binary => {
+                let code = match shape.tool {
+                    "workbook" => Code::Workbook,
+                    "compressed" => Code::Compressed,
+                    "columnar" => Code::Columnar,
+                    _ => Code::Binary,
+                };
+                diagnostic::add(&mut picker.table.notes, code, 1);
+            }
+            _ => {}
+        }
+        let reader = Reader::new(
+            Dialect { form: shape.form, ..shape.dialect.clone() },
+            shape.columns.len(),
+            shape.header,
+            names,
+        );
+        Self { decoder: Decoder::new(shape.encoding), reader, picker, size: None, fed: 0 }
+    }
+
+    /// The same with a seed of the caller's own for telling rows apart: then nobody can make a file whose keys collide and
+    /// take for ever. The result is the same with any seed. It counts before the first row.
+    #[must_use]
+    pub fn with_seed(mut self, seed: u64) -> Self {
+        self.picker.table.seed(seed);
+        self
+    }
+
+    /// For a file of so many bytes, or of 0 where nobody knows: more than some hundred thousand different rows are told apart only at the
+    /// end, which takes a third of the time. Until then [`Gatherer::so_far`] may have rows more than once. It counts before the first row.
+    ///
+    /// ```
+    /// use copartition::data::{Gatherer, look};
+    ///
+    /// let file = b"BBCA\nBBRI\nBBCA\n";
+    /// let shape = look(file);
+    /// let mut gatherer = Gatherer::new(&shape, &shape.proposal()).for_size(file.len());
+    /// gatherer.feed(file);
+    /// assert_eq!(gatherer.finish().len(), 2);
+    /// ```
+    #[must_use]
+    pub fn for_size(mut self, bytes: usize) -> Self {
+        self.size = Some(bytes);
+        self.picker.table.allow_late();
+        self
+    }
+
+    /// Reads on.
+    pub fn feed(&mut self, chunk: &[u8]) {
+        self.reader.feed(&self.decoder.feed(chunk), &mut self.picker);
+        if let Some(size) = self.size {
+            self.fed = self.fed.saturating_add(chunk.len());
+            self.picker.table.make_room(self.fed, size);
+        }
+    }
+
+    /// The table so far, for showing how far it is; rows that are not complete are not in it.
+    pub const fn so_far(&self) -> &Table {
+        &self.picker.table
+    }
+
+    /// Reads what is left, and gives the table.
+    pub fn finish(self) -> Table {
+        self.finish_seeing().0
+    }
+
+    /// The same, and where the records stand: a table in the form that [`Seen`](crate::scenario::Seen) takes; `None` where no record says it.
+    pub fn finish_seeing(mut self) -> (Table, Option<Table>) {
+        let (rest, cut) = self.decoder.finish();
+        self.reader.feed(&rest, &mut self.picker);
+        let line = self.reader.line();
+        self.reader.finish(&mut self.picker);
+        if cut && !matches!(self.picker.form, Form::Empty | Form::Binary) {
+            diagnostic::add(&mut self.picker.table.notes, Code::CutCharacter, line);
+        }
+        self.picker.table.tell_apart();
+        if self.picker.weight.is_some() && self.picker.has_nulls {
+            self.picker.table.drop_total();
+        }
+        let (mut table, seen) = (self.picker.table, self.picker.sighted.and_then(Sighted::finish));
+        table.empty_lines = self.reader.empty_lines();
+        match self.picker.binary_key.filter(|key| table.find_value(*key, 0xed, has_lone_surrogate).is_some()) {
+            Some(key) => (table.into_hex(key), seen.map(|seen| seen.into_hex(0))),
+            None => (table, seen),
+        }
+    }
+}
+
+/// Takes the chosen cells and the weight out of each row.
+struct Picker {
+    key_decoder: Option<KeyDecoder>,
+    /// The key among the chosen columns, if the format can carry any byte in it.
+    binary_key: Option<usize>,
+    /// The diagnostic for a missing field.
+    missing: Option<Code>,
+    columns: Vec<usize>,
+    weight: Option<usize>,
+    /// What stands in front of the values of each column.
+    labels: Vec<String>,
+    style: Style,
+    has_nulls: bool,
+    form: Form,
+    /// What bytes that are not UTF-8 are.
+    other_bytes: Code,
+    table: Table,
+    sighted: Option<Sighted>,
+    /// The column in which Flink says whether a row is new or takes back what it said before.
+    changes: Option<usize>,
+    /// The chosen cells of a row end to end, and where each of them ends.
+    bytes: Vec<u8>,
+    ends: Vec<u32>,
+}
+
+impl Picker {
+    /// Adds a row to the table; what is to be said about it, or why it is left out.
+    fn add(&mut self, cells: &Cells) -> Result<[Option<Code>; 5], Code> {
+        let (weight, weight_note) = match self.weight.map(|place| cells.get(place)) {
+            None => (Weight::ONE, None),
+            Some(Cell::Text(text)) if !text.trim_ascii().is_empty() => number::read(text, self.style)?,
+            Some(_) => return Err(Code::WeightMissing),
+        };
+        let (mut missing, mut null_text, mut other_bytes, mut cut) = (None, None, None, None);
+        self.bytes.clear();
+        self.ends.clear();
+        for (&place, label) in self.columns.iter().zip(&self.labels) {
+            let mut null = NULL;
+            match cells.get(place) {
+                Cell::Text(text)
+                    if self.has_nulls
+                        && is_null(text, self.form)
+                        && (self.form == Form::Grid || !cells.is_quoted(place)) =>
+                {
+                    null_text = Some(Code::NullText);
+                }
+                Cell::Text(text) => {
+                    if !self.form.has_escapes() && self.binary_key.is_none() && text.contains(&0) {
+                        return Err(Code::NulByte);
+                    }
+                    let text = unlabelled(text, label);
+                    if self.binary_key.is_none() && core::str::from_utf8(text).is_err() {
+                        other_bytes = Some(self.other_bytes);
+                    }
+                    if self.form.is_printed() && is_cut(text) {
+                        cut = Some(Code::KeyCut);
+                    }
+                    self.bytes.extend_from_slice(text);
+                    null = 0;
+                }
+                Cell::Null if self.form == Form::Grid => missing = Some(Code::EmptyText),
+                Cell::Null => {}
+                Cell::Missing => missing = self.missing,
+            }
+            self.ends.push(self.bytes.len() as u32 | null);
+        }
+        if self.changes.is_some_and(|place| matches!(cells.get(place), Cell::Text(b"-U" | b"-D"))) {
+            self.table.take_back(&self.bytes, &self.ends, weight);
+        } else {
+            self.table.add(&self.bytes, &self.ends, weight)?;
+        }
+        if let Some(sighted) = &mut self.sighted {
+            let (has_nulls, form) = (self.has_nulls, self.form);
+            let is_null = |text: &[u8], place| {
+                has_nulls && is_null(text, form) && (form == Form::Grid || !cells.is_quoted(place))
+            };
+            sighted.add(cells, weight, &is_null);
+        }
+        Ok([weight_note, missing, null_text, other_bytes, cut])
+    }
+}
+
+/// Whether a line of letters, digits and marks of ASCII can be nothing but a key: no word for nothing, and nothing that a tool says.
+#[inline]
+fn is_plain(line: &[u8]) -> bool {
+    (1..SPAN_LIMIT).contains(&line.len())
+        && (line.len() > 4 || !is_null(line, Form::Lines))
+        && !is_banner_without_blanks(line)
+}
+
+/// Whether a program has cut this text to fit its column.
+fn is_cut(text: &[u8]) -> bool {
+    ["...", "…", "⋯"].iter().any(|dots| text.len() > dots.len() && text.ends_with(dots.as_bytes()))
+}
+
+impl Sink for Picker {
+    fn row(&mut self, line: u32, cells: &Cells) {
+        let added = if let Some(mut decoder) = self.key_decoder.take() {
+            let added = decoder.decode(cells).and_then(|cells| self.add(cells));
+            self.key_decoder = Some(decoder);
+            added
+        } else {
+            self.add(cells)
+        };
+        match added {
+            Err(code) => self.note(line, code),
+            Ok(codes) => {
+                self.table.rows_read = self.table.rows_read.saturating_add(1);
+                for code in codes.into_iter().flatten() {
+                    self.note(line, code);
+                }
+            }
+        }
+    }
+
+    fn lines(&mut self, text: &[u8]) -> (usize, u32) {
+        if self.columns != [0]
+            || self.weight.is_some()
+            || self.sighted.is_some()
+            || self.key_decoder.is_some()
+            || !self.labels.iter().all(String::is_empty)
+        {
+            return (0, 0);
+        }
+        let (mut taken, mut count) = (0, 0_u32);
+        // All but the letters, digits and marks of ASCII: in a plain line the first of these is its end.
+        let mut others = Found::<0x7f, b' '>::new(text);
+        let (mut keys, mut places) = ([&text[..0]; Table::TOGETHER], [0; Table::TOGETHER]);
+        loop {
+            let (mut begin, mut found) = (taken, 0);
+            for (key, place) in keys.iter_mut().zip(&mut places) {
+                let Some(end) = others.next() else { break };
+                let line = &text[begin..end];
+                begin = match text[end..] {
+                    [b'\n', ..] => end + 1,
+                    [b'\r', b'\n', ..] => others.next().map_or(0, |end| end + 1),
+                    _ => break,
+                };
+                // What could be anything but a key is looked at closely.
+                if !is_plain(line) {
+                    break;
+                }
+                (*key, *place, found) = (line, begin, found + 1);
+            }
+            let added = self.table.add_keys(keys.get(..found).unwrap_or_default());
+            taken = added.checked_sub(1).and_then(|last| places.get(last)).copied().unwrap_or(taken);
+            count = count.saturating_add(added as u32);
+            if added < Table::TOGETHER {
+                break;
+            }
+        }
+        self.table.rows_read = self.table.rows_read.saturating_add(count);
+        (taken, count)
+    }
+
+    fn pass(&mut self, line: u32) {
+        if self.table.passed_lines.len() < Note::LINES {
+            self.table.passed_lines.push(line);
+        }
+        self.table.passed = self.table.passed.saturating_add(1);
+    }
+
+    fn note(&mut self, line: u32, code: Code) {
+        if !code.is_used() {
+            self.table.rows_unread = self.table.rows_unread.saturating_add(1);
+        }
+        diagnostic::add(&mut self.table.notes, code, line);
+    }
+}

@@ -1,0 +1,58 @@
+//! The warnings that need the whole input.
+
+use alloc::vec::Vec;
+
+use crate::data::{
+    model::{Code, Form, Shape, Warning, WarningKind},
+    table::Table,
+    text::{find, is_integer, lossy, split_once},
+};
+
+/// Every reason to doubt that `table` holds the keys that the user meant. Show them next to the answer.
+///
+/// ```
+/// use copartition::data::{WarningKind, look, read, warnings};
+///
+/// let input = b"acme|1001\nglobex|2002\n";
+/// let found = warnings(&look(input), &read(input).0);
+/// assert_eq!((found[0].kind, &found[0].alternative[..]), (WarningKind::WholeLine, &[("form", "raw".into())][..]));
+/// ```
+pub fn warnings(shape: &Shape, table: &Table) -> Vec<Warning> {
+    let mut all = shape.warnings.clone();
+    let has = |code| table.notes.iter().any(|note| note.code == code);
+    // Unlike `raw`, `kcat` still skips banner lines.
+    let whole_lines = if table.passed > 0 { "kcat" } else { "raw" };
+    if shape.is_detected && shape.form == Form::Lines && table.empty_lines > 0 {
+        let warning = Warning::counting(WarningKind::EmptyLines, table.empty_lines).confirmed_by("form", "lines");
+        all.push(if shape.header {
+            warning.or("form", "raw").or("header", "true")
+        } else {
+            warning.or("form", whole_lines)
+        });
+    }
+    let name = shape.choice.columns.first().and_then(|key| shape.columns.get(*key as usize)).map(|column| &column.name);
+    let key = table.names.iter().position(|one| Some(one) == name).unwrap_or(0);
+    if !matches!(shape.form, Form::KcatLength | Form::Raw) && !shape.coding.base64 {
+        all.extend(table.find_value(key, b'+', is_rounded).map(|id| Warning::new(WarningKind::Rounded, &lossy(id))));
+        if has(Code::NotUtf8)
+            || has(Code::NulByte)
+            || table.find_value(key, 0xef, |key| find(key, "\u{fffd}").is_some()).is_some()
+        {
+            all.push(Warning::new(WarningKind::NotText, ""));
+        }
+    }
+    if has(Code::KeyCut) || has(Code::TableCut) {
+        all.push(Warning::new(WarningKind::Truncated, ""));
+    }
+    if table.rows_unread > 0 && table.rows_read > 0 {
+        all.push(Warning::counting(WarningKind::Rejected, table.rows_unread));
+    }
+    all
+}
+
+/// Whether a key is a long number in scientific notation: `1.23457E+18`.
+fn is_rounded(key: &[u8]) -> bool {
+    let Some((mantissa, exponent)) = split_once(key, b"+") else { return false };
+    let [digits @ .., b'E' | b'e'] = mantissa else { return false };
+    exponent.len() > 1 && is_integer(exponent) && digits.splitn(2, |byte| matches!(byte, b'.' | b',')).all(is_integer)
+}

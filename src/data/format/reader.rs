@@ -1,0 +1,420 @@
+//! Text in chunks cut anywhere, rows out.
+//!
+//! What is left of a row at the end of a chunk waits for the next one and is read again from its beginning. So each decision
+//! is about the bytes of a row alone, and where chunks are cut changes nothing.
+
+use alloc::{boxed::Box, string::String, vec::Vec};
+
+use memchr::memchr2;
+
+use super::{
+    consumer_record,
+    delimited::Delimited,
+    grid::{Grid, Line},
+    json::{self, Json},
+    kcat::{self, Parsed},
+    named::Named,
+    nested::Seeker,
+    split::{items, split},
+    values::{Found, Values},
+};
+use crate::data::{
+    model::{Code, Dialect, Form, ROW_LIMIT, SPAN_LIMIT},
+    text::{
+        banner::{is_banner, is_certain_banner},
+        cells::{Cells, Empty},
+        lines::Lines,
+    },
+};
+
+/// Who takes the rows.
+pub(crate) trait Sink {
+    fn row(&mut self, line: u32, cells: &Cells);
+    fn note(&mut self, line: u32, code: Code);
+    /// A line that is no row and was never meant for one.
+    fn pass(&mut self, line: u32);
+    /// Takes as many whole lines at the beginning of this text as are plain keys: how many bytes, and how many lines. A file of
+    /// keys has millions of them, and each by itself would take three times as long.
+    fn lines(&mut self, _: &[u8]) -> (usize, u32) {
+        (0, 0)
+    }
+}
+
+pub(crate) struct Reader {
+    kind: Kind,
+    /// How many fields a row must have; not set while that is still to be found out.
+    pub(crate) width: Option<usize>,
+    /// Whether a row of names is still to be passed over.
+    header: bool,
+    dialect: Dialect,
+    /// Finds the rows that are nested in a JSON document.
+    seeker: Option<Seeker>,
+    /// The number of empty lines before the last row.
+    inner_empty: u32,
+    lines: Lines,
+    /// Whether the rest of the line is to be passed over.
+    skips: bool,
+    /// The row that is not complete yet.
+    held: Vec<u8>,
+    cells: Cells,
+}
+
+enum Kind {
+    Nothing,
+    Lines,
+    Delimited(Box<Delimited>),
+    /// One value a line, or values over as many lines as they like.
+    Json(Json, Option<Values>),
+    /// The fields of one JSON object.
+    Map(Values),
+    Grid(Grid),
+    Named(Named),
+    /// Lines without quotes.
+    Split,
+    /// Every line is a key, and an empty one is null.
+    Raw,
+    LengthPrefixed,
+    ConsumerRecords,
+    List,
+}
+
+impl Reader {
+    /// For finding out which columns there are.
+    pub(crate) fn exploring(dialect: Dialect, names: Vec<String>) -> Self {
+        let mut reader = Self::new(dialect, 0, false, names);
+        reader.width = None;
+        match &mut reader.kind {
+            Kind::Json(json, _) => json.learns = true,
+            Kind::Named(named) => named.learns = true,
+            _ => {}
+        }
+        reader
+    }
+
+    /// For rows of this form with so many fields, or objects with these names.
+    pub(crate) fn new(dialect: Dialect, width: usize, header: bool, names: Vec<String>) -> Self {
+        let form = dialect.form;
+        let kind = match form {
+            Form::Named => Kind::Named(Named::new(names)),
+            Form::Empty | Form::Binary => Kind::Nothing,
+            Form::Lines => Kind::Lines,
+            Form::Delimited(separator) => Kind::Delimited(Box::new(Delimited::new(separator))),
+            Form::Json | Form::JsonValues => Kind::Json(Json::new(names, form.has_objects(), dialect.compact), None),
+            Form::JsonArray | Form::JsonArrayValues => {
+                Kind::Json(Json::new(names, form.has_objects(), dialect.compact), Some(Values::default()))
+            }
+            Form::JsonMap => Kind::Map(Values::of_fields()),
+            Form::Grid => Kind::Grid(Grid::default()),
+            Form::List => Kind::List,
+            Form::Raw | Form::Kcat if dialect.metadata == 0 => Kind::Raw,
+            Form::KcatLength => Kind::LengthPrefixed,
+            Form::ConsumerRecord => Kind::ConsumerRecords,
+            _ => Kind::Split,
+        };
+        // A printed table says itself where its names are.
+        let header = header && form != Form::Grid;
+        let (lines, cells) = (Lines::default(), Cells::default());
+        let seeker = (!dialect.path.is_empty()).then(|| Seeker::new(dialect.path.clone(), form));
+        Self {
+            kind,
+            width: Some(width),
+            header,
+            dialect,
+            seeker,
+            inner_empty: 0,
+            lines,
+            skips: false,
+            held: Vec::new(),
+            cells,
+        }
+    }
+
+    /// The names of the fields that objects had.
+    pub(crate) fn names(self) -> Vec<String> {
+        match self.kind {
+            Kind::Json(json, _) => json.names,
+            Kind::Named(named) => named.names,
+            _ => Vec::new(),
+        }
+    }
+
+    /// The line that it is in, from 1.
+    pub(crate) const fn line(&self) -> u32 {
+        self.lines.passed.saturating_add(1)
+    }
+
+    pub(crate) fn feed(&mut self, text: &[u8], sink: &mut dyn Sink) {
+        if self.held.is_empty() {
+            let read = self.read(text, false, sink);
+            self.held.extend_from_slice(text.get(read..).unwrap_or_default());
+        } else {
+            let mut held = core::mem::take(&mut self.held);
+            held.extend_from_slice(text);
+            let read = self.read(&held, false, sink);
+            held.drain(..read);
+            self.held = held;
+        }
+    }
+
+    pub(crate) fn finish(&mut self, sink: &mut dyn Sink) {
+        let held = core::mem::take(&mut self.held);
+        self.read(&held, true, sink);
+        let line = self.line();
+        if let Kind::Named(named) = &mut self.kind
+            && named.close(&mut self.cells)
+        {
+            sink.row(line, &self.cells);
+        }
+        if let Kind::Json(_, Some(values)) | Kind::Map(values) = &self.kind
+            && values.is_open()
+        {
+            sink.note(self.line(), Code::BrokenJson);
+        }
+    }
+
+    /// Reads the rows that are complete, and says how many bytes they are.
+    fn read(&mut self, text: &[u8], last: bool, sink: &mut dyn Sink) -> usize {
+        if matches!(self.kind, Kind::Nothing) {
+            return text.len();
+        }
+        let (before, mut rest) = text.split_at(self.dialect.before.min(text.len()));
+        self.dialect.before -= before.len();
+        self.lines.pass(before);
+        loop {
+            if self.skips {
+                let Some(end) = memchr2(b'\n', b'\r', rest) else { return text.len() };
+                rest = rest.get(end..).unwrap_or_default();
+                self.skips = false;
+            }
+            rest = self.skip_line_ends(rest, sink);
+            if matches!(self.kind, Kind::Lines | Kind::Raw) && !self.header {
+                let (len, count) = sink.lines(rest);
+                if count > 0 {
+                    self.lines.pass_lines(count);
+                    rest = self.skip_line_ends(rest.get(len..).unwrap_or_default(), sink);
+                }
+            }
+            let row = if rest.is_empty() { None } else { self.row(rest, last, sink) };
+            let Some(len) = row else { return text.len() - rest.len() };
+            rest = rest.get(len..).unwrap_or_default();
+        }
+    }
+
+    fn skip_line_ends<'a>(&mut self, text: &'a [u8], sink: &mut dyn Sink) -> &'a [u8] {
+        let rest = self.lines.skip_ends(text);
+        if matches!(self.kind, Kind::Raw) {
+            for back in (0..core::mem::take(&mut self.lines.empty)).rev() {
+                self.take(self.lines.passed.saturating_sub(back), b"", sink);
+            }
+        } else if !rest.is_empty() {
+            self.inner_empty = self.lines.empty;
+        }
+        rest
+    }
+
+    /// The number of empty lines skipped. A single one at the end, as editors leave it, does not count.
+    pub(crate) const fn empty_lines(&self) -> u32 {
+        if self.inner_empty == 0 && self.lines.empty == 1 { 0 } else { self.lines.empty }
+    }
+
+    /// Reads the row at the beginning of this text and says how long it is, without its end; `None` where it is not complete.
+    fn row(&mut self, text: &[u8], last: bool, sink: &mut dyn Sink) -> Option<usize> {
+        let line = self.line();
+        if let (Some(seeker), Kind::Json(_, Some(values)) | Kind::Map(values)) = (&mut self.seeker, &mut self.kind)
+            && !values.is_open()
+        {
+            let len = seeker.seek(text).inspect(|_| values.enter()).map_or(text.len(), |at| at + 1);
+            self.lines.pass(text.get(..len)?);
+            return Some(len);
+        }
+        if matches!(self.kind, Kind::LengthPrefixed) {
+            match kcat::prefixed(text, last, &mut self.cells) {
+                Parsed::Incomplete => return None,
+                Parsed::Record(len) if self.cells.count == self.dialect.metadata + 1 => {
+                    self.lines.pass(text.get(..len)?);
+                    sink.row(line, &self.cells);
+                    return Some(len);
+                }
+                // Skipped below, as one line.
+                _ => {}
+            }
+        }
+        let (len, skip) = match &mut self.kind {
+            Kind::Delimited(delimited) => match delimited.record(text, last, &mut self.cells) {
+                None => (text.len(), Some(overrun(text)?)),
+                Some(record) => {
+                    let content = text.get(..record.len).unwrap_or_default();
+                    let skip = overrun(content).or((!record.closed).then_some(Code::OpenQuote));
+                    if record.quoted && skip.is_none() {
+                        self.lines.pass(content);
+                    }
+                    (record.len, skip)
+                }
+            },
+            // No value of JSON begins so.
+            Kind::Json(_, Some(_)) | Kind::Map(_)
+                if matches!(text.first(), Some(b'%' | b'P' | b'o' | b'$' | b'`' | b'/')) =>
+            {
+                let end = memchr2(b'\n', b'\r', text);
+                if end.is_none() && !last && text.len() <= ROW_LIMIT {
+                    return None;
+                }
+                let len = end.unwrap_or(text.len());
+                if len > ROW_LIMIT {
+                    (0, Some(Code::RowTooLong))
+                } else if is_banner(text.get(..len).unwrap_or_default()) {
+                    sink.pass(line);
+                    return Some(len);
+                } else {
+                    (0, Some(Code::BrokenJson))
+                }
+            }
+            Kind::Json(_, Some(values)) | Kind::Map(values) => match values.next(text, last)? {
+                Found::Between(len) => return Some(len),
+                Found::Value(len) => {
+                    self.lines.pass(text.get(..len).unwrap_or_default());
+                    (len, None)
+                }
+                Found::TooLong => (0, Some(Code::RowTooLong)),
+                Found::Other => (0, Some(Code::OtherJson)),
+            },
+            _ => match memchr2(b'\n', b'\r', text) {
+                None if !last && text.len() <= ROW_LIMIT => return None,
+                end => {
+                    let len = end.unwrap_or(text.len());
+                    (len, (len > ROW_LIMIT).then_some(Code::RowTooLong))
+                }
+            },
+        };
+        if let Some(code) = skip {
+            sink.note(line, code);
+            self.skips = true;
+            if let Kind::Delimited(delimited) = &mut self.kind {
+                delimited.reset();
+            }
+            return Some(0);
+        }
+        self.take(line, text.get(..len).unwrap_or_default(), sink);
+        Some(len)
+    }
+
+    /// Hands over the fields of a row.
+    fn take(&mut self, line: u32, content: &[u8], sink: &mut dyn Sink) {
+        let blank = content.trim_ascii().is_empty();
+        let mut wrong = None;
+        match &mut self.kind {
+            Kind::Delimited(_) if blank && self.cells.count == 1 => return,
+            Kind::Nothing => return,
+            // `sep=;` has as many fields as a row of two.
+            Kind::Delimited(_) if line == 1 && content.len() == 5 && content.starts_with(b"sep=") => {
+                return sink.pass(line);
+            }
+            Kind::Delimited(_) if self.width.is_none() && self.cells.count == 1 && is_banner(content) => {
+                return sink.pass(line);
+            }
+            Kind::Delimited(_) => {}
+            Kind::Raw if self.dialect.form == Form::Kcat && is_certain_banner(content) => return sink.pass(line),
+            Kind::Raw => {
+                self.cells.clear();
+                split(&self.dialect, content, &mut self.cells);
+            }
+            _ if blank => return,
+            Kind::Lines | Kind::List if is_certain_banner(content) => return sink.pass(line),
+            Kind::Split if is_banner_among_fields(content) => return sink.pass(line),
+            Kind::Named(_) | Kind::LengthPrefixed if is_banner(content) => return sink.pass(line),
+            Kind::LengthPrefixed => return sink.note(line, Code::KeyLength),
+            Kind::ConsumerRecords => {
+                let mut records = consumer_record::records(content).peekable();
+                if records.peek().is_none() {
+                    sink.pass(line);
+                }
+                for record in records {
+                    self.cells.clear();
+                    consumer_record::split(record, &mut self.cells);
+                    if self.cells.count == 0 {
+                        sink.note(line, Code::TooFewFields);
+                    } else {
+                        sink.row(line, &self.cells);
+                    }
+                }
+                return;
+            }
+            Kind::Lines => {
+                self.cells.clear();
+                self.cells.push(content, Empty::Null);
+            }
+            // A line out of an array has the comma that stood there.
+            Kind::Json(json, _) => {
+                match json.value(content.trim_ascii_end().strip_suffix(b",").unwrap_or(content), &mut self.cells) {
+                    Err(_) if is_banner(content) => return sink.pass(line),
+                    Err(code) => return sink.note(line, code),
+                    Ok(()) => return sink.row(line, &self.cells),
+                }
+            }
+            Kind::Map(_) => match json::field(content, &mut self.cells) {
+                Err(code) => return sink.note(line, code),
+                Ok(()) => return sink.row(line, &self.cells),
+            },
+            Kind::Grid(grid) => {
+                let found = grid.line(content, &mut self.cells);
+                (0..grid.take_talk()).for_each(|_| sink.pass(line));
+                match found {
+                    Line::Names if self.width.is_some() => return,
+                    Line::Names | Line::Row => {}
+                    Line::Frame => return,
+                    Line::Cut => return sink.note(line, Code::TableCut),
+                    Line::Other => wrong = Some(Code::NotARow),
+                }
+            }
+            Kind::Named(named) => {
+                if named.line(content, &mut self.cells) {
+                    sink.row(line, &self.cells);
+                }
+                return;
+            }
+            Kind::List => {
+                return items(content, |item| {
+                    self.cells.clear();
+                    self.cells.push(item, Empty::Text);
+                    sink.row(line, &self.cells);
+                });
+            }
+            Kind::Split => {
+                self.cells.clear();
+                split(&self.dialect, content, &mut self.cells);
+                // Names have no index in front of them, and none may stand above the counts.
+                if core::mem::take(&mut self.header) {
+                    return;
+                }
+            }
+        }
+        let width = self.width.unwrap_or(self.cells.count);
+        wrong = wrong.or(match self.cells.count.cmp(&width) {
+            core::cmp::Ordering::Less => Some(Code::TooFewFields),
+            core::cmp::Ordering::Equal => None,
+            core::cmp::Ordering::Greater => Some(Code::TooManyFields),
+        });
+        match wrong {
+            Some(_) if is_banner(content) => sink.pass(line),
+            Some(code) => sink.note(line, code),
+            None if core::mem::take(&mut self.header) => {}
+            None => sink.row(line, &self.cells),
+        }
+    }
+}
+
+/// Why this much of a row is too much. A longer part of the same row gives the same answer, or one where this gives none.
+fn overrun(row: &[u8]) -> Option<Code> {
+    let span = row.get(..=SPAN_LIMIT)?;
+    if memchr2(b'\n', b'\r', span).is_some() {
+        Some(Code::OpenQuote)
+    } else {
+        (row.len() > ROW_LIMIT).then_some(Code::RowTooLong)
+    }
+}
+
+/// A line with a tab, a final count or a JSON value is a row even if its key starts like a message.
+fn is_banner_among_fields(line: &[u8]) -> bool {
+    let fits = matches!(line.last(), Some(b'0'..=b'9' | b'}'));
+    !line.contains(&b'\t') && if fits { is_certain_banner(line) } else { is_banner(line) }
+}

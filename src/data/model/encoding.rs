@@ -1,0 +1,89 @@
+//! Character encodings.
+
+/// So many bytes say whether a file without a mark is UTF-16.
+const GUESSED: usize = 1 << 10;
+
+/// How the characters of a file are written, by its first bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Encoding {
+    /// UTF-8 or any other code that has ASCII in it; there is no byte order mark.
+    Plain,
+    /// UTF-8 behind a byte order mark.
+    Utf8Marked,
+    /// UTF-16 behind a byte order mark, the low byte first.
+    Utf16Le,
+    /// UTF-16 behind a byte order mark, the high byte first.
+    Utf16Be,
+    /// UTF-16 by the look of it, the low byte first; there is no byte order mark.
+    Utf16LeUnmarked,
+    /// UTF-16 by the look of it, the high byte first; there is no byte order mark.
+    Utf16BeUnmarked,
+}
+
+impl Encoding {
+    /// The encoding of a file that begins so.
+    ///
+    /// ```
+    /// use copartition::data::Encoding;
+    /// assert_eq!(Encoding::of(b"\xff\xfeB\0"), Encoding::Utf16Le);
+    /// assert_eq!(Encoding::of(b"BBCA"), Encoding::Plain);
+    /// assert_eq!(Encoding::of(b"B\0B\0"), Encoding::Utf16LeUnmarked);
+    /// ```
+    pub fn of(head: &[u8]) -> Self {
+        match head {
+            [0xef, 0xbb, 0xbf, ..] => Self::Utf8Marked,
+            [0xff, 0xfe, ..] => Self::Utf16Le,
+            [0xfe, 0xff, ..] => Self::Utf16Be,
+            _ => Self::guess(head.get(..GUESSED).unwrap_or(head)),
+        }
+    }
+
+    /// Half of the characters are ASCII, whose other byte is NUL; few have a NUL on the other side.
+    fn guess(head: &[u8]) -> Self {
+        let (mut count, mut high, mut low) = (0, 0, 0);
+        for pair in head.chunks_exact(2) {
+            count += 1;
+            high += u32::from(pair.first() == Some(&0));
+            low += u32::from(pair.last() == Some(&0));
+        }
+        let many = |these: u32, others: u32| these > 0 && 2 * these >= count && 8 * others <= these;
+        if many(low, high) {
+            Self::Utf16LeUnmarked
+        } else if many(high, low) {
+            Self::Utf16BeUnmarked
+        } else {
+            Self::Plain
+        }
+    }
+
+    /// Its name for the page.
+    ///
+    /// ```
+    /// assert_eq!(copartition::data::Encoding::Utf16Le.id(), "utf-16le");
+    /// ```
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Plain => "plain",
+            Self::Utf8Marked => "utf-8",
+            Self::Utf16Le | Self::Utf16LeUnmarked => "utf-16le",
+            Self::Utf16Be | Self::Utf16BeUnmarked => "utf-16be",
+        }
+    }
+
+    /// How many bytes the mark has.
+    pub(crate) const fn mark(self) -> usize {
+        match self {
+            Self::Plain | Self::Utf16LeUnmarked | Self::Utf16BeUnmarked => 0,
+            Self::Utf8Marked => 3,
+            Self::Utf16Le | Self::Utf16Be => 2,
+        }
+    }
+
+    pub(crate) const fn is_utf16(self) -> bool {
+        !matches!(self, Self::Plain | Self::Utf8Marked)
+    }
+
+    pub(crate) const fn has_low_byte_first(self) -> bool {
+        matches!(self, Self::Utf16Le | Self::Utf16LeUnmarked)
+    }
+}

@@ -1,0 +1,192 @@
+//! The result of sniffing: dialect, columns and their roles.
+
+use alloc::{string::String, vec::Vec};
+
+use serde::Serialize;
+
+use super::{encoding::Encoding, form::Form, warning::Warning};
+
+/// What a file is, and which columns it offers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Shape {
+    /// How its characters are written.
+    pub encoding: Encoding,
+    /// How rows and fields are told apart.
+    pub form: Form,
+    /// Whether the first row has the names of the columns.
+    pub header: bool,
+    /// Its columns.
+    pub columns: Vec<Column>,
+    /// What is most likely meant.
+    pub(crate) choice: Choice,
+    /// What it could be as well.
+    pub(crate) doubt: Option<Doubt>,
+    /// Where its records stand.
+    pub(crate) sight: Option<Sight>,
+    /// What printed it, see [`Reading::form`](crate::data::Reading::form).
+    pub(crate) tool: &'static str,
+    pub(crate) dialect: Dialect,
+    pub(crate) coding: KeyCoding,
+    /// The ambiguities found in the sample.
+    pub(crate) warnings: Vec<Warning>,
+    /// Whether the format was detected rather than specified.
+    pub(crate) is_detected: bool,
+    /// The first rows, for display.
+    pub(crate) preview: Vec<Row>,
+    /// The number of title lines before the first row.
+    pub(crate) titles: u32,
+    /// Whether `NULL` and its like stand for nothing, which they do not where this page has written the file.
+    pub(crate) has_nulls: bool,
+}
+
+/// A column of a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Column {
+    /// Its name; empty where the file has none, and its number stands for it.
+    pub name: String,
+    /// The first few different values, cut to a length that can be shown.
+    pub examples: Vec<String>,
+    /// Whether most values that were looked at are numbers, 0 or more.
+    pub is_number: bool,
+    /// Whether it looks like a count or another weight, by its name or by its place behind a key.
+    pub is_weight: bool,
+    /// How its numbers are written.
+    pub(crate) style: Style,
+    /// What stands in front of each value, such as `Partition:`.
+    pub(crate) label: String,
+}
+
+impl Shape {
+    /// The columns that are most likely meant: a key, and a weight where one looks like it.
+    ///
+    /// ```
+    /// use copartition::data::look;
+    /// let choice = look(b"count,key\n24,BBCA\n").proposal();
+    /// assert_eq!((choice.columns, choice.weight), (vec![1], Some(0)));
+    /// ```
+    pub fn proposal(&self) -> Choice {
+        self.choice.clone()
+    }
+
+    /// The columns that say in which partition each record stands; `None` where none does.
+    pub fn sight(&self) -> Option<Sight> {
+        self.sight
+    }
+}
+
+/// Which columns are kept, and which one is the weight, by their places from 0.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    /// The columns of the table, in the order in which they stand in it; those behind the first [`Choice::COLUMNS`] are not.
+    pub columns: Vec<u32>,
+    /// The column of weights; without one each row weighs 1.
+    pub weight: Option<u32>,
+}
+
+impl Choice {
+    /// So many columns are kept at most.
+    pub const COLUMNS: usize = 8;
+}
+
+/// The columns of a file that say where its records stand, by their places from 0.
+///
+/// ```
+/// use copartition::data::look;
+///
+/// let sight = look(b"c-7\t3\t100\nc-9\t0\t44\nc-7\t3\t101\n").sight().ok_or("partitions")?;
+/// assert_eq!((sight.key, sight.partition, sight.offset, sight.time), (0, 1, Some(2), None));
+/// # Ok::<(), &str>(())
+/// ```
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sight {
+    /// The column of the keys.
+    pub key: u32,
+    /// That of the partitions.
+    pub partition: u32,
+    /// That of the offsets, if there is one.
+    pub offset: Option<u32>,
+    /// That of the times, if there is one.
+    pub time: Option<u32>,
+}
+
+impl Sight {
+    /// Key, partition, offset and time.
+    pub(crate) fn columns(&self) -> [Option<u32>; 4] {
+        [Some(self.key), Some(self.partition), self.offset, self.time]
+    }
+}
+
+/// Numbers that may be counts, or as well the partitions of the keys beside them: nothing in the file says which.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Doubt {
+    /// The place of their column, from 0.
+    pub column: u32,
+    /// A key, to ask with.
+    pub key: String,
+    /// The number beside it.
+    pub number: String,
+}
+
+/// What a mark within numbers is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Mark {
+    /// Nothing in the column says so.
+    #[default]
+    Unknown,
+    Decimal,
+    Thousands,
+}
+
+/// How a column writes its numbers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Style {
+    pub(crate) comma: Mark,
+    pub(crate) point: Mark,
+    /// Whether every point could also be a thousands separator.
+    pub(crate) ambiguous_point: bool,
+}
+
+/// The member names that lead to the rows inside a JSON document; `None` matches any name.
+pub(crate) type JsonPath = Vec<Option<Vec<u8>>>;
+
+/// Everything a parser needs to split the input into rows and fields.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Dialect {
+    pub(crate) form: Form,
+    /// The number of bytes before the first row.
+    pub(crate) before: usize,
+    /// The number of metadata fields: after the key for kcat, before it for the console consumer.
+    pub(crate) metadata: usize,
+    /// Whether record headers precede the key.
+    pub(crate) has_headers: bool,
+    /// Whether the record value follows the key.
+    pub(crate) has_value: bool,
+    /// Empty unless the rows are nested in a JSON document.
+    pub(crate) path: JsonPath,
+    /// Whether to remove the indentation that a tool added to JSON keys.
+    pub(crate) compact: bool,
+}
+
+impl From<Form> for Dialect {
+    fn from(form: Form) -> Self {
+        Self { form, before: 0, metadata: 0, has_headers: false, has_value: true, path: Vec::new(), compact: false }
+    }
+}
+
+/// How the key field becomes key bytes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct KeyCoding {
+    pub(crate) base64: bool,
+    /// A column that is `true` when the key is null.
+    pub(crate) null_flag: Option<u32>,
+    /// Whether the format omits the field for a null key.
+    pub(crate) optional: bool,
+}
+
+/// A sampled row; `None` is null.
+pub(crate) type Row = Vec<Option<String>>;
+
+/// The non-null values of a column.
+pub(crate) fn values(rows: &[Row], place: usize) -> impl Iterator<Item = &String> {
+    rows.iter().filter_map(move |row| row.get(place)?.as_ref())
+}

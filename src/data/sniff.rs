@@ -1,0 +1,150 @@
+//! Decides how to read the input from its start, by an order of evidence: the user's options, a tool's fixed schema, then
+//! the names and values of a generic table.
+//!
+//! The phases are `head`, `dialect`, `layout`, `columns`, `roles` and `ambiguity`.
+
+mod ambiguity;
+mod columns;
+mod counts;
+mod dialect;
+mod head;
+mod header;
+mod layout;
+mod lines;
+mod metadata;
+mod roles;
+mod sample;
+mod statistics;
+mod tool;
+
+use alloc::vec::Vec;
+
+use super::{
+    format::{self, Schema},
+    model::{Form, Options, Shape, UnknownColumn},
+};
+use ambiguity::Evidence;
+use columns::Profile;
+use head::Head;
+use layout::Layout;
+use roles::Chosen;
+
+/// The number of rows kept for display.
+const PREVIEW_ROWS: usize = 8;
+
+/// Finds the format and the column roles from the first [`SNIFF_LIMIT`](super::SNIFF_LIMIT) bytes of the input.
+///
+/// ```
+/// use copartition::data::{Options, sniff};
+///
+/// let mut options = Options::default();
+/// options.key = Some("region".into());
+/// let shape = sniff(b"user_id,region,partition\n7,medan,3\n", &options)?;
+/// assert_eq!((shape.proposal().columns, shape.sight().map(|sight| sight.key)), (vec![1], Some(1)));
+/// # Ok::<(), copartition::data::UnknownColumn>(())
+/// ```
+pub fn sniff(head: &[u8], options: &Options) -> Result<Shape, UnknownColumn> {
+    let sniffer = Sniffer::new(head, options);
+    // Input without columns gets its own diagnostic.
+    let chosen = if sniffer.layout.width == 0 {
+        Chosen::default()
+    } else {
+        Chosen::of(options, &sniffer.profile, sniffer.schema.as_ref())?
+    };
+    Ok(sniffer.finish(options, chosen))
+}
+
+/// [`sniff()`] without options.
+///
+/// ```
+/// use copartition::data::{Form, look};
+///
+/// let shape = look(b"key;count\nBBCA;1,5\nBBRI;2,25\n");
+/// assert_eq!((shape.form, shape.header), (Form::Delimited(b';'), true));
+/// assert_eq!((shape.columns[1].name.as_str(), shape.columns[1].is_weight), ("count", true));
+/// ```
+pub fn look(head: &[u8]) -> Shape {
+    look_as(head, None, None)
+}
+
+/// The same, where somebody knows better what the form is, or whether the first row is a header, or both.
+///
+/// ```
+/// use copartition::data::{Form, look, look_as};
+///
+/// let file = b"jakarta,1\nmedan,2\n";
+/// assert_eq!(look(file).columns.len(), 2);
+/// let shape = look_as(file, Some(Form::Lines), Some(false));
+/// assert_eq!(shape.columns[0].examples, ["jakarta,1", "medan,2"]);
+/// ```
+pub fn look_as(head: &[u8], form: Option<Form>, header: Option<bool>) -> Shape {
+    let options = Options { form, header, ..Options::default() };
+    Sniffer::new(head, &options).finish(&options, Chosen::default())
+}
+
+/// What is known before columns get their roles.
+struct Sniffer {
+    head: Head,
+    layout: Layout,
+    schema: Option<Schema>,
+    profile: Profile,
+}
+
+impl Sniffer {
+    fn new(input: &[u8], options: &Options) -> Self {
+        let head = Head::of(input);
+        let dialect = options.form.map_or_else(|| head.detect(), |form| head.dialect(form));
+        let layout = Layout::of(&head, dialect, options);
+        let schema = format::schema(&head.text, &layout.dialect, &layout.names, &layout.rows);
+        let profile = Profile::of(&layout.dialect, &layout.names, &layout.rows, layout.width);
+        Self { head, layout, schema, profile }
+    }
+
+    fn finish(self, options: &Options, chosen: Chosen) -> Shape {
+        let Self { head, layout, schema, mut profile } = self;
+        let (form, header, has_schema) = (layout.dialect.form, layout.first_row.is_header(), schema.is_some());
+        let roles = roles::assign(form, header, &mut profile, schema.as_ref(), options, chosen);
+        let tool = schema
+            .as_ref()
+            .and_then(|schema| schema.tool)
+            .unwrap_or_else(|| tool::of(&head.text, form, &profile.columns));
+        // What a format says about its key field does not apply to another column.
+        let Schema { mut coding, mut warnings, .. } =
+            schema.filter(|schema| roles.choice.columns == [schema.key]).unwrap_or_default();
+        coding.base64 = options.base64.unwrap_or(coding.base64);
+        warnings.retain(|warning| match warning.confirm {
+            Some(("key", _)) => options.key.is_none(),
+            Some(("base64", _)) => options.base64.is_none(),
+            _ => true,
+        });
+        let shape = Shape {
+            encoding: head.encoding,
+            form,
+            header,
+            columns: profile.columns.clone(),
+            choice: roles.choice,
+            // pandas prints counts next to its index, never partitions.
+            doubt: roles.doubt.filter(|_| tool != "pandas"),
+            sight: roles.sight,
+            tool,
+            dialect: layout.dialect.clone(),
+            coding,
+            warnings: Vec::new(),
+            is_detected: options.form.is_none(),
+            preview: layout.rows.iter().take(PREVIEW_ROWS).cloned().collect(),
+            titles: layout.titles,
+            has_nulls: roles.has_nulls,
+        };
+        let evidence = Evidence {
+            head: &head,
+            layout: &layout,
+            profile: &profile,
+            shape: &shape,
+            options,
+            has_schema,
+            runner_up: roles.runner_up,
+        };
+        warnings.extend(evidence.warnings());
+        Shape { warnings, ..shape }
+    }
+}

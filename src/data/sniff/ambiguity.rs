@@ -1,0 +1,215 @@
+//! Finds the other plausible readings of the sample. What the user specified is never questioned.
+
+use alloc::{string::String, vec::Vec};
+
+use super::{columns::Profile, head::Head, header::FirstRow, layout::Layout, statistics::is_index};
+use crate::data::{
+    format::envelope::padded_base64,
+    model::{
+        Form, Options, Shape, Warning, WarningKind as Kind,
+        names::{Meaning, Stand, is_in_payload, is_quantity},
+        values,
+    },
+    text::{
+        banner::{is_certain_banner, is_possible_banner},
+        is_integer, lossy,
+    },
+};
+
+pub(super) struct Evidence<'a> {
+    pub(super) head: &'a Head,
+    pub(super) layout: &'a Layout,
+    pub(super) profile: &'a Profile,
+    pub(super) shape: &'a Shape,
+    pub(super) options: &'a Options,
+    pub(super) has_schema: bool,
+    pub(super) runner_up: Option<u32>,
+}
+
+impl Evidence<'_> {
+    pub(super) fn warnings(&self) -> Vec<Warning> {
+        let key = match self.shape.choice.columns[..] {
+            [key] => key,
+            [] if self.shape.form == Form::Empty => {
+                let count = self.head.text.split(|byte| *byte == b'\n').count() as u32 - 1;
+                return (count > 1)
+                    .then(|| Warning::counting(Kind::EmptyLines, count).or("form", "raw"))
+                    .into_iter()
+                    .collect();
+            }
+            _ => return Vec::new(),
+        };
+        let ignored = self
+            .head
+            .location
+            .as_ref()
+            .filter(|_| !self.shape.dialect.path.is_empty())
+            .and_then(|found| found.ignored.as_ref());
+        let name = self.profile.reference(key);
+        let rival = self.runner_up.map(|other| {
+            Warning::new(Kind::KeyColumn, &name).or("key", &self.profile.reference(other)).confirmed_by("key", &name)
+        });
+        [
+            self.format(key),
+            self.header(),
+            rival,
+            self.weight(key),
+            self.decimal_point(),
+            self.base64(key),
+            ignored.map(|name| Warning::new(Kind::OtherArrays, name)),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
+    }
+
+    fn column(&self, place: u32) -> impl Iterator<Item = &String> {
+        values(&self.profile.rows, place as usize)
+    }
+
+    /// Whether the lines could be split differently, or not at all.
+    fn format(&self, key: u32) -> Option<Warning> {
+        let Self { shape, options, .. } = self;
+        let chose_column = options.key.is_some()
+            || options.partition.is_some()
+            || options.weight.as_ref().is_some_and(|weight| weight != "none");
+        if options.form.is_some() || chose_column || self.layout.first_row == FirstRow::Header {
+            return None;
+        }
+        let lines = self.head.lines();
+        let first = lossy(lines.first()?);
+        let (width, weight) = (shape.columns.len(), shape.choice.weight);
+        let has_offsets = shape.sight.is_some_and(|sight| sight.offset.is_some());
+        let names_key = self.profile.facts.get(key as usize)?.meaning == Meaning::Key;
+        let id = match shape.form {
+            Form::Delimited(byte) if shape.form.id() == "other" => lossy(&[byte]),
+            form => form.id().into(),
+        };
+        let warning = |kind, subject: &str| Warning::new(kind, subject).confirmed_by("form", &id);
+        let may_be_whole = match shape.form {
+            Form::Lines => {
+                let ends_in_number =
+                    |line: &String| line.rsplit_once([' ', '\t']).is_some_and(|(_, last)| is_integer(last.as_bytes()));
+                if 2 * self.column(0).filter(|line| ends_in_number(line)).count() > self.profile.rows.len() {
+                    return Some(warning(Kind::TrailingNumber, &first).or("form", "count-last"));
+                }
+                return self
+                    .column(0)
+                    .find(|line| is_possible_banner(line.as_bytes()))
+                    .map(|line| warning(Kind::BannerKept, line));
+            }
+            Form::Delimited(b'\t') => {
+                let quoted = lines.iter().find(|line| key == 0 && line.starts_with(b"\""))?;
+                return Some(
+                    warning(Kind::Quotes, &lossy(quoted))
+                        .or("form", if shape.sight.is_some() { "kcat" } else { "record" }),
+                );
+            }
+            // `key,weight` is the documented syntax.
+            Form::Delimited(b',') => width != 2 || weight != Some(1) || !lines.iter().all(|line| line.contains(&b',')),
+            Form::Record(separator) => separator.as_bytes() != b"\t" && shape.tool == "record",
+            Form::Spaces | Form::Gaps | Form::CountLast => {
+                shape.tool != "pandas" && !(has_offsets && shape.tool == "kcat")
+            }
+            Form::Json => !self.has_schema && (width == 1 || !names_key && shape.sight.is_none()),
+            Form::Named => {
+                shape.tool == "named"
+                    && shape.sight.is_none()
+                    && !shape.columns.iter().any(|column| Stand::of(&column.name).is_some())
+            }
+            Form::JsonArray | Form::JsonArrayValues => {
+                !self.has_schema && lines.len() > 1 && first.starts_with('[') && first.ends_with(']')
+            }
+            Form::List => lines.len() == 1 && !first.starts_with(['[', '(']),
+            Form::Delimited(_) | Form::JsonValues => true,
+            _ => false,
+        };
+        // Unlike `raw`, `kcat` still skips banner lines.
+        let whole = || if self.head.text.split(|byte| *byte == b'\n').any(is_certain_banner) { "kcat" } else { "raw" };
+        may_be_whole.then(|| warning(Kind::WholeLine, &first).or("form", whole()))
+    }
+
+    fn header(&self) -> Option<Warning> {
+        let (kind, text, [other, same]) = match self.layout.first_row {
+            FirstRow::ProbablyHeader => {
+                (Kind::HeaderSkipped, self.layout.names.iter().find(|name| !name.is_empty())?, ["false", "true"])
+            }
+            FirstRow::ProbablyData => {
+                (Kind::HeaderKept, self.layout.rows.first()?.iter().flatten().next()?, ["true", "false"])
+            }
+            FirstRow::Header | FirstRow::Data => return None,
+        };
+        Some(Warning::new(kind, text).or("header", other).confirmed_by("header", same))
+    }
+
+    /// Whether a numeric column could have another role.
+    fn weight(&self, key: u32) -> Option<Warning> {
+        let Self { shape, profile, options, .. } = self;
+        if options.weight.is_some() || self.has_schema {
+            return None;
+        }
+        let keys = profile.facts.get(key as usize)?;
+        if let Some(weight) = shape.choice.weight {
+            let name = profile.reference(weight);
+            let warning = match &shape.doubt {
+                Some(doubt) => Warning::new(Kind::MaybePartition, &doubt.number).or("partition", &name),
+                None if is_quantity(&name) => Warning::new(Kind::WeightAssumed, &name).or("weight", "none"),
+                None => return None,
+            };
+            return Some(warning.confirmed_by("weight", &name));
+        }
+        if let Some(sight) = shape.sight {
+            // Partitions repeat across keys; counts rarely do.
+            let facts = profile.facts.get(sight.partition as usize)?;
+            let is_open =
+                options.partition.is_none() && facts.meaning == Meaning::Unnamed && 2 * facts.distinct > facts.filled;
+            let (name, example) = (profile.reference(sight.partition), self.column(sight.partition).next()?);
+            return is_open
+                .then(|| Warning::new(Kind::MaybeCount, example).or("weight", &name).confirmed_by("partition", &name));
+        }
+        let (place, ..) = profile.iter().find(|(place, column, facts)| {
+            let is_measure = column.is_number
+                && !facts.is_time()
+                && !matches!(facts.meaning, Meaning::Key | Meaning::Id)
+                && Stand::of(&column.name).is_none();
+            *place != key
+                && is_measure
+                && !is_in_payload(&column.name)
+                && !(*place == 0 && is_index(&profile.rows, 0))
+                && (keys.distinct == keys.filled || column.name.is_empty())
+        })?;
+        let name = profile.reference(place);
+        Some(Warning::new(Kind::WeightUnused, &name).or("weight", &name).confirmed_by("weight", "none"))
+    }
+
+    fn decimal_point(&self) -> Option<Warning> {
+        let weight =
+            self.shape.choice.weight.filter(|_| self.options.weight.is_none() && !self.shape.form.is_json())?;
+        self.shape
+            .columns
+            .get(weight as usize)
+            .filter(|column| column.style.ambiguous_point && column.name != "weight")?;
+        let example = self.column(weight).find(|text| text.contains('.'))?;
+        Some(Warning::new(Kind::DecimalPoint, example).confirmed_by("weight", &self.profile.reference(weight)))
+    }
+
+    fn base64(&self, key: u32) -> Option<Warning> {
+        let prints_bytes =
+            matches!(self.shape.tool, "raw" | "kcat" | "console-consumer" | "consumer-record" | "redis-cli");
+        if self.options.base64.is_some() || self.shape.coding.base64 || prints_bytes {
+            return None;
+        }
+        // Readable text, or the leading zeros of a long or a schema id, do not come out of other keys by chance.
+        let is_encoded = |text: &String| {
+            padded_base64(text).is_some_and(|bytes| {
+                text.ends_with('=')
+                    || bytes.starts_with(&[0, 0])
+                    || bytes.iter().all(|byte| (b' '..=b'~').contains(byte))
+            })
+        };
+        let example = self.column(key).find(|text| text.len() >= 8 || text.ends_with('='))?;
+        self.column(key)
+            .all(is_encoded)
+            .then(|| Warning::new(Kind::Base64Kept, example).or("base64", "true").confirmed_by("base64", "false"))
+    }
+}

@@ -1,0 +1,115 @@
+//! Describes each column of the sample.
+
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
+
+use super::statistics::{Facts, is_number, style};
+use crate::data::{
+    model::{
+        Column, Dialect, Form, Row, UnknownColumn,
+        names::{Meaning, Stand},
+        values,
+    },
+    text::{is_integer, is_null, lossy, number::Known, unlabelled},
+};
+
+/// The number of distinct values shown for a column.
+const EXAMPLES: usize = 3;
+/// The most characters of an example.
+const EXAMPLE_LENGTH: usize = 40;
+
+/// The sampled columns with their statistics.
+pub(super) struct Profile {
+    pub(super) columns: Vec<Column>,
+    pub(super) facts: Vec<Facts>,
+    /// The rows without labels and null markers.
+    pub(super) rows: Vec<Row>,
+}
+
+/// The label before every number of a metadata column, such as `Partition:`.
+fn label(rows: &[Row], place: usize) -> Option<&str> {
+    let (label, _) = values(rows, place).next()?.split_once(':')?;
+    Stand::of(label)?;
+    values(rows, place)
+        .all(|text| text.starts_with(label) && is_integer(unlabelled(text.as_bytes(), label).trim_ascii()))
+        .then_some(label)
+}
+
+impl Profile {
+    pub(super) fn of(dialect: &Dialect, names: &[String], sample: &[Row], width: usize) -> Self {
+        let form = dialect.form;
+        let labelled = match form {
+            Form::Record(_) => dialect.metadata,
+            Form::Delimited(_) | Form::Spaces | Form::Gaps if names.is_empty() => width,
+            _ => 0,
+        };
+        // A label is metadata only if another column can be the key: `ts:1,50` is a key and a count.
+        let has_key = matches!(form, Form::Record(_))
+            || (0..labelled).any(|place| {
+                label(sample, place).is_none()
+                    && (place == 0 || values(sample, place).any(|text| !is_integer(text.as_bytes())))
+            });
+        let separator = if let Form::Delimited(separator) = form { separator } else { 0 };
+        let mut profile = Self { columns: Vec::new(), facts: Vec::new(), rows: sample.to_vec() };
+        for place in 0..width {
+            let label = if has_key && place < labelled { label(sample, place).unwrap_or_default() } else { "" };
+            for text in
+                profile.rows.iter_mut().filter_map(|row| row.get_mut(place)?.as_mut()).filter(|_| !label.is_empty())
+            {
+                *text = lossy(unlabelled(text.as_bytes(), label));
+            }
+            let examples = examples(&profile.rows, place);
+            for cell in profile.rows.iter_mut().filter_map(|row| row.get_mut(place)) {
+                cell.take_if(|text| is_null(text.as_bytes(), form));
+            }
+            let rows = &profile.rows;
+            let unnamed = if dialect.has_headers && place == dialect.metadata { "Headers" } else { label };
+            let name = names.get(place).map_or(unnamed, String::as_str).to_string();
+            let style = style(rows, place, Known { separator, counts: Meaning::of(&name) == Meaning::Count });
+            let is_number =
+                2 * values(rows, place).filter(|value| is_number(value, style)).count() > values(rows, place).count();
+            let column = Column { name, examples, is_number, is_weight: false, style, label: label.into() };
+            profile.facts.push(Facts::of(rows, place, &column.name, &column));
+            profile.columns.push(column);
+        }
+        profile
+    }
+
+    /// Each column with its position and statistics.
+    pub(super) fn iter(&self) -> impl Iterator<Item = (u32, &Column, &Facts)> {
+        (0..).zip(&self.columns).zip(&self.facts).map(|((place, column), facts)| (place, column, facts))
+    }
+
+    /// How an option refers to a column: by its name if that identifies it, else by its number.
+    pub(super) fn reference(&self, place: u32) -> String {
+        let name = self.columns.get(place as usize).map(|column| &column.name);
+        let is_first =
+            |name: &&String| self.columns.iter().position(|column| column.name == **name) == Some(place as usize);
+        name.filter(|name| !name.is_empty()).filter(is_first).cloned().unwrap_or_else(|| (place + 1).to_string())
+    }
+
+    /// The column that an option refers to.
+    pub(super) fn resolve(&self, given: &str) -> Result<u32, UnknownColumn> {
+        let count = self.columns.len() as u32;
+        let number = |text: &str| text.parse::<u32>().ok()?.checked_sub(1).filter(|place| *place < count);
+        let named = self.iter().find(|(_, column, _)| column.name == given).map(|(place, ..)| place);
+        given.strip_prefix('#').and_then(number).or(named).or_else(|| number(given)).ok_or_else(|| UnknownColumn {
+            given: given.into(),
+            columns: (0..count).map(|place| self.reference(place)).collect(),
+        })
+    }
+}
+
+/// The first few different values.
+fn examples(rows: &[Row], place: usize) -> Vec<String> {
+    let mut examples: Vec<String> = Vec::new();
+    for value in values(rows, place) {
+        let value: String = value.chars().take(EXAMPLE_LENGTH).collect();
+        if examples.len() < EXAMPLES && !examples.contains(&value) {
+            examples.push(value);
+        }
+    }
+    examples
+}

@@ -1,0 +1,110 @@
+//! Which numbers count the keys beside them.
+
+use alloc::vec::Vec;
+
+use super::statistics::{Facts, is_index};
+use crate::data::model::{
+    Column, Doubt, Form, Row,
+    names::{Meaning, is_in_payload},
+    values,
+};
+
+/// A number below this may be that of a partition.
+const MOST_PARTITIONS: u64 = 1_000;
+
+/// Which columns are counts.
+pub(super) struct Counts<'a> {
+    pub(super) form: Form,
+    pub(super) rows: &'a [Row],
+    pub(super) facts: &'a [Facts],
+}
+
+impl Counts<'_> {
+    /// Marks the columns that are, and says what they could be as well.
+    pub(super) fn mark(&self, columns: &mut [Column]) -> Option<Doubt> {
+        for (column, facts) in columns.iter_mut().zip(self.facts) {
+            column.is_weight = column.is_number
+                && !is_in_payload(&column.name)
+                && matches!(facts.meaning, Meaning::Count | Meaning::Weight);
+        }
+        if let Form::CountFirst | Form::JsonMap = self.form {
+            let place = usize::from(self.form == Form::JsonMap);
+            columns.iter_mut().enumerate().for_each(|(at, column)| column.is_weight = at == place);
+            return None;
+        }
+        if columns.iter().any(|column| column.is_weight) {
+            return None;
+        }
+        // Two columns, one of them numbers under no name that says what they are: a key and how often it came, by the look of it.
+        let mut filled =
+            (0..columns.len()).filter(|place| self.facts.get(*place).is_some_and(|facts| facts.filled > 0));
+        let (Some(first), Some(second), None) = (filled.next(), filled.next(), filled.next()) else { return None };
+        let (key, number) = match [first, second].map(|place| columns.get(place).is_some_and(|column| column.is_number))
+        {
+            [_, true] => (first, second),
+            [true, false] => (second, first),
+            _ => return None,
+        };
+        let is_doubtful = self.is_count(key, number)?;
+        columns.get_mut(number)?.is_weight = true;
+        let text = |place: usize| self.rows.first()?.get(place)?.clone();
+        is_doubtful.then(|| Doubt {
+            column: number as u32,
+            key: text(key).unwrap_or_default(),
+            number: text(number).unwrap_or_default(),
+        })
+    }
+
+    /// Whether numbers count the keys beside them, and then whether they may be partitions as well.
+    fn is_count(&self, key: usize, number: usize) -> Option<bool> {
+        let (keys, numbers) = (self.facts.get(key)?, self.facts.get(number)?);
+        let are_ids =
+            values(self.rows, number).all(|text| text.len() > 12 && text.bytes().all(|byte| byte.is_ascii_digit()));
+        if numbers.is_time() || are_ids || numbers.meaning != Meaning::Unnamed {
+            return None;
+        }
+        // Typed lines are parted by commas, and what stands behind one is the weight.
+        let is_typed = self.form == Form::Delimited(b',') && number > key;
+        let Some(whole) = &numbers.whole else { return Some(false) };
+        if keys.distinct < keys.filled {
+            let offsets = numbers.is_sorted(|one, other| one < other) && numbers.distinct > 2;
+            return (is_typed && !offsets && !self.are_partitions(key, number)).then_some(false);
+        }
+        if number < key && (is_index(self.rows, number) || self.are_ids(whole)) {
+            return None;
+        }
+        if is_typed {
+            // Few distinct values, from 0, are what partitions look like.
+            return Some(whole.len() >= 8 && whole.contains(&0) && 2 * numbers.distinct <= whole.len());
+        }
+        // Nothing is counted as none.
+        if whole.contains(&0) {
+            return None;
+        }
+        let sorted = whole.len() > 3 && numbers.is_sorted(|one, other| one >= other);
+        Some(!sorted && whole.iter().all(|number| *number < MOST_PARTITIONS))
+    }
+
+    /// Whether each key has one number wherever it stands, and there are several of both.
+    fn are_partitions(&self, key: usize, number: usize) -> bool {
+        let pairs: Vec<_> = self.rows.iter().filter_map(|row| Some((row.get(key)?, row.get(number)?))).collect();
+        let first = |key| pairs.iter().find(|(other, _)| *other == key).map(|(_, number)| *number);
+        let several = pairs.iter().any(|(_, number)| Some(*number) != pairs.first().map(|(_, number)| *number));
+        several && pairs.iter().all(|(key, number)| first(*key) == Some(*number))
+    }
+
+    /// Whether a file without names has ids and something about each: a key stands in front, as in typed lines.
+    pub(super) fn are_ids_in_front(&self) -> bool {
+        let [ids, other] = self.facts else { return false };
+        let is_separated =
+            matches!(self.form, Form::Delimited(_)) && ids.meaning == Meaning::Unnamed && !other.is_number;
+        is_separated && !is_index(self.rows, 0) && ids.whole.as_ref().is_some_and(|numbers| self.are_ids(numbers))
+    }
+
+    /// Numbers that go up in small steps, as ids do.
+    fn are_ids(&self, numbers: &[u64]) -> bool {
+        let steps = numbers.is_sorted_by(|one, other| one < other);
+        let span = numbers.last().zip(numbers.first()).map_or(0, |(last, first)| last.saturating_sub(*first));
+        steps && numbers.len() > 1 && span <= 10 * self.rows.len() as u64
+    }
+}

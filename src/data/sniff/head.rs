@@ -1,0 +1,113 @@
+//! The decoded start of the input, and samples of it.
+
+use alloc::{string::String, vec::Vec};
+
+use super::{sample::Sample, tool};
+use crate::data::{
+    format::{
+        nested::{Location, locate},
+        reader::Reader,
+        values::length,
+    },
+    model::{Dialect, Encoding, Form, HEAD, SNIFF_LIMIT},
+    text::{banner::is_banner, decode::Decoder},
+};
+
+/// The number of lines that decide the format: a table may follow a long query.
+const LINES: usize = 50;
+
+pub(super) struct Head {
+    pub(super) encoding: Encoding,
+    pub(super) text: Vec<u8>,
+    /// Where the rows are, if the input is a JSON document that contains them.
+    pub(super) location: Option<Location>,
+    /// Whether the last line is a row: the input ends here, or has no other line.
+    is_complete: bool,
+}
+
+/// The text from its first line of data on.
+fn without_banners(text: &[u8]) -> &[u8] {
+    let banners =
+        text.split_inclusive(|byte| *byte == b'\n').take_while(|line| line.trim_ascii().is_empty() || is_banner(line));
+    text.get(banners.map(<[u8]>::len).sum()..).unwrap_or_default().trim_ascii_start()
+}
+
+/// Whether the first JSON object, or else the first line, goes on after the end of this text.
+fn is_first_row_cut(text: &[u8]) -> bool {
+    let data = without_banners(text);
+    let row = data.strip_prefix(b"[").unwrap_or(data).trim_ascii_start();
+    if row.starts_with(b"{") {
+        length(row).is_none_or(|len| len + 2 >= row.len())
+    } else {
+        !row.iter().any(|byte| matches!(byte, b'\n' | b'\r'))
+    }
+}
+
+impl Head {
+    pub(super) fn of(input: &[u8]) -> Self {
+        let start = |limit| input.get(..limit).unwrap_or(input);
+        // Compressed data may look like UTF-16 by chance.
+        let encoding = if is_packed(start(HEAD)) { Encoding::Plain } else { Encoding::of(input) };
+        let decode = |limit| Decoder::new(encoding).feed(start(limit)).into_owned();
+        let (mut text, mut is_complete) = (decode(HEAD), input.len() < HEAD);
+        if !is_complete && is_first_row_cut(&text) {
+            text = decode(SNIFF_LIMIT);
+            is_complete = input.len() < SNIFF_LIMIT;
+        }
+        let data = without_banners(&text);
+        let location = if data.starts_with(b"{") { locate(data) } else { None };
+        // Half a line says nothing, but JSON rows need not end with lines.
+        if !is_complete && !matches!(data, [b'{' | b'[', ..]) {
+            match text.iter().rposition(|byte| matches!(byte, b'\n' | b'\r')) {
+                Some(end) => text.truncate(end + 1),
+                None => is_complete = true,
+            }
+        }
+        Self { encoding, text, location, is_complete }
+    }
+
+    /// The first lines that are neither blank nor banners.
+    pub(super) fn lines(&self) -> Vec<&[u8]> {
+        let lines = self.text.split(|byte| matches!(byte, b'\n' | b'\r'));
+        lines
+            .filter(|line| !line.trim_ascii().is_empty() && (line.contains(&b'\t') || !is_banner(line)))
+            .take(LINES)
+            .collect()
+    }
+
+    /// Where a line begins that has so many rows in front of it. A blank line is none, but tabs make one.
+    pub(super) fn line(&self, count: usize, form: Form) -> usize {
+        let mut at = 0;
+        let mut lines = self.text.split_inclusive(|byte| *byte == b'\n');
+        let mut passed = 0;
+        while passed < count {
+            let Some(line) = lines.next() else { break };
+            let is_row = !line.trim_ascii().is_empty() || (form == Form::Delimited(b'\t') && line.contains(&b'\t'));
+            passed += usize::from(is_row);
+            at += line.len();
+        }
+        at
+    }
+
+    /// The first rows in this dialect. Fields that are not in `names` are added after them.
+    pub(super) fn sample(&self, dialect: &Dialect, names: Vec<String>) -> Sample {
+        let mut sample = Sample::default();
+        let mut reader = Reader::exploring(dialect.clone(), names);
+        for piece in self.text.chunks(self.text.len().max(HEAD) / 16) {
+            reader.feed(piece, &mut sample);
+            // Later objects may have more fields.
+            if sample.is_full() && !dialect.form.has_objects() {
+                break;
+            }
+        }
+        if self.is_complete {
+            reader.finish(&mut sample);
+        }
+        Sample { names: reader.names(), ..sample }
+    }
+}
+
+/// Whether a file is of a kind that has no text, by its first bytes.
+pub(super) fn is_packed(head: &[u8]) -> bool {
+    tool::archive(head) != "binary" && (head.contains(&0) || !head.is_ascii())
+}

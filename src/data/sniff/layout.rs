@@ -1,0 +1,118 @@
+//! Separates the sample into titles, header and data rows.
+
+use alloc::{string::String, vec::Vec};
+
+use super::{
+    head::Head,
+    header::{FirstRow, titles},
+};
+use crate::data::{
+    format::envelope::key_field,
+    model::{
+        Dialect, Form, Options, Row,
+        names::{is_column_name, is_value_like},
+    },
+    text::{find, is_integer},
+};
+
+pub(super) struct Layout {
+    pub(super) dialect: Dialect,
+    pub(super) titles: u32,
+    pub(super) first_row: FirstRow,
+    pub(super) names: Vec<String>,
+    pub(super) rows: Vec<Row>,
+    pub(super) width: usize,
+}
+
+impl Layout {
+    pub(super) fn of(head: &Head, mut dialect: Dialect, options: &Options) -> Self {
+        let form = dialect.form;
+        let mut sample = head.sample(&dialect, Vec::new());
+        if form.is_json() {
+            // Only the leaves of nested objects are columns so far, but a key may be a whole object.
+            let field = key_field(&sample.names);
+            let is_object = |key: &&str| {
+                sample.names.iter().any(|name| name.strip_prefix(key).is_some_and(|rest| rest.starts_with('.')))
+            };
+            let mut names = sample.names.clone();
+            for key in field.into_iter().chain(
+                options
+                    .key
+                    .as_deref()
+                    .filter(|key| field.is_none_or(|field| !field.starts_with(key)))
+                    .filter(is_object),
+            ) {
+                if !names.iter().any(|name| name == key) {
+                    names.push(key.into());
+                }
+            }
+            dialect.compact = field.is_some();
+            if names.len() > sample.names.len() {
+                sample = head.sample(&dialect, names);
+            }
+        }
+        let titles = match form {
+            Form::Delimited(_) if options.header != Some(false) => {
+                let count = titles(&sample.rows, sample.width());
+                dialect.before = head.line(count, form);
+                sample.rows.drain(..count);
+                count as u32
+            }
+            _ => u32::from(dialect.before > 0),
+        };
+        let width = match form {
+            _ if form.has_objects() => sample.names.len(),
+            Form::Grid => sample.rows.first().map_or(0, Vec::len),
+            Form::Raw | Form::Lines | Form::JsonValues | Form::JsonArrayValues | Form::List | Form::Replies => 1,
+            Form::JsonMap | Form::CountFirst | Form::CountLast => 2,
+            Form::Kcat | Form::KcatLength => 1 + dialect.metadata,
+            Form::Record(_) => dialect.metadata + usize::from(dialect.has_headers) + 1 + usize::from(dialect.has_value),
+            _ => sample.width(),
+        };
+        let (mut rows, mut names) = (sample.rows, sample.names);
+        // pandas names neither its index nor its counts, so its header is one field short.
+        let mut short = None;
+        if let (Form::Spaces | Form::Gaps | Form::CountLast, Some(first)) = (form, rows.first_mut())
+            && first.len() + 1 == width
+            && options.header != Some(false)
+        {
+            let is_certain =
+                first.iter().flatten().any(|name| is_column_name(name)) || find(&head.text, "dtype: ").is_some();
+            if is_certain || options.header.is_some() || !first.iter().flatten().any(|name| is_value_like(name)) {
+                first
+                    .insert(if head.text.first().is_some_and(u8::is_ascii_whitespace) { 0 } else { first.len() }, None);
+                short = Some(if is_certain { FirstRow::Header } else { FirstRow::ProbablyHeader });
+            }
+        }
+        // Rows that will be rejected say nothing about the columns.
+        rows.retain(|row| form.has_objects() || row.len() == width);
+        let is_named = |given: &Option<String>| {
+            given.as_ref().is_some_and(|name| name != "none" && !name.starts_with('#') && !is_integer(name.as_bytes()))
+                && rows.first().is_some_and(|first| first.contains(given))
+        };
+        let first_row = match options.header {
+            _ if rows.is_empty() => FirstRow::Data,
+            _ if form == Form::Grid => FirstRow::Header,
+            Some(true) if form.may_have_header() || matches!(form, Form::Record(_)) => FirstRow::Header,
+            None if form.may_have_header() && form != Form::Raw => {
+                if [&options.key, &options.weight, &options.partition].into_iter().any(is_named) {
+                    FirstRow::Header
+                } else {
+                    short.unwrap_or_else(|| FirstRow::of(&rows))
+                }
+            }
+            None if matches!(form, Form::Record(_))
+                && rows.first().is_some_and(|first| {
+                    first.len() > 1 && first.iter().all(|name| name.as_deref().is_some_and(is_column_name))
+                }) =>
+            {
+                FirstRow::ProbablyHeader
+            }
+            _ => FirstRow::Data,
+        };
+        if first_row.is_header() {
+            names = rows.remove(0).into_iter().map(Option::unwrap_or_default).collect();
+        }
+        Self { dialect, titles, first_row, names, rows, width }
+    }
+}

@@ -1,0 +1,86 @@
+//! Offsets and timestamps.
+
+use crate::calendar::day;
+
+/// A whole number that is nothing but digits.
+pub(crate) fn whole(text: &[u8]) -> Option<u64> {
+    core::str::from_utf8(text.trim_ascii()).ok().filter(|text| !text.starts_with('+'))?.parse().ok()
+}
+
+/// A time in milliseconds since 1970, from such a number or from a date with its time.
+pub(crate) fn moment(text: &[u8]) -> Option<u64> {
+    whole(text).map(milliseconds).or_else(|| written(core::str::from_utf8(text).ok()?.trim()))
+}
+
+/// A time as most programs write it: `2026-03-03T14:13:05.250+07:00`, or with a space and less behind it. Without a zone it is taken for UTC.
+fn written(text: &str) -> Option<u64> {
+    let number = |digits: &str| whole(digits.as_bytes());
+    let (date, time) = text.split_at_checked(10)?;
+    let mut date = date.split('-').map(number);
+    let days = day(date.next()??, date.next()??, date.next()??)?;
+    let time = time.strip_prefix(['T', ' '])?.trim_end_matches([' ', 'U', 'T', 'C', 'Z']);
+    let (clock, zone) = time.split_at(time.find(['+', '-']).unwrap_or(time.len()));
+    let mut clock = clock.trim_end().splitn(3, ':');
+    let (hours, minutes) = (number(clock.next()?)?, number(clock.next()?)?);
+    let (seconds, fraction) = clock.next().map_or(("0", ""), |rest| rest.split_once(['.', ',']).unwrap_or((rest, "")));
+    let thousandths = fraction
+        .bytes()
+        .chain([b'0'; 3])
+        .take(3)
+        .try_fold(0, |sum, digit| digit.is_ascii_digit().then(|| sum * 10 + u64::from(digit - b'0')))?;
+    let seconds = number(seconds)?;
+    if hours > 23 || minutes > 59 || seconds > 60 {
+        return None;
+    }
+    let of_zone = zone.get(1..).unwrap_or_default().replace(':', "");
+    let away = match of_zone.split_at_checked(2) {
+        _ if of_zone.is_empty() => 0,
+        _ if of_zone.len() > 4 => return None,
+        Some((hours, "")) => number(hours)? * 60,
+        Some((hours, minutes)) => number(hours)? * 60 + number(minutes)?,
+        None => return None,
+    };
+    let minutes = days * 1_440 + hours * 60 + minutes;
+    let minutes = if zone.starts_with('-') { minutes + away } else { minutes.checked_sub(away)? };
+    Some((minutes * 60 + seconds) * 1_000 + thousandths)
+}
+
+/// A time since 1970 in seconds, milliseconds, microseconds or nanoseconds, told apart by how large it is.
+const fn milliseconds(time: u64) -> u64 {
+    match time {
+        0..100_000_000_000 => time * 1_000,
+        100_000_000_000..100_000_000_000_000 => time,
+        100_000_000_000_000..100_000_000_000_000_000 => time / 1_000,
+        _ => time / 1_000_000,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::moment;
+
+    #[test]
+    fn times_are_numbers_or_dates() {
+        for (text, time) in [
+            ("1772547185", Some(1_772_547_185_000)),
+            ("1772547185250", Some(1_772_547_185_250)),
+            ("1772547185250999", Some(1_772_547_185_250)),
+            ("2026-03-03T14:13:05.250Z", Some(1_772_547_185_250)),
+            ("2026-03-03 14:13:05,25", Some(1_772_547_185_250)),
+            ("2026-03-03 14:13:05 UTC", Some(1_772_547_185_000)),
+            ("2026-03-03 14:13", Some(1_772_547_180_000)),
+            ("2026-03-03 21:13:05+07", Some(1_772_547_185_000)),
+            ("2026-03-03T09:43:05-04:30", Some(1_772_547_185_000)),
+            ("2026-03-03T21:13:05.250000+0700", Some(1_772_547_185_250)),
+            ("2026-03-03", None),
+            ("2026-02-30T25:00", None),
+            ("2026-13-03 14:13", None),
+            ("03/03/2026 14:13", None),
+            ("2026-03-03 14:13:05.x", None),
+            ("2026-03-03 14:13:05+0718446744073709551615", None),
+            ("", None),
+        ] {
+            assert_eq!(moment(text.as_bytes()), time, "{text}");
+        }
+    }
+}
