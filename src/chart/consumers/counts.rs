@@ -22,7 +22,9 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
         (["A", "B"], [theme.ink, theme.edge])
     };
     let most = plot.rows.iter().map(|row| counts(row).iter().sum()).fold(1, u32::max);
-    let (first, second, bars) = (plot.left, plot.left + COLUMN, plot.left + 2.0 * COLUMN);
+    // Wide charts have a heading over the consumer names, which needs a gap after it.
+    let first = plot.left + if pen.narrow() { 0.0 } else { 16.0 };
+    let (second, bars) = (first + COLUMN, first + 2.0 * COLUMN);
     let full = plot.right - bars;
     pen.start_text((first, 11.0), Type::LABEL, theme.ink3, heads[0]);
     pen.start_text((second, 11.0), Type::LABEL, theme.ink3, heads[1]);
