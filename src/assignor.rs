@@ -25,6 +25,7 @@ mod space;
 mod sticky;
 mod uniform;
 
+use crate::order::OrderBy;
 use sticky::Kind;
 
 pub use group::{Assignment, Group, Held, Member, Partition, Topic};
@@ -169,7 +170,7 @@ impl Assignor {
             Self::Copartition => copartition::assign(group),
             simple => deal::deal(group, simple.rule()?)?,
         };
-        assigned.held.sort_by_key(|held| held.partition);
+        assigned.held.order_by_key(|held| held.partition);
         Some(assigned)
     }
 

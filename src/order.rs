@@ -1,6 +1,49 @@
 //! Orders by a number, or by a rule.
 
 use alloc::vec::Vec;
+use core::cmp::Ordering;
+
+/// Stable sorting through one shared instance of the standard sort. Each further instance adds about 6 KB to the WebAssembly module.
+pub(crate) trait OrderBy<T> {
+    /// As [`slice::sort_by`].
+    fn order_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
+
+    /// As [`slice::sort_by_cached_key`].
+    fn order_by_key<K: Ord>(&mut self, key: impl FnMut(&T) -> K);
+}
+
+impl<T> OrderBy<T> for [T] {
+    fn order_by(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
+        let order = sorted_indexes(self.len(), &mut |one, other| compare(&self[one], &self[other]));
+        permute(order, &mut |one, other| self.swap(one, other));
+    }
+
+    fn order_by_key<K: Ord>(&mut self, key: impl FnMut(&T) -> K) {
+        let keys: Vec<K> = self.iter().map(key).collect();
+        let order = sorted_indexes(keys.len(), &mut |one, other| keys[one].cmp(&keys[other]));
+        permute(order, &mut |one, other| self.swap(one, other));
+    }
+}
+
+#[inline(never)]
+fn sorted_indexes(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
+    let mut indexes: Vec<usize> = (0..len).collect();
+    indexes.sort_by(|one, other| compare(*one, *other));
+    indexes
+}
+
+/// Moves the item at `order[i]` to position `i`, one cycle at a time.
+#[inline(never)]
+fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
+    for start in 0..order.len() {
+        let mut at = start;
+        while order[at] != start {
+            swap(at, order[at]);
+            at = core::mem::replace(&mut order[at], at);
+        }
+        order[at] = at;
+    }
+}
 
 /// Places of these numbers, the largest first; among equals the one given first.
 ///
@@ -126,7 +169,7 @@ impl Sorting {
 
 #[cfg(test)]
 mod tests {
-    use super::ascending;
+    use super::{OrderBy, ascending};
     use alloc::vec::Vec;
     use proptest::{collection::vec, prelude::any, prop_assert_eq, proptest};
 
@@ -135,6 +178,9 @@ mod tests {
         fn the_order_is_that_of_the_standard_sort(numbers in vec(proptest::prop_oneof![any::<u64>(), 0..4_u64], 0..400)) {
             let mut places: Vec<u32> = (0..numbers.len() as u32).collect();
             places.sort_by_key(|&place| numbers[place as usize]);
+            let mut shared: Vec<u32> = (0..numbers.len() as u32).collect();
+            shared.order_by_key(|&place| numbers[place as usize]);
+            prop_assert_eq!(&shared, &places);
             prop_assert_eq!(ascending(numbers), places);
         }
     }

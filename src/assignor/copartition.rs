@@ -29,6 +29,7 @@ use core::cmp::Reverse;
 use super::line::{JAVASCRIPT, line_up, topics_by_name};
 use super::space::Space;
 use super::{Assignment, Group};
+use crate::order::OrderBy;
 
 struct State<'a> {
     /// Who owns each partition, until its class is settled and says who has it.
@@ -114,7 +115,7 @@ impl State<'_> {
             self.load(unit);
         }
         let mut free: Vec<&mut Unit> = units.iter_mut().filter(|unit| unit.member.is_none()).collect();
-        free.sort_by_key(|unit| Reverse(unit.weight));
+        free.order_by_key(|unit| Reverse(unit.weight));
         for unit in free {
             unit.member = self.least(&members);
             self.load(unit);

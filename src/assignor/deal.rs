@@ -7,6 +7,7 @@ use alloc::{format, vec::Vec};
 use super::line::{LineUp, line_up, topics_by_name};
 use super::space::Space;
 use super::{Assignment, Group, Partition};
+use crate::order::OrderBy;
 
 /// How partitions are handed out.
 pub(super) struct Rule {
@@ -99,7 +100,7 @@ pub(super) fn deal(group: &Group, rule: &Rule) -> Option<Assignment> {
 fn row(space: &Space, row: Row) -> Vec<usize> {
     let mut places: Vec<usize> = (0..space.real).collect();
     if row == Row::ByText {
-        places.sort_by_cached_key(|&place| {
+        places.order_by_key(|&place| {
             let Partition { topic, number } = space.partitions[place];
             format!("{}-{number}", space.group.name(topic))
         });

@@ -11,6 +11,7 @@ use alloc::{collections::BTreeMap, vec, vec::Vec};
 use super::line::{GO, LineUp, line_up};
 use super::space::Space;
 use super::{Assignment, Group};
+use crate::order::OrderBy;
 
 mod heap;
 mod steal;
@@ -104,7 +105,7 @@ impl Plan<'_> {
         }
         // By number, then by name, so that what is taken away later is taken from all topics alike.
         let mut places: Vec<usize> = (0..self.space.real).collect();
-        places.sort_by_key(|&place| {
+        places.order_by_key(|&place| {
             let partition = self.space.partitions[place];
             (partition.number, self.space.group.name(partition.topic))
         });

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use core::cmp::Ordering;
 
 use super::Group;
-use crate::hash::java_string;
+use crate::{hash::java_string, order::OrderBy};
 
 /// How members are lined up.
 #[derive(Clone, Copy)]
@@ -51,7 +51,7 @@ pub(super) fn line_up(group: &Group, members: impl IntoIterator<Item = usize>, h
         }
         line.push(member);
     }
-    line.sort_by(|&one, &other| {
+    line.order_by(|&one, &other| {
         let static_id = |member| instance_id(member).filter(|_| how.static_first);
         let name = |member| static_id(member).unwrap_or(&group.members[member].id);
         let static_first = static_id(one).is_none().cmp(&static_id(other).is_none());
@@ -65,7 +65,7 @@ pub(super) fn line_up(group: &Group, members: impl IntoIterator<Item = usize>, h
 /// The topics by name, texts as Java compares them.
 pub(super) fn topics_by_name(group: &Group) -> Vec<u32> {
     let mut topics: Vec<u32> = (0..group.topics.len() as u32).collect();
-    topics.sort_by(|&one, &other| by_utf16(group.name(one), group.name(other)));
+    topics.order_by(|&one, &other| by_utf16(group.name(one), group.name(other)));
     topics
 }
 
@@ -78,7 +78,7 @@ fn by_utf16(one: &str, other: &str) -> Ordering {
 pub(super) fn hash_order(group: &Group) -> Vec<usize> {
     let table = grown(group.members.len());
     let mut members: Vec<usize> = (0..group.members.len()).collect();
-    members.sort_by_cached_key(|&member| bucket(java_string(group.members[member].id.as_bytes()), table));
+    members.order_by_key(|&member| bucket(java_string(group.members[member].id.as_bytes()), table));
     members
 }
 

@@ -147,21 +147,24 @@ impl Assignment {
     /// # Ok::<(), &str>(())
     /// ```
     pub fn moves(&self, group: &Group) -> Vec<Move> {
+        let mut owners: Vec<_> = group.topics.iter().map(|topic| vec![[None; 2]; topic.partitions as usize]).collect();
+        let mut own = |when: usize, Partition { topic, number }, member| {
+            if let Some(owner) = owners.get_mut(topic as usize).and_then(|topic| topic.get_mut(number as usize)) {
+                owner[when] = Some(member);
+            }
+        };
+        for (member, place) in group.members.iter().zip(0..) {
+            for partition in &member.owned {
+                own(0, *partition, place);
+            }
+        }
+        for held in &self.held {
+            own(1, held.partition, held.member);
+        }
         let mut moves = Vec::new();
-        for topic in 0..group.topics.len() as u32 {
-            let mut before = vec![None; group.partitions(topic) as usize];
-            for (member, place) in group.members.iter().zip(0..) {
-                for partition in member.owned.iter().filter(|partition| partition.topic == topic) {
-                    if let Some(owner) = before.get_mut(partition.number as usize) {
-                        *owner = Some(place);
-                    }
-                }
-            }
-            for ((number, from), to) in (0..).zip(before).zip(self.owners(group, topic)) {
-                if from != to {
-                    moves.push(Move { partition: Partition { topic, number }, from, to });
-                }
-            }
+        for (topic, owners) in (0..).zip(owners) {
+            let moved = (0..).zip(owners).filter(|(_, [from, to])| from != to);
+            moves.extend(moved.map(|(number, [from, to])| Move { partition: Partition { topic, number }, from, to }));
         }
         moves
     }

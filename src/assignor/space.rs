@@ -4,6 +4,7 @@ use alloc::{vec, vec::Vec};
 use core::mem::replace;
 
 use super::{Assignment, Group, Held, Partition};
+use crate::order::OrderBy;
 
 /// All partitions of some topics, topic after topic, and after them what members own beyond a topic's count.
 pub(super) struct Space<'a> {
@@ -73,7 +74,7 @@ impl<'a> Space<'a> {
     /// All places by number, then in the order of topics.
     pub(super) fn by_number(&self) -> Vec<usize> {
         let mut places: Vec<usize> = (0..self.partitions.len()).collect();
-        places.sort_by_key(|&place| {
+        places.order_by_key(|&place| {
             let Partition { topic, number } = self.partitions[place];
             (number, self.starts[topic as usize])
         });

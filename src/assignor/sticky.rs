@@ -12,6 +12,7 @@ use alloc::{vec, vec::Vec};
 use super::line::{JAVASCRIPT, hash_order, line_up, topics_by_name};
 use super::space::Space;
 use super::{Assignment, Group, racks};
+use crate::order::OrderBy;
 
 mod constrained;
 mod general;
@@ -79,7 +80,7 @@ impl<'a> Setup<'a> {
         let line = hash_order(group);
         let mut topics = topics_by_name(group);
         topics.retain(|&topic| group.partitions(topic) > 0 && group.subscribers(topic).next().is_some());
-        topics.sort_by_cached_key(|&topic| group.subscribers(topic).count());
+        topics.order_by_key(|&topic| group.subscribers(topic).count());
         let mut rank = vec![0; group.members.len()];
         for (place, member) in line_up(group, 0..group.members.len(), JAVASCRIPT).into_iter().enumerate() {
             rank[member] = place;

@@ -10,6 +10,7 @@ use serde::Serialize;
 use super::{AlignmentReport, ConsumersReport, Verdict, label, verdict};
 use crate::{
     key::Format,
+    order::OrderBy,
     partitioner::PartitionCount,
     scenario::{Client, Panel, Scenario, Seen, Topic, TopicId},
 };
@@ -254,7 +255,7 @@ fn work_out(fits: &mut Fits, scenario: &Scenario, topic: &Topic) -> Option<Found
     // Those who are certain stay in their order.
     let certain = writers.len().min(found.candidates.len());
     if certain > 0 {
-        found.candidates[certain..].sort_by_key(|one| core::cmp::Reverse(one.explained));
+        found.candidates[certain..].order_by_key(|one| core::cmp::Reverse(one.explained));
     }
     let passes: Vec<Rc<Pass>> = writers.iter().map(|writer| fits.pass(writer.tried)).collect::<Option<_>>()?;
     if writers.is_empty() {

@@ -5,6 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::MAX_PARTITIONS;
 use crate::{
     hash::Digest,
+    order::OrderBy,
     partitioner::{PartitionCount, Partitioner, Placement, Reduction, Rule},
 };
 
@@ -170,6 +171,6 @@ fn pasted(text: &str) -> Option<Given> {
         }
         is_closed |= is_value && field == "EndingSequenceNumber";
     }
-    found.sort_by_key(|(_, begin)| *begin);
+    found.order_by_key(|(_, begin)| *begin);
     Some(found)
 }

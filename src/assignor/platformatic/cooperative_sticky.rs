@@ -13,13 +13,14 @@ use core::cmp::Reverse;
 use super::super::line::{JAVASCRIPT, line_up, topics_by_name};
 use super::super::space::Space;
 use super::super::{Assignment, Group};
+use crate::order::OrderBy;
 
 pub(in super::super) fn assign(group: &Group) -> Assignment {
     let leader = group.members.get(group.leader as usize);
     let is_dealt = |topic: &u32| leader.is_some_and(|leader| leader.subscriptions.contains(topic));
     let by_name: Vec<u32> = topics_by_name(group).into_iter().filter(is_dealt).collect();
     let mut topics = by_name.clone();
-    topics.sort_by_cached_key(|&topic| by_locale(group.name(topic)));
+    topics.order_by_key(|&topic| by_locale(group.name(topic)));
     let mut space = Space::new(group, &topics);
     let line = line_up(group, 0..group.members.len(), JAVASCRIPT);
     let latest = line.iter().map(|&member| group.generation(member)).max();
@@ -66,7 +67,7 @@ fn next_move(space: &Space, line: &[usize], has: &[BTreeSet<usize>]) -> Option<(
     let total: usize = has.iter().map(BTreeSet::len).sum();
     let (least, most) = (total / line.len(), total.div_ceil(line.len()));
     let mut rich: Vec<usize> = line.iter().copied().filter(|&member| has[member].len() > most).collect();
-    rich.sort_by_key(|&member| Reverse(has[member].len()));
+    rich.order_by_key(|&member| Reverse(has[member].len()));
     let mut poor = line.iter().copied().filter(|&member| has[member].len() < least);
     poor.find_map(|to| {
         let reads = |place: &&usize| space.group.subscribes(to, space.partitions[**place].topic);

@@ -5,6 +5,7 @@
 use alloc::{vec, vec::Vec};
 
 use super::Setup;
+use crate::order::OrderBy;
 
 /// Who can still be given something.
 struct State<'a, 'b> {
@@ -37,12 +38,12 @@ pub(super) fn assign(setup: &mut Setup) -> Option<()> {
     // Step 1: everyone keeps what it owns, up to its quota.
     state.keep_owned();
     let mut left = state.setup.left();
-    state.under.sort_by_key(|&member| state.setup.rank[member]);
-    state.at_least.sort_by_key(|&member| state.setup.rank[member]);
+    state.under.order_by_key(|&member| state.setup.rank[member]);
+    state.at_least.order_by_key(|&member| state.setup.rank[member]);
     // Step 2: what can go to a member in its rack does, first that for which the fewest members are in the rack.
     if state.setup.racks_matter {
         let setup = &*state.setup;
-        left.sort_by_cached_key(|&place| setup.line.iter().filter(|&&member| setup.shares_rack(member, place)).count());
+        left.order_by_key(|&place| setup.line.iter().filter(|&&member| setup.shares_rack(member, place)).count());
         state.fill_in_racks(&mut left);
     }
     // Step 3: the rest goes round.

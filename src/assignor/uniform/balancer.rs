@@ -5,7 +5,7 @@
 
 use alloc::vec::Vec;
 
-use crate::assignor::space::Space;
+use crate::{assignor::space::Space, order::OrderBy};
 
 pub(super) struct Balancer {
     /// The members, those that had the fewest partitions at the start first.
@@ -25,7 +25,7 @@ pub(super) struct Balancer {
 impl Balancer {
     /// For these members, at least one; `space` says how many partitions each has, here and below as of now.
     pub(super) fn new(mut members: Vec<usize>, space: &Space) -> Self {
-        members.sort_by_key(|&member| space.sizes[member]);
+        members.order_by_key(|&member| space.sizes[member]);
         let end = members.len();
         let size = |place: usize| i64::from(space.sizes[members[place]]);
         let (low, high) = (size(0) - 1, size(end - 1) + 1);

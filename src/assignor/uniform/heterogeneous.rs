@@ -7,9 +7,9 @@ use core::ops::Range;
 
 use super::balancer::Balancer;
 use super::id_halves;
-use crate::assignor::line::hash_order;
 use crate::assignor::space::Space;
 use crate::assignor::{Assignment, Group};
+use crate::{assignor::line::hash_order, order::OrderBy};
 
 /// How often all topics are gone through at most.
 const ROUNDS: u32 = 16;
@@ -63,7 +63,7 @@ fn topics_by_share(group: &Group) -> Vec<u32> {
     let with_counts = |topic| (topic, u64::from(group.partitions(topic)), group.subscribers(topic).count() as u64);
     let mut topics: Vec<(u32, u64, u64)> = (0..group.topics.len() as u32).map(with_counts).collect();
     topics.retain(|&(_, partitions, subscribers)| partitions > 0 && subscribers > 0);
-    topics.sort_by(|&(one, partitions, subscribers), &(other, other_partitions, other_subscribers)| {
+    topics.order_by(|&(one, partitions, subscribers), &(other, other_partitions, other_subscribers)| {
         // Fractions compared across: the original divides in double precision, which tells all of these apart.
         let by_share = (other_partitions * subscribers).cmp(&(partitions * other_subscribers));
         by_share.then(subscribers.cmp(&other_subscribers)).then(id_halves(group, one).cmp(&id_halves(group, other)))

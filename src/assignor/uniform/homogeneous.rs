@@ -5,16 +5,19 @@
 use alloc::{vec, vec::Vec};
 
 use super::id_hash;
-use crate::assignor::line::{bucket, copied, grown, hash_order};
 use crate::assignor::space::Space;
 use crate::assignor::{Assignment, Group};
+use crate::{
+    assignor::line::{bucket, copied, grown, hash_order},
+    order::OrderBy,
+};
 
 /// All members have these subscriptions. Where partitions cannot be shared out evenly some members have one more: the first ones, or with
 /// `keeps_extra` those that have it already, and then the last ones.
 pub(super) fn assign(group: &Group, subscriptions: &[u32], keeps_extra: bool) -> Assignment {
     let table = copied(subscriptions.len());
     let mut topics: Vec<u32> = subscriptions.iter().copied().filter(|&topic| group.partitions(topic) > 0).collect();
-    topics.sort_by_key(|&topic| bucket(id_hash(group, topic), table));
+    topics.order_by_key(|&topic| bucket(id_hash(group, topic), table));
     let line = hash_order(group);
     let mut space = Space::new(group, &topics);
     let claims = space.claims(&line);
@@ -65,10 +68,10 @@ fn as_logged(space: &Space, owned: &[usize]) -> Vec<usize> {
         }
     }
     let table = grown(topics.len());
-    topics.sort_by_key(|(topic, _)| bucket(id_hash(space.group, *topic), table));
+    topics.order_by_key(|(topic, _)| bucket(id_hash(space.group, *topic), table));
     for (_, places) in &mut topics {
         let table = copied(places.len());
-        places.sort_by_key(|&place| bucket(space.partitions[place].number, table));
+        places.order_by_key(|&place| bucket(space.partitions[place].number, table));
     }
     topics.into_iter().flat_map(|(_, places)| places).collect()
 }

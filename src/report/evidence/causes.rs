@@ -9,6 +9,7 @@ use serde::Serialize;
 use super::rules::Tried;
 use crate::{
     key::Format,
+    order::OrderBy,
     partitioner::{
         PartitionCount, Partitioner, Rule,
         catalog::{self, KAFKA},
@@ -82,7 +83,7 @@ pub(super) fn report(scenario: &Scenario) -> Vec<Cause> {
     for count in counts(a.partitions) {
         add("count", format!("{count}"), &Tried { count: partitions(count), ..own });
     }
-    causes.sort_by(|one, other| one.share.total_cmp(&other.share));
+    causes.order_by(|one, other| one.share.total_cmp(&other.share));
     causes
 }
 

@@ -7,6 +7,7 @@ use super::chance::surprise;
 use crate::{
     hash::Digest,
     key::Format,
+    order::OrderBy,
     partitioner::{
         Handling, PartitionCount, Partitioner, Rule, Takes,
         catalog::{self, KAFKA},
@@ -50,7 +51,7 @@ impl Tried {
         let bytes = self.format.bytes(key).unwrap_or_default();
         let takes = |row: &&Partitioner| row.agrees(&self.rule) && row.digest(Some(&bytes)).is_ok();
         let mut ids: Vec<_> = KAFKA.iter().filter(takes).map(|row| row.id).collect();
-        ids.sort_by_key(|id| catalog::row(id).is_none_or(|row| row.default_in.is_none()));
+        ids.order_by_key(|id| catalog::row(id).is_none_or(|row| row.default_in.is_none()));
         ids
     }
 }
@@ -189,7 +190,7 @@ pub(super) fn screen(
     }
     // Of equals that of the count that the topic has, then of the format that comes first.
     let later = |score: &Score| Some(&score.tried.count) != counts.first();
-    scores.sort_by(|one, other| other.surprise.total_cmp(&one.surprise).then(later(one).cmp(&later(other))));
+    scores.order_by(|one, other| other.surprise.total_cmp(&one.surprise).then(later(one).cmp(&later(other))));
     let at_one_count = (rules.len() * formats.len()) as u32;
     Screen { scores, keys: all.len() as u32, tried: [at_one_count, at_one_count * (counts.len().max(1) - 1) as u32] }
 }

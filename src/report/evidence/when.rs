@@ -4,6 +4,8 @@ use alloc::{collections::BTreeMap, vec::Vec};
 
 use serde::Serialize;
 
+use crate::order::OrderBy;
+
 /// Where one writer's records end, or another's begin.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -46,7 +48,7 @@ fn cut(spans: &[Span]) -> Option<Cut> {
     // A span of the first is right once its end is passed, one of the second as long as its beginning is not.
     let mut events: Vec<(u64, bool)> =
         spans.iter().map(|(span, is_second)| (if *is_second { span[0] } else { span[1] }, *is_second)).collect();
-    events.sort_unstable();
+    events.order_by(Ord::cmp);
     let firsts = events.iter().filter(|(_, is_second)| !is_second).count();
     let (mut wrong, mut best) = (firsts, (firsts, 0));
     for (at, (_, is_second)) in (1..).zip(&events) {

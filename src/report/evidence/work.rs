@@ -9,6 +9,7 @@ use super::{
     rules::{self, Score, Screen, Tried},
 };
 use crate::{
+    order::OrderBy,
     partitioner::PartitionCount,
     scenario::{Scenario, Seen, Table, Topic},
 };
@@ -187,7 +188,7 @@ impl Screened {
         let Some(first) = known.first().map(|writer| writer.tried) else { return Vec::new() };
         let is_alike = |score: &&Score| (score.tried.count, score.tried.format) == (first.count, first.format);
         let mut scores: Vec<&Score> = self.scores.iter().filter(is_alike).collect();
-        scores.sort_by_key(|score| core::cmp::Reverse(score.fit));
+        scores.order_by_key(|score| core::cmp::Reverse(score.fit));
         let is_known = |score: &Score| known.iter().any(|writer| writer.alike.contains(&score.tried));
         scores.retain(|score| !is_known(score));
         self.distinct(scores.into_iter(), most)

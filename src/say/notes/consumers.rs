@@ -6,6 +6,7 @@ use core::iter;
 use super::{Block, Note, some};
 use crate::{
     assignor::Assignor,
+    order::OrderBy,
     report::{Report, consumers::MoveRow},
     say::{
         Voice, names,
@@ -116,7 +117,7 @@ fn one_move(voice: &Voice, row: &MoveRow) -> Text {
 /// The members with most of the load, each with the key that has most of theirs.
 fn members(voice: &Voice) -> Block {
     let mut rows: Vec<_> = voice.report.consumers.rows.iter().filter(|row| row.key.is_some()).collect();
-    rows.sort_by(|one, other| other.share.unwrap_or(0.0).total_cmp(&one.share.unwrap_or(0.0)));
+    rows.order_by(|one, other| other.share.unwrap_or(0.0).total_cmp(&one.share.unwrap_or(0.0)));
     let list = rows.into_iter().take(MOST).map(|row| {
         let values = [
             ("n", row.member.to_string().into()),
