@@ -11,12 +11,17 @@ pub struct Preset {
     pub source: Option<&'static str>,
 }
 
-/// Whether a canonical link has no keys of its own, or those of a preset.
+/// Whether a canonical link has generated keys, the default keys or a preset's, whatever their weights.
 pub(crate) fn has_example_keys(link: &str) -> bool {
-    fn keys(link: &str) -> Option<&str> {
-        link.trim_start_matches("v1:").split('&').find(|field| field.starts_with("rows=") || field.starts_with("data="))
+    fn keys(link: &str) -> Option<impl Iterator<Item = &str> + Clone> {
+        let mut fields = link.trim_start_matches("v1:").split('&');
+        let rows = fields.find_map(|field| field.strip_prefix("rows=").or(field.starts_with("data=").then_some("")))?;
+        Some(rows.split(';').filter_map(|row| row.split(',').next()))
     }
-    keys(link).is_none_or(|own| ALL.iter().any(|preset| keys(preset.link) == Some(own)))
+    keys(link).is_none_or(|own| {
+        own.clone().eq(super::SYMBOLS.map(|(key, _)| key))
+            || ALL.iter().filter_map(|preset| keys(preset.link)).any(|keys| keys.eq(own.clone()))
+    })
 }
 
 /// Five regions of a shop with 70 per cent of the traffic in one of them.

@@ -91,25 +91,35 @@ fn draw_keys(pen: &mut Pen, report: &Report, states: &States, number: u32, [x, y
     let all = all.map(|all| all.saturating_sub(u32::from(load.no_key.partition == Some(number))));
     let lines = ((height / LINE) as usize).max(1);
     let room = width - HEAD - GAP - if all.is_some_and(|all| all as usize <= lines) { 0.0 } else { MORE };
-    let columns = key_labels::widest(report).max(2).min(((room - GAP) / Type::KEY.room(1)) as usize);
-    let pitch = Type::KEY.room(columns) + 2.0 * GAP;
-    let per_line = ((room / pitch) as usize).max(1);
-    let named = keys.len().min(lines * per_line);
-    let top = y + (height - LINE * named.div_ceil(per_line) as f64) / 2.0;
-    for (index, key) in keys.iter().take(named).enumerate() {
-        let (left, top) = (x + HEAD + GAP + pitch * (index % per_line) as f64, top + LINE * (index / per_line) as f64);
-        let (pick, area) = (Pick::Key { id: key.id }, [left - GAP / 2.0, top, pitch - GAP, LINE]);
+    let mut placed = Vec::new();
+    let (mut line, mut used) = (0, 0.0);
+    for key in &keys {
+        let label = key_labels::fit(
+            report,
+            key.key.as_deref().unwrap_or_default(),
+            ((room - GAP) / Type::KEY.room(1)) as usize,
+        );
+        let long = Type::KEY.room(number::columns(&label));
+        if used > 0.0 && used + long > room {
+            (line, used) = (line + 1, 0.0);
+        }
+        if line == lines {
+            break;
+        }
+        placed.push((key, label, line, used, long));
+        used += long + 2.0 * GAP;
+    }
+    let named = placed.len();
+    let top = y + (height - LINE * lines.min(line + 1) as f64) / 2.0;
+    for (key, label, line, offset, long) in placed {
+        let (left, top) = (x + HEAD + GAP + offset, top + LINE * line as f64);
+        let (pick, area) = (Pick::Key { id: key.id }, [left - GAP / 2.0, top, long + GAP, LINE]);
         let (font, color) = match states.key(key.id) {
             State::Dim => (Type::KEY, theme.ink3),
             State::Plain if report.keys.distinct > 1 => (Type::KEY, theme.ink),
             _ => (Type::STRONG_KEY, theme.on),
         };
-        pen.start_text(
-            (left, top + LINE / 2.0),
-            font,
-            color,
-            &key_labels::fit(report, key.key.as_deref().unwrap_or_default(), columns),
-        );
+        pen.start_text((left, top + LINE / 2.0), font, color, &label);
         if states.focused(&pick) {
             pen.focus_ring(area);
         }

@@ -87,6 +87,9 @@ impl Voice<'_> {
         let Sentence { lead, rest, .. } = match (answer, &consumers.split) {
             ("topics-differ", Some([a, b])) => Sentence::new(self.say("topics.split", &names(a, b)), Text::default()),
             ("topics-differ", None) => self.all_topics(pair),
+            ("pairs-together", None) if topics.iter().all(|topic| topic.class == 0) => {
+                Sentence::new(self.some("topics.together", settings.topics), pair.rest)
+            }
             ("pairs-together" | "pairs-parted", _) => {
                 let compared = self.say("topics.pair", &names(&settings.a.name, &settings.b.name));
                 Sentence::new(Text::join([compared, pair.lead]), pair.rest)
