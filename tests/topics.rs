@@ -187,3 +187,11 @@ fn charts_tell_real_keys_apart() {
         assert!(keys.iter().all(|key| drawn.contains(key)), "{fields}");
     }
 }
+
+#[test]
+fn a_clicked_key_has_one_label() {
+    let report = evaluate("pin=BBCA", None);
+    let pick = Some(copartition::report::Pick::Key { id: 0 });
+    let look = Look::new(Chart::Mapping, 692.0, Voice::new(&report, &Words::of(Lang::En)).labels());
+    assert_eq!(svg(Chart::Mapping, &report, &Look { pin: pick, hover: pick, ..look }).matches("0 → 2").count(), 1);
+}

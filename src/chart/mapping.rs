@@ -243,7 +243,8 @@ fn partition(side: usize, lane: u32) -> Pick {
 /// What may have a box with its name: what is pinned, and what is hovered or else focused.
 fn labelled(look: &Look) -> impl Iterator<Item = (State, &Pick)> {
     let hover = look.hover.as_ref().filter(|_| look.hover != look.focus);
-    let picks = [(State::Pinned, look.pin.as_ref()), (State::Hover, hover), (State::Hover, look.focus.as_ref())];
+    let pin = look.pin.as_ref().filter(|_| look.pin != look.hover && look.pin != look.focus);
+    let picks = [(State::Pinned, pin), (State::Hover, hover), (State::Hover, look.focus.as_ref())];
     picks.into_iter().filter_map(|(state, pick)| Some((state, pick?)))
 }
 

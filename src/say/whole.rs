@@ -112,12 +112,13 @@ impl Voice<'_> {
     /// assert_eq!(said.tables, ["mapping"]);
     /// ```
     pub fn all(&self) -> Said {
+        let has_topics = self.report.panel() != Panel::Redis || !self.report.settings.literal_keys;
         Said {
             sentence: self.sentence(),
             assumed: self.assumptions(),
             verdict: self.verdict(),
             issues: self.report.issues.iter().map(|issue| self.issue(issue)).collect(),
-            topics: self.shown_topics().map(|(_, topic, _)| self.written_by(topic)).collect(),
+            topics: self.shown_topics().filter(|_| has_topics).map(|(_, topic, _)| self.written_by(topic)).collect(),
             charts: self.charts(),
             legend: self.legend(),
             measures: self.measures(),

@@ -15,6 +15,7 @@ import { Foot } from './foot.js';
 import { isOurs, isShortcut } from './keyboard.js';
 import { Legend } from './legend.js';
 import { measures } from './measures.js';
+import { Narrow } from './narrow.js';
 import { Notes } from './notes.js';
 import { Rails } from './rails.js';
 import { Sentence } from './sentence.js';
@@ -156,9 +157,10 @@ export class Frame {
     }, { signal });
     this.tabRow = el('div', { class: 'tabrow' }, this.tabs, this.tableButton);
     this.foot = new Foot(this.side.id, unfold, actions.reset, signal);
+    this.narrow = new Narrow({ form: this.keys.form, answer: this.answer.element, controls: this.cards.element }, signal);
     this.live = el('p', { class: 'hidden', 'aria-live': 'polite' });
     this.element = el('div', { class: 'frame', part: 'frame', hidden: true },
-      this.answer.element, this.fix.element, this.tabRow, this.figure, this.foot.element, this.side, this.keys.element, this.live);
+      this.answer.element, this.fix.element, this.narrow.element, this.tabRow, this.figure, this.foot.element, this.side, this.keys.element, this.live);
     for (const [element, part] of /** @type {const} */ ([[this.cards.element, 'controls'], [this.legend.element, 'legend'], [this.keys.element, 'keys']]))
       setAttribute(element, 'part', part);
     // The page around may have keys of its own, and cannot see into what somebody types here.
@@ -362,8 +364,7 @@ export class Frame {
     this.#showBelow();
     if (panel === 'redis' && !this.#commands) {
       this.#commands = new CommandBox(this.#choices, this.#table('redis-command'), this.#actions.edit, this.#signal);
-      // Whoever comes with a command sees what becomes of it first.
-      this.cards.element.before(this.#commands.element);
+      this.cards.below.before(this.#commands.element);
     }
     if (this.#commands) this.#commands.element.hidden = panel !== 'redis' || controls !== 'all';
     if (panel === 'redis') this.#commands?.update(this.#now, draft, this.#issue);
@@ -458,6 +459,7 @@ export class Frame {
 
   /** Draws the charts that are shown. */
   draw() {
+    this.narrow.layout(this.#now?.report.settings.panel ?? '');
     this.#bringTab();
     this.tried.draw();
     for (const { view } of this.#charts.values()) if (!view.element.hidden) view.draw();

@@ -24,7 +24,11 @@ export class Presets {
     this.title = el('h2');
     this.list = el('ul', { class: 'presets' }, ...this.rows.map(({ item }) => item));
     this.more = el('button', { type: 'button', class: 'allpresets', 'aria-expanded': 'false' });
-    this.more.addEventListener('click', () => this.#show(!this.#all), { signal });
+    this.more.addEventListener('click', () => {
+      this.#show(!this.#all);
+      // The list is at the foot of the sidebar, where the added rows would be out of sight.
+      if (this.#all) this.element.scrollIntoView({ block: 'nearest' });
+    }, { signal });
     oneStop(this.list, signal);
     this.element = el('section', { class: 'presetbox' }, el('header', {}, this.title, this.more), this.list);
   }

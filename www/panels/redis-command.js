@@ -48,8 +48,10 @@ export class CommandBox {
       el('label', {}, this.serverLabel, ' ', this.server.element),
       el('label', {}, this.clientLabel, ' ', this.client.element),
       el('label', {}, this.nodeLabel, ' ', this.node.element));
+    this.summary = el('summary');
+    this.options = el('details', { class: 'sentby' }, this.summary, this.asked);
     this.element = el('section', { class: 'commands' },
-      el('header', {}, this.title, this.asked),
+      el('header', {}, this.title, this.options),
       this.text.input, this.text.issue.element, this.hint, this.client.issue.element, this.node.issue.element,
       this.answers.element, this.pipeline, this.nothing, this.mended);
     oneStop(this.asked, signal);
@@ -78,6 +80,8 @@ export class CommandBox {
     setText(this.clientLabel, words.text('redis.client'));
     this.client.offer(words.lang, () => [{ title: '', options: [{ id: '', text: 'redis-cli' }, ...this.#clients.map(({ id, name }) => ({ id, text: name }))] }]);
     this.client.update({ value: command.client, label: words.text('redis.clientLabel'), issue: issue('redis.client') });
+    const chosen = [this.server, this.client, ...(command.node === null ? [] : [this.node])];
+    setText(this.summary, chosen.map(({ element }) => element.title).join(' · '));
     asToolbar(this.asked, words.text('redis.ask'));
     const client = this.#clients.find(({ id }) => id === command.client)?.name ?? '';
     const answers = table('redis-command');

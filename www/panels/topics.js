@@ -61,9 +61,11 @@ class TopicCard {
     this.more = more;
     this.remove = el('button', { type: 'button', class: 'plain removetopic', 'data-act': `remove-${id}` }, '×');
     this.issues = [this.name, this.count, this.client, this.format, this.schema, this.pattern, this.shards, this.nullShare, this.keyed.column, this.keyed.salt].map(({ issue }) => issue.element);
+    this.captions = [el('span', { 'aria-hidden': 'true' }), el('span', { 'aria-hidden': 'true' })];
+    const selectors = [this.client, this.format].map(({ element }, at) => el('span', { class: 'captioned' }, this.captions[at], element));
     this.written = el('div', { class: 'written' },
       el('p', { class: 'title' }, badge(id === 'a' ? 'A' : 'B'), this.name.input, this.remove),
-      el('p', { class: 'by' }, this.client.element, this.format.element, more));
+      el('p', { class: 'by' }, ...selectors, more));
     oneStop(this.written, signal);
     this.element = el('div', { class: `topic ${id}`, role: 'group' }, this.count.stepper, this.written);
     // What few people change stands behind the three dots.
@@ -98,6 +100,7 @@ class TopicCard {
     setAttribute(this.element, 'aria-label', topic);
     setAttribute(this.rest, 'aria-label', name);
     setText(this.restTitle, name);
+    ['topic.client', 'topics.serializer'].forEach((caption, at) => setText(this.captions[at], words.text(caption)));
     for (const label of ['aria-label', 'title']) setAttribute(this.remove, label, words.text('topics.remove', { topic: name }));
     this.remove.hidden = controls !== 'all' || report.settings.topics === 1;
     setAttribute(this.more, 'aria-label', words.text('topic.more.label', { topic: name }));
