@@ -71,11 +71,8 @@ impl Plot<'_> {
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &[&'static str]) {
     let (a, b) = (&report.load.a, &report.load.b);
-    let high = |bar: &Bar| (bar.share + bar.random).max(bar.expected.unwrap_or(0.0));
-    let highest = |load: &TopicLoad, so_far| load.bars.iter().map(high).fold(so_far, f64::max);
-    let before = pen.look.before.as_ref().map(|before| &before.report.shown().load);
-    let most = highest(b, highest(a, 0.0));
-    let most = before.map_or(most, |was| highest(&was.b, highest(&was.a, most)));
+    let before = pen.look.before.as_ref().map_or(0.0, |before| before.report.shown().load.peak());
+    let most = report.load.peak().max(report.load.min_scale).max(before);
     let (step, full) = scale(most);
     let (width, height) = (pen.look.width, pen.look.height);
     // Records without a key may be many times those with one: their numbers take more room, up to a third.

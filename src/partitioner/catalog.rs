@@ -17,15 +17,21 @@ mod javascript;
 mod jvm;
 mod librdkafka;
 mod not_kafka;
+#[cfg(feature = "report")]
+mod prerequisite;
 mod programs;
 mod python;
 pub mod row;
 mod ruby;
 mod rust;
 
-pub use alias::{ALIASES, Alias, Offer, writes};
+pub use alias::{ALIASES, Alias, Offer, stock_format, writes};
+#[cfg(feature = "report")]
+pub(crate) use aliases::ALTERNATIVES;
 pub use choice::{offered_as, offers, resolve};
 pub use jvm::JAVA;
+#[cfg(feature = "report")]
+pub(crate) use prerequisite::prerequisite;
 pub use row::{Flaw, Group, Row};
 
 /// The parts of the catalog, in the order to show them.

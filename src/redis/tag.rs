@@ -36,23 +36,71 @@ fn place(key: &[u8], run: &[u8]) -> Option<usize> {
 /// assert_eq!(in_braces(&[b"user:1001", b"user:1002"]), None);
 /// ```
 pub fn in_braces(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
+    let is_name = |run: &[u8]| {
+        !run.iter().any(|byte| BETWEEN.contains(byte))
+            && keys.iter().all(|key| key.starts_with(run) && key.len() > run.len())
+    };
+    tagged(keys, longest_shared(keys, &|run| !is_name(run))?)
+}
+
+/// The keys with their shared entity id as the hash tag, or `None` if they do not clearly belong to one entity.
+///
+/// Tagging any other shared text, such as a field name or a namespace, would put every key that has it into one slot. An id is recognised
+/// by a digit, an `@` or being all capitals; a lower-case word could as well be a field name.
+///
+/// ```
+/// use copartition::redis::tag::by_entity;
+///
+/// assert_eq!(by_entity(&[b"user:1:name", b"user:1:cart"]), Some(vec![b"{user:1}:name".to_vec(), b"{user:1}:cart".to_vec()]));
+/// assert_eq!(by_entity(&[b"user:1:name", b"user:2:name"]), None);
+/// ```
+pub fn by_entity(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
+    let mut lists = keys.iter().map(|key| ids(key));
+    let first = lists.next()?;
+    let [.., id] = first[..] else { return None };
+    // Keys that differ in an id belong to several entities, whatever else they share.
+    if lists.any(|list| list != first) {
+        return None;
+    }
+    tagged(keys, longest_shared(keys, &|run| run.ends_with(id))?)
+}
+
+/// The segments of a key that look like entity ids.
+fn ids(key: &[u8]) -> Vec<&[u8]> {
+    const SEPARATORS: &[u8] = b":/|#, ";
+    // Hyphens, dots and underscores occur inside UUIDs and addresses, so they separate only where nothing else does.
+    let separators = [SEPARATORS, b"_."].into_iter().find(|set| key.iter().any(|byte| set.contains(byte)));
+    let segments = key.split(|byte| separators.unwrap_or(b"-").contains(byte));
+    let is_id = |&(position, segment): &(usize, &[u8])| {
+        let digits = segment.iter().filter(|byte| byte.is_ascii_digit()).count();
+        let is_date = matches!(segment, [b'2', b'0', _, _, b'-', ..])
+            || matches!(segment, [b'2', b'0', b'2' | b'3', ..])
+                && digits == segment.len()
+                && matches!(digits, 4 | 6 | 8 | 10);
+        // One digit among letters is a version, a region or an instance: v2, eu-west-1, app1.
+        let is_number = digits > 0 && digits == segment.len() || digits > 1;
+        let is_symbol = position > 0
+            && segment.len() > 1
+            && segment.iter().all(u8::is_ascii_uppercase)
+            && key.iter().any(u8::is_ascii_lowercase);
+        is_number && !is_date || is_symbol || segment.contains(&b'@')
+    };
+    segments.enumerate().filter(is_id).map(|(_, segment)| segment).collect()
+}
+
+/// The longest accepted run of parts that all keys have, the first among equals; `None` if a key has a brace already.
+fn longest_shared<'a>(keys: &[&'a [u8]], accept: &dyn Fn(&[u8]) -> bool) -> Option<&'a [u8]> {
     let [first, others @ ..] = keys else { return None };
     if others.is_empty() || keys.iter().any(|key| key.contains(&b'{') || key.contains(&b'}')) {
         return None;
     }
     let parts = parts(first);
-    let runs = parts.iter().enumerate().flat_map(|(at, from)| parts[at..].iter().map(|to| from.start..to.end));
-    let is_name = |run: &[u8]| {
-        !run.iter().any(|byte| BETWEEN.contains(byte))
-            && keys.iter().all(|key| key.starts_with(run) && key.len() > run.len())
-    };
-    let shared = runs.filter(|run| {
-        let run = &first[run.clone()];
-        others.iter().all(|key| place(key, run).is_some()) && !is_name(run)
-    });
-    // Of several that are as long, the first.
-    let run = shared.reduce(|longest, run| if run.len() > longest.len() { run } else { longest })?;
-    let run = &first[run];
+    let runs = parts.iter().enumerate().flat_map(|(at, from)| parts[at..].iter().map(|to| &first[from.start..to.end]));
+    let shared = runs.filter(|run| accept(run) && others.iter().all(|key| place(key, run).is_some()));
+    shared.reduce(|longest, run| if run.len() > longest.len() { run } else { longest })
+}
+
+fn tagged(keys: &[&[u8]], run: &[u8]) -> Option<Vec<Vec<u8>>> {
     keys.iter()
         .map(|key| {
             let at = place(key, run)?;

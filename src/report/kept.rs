@@ -18,6 +18,10 @@ use crate::{
 pub(crate) struct Kept {
     /// Whether two formats write the same bytes for some of the keys.
     pub(crate) blurred: RefCell<Option<([Written; 2], bool)>>,
+    /// Whether they do for all of the keys.
+    pub(crate) same_bytes: Last<([Written; 2], bool)>,
+    /// Whether every key is a UUID in lower case.
+    pub(crate) lower_case_uuids: OnceCell<bool>,
     /// For each topic its own keys, where rows have two.
     pub(crate) own: [OnceCell<Rc<Own>>; 2],
     /// The rows as one of the topics has them for itself, which topic, and the count that may decide about a salt.

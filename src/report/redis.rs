@@ -12,11 +12,13 @@ use crate::{
 
 mod command;
 mod difference;
+mod fix;
 mod load;
 mod tags;
 
 pub use command::{CommandReport, CommandRow, Word};
 pub use difference::DifferenceRow;
+pub(super) use fix::fixes;
 pub(crate) use load::Slots;
 pub use load::{MasterRow, SlotRow, TagRow};
 pub use tags::HotTag;

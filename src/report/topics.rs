@@ -44,10 +44,10 @@ pub(super) fn ordered(scenario: &Scenario) -> Vec<(TopicId, &Topic)> {
 }
 
 /// The requirements of co-partitioning that two topics do not meet.
-fn differences(scenario: &Scenario, a: &Topic, b: &Topic) -> Vec<&'static str> {
+pub(super) fn differences(scenario: &Scenario, a: &Topic, b: &Topic) -> Vec<&'static str> {
     let same_count = a.partitions == b.partitions;
     let checks = [
-        ("key", a.written() == b.written() && scenario.have_same_key(a, b)),
+        ("key", super::verdict::same_format(scenario, a, b) && scenario.have_same_key(a, b)),
         ("count", same_count),
         ("partitioner", a.partitioner().agrees(b.partitioner()) && (!same_count || a.divides_as(b))),
     ];

@@ -237,7 +237,7 @@ impl Voice<'_> {
                 };
                 self.say(id, &both(names::title(&a.client, &self.words), names::title(&b.client, &self.words)))
             }
-            _ => self.say("why.aligned", &[]),
+            _ => self.join_caveat().unwrap_or_else(|| self.say("why.aligned", &[])),
         };
         let mut flaws: Vec<Flaw> = partitioners.iter().flatten().filter_map(|one| row(one.id)?.flaw).collect();
         flaws.dedup();

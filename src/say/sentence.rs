@@ -279,8 +279,10 @@ impl Voice<'_> {
             }
             "aligned-by-luck" => Text::join([self.cause(), self.say("say.byLuck.rest", &[])]),
             "parted-consumers" => self.split(),
-            "aligned" if self.report.keys.no_key_weight > 0.0 => self.say("say.all.keyed", &[]),
-            "aligned" => self.say("say.all.rest", &[]),
+            "aligned" => {
+                let id = if self.report.keys.no_key_weight > 0.0 { "say.all.keyed" } else { "say.all.rest" };
+                self.join_caveat().unwrap_or_else(|| self.say(id, &[]))
+            }
             _ => Text::join([self.cause(), self.missed()]),
         };
         Sentence::new(self.lined_up(), self.with_others(Text::join([why, form])))

@@ -52,6 +52,14 @@ impl Client {
         catalog::writes(&self.id)
     }
 
+    /// The format to set when a user replaces this client, where one of the two has a [stock format](catalog::stock_format).
+    /// A format that the user chose is left alone.
+    pub fn format_after_picking(&self, current: Format, picked: &str) -> Option<Format> {
+        let [old, new] = [self.id(), picked].map(catalog::stock_format);
+        let is_default = current == self.writes() || Some(current) == old;
+        (is_default && old.or(new).is_some()).then(|| new.unwrap_or_else(|| catalog::writes(picked)))
+    }
+
     /// What it computes.
     pub const fn partitioner(&self) -> &Partitioner {
         &self.partitioner

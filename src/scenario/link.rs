@@ -32,7 +32,10 @@ use crate::{
     simulate::Workload,
 };
 
+mod edit;
 mod topics;
+
+pub(crate) use edit::edited;
 
 /// How a link begins.
 pub(super) const VERSION: &str = "v1:";

@@ -95,6 +95,9 @@ export class Person {
     // A command without the example's keys is about keys of its own.
     if (field === 'redis.command' && text !== '' && session.report?.settings.exampleKeys && !text.includes(this.example.key ?? '')) this.#preferLiteralKeys();
     input.drafts.set(field, text);
+    const [topic, setting] = field.split('.');
+    const format = setting === 'client' && session.view?.formatFor(topic, text);
+    if (format) this.edit(`${topic}.format`, format);
     this.#stage.notice = '';
     loop.ask(WORK, true);
   }

@@ -186,8 +186,7 @@ export class Session {
     this.#triedLink = link;
     this.#triedBeside = this.#view;
     this.#tried = link === '' ? null : this.#session?.evaluate(link, FIRST_ROWS) ?? null;
-    // On one scale, with a trace of what is so now.
-    if (this.#view) this.#tried?.setBefore(this.#view);
+    if (this.#tried) this.#view?.shareScale(this.#tried);
   }
 
   /** Whether that is there for the same numbers: rows can change and their link stay as it is. @param {string} link */

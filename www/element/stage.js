@@ -497,7 +497,11 @@ export class Stage {
         this.#try(FELT);
         this.#draw();
       },
-      putBy: (side, client) => (session.cost > FELT ? null : session.firstPlace(`${input.asked}&${linkField(`${side}.client`, client)}`, side)),
+      putBy: (side, client) => {
+        const format = session.view?.formatFor(side, client);
+        const link = `${input.asked}&${linkField(`${side}.client`, client)}${format ? `&${side}.format=${format}` : ''}`;
+        return session.cost > FELT ? null : session.firstPlace(link, side);
+      },
       picture: (chart, canvas, width, height, ratio) => charts.picture(chart, canvas, width, height, ratio),
       hit: (chart, x, y) => charts.hit(chart, x, y),
       step: (chart, from, way) => charts.step(chart, from, way),

@@ -108,3 +108,16 @@ pub fn writes(id: &str) -> Format {
     let name = id.split('/').next().unwrap_or(id);
     ALIASES.iter().find(|alias| alias.id == name).map_or(Format::Text, |alias| alias.format)
 }
+
+/// The key format to set when a user picks this client, where its stock configuration differs from [`writes`].
+///
+/// Links without a format keep meaning [`writes`]. Source: `apache/kafka`, `config/connect-distributed.properties`.
+///
+/// ```
+/// use copartition::{key::Format, partitioner::catalog::stock_format};
+///
+/// assert_eq!([stock_format("debezium"), stock_format("java")], [Some(Format::Pattern), None]);
+/// ```
+pub fn stock_format(id: &str) -> Option<Format> {
+    matches!(id.split('/').next(), Some("debezium" | "debezium-server")).then_some(Format::Pattern)
+}

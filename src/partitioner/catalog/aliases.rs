@@ -6,7 +6,10 @@ use super::{
     RANDOM, ROUND_ROBIN,
     alias::{Alias, Offer},
 };
-use crate::{key::Format, partitioner::Handling};
+use crate::{
+    key::Format,
+    partitioner::{Handling, Placement},
+};
 
 /// Every program built on a client of the catalog that this crate knows, in the order to show them.
 ///
@@ -33,6 +36,10 @@ pub const ALIASES: &[Alias] = &[
     read("camel", "Camel", None, JAVA),
     read("smallrye", "SmallRye Reactive Messaging", None, JAVA),
     read("spring-kafka", "Spring Kafka", None, JAVA),
+    Alias {
+        has_default: false,
+        ..read("spring-cloud-stream-key", "Spring Cloud Stream (record key)", SPRING_KEY, SPRING)
+    },
     read("knative", "Knative Kafka", None, JAVA),
     read("pekko", "Pekko Connectors Kafka", None, JAVA),
     read("akka", "Akka (Alpakka Kafka)", None, JAVA),
@@ -79,6 +86,10 @@ pub const ALIASES: &[Alias] = &[
         ..read("watermill", "Watermill", None, &[offer("sarama-hash", "NewWithPartitioningMarshaler")])
     },
     Alias {
+        has_default: false,
+        ..read("watermill-sarama", "Watermill (OverwriteSaramaConfig)", WATERMILL_CONFIG, WATERMILL)
+    },
+    Alias {
         format: Format::JsonArray,
         ..read("cockroachdb", "CockroachDB changefeed", Some(("partition_alg = '", "'")), COCKROACHDB)
     },
@@ -109,6 +120,16 @@ pub const ALIASES: &[Alias] = &[
         null_key: Some(ROUND_ROBIN),
         ..read("lua-resty-kafka", "lua-resty-kafka", None, &[offer("ruby-kafka-crc32", "")])
     },
+    Alias {
+        has_default: false,
+        null_key: Some(Handling::Placed(Placement::At(0))),
+        ..read(
+            "materialize-partition-by",
+            "Materialize (PARTITION BY)",
+            Some(("PARTITION BY = ", "(key_column::text)")),
+            MATERIALIZE,
+        )
+    },
     Alias { run: true, has_default: false, ..read("wolff", "wolff", Some(("partitioner => ", "")), WOLFF) },
     // Pulsar's C++ client, with the Boost that it was built with. Of an empty key Python makes none.
     Alias {
@@ -133,11 +154,31 @@ pub const ALIASES: &[Alias] = &[
     },
 ];
 
+/// Programs whose other way of partitioning is an alias of its own: the program's id, then that alias.
+#[cfg(feature = "report")]
+pub(crate) const ALTERNATIVES: [(&str, &str); 3] = [
+    ("spring-cloud-stream", "spring-cloud-stream-key"),
+    ("materialize", "materialize-partition-by"),
+    ("watermill", "watermill-sarama"),
+];
+
 const JSON: Option<(&str, &str)> = Some(("\"partitioner\": \"", "\""));
 const QUOTED: Option<(&str, &str)> = Some(("'partitioner': '", "'"));
 const NODE_RDKAFKA: Option<(&str, &str)> =
     Some(("new Kafka.Producer({ 'metadata.broker.list': 'localhost:9092' }, { 'partitioner': '", "' })"));
 const YAML: Option<(&str, &str)> = Some(("partitioner: ", ""));
+
+const SPRING_KEY: Option<(&str, &str)> =
+    Some(("MessageBuilder.withPayload(value).setHeader(", ", key.getBytes(StandardCharsets.UTF_8)).build()"));
+const SPRING: &[Offer] = &[offer("java", "KafkaHeaders.KEY")];
+
+const WATERMILL_CONFIG: Option<(&str, &str)> = Some((
+    "config.OverwriteSaramaConfig = kafka.DefaultSaramaSyncPublisherConfig()\nconfig.OverwriteSaramaConfig.Producer.Partitioner = sarama.",
+    "",
+));
+const WATERMILL: &[Offer] = &[offer("sarama-murmur2", "NewMurmur2Partitioner")];
+
+const MATERIALIZE: &[Offer] = &[offer("java", "kafka_murmur2")];
 
 const JAVA: &[Offer] = &[offer("java", "")];
 

@@ -87,6 +87,7 @@ fn handling(byte: u8) -> Option<Handling> {
         b'r' => Some(Handling::Placed(Placement::Random)),
         b's' => Some(Handling::Placed(Placement::Sticky)),
         b'o' => Some(Handling::Placed(Placement::RoundRobin)),
+        b'0' => Some(Handling::Placed(Placement::At(0))),
         b'h' => Some(Handling::Hashed),
         _ => None,
     }
@@ -140,6 +141,7 @@ const fn handling_byte(handling: Option<Handling>) -> u8 {
         Some(Handling::Placed(Placement::Random)) => b'r',
         Some(Handling::Placed(Placement::Sticky)) => b's',
         Some(Handling::Placed(Placement::RoundRobin)) => b'o',
+        Some(Handling::Placed(Placement::At(0))) => b'0',
         Some(_) => panic!("no byte for what an alias does"),
     }
 }

@@ -94,7 +94,15 @@ impl Plain {
             let hashed = table.hashed(topic, 0, id);
             let places =
                 (0..table.len()).map(|row| (hashed.at(row, topic.partitions), table.weight(row).thousandths()));
-            let load = skew::load(topic.partitions, places);
+            // Some clients send every null key to one partition, and no salt moves those.
+            let (mut keyed, mut null) = (0_u64, 0_u64);
+            for row in (0..table.len()).filter(|row| !hashed.is_left_out(*row)) {
+                let sum = if hashed.has_key(row) { &mut keyed } else { &mut null };
+                *sum = sum.saturating_add(table.weight(row).thousandths());
+            }
+            let null =
+                at(topic.place(None)).map(|partition| (partition, null.saturating_add(topic.null_weight(keyed))));
+            let load = skew::load(topic.partitions, places.chain(null));
             (hashed, load)
         });
         let keys = (0..table.len()).filter(|row| table.cell(*row, 0).is_some()).count() as i64;

@@ -13,15 +13,16 @@ use crate::{
         answer::{Connection, Reason},
         client::{Client, Outcome},
         cluster::Cluster,
-        command::{Command, Found, Keys, find_on},
+        command::{Command, Found, Keys, find, find_on},
         pasted,
         server::Server,
-        slot,
-        tag::in_braces,
-        typed,
+        slot, typed,
     },
+    report::Fix,
     scenario::Redis,
 };
+
+mod fixes;
 
 /// The answers, command by command.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -47,9 +48,15 @@ pub struct CommandReport {
     pub pipeline: &'static str,
     /// What comes out of the client then, where that is an error.
     pub pipeline_error: String,
-    /// The same commands with what the keys of each have in common in braces, so that they share a slot; `null` where that is not needed or not
-    /// possible, see [`in_braces`].
+    /// The same commands with hash tags that put their keys in one slot; `null` where that is not needed or not safe, see
+    /// [`by_entity`](crate::redis::tag::by_entity).
     pub mended: Option<String>,
+    /// The keys that the checks describe: of the first command or transaction that is refused, or else of the first with keys.
+    #[serde(skip)]
+    pub keys: Vec<RedisKey>,
+    /// The verified fixes, which [`Report::panel_fixes`](crate::report::Report::panel_fixes) has while the panel is open.
+    #[serde(skip)]
+    pub fixes: Vec<Fix>,
 }
 
 /// A command and its answer.
@@ -81,6 +88,10 @@ pub struct CommandRow {
     pub blamed: Vec<Word>,
     /// Whether it is a script or a function, of which only the keys that it declares are looked at.
     pub script: bool,
+    /// Whether it only asks for a key's slot: `CLUSTER KEYSLOT`, or a bare key.
+    pub lookup: bool,
+    /// The ids of the oldest Redis and Valkey versions that have the command, where the chosen server does not.
+    pub available_on: Vec<&'static str>,
     /// What the client makes of it: `whole`, `split`, `refused`, `passed`, `unknown`; empty where there is nothing to say.
     pub outcome: &'static str,
     /// What comes out of the client, where that is an error.
@@ -119,17 +130,54 @@ struct Sent {
     words: Vec<Vec<u8>>,
     keys: Vec<u32>,
     first: Option<Slot>,
+    is_script: bool,
 }
 
 pub(super) fn report(redis: &Redis, cluster: &Cluster, owners: &Owners, pair: Option<Vec<Vec<u8>>>) -> CommandReport {
-    let standard = redis.command.is_none();
     let text = redis.command.clone().or_else(|| pair.map(|pair| mget(&pair))).unwrap_or_default();
-    let lines = pasted::commands(&text);
+    let (mut report, all) = run(redis, cluster, owners, &text);
+    let is_refused = |sent: &Sent| report.rows.get(sent.row).is_some_and(|row| !row.is_accepted());
+    let subject = batches(&all).find(|batch| batch.iter().any(is_refused));
+    let subject = subject.or_else(|| batches(&all).find(|batch| batch.iter().any(|sent| !sent.keys.is_empty())));
+    let subject = subject.unwrap_or_default();
+    report.keys = subject.iter().flat_map(Sent::key_bytes).map(|key| RedisKey::new(key, owners)).collect();
+    // A fix replaces the whole text, so it must not drop lines that were not read.
+    if report.more == 0 && all.len() == report.rows.len() {
+        report.fixes = fixes::propose(&all, redis.client);
+        report.fixes.retain(|fix| {
+            let fixed = typed::lines(fix.value("redis.command").unwrap_or_default().as_bytes());
+            let read = |line: typed::Line| Some(CommandRow::new(0).read(redis.server, line.words?, owners, 0));
+            let fixed: Option<Vec<_>> = fixed.into_iter().map(read).collect();
+            fixed.is_some_and(|fixed| !batches(&fixed).any(fixes::spans_slots))
+        });
+    }
+    let tagged = report.fixes.iter().find(|fix| fix.id != "split");
+    report.mended = tagged.and_then(|fix| fix.value("redis.command")).map(Into::into);
+    report
+}
+
+/// The commands of a text. A text of single words, none of them a command, is a list of keys to look up.
+fn commands(text: &[u8]) -> Vec<typed::Line> {
+    let mut lines = pasted::commands(text);
+    let is_key = |words: &Vec<Vec<u8>>| words.len() == 1 && find(words) == Found::UnknownCommand;
+    if lines.iter().take(MAX_COMMANDS).all(|line| line.words.as_ref().is_some_and(is_key)) {
+        for words in lines.iter_mut().take(MAX_COMMANDS).filter_map(|line| line.words.as_mut()) {
+            words.insert(0, b"CLUSTER".into());
+            words.insert(1, b"KEYSLOT".into());
+        }
+    }
+    lines
+}
+
+/// Answers each command.
+fn run(redis: &Redis, cluster: &Cluster, owners: &Owners, text: &[u8]) -> (CommandReport, Vec<Sent>) {
+    let standard = redis.command.is_none();
+    let lines = commands(text);
     let more = lines.len().saturating_sub(MAX_COMMANDS) as u32;
     // A master that is no longer there cannot be asked.
     let chosen = redis.node.filter(|node| usize::from(*node) < cluster.masters.len());
     let mut report = CommandReport {
-        text: String::from_utf8_lossy(&text).into_owned(),
+        text: String::from_utf8_lossy(text).into_owned(),
         standard,
         node: chosen,
         client: redis.client.map(|client| client.id).unwrap_or_default(),
@@ -146,7 +194,6 @@ pub(super) fn report(redis: &Redis, cluster: &Cluster, owners: &Owners, pair: Op
         }
         report.rows.push(row);
     }
-    report.mended = mended(&all);
     let mut rest = all.as_slice();
     while !rest.is_empty() {
         // A client sends a transaction as a whole to the owner of its first key; a chosen master gets everything.
@@ -187,32 +234,12 @@ pub(super) fn report(redis: &Redis, cluster: &Cluster, owners: &Owners, pair: Op
             (report.pipeline, report.pipeline_error) = told(client.pipeline(&words(&all), cluster));
         }
     }
-    report
+    (report, all)
 }
 
-/// The commands with the keys of each in one slot; `None` where nothing is to be mended, or some of it cannot be.
-fn mended(all: &[Sent]) -> Option<String> {
-    let mut lines = Vec::new();
-    let mut is_changed = false;
-    for sent in all {
-        let keys: Vec<_> = sent.keys.iter().filter_map(|&at| sent.words.get(at as usize)).map(Vec::as_slice).collect();
-        let mut words = sent.words.clone();
-        if keys.windows(2).any(|keys| slot(keys[0]) != slot(keys[1])) {
-            is_changed = true;
-            for (&at, key) in sent.keys.iter().zip(in_braces(&keys)?) {
-                words[at as usize] = key;
-            }
-        }
-        let mut line = Vec::new();
-        for word in &words {
-            if !line.is_empty() {
-                line.push(b' ');
-            }
-            typed::quote(word, &mut line);
-        }
-        lines.push(String::from_utf8_lossy(&line).into_owned());
-    }
-    is_changed.then(|| lines.join("\n"))
+/// Each transaction, and each command outside one.
+fn batches(mut rest: &[Sent]) -> impl Iterator<Item = &[Sent]> {
+    core::iter::from_fn(move || rest.split_off(..together(rest)))
 }
 
 /// How many of the first commands go to one node together: one, or a transaction.
@@ -226,10 +253,7 @@ fn together(commands: &[Sent]) -> usize {
 
 /// What a client makes of each command, and of each transaction where it ends.
 fn through(client: &Client, cluster: &Cluster, owners: &Owners, all: &[Sent], rows: &mut [CommandRow]) {
-    let mut rest = all;
-    while !rest.is_empty() {
-        let (now, after) = rest.split_at_checked(together(rest)).unwrap_or((rest, &[]));
-        rest = after;
+    for now in batches(all) {
         for sent in now {
             if let Some(row) = rows.get_mut(sent.row) {
                 for &at in &sent.keys {
@@ -267,6 +291,11 @@ fn words(commands: &[Sent]) -> Vec<&[Vec<u8>]> {
 }
 
 impl CommandRow {
+    /// Whether the server runs or queues it.
+    pub(crate) fn is_accepted(&self) -> bool {
+        matches!(self.reason, "runs" | "queued")
+    }
+
     fn new(line: u32) -> Self {
         Self {
             line,
@@ -281,6 +310,8 @@ impl CommandRow {
             master: None,
             blamed: Vec::new(),
             script: false,
+            lookup: false,
+            available_on: Vec::new(),
             outcome: "",
             error: String::new(),
             other_slot: None,
@@ -290,9 +321,17 @@ impl CommandRow {
     /// Takes in what can be told from the words alone.
     fn read(&mut self, server: Server, words: Vec<Vec<u8>>, owners: &Owners, row: usize) -> Sent {
         let found = find_on(server, &words);
-        let keys = if let Found::Command(command) = found { command.positions_on(server, &words) } else { Vec::new() };
+        self.lookup = matches!(found, Found::Command(Command { name: "keyslot", .. })) && words.len() == 3;
+        let keys = match found {
+            _ if self.lookup => Vec::from([2]),
+            Found::Command(command) => command.positions_on(server, &words),
+            _ => {
+                self.available_on = Server::oldest_with(&words).map(Server::id).collect();
+                Vec::new()
+            }
+        };
         self.script = matches!(found, Found::Command(Command { keys: Keys::Counted(0, 2, 1), arity: -3, .. }));
-        let mut sent = Sent { row, words, keys, first: None };
+        let mut sent = Sent { row, words, keys, first: None, is_script: self.script };
         for at in (0..).take(sent.words.len().min(MAX_WORDS)) {
             self.words.push(sent.word(at, owners, false));
         }
@@ -312,6 +351,10 @@ impl CommandRow {
 }
 
 impl Sent {
+    fn key_bytes(&self) -> impl Iterator<Item = &[u8]> {
+        self.keys.iter().filter_map(|&at| self.words.get(at as usize)).map(Vec::as_slice)
+    }
+
     /// Whether it is the command of that name.
     fn is(&self, name: &[u8]) -> bool {
         self.words.first().is_some_and(|word| word.eq_ignore_ascii_case(name))

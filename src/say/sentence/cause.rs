@@ -28,6 +28,8 @@ impl Voice<'_> {
             ("because.column", a.key.join(" + "), b.key.join(" + "))
         } else if names::format(a, &self.words) == names::format(b, &self.words) {
             return self.say("because.salt", &[]);
+        } else if self.report.verdict.same_bytes {
+            return self.say("caveat.sameBytes", &[]);
         } else {
             ("because.bytes", names::format(a, &self.words), names::format(b, &self.words))
         };

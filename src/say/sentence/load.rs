@@ -21,6 +21,9 @@ impl Voice<'_> {
         let topics = self.topics();
         let hotter = topics.iter().find(|(id, ..)| self.report.load.hotter == Some(*id));
         let Some((_, topic, load)) = hotter else {
+            if let Some(caveat) = topics.iter().find_map(|(_, topic, _)| self.round_robin_caveat(topic)) {
+                return Sentence::new(self.say("caveat.roundRobin.lead", &[]), self.with_others(caveat));
+            }
             if topics.iter().any(|(.., load)| load.random_weight > 0.0) {
                 let rest = self.say("say.load.drawn.rest", &[]);
                 return Sentence::new(self.say("say.load.drawn", &[]), self.with_others(rest));
@@ -42,7 +45,10 @@ impl Voice<'_> {
         let why =
             if load.no_key.partition == load.busiest { self.no_key_there(load) } else { self.because(topic, load) };
         let drawn = self.shown_topics().filter(|(.., load)| load.keys == 0 && load.random_weight > 0.0);
-        let drawn = drawn.map(|(_, topic, _)| self.say("say.load.drawnIn", &[("topic", self.name(topic).into())]));
+        let drawn = drawn.map(|(_, topic, _)| {
+            self.round_robin_caveat(topic)
+                .unwrap_or_else(|| self.say("say.load.drawnIn", &[("topic", self.name(topic).into())]))
+        });
         Sentence::new(self.say(&id, &values), self.with_others(Text::join([why].into_iter().chain(drawn))))
     }
 
@@ -83,6 +89,11 @@ impl Voice<'_> {
             ("share", self.share(load.busiest_key_share)),
             ("n", load.keys.into()),
         ];
+        if load.verdict == Some("hot-key")
+            && self.words.share(load.busiest_share) != self.words.share(load.busiest_key_share)
+        {
+            return self.say("caveat.hotKey", &[&values[..], &[("busiest", self.share(load.busiest_share))]].concat());
+        }
         let groups = groups(topic);
         // Some subtasks have a group more than others, whatever the keys are.
         if load.verdict == Some("hot-partition") && !groups.is_multiple_of(topic.partitions) {

@@ -76,6 +76,12 @@ impl Voice<'_> {
         }
         let Some(row) = refused(command) else {
             let [first, others @ ..] = &command.rows[..] else { return None };
+            if command.rows.iter().all(|row| row.lookup) {
+                return Some(Sentence::new(
+                    self.reply(first),
+                    Text::join(others.iter().take(2).map(|row| self.reply(row))),
+                ));
+            }
             let lead = self.say_of("say.redis.runs", &[], others.len() as u32 + 1);
             return Some(Sentence::new(lead, if others.is_empty() { self.reply(first) } else { Text::default() }));
         };

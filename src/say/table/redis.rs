@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec, vec::Vec};
 
 use super::{Maker, SaidColumn, SaidRow, SaidTable, or_nothing};
 use crate::{
-    redis::client::Client,
+    redis::{client::Client, server::Server},
     report::{
         Pick,
         redis::{CommandRow, MasterRow, RedisKey, Word},
@@ -233,6 +233,18 @@ impl Voice<'_> {
     /// Why a command is answered so.
     pub(in super::super) fn reply(&self, row: &CommandRow) -> Text {
         let number = |number: Option<u16>| Value::from(or_nothing(number));
+        if let Some(word) = row.words.last().filter(|_| row.lookup && row.reason == "runs") {
+            let values = [("key", key(word).into()), ("slot", number(word.slot)), ("master", number(word.master))];
+            return self.say("reply.lookup", &values);
+        }
+        if !row.available_on.is_empty() && !self.words.is_plain() {
+            let name = |id: &&str| Server::from_id(id).map_or("", Server::name);
+            let servers = row.available_on.iter().map(name).collect::<Vec<_>>().join(", ");
+            return self.say(
+                "reply.available",
+                &[("server", name(&self.report.redis.command.server).into()), ("servers", servers.into())],
+            );
+        }
         let mut values = vec![("slot", number(row.slot)), ("master", number(row.master)), ("asked", number(row.asked))];
         let mut id = match row.reason {
             "runs" if row.slot.is_none() => "runs.none",

@@ -1,0 +1,182 @@
+//! Applies a fix and evaluates the result: always the settings, which hold for any keys, and the keys themselves within a work limit.
+
+use alloc::{rc::Rc, vec::Vec};
+use core::cell::OnceCell;
+use serde::Serialize;
+
+use super::{BREAKING, Fix};
+use crate::{
+    report::{
+        AlignmentReport, ConsumersReport, LoadReport, Places, Report, alignment, consumers, load, share,
+        topics::differences, verdict::Conditions,
+    },
+    scenario::{Join, Panel, Scenario, Table, TopicId, link},
+};
+
+/// The numbers by which a fix is judged.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+pub struct Metrics {
+    /// The share of keys with the same partition in both topics.
+    pub matches: Option<f64>,
+    /// The share of keys that a key format rejects.
+    pub skipped: Option<f64>,
+    /// The busiest partition's share of the load, in topics A and B.
+    pub busiest: [Option<f64>; 2],
+    /// Keys with matching partitions that are read by different consumers.
+    pub split: u32,
+    /// Consumers without a partition.
+    pub idle: u32,
+    /// The busiest consumer's share of the load.
+    pub busiest_consumer: Option<f64>,
+}
+
+/// The measured effect of a fix.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+pub struct Outcome {
+    /// Without the fix.
+    pub before: Metrics,
+    /// With it.
+    pub after: Metrics,
+}
+
+impl Metrics {
+    /// Those of a report.
+    pub fn of(report: &Report) -> Self {
+        Self::new(&report.alignment, &report.load, &report.consumers, report.keys.left_out)
+    }
+
+    fn new(alignment: &AlignmentReport, load: &LoadReport, consumers: &ConsumersReport, skipped: u32) -> Self {
+        Self {
+            matches: alignment.share_keys,
+            skipped: share(skipped.into(), (alignment.keys + alignment.undecided + skipped).into()),
+            busiest: [load.a.busiest_share, load.b.busiest_share],
+            split: consumers.lined_up_parted,
+            idle: consumers.idle,
+            busiest_consumer: consumers.busiest_share,
+        }
+    }
+}
+
+/// Whether a load is more than 10% below another. Smaller differences count as neither better nor worse.
+pub(in crate::report) fn is_lower(one: Option<f64>, other: Option<f64>) -> bool {
+    one.zip(other).is_some_and(|(one, other)| one < other * 0.9)
+}
+
+/// Checks the settings after a fix, and records what still fails and what breaks. Returns whether to offer it.
+pub(super) fn settings(scenario: &Scenario, fix: &mut Fix) -> bool {
+    let Some(fixed) = link::edited(scenario, &fix.edits) else { return false };
+    let before = Conditions::of(scenario).failing(scenario.join);
+    let after = Conditions::of(&fixed).failing(scenario.join);
+    let mut is_fixed = false;
+    for (before, after) in before.into_iter().zip(after) {
+        match (before, after) {
+            (Some(check), None) => is_fixed |= check == fix.light,
+            (Some(check), Some(_)) if fix.id != "ascii" || check != fix.light => fix.leaves.push(check),
+            (None, Some(check)) => fix.worsens.push(check),
+            _ => {}
+        }
+    }
+    fix.leaves.dedup();
+    if scenario.join == Join::Keyed {
+        let broken = scenario.others.iter().map(|other| &other.topic).filter(|other| {
+            let matches = |of: &Scenario, id| differences(of, of.side(id), other).is_empty();
+            TopicId::PAIR.into_iter().any(|id| matches(scenario, id) && !matches(&fixed, id))
+        });
+        fix.breaks = broken.map(|topic| topic.name.clone()).collect();
+        fix.rank += if fix.breaks.is_empty() { 0 } else { BREAKING };
+    }
+    match fix.light {
+        "key" | "count" | "partitioner" => (is_fixed || fix.id == "ascii") && fix.worsens.is_empty(),
+        // Which keys are hot depends on the partition count, so a salt can make the keys of the topics differ.
+        _ => fix.worsens.iter().all(|check| *check == "key"),
+    }
+}
+
+/// The work, in rows, that one fix may take while the user is still changing settings.
+const QUICK: usize = 500;
+/// The same in a full report.
+pub(super) const LIMIT: usize = 100_000;
+/// The work of building a row's key again, relative to placing it.
+const REKEY: usize = 5;
+
+/// Evaluates variants of one scenario.
+pub(super) struct Trial<'a> {
+    scenario: &'a Scenario,
+    before: Metrics,
+    /// A copy of the rows, so that variants do not evict what is cached for the scenario itself.
+    rows: OnceCell<Rc<Table>>,
+}
+
+impl<'a> Trial<'a> {
+    pub(super) fn new(scenario: &'a Scenario, report: &Report) -> Self {
+        Self { scenario, before: Metrics::of(report), rows: OnceCell::new() }
+    }
+
+    /// Records the outcome of a fix and what gets worse, if the work limit allows. Returns whether to offer it.
+    pub(super) fn measure(&self, fix: &mut Fix, is_full: bool) -> bool {
+        let Self { scenario, before, .. } = *self;
+        if scenario.data.counted().is_some() {
+            return true;
+        }
+        let Some(fixed) = link::edited(scenario, &fix.edits) else { return false };
+        let work = self.work(&fixed);
+        if work > if is_full { LIMIT } else { QUICK } {
+            fix.risks.extend((work > LIMIT).then_some("not-measured"));
+            return true;
+        }
+        let after = self.evaluate(fixed);
+        fix.outcome = Some(Outcome { before, after });
+        let is_keyed = scenario.join == Join::Keyed;
+        let [load_a, load_b] = [0, 1].map(|side| is_lower(before.busiest[side], after.busiest[side]));
+        let worse = [
+            ("matches", is_keyed && after.matches < before.matches),
+            ("skipped", after.skipped > before.skipped),
+            ("load-a", load_a),
+            ("load-b", load_b && !scenario.is_single()),
+            ("consumers", is_keyed && before.split == 0 && after.split > 0),
+            ("idle", after.idle > before.idle),
+            // A busier partition already explains a busier consumer.
+            ("consumer-load", !load_a && !load_b && is_lower(before.busiest_consumer, after.busiest_consumer)),
+        ];
+        fix.worsens.extend(worse.into_iter().filter_map(|(id, is_worse)| is_worse.then_some(id)));
+        let side = TopicId::named(fix.side).index();
+        match fix.light {
+            "load" => is_lower(after.busiest[side], before.busiest[side]),
+            "consumers" if is_keyed => scenario.share_group || after.split < before.split,
+            "consumers" => after.idle < before.idle || after.busiest_consumer < before.busiest_consumer,
+            _ if fix.id == "ascii" && is_keyed && fix.leaves.is_empty() => after.matches > before.matches,
+            _ => true,
+        }
+    }
+
+    fn work(&self, fixed: &Scenario) -> usize {
+        let is_rekeyed = |id| fixed.side(id).keyed != self.scenario.side(id).keyed || fixed.side(id).keyed.hot_only;
+        let rows = if TopicId::PAIR.into_iter().any(is_rekeyed) {
+            fixed.data.len().max(fixed.rows.len()) * REKEY
+        } else {
+            fixed.rows.len()
+        };
+        let partitions: usize = fixed.topics().map(|(_, topic)| topic.partitions.get() as usize).sum();
+        let rebalances = (fixed.consumers.step + 1) * (fixed.consumers.members as usize).div_ceil(16);
+        rows.saturating_mul(1 + fixed.others.len()).max(partitions.saturating_mul(rebalances))
+    }
+
+    /// Computes only the parts of the second report that [`Metrics`] reads.
+    fn evaluate(&self, mut fixed: Scenario) -> Metrics {
+        fixed.view.panel = Panel::Mapping;
+        fixed.view.pin = None;
+        fixed.drawn = None;
+        fixed.choose(Some(self.scenario), &mut Vec::new());
+        if Rc::ptr_eq(&fixed.rows, &self.scenario.rows) {
+            fixed.rows = Rc::clone(self.rows.get_or_init(|| Rc::new(Table::clone(&fixed.rows))));
+        }
+        let places = Places::new(&fixed, &mut Vec::new());
+        let alignment = alignment::report(&fixed, &places, false, 0);
+        let load = load::report(&fixed, &places, false, 0);
+        let consumers = consumers::report(&fixed, &places, &[], &alignment, &load, 0);
+        Metrics::new(&alignment, &load, &consumers, places.left_out)
+    }
+}

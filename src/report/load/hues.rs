@@ -1,0 +1,30 @@
+//! The colours of the heaviest keys. A salted key's buckets keep the colour that the key has without the salt.
+
+use alloc::rc::Rc;
+
+use crate::{
+    report::HUES,
+    scenario::{Scenario, Table, Topic},
+};
+
+/// A salted topic's keys without their salt.
+pub(in crate::report) struct Hues(Option<Rc<Table>>);
+
+impl Hues {
+    pub(in crate::report) fn of(scenario: &Scenario, topic: &Topic) -> Self {
+        let data = &scenario.data;
+        let plain = || if data.columns().len() < 2 { Rc::clone(data) } else { data.plain(&topic.keyed.columns) };
+        Self((topic.keyed.salt > 1 && data.counted().is_none()).then(plain))
+    }
+
+    /// The colour of a key that has this rank by weight.
+    pub(in crate::report) fn get(&self, rank: usize, key: &[u8]) -> Option<u8> {
+        let Some(plain) = &self.0 else { return (rank < HUES).then_some(rank as u8) };
+        let heaviest = plain.by_weight().iter().filter_map(|row| plain.cell(*row as usize, 0)).take(HUES);
+        let hue = |key: &[u8]| heaviest.clone().position(|heavy| heavy == key).map(|hue| hue as u8);
+        hue(key).or_else(|| {
+            let digits = key.iter().rev().take_while(|byte| byte.is_ascii_digit()).count();
+            hue(key[..key.len() - digits].strip_suffix(b"-")?)
+        })
+    }
+}

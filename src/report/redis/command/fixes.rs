@@ -1,0 +1,165 @@
+//! Fixes for typed commands whose keys are in different slots.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::{Sent, batches};
+use crate::{
+    redis::{client::Client, slot, tag::by_entity, typed},
+    report::Fix,
+};
+
+type Words = Vec<Vec<u8>>;
+
+/// The proposals, each with the commands that the server then receives as its edit.
+pub(super) fn propose(all: &[Sent], client: Option<&Client>) -> Vec<Fix> {
+    if !batches(all).any(spans_slots) {
+        return Vec::new();
+    }
+    [bullmq(all).or_else(|| tags(all)), split(all, client)].into_iter().flatten().collect()
+}
+
+fn keys(batch: &[Sent]) -> Vec<&[u8]> {
+    batch.iter().flat_map(Sent::key_bytes).collect()
+}
+
+pub(super) fn spans_slots(batch: &[Sent]) -> bool {
+    keys(batch).windows(2).any(|pair| slot(pair[0]) != slot(pair[1]))
+}
+
+fn fix(id: &'static str, risks: &[&'static str], commands: &[Words]) -> Fix {
+    let mut text = Vec::new();
+    for words in commands {
+        for (position, word) in words.iter().enumerate() {
+            if !text.is_empty() {
+                text.push(if position == 0 { b'\n' } else { b' ' });
+            }
+            typed::quote(word, &mut text);
+        }
+    }
+    let command = String::from_utf8_lossy(&text).into_owned();
+    let mut fix = Fix::new(id, "slot", "", risks);
+    fix.edit("redis.command", &command);
+    Fix { command, ..fix }
+}
+
+/// Tags the entity id that the keys of each command or transaction share. A key gets the same new name in every command.
+fn tags(all: &[Sent]) -> Option<Fix> {
+    let mut renamed: Vec<(&[u8], Vec<u8>)> = Vec::new();
+    for batch in batches(all).filter(|batch| spans_slots(batch)) {
+        let keys = keys(batch);
+        renamed.extend(keys.iter().copied().zip(by_entity(&keys)?));
+    }
+    let mut commands = Vec::new();
+    for sent in all {
+        let mut words = sent.words.clone();
+        for (position, word) in (0..).zip(&mut words) {
+            if sent.keys.contains(&position) {
+                if let Some((_, new)) = renamed.iter().find(|(old, _)| old == word) {
+                    word.clone_from(new);
+                }
+            } else if sent.is_script
+                && position > 2
+                && word.len() > 1
+                && renamed.iter().any(|(old, _)| old.starts_with(word))
+            {
+                // The script probably builds keys from this prefix, and would fail after its first writes.
+                return None;
+            }
+        }
+        commands.push(words);
+    }
+    let mut fix = fix("tags", &["renamed-keys", "one-slot"], &commands);
+    fix.risks.extend(all.iter().any(|sent| sent.is_script).then_some("script"));
+    Some(fix)
+}
+
+/// The last segments of a Bull or `BullMQ` queue's keys.
+const QUEUE_KEYS: [&str; 10] =
+    ["wait", "active", "delayed", "paused", "meta", "events", "stalled", "marker", "priority", "prioritized"];
+
+/// `BullMQ` passes its key prefix to scripts as an argument, so only its own option tags every key.
+///
+/// Source: `taskforcesh/bullmq`, `docs/gitbook/bull/patterns/redis-cluster.md`.
+fn bullmq(all: &[Sent]) -> Option<Fix> {
+    let script = all.iter().find(|sent| sent.is_script)?;
+    let named = script.key_bytes().filter_map(|key| str::from_utf8(key).ok()?.rsplit_once(':'));
+    let mut known = named.filter(|(_, last)| QUEUE_KEYS.contains(last));
+    let (base, _) = known.next()?;
+    let (prefix, queue) = base.rsplit_once(':')?;
+    if base.contains(['{', '}']) || !prefix.contains("bull") && known.count() < 3 {
+        return None;
+    }
+    // A tag per queue, so that queues spread over the cluster.
+    let tag = format!("{{{base}}}");
+    let [old, new] = [format!("{base}:"), format!("{tag}:{queue}:")];
+    let rename = |word: &Vec<u8>| {
+        word.strip_prefix(old.as_bytes()).map_or_else(|| word.clone(), |rest| [new.as_bytes(), rest].concat())
+    };
+    let commands: Vec<Words> = all.iter().map(|sent| sent.words.iter().map(rename).collect()).collect();
+    let command =
+        format!("new Queue({}, {{ connection, prefix: {} }})", literal(queue.as_bytes())?, literal(tag.as_bytes())?);
+    Some(Fix { command, requires: Vec::from(["bullmq"]), ..fix("bullmq", &["script"], &commands) })
+}
+
+/// Commands that treat each key independently, with the number of words per key.
+const SPLITTABLE: [(&str, usize); 6] =
+    [("mget", 1), ("mset", 2), ("del", 1), ("unlink", 1), ("exists", 1), ("touch", 1)];
+
+/// One command per slot. Transactions and scripts are never split.
+fn split(all: &[Sent], client: Option<&Client>) -> Option<Fix> {
+    let mut commands: Vec<Words> = Vec::new();
+    for batch in batches(all) {
+        if !spans_slots(batch) {
+            commands.extend(batch.iter().map(|sent| sent.words.clone()));
+            continue;
+        }
+        let [sent] = batch else { return None };
+        let (_, step) = SPLITTABLE.into_iter().find(|(name, _)| sent.is(name.as_bytes()))?;
+        let (name, arguments) = sent.words.split_at_checked(1).filter(|(_, rest)| rest.len().is_multiple_of(step))?;
+        let (start, mut slots) = (commands.len(), Vec::new());
+        for words in arguments.chunks(step) {
+            let own = slot(&words[0]);
+            if let Some(index) = slots.iter().position(|slot| *slot == own) {
+                commands[start + index].extend_from_slice(words);
+            } else {
+                slots.push(own);
+                commands.push([name, words].concat());
+            }
+        }
+    }
+    let mut fix = fix("split", &["not-atomic"], &commands);
+    if let (Some(client), [sent]) = (client, all) {
+        if client.splits.split(' ').any(|name| sent.is(name.as_bytes())) {
+            return None;
+        }
+        fix.command = library_call(client, sent, &commands).unwrap_or(fix.command);
+    }
+    Some(fix)
+}
+
+/// The split command in a library's API.
+fn library_call(client: &Client, sent: &Sent, parts: &[Words]) -> Option<String> {
+    let name = str::from_utf8(sent.words.first()?).ok()?.to_ascii_lowercase();
+    let arguments = |words: &Words| words.iter().skip(1).map(|word| literal(word)).collect::<Option<Vec<_>>>();
+    match (client.id, &*name) {
+        ("redis-py" | "valkey-py", "mget") => {
+            Some(format!("cluster.mget_nonatomic([{}])", arguments(&sent.words)?.join(", ")))
+        }
+        ("redis-py" | "valkey-py", "mset") => {
+            let pairs: Vec<_> = arguments(&sent.words)?.chunks(2).map(|pair| pair.join(": ")).collect();
+            Some(format!("cluster.mset_nonatomic({{{}}})", pairs.join(", ")))
+        }
+        // Their pipelines reject keys on different nodes.
+        ("ioredis" | "iovalkey", _) => {
+            let calls = parts.iter().map(|words| Some(format!("cluster.{name}({})", arguments(words)?.join(", "))));
+            Some(format!("await Promise.all([{}])", calls.collect::<Option<Vec<_>>>()?.join(", ")))
+        }
+        _ => None,
+    }
+}
+
+/// A string literal that is valid in both Python and JavaScript; `None` for binary data.
+fn literal(word: &[u8]) -> Option<String> {
+    let text = str::from_utf8(word).ok().filter(|text| !text.contains(char::is_control))?;
+    Some(format!("'{}'", text.replace('\\', "\\\\").replace('\'', "\\'")))
+}
