@@ -41,7 +41,7 @@ const ours = async () => {
   const heard = (target, type) => new Promise((resolve) => target.addEventListener(type, resolve, { once: true }));
   const changed = heard(element, 'cp-change');
   input.dataset.ready = 'true';
-  await heard(input, 'change');
+  await Promise.race([heard(input, 'change'), new Promise((resolve) => addEventListener('drop', resolve, true))]);
   const pressed = performance.now();
   // It is told once the chart is drawn.
   await changed;
@@ -74,7 +74,7 @@ export async function fileTimes(chrome, rounds) {
   });
   const duckdb = DUCKDB.map((name) => [`/${name}`, new URL(`node_modules/@duckdb/duckdb-wasm/dist/${name}`, import.meta.url).href]);
   const server = await serve({ '/theirs.html': PAGE, '/duckdb.js': text, ...Object.fromEntries(duckdb) });
-  const once = async (address, way, file) => {
+  const once = async (address, way, file, isDropped) => {
     const context = await chrome.newContext({ viewport: { width: 1280, height: 800 } });
     try {
       const page = await context.newPage();
@@ -82,6 +82,12 @@ export async function fileTimes(chrome, rounds) {
       const result = page.evaluate(way);
       const input = page.locator('input[data-ready]');
       await input.waitFor({ state: 'attached' });
+      if (isDropped) {
+        const tools = await context.newCDPSession(page);
+        const drag = { x: 600, y: 400, data: { items: [], files: [file], dragOperationsMask: 1 } };
+        for (const type of ['dragEnter', 'dragOver', 'drop']) await tools.send('Input.dispatchDragEvent', { type, ...drag });
+        return await result;
+      }
       const asked = page.waitForEvent('filechooser');
       if (way === ours) await page.getByRole('button', { name: 'Paste or open' }).click();
       await (way === ours ? page.locator('[data-act="file"]') : input).click();
@@ -99,15 +105,16 @@ export async function fileTimes(chrome, rounds) {
     for (const [name, distinct] of [['few', 100_000], ['many', 0]]) {
       const file = join(folder, name);
       await dump(file, distinct);
-      const taken = { ours: [], theirs: [] };
+      const taken = { ours: [], dropped: [], theirs: [] };
       for (let round = 0; round < rounds; round++) {
         const mine = await once('/', ours, file);
         const other = await once('/theirs.html', theirs, file);
         if (mine.most !== other.most) throw new Error(`${mine.most} of the heaviest key, and ${other.most}`);
         taken.ours.push(mine.taken);
+        taken.dropped.push((await once('/', ours, file, true)).taken);
         taken.theirs.push(other.taken);
       }
-      times[name] = { ours: median(taken.ours), theirs: median(taken.theirs) };
+      times[name] = { ours: median(taken.ours), dropped: median(taken.dropped), theirs: median(taken.theirs) };
     }
   } finally {
     await rm(folder, { recursive: true });

@@ -180,10 +180,10 @@ function users(rows, distinct) {
  * Data is given and worked out once, and then the link gives topic B one more partition each time, until four charts are
  * painted: median milliseconds of all parts, and the bytes that the module has taken in the end.
  */
-export async function change({ rows, distinct = rows, a = 6, b = 8, members = 3, rounds }) {
+export async function change({ rows, distinct = rows, a = 6, b = 8, members = 3, topics = 2, rounds }) {
   const { engine, memory } = await fresh();
   const lines = users(rows, distinct);
-  const more = `members=${members}`;
+  const more = [`members=${members}`, ...Array.from({ length: topics - 2 }, (_, nth) => `t${nth + 3}=${a}`)].join('&');
   const canvases = CHARTS.map(canvas);
   const session = new engine.Session();
   const parts = { give: [], first: [], evaluate: [], report: [], draw: [], paint: [], whole: [] };
@@ -215,7 +215,7 @@ export async function change({ rows, distinct = rows, a = 6, b = 8, members = 3,
   }
   session.free();
   const medians = Object.fromEntries(Object.entries(parts).map(([part, taken]) => [part, median(taken)]));
-  return { rows, distinct, a, b, members, ...medians, memory: memory.buffer.byteLength };
+  return { rows, distinct, a, b, members, topics, ...medians, memory: memory.buffer.byteLength };
 }
 
 /** Keys to the counts of partitions on the page's own thread. */

@@ -1,10 +1,19 @@
 // From the start of a navigation to the first paint, in a new process of the browser each time: the site beside an empty page and the first release.
 
+import { randomBytes } from 'node:crypto';
+
 import { serve } from './server.mjs';
 import { median } from './timing.mjs';
 
 /** A page that is empty but for its ground, which is painted. */
-const OTHERS = { '/empty': '<!doctype html><html lang="en"><meta charset="utf-8"><title>Bench</title><body bgcolor="#eeeeee">' };
+const EMPTY = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Bench</title><body bgcolor="#eeeeee">';
+const OTHERS = {
+  '/empty': EMPTY,
+  '/bare': `${EMPTY}<script src="/bare.js"></script>`,
+  '/bare.js': "fetch('/bare.bin').then((response) => response.arrayBuffer()).then(() => performance.mark('ready'));",
+  // 300 KB after gzip.
+  '/bare.bin': randomBytes(300_000).toString('base64'),
+};
 
 /** As long as the slowest of the pages takes: what asks a page before that holds it up. */
 const SETTLED = 1500;
@@ -62,7 +71,9 @@ export async function firstPaints(chrome, rounds) {
     released: [released.origin, 'site'],
     site: [now.origin, 'site'],
     again: [released.origin, 'site'],
-    phone: [`${now.origin}/embed.html`, 'phone'],
+    bare: [`${now.origin}/bare`, 'phone'],
+    phone: [now.origin, 'phone'],
+    frame: [`${now.origin}/embed.html#v1:b=12`, 'phone'],
   };
   const taken = Object.fromEntries(Object.keys(pages).map((name) => [name, []]));
   try {

@@ -46,7 +46,7 @@ console.log('The CLI ...');
 const cli = await cliTimes(5);
 
 const page = await browser();
-const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [] }, {}, {}];
+const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [], topics: [] }, {}, {}];
 try {
   console.log('First paints ...');
   Object.assign(paints, await page.paints(15));
@@ -65,6 +65,7 @@ try {
   for (const distinct of [100, 10_000, 100_000]) await change(changes.keys, { rows: 100_000, distinct, rounds: 5 });
   for (const count of [10, 100, 1000, 9990]) await change(changes.partitions, { rows: 10_000, a: count, b: count + 1, rounds: 5 });
   for (const members of [10, 100, 1000]) await change(changes.members, { rows: 10_000, a: 1000, b: 1001, members, rounds: 5 });
+  for (const topics of [2, 50]) await change(changes.topics, { rows: 10_000, a: 100, b: 100, members: 100, topics, rounds: 15 });
 } finally {
   await page.close();
 }
@@ -78,18 +79,25 @@ goal('slots vs cluster-key-slot', 12, slots.clusterKeySlot, slots.copied, slots.
 goal('slots with hash tags vs cluster-key-slot', 12, tagged.clusterKeySlot, tagged.copied, tagged.resident);
 goal('CLI filter vs copying lines', 0.67, filter.copy, filter.java);
 goal('CLI filter, librdkafka vs Java', 0.67, filter.java, filter.librdkafka);
-for (const count of [64, 1000]) goal(`bars of ${count} partitions vs Chart.js`, 10, bars[count].theirs.sync, bars[count].ours.sync);
-goal('256 × 256 matrix vs ECharts', 40, matrix.theirs.sync, matrix.ours.sync);
+for (const count of [64, 1000]) goal(`bars of ${count} partitions vs Chart.js, painted`, 10, bars[count].theirs.flushed, bars[count].ours.flushed);
+goal('256 × 256 matrix vs ECharts, painted', 40, matrix.theirs.flushed, matrix.ours.flushed);
 for (const [name, keys, least] of [['few', '100,000 distinct keys', 3], ['many', '6.3 million distinct keys', 1.5]]) {
   goal(`a file with ${keys} vs duckdb-wasm`, least, files[name].theirs, files[name].ours);
+  goal('the same file, dropped', least, files[name].theirs, files[name].dropped);
 }
+
+const limits = [
+  ['page interactive on a phone vs a bare page', 2.5, paints.phone.live / paints.bare.live],
+  ['`embed.html#v1:b=12` interactive on a phone vs a bare page', 3, paints.frame.live / paints.bare.live],
+  ['a full update with 50 topics vs 2', 5, changes.topics[1].whole / changes.topics[0].whole],
+].map(([what, most, ratio]) => [what, `${most} ×`, times(ratio), ratio <= most ? 'yes' : 'no']);
 
 const picture = (what, theirs, { ours, theirs: taken }) => [
   what,
   theirs,
-  `${number(ours.sync)} (${number(ours.flushed)})`,
-  `${number(taken.sync)} (${number(taken.flushed)})`,
-  `${times(taken.sync / ours.sync)} (${times(taken.flushed / ours.flushed)})`,
+  `${number(ours.flushed)} (${number(ours.sync)})`,
+  `${number(taken.flushed)} (${number(taken.sync)})`,
+  `${times(taken.flushed / ours.flushed)} (${times(taken.sync / ours.sync)})`,
 ];
 
 const changeTable = (rows) =>
@@ -122,7 +130,9 @@ const paintsTable = table(
     site: 'the site, including the default chart',
     released: 'version 0.1.0',
     again: 'version 0.1.0 repeated, to show variance',
-    phone: '`embed.html` on a phone: 390 px, 4× CPU throttling, 9 Mbit/s and 60 ms',
+    bare: 'phone: a bare page whose script fetches 300 KB',
+    phone: 'phone: the site',
+    frame: 'phone: `embed.html#v1:b=12`',
   }).map(([name, said]) => [said, ...['paint', 'live', 'longest', 'press'].map((what) => (paints[name][what] ? number(paints[name][what]) : ''))]),
 );
 
@@ -140,6 +150,10 @@ and the tables show medians. Their results are checked against each other before
 Speedup over each baseline. Targets include copying the input into WebAssembly memory; the last column excludes it.
 
 ${table(['', 'target', 'measured', 'met', 'without the copy'], goals)}
+
+Time relative to a baseline:
+
+${table(['', 'limit', 'measured', 'met'], limits)}
 
 ## Keys to partitions
 
@@ -206,7 +220,7 @@ ${table(
 
 ## Charts
 
-Milliseconds to redraw with new data at 1200 × 600 pixels, without animation. Values in parentheses include painting.
+Milliseconds to redraw with new data at 1200 × 600 pixels, without animation. Times include painting; values in parentheses are the drawing calls alone.
 Ours renders a precomputed report (timed under Full updates). Both bar charts show the load of both topics; ours stacks each
 bar by key and groups partitions above 256 bars. The matrix has ${matrix.cells.toLocaleString('en-GB')} non-empty cells.
 
@@ -220,18 +234,18 @@ ${table(
 
 ## First paint
 
-Milliseconds from navigation start, with a fresh browser process, no cache and a local server; 15 loads each.
+Milliseconds from navigation start, with a fresh browser process, no cache and a local server; 15 loads each. The phone is 390 px wide, with 4× CPU throttling, 9 Mbit/s, 60 ms latency and gzip.
 
 ${paintsTable}
 
 ## Files
 
 Milliseconds from opening a 100 MB topic dump (one key per line) to the rendered chart, on a page that has not yet read a file. The baseline is the time ${named('@duckdb/duckdb-wasm')}
-takes in the same browser to group it by key and return the top 1,000, with its module precompiled. In both cases the file dialog is first open for 1.5 s, during which ours starts its worker.
+takes in the same browser to group it by key and return the top 1,000, with its module precompiled. In both cases the file dialog is first open for 1.5 s, during which ours starts its worker. A dropped file has no such head start.
 
 ${table(
-  ['distinct keys', 'ours, to chart', 'theirs, to query result', 'ratio'],
-  [['100,000', files.few], ['6.3 million', files.many]].map(([keys, { ours, theirs }]) => [keys, number(ours), number(theirs), times(theirs / ours)]),
+  ['distinct keys', 'ours, to chart', 'theirs, to query result', 'ratio', 'ours, dropped', 'ratio'],
+  [['100,000', files.few], ['6.3 million', files.many]].map(([keys, { ours, dropped, theirs }]) => [keys, number(ours), number(theirs), times(theirs / ours), number(dropped), times(theirs / dropped)]),
 )}
 
 ## Files in the CLI
@@ -268,6 +282,10 @@ ${changeTable(changes.partitions)}
 By consumer group size:
 
 ${changeTable(changes.members)}
+
+With 2 topics, then with 50:
+
+${changeTable(changes.topics)}
 
 ## Loading data
 
