@@ -21,7 +21,7 @@ impl Voice<'_> {
                 let values = count.into_iter().chain(client).collect::<Vec<_>>().join(", ");
                 parts.extend((!values.is_empty()).then(|| format!("{} ({values})", self.name(topic)).into()));
             }
-            let has_consumers = self.report.panel() == Panel::Consumers && is_assumed("members");
+            let has_consumers = matches!(self.report.panel(), Panel::Consumers | Panel::Trace) && is_assumed("members");
             parts.extend(has_consumers.then(|| self.some("assumed.consumers", self.report.consumers.members)));
         }
         if parts.is_empty() {

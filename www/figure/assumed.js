@@ -24,7 +24,7 @@ export class Assumed {
     if (!this.element.firstChild) this.element.append(this.#text, ' ', this.#single, ' ', this.#confirm);
     const { assumed, panel } = report.settings;
     const isShown = (/** @type {string} */ field) =>
-      field === 'members' ? panel === 'consumers' : (field === 'masters') === (panel === 'redis');
+      field === 'members' ? ['consumers', 'trace'].includes(panel) : (field === 'masters') === (panel === 'redis');
     this.#elsewhere = assumed.filter((field) => !isShown(field));
     setText(this.#text, plain(said.assumed));
     setText(this.#single, words.text('assumed.single'));
