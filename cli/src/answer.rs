@@ -1,105 +1,120 @@
 //! The main job: what the page says of a scenario, for a terminal, a file or a program.
 
-use std::fmt::Write as _;
-use std::io::{self, Write as _};
+use std::io::Write as _;
 use std::process::ExitCode;
 
-use anstyle::{AnsiColor, Style};
 use copartition::report::{MAX_ROWS, Report, report_listing};
-use copartition::say::{CsvForm, SaidFix, SaidLight, SaidTable, SaidVerdict, Sentence, Text, Voice, Words};
-use copartition::scenario::Scenario;
+use copartition::say::{SaidFix, SaidLight, SaidTable, SaidVerdict, Sentence, Text, Voice, Words};
+use copartition::scenario::{Panel, Scenario, TopicId};
 
-use crate::args::{self, Expected};
 use crate::asked::Asked;
-use crate::{Result, keys, table};
+use crate::terminal::{self, BOLD, GREEN, PLAIN, RED, YELLOW, escape, styled};
+use crate::{Result, args, assumed, export, ignore_broken_pipe, load, table};
 
-pub const BOLD: Style = Style::new().bold();
-pub const GREEN: Style = AnsiColor::Green.on_default();
-const RED: Style = AnsiColor::Red.on_default();
-const YELLOW: Style = AnsiColor::Yellow.on_default();
-
-/// Answers, and says by the status whether that was expected.
+/// Prints the answer. The exit status is the result of `--expect`.
 pub fn run(args: &args::Answer) -> Result<ExitCode> {
     let asked = Asked::new(&args.given.scenario)?;
-    let (scenario, issues) = keys::scenario(&asked, &args.given)?;
-    // As the page has it once it is at rest; the tables have a report of their own, with as many rows as are wanted.
-    let report = report_listing(&scenario, issues, if args.json { usize::MAX } else { MAX_ROWS });
-    let words = &asked.words;
-    let written = match () {
-        () if args.json => serde_json::to_string_pretty(&report)? + "\n",
-        () if args.csv => {
-            io::stdout().write_all(&csv(&scenario, words))?;
-            String::new()
-        }
-        () => {
-            let listed = report_listing(&scenario, Vec::new(), args.rows);
-            let table = Voice::new(&listed, words).with_whole_names().first_table(args.rows);
-            let table = table.filter(|table| !table.rows.is_empty());
-            let voice = Voice::new(&report, words).with_whole_names();
-            if args.markdown { voice.markdown("", table.as_ref()) } else { text(&voice, table.as_ref()) }
-        }
-    };
-    anstream::stdout().write_all(written.as_bytes())?;
-    Ok(if args.expect == Some(Expected::Aligned) {
-        held_to_the_rules(&report, &asked.words)?
-    } else {
-        ExitCode::SUCCESS
-    })
-}
-
-/// Whether both topics have the same key, count and partitioner, as far as their join asks for it: that hangs on no keys.
-fn held_to_the_rules(report: &Report, words: &Words) -> Result<ExitCode> {
-    let rules = report.verdict.lights.iter().filter(|light| light.id != "consumers" && light.needed && !light.on);
-    let rules: Vec<_> = rules.map(|light| words.text(&format!("rule.{}", light.id))).collect();
-    if rules.is_empty() {
+    if args.expect.is_some() && asked.settings().is_single() {
+        return Err(asked.words.text("cli.expectOneTopic").into());
+    }
+    let (mut scenario, mut report) = load::report(&asked, &args.given, if args.json { usize::MAX } else { MAX_ROWS })?;
+    if !asked.sources.is_empty() && !scenario.data.is_empty() {
+        assumed::print(&asked, &scenario, &report);
+    }
+    if !args.json && !args.csv && !asked.sets("pair") {
+        compare_outlier(&mut scenario, &mut report);
+    }
+    ignore_broken_pipe(print(args, &scenario, &report, &asked))?;
+    let failed = args.expect.map(|_| failed_checks(&report, &asked.words)).unwrap_or_default();
+    if failed.is_empty() {
         return Ok(ExitCode::SUCCESS);
     }
-    let said = words.with("cli.notAsExpected", &[("rules", &rules.join(", "))], 1);
-    writeln!(anstream::stderr(), "{RED}copartition:{RED:#} {said}")?;
+    terminal::error(&asked.words.with("cli.notAsExpected", &[("rules", &failed.join(", "))], 1));
     Ok(ExitCode::from(1))
 }
 
-/// The table of the open panel with exact keys and plain numbers.
-fn csv(scenario: &Scenario, words: &Words) -> Vec<u8> {
-    let report = report_listing(scenario, Vec::new(), u32::MAX as usize);
-    let words = words.for_programs();
-    let voice = Voice::new(&report, &words).with_whole_names();
-    let table = voice.first_table(usize::MAX);
-    let form = CsvForm { line_end: "\n", for_sheets: false };
-    table.map(|table| voice.csv(&table, true, &|row| scenario.rows.name(row), form)).unwrap_or_default()
+/// Makes a topic that differs one of the compared pair, so that the output includes its fix.
+fn compare_outlier(scenario: &mut Scenario, report: &mut Report) {
+    let is_about_pair = matches!(report.panel(), Panel::Mapping | Panel::Alignment) && !report.keys.counted;
+    let Some(pair) = report.outlier_pair().filter(|_| is_about_pair) else { return };
+    let pair: Vec<_> = pair.iter().filter_map(|topic| TopicId::from_id(topic.id)).collect();
+    let others = scenario.topics().map(|(id, _)| id).filter(|id| !pair.contains(id)).collect();
+    scenario.rearrange(&[pair, others].concat());
+    scenario.choose(None, &mut Vec::new());
+    *report = report_listing(scenario, Vec::new(), MAX_ROWS);
+}
+
+fn print(args: &args::Answer, scenario: &Scenario, report: &Report, asked: &Asked) -> Result {
+    let words = &asked.words;
+    if args.json {
+        return Ok(export::json(report)?);
+    }
+    if args.csv {
+        return Ok(export::csv(scenario, report, words)?);
+    }
+    // The table has a report of its own, with as many rows as were asked for.
+    let listed = report_listing(scenario, Vec::new(), args.rows);
+    let table = Voice::new(&listed, words).with_whole_names().first_table(args.rows);
+    let table = table.filter(|table| !table.rows.is_empty());
+    let voice = Voice::new(report, words).with_whole_names();
+    let text =
+        if args.markdown { escape(&voice.markdown("", table.as_ref())) } else { text(&voice, table.as_ref(), asked) };
+    Ok(anstream::stdout().write_all(text.as_bytes())?)
+}
+
+/// The co-partitioning requirements that the join needs and the topics do not meet. They do not depend on the keys.
+fn failed_checks(report: &Report, words: &Words) -> Vec<String> {
+    let name = |id: &str| words.text(&format!("rule.{id}"));
+    let needed = || report.verdict.lights.iter().filter(|light| light.id != "consumers" && light.needed);
+    if report.topics.is_empty() {
+        return needed().filter(|light| !light.on).map(|light| name(light.id)).collect();
+    }
+    let outliers = report.topics.iter().filter_map(|topic| {
+        let failed: Vec<_> =
+            needed().filter(|light| topic.differs.contains(&light.id)).map(|light| name(light.id)).collect();
+        (!failed.is_empty()).then(|| format!("{} ({})", topic.name, failed.join(", ")))
+    });
+    outliers.collect()
 }
 
 /// Sentence, rules, table and fixes.
-fn text(voice: &Voice, table: Option<&SaidTable>) -> String {
+fn text(voice: &Voice, table: Option<&SaidTable>, asked: &Asked) -> String {
     let Sentence { counts, lead, rest } = voice.sentence();
-    let SaidVerdict { tone, lights, fixes, advice, next, .. } = voice.verdict();
-    let style = match tone {
+    let verdict = voice.verdict();
+    let SaidVerdict { tone, lights, advice, next, .. } = &verdict;
+    let style = match *tone {
         "on" => GREEN,
         "luck" => YELLOW,
         "off" => RED,
-        _ => Style::new(),
+        _ => PLAIN,
     }
     .bold();
-    let mut out = format!("{style}{}{style:#}\n", seen(&lead));
-    let why = Text::join([counts, rest]);
+    let mut out = styled(style, &lead.plain()) + "\n";
+    let why = Text::join([counts, rest, voice.assumptions()]);
     if !why.is_empty() {
-        out += &format!("{}\n", seen(&why));
+        out += &format!("{}\n", escape(&why.plain()));
+    }
+    if let Some(topics) = voice.table("topics").filter(|topics| !topics.rows.is_empty()) {
+        out += "\n";
+        out += &table::text(&topics);
     }
     if !lights.is_empty() {
         out += "\n";
-        out += &rules(&lights);
+        out += &rules(lights);
     }
     if let Some(table) = table {
         out += "\n";
         out += &table::text(table);
     }
-    for SaidFix { title, command, not, .. } in &fixes {
+    for SaidFix { title, command, not, .. } in verdict.ranked() {
         let lines: String = command.lines().map(|line| format!("  {line}\n")).collect();
-        let _ = write!(out, "\n{BOLD}{title}{BOLD:#}\n{lines}{not}\n");
+        out += &format!("\n{}\n{}\n", styled(BOLD, title), escape(&(lines + not)));
     }
-    let others = next.into_iter().map(|next| next.text);
-    for line in advice.into_iter().chain(others) {
-        out += &format!("\n{line}\n");
+    // A finding about the example's consumer group says nothing about the user's.
+    let has_group = asked.sources.is_empty() || asked.sets("members");
+    let others = next.iter().filter(|next| has_group || next.panel != Panel::Consumers.id()).map(|next| &next.text);
+    for line in advice.iter().chain(others) {
+        out += &format!("\n{}\n", escape(line));
     }
     out
 }
@@ -112,17 +127,10 @@ fn rules(lights: &[SaidLight]) -> String {
         let (sign, style) = match light.state {
             "on" => ("✓", GREEN),
             "off" => ("✗", RED),
-            _ => ("–", Style::new()),
+            _ => ("–", PLAIN),
         };
         let (label, value) = (table::padded(&light.label, labels), table::padded(&light.value, values));
-        format!("{style}{sign}{style:#} {label}  {value}  {}\n", light.reason)
+        styled(style, sign) + &escape(&format!(" {label}  {value}  {}\n", light.reason))
     };
     lights.iter().map(line).collect()
-}
-
-/// A text as it can stand in a terminal: no sign of it moves the cursor or sets a colour.
-pub fn seen(text: &Text) -> String {
-    let plain = text.plain();
-    let signs = plain.chars().filter(|sign| *sign != '\u{2060}');
-    signs.map(|sign| if sign.is_control() && sign != '\n' { char::REPLACEMENT_CHARACTER } else { sign }).collect()
 }

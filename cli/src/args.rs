@@ -1,26 +1,49 @@
-//! What can be typed behind `copartition`.
+//! Command-line arguments. The doc comments are the text of `--help` and of the man page.
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args as Group, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 
-use copartition::scenario::Lang;
+use copartition::scenario::{Lang, MAX_PARTITIONS, consumers::MAX_MEMBERS};
 
 use crate::figure;
 
+/// Printed for a key that has no fixed partition.
+pub const NULL: &str = r"\N";
+
 const EXAMPLES: &str = "\
 Examples:
-  kcat -C -b localhost -t orders -e -f '%k\\n' | copartition --a 6 --b 8
-  copartition --a 6 --b 6 --b-client sarama-hash < keys.csv
-  copartition 'v1:b.client=sarama-hash'                     a link of the page, whole or from v1: on
-  copartition b=6 members=4 assignor=roundrobin panel=consumers
-  copartition open --a 6 --b 8 < keys.csv                   the same in the browser
-  copartition a=6 b=6 b.client=kcat --expect aligned        fails in CI when a client changes
+  Find the partition of a key, or its Redis Cluster slot:
+    copartition key user-42 --partitions 12
+    copartition slot session:9f8a
+  Find hot partitions in one topic:
+    copartition keys.csv --partitions 12 --client librdkafka panel=load
+  Check whether two topics are co-partitioned:
+    copartition keys.csv --a 6 --b 6 --b-client sarama
+  Identify the partitioner that wrote a topic:
+    kcat -C -b localhost -t orders -e -f '%K\\t%k\\t%p\\t%o\\t%T\\n' |
+      copartition --partitions 12 panel=producer
+  Check three topics in CI:
+    copartition a=12 b=12 t3=12 t3.client=kcat --expect aligned < /dev/null
 
-Exit status: 0 answered, 1 not as expected, 2 a mistake in what was asked or in the keys.";
+Common fields:
+  panel=NAME          What to report: mapping (default), producer, alignment,
+                      load, consumers, change, trace or redis
+  a.name=TOPIC        Topic name; a, b, t3, t4 and so on are the topics
+  a.format=ID         Key serializer (see `copartition list formats`)
+  t3=N                Partition count of a third topic
+  assignor=ID         Partition assignor (see `copartition list assignors`)
+  change=N            New partition count, for panel=change
+  redis.keys=literal  Hash the keys as they are, for panel=redis
 
-/// Where does my key go? Reads keys, says which of them line up in two Kafka topics, why, and what mends it.
+Exit status:
+  0  Success
+  1  The --expect check failed
+  2  Invalid arguments or input, or a warning with --strict";
+
+/// Show which Kafka partition or Redis Cluster slot each key goes to, how even the load is, and whether topics are co-partitioned
 #[derive(Parser)]
 #[command(name = "copartition", version, after_help = EXAMPLES, args_conflicts_with_subcommands = true)]
 pub struct Args {
@@ -30,124 +53,213 @@ pub struct Args {
     pub answer: Answer,
 }
 
-/// What else it does.
 #[derive(Subcommand)]
 pub enum Command {
+    /// Print the Kafka partition of each key
+    Key(Key),
+    /// Print the Redis Cluster slot of each key
+    Slot(Keys),
+    /// List the ids of clients, key formats, assignors or presets
+    List(List),
     Partitions(Filter),
     Open(Open),
     Figure(figure::Order),
-    /// Write the completions of a shell
+    /// Print a shell completion script
     Completions {
         shell: Shell,
     },
-    /// Write the manual page, for `man -l -`
+    /// Print the man page (view it with `man -l -`)
     Manual,
 }
 
-/// The scenario that is asked about.
-#[derive(Group)]
+/// The topics and other settings.
+#[derive(Group, Default)]
 pub struct Scenario {
-    /// A link of the page, a preset, or fields of a link such as b.client=sarama-hash; later ones hold
-    #[arg(value_name = "LINK|PRESET|FIELD=VALUE")]
-    pub words: Vec<String>,
-    /// Partitions of topic A
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    /// A file of keys or records (- for stdin), a link copied from the web page, a preset, or a setting such as panel=load. Several
+    /// files are one per topic, in order. If a field is repeated, the last value wins
+    #[arg(value_name = "FILE|LINK|PRESET|FIELD=VALUE")]
+    pub words: Vec<OsString>,
+    /// Partition count of the topic
+    #[arg(long, value_name = "N", value_parser = count(MAX_PARTITIONS), help_heading = "One topic", conflicts_with = "a")]
+    pub partitions: Option<u32>,
+    /// Producer library, such as java (default), librdkafka or sarama
+    #[arg(long, value_name = "ID", help_heading = "One topic", conflicts_with = "a_client")]
+    pub client: Option<String>,
+    /// Partition count of topic A
+    #[arg(long, value_name = "N", value_parser = count(MAX_PARTITIONS), help_heading = "Two topics")]
     pub a: Option<u32>,
-    /// Partitions of topic B
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    /// Partition count of topic B
+    #[arg(long, value_name = "N", value_parser = count(MAX_PARTITIONS), help_heading = "Two topics")]
     pub b: Option<u32>,
-    /// Who writes topic A, such as java, kcat or sarama-hash
-    #[arg(long, value_name = "CLIENT")]
+    /// Producer library of topic A (see `copartition list clients`)
+    #[arg(long, value_name = "ID", help_heading = "Two topics")]
     pub a_client: Option<String>,
-    /// Who writes topic B
-    #[arg(long, value_name = "CLIENT")]
+    /// Producer library of topic B
+    #[arg(long, value_name = "ID", help_heading = "Two topics")]
     pub b_client: Option<String>,
-    /// The language of what is said; without it that of the link, or of the system
+    /// Number of consumers in the consumer group
+    #[arg(long, value_name = "N", value_parser = count(MAX_MEMBERS))]
+    pub consumers: Option<u32>,
+    /// Output language, English or Indonesian [default: from the link or the locale]
     #[arg(long, value_name = "en|id", value_parser = lang)]
     pub lang: Option<Lang>,
 }
 
-/// The scenario, and how the keys on standard input are read.
+/// The scenario, and how its input is read.
 #[derive(Group)]
+#[allow(clippy::struct_excessive_bools, reason = "one per flag")]
 pub struct Given {
     #[command(flatten)]
     pub scenario: Scenario,
-    /// What the keys stand in, where the guess is wrong: lines, comma, tab, json … or any separator
-    #[arg(long)]
+    /// Input format: raw (every line is exactly one key), csv, tsv, json, or any delimiter [default: detected]
+    #[arg(long, value_name = "FORMAT", help_heading = "Input")]
     pub form: Option<String>,
-    /// The column that weighs the keys, or none
-    #[arg(long, value_name = "COLUMN")]
+    /// Column that holds the key, by name or by number from 1
+    #[arg(long, value_name = "COLUMN", help_heading = "Input")]
+    pub key: Option<String>,
+    /// Column that holds each key's traffic, such as a record count; `none` counts each row once
+    #[arg(long, value_name = "COLUMN", help_heading = "Input")]
     pub weight: Option<String>,
+    /// Column that holds each record's partition, or `none`
+    #[arg(long, value_name = "COLUMN", help_heading = "Input")]
+    pub partition_column: Option<String>,
+    /// Treat the first row as column names
+    #[arg(long, overrides_with = "no_header", help_heading = "Input")]
+    pub header: bool,
+    /// Treat the first row as data
+    #[arg(long, help_heading = "Input")]
+    pub no_header: bool,
+    /// Decode the keys from base64
+    #[arg(long, overrides_with = "no_base64", help_heading = "Input")]
+    pub base64: bool,
+    /// Do not decode the keys from base64
+    #[arg(long, help_heading = "Input")]
+    pub no_base64: bool,
+    /// Exit with status 2 on any warning, such as ambiguous input or rejected rows
+    #[arg(long, help_heading = "Input")]
+    pub strict: bool,
 }
 
-/// The main job: an answer about keys.
+/// The default command.
 #[derive(Group)]
 #[command(group = ArgGroup::new("output").multiple(false))]
 pub struct Answer {
     #[command(flatten)]
     pub given: Given,
-    /// The page's report: every number, as JSON
-    #[arg(long, group = "output")]
+    /// Print the report as JSON. Totals cover all keys; lists stop at 1,000 rows
+    #[arg(long, group = "output", help_heading = "Output")]
     pub json: bool,
-    /// The whole table, as CSV with exact keys
-    #[arg(long, group = "output")]
+    /// Print every row of the panel's table as CSV
+    #[arg(long, group = "output", help_heading = "Output")]
     pub csv: bool,
-    /// A ticket, as Markdown: answer, topics, fix and table
-    #[arg(long, group = "output")]
+    /// Print the result, topics, fix and table as Markdown
+    #[arg(long, group = "output", help_heading = "Output")]
     pub markdown: bool,
-    /// So many rows of the table
-    #[arg(long, value_name = "N", default_value_t = 20, hide_default_value = true)]
+    /// Maximum number of table rows in text and Markdown output
+    #[arg(long, value_name = "N", default_value_t = 20, help_heading = "Output")]
     pub rows: usize,
-    /// End with status 1 unless key, partition count and partitioner agree
-    #[arg(long, value_name = "WHAT")]
+    /// Exit with status 1 unless all topics have the same key bytes, partition count and partitioner
+    #[arg(long, value_name = "CHECK", help_heading = "Output")]
     pub expect: Option<Expected>,
 }
 
-/// Open the page with the scenario and the keys, in one file that needs no network
+/// Open the scenario and its keys in the browser, as one offline HTML file
 #[derive(Group)]
 pub struct Open {
     #[command(flatten)]
     pub given: Given,
-    /// Write the page there, to be kept or sent on, and open nothing
+    /// Save the page to this file instead of opening it
     #[arg(long, value_name = "FILE")]
     pub to: Option<PathBuf>,
-    /// The page in one file, copartition.html of a release, where this program was built without it
+    /// Path to a release's copartition.html, if the CLI was built without the page
     #[arg(long, value_name = "FILE")]
     pub page: Option<PathBuf>,
 }
 
-/// What a scenario can be held to.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Expected {
     Aligned,
 }
 
+#[derive(Group)]
+pub struct Keys {
+    /// Keys to look up. With none, or with -, every line of stdin is one key
+    #[arg(value_name = "KEY", allow_negative_numbers = true)]
+    pub keys: Vec<OsString>,
+    /// Language of messages [default: from the locale]
+    #[arg(long, value_name = "en|id", value_parser = lang)]
+    pub lang: Option<Lang>,
+}
+
+#[derive(Group)]
+pub struct Key {
+    /// Partition count of the topic
+    #[arg(long, value_name = "N", value_parser = count(MAX_PARTITIONS))]
+    pub partitions: u32,
+    /// Producer library, such as java (default), librdkafka or sarama
+    #[arg(long, value_name = "ID")]
+    pub client: Option<String>,
+    /// Key serializer, such as text, long or avro-string [default: the client's]
+    #[arg(long, value_name = "ID")]
+    pub format: Option<String>,
+    /// Schema Registry id, for serializers that write one
+    #[arg(long, value_name = "ID")]
+    pub schema: Option<u32>,
+    #[command(flatten)]
+    pub keys: Keys,
+}
+
+#[derive(Group)]
+pub struct List {
+    pub what: Listing,
+    /// Language of the descriptions [default: from the locale]
+    #[arg(long, value_name = "en|id", value_parser = lang)]
+    pub lang: Option<Lang>,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+pub enum Listing {
+    Clients,
+    Formats,
+    Assignors,
+    Presets,
+}
+
 const FILTER: &str = "\
 Examples:
-  printf 'BBCA\\n' | copartition partitions v1:              writes 0, a tab and 2
-  SELECT a, b, count(*) FROM (SELECT TRANSFORM(key) ROW FORMAT DELIMITED FIELDS TERMINATED BY '\\t'
-    USING 'copartition partitions a=6 b=8' AS (a INT, b INT) ROW FORMAT DELIMITED FIELDS TERMINATED BY '\\t'
-    FROM records) GROUP BY a, b                             in Spark
+  In a shell (prints 0, a tab and 2):
+    printf 'BBCA\\n' | copartition partitions a=6 b=8
+  In Spark SQL:
+    SELECT TRANSFORM(key) ROW FORMAT DELIMITED FIELDS TERMINATED BY '\\t'
+    USING 'copartition partitions a=6 b=8' AS (a INT, b INT)
+    ROW FORMAT DELIMITED FIELDS TERMINATED BY '\\t' FROM records";
 
-Every line is a key, all of it but the line feed. Keys that are no text come as hex digits, with a.format=hex b.format=hex.";
-
-/// Write the partitions of each key that is read, in A and in B: a filter for query engines
+/// Stream each key's partition in every topic, as a filter for query engines
 ///
-/// Reads a key a line and writes its partition in topic A, a tab, and its partition in topic B. It holds no more than a line, so it runs
-/// beside data of any size.
+/// Reads one key per line and prints one tab-separated column per topic, in constant memory. Every byte before the line feed is part of
+/// the key. Pass binary keys as hex digits, with a.format=hex b.format=hex.
 #[derive(Group)]
 #[command(after_help = FILTER)]
+#[command(mut_arg("words", |arg| arg.help("Files of keys (default: stdin), a link, a preset, or settings such as a.format=hex")))]
+#[command(mut_arg("consumers", |arg| arg.hide(true)))]
 pub struct Filter {
     #[command(flatten)]
     pub scenario: Scenario,
-    /// What the engine writes and reads for null: a record without a key, and a key without a partition
-    #[arg(long, value_name = "SIGN", default_value = r"\N")]
+    /// Null marker: read as a null key, and printed for a key without a fixed partition
+    #[arg(long, value_name = "TEXT", default_value = NULL)]
     pub null: String,
-    /// Copy what stands behind the key's tab, as a third column: a name, where a key is counted for itself
+    /// End the key at the first tab, and copy the rest of the line to a last column
     #[arg(long)]
     pub rest: bool,
 }
 
 fn lang(id: &str) -> Result<Lang, String> {
-    Lang::from_id(id).ok_or_else(|| "en or id".to_owned())
+    Lang::from_id(id).ok_or_else(|| "expected en or id".to_owned())
+}
+
+fn count(max: u32) -> impl Fn(&str) -> Result<u32, String> + Clone {
+    move |text| {
+        let count = text.parse().ok().filter(|count| (1..=max).contains(count));
+        count.ok_or_else(|| format!("expected a whole number from 1 to {max}"))
+    }
 }

@@ -1,16 +1,22 @@
 //! What was asked for, as one link. What is not known in it ends with an error: kept at something else, it would give a wrong answer.
 
 use std::env;
+use std::ffi::OsStr;
+use std::fmt::Display;
+use std::path::Path;
 
+use clap::CommandFactory;
 use copartition::key::encoded::base64;
+use copartition::partitioner::catalog::stock_format;
 use copartition::report::label;
 use copartition::say::Words;
 use copartition::scenario::preset::ALL as PRESETS;
-use copartition::scenario::{Issue, Lang, link};
+use copartition::scenario::{Issue, Lang, Scenario, TopicId, link};
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
+use crate::input::Source;
 use crate::nearest::{FIELDS, choices, nearest, plain};
-use crate::{Result, args};
+use crate::{Result, args, list, terminal};
 
 /// No link unpacks to more characters than these, see `docs/links.md`.
 const MOST_OF_A_LINK: usize = 1_000_000;
@@ -23,35 +29,84 @@ pub struct Asked {
     pub link: String,
     /// The words of the language to answer in.
     pub words: Words,
+    /// The files that were named, or else a redirected stdin.
+    pub sources: Vec<Source>,
+    /// The fields that the user set. Those of a preset are example values.
+    explicit: Vec<String>,
 }
 
 impl Asked {
-    pub fn new(scenario: &args::Scenario) -> Result<Self> {
-        let words = Words::of(scenario.lang.unwrap_or_else(of_the_system));
-        let mut link = String::from("v1:");
-        let mut add = |fields: &str| {
-            if !fields.is_empty() {
-                link += if link.len() > 3 { "&" } else { "" };
-                link += fields;
-            }
-        };
-        for word in &scenario.words {
-            add(&fields_of(word, &words)?);
-        }
-        let count = |count: Option<u32>| count.map(|count| count.to_string());
-        for (field, value) in [
-            ("a", count(scenario.a)),
-            ("b", count(scenario.b)),
-            ("a.client", scenario.a_client.clone()),
-            ("b.client", scenario.b_client.clone()),
-        ] {
-            if let Some(value) = value {
-                add(&format!("{field}={}", value.replace('%', "%25").replace('&', "%26")));
+    pub fn new(args: &args::Scenario) -> Result<Self> {
+        let mut asked = Self { link: "v1:".into(), words: words(args.lang), sources: Vec::new(), explicit: Vec::new() };
+        for word in &args.words {
+            match source(word) {
+                Some(Source::Stdin) if asked.sources.contains(&Source::Stdin) => {
+                    return Err(asked.words.text("cli.stdinTwice").into());
+                }
+                Some(source) => asked.sources.push(source),
+                None => asked.add(&fields_of(&word.to_string_lossy(), &asked.words)?, !is_preset(word))?,
             }
         }
-        let of_link = || link::read(&link, None).0.view.lang;
-        let lang = scenario.lang.or_else(of_link).unwrap_or(words.lang());
-        Ok(Self { link, words: Words::of(lang) })
+        if asked.sources.is_empty() {
+            asked.sources.extend(Source::redirected());
+        }
+        let flags = [
+            args.partitions.or(args.a).map(|count| field("a", count)),
+            args.b.map(|count| field("b", count)),
+            args.client.as_ref().or(args.a_client.as_ref()).map(|id| field("a.client", id)),
+            args.b_client.as_ref().map(|id| field("b.client", id)),
+            args.consumers.map(|count| field("members", count)),
+        ];
+        flags.iter().flatten().try_for_each(|flag| asked.add(flag, true))?;
+        let settings = asked.settings();
+        if let Some(lang) = settings.view.lang.filter(|_| args.lang.is_none()) {
+            asked.words = Words::of(lang);
+        }
+        if args.partitions.is_some() || args.client.is_some() {
+            let topics = (asked.sets("topics") && !settings.is_single()).then_some("topics");
+            if let Some(field) = asked.other_topic().or(topics) {
+                return Err(asked.words.with("cli.oneTopic", &[("field", field)], 1).into());
+            }
+            asked.add("topics=1", true)?;
+        }
+        if let Some(format) = args.client.as_deref().and_then(stock_format).filter(|_| !asked.sets("a.format")) {
+            asked.add(&field("a.format", format.id()), true)?;
+            terminal::note(&asked.words.text("cli.stockFormat"));
+        }
+        Ok(asked)
+    }
+
+    /// Appends link fields, expanding shorthand for clients.
+    fn add(&mut self, fields: &str, is_explicit: bool) -> Result {
+        for part in fields.split('&').filter(|part| !part.is_empty()) {
+            let (field, mut value) = part.split_once('=').unwrap_or((part, ""));
+            if field.strip_suffix(".client").and_then(TopicId::from_id).is_some() {
+                value = list::client_id(value, &self.words)?;
+            }
+            let separator = if self.link == "v1:" { "" } else { "&" };
+            self.link += &format!("{separator}{field}={value}");
+            self.explicit.retain(|earlier| earlier != field);
+            self.explicit.extend(is_explicit.then(|| field.to_owned()));
+        }
+        Ok(())
+    }
+
+    /// The scenario without any input, with the topics in the order of the command line.
+    pub fn settings(&self) -> Scenario {
+        link::read(&format!("{}&pair=", self.link), None).0
+    }
+
+    /// Whether the user set a field, or another that determines it.
+    pub fn sets(&self, field: &str) -> bool {
+        let determines =
+            |set: &String| set.trim_end_matches(".shards") == field || (field == "masters" && set == "redis.layout");
+        self.explicit.iter().any(determines)
+    }
+
+    /// A field that the user set for a topic other than A.
+    pub fn other_topic(&self) -> Option<&str> {
+        let topic = |field: &str| TopicId::from_id(field.split('.').next()?);
+        self.explicit.iter().map(String::as_str).find(|field| topic(field).is_some_and(|id| id != TopicId::A))
     }
 
     /// Ends with the first issue that has something else stand for what was asked; `columns` are those of the keys.
@@ -64,20 +119,54 @@ impl Asked {
         };
         let (said, names) = match *code {
             "unknown-field" => (say("cli.unknownField"), plain(FIELDS.iter().copied())),
-            "no-column" => (say("cli.noColumn"), plain(columns)),
+            "no-column" => (say("cli.noColumn"), plain(columns.iter().filter(|name| !name.is_empty()))),
             "not-a-choice" => (say("cli.notPossible"), choices(field)),
-            "counted" => (say("issue.counted"), Vec::new()),
-            "rows-not-in-link" => (say("cli.noKeys"), Vec::new()),
-            _ if kept.is_empty() => (say("cli.notPossible"), Vec::new()),
-            _ => (say("cli.notPossible"), plain([kept.as_str()])),
+            "counted" | "too-many-topics" | "not-a-pair" => (say(&format!("issue.{code}")), Vec::new()),
+            "rows-not-in-link" | "seen-not-in-link" => (say("cli.noKeys"), Vec::new()),
+            _ => (say("cli.notPossible"), Vec::new()),
         };
-        Err(self.with_names(said, &nearest(given, names)).into())
+        let mut message = self.with_names(said, &nearest(given, names));
+        // What the field accepts, by the kind of mistake or else by the field.
+        let setting = field
+            .split_once('.')
+            .filter(|(topic, _)| TopicId::from_id(topic).is_some())
+            .map_or(&**field, |(_, name)| name);
+        let hints = [format!("cli.hint.{code}"), format!("cli.hint.{setting}")];
+        if let Some(hint) = hints.iter().find(|id| *code != "counted" && self.words.has(id)) {
+            message = format!("{message} {}", say(hint));
+        }
+        Err(message.into())
     }
 
     /// A sentence, and the names that may have been meant.
     pub fn with_names(&self, said: String, names: &[String]) -> String {
         with_names(&self.words, said, names)
     }
+}
+
+/// The messages in the chosen language, or in that of the locale.
+pub fn words(lang: Option<Lang>) -> Words {
+    Words::of(lang.unwrap_or_else(of_the_system))
+}
+
+/// A link field with a literal value.
+pub fn field(name: &str, value: impl Display) -> String {
+    format!("{name}={}", value.to_string().replace('%', "%25").replace('&', "%26"))
+}
+
+fn is_preset(word: &OsStr) -> bool {
+    PRESETS.iter().any(|preset| word == preset.id)
+}
+
+/// The input that an argument names. Presets, links and fields win over files of the same name.
+fn source(word: &OsStr) -> Option<Source> {
+    if word == "-" {
+        return Some(Source::Stdin);
+    }
+    let text = word.to_string_lossy();
+    let is_field = || text.contains('=') && link::read(&text, None).1.iter().all(|issue| issue.code != "unknown-field");
+    let is_file = Path::new(word).exists() && !is_preset(word) && link_in(&text).is_none() && !is_field();
+    is_file.then(|| Source::File(word.into()))
 }
 
 fn with_names(words: &Words, said: String, names: &[String]) -> String {
@@ -101,11 +190,14 @@ fn fields_of(word: &str, words: &Words) -> Result<String> {
         }
         _ => {}
     }
-    if link.contains('=') {
+    if link.split_once('=').is_some_and(|(field, _)| !field.contains('/')) {
         return Ok(link.to_owned());
     }
     let said = words.with("cli.noLink", &[("given", &label(link.as_bytes()))], 1);
-    Err(with_names(words, said, &nearest(link, plain(PRESETS.iter().map(|preset| preset.id)))).into())
+    let command = args::Args::command();
+    let names = PRESETS.iter().map(|preset| preset.id).chain(command.get_subcommands().map(clap::Command::get_name));
+    let similar = if link.contains(['.', '/']) { Vec::new() } else { nearest(link, plain(names)) };
+    Err(with_names(words, said, &similar).into())
 }
 
 /// A link of the page, alone or behind the `#` of an address; `None` where there is none.

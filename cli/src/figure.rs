@@ -6,7 +6,6 @@ mod tests;
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::Args;
@@ -14,37 +13,38 @@ use copartition::say::escape;
 use copartition::scenario::preset::ALL as PRESETS;
 use copartition::scenario::{Lang, Panel, Theme};
 
-use crate::Result;
 use crate::asked::link_in;
 use crate::nearest::{nearest, plain};
+use crate::{Result, terminal};
 use compose::{Asked, Figure, File, Picture};
 
-/// Write figures for articles: a picture and a table that need no script
+/// Render static figures for articles: a chart and a table that need no JavaScript
 ///
-/// Writes NAME.svg, the picture, and NAME.html, an element <co-partition> with the figure inside that is shown until it runs.
-/// A LINK is what `Copy link` gives, whole or from v1: on.
+/// Writes the chart to NAME.svg, and a <co-partition> element to NAME.html. The element shows the static figure until its script loads.
+/// LINK is what `Copy link` gives: the whole URL, or the part from v1: onwards.
 #[derive(Args, Debug)]
 pub struct Order {
     #[arg(value_name = "PRESET|LINK", required = true, value_parser = source, help = presets())]
     scenarios: Vec<Source>,
-    /// mapping, alignment, load, consumers, change, trace (a table only), redis
+    /// Panel to render: mapping, alignment, load, consumers, change, trace (table only) or redis
     #[arg(long, value_name = "NAME", value_parser = by_id(Panel::from_id))]
     panel: Option<Panel>,
+    /// Language of the figure
     #[arg(long, value_name = "en|id", value_parser = by_id(Lang::from_id))]
     lang: Option<Lang>,
-    /// The theme of the picture
+    /// Colour theme of the chart
     #[arg(long, value_name = "light|dark", value_parser = by_id(|id| Theme::from_id(id).filter(|theme| *theme != Theme::Auto)))]
     theme: Option<Theme>,
-    /// One picture so wide, 200 to 2000
+    /// Render a single chart of this width, from 200 to 2000
     #[arg(long, value_name = "PX", value_parser = clap::value_parser!(u16).range(200..=2000))]
     width: Option<u16>,
-    /// <img>, and on a phone NAME-narrow.svg; <svg> in the HTML, which is larger; or no picture in it
+    /// How the HTML includes the chart
     #[arg(long, value_enum, default_value_t = Picture::File)]
     picture: Picture,
-    /// The figure alone, to stand inside an element or in a feed
+    /// Omit the <co-partition> element, for example for a feed
     #[arg(long)]
     bare: bool,
-    /// Where the files go
+    /// Output directory
     #[arg(long, value_name = "FOLDER", default_value = "dist/figures")]
     out: PathBuf,
 }
@@ -62,7 +62,7 @@ fn presets() -> String {
 
 /// Reads a choice by its id.
 fn by_id<T>(find: fn(&str) -> Option<T>) -> impl Fn(&str) -> std::result::Result<T, String> + Clone {
-    move |id| find(id).ok_or_else(|| "no such choice".to_owned())
+    move |id| find(id).ok_or_else(|| "not one of the values that --help lists".to_owned())
 }
 
 /// A preset by its id, or a link by its beginning: alone, or behind the `#` of an address.
@@ -74,7 +74,9 @@ fn source(text: &str) -> std::result::Result<Source, String> {
         return Ok(Source::Link(link.to_owned()));
     }
     let presets = nearest(text, plain(PRESETS.iter().map(|preset| preset.id)));
-    Err(format!("it is no link, which begins with v1:, and no preset, such as {}", presets.join(", ")))
+    let hint =
+        presets.first().map_or_else(|| "see `copartition list presets`".into(), |id| format!("did you mean {id}?"));
+    Err(format!("expected a preset or a link that starts with v1: ({hint})"))
 }
 
 /// Writes the files, and names them.
@@ -89,7 +91,7 @@ pub fn run(order: &Order) -> Result {
         for File { name, text } in order.files(source, &name) {
             let path = order.out.join(name);
             fs::write(&path, text).map_err(|error| format!("{}: {error}", path.display()))?;
-            writeln!(io::stdout(), "{}", path.display())?;
+            terminal::write_data(format!("{}\n", path.display()).as_bytes())?;
         }
     }
     Ok(())
@@ -117,7 +119,7 @@ impl Order {
         let figure =
             Figure::new(Asked { link: link.to_owned(), panel, lang, theme, width: width.map(f64::from), picture });
         for issue in figure.issues() {
-            eprintln!("figure: {}: {} (`{}`, taken: `{}`)", issue.field, issue.code, issue.given, issue.kept);
+            eprintln!("warning: {}", terminal::escape(&format!("{}: {}", issue.field, issue.text)));
         }
         if self.bare {
             return figure.files(name, "", "");

@@ -1,94 +1,89 @@
-//! Keys from standard input, in any form that the page reads, guessed at as the page does.
+//! Reads a file of keys or records, in any format that the page reads.
 
 use std::hash::{BuildHasher, Hasher, RandomState};
-use std::io::{self, Read, Write};
 use std::rc::Rc;
 
-use anstyle::Style;
-use copartition::data::{Choice, Code, Form, Gatherer, HEAD, Note, Reading, Shape, look_as};
+use copartition::data::{self, Choice, Code, Form, Gatherer, Note, Options, Reading, SNIFF_LIMIT, Shape};
 use copartition::report::label;
-use copartition::say::{SaidReading, Words};
-use copartition::scenario::{Given, Issue, Scenario, Seen, Table, link};
+use copartition::say::{SaidReading, Words, warning_line};
+use copartition::scenario::{Seen, Table, link};
 
 use crate::asked::Asked;
+use crate::input::Source;
 use crate::nearest::{nearest, plain};
 use crate::packed::Inside;
-use crate::{Result, args};
+use crate::{Result, args, terminal};
 
 /// So much is read at once.
 const PIECE: usize = 1 << 18;
-const DIM: Style = Style::new().dimmed();
 
-/// Whether somebody hands keys over: a pipe or a file, and no keyboard, nor nothing at all.
-#[cfg(unix)]
-fn are_given() -> bool {
-    use std::os::{fd::AsFd, unix::fs::FileTypeExt};
-
-    let Ok(input) = io::stdin().as_fd().try_clone_to_owned() else { return false };
-    let kind = std::fs::File::from(input).metadata().map(|about| about.file_type());
-    kind.is_ok_and(|kind| kind.is_file() || kind.is_fifo() || kind.is_socket())
+/// The contents of one file.
+pub struct Records {
+    /// The distinct keys with their weights.
+    pub keys: Rc<Table>,
+    /// Whether the keys are binary, and written as hex digits.
+    pub is_hex: bool,
+    /// The partitions of the records, if the file has them.
+    pub observed: Option<Rc<Seen>>,
+    pub has_warnings: bool,
 }
 
-/// Whether somebody hands keys over, and no keyboard.
-#[cfg(not(unix))]
-fn are_given() -> bool {
-    !io::IsTerminal::is_terminal(&io::stdin())
-}
-
-/// What is asked about, with the keys of standard input where there are any.
-pub fn scenario(asked: &Asked, args: &args::Given) -> Result<(Scenario, Vec<Issue>)> {
-    let given = are_given().then(|| read(io::stdin().lock(), asked, args)).transpose()?.unwrap_or_default();
-    let counted = given.rows.as_ref().and_then(|(table, _)| table.counted());
-    let (scenario, issues) = match counted {
-        // A link says so where what was seen comes beside it.
-        None if given.seen[0].is_some() => link::read_beside(&format!("{}&a.seen=*", asked.link), &given, None),
-        None => link::read_beside(&asked.link, &given, None),
-        // What is asked for beside that can be no other count or client.
-        Some(counted) => {
-            let link = format!("{counted}&{}", asked.link.trim_start_matches("v1:"));
-            let as_counted = link::read_beside(counted, &given, None).0;
-            link::read_beside(&link, &given, Some(&as_counted))
-        }
-    };
-    asked.refuse(&issues, scenario.data.columns())?;
-    Ok((scenario, issues))
-}
-
-/// Reads all keys, with their partitions as those of topic A, and tells on standard error what was read of them.
-fn read(input: impl Read, asked: &Asked, args: &args::Given) -> Result<Given> {
-    let mut file = Inside::of(input, &asked.words)?;
+/// Reads a file to its end, and describes on stderr how it was read. Fields such as `a.key` name columns of the first file.
+pub fn read(mut file: Inside, source: &Source, is_first: bool, asked: &Asked, args: &args::Given) -> Result<Records> {
+    let words = &asked.words;
     let mut piece = Vec::new();
-    file.piece(HEAD, &mut piece)?;
-    let form = args.form.as_deref().map(|id| form(id, asked)).transpose()?;
-    let form = form.or((file.sheet.is_some() && !piece.is_empty()).then_some(Form::Delimited(b',')));
-    let shape = look_as(&piece, form, None);
-    let names = names(&shape);
-    let choice = Choice { columns: columns(&shape, &names, asked)?, weight: weight(&shape, &names, asked, args)? };
+    file.piece(SNIFF_LIMIT, &mut piece)?;
+    let mut options = options(asked, args)?;
+    if file.sheet.is_some() && !piece.is_empty() {
+        options.form.get_or_insert(Form::Delimited(b','));
+    }
+    let (shape, choice) = select_columns(&piece, options, is_first, asked)?;
     // Nobody can make keys that collide where nobody knows how they are hashed.
     let secret = RandomState::new().build_hasher().finish();
     let mut gatherer = Gatherer::seeing(&shape, &choice, shape.sight().as_ref()).with_seed(secret).for_size(0);
     while !piece.is_empty() {
-        gatherer.feed(&piece);
+        piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));
         file.piece(PIECE, &mut piece)?;
     }
     let (mut table, seen) = gatherer.finish_seeing();
-    let mut reading = Reading::of(&shape, &choice, &table);
-    if let Some(name) = &file.sheet {
-        reading.form = if name.is_empty() {
-            "workbook".into()
-        } else {
-            format!("{} ({name})", asked.words.text("reading.workbook"))
-        };
+    let is_fatal = |code: &Code| code.id().starts_with("file-") && *code != Code::Empty;
+    if let Some(note) = table.notes.iter().find(|note| is_fatal(&note.code)) {
+        return Err(self::note(note, words).into());
     }
-    let is_file = |code: &Code| code.id().starts_with("file-") && *code != Code::Empty;
-    if let Some(note) = table.notes.iter().find(|note| is_file(&note.code)) {
-        return Err(self::note(note, &asked.words).into());
+
+    terminal::info(&source.about(summary(Reading::of(&shape, &choice, &table), file.sheet.as_deref(), words)));
+    for one in &table.notes {
+        terminal::info(&source.about(note(one, words)));
     }
-    tell(&reading, &table.notes, args.weight.is_some(), &asked.words)?;
+    let warnings = data::warnings(&shape, &table);
+    for warning in &warnings {
+        terminal::warning(&source.about(warning_line(warning, words)));
+    }
+    if table.rows_read == 0 && table.rows_unread > 0 {
+        return Err(words.text("cli.allRowsRejected").into());
+    }
+
+    let names = names(&shape);
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
-    let rows = |table: copartition::data::Table| Table::from_bytes(&table.to_bytes()).unwrap_or_default();
-    let seen = seen.map(|seen| Rc::new(Seen::new(rows(seen), "a.seen", &mut Vec::new())));
-    Ok(Given { rows: Some((Rc::new(rows(table)), Vec::new())), seen: [seen, None] })
+    let rows = |table: data::Table| Table::from_bytes(&table.to_bytes()).unwrap_or_default();
+    Ok(Records {
+        is_hex: table.is_hex(),
+        keys: Rc::new(rows(table)),
+        observed: seen.map(|seen| Rc::new(Seen::new(rows(seen), "a.seen", &mut Vec::new()))),
+        has_warnings: !warnings.is_empty(),
+    })
+}
+
+fn options(asked: &Asked, args: &args::Given) -> Result<Options> {
+    let switch = |on: bool, off: bool| (on || off).then_some(on);
+    let mut options = Options::default();
+    options.form = args.form.as_deref().map(|id| form(id, asked)).transpose()?;
+    options.header = switch(args.header, args.no_header);
+    options.base64 = switch(args.base64, args.no_base64);
+    options.key.clone_from(&args.key);
+    options.weight.clone_from(&args.weight);
+    options.partition.clone_from(&args.partition_column);
+    Ok(options)
 }
 
 /// The names by which columns can be chosen: their own, or else their numbers; the one of plain lines has none.
@@ -104,67 +99,62 @@ fn names(shape: &Shape) -> Vec<String> {
 fn form(id: &str, asked: &Asked) -> Result<Form> {
     Form::from_id(id).ok_or_else(|| {
         let said = asked.words.with("cli.notPossible", &[("field", "--form"), ("given", &label(id.as_bytes()))], 1);
-        asked.with_names(said, &nearest(id, plain(Form::ALL.map(|(_, id)| id)))).into()
+        let ids = ["csv", "tsv"].into_iter().chain(Form::ALL.map(|(_, id)| id));
+        asked.with_names(said, &ids.map(String::from).collect::<Vec<_>>()).into()
     })
 }
 
-/// The columns that the topics are keyed by: those that the link names, else the one that most likely is the key.
-fn columns(shape: &Shape, names: &[String], asked: &Asked) -> Result<Vec<u32>> {
-    if let [_, _, ..] = shape.proposal().columns[..] {
-        // Partitions in place of keys.
-        return Ok(shape.proposal().columns);
-    }
-    // With another column beside it a lone one is asked for by its name like any other.
-    let all = names.iter().map(String::as_str).chain(["\0"]);
-    let (scenario, issues) = link::read_with(&asked.link, Some((Rc::new(Table::new(all)), Vec::new())), None);
-    asked.refuse(&issues, names)?;
-    let mut places: Vec<u32> = Vec::new();
-    let mut keep = |place: u32| {
-        if !places.contains(&place) {
-            places.push(place);
-        }
+/// Sniffs the file, and selects the columns that the topics are keyed by.
+fn select_columns(head: &[u8], mut options: Options, is_first: bool, asked: &Asked) -> Result<(Shape, Choice)> {
+    let sniff = |options: &Options| {
+        data::sniff(head, options).map_err(|error| {
+            let said = asked.words.with("cli.noColumn", &[("given", &error.given)], 1);
+            asked.with_names(said, &nearest(&error.given, plain(error.columns)))
+        })
     };
-    let topics = [&scenario.a, &scenario.b];
-    if topics.iter().any(|topic| topic.keyed.columns.is_empty()) {
-        // A topic that names none takes the first.
-        shape.proposal().columns.first().copied().into_iter().for_each(&mut keep);
+    let mut shape = sniff(&options)?;
+    let proposal = shape.proposal();
+    // Several proposed columns are the partitions of a table of counts.
+    if !is_first || proposal.columns.len() > 1 {
+        return Ok((shape, proposal));
     }
-    for name in topics.iter().flat_map(|topic| &topic.keyed.columns) {
-        names.iter().position(|one| one == name).into_iter().for_each(|place| keep(place as u32));
+    let named = named_columns(&names(&shape), asked)?;
+    // The observed partitions are topic A's, so they belong to its key.
+    if let Some(column) = named[0].first() {
+        options.key = Some(format!("#{}", column + 1));
+        shape = sniff(&options)?;
     }
-    Ok(places)
-}
-
-fn weight(shape: &Shape, names: &[String], asked: &Asked, args: &args::Given) -> Result<Option<u32>> {
-    let Some(name) = args.weight.as_deref() else { return Ok(shape.proposal().weight) };
-    match names.iter().position(|one| one == name) {
-        Some(place) => Ok(Some(place as u32)),
-        None if name == "none" => Ok(None),
-        None => {
-            let said = asked.words.with("cli.noColumn", &[("given", &label(name.as_bytes()))], 1);
-            Err(asked.with_names(said, &nearest(name, plain(names))).into())
+    // A topic that names no column takes the first.
+    let mut columns = if named.iter().any(Vec::is_empty) { proposal.columns } else { Vec::new() };
+    for column in named.concat() {
+        if !columns.contains(&column) {
+            columns.push(column);
         }
     }
+    let weight = shape.proposal().weight;
+    Ok((shape, Choice { columns, weight }))
 }
 
-/// Says what was read, what was not, and what only a person can decide.
-fn tell(reading: &Reading, notes: &[Note], is_weighed: bool, words: &Words) -> Result {
-    let said = SaidReading::of(reading, words);
-    let mut lines = vec![said.line.plain()];
-    lines.extend(notes.iter().map(|one| note(one, words)));
-    if let Some(question) = said.question.filter(|_| !is_weighed) {
-        lines.push(format!("{} {}", question.title, words.text("cli.doubt")));
-    }
-    let mut out = anstream::stderr().lock();
-    for line in lines {
-        writeln!(out, "{DIM}{}{DIM:#}", label_line(&line))?;
-    }
-    Ok(())
+/// For each topic, the columns that its `key` field names.
+fn named_columns(names: &[String], asked: &Asked) -> Result<Vec<Vec<u32>>> {
+    // With another column beside it a lone one is asked for by its name like any other.
+    let table = Table::new(names.iter().map(String::as_str).chain(["\0"]));
+    let (scenario, mut issues) =
+        link::read_with(&format!("{}&pair=", asked.link), Some((Rc::new(table), Vec::new())), None);
+    issues.retain(|issue| issue.code == "no-column");
+    asked.refuse(&issues, names)?;
+    let position = |name: &String| Some(names.iter().position(|one| one == name)? as u32);
+    Ok(scenario.topics().map(|(_, topic)| topic.keyed.columns.iter().filter_map(position).collect()).collect())
 }
 
-/// A line in which no sign moves the cursor.
-fn label_line(line: &str) -> String {
-    line.chars().map(|sign| if sign.is_control() { char::REPLACEMENT_CHARACTER } else { sign }).collect()
+/// The format, the columns and the number of rows.
+fn summary(mut reading: Reading, sheet: Option<&str>, words: &Words) -> String {
+    match sheet {
+        Some("") => reading.form = "workbook".into(),
+        Some(name) => reading.form = format!("{} ({name})", words.text("reading.workbook")),
+        None => {}
+    }
+    SaidReading::of(&reading, words).line.plain()
 }
 
 /// What was not as it should be, with the first lines where it was so.

@@ -3,43 +3,71 @@
 mod answer;
 mod args;
 mod asked;
+mod assumed;
+mod export;
 mod figure;
+mod input;
 mod keys;
+mod list;
+mod load;
+mod lookup;
 mod nearest;
 mod open;
 mod packed;
 mod papers;
 mod partitions;
+mod stream;
 mod table;
+mod terminal;
 
-use std::io::{self, Write};
 use std::process::ExitCode;
+use std::{env, io};
 
-use anstyle::{AnsiColor, Style};
 use clap::Parser;
 
 use args::{Args, Command};
 
 type Result<T = ()> = std::result::Result<T, Box<dyn std::error::Error>>;
 
-const RED: Style = AnsiColor::Red.on_default().bold();
+/// The exit status for invalid arguments or input.
+const INVALID: u8 = 2;
 
 fn main() -> ExitCode {
-    let args = Args::parse();
-    let done = match &args.command {
-        None => answer::run(&args.answer),
-        Some(Command::Open(order)) => open::run(order).map(|()| ExitCode::SUCCESS),
-        Some(Command::Partitions(filter)) => partitions::run(filter).map(|()| ExitCode::SUCCESS),
-        Some(Command::Figure(order)) => figure::run(order).map(|()| ExitCode::SUCCESS),
-        Some(Command::Completions { shell }) => papers::completions(*shell).map(|()| ExitCode::SUCCESS),
-        Some(Command::Manual) => papers::manual().map(|()| ExitCode::SUCCESS),
-    };
-    done.unwrap_or_else(|error| {
-        // Whoever reads it has enough, as `head` does.
-        if error.downcast_ref::<io::Error>().is_some_and(|error| error.kind() == io::ErrorKind::BrokenPipe) {
-            return ExitCode::SUCCESS;
+    let is_escaped = |text: &str| terminal::escape(text) != text;
+    let args = match Args::try_parse() {
+        Ok(args) => args,
+        // clap would echo the argument as it is.
+        Err(error) if error.use_stderr() && env::args_os().any(|arg| is_escaped(&arg.to_string_lossy())) => {
+            terminal::error(error.to_string().lines().next().unwrap_or_default());
+            return ExitCode::from(INVALID);
         }
-        let _ = writeln!(anstream::stderr(), "{RED}copartition:{RED:#} {error}");
-        ExitCode::from(2)
+        Err(error) => error.exit(),
+    };
+    run(&args).unwrap_or_else(|error| {
+        terminal::error(&error.to_string());
+        ExitCode::from(INVALID)
+    })
+}
+
+fn run(args: &Args) -> Result<ExitCode> {
+    let Some(command) = &args.command else { return answer::run(&args.answer) };
+    ignore_broken_pipe(match command {
+        Command::Key(args) => lookup::partition(args),
+        Command::Slot(args) => lookup::slot(args),
+        Command::List(args) => list::run(args),
+        Command::Open(args) => open::run(args),
+        Command::Partitions(args) => partitions::run(args),
+        Command::Figure(args) => figure::run(args),
+        Command::Completions { shell } => papers::completions(*shell),
+        Command::Manual => papers::manual(),
+    })?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// A reader that stops early, such as `head`, is not an error.
+fn ignore_broken_pipe(result: Result) -> Result {
+    result.or_else(|error| match error.downcast_ref().map(io::Error::kind) {
+        Some(io::ErrorKind::BrokenPipe) => Ok(()),
+        _ => Err(error),
     })
 }

@@ -2,6 +2,7 @@
 
 use copartition::assignor::Assignor;
 use copartition::partitioner::catalog::{ALIASES, ROWS};
+use copartition::redis::server::Server;
 use copartition::scenario::{Choices, consumers::SHARE_GROUP};
 
 /// Every field of a link; a test compares them with the table in `docs/links.md`.
@@ -30,6 +31,8 @@ pub const FIELDS: &[&str] = &[
     "b.salt",
     "a.salted",
     "b.salted",
+    "topics",
+    "assumed",
     "join",
     "rows",
     "columns",
@@ -48,6 +51,7 @@ pub const FIELDS: &[&str] = &[
     "step",
     "masters",
     "tags",
+    "redis.keys",
     "redis.a",
     "redis.b",
     "redis.more",
@@ -80,6 +84,8 @@ pub fn choices(field: &str) -> Vec<(String, String)> {
             return rows.chain(aliases).collect();
         }
         "format" => all.formats,
+        "keys" => vec!["literal", "patterns"],
+        "server" => Server::ALL.iter().map(|server| server.id()).collect(),
         "salted" => vec!["all", "hot"],
         "join" => all.joins,
         "workload" => all.workloads,

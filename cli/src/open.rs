@@ -12,7 +12,7 @@ use copartition::say::escape;
 use copartition::scenario::link;
 
 use crate::asked::Asked;
-use crate::{Result, args, keys};
+use crate::{Result, args, assumed, load, terminal};
 
 /// The single-file page, if `build.rs` found one.
 #[cfg(has_page)]
@@ -31,7 +31,10 @@ pub fn run(order: &args::Open) -> Result {
         (None, Some(page)) => Cow::Borrowed(page),
         (None, None) => return Err(asked.words.text("cli.noPage").into()),
     };
-    let (mut scenario, _) = keys::scenario(&asked, &order.given)?;
+    let (mut scenario, _) = load::report(&asked, &order.given, 0)?;
+    if !asked.sources.is_empty() {
+        scenario.assumed = assumed::list(&asked, &scenario);
+    }
     scenario.view.lang = scenario.view.lang.or(order.given.scenario.lang);
     let page = with_link(&page, &link::write_whole(&scenario)).ok_or_else(|| asked.words.text("cli.notThePage"))?;
     if let Some(file) = &order.to {
@@ -41,9 +44,8 @@ pub fn run(order: &args::Open) -> Result {
     let mut file = tempfile::Builder::new().prefix("copartition-").suffix(".html").tempfile()?;
     file.write_all(page.as_bytes())?;
     let (_, file) = file.keep()?;
-    opener::open(&file)?;
-    println!("{}", file.display());
-    Ok(())
+    terminal::write_data(format!("{}\n", file.display()).as_bytes())?;
+    opener::open(&file).map_err(|_| asked.words.text("cli.noBrowser").into())
 }
 
 fn read(file: &Path) -> Result<String> {

@@ -1,7 +1,6 @@
-//! The filter for query engines: a key a line in, its two partitions out. It holds a piece of its input and no more, and writes what it
-//! has for each piece before it waits for the next, so that an engine can wait for either.
+//! The filter for query engines: one key per line in, its partition in each topic out.
 
-use std::io::{self, Read, Write};
+use std::io::{self, Read};
 
 use copartition::hash::Digest;
 use copartition::key::{Format, KeyError};
@@ -9,32 +8,41 @@ use copartition::partitioner::{PartitionCount, Partitioner, Placement, Rule};
 use copartition::report::label;
 use copartition::say::Words;
 use copartition::scenario::{Scenario, Shards, Topic, Written, link};
-use memchr::{memchr, memchr_iter};
+use memchr::memchr;
 
 use crate::asked::Asked;
-use crate::{Result, args};
+use crate::input::Source;
+use crate::{Result, args, stream, terminal};
 
-/// So much is read at once; a longer line has room made for it.
-const PIECE: usize = 1 << 17;
-
-/// Reads keys up to the end, and says then which of them a format could not take.
+/// Filters all input, then reports the keys that a serializer rejected.
 pub fn run(args: &args::Filter) -> Result {
     let asked = Asked::new(&args.scenario)?;
-    let (scenario, issues) = link::read(&asked.link, None);
-    // The keys are those that are read, whatever the link has, and without their columns.
-    let about_keys = ["rows", "a.key", "b.key"];
-    let issues: Vec<_> = issues.into_iter().filter(|issue| !about_keys.contains(&&*issue.field)).collect();
-    asked.refuse(&issues, &[])?;
-    refuse(&scenario, &asked)?;
-    let mut sides = [
-        Side::new(&scenario.a, &args.null, '\t'),
-        Side::new(&scenario.b, &args.null, if args.rest { '\t' } else { '\n' }),
-    ];
-    filter(io::stdin().lock(), io::stdout().lock(), &mut sides, args)?;
-    for (field, side) in ["a.format", "b.format"].into_iter().zip(&sides) {
-        tell(field, side, &asked.words)?;
+    let scenario = scenario(&asked)?;
+    let separator = |index| if args.rest || index + 1 < scenario.topic_count() { '\t' } else { '\n' };
+    let mut sides: Vec<_> =
+        scenario.topics().map(|(id, topic)| Side::new(topic, &args.null, separator(id.index()))).collect();
+    for source in if asked.sources.is_empty() { &[Source::Stdin] } else { &asked.sources[..] } {
+        // No hint on a silent stdin: query engines may be slow to start, and may treat output on stderr as a failure.
+        let input = source.open(None).map_err(|error| source.about(error))?;
+        filter(input, &mut sides, args)?;
+    }
+    for ((id, _), side) in scenario.topics().zip(&sides) {
+        for message in side.rejections(&asked.words) {
+            terminal::warning(&format!("{}.format: {message}", id.id()));
+        }
     }
     Ok(())
+}
+
+/// The scenario, provided that a key alone determines its partitions.
+pub fn scenario(asked: &Asked) -> Result<Scenario> {
+    let (scenario, issues) = link::read(&asked.link, None);
+    // The keys are those that are read, whatever the link has, and without their columns.
+    let issues: Vec<_> =
+        issues.into_iter().filter(|issue| issue.field != "rows" && !issue.field.ends_with(".key")).collect();
+    asked.refuse(&issues, &[])?;
+    refuse(&scenario, asked)?;
+    Ok(scenario)
 }
 
 /// Ends where a partition hangs on chance, or on more than a key.
@@ -49,11 +57,12 @@ fn refuse(scenario: &Scenario, asked: &Asked) -> Result {
         let mut values = asked.link.trim_start_matches("v1:").split('&').filter_map(|part| part.strip_prefix(field));
         values.next_back().unwrap_or_default()
     };
-    if keyed_by("a.key=") != keyed_by("b.key=") {
-        return stop("column", "b.key", "");
-    }
-    for (side, topic) in [("a", &scenario.a), ("b", &scenario.b)] {
+    for (id, topic) in scenario.topics() {
+        let side = id.id();
         match topic.partitioner().rule {
+            _ if keyed_by(&format!("{side}.key=")) != keyed_by("a.key=") => {
+                return stop("column", &format!("{side}.key"), "");
+            }
             _ if topic.keyed.salt > 1 => return stop("salt", &format!("{side}.salt"), ""),
             _ if topic.null_share > 0 => return stop("null", &format!("{side}.null"), ""),
             Rule::Hash(..) | Rule::IgnoresKey(Placement::At(_)) => {}
@@ -64,7 +73,7 @@ fn refuse(scenario: &Scenario, asked: &Asked) -> Result {
 }
 
 /// A topic, and the texts of its partitions.
-struct Side {
+pub struct Side {
     partitioner: Partitioner,
     partitions: PartitionCount,
     shards: Shards,
@@ -84,7 +93,7 @@ type Hashed = std::result::Result<Digest, Placement>;
 const TEXT: usize = 8;
 
 impl Side {
-    fn new(topic: &Topic, null: &str, behind: char) -> Self {
+    pub fn new(topic: &Topic, null: &str, behind: char) -> Self {
         let text = |partition: u32| {
             let text = format!("{partition}{behind}");
             let mut bytes = [0; TEXT];
@@ -118,6 +127,23 @@ impl Side {
         }
     }
 
+    /// The key's partition, if it has a fixed one.
+    pub fn partition(&mut self, key: Option<&[u8]>, is_ascii: bool) -> std::result::Result<Option<u32>, KeyError> {
+        self.hashed(key, is_ascii).map(|hashed| self.at(hashed))
+    }
+
+    /// A message for each reason why the serializer rejected keys.
+    pub fn rejections(&self, words: &Words) -> Vec<String> {
+        let message = |(error, key, count): &(KeyError, Vec<u8>, u32)| {
+            words.with(
+                &format!("issue.{}", error.code()),
+                &[("given", &label(key)), ("n", &words.count(*count))],
+                *count,
+            )
+        };
+        self.refused.iter().map(message).collect()
+    }
+
     #[cold]
     fn refuse(&mut self, error: KeyError, key: &[u8]) {
         match self.refused.iter_mut().find(|(known, ..)| *known == error) {
@@ -141,7 +167,7 @@ impl Side {
     }
 
     #[inline]
-    fn write(&self, partition: Option<u32>, out: &mut Vec<u8>) {
+    pub fn write(&self, partition: Option<u32>, out: &mut Vec<u8>) {
         match partition.and_then(|partition| self.texts.get(partition as usize)) {
             Some((text, len)) => {
                 let end = out.len() + len;
@@ -153,63 +179,45 @@ impl Side {
     }
 }
 
-fn filter(mut input: impl Read, mut output: impl Write, sides: &mut [Side; 2], args: &args::Filter) -> io::Result<()> {
-    let is_hashed_once = sides[0].partitioner == sides[1].partitioner && sides[0].written == sides[1].written;
-    let mut piece = vec![0; PIECE];
-    let (mut held, mut out) = (0, Vec::new());
-    loop {
-        if held == piece.len() {
-            piece.resize(held * 2, 0);
-        }
-        let read = match input.read(&mut piece[held..]) {
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
-            read => read?,
-        };
-        let lines = &piece[..held + read];
-        let (mut begin, is_ascii) = (0, lines.is_ascii());
-        let mut take = |line: &[u8]| {
-            let tab = if args.rest { memchr(b'\t', line) } else { None };
-            let (key, rest) = tab.map_or((line, None), |tab| (&line[..tab], line.get(tab + 1..)));
-            let key = (key != args.null.as_bytes()).then_some(key);
-            let [a, b] = &mut *sides;
+/// A key that one topic's serializer rejects has no partition in any topic, as in the report.
+fn filter(input: impl Read, sides: &mut [Side], args: &args::Filter) -> io::Result<()> {
+    // The common case is unrolled, and hashes a key once if it can.
+    if let [a, b] = sides {
+        let is_hashed_once = a.partitioner == b.partitioner && a.written == b.written;
+        return map_keys(input, args, |key, is_ascii, out| {
             let places = match a.hashed(key, is_ascii) {
                 Ok(hashed) if is_hashed_once => [a.at(hashed), b.at(hashed)],
                 Ok(hashed) => b.hashed(key, is_ascii).map_or([None; 2], |of_b| [a.at(hashed), b.at(of_b)]),
-                // One that a topic cannot have is left out of both, as everywhere.
                 Err(_) => [None; 2],
             };
-            a.write(places[0], &mut out);
-            b.write(places[1], &mut out);
-            if args.rest {
-                out.extend_from_slice(rest.unwrap_or_default());
-                out.push(b'\n');
-            }
-        };
-        // What is held was searched before, and has no end.
-        for end in memchr_iter(b'\n', &lines[held..]) {
-            take(&lines[begin..held + end]);
-            begin = held + end + 1;
-        }
-        if read == 0 && begin < lines.len() {
-            take(&lines[begin..]);
-        }
-        output.write_all(&out)?;
-        if read == 0 {
-            return output.flush();
-        }
-        out.clear();
-        let end = lines.len();
-        piece.copy_within(begin..end, 0);
-        held = end - begin;
+            a.write(places[0], out);
+            b.write(places[1], out);
+        });
     }
+    map_keys(input, args, |key, is_ascii, out| {
+        let start = out.len();
+        if sides.iter_mut().try_for_each(|side| side.partition(key, is_ascii).map(|at| side.write(at, out))).is_err() {
+            out.truncate(start);
+            for side in &*sides {
+                side.write(None, out);
+            }
+        }
+    })
 }
 
-/// Says how many keys a format could not take: each of them has no partition.
-fn tell(field: &str, side: &Side, words: &Words) -> Result {
-    for (error, key, count) in &side.refused {
-        let values = [("given", &*label(key)), ("n", &*words.count(*count))];
-        let said = words.with(&format!("issue.{}", error.code()), &values, *count);
-        writeln!(anstream::stderr(), "{field}: {said}")?;
-    }
-    Ok(())
+/// Applies `--null` and `--rest` around `map`.
+fn map_keys(
+    input: impl Read,
+    args: &args::Filter,
+    mut map: impl FnMut(Option<&[u8]>, bool, &mut Vec<u8>),
+) -> io::Result<()> {
+    stream::map_lines(input, |line, is_ascii, out| {
+        let tab = if args.rest { memchr(b'\t', line) } else { None };
+        let (key, rest) = tab.map_or((line, None), |tab| (&line[..tab], line.get(tab + 1..)));
+        map((key != args.null.as_bytes()).then_some(key), is_ascii, out);
+        if args.rest {
+            out.extend_from_slice(rest.unwrap_or_default());
+            out.push(b'\n');
+        }
+    })
 }

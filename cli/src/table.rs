@@ -3,7 +3,7 @@
 use copartition::say::{Piece, SaidTable, Text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::answer::{BOLD, GREEN, seen};
+use crate::terminal::{BOLD, GREEN, escape};
 
 /// Stands between the columns of a terminal's table.
 const GAP: &str = "  ";
@@ -19,12 +19,9 @@ pub fn padded(text: &str, to: usize) -> String {
 
 /// The rows in columns.
 pub fn text(table: &SaidTable) -> String {
-    let heads = table.columns.iter().map(|column| match &column.group {
-        Some(group) => format!("{group}: {}", column.head),
-        None => column.head.clone(),
-    });
-    let heads: Vec<String> = heads.collect();
-    let shown: Vec<Vec<String>> = table.rows.iter().map(|row| row.cells.iter().map(seen).collect()).collect();
+    let heads: Vec<String> = table.columns.iter().map(|column| escape(&column.head)).collect();
+    let shown: Vec<Vec<String>> =
+        table.rows.iter().map(|row| row.cells.iter().map(|cell| escape(&cell.plain())).collect()).collect();
     let widths: Vec<usize> = (0..heads.len())
         .map(|at| {
             let cells = shown.iter().filter_map(|row| row.get(at));

@@ -131,13 +131,13 @@ fn what_stands_behind_a_key_is_copied_where_that_is_asked_for() {
 #[test]
 fn what_no_key_alone_decides_is_refused_with_its_reason() {
     for (field, reason) in [
-        ("a.salt=4", "a.salt: a salt is drawn"),
-        ("b.salt=4&b.salted=hot", "needs all keys"),
-        ("workload=ticks", "workload: drawn events"),
-        ("a.null=5", "a.null: which records"),
+        ("a.salt=4", "a.salt: the filter cannot apply a salt"),
+        ("b.salt=4&b.salted=hot", "b.salt: the filter cannot"),
+        ("workload=ticks", "workload: the filter reads its keys"),
+        ("a.null=5", "a.null: the filter cannot simulate"),
         ("a.key=region", "b.key: the topics are keyed by different columns"),
-        ("b.client=librdkafka-random", "b.client: librdkafka-random gives no key a partition"),
-        ("b.client=sarama", "b.client cannot be sarama."),
+        ("b.client=librdkafka-random", "With librdkafka-random, the partition cannot"),
+        ("b.client=zzzz", "“zzzz” for b.client."),
     ] {
         let Output { stdout, stderr, status } = filter(&[field], "BBCA\n");
         let said = String::from_utf8(stderr).unwrap();
@@ -150,5 +150,5 @@ fn keys_that_a_format_cannot_take_have_no_partition_and_are_counted() {
     let Output { stdout, stderr, status } = filter(&["a.format=long"], "7\nBBCA\nBBRI\n");
     let (out, said) = (String::from_utf8(stdout).unwrap(), String::from_utf8(stderr).unwrap());
     assert!(status.success() && out.lines().count() == 3 && out.ends_with("\n\\N\t\\N\n\\N\t\\N\n"), "{out}");
-    assert_eq!(said, "a.format: 2 keys are no numbers of this kind, the first is “BBCA”: left out.\n");
+    assert_eq!(said, "warning: a.format: Skipped 2 keys, starting with “BBCA”: not a valid number for this format.\n");
 }

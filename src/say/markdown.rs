@@ -13,7 +13,7 @@ impl Voice<'_> {
     /// let report = report(&Scenario::default(), Vec::new());
     /// let text = Voice::new(&report, &Words::of(Lang::En)).markdown("", None);
     /// assert!(text.starts_with("**Only 1 of 10 keys lines up.** So a join by partition misses 96 % of the traffic.\n\n- market-updates: 6"));
-    /// assert!(text.contains("\n\n**Fix: Raise market-updates to 8 partitions.** Old records stay"));
+    /// assert!(text.contains("\n\n**Fix: Repartition market-updates to 8"));
     /// ```
     pub fn markdown(&self, fix: &str, table: Option<&SaidTable>) -> String {
         let Sentence { lead, rest, .. } = self.sentence();
@@ -26,7 +26,8 @@ impl Voice<'_> {
             parts.push(topics.collect::<Vec<_>>().join("\n"));
             parts.extend(self.table("topics").filter(|table| !table.rows.is_empty()).map(|table| lines(&table)));
         }
-        let fixes = self.verdict().fixes;
+        let verdict = self.verdict();
+        let fixes = verdict.ranked();
         if let Some(fix) = fixes.iter().find(|one| one.id == fix).or(fixes.first()) {
             let title = escaped(&format!("{}: {}.", self.words.text("fix.title"), fix.title));
             let why = if fix.is_line { fix.not.clone() } else { format!("{} {}", fix.command, fix.not) };
@@ -89,7 +90,10 @@ const SIGNS: &str = r"\`*_[]<>|~&$#";
 fn escaped(text: &str) -> String {
     let in_word = |sign: char| sign.is_alphanumeric() || sign == '_';
     let in_address = |sign: char| in_word(sign) || ".:@/%+-".contains(sign);
-    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    // A run of white space becomes one space, also at the ends, where it separates this text from a key.
+    let mut characters: Vec<char> = text.chars().map(|sign| if sign.is_whitespace() { ' ' } else { sign }).collect();
+    characters.dedup_by(|next, previous| *next == ' ' && *previous == ' ');
+    let text: String = characters.into_iter().collect();
     let mut out = String::new();
     let mut rest = text.as_str();
     while !rest.is_empty() {

@@ -3,8 +3,8 @@
 use clap::ValueEnum;
 use copartition::chart::{Chart, Look, svg};
 use copartition::report::{Pick, Report, report, report_listing};
-use copartition::say::{Voice, Words, escape};
-use copartition::scenario::{Issue, Lang, Panel, Theme, link};
+use copartition::say::{SaidIssue, Voice, Words, escape};
+use copartition::scenario::{Lang, Panel, Theme, link};
 
 /// Widths in CSS pixels: of a picture beside text, and of one on a phone.
 pub const WIDE: f64 = 692.0;
@@ -27,11 +27,11 @@ pub struct Asked {
 /// How the picture comes into the HTML.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Picture {
-    /// As `<img>`, from files beside it.
+    /// An `<img>` that loads NAME.svg, or NAME-narrow.svg on a phone
     File,
-    /// As `<svg>`.
+    /// An inline `<svg>`, which makes the HTML larger
     Inline,
-    /// Not at all.
+    /// No chart
     None,
 }
 
@@ -72,8 +72,8 @@ impl Figure {
     }
 
     /// What could not be taken as it stood.
-    pub fn issues(&self) -> &[Issue] {
-        &self.report.issues
+    pub fn issues(&self) -> Vec<SaidIssue> {
+        Voice::new(&self.report, &self.words).all().issues
     }
 
     /// The pictures, in files of this name, and the widths that they are for; the first is for most readers.

@@ -150,7 +150,7 @@ fn an_address_is_a_link_and_anything_else_an_error() {
         Source::Link("v1:a=3&pin=%23".into())
     );
     for (args, reason) in [
-        (&["six-against-seven"][..], "no preset, such as six-against-eight"),
+        (&["six-against-seven"][..], "did you mean six-against-eight?"),
         (&["aligned", "--panel", "charts"], "invalid value 'charts' for '--panel"),
         (&["aligned", "--theme", "auto"], "invalid value 'auto' for '--theme"),
         (&["aligned", "--width", "20"], "invalid value '20' for '--width"),

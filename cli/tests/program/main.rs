@@ -1,8 +1,14 @@
 //! The program as people run it: what it prints, and how it ends.
 
+mod commands;
+#[cfg(unix)]
+mod docs;
+mod input;
+mod kcat;
 mod released;
 
 use std::io::Write;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{fs, thread};
 
@@ -19,14 +25,25 @@ struct Ended {
 
 /// Runs it with these arguments, parted by spaces, and these keys on its standard input; with none it has no input.
 fn run(args: &str, keys: Option<&[u8]>) -> Ended {
-    run_with(&args.split_whitespace().collect::<Vec<_>>(), keys)
+    finish(&mut command(args), keys)
 }
 
-fn run_with(args: &[&str], keys: Option<&[u8]>) -> Ended {
+/// The repository.
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
+}
+
+/// The CLI with English messages and piped streams.
+fn command(args: &str) -> Command {
     let mut program = Command::new(env!("CARGO_BIN_EXE_copartition"));
-    program.args(args).env_remove("LC_ALL").env_remove("LC_MESSAGES").env("LANG", "C.UTF-8");
+    program.args(args.split_whitespace()).env("LC_ALL", "C.UTF-8");
+    program.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    program
+}
+
+fn finish(program: &mut Command, keys: Option<&[u8]>) -> Ended {
     program.stdin(if keys.is_some() { Stdio::piped() } else { Stdio::null() });
-    let mut child = program.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut child = program.spawn().unwrap();
     let ended = thread::scope(|scope| {
         if let (Some(keys), Some(mut input)) = (keys, child.stdin.take()) {
             // It may end before it has read all, as with a mistake in its arguments.
@@ -45,14 +62,18 @@ fn out(args: &str, keys: Option<&[u8]>) -> String {
     out
 }
 
+fn json(args: &str, keys: Option<&[u8]>) -> serde_json::Value {
+    serde_json::from_str(&out(&format!("--json {args}"), keys)).unwrap()
+}
+
 #[test]
 fn the_default_scenario_is_answered_in_both_languages() {
     let english = out("v1:", None);
     for part in [
-        "Only 1 of 10 keys lines up.\n6 partitions against 8. So a join by partition misses 96 % of the traffic.\n",
-        "✗ same count?        6 and 8 ",
-        "UNVR               3              3  yes            4\n",
-        "Raise market-updates to 8 partitions\n  kafka-topics.sh ",
+        "Only 1 of 10 keys has matching partitions.\nmarket-updates has 6 partitions; notifications has 8.",
+        "\n✗ same ",
+        "UNVR               3              3  yes         4\n",
+        "market-updates to 8 partitions\n  kafka-topics.sh ",
     ] {
         assert!(english.contains(part), "{part:?} in\n{english}");
     }
@@ -124,10 +145,10 @@ fn packed_files_are_opened() {
         assert!(since.contains(row), "{row} in {since}");
     }
     for (file, said) in [
-        (&two[..two.len() - 9], "This file is damaged or not whole"),
-        (&book[..3000], "This file is damaged or not whole"),
+        (&two[..two.len() - 9], "This file is damaged or incomplete"),
+        (&book[..3000], "This file is damaged or incomplete"),
         (&open("locked.xlsx"), "This workbook has a password"),
-        (&open("keys.zip"), "unpack it first"),
+        (&open("keys.zip"), "decompress the file"),
     ] {
         let ended = run("v1:", Some(file));
         assert!(ended.said.contains(said) && ended.out.is_empty() && ended.status == 2, "{said}: {}", ended.said);
@@ -137,27 +158,36 @@ fn packed_files_are_opened() {
 #[test]
 fn what_is_not_known_is_an_error_with_the_nearest_names() {
     for (args, said) in [
-        ("v1:b.client=sarama", "b.client cannot be sarama. Possible are sarama-hash"),
-        ("--b-client kafkajs1", "Possible are kafkajs-1"),
-        ("v1:b.cleint=java", "There is no field b.cleint. Possible are b.client"),
-        ("panel=maping", "Possible is mapping"),
-        ("a=0", "a cannot be 0. Possible is 1."),
-        ("--a 0", "0 is not in 1..=10000"),
-        ("b.client=sarama --lang id", "b.client tidak bisa sarama."),
-        ("v2:a=3", "The link is of version v2"),
+        ("v1:b.client=sarama-hsh", "Invalid value “sarama-hsh” for b.client. Try one of: sarama-hash"),
+        ("--b-client zzzz", "Run “copartition list clients”"),
+        ("--client kafka-node", "Choose one of: kafka-node-first, kafka-node-cyclic, kafka-node-keyed."),
+        ("v1:b.cleint=java", "Unknown field “b.cleint”. Try one of: b.client"),
+        ("panel=maping", "Did you mean mapping?"),
+        ("a=0", "Invalid value “0” for a. The minimum is 1."),
+        ("--a 0", "expected a whole number from 1 to 10000"),
+        ("b.client=zzzz --lang id", "Nilai “zzzz” tidak valid untuk b.client."),
+        ("v2:a=3", "Link version v2"),
         ("v1z:eJwrN7QCAAIBAOI", "The link is damaged"),
-        ("v1:data=5000", "has the number of its keys, 5000, and not the keys"),
-        ("algned", "algned is no link, no preset and no field with its value. Possible is aligned"),
+        ("v1:data=5000", "5000 rows were too many"),
+        ("algned", "Did you mean aligned?"),
+        ("missing.csv", "“missing.csv” is not an existing file"),
+        ("t201=3", "at most 200 topics"),
+        ("--partitions 3 --b 4", "“b” is also set"),
+        ("--partitions 3 --expect aligned", "needs at least two topics"),
+        ("key 7 --partitions 3 --client debezium", "--format text"),
+        ("key a", "--partitions"),
+        ("key a --partitions 3 --client kafka-go", "With kafka-go-round-robin, the partition cannot"),
+        ("key a --partitions 3 --format avro-string", "--schema"),
     ] {
         let ended = run(args, None);
         assert!(ended.said.contains(said) && ended.out.is_empty() && ended.status == 2, "{args}: {}", ended.said);
     }
     for (args, keys, said) in [
-        ("a.key=regoin", "region,symbol\na,b\nc,d\n", "The keys have no column regoin. Possible are region, symbol."),
-        ("a.key=region", "BBCA\nUNVR\n", "The keys have no column region."),
-        ("--weight cuont", "region,count\na,1\nb,2\n", "The keys have no column cuont."),
-        ("--form cvs", "a\n", "--form cannot be cvs."),
-        ("v1:", "PAR1\0\0\0\0", "have DuckDB or Spark write it as CSV"),
+        ("a.key=regoin", "region,symbol\na,b\nc,d\n", "no column “regoin”. Try one of: region, symbol."),
+        ("a.key=region", "BBCA\nUNVR\n", "no column “region”.\n"),
+        ("--weight cuont", "region,count\na,1\nb,2\n", "no column “cuont”."),
+        ("--form cvs", "a\n", "“cvs” for --form. Try one of: csv,"),
+        ("v1:", "PAR1\0\0\0\0", "export it as CSV"),
     ] {
         let ended = run(args, Some(keys.as_bytes()));
         assert!(ended.said.contains(said) && ended.out.is_empty() && ended.status == 2, "{args}: {}", ended.said);
@@ -175,9 +205,17 @@ fn a_pipe_without_keys_is_no_example() {
 
 #[test]
 fn a_text_of_others_cannot_steer_the_terminal() {
-    let ended = run("--form comma", Some(b"\x1b[2Jkey,\x1b[31mcount\n\x1b[2JBBCA,1\nUNVR,2\n"));
-    assert!(!ended.out.contains('\x1b') && !ended.said.contains('\x1b'), "{}{}", ended.said, ended.out);
-    assert!(!run("v1:a.client=%1b%5b2J", None).said.contains('\x1b'));
+    let input = "\x1b[2Jkey,\x1b[2J\u{9b}region,count\n\x1b[2Ja,x,900\nb,y\u{202e},1\n";
+    let panels = copartition::scenario::Panel::ALL.iter().map(|panel| format!("panel={}", panel.id()));
+    let others =
+        ["panel=load --markdown", "--weight x", "a.key=x", "a.client=%1b%5b2J", "--a \x1b[2J"].map(String::from);
+    for args in panels.chain(others) {
+        let mut program = command(&format!("--form csv --header {args}"));
+        let ended = finish(program.env("CLICOLOR_FORCE", "1").env_remove("NO_COLOR"), Some(input.as_bytes()));
+        let text = ended.out + &ended.said;
+        assert!(text.contains("\x1b[0m"), "colours are on");
+        assert!(!text.contains("\x1b[2J") && !text.contains(['\u{9b}', '\u{202e}']), "{args}: {text:?}");
+    }
 }
 
 #[test]
@@ -189,41 +227,11 @@ fn markdown_takes_no_key_for_markup() {
     );
 }
 
-/// The example of the manual, word for word: green as it stands there, and red once a service has another client.
-#[test]
-#[cfg(unix)]
-fn two_services_are_held_together() {
-    let manual = include_str!("../../docs/terminal.md");
-    let folder = std::env::temp_dir().join(format!("copartition-{}", std::process::id()));
-    let mut files = manual.split("\n```").filter_map(|block| block.strip_prefix("sh\n# ")?.split_once('\n'));
-    let mut write = |name: &str| {
-        let (_, text) = files.find(|(line, _)| *line == name).unwrap_or_else(|| panic!("{name} is not in the manual"));
-        fs::create_dir_all(folder.join(name).parent().unwrap()).unwrap();
-        fs::write(folder.join(name), format!("{text}\n")).unwrap();
-    };
-    ["orders/kafka", "payments/kafka"].into_iter().for_each(&mut write);
-    let step = manual.lines().find_map(|line| line.trim().strip_prefix("- run: copartition ")).unwrap();
-    let check = || {
-        let mut shell = Command::new("sh");
-        shell.args(["-c", &format!("\"$PROGRAM\" {step}")]).env("PROGRAM", env!("CARGO_BIN_EXE_copartition"));
-        shell.current_dir(&folder).stdin(Stdio::null()).output().unwrap()
-    };
-    assert_eq!(check().status.code(), Some(0));
-    let payments = fs::read_to_string(folder.join("payments/kafka")).unwrap();
-    let changed = payments.replace("sarama-murmur2", "sarama-hash");
-    assert_ne!(changed, payments);
-    fs::write(folder.join("payments/kafka"), changed).unwrap();
-    let red = check();
-    fs::remove_dir_all(&folder).unwrap();
-    assert_eq!(red.status.code(), Some(1));
-    assert_eq!(String::from_utf8_lossy(&red.stderr), "copartition: Not aligned: partitioner.\n");
-}
-
 #[test]
 fn completions_and_the_manual_page_name_every_option() {
     let manual = out("manual", None);
     let bash = out("completions bash", None);
-    for option in ["--expect", "--b-client", "--markdown"] {
+    for option in ["--expect", "--b-client", "--markdown", "--rest", "--schema"] {
         assert!(manual.replace("\\-", "-").contains(option) && bash.contains(option), "{option}");
     }
 }
@@ -252,23 +260,27 @@ fn open_puts_the_scenario_and_all_keys_into_the_page() {
 #[test]
 fn records_by_partition_are_known_and_no_other_count_is_taken() {
     let pairs = b"v1:a=6&b=8,b,records\n0,0,30\n0,2,70\n";
-    assert!(out("", Some(pairs)).starts_with("Only 30 % of the records line up."));
+    assert!(out("", Some(pairs)).starts_with("Only 30% of records have matching partitions."));
+    assert!(
+        out("--csv", Some(pairs)).ends_with("weight\n0,2,no,70\n0,0,yes,30\n"),
+        "a table without names has no keys"
+    );
     let ended = run("a=12", Some(pairs));
-    assert!(ended.status == 2 && ended.said.contains("counted with 6"), "{}", ended.said);
+    assert!(ended.status == 2 && ended.said.contains("computed with 6"), "{}", ended.said);
 }
 
 /// The records are some of what kcat 1.7.1 printed for a topic that librdkafka had written.
 #[test]
 fn records_with_their_partitions_name_who_wrote_them() {
-    let said = out("panel=producer", Some(include_bytes!("kcat.tsv")));
-    assert!(said.starts_with("market-updates follows librdkafka’s rule: 20 of 20"), "{said}");
+    let said = out("panel=producer", Some(include_bytes!("../kcat.tsv")));
+    assert!(said.starts_with("market-updates matches librdkafka’s partitioner: 20 of 20"), "{said}");
 }
 
 #[test]
 fn a_fix_says_what_its_line_needs() {
     for (asked, needs) in [
         ("b=6 panel=consumers members=4 assignor=kafkajs", "First add the assigner"),
-        ("b=6 panel=consumers members=4 assignor=platformatic-roundrobin", "No assignor that is known"),
+        ("b=6 panel=consumers members=4 assignor=platformatic-roundrobin", "No known assignor"),
         ("a.format=long b=6 b.client=kafka-python rows=1;2;3", "big-endian"),
     ] {
         let said = out(asked, None);

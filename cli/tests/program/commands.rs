@@ -1,0 +1,123 @@
+//! Lookups, topics, output formats and exit statuses.
+
+use std::io::{BufRead, BufReader, Write};
+
+use copartition::report::report_listing;
+use copartition::say::{CsvForm, Voice, Words};
+use copartition::scenario::{Lang, Panel, link};
+
+use crate::{command, json, out, run};
+
+#[test]
+fn lookups_print_one_line_per_key() {
+    assert_eq!(out("key user-42 --partitions 12", None), "4\n");
+    assert_eq!(out("key --partitions 6", Some(b"BBCA\nUNVR")), "0\n3\n");
+    assert_eq!(out("slot foo {foo}x session:9f8a", None), "12182\n12182\n12296\n");
+    assert!(run("slot -", Some(b"foo\r\n")).said.starts_with("warning: "));
+    let rejected = run("key 7 x --partitions 6 --format long", None);
+    assert_eq!((rejected.out.as_str(), rejected.status), ("5\n\\N\n", 2));
+    assert_eq!(out("partitions --partitions 8", Some(b"BBCA\n")), "2\n");
+    assert_eq!(out("partitions t3=6 t3.format=long", Some(b"7\nx\n")), "3\t3\t5\n\\N\t\\N\t\\N\n");
+}
+
+#[test]
+fn a_silent_stdin_gets_a_hint_and_keys_are_answered_as_they_arrive() {
+    let mut child = command("slot").spawn().unwrap();
+    let hint = BufReader::new(child.stderr.take().unwrap()).lines().next().unwrap().unwrap();
+    assert!(hint.contains("Waiting for keys on stdin"), "{hint}");
+    child.stdin.as_mut().unwrap().write_all(b"foo\n").unwrap();
+    assert_eq!(BufReader::new(child.stdout.take().unwrap()).lines().next().unwrap().unwrap(), "12182");
+    assert!(child.wait().unwrap().success());
+}
+
+#[test]
+fn listed_ids_are_valid() {
+    for (what, field) in
+        [("clients", "a.client="), ("formats", "a.format="), ("assignors", "assignor="), ("presets", "")]
+    {
+        let list = out(&format!("list {what}"), None);
+        assert!(list.lines().count() > 10);
+        for (id, _) in list.lines().map(|line| line.split_once("  ").unwrap()) {
+            assert_eq!(link::read(&format!("{field}{id}"), None).1, [], "{id}");
+        }
+    }
+}
+
+#[test]
+fn a_library_name_means_its_current_default() {
+    for (name, id) in
+        [("librdkafka", "librdkafka-consistent-random"), ("KafkaJS", "kafkajs-2"), ("sarama", "sarama-hash")]
+    {
+        assert_eq!(json(&format!("--client {name}"), None)["settings"]["a"]["client"], id);
+    }
+}
+
+#[test]
+fn one_topic_has_nothing_of_the_example() {
+    let keys = Some(&b"user-1\nuser-2\n"[..]);
+    let report = json("--partitions 3 --consumers 6", keys);
+    assert!(
+        report["settings"]["b"].is_null() && report["load"]["b"].is_null() && report["keys"]["rows"][0]["b"].is_null()
+    );
+    assert_eq!(report["consumers"]["idle"], 3);
+    for panel in Panel::ALL {
+        for form in ["", "--csv", "--markdown", "--lang id"] {
+            let text = out(&format!("--partitions 3 panel={} {form}", panel.id()), keys);
+            assert!(!["market", "notif", "BBCA"].iter().any(|name| text.contains(name)), "{text}");
+            assert!(text.matches("\n- my-topic").count() < 2, "{text}");
+        }
+    }
+}
+
+#[test]
+fn expect_checks_every_topic() {
+    assert_eq!(run("a=6 b=6 t3=6 --expect aligned", None).status, 0);
+    assert_eq!(run("a=6 b=6 t3=4 join=none --expect aligned", None).status, 0);
+    let ended = run("a=6 b=6 t3=4 t3.name=refunds --expect aligned", None);
+    assert!(ended.status == 1 && ended.said.contains("refunds (partition count)"), "{}", ended.said);
+    assert!(ended.out.contains("--topic refunds"), "{}", ended.out);
+}
+
+#[test]
+fn closed_output_does_not_hide_a_failed_check() {
+    for form in ["", "--csv", "--json"] {
+        let mut child = command(&format!("--expect aligned {form}")).spawn().unwrap();
+        drop((child.stdout.take(), child.stderr.take()));
+        child.stdin.as_mut().unwrap().write_all(b"a\nb\n").unwrap();
+        assert_eq!(child.wait().unwrap().code(), Some(1), "{form}");
+    }
+}
+
+#[test]
+fn example_values_are_named_with_their_flags() {
+    let said = |args| run(args, Some(b"user-1\n")).said;
+    assert!(said("--a 3 --a-client java").contains("--b 8 --b-client java"));
+    assert!(said("--client java panel=consumers").contains(": --partitions 6 --consumers 3 assignor=range\n"));
+    assert!(!out("--partitions 2 panel=load", Some(b"user-1\n")).contains("consumers"));
+    assert!(said("aligned").contains("--b 6"));
+    assert!(said("panel=redis").contains("redis.keys=literal"));
+    assert!(!said("--partitions 6 --client java").contains("note:"));
+}
+
+#[test]
+fn streamed_csv_equals_the_whole_table() {
+    // The null key falls on the boundary between two parts.
+    let keys = (0..4096).map(|n| format!("k{n},{}\n", 1 + n % 7)).collect::<String>() + ",5\n";
+    for fields in ["panel=mapping", "panel=change", "panel=redis", "panel=load&a=1100"] {
+        let (scenario, _) = link::read(fields, Some(keys.as_bytes()));
+        let report = report_listing(&scenario, Vec::new(), u32::MAX as usize);
+        let voice = Voice::new(&report, &Words::of(Lang::En).for_programs());
+        let form = CsvForm { line_end: "\n", for_sheets: false };
+        let whole = voice.csv(&voice.first_table(usize::MAX).unwrap(), true, &|row| scenario.rows.name(row), form);
+        assert!(
+            out(&format!("{fields} --csv --form csv --weight 2"), Some(keys.as_bytes())).as_bytes() == whole,
+            "{fields}"
+        );
+    }
+}
+
+#[test]
+fn keys_keep_their_spaces_and_headings_appear_once() {
+    assert!(out("hot-region --markdown", None).lines().next().unwrap().contains(" `jakarta` "));
+    assert!(out("panel=redis", None).contains("  slot A  slot B  "));
+}

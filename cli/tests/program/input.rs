@@ -1,0 +1,105 @@
+//! Files, input flags and warnings.
+
+use std::fs;
+
+use copartition::report::label;
+use serde_json::Value;
+
+use crate::{command, finish, json, root, run};
+
+/// The keys with their weights, as `key=weight`.
+fn keys(args: &str, input: &str) -> String {
+    let report = json(&format!("--strict {args}"), Some(input.as_bytes()));
+    let rows = report["keys"]["rows"].as_array().unwrap().iter();
+    let rows = rows.map(|row| format!("{}={}", row["key"].as_str().unwrap_or("∅"), row["weight"].as_f64().unwrap()));
+    rows.collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn flags_override_detection() {
+    assert_eq!(keys("--form raw", "key\na,2\n\"b\"\n"), "key=1 a,2=1 \"b\"=1");
+    assert_eq!(keys("--form csv --header --key 2", "a,b\nc,d\n"), "d=1");
+    assert_eq!(keys("--form tsv --no-header --key 1", "key\tname\nc\td\n"), "key=1 c=1");
+    assert_eq!(keys("--key plan --weight seats", "key,plan,seats\na,pro,2\nb,pro,3\n"), "pro=5");
+    assert_eq!(keys("--form raw --base64", "YW5u\n"), "ann=1");
+    assert_eq!(keys("--partition-column 2", "ann\t3\nbob\t4\n"), "ann=1 bob=1");
+}
+
+#[test]
+fn the_chosen_key_applies_to_observed_partitions() {
+    let rows = include_str!("../kcat.tsv").lines().enumerate().map(|(n, line)| format!("k{n}\t{line}\n"));
+    let input = "key\tbuyer\tpartition\toffset\ttimestamp\n".to_owned() + &rows.collect::<String>();
+    for args in ["--key buyer", "a.key=buyer"] {
+        let report = json(&format!("panel=producer {args}"), Some(input.as_bytes()));
+        assert_eq!(report["evidence"]["a"]["candidates"][0]["explained"], 20, "{args}");
+    }
+}
+
+#[test]
+fn warnings_are_errors_only_with_strict() {
+    for (args, input) in
+        [("", "acme|1001\nglobex|2002\n"), ("", "key,count\na,1\nb,2\nc,-3\n"), ("a.format=long", "1\n2\nx\n")]
+    {
+        let lenient = run(args, Some(input.as_bytes()));
+        assert!(lenient.status == 0 && lenient.said.contains("\nwarning: "), "{input}: {}", lenient.said);
+        let strict = run(&format!("--strict {args}"), Some(input.as_bytes()));
+        assert_eq!((strict.status, strict.out.as_str()), (2, ""), "{input}");
+    }
+}
+
+#[test]
+fn input_without_a_usable_row_is_an_error() {
+    for args in ["--weight count", "a.format=long"] {
+        let ended = run(args, Some(b"key,count\na,x\nb,y\n"));
+        assert!(ended.status == 2 && ended.out.is_empty() && ended.said.contains("rejected"), "{args}: {}", ended.said);
+    }
+}
+
+#[test]
+fn commands_presets_and_fields_win_over_files() {
+    let folder = tempfile::tempdir().unwrap();
+    for name in ["keys", "aligned", "manual", "a=3", "day=1.txt"] {
+        fs::write(folder.path().join(name), "from-file\n").unwrap();
+    }
+    let run = |args| finish(command(args).current_dir(&folder), Some(b"from-stdin\n"));
+    for args in ["keys", "./aligned", "./a=3", "day=1.txt"] {
+        assert!(run(args).out.contains("from-file"), "{args}");
+    }
+    for args in ["-", "aligned", "a=3"] {
+        assert!(run(args).out.contains("from-stdin"), "{args}");
+    }
+    assert!(run("manual").out.contains(".TH"));
+    assert!(run("- keys").said.contains("keys: A file for a second or later topic needs a partition column"));
+}
+
+#[test]
+fn each_topic_takes_its_own_file() {
+    let run = |args| finish(command(args).current_dir(root().join("cli/tests")), Some(b"key,partition\na,1\n"));
+    let observed = |args| {
+        let report: Value = serde_json::from_str(&run(args).out).unwrap();
+        ["a", "b"].map(|topic| report["evidence"][topic]["observed"].as_u64().unwrap())
+    };
+    assert_eq!(observed("--json - kcat.tsv"), [1, 20]);
+    assert_eq!(observed("--json kcat.tsv kcat.tsv - t3=6 pair=t3,a"), [1, 20]);
+    assert_eq!(run("--partitions 6 kcat.tsv -").status, 2);
+}
+
+#[test]
+fn files_that_were_once_misread_give_exact_keys_or_a_warning() {
+    let cases: Value = serde_json::from_slice(&fs::read(root().join("tests/data/cases.json")).unwrap()).unwrap();
+    for (name, case) in cases.as_object().unwrap() {
+        let input = fs::read(root().join("tests/data/cases").join(name)).unwrap();
+        let ended = run("--json --partitions 3", Some(&input));
+        let Some(expected) = case.as_object() else {
+            assert!(ended.said.contains("\nwarning: "), "{name}: {}", ended.said);
+            continue;
+        };
+        let report: Value = serde_json::from_str(&ended.out).unwrap();
+        let rows = report["keys"]["rows"].as_array().unwrap();
+        assert_eq!(rows.len(), expected.len(), "{name}");
+        for (key, weight) in expected {
+            let row = rows.iter().find(|row| row["key"].as_str().unwrap_or("∅") == label(key.as_bytes()));
+            assert_eq!(row.and_then(|row| row["weight"].as_f64()), weight.as_f64(), "{name}: {key}");
+        }
+    }
+}
