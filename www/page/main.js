@@ -61,6 +61,8 @@ async function bar() {
   // As a link, so that Back leads out of it again.
   const kept = Object.entries(now).flatMap(([name, value]) => (value ? [`&${name}=${value}`] : []));
   setAttribute(byId('learn'), 'href', `#v1:lesson=partitions${kept.join('')}`);
+  // The single-file page has no Help link.
+  document.getElementById('help')?.setAttribute('href', lang === 'en' ? 'help/guide.html' : `help/guide.${lang}.html`);
   note();
   steps();
 }

@@ -98,7 +98,7 @@ pub fn bless() -> Result {
 fn clippy() -> Result {
     tools::wasm_sysroot()?;
     for selection in [
-        "--workspace --all-targets --features svg,data,say,bindgen",
+        "--workspace --all-targets --features svg,data,say,bindgen,manual",
         "--package copartition --lib --no-default-features",
         "--package copartition --lib --no-default-features --target wasm32-unknown-unknown --features wasm,reader,replay",
     ] {
