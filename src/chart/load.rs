@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 
 use super::{
-    Labels, number,
+    Goal, Labels, number,
     pen::{FAIR_DASH, GHOST_DASH, Pen},
     scene::{Type, nearest},
     state::{State, States},
@@ -69,11 +69,12 @@ impl Plot<'_> {
     }
 }
 
-pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &[&'static str]) {
+pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &[&'static str], goal: Option<Goal>) {
     let (a, b) = (&report.load.a, &report.load.b);
     let before = pen.look.before.as_ref().map_or(0.0, |before| before.report.shown().load.peak());
     let most = report.load.peak().max(report.load.min_scale).max(before);
-    let (step, full) = scale(most);
+    let limit = goal.map_or(0.0, |(ratio, _)| ratio * a.fair_share.max(b.fair_share));
+    let (step, full) = scale(most.max(limit));
     let (width, height) = (pen.look.width, pen.look.height);
     // Records without a key may be many times those with one: their numbers take more room, up to a third.
     let widest = Type::LABEL.room(number::columns(&number::percent(full, &pen.look.labels))) + GAP;
@@ -98,6 +99,9 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &
         if let Some(Report { load: was, .. }) = pen.look.traced() {
             draw_ghosts(pen, &plot, TopicId::named(topic).select(&was.a, &was.b));
         }
+        if let Some(goal) = goal {
+            draw_goal(pen, &plot, goal);
+        }
         plots.push(plot);
     }
     // Over all lines, and together: a canvas is slow to change its font.
@@ -105,6 +109,15 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &
         draw_totals(pen, plot);
         draw_numbers(pen, plot);
     }
+}
+
+/// A solid line, with a halo that keeps it visible across the bars.
+fn draw_goal(pen: &mut Pen, plot: &Plot, (ratio, label): Goal) {
+    let theme = pen.theme;
+    let (y, width) = (plot.y(ratio * plot.load.fair_share), plot.right + 4.0 - plot.left);
+    pen.rect(plot.left, y - 2.0, width, 4.0, theme.surface);
+    pen.rect(plot.left, y - 1.0, width, 2.0, theme.on);
+    pen.start_text((plot.right + 8.0, y), Type::STRONG, theme.on, label);
 }
 
 /// How high each bar was.

@@ -4,6 +4,10 @@ import { DRAW, WORK } from './loop.js';
 
 /** @typedef {import('./engine.js').Pick} Pick */
 
+/** The most that the slot chart uses for its header and for each key, in pixels; see src/chart/slots.rs. */
+const SLOTS_HEADER = 60;
+const SLOTS_ROW = 24;
+
 export class Charts {
   #stage;
 
@@ -20,7 +24,9 @@ export class Charts {
 
   /** In pixels. @param {string} chart @param {number} width */
   height(chart, width) {
-    return /** @type {import('./engine.js').Engine} */ (this.#stage.session.engine).chartHeight(this.#drawn(chart), width);
+    const { engine, report } = this.#stage.session;
+    const height = /** @type {import('./engine.js').Engine} */ (engine).chartHeight(this.#drawn(chart), width);
+    return chart === 'slots' && report ? Math.min(height, SLOTS_HEADER + SLOTS_ROW * Math.max(report.redis.drawn, 1)) : height;
   }
 
   /** What charts are drawn from; worked out once more where the engine was started anew for another element. */
@@ -55,7 +61,7 @@ export class Charts {
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
     const focused = canvas.matches(':focus-visible') ? focus : null;
     const marks = { hover: person.hovered ?? undefined, pin: person.pinned ?? undefined, focus: focused ?? undefined };
-    return view.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, ...marks, gone: before.gone });
+    return view.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, ...marks, ...this.#goal, gone: before.gone });
   }
 
   /**
@@ -65,11 +71,12 @@ export class Charts {
    * @param {number} width
    * @param {number} height
    * @param {number} ratio
+   * @param {boolean} [dark]
    */
-  picture(chart, canvas, width, height, ratio) {
+  picture(chart, canvas, width, height, ratio, dark = this.isDark) {
     const { session, person } = this.#stage;
     const gone = session.before.isKept ? 1 : -1;
-    this.#view?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, labels: this.#labels, pin: person.pinned ?? undefined, gone });
+    this.#view?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark, labels: this.#labels, pin: person.pinned ?? undefined, gone });
   }
 
   /**
@@ -83,6 +90,13 @@ export class Charts {
   drawTried(chart, canvas, width, height, ratio) {
     const { session: { tried }, room } = this.#stage;
     tried?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, gone: Infinity });
+  }
+
+  /** The goal line that a puzzle sets on its figure. */
+  get #goal() {
+    const { host, session } = this.#stage;
+    const goal = Number(host.dataset.loadGoal);
+    return Number.isFinite(goal) ? { goal, goalLabel: session.words?.text('lesson.puzzle.goal') } : {};
   }
 
   get isDark() {

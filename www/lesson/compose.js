@@ -5,6 +5,7 @@ import { save } from '../share/files.js';
 import { copyInto } from '../ui/controls.js';
 import { el, patch } from '../ui/dom.js';
 import { OWN, flaws } from './course.js';
+import { restoreDraft, saveDraft } from './draft.js';
 import { button } from './view.js';
 
 /** @typedef {import('../element/words.js').Words} Words */
@@ -34,11 +35,15 @@ export class Composer {
   #words = null;
   /** Whether somebody has tried to use it: only then an empty field is a mistake. */
   #isAsked = false;
+  /** The draft as the link last had it. @type {string | null} */
+  #linked = null;
+  #isSaved = true;
 
   /** @param {import('./lesson.js').Lesson} lesson */
   constructor(lesson) {
     this.#lesson = lesson;
     this.element = el('section', { class: 'compose' });
+    this.element.addEventListener('input', (event) => this.#take(event));
     this.element.addEventListener('change', (event) => this.#take(event));
     this.element.addEventListener('click', (event) => this.#press(event));
   }
@@ -46,20 +51,16 @@ export class Composer {
   /** @param {string} text the draft, as the link has it @param {Words} words */
   show(text, words) {
     this.#words = words;
-    try {
-      const { title = '', steps } = JSON.parse(text);
-      if (Array.isArray(steps)) this.#draft = { title, steps };
-    } catch {
-      // Nothing was written yet.
-    }
+    if (text !== this.#linked) this.#read(this.#linked === null || text === '' ? restoreDraft(text) : text);
+    this.#linked = text;
     const wrong = flaws(this.#draft).filter(({ code }) => this.#isAsked || code !== 'no-question');
     const why = (/** @type {string} */ where) => wrong.filter((one) => one.where === where).map(({ code, given }) => words.text(`lesson.bad.${code}`, { given })).join(' ');
     const say = (/** @type {string} */ id, /** @type {Record<string, number>} */ values = {}) => words.text(`lesson.make.${id}`, values);
     patch(this.element, [
-      el('h2', { tabindex: -1 }, say('head')), el('p', { class: 'why' }, say('hint')),
+      el('h2', { tabindex: -1 }, say('head')), el('p', { class: 'why' }, say(this.#isSaved ? 'autosave' : 'hint')),
       field('title', say('title'), el('input', { type: 'text', value: this.#draft.title }), why('title')),
       ...this.#draft.steps.map((step, at) => stepFields(step, at, say, why)),
-      el('div', { class: 'ways' }, button('add', { class: 'plain' }, say('add'))),
+      el('div', { class: 'ways' }, button('add', { class: 'plain' }, say('add')), button('discard', { class: 'plain' }, say('discard'))),
       el('div', { class: 'ways' },
         button('start', { class: 'plain first' }, say('start')), button('copy', { class: 'plain' }, say('copy')), button('save', { class: 'plain' }, say('save')),
         el('label', { class: 'plain open' }, say('open'), el('input', { type: 'file', accept: '.json,application/json' }))),
@@ -69,14 +70,25 @@ export class Composer {
     for (const box of /** @type {NodeListOf<HTMLTextAreaElement>} */ (this.element.querySelectorAll('textarea:not(:focus)'))) box.value = box.textContent ?? '';
   }
 
+  /** @param {string} text */
+  #read(text) {
+    try {
+      const { title = '', steps } = JSON.parse(text);
+      if (Array.isArray(steps)) this.#draft = { title, steps };
+    } catch {
+      // Nothing was written yet.
+    }
+  }
+
   get #text() {
     return JSON.stringify(this.#draft);
   }
 
   /** @param {Event} event */
-  async #take({ target }) {
+  async #take({ target, type }) {
     const box = /** @type {HTMLInputElement} */ (target);
     if (box.type === 'file') {
+      if (type === 'input') return;
       const text = await box.files?.[0]?.text();
       box.value = '';
       // Played as it is: what is wrong in it is said there, with its place.
@@ -89,10 +101,17 @@ export class Composer {
       const lines = box.value.split('\n').map((line) => line.trim()).filter(Boolean);
       this.#draft.steps[Number(at)][name] = name === 'link' ? await scenario(box.value) : LISTS.includes(name) ? lines : box.value.trim();
     }
-    this.#keep();
+    if (type === 'input') this.#save();
+    else this.#keep();
+  }
+
+  #save() {
+    this.#isSaved = saveDraft(this.#text, this.#linked ?? '');
   }
 
   #keep() {
+    this.#save();
+    this.#linked = this.#text;
     this.#lesson.write(this.#text);
   }
 
@@ -102,10 +121,14 @@ export class Composer {
     const act = pressed?.dataset.do;
     if (!pressed || !act || !this.#words) return;
     if (act === 'add') this.#draft.steps.push(blank());
-    else if (act === 'remove') this.#draft.steps.splice(Number(pressed.dataset.step), 1);
+    else if (act === 'discard') {
+      if (!confirm(this.#words.text('lesson.make.confirmDiscard'))) return;
+      this.#draft = { title: '', steps: [] };
+      this.#isAsked = false;
+    } else if (act === 'remove') this.#draft.steps.splice(Number(pressed.dataset.step), 1);
     else {
       this.#isAsked = true;
-      if (flaws(this.#draft).length > 0) this.show(this.#text, this.#words);
+      if (flaws(this.#draft).length > 0) this.show(this.#linked ?? '', this.#words);
       else if (act === 'start') this.#lesson.go({ lesson: OWN, own: this.#text, step: 1, guess: null, change: 0 });
       else if (act === 'save') save(new Blob([JSON.stringify(this.#draft, null, 2)], { type: 'application/json' }), 'lesson.json');
       else if (act === 'copy') copyInto(pressed, this.#words, () => this.#lesson.address({ lesson: OWN, own: this.#text, step: 1 }));

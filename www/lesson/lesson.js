@@ -18,6 +18,7 @@ import { Handout } from './handout.js';
 import { ASKING, linkOf, placeIn, scenariosOf } from './place.js';
 import { Remote } from './remote.js';
 import { Side } from './side.js';
+import { questionReport } from './supposed.js';
 import * as view from './view.js';
 
 /** @typedef {import('./place.js').Place} Place */
@@ -143,6 +144,7 @@ export class Lesson {
     }
     const code = place.presents && step ? this.#handout.code(place.step, this.#scenarios[0]) : null;
     this.foot.replaceChildren(...(code ? [code] : []), el('p', {}, step ? words.text('lesson.stepOf', { n: place.step, m: course.steps.length }) : ''));
+    if (place.presents) this.foot.append(view.presenterBar(words, this.talk.querySelectorAll('[data-guess]').length));
   }
 
   /** @param {Open & {step: import('./course.js').Step}} now @param {string} asked @param {string} theme */
@@ -157,8 +159,11 @@ export class Lesson {
     if (figure(reports[0], step.figure).value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
     if (step.puzzle) this.#attempts.show({ words, step, link: this.#scenarios[0], report: reports[0], begun: this.evaluate(step.link), isLast: place.step === now.course.steps.length, offers: this.#session.speech.offers });
     else this.talk.replaceChildren(place.guess === null ? view.question({ ...now, reports }) : view.answer({ ...now, reports }, this.sentence(this.#scenarios[place.change])));
-    if (isOpen) this.#side.answer(reports[place.change], this.#scenarios[place.change], words, theme);
-    else this.#side.ask(reports[0], words);
+    const shown = isOpen ? reports[place.change] : questionReport(step, reports);
+    const goal = step.puzzle?.goals.find((goal) => goal.figure?.endsWith('maxOverMean'))?.below;
+    if (isOpen) this.#side.answer(shown, this.#scenarios[place.change], words, theme, goal);
+    else this.#side.ask(shown, words);
+    this.#side.showGivens(step, shown, words, this.#session.speech.offers);
   }
 
   /** Works a scenario out. @param {string} link */
@@ -269,7 +274,7 @@ export class Lesson {
   }
 
   present(on = !this.#place.presents) {
-    if (this.#isWhole && on !== this.#place.presents) this.go({ presents: on });
+    if ((this.#isWhole || !on) && on !== this.#place.presents) this.go({ presents: on });
   }
 
   /** Leaves the lesson; what it showed last stays. */
@@ -281,6 +286,10 @@ export class Lesson {
 
   /** @param {Event} event */
   #press({ target }) {
+    if (this.isBlank) return this.blank(false);
+    // A click advances the presentation, except in a puzzle, where it would discard the attempt.
+    const isOnControl = target instanceof Element && target.closest('button, form');
+    if (this.#place.presents && !isOnControl && !this.step?.puzzle) return this.next();
     const pressed = /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest('button[data-do]') : null);
     /** @type {Record<string, () => void>} */
     const acts = {

@@ -86,6 +86,11 @@ export const sameFields = (one, other) => sorted(one) === sorted(other);
  */
 export function scenariosOf({ link: own, changes }, link, change) {
   const [before, given] = [scenarioIn(own), scenarioIn(link)];
+  // A link that describes a second topic keeps it, even where the step has only one.
+  if (before.get('topics') === '1' && !given.has('topics') && [...given.keys()].some((name) => /^b(\.|$)/.test(name))) {
+    before.delete('topics');
+    before.set('b', before.get('a') ?? '6');
+  }
   const made = change > 0 ? changes[Math.min(change, changes.length) - 1] : { set: new Map(), type: null };
   const first = new Map([...before, ...given]);
   for (const name of [...made.set.keys(), ...(made.type ? [made.type] : [])]) {

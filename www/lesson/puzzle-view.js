@@ -61,25 +61,28 @@ export function puzzle(now) {
       goal(changed <= puzzle.most, words.text('lesson.puzzle.free', { n: changed, m: puzzle.most }, changed))),
     el('ul', { class: 'settings' }, ...puzzle.settings.map((setting, at) => control(now, setting, at))),
     el('p', { class: 'solution', role: 'status' }, [isDone ? words.text('lesson.puzzle.solved') : '', solution].filter(Boolean).join(' ')),
-    ...(tries.length > 1 ? [scale(tries, puzzle.goals[0].below ?? 0, words)] : []),
+    ...(tries.length > 0 ? [scale(tries, puzzle.goals[0], report, words)] : []),
     el('div', { class: 'ways' },
       button('undo', { class: 'plain', disabled: changed === 0 }, words.text('lesson.puzzle.undo')),
       button('solve', { class: 'plain' }, words.text('lesson.puzzle.show')),
       button('step', { class: isDone ? 'plain first' : 'plain' }, words.text(isLast ? 'lesson.end' : 'lesson.puzzle.next'), sign('right'))));
 }
 
-/** All tries on one scale, with the goal on it. @param {Try[]} tries @param {number} goal @param {Words} words */
-function scale(tries, goal, words) {
+/** All tries on one scale, with the goal on it. @param {Try[]} tries @param {import('./puzzle.js').Goal} target @param {Report} report @param {Words} words */
+function scale(tries, target, report, words) {
+  const { of, kind } = figure(report, target.figure ?? '');
+  const goal = target.below ?? of ?? 0;
+  const least = kind === 'ratio' ? 1 : 0;
   const most = Math.max(...tries.map(({ value }) => value), goal) * 1.05;
   const place = (/** @type {HTMLElement} */ mark, /** @type {number} */ value) => {
-    mark.style.setProperty('--at', String((value - 1) / (most - 1)));
+    mark.style.setProperty('--at', String((value - least) / (most - least)));
     return mark;
   };
   const last = tries.length - 1;
   return el('div', { class: 'tries' }, el('h3', {}, words.text('lesson.puzzle.tries')),
-    el('ol', {}, place(el('li', { class: 'goal', 'aria-hidden': 'true' }), goal),
-      ...tries.map(({ label, value }, at) => place(el('li', { 'aria-current': at === last ? 'true' : null, title: `${label}: ${written(value, 'ratio', words)}` },
-        el('span', {}, at === 0 || at === last ? written(value, 'ratio', words) : '')), value))));
+    el('ol', {}, place(el('li', { class: 'goal' }, el('span', {}, `${words.text('lesson.puzzle.goal')} ${written(goal, kind, words)}`)), goal),
+      ...tries.map(({ label, value }, at) => place(el('li', { 'aria-current': at === last ? 'true' : null, title: `${label}: ${written(value, kind, words)}` },
+        el('span', {}, at === 0 || at === last ? written(value, kind, words) : '')), value))));
 }
 
 /** A solution in words, out of all that a single change can do. @param {Pick<Open, 'words' | 'step' | 'offers'>} now @param {import('./puzzle.js').Work} work */
@@ -92,8 +95,8 @@ export function solved({ words, step: { puzzle, link }, offers }, work) {
 
 /** What was tried, where there is a scale for it: the same once. @param {Try[]} tries @param {Pick<Open, 'words' | 'step' | 'link' | 'report'>} now */
 export function tried(tries, { words, step: { puzzle, link: start }, link, report }) {
-  const [{ figure: name, below }] = puzzle.goals;
-  const value = below === undefined ? null : figure(report, name ?? '').value;
+  const [{ figure: name }] = puzzle.goals;
+  const value = figure(report, name ?? '').value;
   if (typeof value !== 'number') return [];
   const label = changes(puzzle, link, start).map((setting) => `${puzzle.names[setting.name]} ${valueIn(setting, link, start)}`).join(', ') || words.text('lesson.puzzle.start');
   return [...tries.filter((one) => one.label !== label), { label, value }];

@@ -2,7 +2,8 @@
 
 import { el } from '../ui/dom.js';
 import { filled } from './asked.js';
-import { supposed } from './supposed.js';
+import { isAboutTraffic, weights } from './givens.js';
+import { questionReport, supposed } from './supposed.js';
 import { guesses } from './view.js';
 
 /** In pixels of a printed page. */
@@ -25,11 +26,12 @@ export function sheet(course, words, work, code) {
     const { a, b } = (reports[0].change?.held ?? reports[0]).settings;
     const { panel } = reports[0].settings;
     const lanes = Math.max(a.partitions, b.partitions, panel === 'consumers' ? reports[0].consumers.members : 0);
-    const figure = supposed(reports[0], lanes > FEW ? LONG_FIGURE : FIGURE, words);
+    const figure = supposed(questionReport(step, reports), lanes > FEW ? LONG_FIGURE : FIGURE, words);
     return {
       take: say(step.take),
       row: el('li', {},
-        el('div', {}, el('p', {}, say(step.lead)), el('h3', {}, say(step.question)), el('ul', {}, ...guesses(now).map(({ text }) => el('li', {}, text))),
+        el('div', {}, el('p', {}, say(step.lead)), isAboutTraffic(step) ? el('p', { class: 'key-weights' }, ...weights(reports[0], words)) : '',
+          el('h3', {}, say(step.question)), el('ul', {}, ...guesses(now).map(({ text }) => el('li', {}, text))),
           el('p', { class: 'it-was' }, words.text('lesson.it'))),
         figure, ...[code(at + 1)].filter((made) => made !== null)),
     };

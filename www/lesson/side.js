@@ -1,8 +1,8 @@
 // The figure of a lesson: before the guess a drawing of what people suppose, after it a figure like any other, which is only then made.
 
 import { el, setAttribute, setText } from '../ui/dom.js';
+import { isAboutTraffic, topicHeadings, weights } from './givens.js';
 import { supposed, supposition } from './supposed.js';
-import { heads } from './view.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
 /** @typedef {import('../element/words.js').Words} Words */
@@ -18,9 +18,10 @@ export class Side {
   constructor(host, signal) {
     this.#host = host;
     this.heads = el('div', { class: 'heads' });
+    this.weights = el('p', { class: 'key-weights' });
     this.drawn = el('div', { class: 'drawn' });
     this.caption = el('p', { class: 'caption' });
-    this.element = el('div', { class: 'shows' }, this.heads, this.drawn, this.caption);
+    this.element = el('div', { class: 'shows' }, this.heads, this.weights, this.drawn, this.caption);
     const resized = new ResizeObserver(() => this.#draw());
     resized.observe(this.drawn);
     signal.addEventListener('abort', () => resized.disconnect());
@@ -29,7 +30,7 @@ export class Side {
   clear() {
     this.#question = null;
     this.#figure = null;
-    for (const part of [this.heads, this.drawn]) part.replaceChildren();
+    for (const part of [this.heads, this.weights, this.drawn]) part.replaceChildren();
     setText(this.caption, '');
   }
 
@@ -38,9 +39,14 @@ export class Side {
     // What stood there may be the answer to what is asked now.
     this.clear();
     this.#question = { report, words };
-    this.heads.replaceChildren(...heads(report, words));
     setText(this.caption, supposition(report, words));
     this.#draw();
+  }
+
+  /** @param {import('./course.js').Step} step @param {Report} report @param {Words} words @param {import('../element/engine.js').Offers} offers */
+  showGivens(step, report, words, offers) {
+    this.heads.replaceChildren(...topicHeadings(report, words, offers));
+    this.weights.replaceChildren(...(isAboutTraffic(step) ? weights(report, words) : []));
   }
 
   #draw() {
@@ -48,9 +54,8 @@ export class Side {
     if (this.#question && width > 0 && height > 0) this.drawn.replaceChildren(supposed(this.#question.report, { width, height }, this.#question.words));
   }
 
-  /** @param {Report} report @param {string} link @param {Words} words @param {string} theme */
-  answer(report, link, words, theme) {
-    this.heads.replaceChildren(...heads(report, words));
+  /** @param {Report} report @param {string} link @param {Words} words @param {string} theme @param {number} [goal] a puzzle's load limit, as a multiple of the mean */
+  answer(report, link, words, theme, goal) {
     const { panel } = report.settings;
     setAttribute(this.drawn, 'data-panel', panel);
     const isNew = this.#figure === null;
@@ -58,6 +63,7 @@ export class Side {
     figure.controls = 'none';
     // Of a change one picture is enough; the other has the answer to every count.
     setAttribute(figure, 'data-first', panel === 'change');
+    setAttribute(figure, 'data-load-goal', goal ?? null);
     setAttribute(figure, 'lang', words.lang);
     figure.theme = theme;
     figure.link = link;

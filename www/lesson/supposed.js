@@ -14,6 +14,7 @@ const PAPER_NAMES = 17;
 /** Past so many lanes only some have a number. */
 const LANES_WITH_TEXT = 24;
 const LINE = 16;
+const FAN_KEYS = 10;
 
 /** @param {string} tag @param {Record<string, string | number>} attributes @param {string} [text] */
 function mark(tag, attributes, text) {
@@ -44,20 +45,32 @@ const DRAWINGS = {
   redis: { kind: 'slots', draw: (report, size) => fan(redisKeys(report), report.redis.masters.map(({ ranges }) => (ranges[0] ?? []).join('–')), size) },
 };
 
+/** With one topic there is no second side to compare with, so each key may go to any partition. @type {(typeof DRAWINGS)[string]} */
+const ONE_TOPIC = { kind: 'fan', draw: ({ keys, settings }, size) => fan(keys.rows.slice(0, FAN_KEYS).map(({ key }) => key ?? ''), numbers(settings.a.partitions), size) };
+
+/** @param {Report} report */
+function drawingOf({ settings, change }) {
+  const drawing = DRAWINGS[settings.panel] ?? DRAWINGS.mapping;
+  return drawing.kind === 'lines' && settings.topics === 1 && !change ? ONE_TOPIC : drawing;
+}
+
+/** The scenario to draw for a question. One about the load after a change needs the new partition count. @param {import('./course.js').Step} step @param {Report[]} reports */
+export const questionReport = ({ bet }, reports) => (reports[bet]?.settings.panel === 'load' ? reports[bet] : reports[0]);
+
 /** @param {number} count */
 const numbers = (count) => Array.from({ length: count }, (_, at) => String(at));
 
-/** The two keys that are spoken of, whole. @param {Report} report */
-const redisKeys = (report) => [0, 1].map((place) => ['before', 'hashed', 'after'].map((part) => at(report, `redis.spoken.keys.${place}.${part}`) ?? '').join(''));
+/** The literal keys, or the two keys that are spoken of, whole. @param {Report} report */
+const redisKeys = (report) => report.settings.literalKeys ? report.redis.rows.slice(0, FAN_KEYS).map(({ key }) => key) : [0, 1].map((place) => ['before', 'hashed', 'after'].map((part) => at(report, `redis.spoken.keys.${place}.${part}`) ?? '').join(''));
 
 /** What the drawing supposes, in words. @param {Report} report @param {Words} words */
-export const supposition = ({ settings }, words) => words.text(`lesson.supposed.${(DRAWINGS[settings.panel] ?? DRAWINGS.mapping).kind}`);
+export const supposition = (report, words) => words.text(`lesson.supposed.${drawingOf(report).kind}`);
 
 /** The question as a drawing. @param {Report} report @param {Size} size @param {Words} words */
 export function supposed(report, size, words) {
   const { width, height } = size;
   const svg = mark('svg', { viewBox: `0 0 ${width} ${height}`, width, height, role: 'img', class: 'supposed', 'aria-label': supposition(report, words) });
-  svg.append(...(DRAWINGS[report.settings.panel] ?? DRAWINGS.mapping).draw(report, size, words));
+  svg.append(...drawingOf(report).draw(report, size, words));
   return svg;
 }
 
@@ -136,24 +149,25 @@ function bars({ settings, load }, { width, height, isBlank = false }, words) {
 
 /** From some keys to each place that there is. @param {string[]} from @param {string[]} to @param {Size} size */
 function fan(from, to, { width, height, isBlank = false }) {
-  const lane = Math.min(Math.floor((height - 16) / to.length), 64);
+  const lane = Math.min((height - 16) / to.length, 64);
+  const isLabelled = (/** @type {number} */ at) => at % Math.ceil(LINE / lane) === 0;
   const top = (height - lane * to.length) / 2;
   const rail = width - Math.max(lanesIn(width, height, [1]).rail, 24 + 9.5 * Math.max(...to.map((name) => name.length)));
-  const start = Math.min(8 + Math.max(...from.map((key) => [...key].length)) * 8.5 + 12, width / 2);
-  const heights = from.map((_, at) => height / 2 + (at - (from.length - 1) / 2) * Math.min(height / 3, 120));
+  const start = Math.min(8 + Math.max(0, ...from.map((key) => [...key].length)) * 8.5 + 12, width / 2);
+  const heights = from.map((_, at) => height / 2 + (at - (from.length - 1) / 2) * Math.min(height / (from.length + 1), 120));
   return [
-    ...to.flatMap((name, at) => [box(rail + 1, top + at * lane, width - rail - 1, lane - 1, 'lane'), label(width - 12, top + (at + 0.5) * lane, name, 'number', 'end')]),
+    ...to.flatMap((name, at) => [box(rail + 1, top + at * lane, width - rail - 1, lane - 1, 'lane'), ...(isLabelled(at) ? [label(width - 12, top + (at + 0.5) * lane, name, 'number', 'end')] : [])]),
     line(`M${rail} ${top}V${top + lane * to.length}`, 'rail'),
     ...from.flatMap((key, place) => [
       label(8, heights[place], short(key, 24), 'key'),
-      ...(isBlank ? [] : to.map((_, at) => line(curve(start, heights[place], rail - 5, top + (at + 0.5) * lane), 'maybe'))),
+      ...(isBlank ? [] : [...to.keys()].filter(isLabelled).map((at) => line(curve(start, heights[place], rail - 5, top + (at + 0.5) * lane), 'maybe'))),
     ]),
   ];
 }
 
 /** The partitions of both topics on either side, and between them those who read. @param {Report} report @param {Size} size */
 function group({ settings, consumers }, { width, height }) {
-  const counts = [settings.a.partitions, settings.b.partitions];
+  const counts = [settings.a.partitions, settings.topics === 1 ? 0 : settings.b.partitions];
   const members = consumers.present.slice(0, LANES_WITH_TEXT);
   const side = width < NARROW ? 56 : 88;
   const column = (/** @type {string[]} */ names, /** @type {number} */ left, /** @type {string} */ look) => {

@@ -1,6 +1,6 @@
 // What a lesson shows beside its figure. All of it is made anew for each place: a button says what it does in `data-do`, and one listener hears them all.
 
-import { badge, el, sign } from '../ui/dom.js';
+import { el, sign } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 import { compared, figure, filled, guessesFor, isRight, told } from './asked.js';
 import { NEW } from './course.js';
@@ -81,11 +81,16 @@ function comparison(now) {
   const drawn = found.of === null || found.of > CELLS || typeof found.value !== 'number' ? [] : [LINE_UP.test(step.figure) ? signs(found.value, found.of) : cells(found.value, found.value, found.of)];
   return [
     ...(guess ? [el('p', { class: 'compared', 'data-right': isRight(guess, found) }, compared(guess, found, words))] : []),
-    el('dl', { class: 'said' },
-      ...(guess ? [el('dt', {}, words.text('lesson.said')), el('dd', {}, el('b', {}, guess.text), ...guessed(guess, found))] : []),
-      ...(is ? [el('dt', {}, words.text('lesson.is')), el('dd', {}, el('b', {}, is), ...drawn)] : [])),
+    el('ul', { class: 'marked-choices' }, ...guesses(now).map((choice, at) => markedChoice(choice.text, isRight(choice, found), at + 1 === place.guess, words))),
+    ...(is ? [el('dl', { class: 'said' }, el('dt', {}, words.text('lesson.is')), el('dd', {}, el('b', {}, is), ...drawn))] : []),
   ];
 }
+
+/** @param {string} text @param {boolean} isCorrect @param {boolean} isChosen @param {Words} words */
+const markedChoice = (text, isCorrect, isChosen, words) => el('li', { 'data-correct': isCorrect, 'data-chosen': isChosen },
+  el('b', {}, text),
+  isCorrect ? el('span', { class: 'hidden' }, words.text('lesson.right')) : '',
+  isChosen ? el('small', {}, words.text('lesson.said')) : '');
 
 /** Keys that line up, and those that do not. @param {number} on @param {number} of */
 const signs = (on, of) => el('span', { class: 'counted', 'aria-hidden': 'true' }, ...Array.from({ length: of }, (_, at) => sign(at < on ? 'on' : 'off')));
@@ -133,12 +138,15 @@ export const end = (words, takes) => el('section', { class: 'end' },
 export const refusal = (all, words) => el('section', { role: 'alert' }, el('h2', { tabindex: -1 }, words.text('lesson.bad')),
   el('ul', {}, ...all.map(({ where, code, given }) => el('li', {}, el('b', {}, where), ': ', words.text(`lesson.bad.${code}`, { given })))));
 
-/** Both topics over their sides of the figure. @param {Report} report @param {Words} words */
-export function heads({ settings, change }, words) {
-  if (settings.panel === 'redis') return [];
-  const { a, b } = change ? change.held.settings : settings;
-  const count = (/** @type {number} */ n) => words.text('say.partitions', { n }, n).split(/(\d[\d.,]*)/).map((part) => (/^\d/.test(part) ? el('b', {}, part) : part));
-  return [a, b].map((topic, side) => el('p', { class: 'topic-head' }, badge('AB'[side]), el('b', {}, topic.name), el('span', {}, ...count(topic.partitions))));
+/** The presenter's keyboard hints and exit button. @param {Words} words @param {number} choices how many can be selected */
+export function presenterBar(words, choices) {
+  const hint = (/** @type {string} */ key, /** @type {string} */ id) => [el('kbd', {}, key), words.text(id)];
+  return el('div', { class: 'presenter-bar' },
+    button('back', {}, ...hint('←', 'lesson.back')),
+    button('next', {}, ...hint('→', 'lesson.advance')),
+    choices > 0 ? el('span', {}, ...hint(`1–${Math.min(choices, 9)}`, 'lesson.select')) : '',
+    el('span', {}, ...hint('B', 'lesson.blank')),
+    button('present', {}, ...hint('Esc', 'lesson.exit')));
 }
 
 /** The bar above: which lesson, how far, and the ways out. @param {Omit<Now, 'step' | 'reports'>} now @param {boolean} isWhole whether it is a page of its own @param {{name: string, title: string}[]} all */
