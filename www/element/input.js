@@ -4,6 +4,7 @@
 import { linkField } from './engine.js';
 import { begins, partsOf, together } from './given.js';
 import { fromFragment, isPacked, readable, valueOf } from './link.js';
+import { panelOfPreset } from './preset-panels.js';
 
 /** @typedef {import('./engine.js').Report} Report */
 /** @typedef {import('./engine.js').View} View */
@@ -146,7 +147,8 @@ export class Input {
 
   /** The panel that is likely to be shown; what this gets wrong is mended once the engine has read the link. */
   get panel() {
-    return this.#host.getAttribute('panel') ?? (valueOf(this.#given, 'panel') || 'mapping');
+    const preset = !this.#isRead && this.link === EMPTY ? this.#host.getAttribute('preset') : this.link;
+    return this.#host.getAttribute('panel') ?? (valueOf(this.#given, 'panel') || panelOfPreset(preset ?? ''));
   }
 
   /** The lesson that takes the figure's place, by its name; empty where there is none. */

@@ -1,6 +1,7 @@
 // The place of a figure on its page: the room that is kept for it, what stands there until it comes, and whether it is near the screen.
 
 import { el } from '../ui/dom.js';
+import { hasDarkBackdrop } from './backdrop.js';
 
 /** Where a figure changes its form: below these widths, in pixels. The first is where the two topics stand above each other. */
 const WIDTHS = [300, 512, 700];
@@ -12,7 +13,7 @@ const WIDTHS = [300, 512, 700];
  */
 const HEIGHTS = {
   mapping: { basic: [960, 773, 727, 697], none: [608, 565, 561, 553] },
-  producer: { basic: [1760, 1600, 1600, 900], none: [1540, 1480, 1480, 840] },
+  producer: { basic: [1360, 1210, 1260, 680], none: [1140, 1090, 1140, 620] },
   alignment: { basic: [1096, 941, 797, 756], none: [796, 746, 628, 583] },
   load: { basic: [1441, 1224, 1020, 911], none: [1184, 1076, 892, 754] },
   consumers: { basic: [1305, 1080, 904, 778], none: [805, 753, 603, 544] },
@@ -27,8 +28,12 @@ const WHOLE = 640;
 /** So far from the screen nothing is loaded, worked out or drawn. */
 const NEAR = '600px';
 
-/** The room that a frame with a figure is given in a text of usual width, in pixels. @param {string} panel */
-export const roomOf = (panel) => (HEIGHTS[panel] ?? HEIGHTS.mapping).basic[2];
+/** Panels whose content cannot stretch to fill the reserved height, and the most blank space that they keep, in pixels. */
+const RIGID = ['redis', 'producer'];
+const MAX_BLANK = 100;
+
+/** The height of an iframe that fits a panel on a phone and at any larger width, in pixels. @param {string} panel */
+export const roomOf = (panel) => Math.max(...(HEIGHTS[panel] ?? HEIGHTS.mapping).basic.slice(1));
 
 /** What holds before anything is loaded. Its only motion is the probe's, whose end tells that the scheme has changed. */
 const HOST = `
@@ -36,8 +41,10 @@ const HOST = `
 [hidden] { display: none !important; }
 .room { display: flow-root; position: relative; box-sizing: border-box; height: 100%; --room: var(--cp-min-height, var(--room3)); min-height: var(--room); }
 ${WIDTHS.map((width, place) => `@container copartition (width < ${width}px) { .room { --room: var(--cp-min-height, var(--room${place})); } }`).reverse().join('\n')}
+.room.fitted { --room: var(--cp-min-height, 0px); }
 .coming { position: absolute; inset: 0 0 auto; visibility: hidden; }
 .probe { position: absolute; width: 0; height: 0; color: light-dark(rgb(0 0 0), rgb(255 255 255)); transition: color 1ms step-end; }
+.probe.text { color: inherit; }
 .works { position: sticky; top: 0; z-index: 9; height: 0; }
 .works p { display: flex; align-items: center; gap: 4px 12px; width: fit-content; margin-inline-start: auto; }
 .works progress { width: 96px; }
@@ -59,9 +66,11 @@ export class Room {
   #root;
   #fallback = el('slot');
   #probe = el('span', { class: 'probe', 'aria-hidden': 'true' });
+  /** Detects a theme switch on a page that sets no `color-scheme`. */
+  #textProbe = el('span', { class: 'probe text', 'aria-hidden': 'true' });
   /** What goes on for long: at the upper edge of what is seen of the element. */
   works = el('div', { class: 'works' });
-  #element = el('div', { class: 'room' }, this.works, this.#fallback, this.#probe);
+  #element = el('div', { class: 'room' }, this.works, this.#fallback, this.#probe, this.#textProbe);
   /** @type {boolean | null} whether the page around is dark, as far as it has been asked */
   #isDark = null;
 
@@ -92,7 +101,7 @@ export class Room {
     });
     resized.observe(this.#element);
     // The probe changes its colour with the scheme, however the page sets it.
-    this.#probe.addEventListener('transitionend', () => {
+    for (const probe of [this.#probe, this.#textProbe]) probe.addEventListener('transitionend', () => {
       this.#isDark = null;
       recoloured();
     }, { signal });
@@ -106,9 +115,25 @@ export class Room {
   /** Keeps room for a figure, whatever another one took before. @param {string} panel @param {string} controls */
   reserve(panel, controls) {
     if (this.isTaken) this.#element.style.minHeight = '';
+    this.#element.classList.remove('fitted');
     const form = controls === 'none' ? 'none' : 'basic';
     const heights = controls === 'all' ? WIDTHS.concat(0).fill(WHOLE) : (HEIGHTS[panel] ?? HEIGHTS.mapping)[form];
     heights.forEach((height, place) => this.#element.style.setProperty(`--room${place}`, `${height}px`));
+  }
+
+  /** Releases the reserved height if much of it would stay blank. @param {string} panel */
+  fit(panel) {
+    const { classList } = this.#element;
+    if (!RIGID.includes(panel) || classList.contains('fitted')) return;
+    if (this.#element.offsetHeight - this.#contentHeight() > MAX_BLANK) classList.add('fitted');
+  }
+
+  /** The height without the reservation. */
+  #contentHeight() {
+    this.#element.classList.add('fitted');
+    const height = this.#element.offsetHeight;
+    this.#element.classList.remove('fitted');
+    return height;
   }
 
   /** Whether a figure has taken the place of the fallback. */
@@ -119,7 +144,7 @@ export class Room {
   /** Lays a figure out beside the fallback, where nothing is seen of it. @param {HTMLElement} figure @param {boolean} holds whether what follows keeps its place */
   prepare(figure, holds) {
     // What the fallback took stays taken, so that what follows it does not move up.
-    if (holds) this.#element.style.minHeight = `${this.#element.offsetHeight}px`;
+    if (holds) this.#element.style.minHeight = `max(var(--room), ${this.#contentHeight()}px)`;
     figure.classList.add('coming');
     figure.hidden = false;
     this.#element.append(figure);
@@ -150,7 +175,7 @@ export class Room {
 
   /** Whether the page around is dark. To ask costs as much as all that has changed in the page since, so it is asked once. */
   get isDark() {
-    this.#isDark ??= getComputedStyle(this.#probe).color === 'rgb(255, 255, 255)';
+    this.#isDark ??= getComputedStyle(this.#probe).color === 'rgb(255, 255, 255)' || hasDarkBackdrop(this.#root.host, this.works);
     return this.#isDark;
   }
 

@@ -409,6 +409,7 @@ export class Stage {
   #tell() {
     const { frame, input, person: { changed }, session: { report } } = this;
     if (!frame || !report) return;
+    if (this.host.controls !== 'all') this.room.fit(report.settings.panel);
     if (this.hasOtherKeys) frame.keys.refreshText(report);
     this.hasOtherKeys = false;
     const fields = [...changed];
@@ -502,7 +503,7 @@ export class Stage {
         const link = `${input.asked}&${linkField(`${side}.client`, client)}${format ? `&${side}.format=${format}` : ''}`;
         return session.cost > FELT ? null : session.firstPlace(link, side);
       },
-      picture: (chart, canvas, width, height, ratio) => charts.picture(chart, canvas, width, height, ratio),
+      picture: (chart, canvas, width, height, ratio, dark) => charts.picture(chart, canvas, width, height, ratio, dark),
       hit: (chart, x, y) => charts.hit(chart, x, y),
       step: (chart, from, way) => charts.step(chart, from, way),
       text: () => input.text(session.view),

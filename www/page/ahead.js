@@ -8,6 +8,7 @@ import { courses } from '../lesson/course.js';
 export const loadAhead = () => Promise.allSettled([
   import('../panels/client-picker.js'),
   import('../share/box.js'),
+  import('../share/embed-dialog.js'),
   import('../keys/read.js'),
   import('../lesson/lesson.js'),
   import('../lesson/compose.js'),

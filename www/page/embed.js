@@ -75,7 +75,8 @@ for (const name of FLAGS) {
   if (value !== null) set(name, value);
 }
 fragment();
-element.full = new URL('./index.html', location.href).href;
+// A downloaded figure has no site next to it.
+if (!document.documentElement.hasAttribute('data-standalone')) element.full = new URL('./index.html', location.href).href;
 around();
 
 const origin = listener();

@@ -74,10 +74,16 @@ export const lessonCode = ({ site, lesson, lang, question, show, answer }) => [
   '',
 ].join('\n');
 
+/** Shrinks an iframe to its content. On a site that removes scripts, the iframe keeps the height that a phone needs. */
+export const RESIZE_SCRIPT = `<script>addEventListener('message', ({ source, data }) => { if (data?.type === 'copartition:height') for (const frame of document.querySelectorAll('iframe')) if (frame.contentWindow === source) frame.height = Math.min(data.height, 4000); });</script>\n`;
+
 /**
  * The frame, with its height reserved.
  * @param {{site: string | null, link: string, title: string, height: number}} what
  */
-export function frameCode({ site, link, title, height }) {
-  return `<iframe src="${html(`${site ?? NO_SITE}embed.html#${link}`)}" title="${html(title)}" width="100%" height="${height}" loading="lazy" style="border: 0"></iframe>\n`;
+export const frameCode = ({ site, link, title, height }) => iframeTag(`${site ?? NO_SITE}embed.html#${link}`, title, height);
+
+/** @param {string} src @param {string} title @param {number} height */
+export function iframeTag(src, title, height) {
+  return `<iframe src="${html(src)}" title="${html(title)}" width="100%" height="${height}" loading="lazy" style="border: 0"></iframe>\n`;
 }

@@ -4,10 +4,8 @@ import { Choice, copyInto } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { givenAway } from '../element/link.js';
-import { roomOf } from '../element/room.js';
-import { elementCode, figureCode, frameCode, isLocal, pageAddress, presetPage, shortAddress, siteOf } from './address.js';
+import { pageAddress, presetPage, shortAddress, siteOf } from './address.js';
 import { AT_ONCE, csv } from './csv.js';
-import { NARROW, inlined } from './figure.js';
 import { fileName, maySave, save } from './files.js';
 import { pngBlob, svgText } from './picture.js';
 import { inLine } from './strip.js';
@@ -42,13 +40,11 @@ export class ShareBox {
       return made;
     };
     // What is shown now is what is copied, though the link's fragment may take its time.
-    const copies = (/** @type {(now: Shown) => (fragment: string) => string} */ text, isCode = false) => (/** @type {HTMLButtonElement} */ made) =>
-      this.#copy(made, stage.fragment().then(text(this.#shown)), isCode);
+    const copies = (/** @type {(now: Shown) => (fragment: string) => string} */ text) => (/** @type {HTMLButtonElement} */ made) =>
+      this.#copy(made, stage.fragment().then(text(this.#shown)));
     this.buttons = {
       link: button('copy-link', copies(({ report, presets }) => (fragment) => presetPage(report.link, presets) ?? this.#address(fragment))),
-      element: button('copy-element', copies((now) => this.#element(now), true)),
-      figure: button('copy-figure', copies((now) => this.#figure(now), true)),
-      frame: button('copy-frame', copies((now) => this.#frame(now), true)),
+      embed: button('embed', () => this.#embed()),
       markdown: button('copy-markdown', copies((now) => this.#markdown(now))),
       svg: button('save-svg', () => this.#saveSvg()),
       png: button('save-png', () => this.#savePng()),
@@ -66,13 +62,13 @@ export class ShareBox {
     this.byHand = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
     this.image = el('img', { hidden: true });
     this.heads = { offline: el('h3'), link: el('h3'), embed: el('h3'), markdown: el('h3'), picture: el('h3'), table: el('h3') };
-    const { link, element, figure, frame, markdown, svg, png, exact, sheet } = this.buttons;
+    const { link, embed, markdown, svg, png, exact, sheet } = this.buttons;
     this.offline = el('a', { download: '' });
     const row = (/** @type {HTMLElement} */ head, /** @type {Node[]} */ ...parts) => el('div', { class: 'sharerow' }, head, el('div', {}, ...parts));
     this.picture = row(this.heads.picture, this.chart, svg, png, this.scale.element);
     this.whole = row(this.heads.offline, this.offline);
     this.element = el('div', {},
-      row(this.heads.link, link, this.typed), row(this.heads.embed, element, figure, frame), row(this.heads.markdown, markdown), this.picture,
+      row(this.heads.link, link, this.typed), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture,
       row(this.heads.table, this.table, exact, sheet), this.whole,
       this.said, this.byHand, this.image);
   }
@@ -95,7 +91,6 @@ export class ShareBox {
     setText(this.offline, say('offline'));
     setAttribute(this.offline, 'href', file);
     setAttribute(this.buttons.sheet, 'title', say('sheetHint'));
-    setAttribute(this.buttons.figure, 'title', say('figureHint'));
     this.#showScale(now);
   }
 
@@ -124,14 +119,12 @@ export class ShareBox {
     this.byHand.select();
   }
 
-  /** @param {HTMLButtonElement} button @param {Promise<string>} text @param {boolean} isCode whether it has addresses of this site */
-  async #copy(button, text, isCode) {
+  /** @param {HTMLButtonElement} button @param {Promise<string>} text */
+  async #copy(button, text) {
     const { words } = this.#shown;
     this.#answer('');
     if (await copyInto(button, words, () => text)) {
-      const site = this.#site;
-      if (isCode && site && isLocal(site)) this.#answer(words.text('share.local', { site }));
-      else this.#stage.say(words.text('page.copied'));
+      this.#stage.say(words.text('page.copied'));
       return;
     }
     this.#answer(words.text('share.byHand'));
@@ -151,31 +144,10 @@ export class ShareBox {
     return pageAddress(this.#stage.full(), fragment, location.href);
   }
 
-  /** @param {Shown} now */
-  #element(now) {
-    const what = { site: this.#site, sentence: now.text, name: NAME };
-    return (/** @type {string} */ link) => elementCode({ ...what, link });
-  }
-
-  /** All that an article needs of a figure, as `cargo xtask figure` makes it. @param {Shown} now */
-  #figure({ said, charts: [chart], frame }) {
-    const height = chart ? this.#stage.height(chart.id, NARROW) : 0;
-    const picture = chart && inlined({
-      height,
-      draw: (canvas) => this.#stage.picture(chart.id, canvas, NARROW, height, 1),
-      label: said.charts[0].label,
-      surface: getComputedStyle(frame).getPropertyValue('--cp-surface').trim(),
-    });
-    const whole = this.#stage.whole();
-    const figure = whole?.figure(picture ?? '') ?? '';
-    whole?.free();
-    return (/** @type {string} */ link) => figureCode({ site: this.#site, link, figure });
-  }
-
-  /** @param {Shown} now */
-  #frame({ lead, report }) {
-    const what = { site: this.#site, title: `${NAME}: ${inLine(lead)}`, height: roomOf(report.settings.panel) };
-    return (/** @type {string} */ link) => frameCode({ ...what, link });
+  async #embed() {
+    const module = await import('./embed-dialog.js').catch(() => null);
+    this.#answer(module ? '' : this.#shown.words.text('share.failed'));
+    if (module && !this.#shown.frame.querySelector('.embed-dialog')) await new module.EmbedDialog(this.#stage).open();
   }
 
   /** @param {Shown} now */

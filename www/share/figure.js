@@ -8,14 +8,14 @@ export const NARROW = 328;
 
 /**
  * It shrinks with its room and never grows. Its size is in attributes, since a page's policy may refuse a style.
- * @param {{height: number, draw: (canvas: HTMLCanvasElement) => void, label: string, surface: string}} what
+ * @param {{width?: number, height: number, draw: (canvas: HTMLCanvasElement) => void, label: string, surface: string}} what
  */
-export function inlined({ height, draw, label, surface }) {
-  const { canvas, recorder } = recordingCanvas(NARROW, height, SANS);
+export function inlined({ width = NARROW, height, draw, label, surface }) {
+  const { canvas, recorder } = recordingCanvas(width, height, SANS);
   draw(canvas);
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="100%" preserveAspectRatio="xMinYMin" height="${height}" viewBox="0 0 ${NARROW} ${height}" font-family="${xml(families(SANS))}" stroke-linejoin="round" role="img" aria-label="${xml(label)}">`,
-    `<rect width="${NARROW}" height="${height}" fill="${xml(surface)}"/>`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="100%" preserveAspectRatio="xMinYMin" height="${height}" viewBox="0 0 ${width} ${height}" font-family="${xml(families(SANS))}" stroke-linejoin="round" role="img" aria-label="${xml(label)}">`,
+    `<rect width="${width}" height="${height}" fill="${xml(surface)}"/>`,
     recorder.marks,
     '</svg>',
     '',

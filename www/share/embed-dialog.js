@@ -1,0 +1,245 @@
+// The embed dialog: a preview, a theme choice, and the ways to put a figure on another page.
+
+import { givenAway, toFragment } from '../element/link.js';
+import { roomOf } from '../element/room.js';
+import { Choice, freshId } from '../ui/controls.js';
+import { el } from '../ui/dom.js';
+import { RESIZE_SCRIPT, elementCode, figureCode, frameCode, iframeTag, isLocal, siteOf } from './address.js';
+import { copy } from './copy.js';
+import { EmbedPreview, WIDTHS } from './embed-preview.js';
+import { NARROW, inlined } from './figure.js';
+import { fileName, maySave, save } from './files.js';
+import { loadRuntime, standalonePage } from './standalone.js';
+import { inLine } from './strip.js';
+
+const NAME = 'Copartition';
+const CHART_WIDTHS = { narrow: NARROW, wide: 608 };
+/** Events that the figure behind the dialog, or its page, would take for its own. */
+const CONTAINED_EVENTS = ['cp-ready', 'cp-change', 'cp-pin', 'cp-error', 'keydown', 'drop'];
+
+/** Built for the scenario that is shown, and discarded when it closes. */
+export class EmbedDialog {
+  #stage;
+  #shown;
+  #site;
+  #preview;
+  /** @type {string} */
+  #theme;
+  #width = innerWidth < 700 ? 'phone' : 'article';
+  #height;
+  #closed = new AbortController();
+  #status = el('p', { role: 'status' });
+  #code = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
+
+  /** @param {import('./share.js').Sharing} stage */
+  constructor(stage) {
+    this.#stage = stage;
+    const { report, frame, words } = (this.#shown = stage.shown());
+    this.#site = siteOf(stage.full());
+    this.#theme = report.settings.theme;
+    this.#height = Promise.resolve(roomOf(report.settings.panel));
+    this.#preview = new EmbedPreview(/** @type {ShadowRoot} */ (frame.getRootNode()).host);
+    this.#code.ariaLabel = words.text('share.head.embed');
+  }
+
+  async open() {
+    const { words, frame, report } = this.#shown;
+    const title = el('h2', { id: freshId() }, words.text('embed.title'));
+    const close = el('button', { type: 'button', class: 'plain' }, words.text('embed.close'));
+    const body = el('div', { class: 'embed-body' }, this.#options());
+    const dialog = el(
+      'dialog',
+      { class: 'embed-dialog', 'aria-labelledby': title.id },
+      el('header', {}, title, close),
+      body,
+    );
+    for (const type of CONTAINED_EVENTS) dialog.addEventListener(type, (event) => event.stopPropagation());
+    // A chart takes Escape to unpin, which would keep the dialog open.
+    dialog.addEventListener(
+      'keydown',
+      ({ key, defaultPrevented }) => key === 'Escape' && defaultPrevented && dialog.close(),
+    );
+    close.addEventListener('click', () => dialog.close());
+    // Back and Forward change the scenario behind the dialog.
+    addEventListener('popstate', () => dialog.close(), { signal: this.#closed.signal });
+    dialog.addEventListener('close', () => {
+      this.#closed.abort();
+      dialog.remove();
+    });
+    frame.append(dialog);
+    dialog.showModal();
+    if (!report.linkComplete) return;
+
+    const preview = this.#preview;
+    preview.figure.link = this.#link;
+    const width = this.#choice('embed.width', Object.keys(WIDTHS), this.#width, (name) =>
+      preview.resize((this.#width = name)),
+    );
+    width.append(el('span', { class: 'hint' }, words.text('embed.previewHint')));
+    body.prepend(el('div', { class: 'embed-stage' }, width, preview.element));
+    await (this.#height = preview.measure());
+    preview.resize(this.#width);
+  }
+
+  #options() {
+    const { words, report, presets } = this.#shown;
+    const what = words.list(givenAway(report.link, presets).map((id) => words.text(`gives.${id}`)));
+    return el(
+      'div',
+      { class: 'embed-options' },
+      this.#choice('page.theme', ['auto', 'light', 'dark'], this.#theme, (theme) => {
+        this.#theme = this.#preview.figure.theme = theme;
+        this.#showResult('', '');
+      }),
+      el('p', { class: 'hint' }, words.text('embed.autoHint')),
+      this.#action('download', 'download', () => this.#download()),
+      ...(report.linkComplete
+        ? [
+            this.#action('element', 'copy-element', () => this.#copy(this.#elementCode())),
+            this.#action('frame', 'copy-frame', () => this.#copy(this.#frameCode())),
+          ]
+        : []),
+      this.#action('figure', 'copy-figure', () => this.#copy(this.#figureCode())),
+      el('p', {}, report.linkComplete ? what && words.text('share.typed', { what }) : words.text('embed.incomplete')),
+      this.#status,
+      this.#code,
+    );
+  }
+
+  /** @param {string} label a message ID @param {string[]} values @param {string} initial @param {(value: string) => void} onChange */
+  #choice(label, values, initial, onChange) {
+    const { words } = this.#shown;
+    const show = (/** @type {string} */ value) =>
+      choice.update(value, words.text(label), (id) => words.text(`embed.${id}`));
+    const choice = new Choice(
+      label,
+      values,
+      (_, value) => {
+        show(value);
+        onChange(value);
+      },
+      this.#closed.signal,
+    );
+    show(initial);
+    return el('div', { class: 'embed-choice' }, el('b', {}, words.text(label)), choice.element);
+  }
+
+  /** A button with its one-line description. @param {string} id @param {string} act @param {() => void} onClick */
+  #action(id, act, onClick) {
+    const { words } = this.#shown;
+    const hint = el('p', { class: 'hint', id: freshId() }, words.text(`embed.${id}Hint`));
+    const button = el(
+      'button',
+      { type: 'button', class: 'plain', 'data-act': act, 'aria-describedby': hint.id },
+      words.text(`embed.${id}`),
+    );
+    button.addEventListener('click', onClick);
+    return el('div', {}, button, hint);
+  }
+
+  /** The scenario with the chosen theme, in the language that the author sees. */
+  get #link() {
+    const { report, words } = this.#shown;
+    const fields = report.link
+      .slice('v1:'.length)
+      .split('&')
+      .filter((field) => field && !field.startsWith('theme='));
+    if (words.lang !== 'en') fields.push(`lang=${words.lang}`);
+    if (this.#theme !== 'auto') fields.push(`theme=${this.#theme}`);
+    return `v1:${[...new Set(fields)].join('&')}`;
+  }
+
+  get #title() {
+    return `${NAME}: ${inLine(this.#shown.lead)}`;
+  }
+
+  async #elementCode() {
+    return elementCode({
+      site: this.#site,
+      link: await toFragment(this.#link),
+      sentence: this.#shown.text,
+      name: NAME,
+    });
+  }
+
+  async #frameCode() {
+    const link = await toFragment(this.#link);
+    return frameCode({ site: this.#site, link, title: this.#title, height: await this.#height }) + RESIZE_SCRIPT;
+  }
+
+  async #figureCode() {
+    const { dark, report } = this.#shown;
+    const figure = this.#staticFigure(this.#chart(NARROW, this.#theme === 'auto' ? dark : this.#theme === 'dark'));
+    return report.linkComplete ? figureCode({ site: this.#site, link: await toFragment(this.#link), figure }) : figure;
+  }
+
+  /** The panel's first chart as SVG; empty if it has none. @param {number} width @param {boolean} dark */
+  #chart(width, dark) {
+    const [chart] = this.#shown.said.charts;
+    if (!chart) return '';
+    const height = this.#stage.height(chart.id, width);
+    const draw = (/** @type {HTMLCanvasElement} */ canvas) =>
+      this.#stage.picture(chart.id, canvas, width, height, 1, dark);
+    // The chart paints its own background.
+    return inlined({ width, height, draw, label: chart.label, surface: 'none' });
+  }
+
+  /** Summary, charts and table as HTML. @param {string} charts */
+  #staticFigure(charts) {
+    const whole = this.#stage.whole();
+    const figure = whole?.figure(charts) ?? '';
+    whole?.free();
+    return figure;
+  }
+
+  /** @param {Promise<string>} code */
+  async #copy(code) {
+    const { words, report } = this.#shown;
+    const site = this.#site;
+    const isCopied = await copy(code);
+    const warning = report.linkComplete && (site === null ? 'embed.noSite' : isLocal(site) && 'share.local');
+    this.#showResult(
+      words.text(isCopied ? warning || 'page.copied' : 'share.byHand', { site: site ?? '' }),
+      await code,
+    );
+    if (isCopied) return;
+    this.#code.focus();
+    this.#code.select();
+  }
+
+  async #download() {
+    const { words, report, preset } = this.#shown;
+    const theme = this.#theme;
+    const charts = (theme === 'auto' ? ['light', 'dark'] : [theme]).flatMap((scheme) =>
+      Object.entries(CHART_WIDTHS).map(
+        ([size, width]) => `<div class="${size} ${scheme}">${this.#chart(width, scheme === 'dark')}</div>`,
+      ),
+    );
+    const full = this.#site && !isLocal(this.#site) ? this.#stage.full() : null;
+    const content = {
+      link: this.#link,
+      title: this.#title,
+      lang: words.lang,
+      theme,
+      full,
+      figure: this.#staticFigure(charts.join('')),
+    };
+    const runtime = report.linkComplete ? await loadRuntime(this.#stage.full()) : null;
+    const name = fileName([report.settings.panel, preset?.id], 'html');
+    save(new Blob([standalonePage(content, runtime)], { type: 'text/html' }), name);
+    if (!maySave()) return this.#showResult(words.text('embed.blocked'), '');
+    const warning = report.linkComplete && !runtime ? `${words.text('embed.staticOnly')} ` : '';
+    this.#showResult(
+      warning + words.text('embed.saved', { name }),
+      iframeTag(name, this.#title, await this.#height) + (runtime ? RESIZE_SCRIPT : ''),
+    );
+  }
+
+  /** @param {string} message @param {string} code */
+  #showResult(message, code) {
+    this.#status.textContent = message;
+    this.#code.value = code;
+    this.#code.hidden = code === '';
+    this.#code.scrollIntoView({ block: 'nearest' });
+  }
+}

@@ -1,0 +1,39 @@
+// The live figure in the embed dialog, which also measures the height that an iframe needs.
+
+import { el } from '../ui/dom.js';
+
+/** The text column of a 360-pixel phone and of a typical article. @type {Record<string, number>} */
+export const WIDTHS = { phone: 328, article: 640 };
+/** Allows for a reader's fonts wrapping onto two more lines. */
+const SPARE_HEIGHT = 40;
+
+const nextPaint = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+
+export class EmbedPreview {
+  /** @param {Element} host the element that is being shared */
+  constructor(host) {
+    this.figure = new /** @type {typeof import('../co-partition.js').CoPartition} */ (host.constructor)();
+    this.figure.toggleAttribute('data-preview', true);
+    this.element = el('div', { class: 'embed-preview' }, this.figure);
+  }
+
+  /** @param {string} name a key of WIDTHS */
+  resize(name) {
+    this.figure.style.width = `${WIDTHS[name]}px`;
+  }
+
+  /** A height that fits the figure at every preview width. */
+  async measure() {
+    const { figure } = this;
+    figure.style.visibility = 'hidden';
+    let height = 0;
+    for (const name of Object.keys(WIDTHS)) {
+      this.resize(name);
+      await figure.settled;
+      await nextPaint();
+      height = Math.max(height, figure.offsetHeight);
+    }
+    figure.style.visibility = '';
+    return height + SPARE_HEIGHT;
+  }
+}

@@ -1,0 +1,72 @@
+// A self-contained HTML file: a rendered figure, and the scripts and engine of a bundled page that make it interactive.
+
+import { isAlone } from '../element/files.js';
+import { xml } from './svg.js';
+
+/** @typedef {{scripts: string, scriptPolicy: string}} Runtime */
+
+const STYLE = `
+:root { color-scheme: light dark; background: light-dark(#fff, #16191d); color: light-dark(#14171a, #eceef0); }
+[data-theme='light'] { color-scheme: light; }
+[data-theme='dark'] { color-scheme: dark; }
+body { max-width: 960px; margin: 0 auto; font: 13px/18px system-ui, sans-serif; }
+figure { margin: 0; padding: 0 16px; overflow-x: auto; }
+p { margin: 6px 0; }
+strong { font-size: 19px; line-height: 24px; }
+caption, th, td { padding: 2px 12px 2px 0; text-align: start; }
+@media (width < 560px) { .wide { display: none; } }
+@media (width >= 560px) { .narrow { display: none; } }
+@media (prefers-color-scheme: dark) { :root:not([data-theme]) .light { display: none; } }
+@media (prefers-color-scheme: light) { :root:not([data-theme]) .dark { display: none; } }
+@media (scripting: enabled) { co-partition :is(table, table + p) { display: none; } }
+`;
+
+/** Extracts the runtime of a page; null unless the page is self-contained. @param {string} html @returns {Runtime | null} */
+function runtimeOf(html) {
+  const scripts = html.match(/<script\b[^]*?<\/script>/g) ?? [];
+  const scriptPolicy = /script-src 'sha256-[^;"]+/.exec(html)?.[0];
+  const hasEngine = scripts.some((script) => /^[^>]* data-file="[^"]+\.wasm"/.test(script));
+  return scriptPolicy && hasEngine ? { scripts: scripts.join(''), scriptPolicy } : null;
+}
+
+/**
+ * The runtime of this page if it is self-contained, else of the site's embed.html or the npm package's full page.
+ * @param {string | null} full the URL of the full page
+ */
+export async function loadRuntime(full) {
+  if (isAlone()) {
+    const parts = document.querySelectorAll('meta[http-equiv], script:not([src])');
+    return runtimeOf([...parts].map((part) => part.outerHTML).join(''));
+  }
+  for (const url of full ? [new URL('embed.html', full), full] : []) {
+    const runtime = await fetch(url)
+      .then((response) => response.text())
+      .then(runtimeOf, () => null);
+    if (runtime) return runtime;
+  }
+  return null;
+}
+
+/**
+ * @param {{link: string, title: string, lang: string, theme: string, figure: string, full: string | null}} content `figure` is HTML
+ * @param {Runtime | null} runtime null for a static file
+ */
+export function standalonePage({ link, title, lang, theme, figure, full }, runtime) {
+  const policy = `default-src 'none'; ${runtime?.scriptPolicy ?? "script-src 'none'"}; style-src 'unsafe-inline'; img-src data: blob:; base-uri 'none'; form-action 'none'`;
+  const attributes = `link="${xml(link)}" lang="${lang}" theme="${theme}"${full ? ` full="${xml(full)}"` : ''}`;
+  return `<!doctype html>
+<html lang="${lang}" data-standalone${theme === 'auto' ? '' : ` data-theme="${theme}"`}>
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<title>${xml(title)}</title>
+<style>${STYLE}</style>
+</head>
+<body>
+<main>${runtime ? `<co-partition ${attributes}><div class="fallback">${figure}</div></co-partition>` : figure}</main>
+${runtime?.scripts ?? ''}
+</body>
+</html>
+`;
+}
