@@ -60,6 +60,18 @@ fn commands_are_found_in_what_was_pasted() {
             "Command # 1 (MGET a b) of pipeline caused error: CROSSSLOT Keys in request don't hash to the same slot",
             &["1: MGET/a/b"],
         ),
+        ("(error) CROSSSLOT Keys in request don't hash to the same slot", &[]),
+        (
+            "CROSSSLOT Keys. command: (EVAL), promise: Future@1[Not completed], params: [redis.call('zrange', KEYS[1], 1, 5) for i = 1, 9, 2 do x() end, 2, a, b, Buf(ridx: 0, widx: 3)]",
+            &["1: EVAL/script/2/a/b"],
+        ),
+        ("CROSSSLOT Keys. command: (DEL), params: [[97, 58, 49], [98], ...]", &["1: DEL/a:1/b"]),
+        (
+            r#"{"name":"ReplyError","message":"CROSSSLOT Keys","command":{"name":"del","args":["a","b"]}}"#,
+            &["1: del/a/b"],
+        ),
+        ("CROSSSLOT Keys {\n command: { name: 'del', args: [ 'a', 'b',\n ... 20 more items ] } }", &["1: del/a/b"]),
+        ("Command # 1 (MGET a b lon...) of pipeline caused error: CROSSSLOT Keys", &["1: MGET/a/b"]),
         ("2026/01/05 10:00:00 mget a b: CROSSSLOT Keys in request don't hash to the same slot", &["1: mget/a/b"]),
     ] {
         assert_eq!(found(text), expected, "{text}");
@@ -78,7 +90,6 @@ fn what_cannot_be_known_stays_as_it_was_typed() {
         "r.mget(user_key, cart_key)",
         "r.mget(f\"user:{id}\", \"b\")",
         "client.mGet([`user:${id}`, 'b'])",
-        "(error) CROSSSLOT Keys in request don't hash to the same slot",
         "",
     ] {
         assert_eq!(commands(text.as_bytes()), typed::lines(text.as_bytes()), "{text}");

@@ -6,6 +6,7 @@
 
 mod call;
 mod error;
+mod redisson;
 mod slowlog;
 
 use alloc::vec::Vec;
@@ -35,11 +36,15 @@ pub fn commands(text: &[u8]) -> Vec<Line> {
     let typed = typed::lines(text);
     let is_typed = |line: &Line| line.words.as_ref().is_some_and(|words| is_command(words));
     // What was typed is never taken for anything else; a few lines say what a long text is.
-    if typed.iter().take(DECIDING).all(is_typed) {
+    if typed.iter().take(DECIDING).all(is_typed) && !text.starts_with(b"Command # ") {
         return typed;
     }
     let lines = || (1..).zip(text.split(|byte| *byte == b'\n'));
     let is_session = lines().any(|(_, line)| typed_behind_prompt(line).is_some());
+    // An error can quote a script or a line of source code, whose calls are not the command that failed.
+    if !is_session && let Some(line) = error::command(text, true) {
+        return Vec::from([line]);
+    }
     let mut logged = slowlog::commands(lines()).into_iter().peekable();
     let mut plain = typed.iter().peekable();
     let mut found = Vec::new();
@@ -64,7 +69,9 @@ pub fn commands(text: &[u8]) -> Vec<Line> {
         found.extend(words.map(|words| Line { number, words: Some(words) }).or_else(|| typed.cloned()));
     }
     if !is_pasted {
-        return error::command(text).map_or(typed, |line| Vec::from([line]));
+        // The prose of an error is not a command with unbalanced quotes.
+        let rest = if is_crossslot(text) { found } else { typed };
+        return error::command(text, false).map_or(rest, |line| Vec::from([line]));
     }
     let shows = |line: &Line| {
         let name = line.words.as_ref().and_then(|words| words.first());
@@ -75,6 +82,11 @@ pub fn commands(text: &[u8]) -> Vec<Line> {
         found.retain(|line| !shows(line));
     }
     found
+}
+
+/// Whether a text has the server's CROSSSLOT error, or a client's own version of it.
+pub(crate) fn is_crossslot(text: &[u8]) -> bool {
+    error::position(text).is_some()
 }
 
 /// Whether these words begin with a command that the server knows.
@@ -106,7 +118,7 @@ fn typed_behind_prompt(line: &[u8]) -> Option<&[u8]> {
 }
 
 /// A line of `MONITOR`: the time, the database and the client, and the words in quotes.
-fn monitored(line: &[u8]) -> Option<Vec<Vec<u8>>> {
+pub(crate) fn monitored(line: &[u8]) -> Option<Vec<Vec<u8>>> {
     let line = line.trim_ascii();
     let digits = line.iter().take_while(|byte| byte.is_ascii_digit() || **byte == b'.').count();
     let rest = line.get(digits..)?.strip_prefix(b" [")?;
