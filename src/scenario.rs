@@ -97,6 +97,8 @@ pub struct Scenario {
     pub redis: Redis,
     /// How the reader looks at it.
     pub view: View,
+    /// Pasted output of Kafka and Redis tools.
+    pub observed: Rc<crate::observed::Observed>,
 }
 
 /// A topic: how many partitions it has, and who writes which keys to it.
@@ -446,6 +448,7 @@ impl Default for Scenario {
                 server: redis::server::Server::default(),
             },
             view: View::default(),
+            observed: Rc::default(),
         }
     }
 }

@@ -35,6 +35,9 @@ pub struct Answer {
 
 /// What a panel answers, by its id.
 pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
+    if let Some(diagnosis) = report.observations() {
+        return super::observed::answer(diagnosis, panel);
+    }
     let has_typed_commands = !report.redis.command.standard && !report.redis.command.rows.is_empty();
     let id = match panel {
         Panel::Redis if has_typed_commands => Some(redis(report)),

@@ -62,6 +62,7 @@ fn held(scenario: &Scenario) -> Scenario {
     let (topic, count) = scenario.changed();
     let id = scenario.change.topic();
     let mut held = Scenario {
+        observed: alloc::rc::Rc::default(),
         load_of_b: None,
         others: Vec::new(),
         single: false,

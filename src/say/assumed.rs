@@ -8,6 +8,11 @@ use crate::scenario::Panel;
 impl Voice<'_> {
     /// A sentence that lists the open panel's assumed values; empty if there are none.
     pub fn assumptions(&self) -> Text {
+        let settings = if self.observations().is_some() { Text::default() } else { self.assumed_settings() };
+        Text::join([self.observed_caveats(), settings])
+    }
+
+    fn assumed_settings(&self) -> Text {
         let settings = &self.report.settings;
         let is_assumed = |field: &str| settings.assumed.iter().any(|assumed| assumed == field);
         let mut parts = Vec::new();

@@ -51,6 +51,9 @@ impl Voice<'_> {
     /// # Ok::<(), &str>(())
     /// ```
     pub fn measures(&self) -> Vec<SaidMeasure> {
+        if self.observations().is_some() {
+            return Vec::new();
+        }
         let mut measures: Vec<_> = match self.report.panel() {
             Panel::Load => LOAD.map(|(id, value)| self.measure("load", id, self.of_load(value))).into(),
             Panel::Consumers => self.of_consumers(),
@@ -99,6 +102,9 @@ impl Voice<'_> {
     /// assert_eq!((legend[0].swatch, legend[0].text.as_str()), ("level", "same partition"));
     /// ```
     pub fn legend(&self) -> Vec<LegendEntry> {
+        if let Some(observations) = self.observations() {
+            return observations.legend();
+        }
         let Report { settings, mapping, consumers, redis, .. } = self.report;
         let has_drawn = self.topics().iter().any(|(.., load)| load.random_weight > 0.0);
         let has_sides = self.is_joined() && !self.is_shared();

@@ -105,6 +105,9 @@ impl Voice<'_> {
     /// assert_eq!(titles, [("lines", "Same partition"), ("why", "Why"), ("streams", "What Kafka Streams does")]);
     /// ```
     pub fn notes(&self) -> Vec<Note> {
+        if let Some(observations) = self.observations() {
+            return observations.notes();
+        }
         let notes = match self.report.panel() {
             Panel::Mapping | Panel::Alignment | Panel::Trace
                 if self.report.is_single() || self.report.verdict.id == "topics-differ" =>

@@ -51,6 +51,9 @@ fn listed(parts: &[String]) -> String {
 impl Voice<'_> {
     /// What is drawn, for those who do not see it: the sentence says the rest.
     pub fn chart_label(&self, chart: &str) -> String {
+        if let Some(observations) = self.observations() {
+            return observations.subject();
+        }
         let Report { settings, change, .. } = self.report;
         let id = if change.is_some() { format!("chartLabel.change.{chart}") } else { format!("chartLabel.{chart}") };
         let values =
@@ -68,6 +71,9 @@ impl Voice<'_> {
     /// assert_eq!(subject, "market-updates, 6 partitions, Java; notifications, 8 partitions, Java");
     /// ```
     pub fn subject(&self) -> String {
+        if let Some(observations) = self.observations() {
+            return observations.subject();
+        }
         let Report { settings, change, .. } = self.report;
         let (a, b) = (&settings.a, &settings.b);
         if self.report.panel() == Panel::Redis {
@@ -115,6 +121,9 @@ impl Voice<'_> {
     /// assert_eq!(mark.plain(), "market-updates 3, notifications 3: 1 key");
     /// ```
     pub fn mark(&self, pick: &Pick) -> Text {
+        if let Some(observations) = self.observations() {
+            return observations.mark(pick).unwrap_or_default();
+        }
         let mark = match &self.report.change {
             Some(change) => self.mark_of_change(pick, change),
             None => self.mark_of_topics(pick),

@@ -65,6 +65,9 @@ impl Voice<'_> {
     }
 
     pub(super) fn headline(&self, panel: Panel) -> Sentence {
+        if let Some(observations) = self.observations() {
+            return observations.sentence(panel);
+        }
         let pin = self.report.settings.pin;
         let pinned = pin.and_then(|id| self.report.shown().keys.rows.iter().find(|row| row.id == id));
         let (sentence, of_key) = match panel {

@@ -82,6 +82,9 @@ impl SaidRow {
 impl Voice<'_> {
     /// The names of the open panel's tables, that of the chart first. Beside them there are `topics`, `load-choices` and `redis-command`.
     pub fn tables(&self) -> &'static [&'static str] {
+        if let Some(observations) = self.observations() {
+            return observations.tables();
+        }
         match self.report.panel() {
             Panel::Alignment if self.report.is_single() => &[],
             Panel::Producer if self.report.is_single() && self.seen().is_empty() => &[],
@@ -119,6 +122,9 @@ impl Voice<'_> {
 
     /// The same with some of its rows only: a table of a million keys is written piece by piece.
     pub fn part_of_table(&self, id: &str, rows: Range<usize>) -> Option<SaidTable> {
+        if let Some(observations) = self.observations() {
+            return observations.table(id, rows);
+        }
         let (id, make) = TABLES.iter().find(|(known, _)| *known == id)?;
         Some(make(&Maker { voice: self, id, part: rows, more: Cell::new(0) }))
     }
@@ -130,6 +136,9 @@ impl Voice<'_> {
 
     /// The first table of the open panel with so many rows at most, and how many more there are.
     pub fn first_table(&self, rows: usize) -> Option<SaidTable> {
+        if let Some(observations) = self.observations() {
+            return observations.table("observed", 0..rows);
+        }
         let first = self.tables().first()?;
         let (id, make) = TABLES.iter().find(|(known, _)| known == first)?;
         let maker = Maker { voice: self, id, part: 0..rows, more: Cell::new(0) };

@@ -173,6 +173,9 @@ impl Voice<'_> {
     }
 
     fn charts(&self) -> Vec<SaidChart> {
+        if let Some(observations) = self.observations() {
+            return observations.charts();
+        }
         let Report { settings, change, .. } = self.report;
         let chart = |&id: &&'static str| {
             let name = if change.is_some() { format!("chartTitle.change.{id}") } else { format!("chartTitle.{id}") };

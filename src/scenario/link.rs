@@ -25,14 +25,14 @@ use super::{
 };
 use crate::{
     assignor::Assignor,
-    hash::hex_digit,
-    key::encoded::hex_value,
     partitioner::PartitionCount,
+    percent::{decode, decode_text, encode},
     redis::{SLOTS, client::Client as Library, server::Server},
     simulate::Workload,
 };
 
 mod edit;
+mod observed;
 mod topics;
 
 pub(crate) use edit::edited;
@@ -118,6 +118,7 @@ pub fn read_all(
     let (mut absent, mut steps, mut step) = (None, "", None);
     let (mut columns, mut rows, mut draw) = ("", None, Draw::default());
     let mut topics = topics::Parser::default();
+    let mut observed = observed::Parser::default();
     for part in fields.split('&').filter(|part| !part.is_empty()) {
         let (field, value) = part.split_once('=').unwrap_or((part, ""));
         match field {
@@ -132,7 +133,9 @@ pub fn read_all(
             _ if field.split('.').next() == Some("lesson") => {}
             _ => {
                 let before = issues.len();
-                if !topics.field(&mut scenario, field, value, &mut issues) {
+                if !observed.field(&mut scenario, field, value, &mut issues)
+                    && !topics.field(&mut scenario, field, value, &mut issues)
+                {
                     read_field(&mut scenario, field, value, &mut issues);
                 }
                 if issues.len() == before {
@@ -162,6 +165,7 @@ pub fn read_all(
     } else if let Some(count) = absent {
         issue::tell(&mut issues, "rows", "rows-not-in-link", count, "");
     }
+    observed.finish(&mut scenario, &mut issues);
     // Rows that read as those before are the same ones, with all that is kept with them.
     if let Some(before) = before.filter(|before| given.rows.is_none() && before.data == scenario.data) {
         scenario.data = Rc::clone(&before.data);
@@ -174,7 +178,7 @@ pub fn read_all(
     }
     if let Some(cluster) = &scenario.redis.layout {
         layout::check(cluster, &mut issues);
-    } else if scenario.redis.masters < 3 {
+    } else if scenario.redis.masters < 3 && scenario.observed.is_empty() {
         issue::tell(&mut issues, "masters", "two-masters", &scenario.redis.masters.to_string(), "");
     }
     (scenario, issues)
@@ -211,7 +215,11 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     let standard = Scenario::default();
     let mut out = Fields { link: String::from(VERSION), topic: "" };
     let mut complete = topics::write(&mut out, scenario, most);
-    if scenario.drawn.is_none() && scenario.data != standard.data {
+    observed::write(&mut out, scenario);
+    // Observations come without the example keys.
+    let has_default_rows =
+        if scenario.observed.is_empty() { scenario.data == standard.data } else { scenario.data.is_empty() };
+    if scenario.drawn.is_none() && !has_default_rows {
         let rows = write_rows(&scenario.data, most);
         complete &= rows.len() <= most;
         if rows.len() <= most {
@@ -628,44 +636,4 @@ fn write_rows(table: &Table, most: usize) -> String {
         }
     }
     out
-}
-
-/// Percent-encoding of all but letters, digits and these signs.
-fn encode(bytes: &[u8], plain: &[u8]) -> String {
-    let mut out = String::new();
-    for &byte in bytes {
-        if byte.is_ascii_alphanumeric() || plain.contains(&byte) {
-            out.push(byte.into());
-        } else {
-            out.push('%');
-            for digit in [byte >> 4, byte] {
-                out.push(hex_digit(digit).to_ascii_uppercase().into());
-            }
-        }
-    }
-    out
-}
-
-/// A percent sign without two hex digits behind it stands for itself.
-fn decode(text: &str) -> Vec<u8> {
-    let mut out = Vec::new();
-    let mut rest = text.as_bytes();
-    while let Some((&byte, after)) = rest.split_first() {
-        rest = after;
-        out.push(match after {
-            [high, low, after @ ..] if byte == b'%' => match (hex_value(*high), hex_value(*low)) {
-                (Some(high), Some(low)) => {
-                    rest = after;
-                    (high << 4) | low
-                }
-                _ => byte,
-            },
-            _ => byte,
-        });
-    }
-    out
-}
-
-fn decode_text(text: &str) -> String {
-    String::from_utf8_lossy(&decode(text)).into_owned()
 }

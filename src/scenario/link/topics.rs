@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// The default name of a scenario's only topic, which is not the example's.
-const ONLY_TOPIC: &str = "my-topic";
+pub(super) const ONLY_TOPIC: &str = "my-topic";
 
 /// Parses the fields in order, and holds those that depend on later fields.
 #[derive(Default)]

@@ -1,0 +1,23 @@
+//! Output of Kafka and Redis tools, and its diagnosis.
+//!
+//! ```text
+//! text ──import──▶ link fields ──▶ Observed ──diagnose──▶ Diagnosis
+//! ```
+//!
+//! `import` (feature `data`) is the only part that sees the text. What it returns has no Kafka hosts, consumer ids or credentials.
+//!
+//! ```
+//! use copartition::{report::report, scenario::link};
+//!
+//! let (scenario, issues) = link::read("v1:observed.add=source+offsets;end+orders+900,9000,950", None);
+//! assert_eq!(report(&scenario, issues).answer.id, "hot-partition");
+//! ```
+
+pub mod diagnose;
+#[cfg(feature = "data")]
+pub mod import;
+mod source;
+
+pub use diagnose::Diagnosis;
+pub use source::Observed;
+pub(crate) use source::Source;

@@ -1,0 +1,95 @@
+//! Collects values by topic and partition, and replaces consumer ids with numbers.
+
+use alloc::{collections::BTreeMap, vec::Vec};
+
+use crate::observed::source::{MAX_COUNT, Source};
+
+/// The most values in one source, so that it fits in a link.
+const MAX_CELLS: usize = 120_000;
+
+#[derive(Default)]
+pub struct Partitions<'a> {
+    /// Indexes into `series`, by topic and field.
+    index: BTreeMap<(&'a str, &'a str), usize>,
+    series: Vec<(&'static str, Vec<Option<u64>>)>,
+    /// Indexes into `held`, by consumer id, which is the order that assignors use.
+    consumers: BTreeMap<(&'a str, &'a str), usize>,
+    /// The partition count that `--members` gives for each consumer.
+    held: Vec<Option<u64>>,
+    cells: usize,
+    over_limit: bool,
+}
+
+impl<'a> Partitions<'a> {
+    pub fn is_empty(&self) -> bool {
+        self.series.is_empty() && self.held.is_empty()
+    }
+
+    pub fn get(&self, field: &'static str, topic: &'a str, partition: u64) -> Option<u64> {
+        *self.series[*self.index.get(&(topic, field))?].1.get(usize::try_from(partition).ok()?)?
+    }
+
+    pub fn set(&mut self, field: &'static str, topic: &'a str, partition: u64, value: Option<u64>) {
+        if partition >= MAX_COUNT as u64 || self.cells >= MAX_CELLS {
+            self.over_limit = true;
+            return;
+        }
+        let index = *self.index.entry((topic, field)).or_insert(self.series.len());
+        if index == self.series.len() {
+            self.series.push((field, Vec::new()));
+        }
+        let (values, partition) = (&mut self.series[index].1, partition as usize);
+        if values.len() <= partition {
+            self.cells += partition + 1 - values.len();
+            values.resize(partition + 1, None);
+        }
+        values[partition] = value;
+    }
+
+    /// Registers a consumer and returns its value for the `owner` field.
+    pub fn consumer(&mut self, id: &'a str, held: Option<u64>) -> u64 {
+        let index = *self.consumers.entry((id, "")).or_insert(self.held.len());
+        if index == self.held.len() {
+            self.held.push(None);
+        }
+        self.held[index] = held.or(self.held[index]);
+        index as u64 + 1
+    }
+
+    /// Whether every topic has partition 0 and at least half of those up to its highest. Ids in keys rarely do.
+    pub fn is_dense(&self) -> bool {
+        let is_dense =
+            |values: &[Option<u64>]| values[0].is_some() && values.iter().flatten().count() * 2 >= values.len();
+        !self.is_empty() && self.series.iter().all(|(_, values)| is_dense(values))
+    }
+
+    pub fn finish(mut self, mut source: Source) -> Source {
+        // Idle consumers come last, so that the others have the same numbers in output that omits them.
+        let mut numbers = alloc::vec![0; self.held.len() + 1];
+        let mut held = Vec::new();
+        for idle in [false, true] {
+            for &index in self.consumers.values().filter(|index| (self.held[**index] == Some(0)) == idle) {
+                held.push(self.held[index]);
+                numbers[index + 1] = held.len() as u64;
+            }
+        }
+        self.over_limit |= held.len() > MAX_COUNT;
+        held.truncate(MAX_COUNT);
+        if held.iter().any(Option::is_some) {
+            source.push("held", "", &held);
+        }
+        for (&(topic, _), &index) in &self.index {
+            let (field, values) = &mut self.series[index];
+            if *field == "owner" {
+                for owner in values.iter_mut().flatten() {
+                    *owner = numbers[*owner as usize];
+                }
+            }
+            source.push(field, topic, values);
+        }
+        if self.over_limit {
+            source.push("note", "limit", &[]);
+        }
+        source
+    }
+}

@@ -1,0 +1,134 @@
+//! Lines, words and numbers of terminal output.
+
+use alloc::{string::String, vec::Vec};
+
+use crate::observed::source::MAX_VALUE;
+
+/// UTF-8, or UTF-16 as PowerShell redirects it, without colour codes and with `\n` line ends.
+pub fn decode(bytes: &[u8]) -> String {
+    let wide = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
+        String::from_utf16_lossy(&rest.as_chunks().0.iter().map(|pair| unit(*pair)).collect::<Vec<_>>())
+    };
+    let text = match bytes {
+        [0xff, 0xfe, rest @ ..] => wide(rest, u16::from_le_bytes).into(),
+        [0xfe, 0xff, rest @ ..] => wide(rest, u16::from_be_bytes).into(),
+        _ => String::from_utf8_lossy(bytes),
+    };
+    let mut out = String::with_capacity(text.len());
+    let mut rest = text.chars();
+    while let Some(next) = rest.next() {
+        match next {
+            '\x1b' => _ = rest.find(char::is_ascii_alphabetic),
+            '\u{feff}' => {}
+            '\r' if rest.as_str().starts_with('\n') => {}
+            '\r' => out.push('\n'),
+            '\u{a0}' => out.push(' '),
+            '│' | '┃' => out.push('|'),
+            _ => out.push(next),
+        }
+    }
+    out
+}
+
+/// The lines that are not blank or a code fence, without Markdown's quote marks.
+pub fn lines(text: &str) -> Vec<&str> {
+    let is_quoted = text.trim().split('\n').all(|line| line.starts_with('>'));
+    let lines = text.split('\n').map(|line| line.strip_prefix('>').filter(|_| is_quoted).unwrap_or(line));
+    lines.filter(|line| !line.trim().is_empty() && !line.trim().starts_with("```")).collect()
+}
+
+pub fn words(line: &str) -> Vec<&str> {
+    line.split_ascii_whitespace().collect()
+}
+
+pub fn first_word(line: &str) -> &str {
+    line.split_ascii_whitespace().next().unwrap_or("")
+}
+
+/// Whether a word is in a list separated by spaces.
+pub fn is_one_of(word: &str, list: &str) -> bool {
+    list.split(' ').any(|known| known.eq_ignore_ascii_case(word))
+}
+
+#[inline(never)]
+pub fn split<'a>(text: &'a str, marker: &str) -> Option<(&'a str, &'a str)> {
+    // `contains` rejects a line much faster than `split_once`.
+    if text.contains(marker) { text.split_once(marker) } else { None }
+}
+
+pub fn after<'a>(text: &'a str, marker: &str) -> Option<&'a str> {
+    Some(split(text, marker)?.1.trim_start())
+}
+
+pub fn has(text: &str, marker: &str) -> bool {
+    split(text, marker).is_some()
+}
+
+/// Whether a line has one of the markers, which are separated by `|`.
+pub fn mentions(lines: &[&str], markers: &str) -> bool {
+    markers.split('|').any(|marker| lines.iter().any(|line| has(line, marker)))
+}
+
+/// A whole number, with or without thousands separators.
+pub fn number(text: &str) -> Option<u64> {
+    let mut value = 0_u64;
+    for (index, group) in text.trim().split([',', '.', ' ', '_']).enumerate() {
+        if index > 0 && group.len() != 3 || group.starts_with('+') {
+            return None;
+        }
+        value = value.checked_mul(1000)?.checked_add(group.parse().ok()?)?;
+    }
+    (value <= MAX_VALUE).then_some(value)
+}
+
+/// The digits that a text starts with.
+pub fn leading_number(text: &str) -> Option<u64> {
+    number(&text[..text.bytes().take_while(u8::is_ascii_digit).count()])
+}
+
+/// A number that may have a unit, such as `406.40K` or `1.2 GiB`; `base` is what K stands for.
+pub fn scaled(text: &str, base: u64) -> Option<u64> {
+    let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
+    let unit = text[digits.len()..].to_ascii_uppercase();
+    let prefix = unit.trim_end_matches(['B', 'I']);
+    let power = ["", "K", "M", "G", "T"].iter().position(|known| *known == prefix)?;
+    if power == 0 {
+        return number(digits);
+    }
+    let (whole, fraction) = digits.trim().split_once('.').unwrap_or((digits, "0"));
+    let scale = base.pow(power as u32);
+    let fraction = number(fraction)?.checked_mul(scale)? / 10_u64.checked_pow(fraction.len() as u32)?;
+    number(whole)?.checked_mul(scale)?.checked_add(fraction).filter(|value| *value <= MAX_VALUE)
+}
+
+pub fn unquoted(text: &str) -> &str {
+    text.trim_matches([' ', '\t', '"', '\'', '`', ',', ';', '*'])
+}
+
+pub fn is_topic(name: &str) -> bool {
+    (1..=249).contains(&name.len())
+        && name.bytes().any(|byte| byte.is_ascii_alphanumeric())
+        && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
+}
+
+/// `orders-3` as topic and partition.
+pub fn topic_partition(text: &str) -> Option<(&str, u64)> {
+    let (topic, partition) = text.rsplit_once('-')?;
+    is_topic(topic).then_some((topic, number(partition)?))
+}
+
+/// A shell prompt, comment, log line, table border or total: expected around output, and not data.
+pub fn is_banner(line: &str) -> bool {
+    let line = line.trim();
+    let first = first_word(line.trim_start_matches(['|', '*'])).split([':', ',', '*']).next().unwrap_or("");
+    !line.chars().any(char::is_alphanumeric)
+        || line.starts_with(['$', '#', '%', '(', '['])
+        || line.ends_with(['$', '#'])
+        || is_one_of(first, "note warning warn total sum slf4j defaulted")
+        || mentions(&[line], " --|$ |rpk ")
+}
+
+/// Whether a line marks rows that were left out.
+pub fn is_ellipsis(line: &str) -> bool {
+    matches!(line.trim().trim_matches(['[', ']', '(', ')']), "..." | "…" | "....")
+}

@@ -1,0 +1,122 @@
+//! The diagnosis of pasted cluster output, together with what the user's keys add to it.
+
+use alloc::{boxed::Box, format, string::String, vec, vec::Vec};
+
+use super::{Answer, Report, label};
+use crate::{
+    observed::{
+        Diagnosis,
+        diagnose::{Context, Finding, ObservedTopic, Sample},
+    },
+    partitioner::{PartitionCount, Placement, catalog::ROWS},
+    redis,
+    scenario::{Panel, Scenario, Seen, Topic},
+};
+
+/// Keys are not hashed a second time beyond this many.
+const MAX_KEYS: usize = 50_000;
+
+impl Report {
+    /// The diagnosis, if the open panel shows observations rather than values computed from keys.
+    pub fn observations(&self) -> Option<&Diagnosis> {
+        self.observed.as_deref().filter(|diagnosis| diagnosis.shown)
+    }
+}
+
+pub(super) fn answer(diagnosis: &Diagnosis, panel: Panel) -> Answer {
+    diagnosis
+        .lead(panel.id())
+        .map_or(Answer { id: "needs-keys", tone: "random" }, |&Finding { id, tone, .. }| Answer { id, tone })
+}
+
+pub(super) fn report(scenario: &Scenario) -> Option<Box<Diagnosis>> {
+    let last = scenario.observed.sources.last()?;
+    let panel = scenario.view.panel;
+    let seen = &scenario.seen[0];
+    let is_a = |topic: &ObservedTopic| topic.name.is_empty() || topic.name == scenario.a.name;
+    let is_one_partition = seen.at(0).is_some_and(|first| seen.iter().all(|one| one.partition == first.partition))
+        && scenario.a.partitions.get() > 1;
+    let context = Context {
+        panel: panel.id(),
+        sample: &|topic, partition| {
+            sample(&scenario.a, Some(seen).filter(|_| is_a(topic))?, PartitionCount::new(topic.partitions?)?, partition)
+        },
+        // A sample has a fixed number of records from each partition, so it predicts nothing.
+        computed: &|topic| {
+            if is_a(topic) && seen.is_empty() && topic.partitions == Some(scenario.a.partitions.get()) {
+                computed(scenario)
+            } else {
+                Vec::new()
+            }
+        },
+        tag: &|slot| tag(scenario, slot),
+        ..scenario.observed_context()
+    };
+    let mut diagnosis = Box::new(Diagnosis::new(&scenario.observed, &context));
+    let has_command = panel == Panel::Redis && scenario.redis.command.is_some();
+    let can_compute = !scenario.rows.is_empty() || has_command;
+    let is_answered = diagnosis.lead(panel.id()).is_some_and(|finding| match panel {
+        Panel::Redis => {
+            finding.id != "layout" && !(has_command && (last.kind == "command" || finding.id == "crossslot"))
+        }
+        Panel::Producer => finding.id == "sampled-client" && is_one_partition,
+        _ => matches!(panel, Panel::Load | Panel::Consumers),
+    });
+    diagnosis.switchable = can_compute && is_answered;
+    diagnosis.shown = !can_compute || (is_answered && !scenario.observed.computed);
+    if is_one_partition && !diagnosis.shown {
+        diagnosis.caveats.push(Finding::new("", "one-partition"));
+    }
+    Some(diagnosis)
+}
+
+fn sample(topic: &Topic, seen: &Seen, count: PartitionCount, partition: u32) -> Option<Sample> {
+    let there: Vec<_> = seen.iter().filter(|one| one.partition == partition).collect();
+    let top = there.iter().max_by_key(|one| one.records)?;
+    let records = there.iter().map(|one| u64::from(one.records)).sum();
+    let written = topic.written();
+    let keys = seen
+        .iter()
+        .filter_map(|one| Some((written.bytes(one.key.filter(|key| !key.is_empty())?).ok()?, one.partition)));
+    let keys: Vec<_> = keys.take(200).collect();
+    // The count is known, so a wrong partitioner fits each key with a chance of 1 in `count`.
+    let is_enough = u64::from(count.get()).saturating_pow(keys.len() as u32) > 1000 * ROWS.len() as u64;
+    let client = ROWS.iter().find(|row| {
+        let partitioner = row.partitioner();
+        is_enough
+            && matches!(row.rule, crate::partitioner::Rule::Hash(..))
+            && keys.iter().all(|(key, at)| partitioner.place(Some(key), count) == Placement::At(*at))
+    });
+    (records >= 20).then(|| Sample {
+        records,
+        keys: there.len() as u64,
+        key: top.key.map(label),
+        key_records: top.records.into(),
+        client: client.map(|row| row.id.into()),
+    })
+}
+
+/// The weight that the keys give each partition of topic A; empty unless every key has a partition.
+fn computed(scenario: &Scenario) -> Vec<u64> {
+    let (rows, topic) = (&scenario.rows, &scenario.a);
+    if !(1..=MAX_KEYS).contains(&rows.len()) || scenario.data.counted().is_some() {
+        return Vec::new();
+    }
+    let written = topic.written();
+    let mut weights = vec![0_u64; topic.partitions.get() as usize];
+    for row in 0..rows.len() {
+        let key = rows.cell(row, 0).and_then(|key| written.bytes(key).ok());
+        let Placement::At(partition) = topic.place(key.as_deref()) else { return Vec::new() };
+        if let Some(weight) = weights.get_mut(partition as usize) {
+            *weight = weight.saturating_add(rows.weight(row).thousandths());
+        }
+    }
+    weights
+}
+
+fn tag(scenario: &Scenario, slot: u64) -> Option<String> {
+    let keys = (0..scenario.rows.len().min(MAX_KEYS)).filter_map(|row| scenario.rows.cell(row, 0));
+    let tags: Vec<_> = keys.filter(|key| u64::from(redis::slot(key).get()) == slot).map(redis::hashed_part).collect();
+    let is_common = |tag: &&&[u8]| tags.iter().filter(|other| other == tag).count() * 2 > tags.len().max(2);
+    tags.iter().take(20).find(is_common).map(|tag| format!("{{{}}}", label(tag)))
+}

@@ -1,0 +1,275 @@
+//! The link fields of pasted cluster output, and the settings that follow from it.
+
+use alloc::{
+    format,
+    rc::Rc,
+    string::{String, ToString},
+    vec::Vec,
+};
+
+use super::{Fields, PLAIN, choice, decode_text, encode, number, topics::ONLY_TOPIC};
+use crate::{
+    assignor::Assignor,
+    key::Format,
+    observed::{Diagnosis, Source, diagnose::Context},
+    scenario::{
+        Assumed, Client, Issue, Join, MAX_TOPICS, Panel, Scenario, Table, Topic, TopicId, consumers::MAX_MEMBERS,
+        is_topic_name, issue, partitions,
+    },
+};
+
+/// The most characters of observations. A compressed link unpacks to a million at most.
+const MAX_LENGTH: usize = 850_000;
+
+/// Holds `observed.add` and `observed.remove` until the rest of the link is read.
+#[derive(Default)]
+pub(super) struct Parser<'a> {
+    added: Vec<Source>,
+    removed: Option<usize>,
+    /// The fields after the first of these two, which win over what the output implies.
+    later: Option<Vec<&'a str>>,
+    length: usize,
+}
+
+impl<'a> Parser<'a> {
+    /// Applies a field. Returns `false` if it is not about observations.
+    pub(super) fn field(
+        &mut self,
+        scenario: &mut Scenario,
+        field: &'a str,
+        value: &str,
+        issues: &mut Vec<Issue>,
+    ) -> bool {
+        if let Some(later) = &mut self.later {
+            later.push(field);
+        }
+        let Some(suffix) = field.strip_prefix("observed") else { return false };
+        let observed = Rc::make_mut(&mut scenario.observed);
+        match suffix {
+            "" | ".add" => {
+                self.length += value.len();
+                match Source::read(value) {
+                    _ if self.length > MAX_LENGTH => issue::tell(issues, "link", "observed-too-long", "", ""),
+                    None => issue::tell(issues, "link", "observed-damaged", "", ""),
+                    Some(sources) if suffix.is_empty() => observed.sources = sources,
+                    Some(mut sources) => {
+                        self.added.append(&mut sources);
+                        self.later.get_or_insert_default();
+                    }
+                }
+            }
+            ".remove" => {
+                self.removed = value.parse().ok();
+                self.later.get_or_insert_default();
+            }
+            ".group" => observed.group = decode_text(value),
+            ".topic" => observed.topic = decode_text(value),
+            ".members" if value.is_empty() => observed.members = 0,
+            ".members" => {
+                observed.members = number(field, &decode_text(value), (1, MAX_MEMBERS), observed.members, issues)
+            }
+            ".assignor" => {
+                observed.assignor = Assignor::from_id(value);
+                choice(field, value, (value.is_empty() || observed.assignor.is_some()).then_some(()), "", issues);
+            }
+            ".view" => super::flag(field, value, ["observed", "computed"], &mut observed.computed, issues),
+            _ => return false,
+        }
+        true
+    }
+
+    pub(super) fn finish(mut self, scenario: &mut Scenario, issues: &mut Vec<Issue>) {
+        if scenario.observed.is_empty() && self.added.is_empty() {
+            return;
+        }
+        let is_example = scenario.data == Scenario::default().data;
+        if is_example {
+            scenario.data = Rc::new(Table::new([""]));
+        }
+        if !scenario.data.is_empty() {
+            Rc::make_mut(&mut scenario.observed).sources.retain(|source| !source.has_note("example"));
+        }
+        let Some(later) = self.later else { return };
+        let is_free = |field: &str| !later.contains(&field);
+        let before = Rc::clone(&scenario.observed);
+        let observed = Rc::make_mut(&mut scenario.observed);
+        if let Some(index) = self.removed.filter(|index| *index < observed.sources.len()) {
+            match observed.sources.remove(index).kind {
+                "layout" => scenario.redis.layout = None,
+                "command" => scenario.redis.command = None,
+                _ => {}
+            }
+        }
+        let kind = self.added.last().map(|source| source.kind);
+        if let Some(first) = self.added.first() {
+            // The scenario holds one command and one layout.
+            let is_replaced =
+                |kind| matches!(kind, "command" | "layout") && self.added.iter().any(|new| new.kind == kind);
+            observed.sources.retain(|source| !source.has_note("example") && !is_replaced(source.kind));
+            observed.computed &= !is_free("observed.view");
+            let group = first.name("group");
+            if !observed.is_empty()
+                && !group.is_empty()
+                && is_free("observed.group")
+                && self.added.iter().all(|new| new.name("group") == group)
+            {
+                observed.group = group.into();
+            }
+        }
+        observed.sources.append(&mut self.added);
+        let diagnosis = Diagnosis::new(&scenario.observed, &scenario.observed_context());
+        for (field, asked, found) in [
+            ("observed.group", &scenario.observed.group, &diagnosis.group),
+            ("observed.topic", &scenario.observed.topic, &diagnosis.topic),
+        ] {
+            choice(field, asked, (is_free(field) || asked.is_empty() || asked == found).then_some(()), found, issues);
+        }
+        if is_example {
+            scenario.assumed =
+                [Assumed::Partitions(TopicId::A), Assumed::Client(TopicId::A), Assumed::Consumers, Assumed::Masters]
+                    .into();
+            scenario.assumed.retain(|assumed| !later.iter().any(|field| Assumed::set_by(field) == Some(*assumed)));
+        }
+        if is_example || !diagnosis.topics.is_empty() {
+            adopt_topics(scenario, &diagnosis, &before.sources, &is_free);
+        }
+        if is_free("join") && (is_example || matches!(kind, Some("streams" | "ksql"))) {
+            scenario.join = if matches!(kind, Some("streams" | "ksql" | "topics")) { Join::Keyed } else { Join::None };
+        }
+        adopt_clients(scenario, &diagnosis, &is_free);
+        if let Some(kind) = kind.filter(|_| is_free("panel")) {
+            let is_kafka =
+                matches!(kind, "group" | "offsets" | "log-dirs" | "counts" | "topics" | "streams" | "ksql" | "config");
+            let worst = diagnosis.findings.iter().find(|finding| {
+                finding.panel != "redis"
+                    && (finding.panel != "load" || finding.topic.as_ref() == Some(&diagnosis.topic))
+            });
+            scenario.view.panel = if is_kafka {
+                worst.and_then(|finding| Panel::from_id(finding.panel)).unwrap_or_default()
+            } else {
+                Panel::Redis
+            };
+        }
+    }
+}
+
+impl Scenario {
+    /// The context of a diagnosis that uses no keys.
+    pub(crate) fn observed_context(&self) -> Context<'static> {
+        Context {
+            panel: "",
+            cluster: self.redis.cluster(),
+            has_layout: self.redis.layout.is_some(),
+            sample: &|_, _| None,
+            computed: &|_| Vec::new(),
+            tag: &|_| None,
+        }
+    }
+
+    fn assume(&mut self, value: Assumed, is_assumed: bool) {
+        self.assumed.retain(|other| *other != value);
+        self.assumed.extend(is_assumed.then_some(value));
+    }
+}
+
+/// Makes the observed topics the scenario's, the selected one first. Topics that the user named stay.
+fn adopt_topics(scenario: &mut Scenario, diagnosis: &Diagnosis, before: &[Source], is_free: &dyn Fn(&str) -> bool) {
+    let selected = diagnosis.topics.iter().filter(|topic| topic.name == diagnosis.topic);
+    let others = diagnosis.topics.iter().filter(|topic| topic.name != diagnosis.topic && is_topic_name(&topic.name));
+    let wanted: Vec<_> = selected.chain(others).take(MAX_TOPICS).collect();
+    let (mut own, mut spare) = (Vec::new(), Vec::new());
+    for (id, topic) in scenario.topics().filter(|(_, topic)| wanted.iter().all(|one| one.name != topic.name)) {
+        let was_observed = before.iter().flat_map(|source| &source.facts).any(|fact| fact.name == topic.name);
+        let has_records = scenario.entry(id).is_some_and(|(_, seen)| !seen.is_empty());
+        let is_unnamed = topic.name == Topic::default_for(id).name || topic.name == ONLY_TOPIC;
+        if is_unnamed || (was_observed && !has_records) || (id == TopicId::A && diagnosis.topic.is_empty()) {
+            spare.insert(0, id);
+        }
+        if has_records || !is_free(id.id()) || !(is_unnamed || was_observed) {
+            own.push(id);
+        }
+    }
+    let mut order = Vec::new();
+    for topic in wanted {
+        let known = scenario.topics().find(|(_, known)| known.name == topic.name).map(|(id, _)| id);
+        let Some(id) = known.or_else(|| spare.pop()).or(TopicId::new(scenario.topic_count())) else { break };
+        scenario.set_topic_count(scenario.topic_count().max(id.index() + 1));
+        let (settings, _) = scenario.entry_mut(id);
+        if is_topic_name(&topic.name) {
+            settings.name.clone_from(&topic.name);
+        }
+        let is_default_client = settings.client == Client::default();
+        if is_free(id.id()) {
+            settings.partitions = topic.partitions.map_or(settings.partitions, partitions);
+            scenario.assume(Assumed::Partitions(id), topic.partitions.is_none());
+        }
+        if known.is_none() && is_default_client && is_free(&format!("{}.client", id.id())) {
+            scenario.assume(Assumed::Client(id), true);
+        }
+        order.push(id);
+    }
+    if order.is_empty() {
+        order.push(TopicId::A);
+    }
+    own.retain(|id| !order.contains(id));
+    order.append(&mut own);
+    if scenario.a.name == Topic::default_for(TopicId::A).name && diagnosis.topic != scenario.a.name {
+        scenario.a.name = ONLY_TOPIC.into();
+    }
+    scenario.rearrange(&order);
+}
+
+/// Takes the partitioner and key format for topic A, the assignor, and the numbers of consumers and masters.
+fn adopt_clients(scenario: &mut Scenario, diagnosis: &Diagnosis, is_free: &dyn Fn(&str) -> bool) {
+    let observed = Rc::clone(&scenario.observed);
+    let mut assignor = diagnosis.assignors.first().copied();
+    for fact in observed
+        .sources
+        .iter()
+        .filter(|source| ["", &diagnosis.group].contains(&source.name("group")))
+        .flat_map(|source| &source.facts)
+    {
+        match fact.field {
+            "client" if is_free("a.client") => {
+                scenario.a.client = Client::from_id(&fact.name).unwrap_or_default();
+                scenario.assume(Assumed::Client(TopicId::A), false);
+            }
+            "format" if is_free("a.format") => {
+                scenario.a.format = Format::from_id(&fact.name, scenario.a.schema).unwrap_or_default()
+            }
+            "assignor" => assignor = Some(&fact.name),
+            _ => {}
+        }
+    }
+    if let Some(assignor) = assignor.and_then(Assignor::from_id).filter(|_| is_free("assignor")) {
+        (scenario.consumers.assignor, scenario.share_group) = (assignor, false);
+    }
+    if let Some(members @ 1..=MAX_MEMBERS) =
+        diagnosis.members.filter(|_| is_free("members") && scenario.consumers.steps.is_empty())
+    {
+        scenario.consumers.members = members;
+        scenario.assume(Assumed::Consumers, false);
+    }
+    if (3..=1000).contains(&diagnosis.masters.len()) && is_free("masters") {
+        scenario.redis.masters = diagnosis.masters.len() as u16;
+    }
+    // On the command line, the usual fields ask what the observed group would do.
+    let observed = Rc::make_mut(&mut scenario.observed);
+    if !is_free("members") {
+        observed.members = scenario.consumers.members;
+    }
+    if !is_free("assignor") {
+        observed.assignor = Some(scenario.consumers.assignor);
+    }
+}
+
+pub(super) fn write(out: &mut Fields, scenario: &Scenario) {
+    let observed = &scenario.observed;
+    let members = if observed.members > 0 { observed.members.to_string() } else { String::new() };
+    out.text("observed", &Source::write(&observed.sources), "");
+    out.text("observed.group", &encode(observed.group.as_bytes(), PLAIN), "");
+    out.text("observed.topic", &encode(observed.topic.as_bytes(), PLAIN), "");
+    out.text("observed.members", &members, "");
+    out.text("observed.assignor", observed.assignor.map_or("", Assignor::id), "");
+    out.put("observed.view", "computed", !observed.computed);
+}
