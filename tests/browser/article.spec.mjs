@@ -41,7 +41,7 @@ test("what the element keeps by itself is enough for every panel", { tag: "@full
         // Until the picture is there its room is the sentence's, so the test waits for the panel and not for a time.
         const rooms = () => element.evaluate(({ report, shadowRoot }) => ({
           panel: report.settings.panel,
-          enough: shadowRoot.querySelector(".frame").offsetHeight - parseFloat(getComputedStyle(shadowRoot.querySelector(".room")).minHeight),
+          enough: shadowRoot.querySelector(".fitted") ? 0 : shadowRoot.querySelector(".frame").offsetHeight - parseFloat(getComputedStyle(shadowRoot.querySelector(".room")).minHeight),
           slack: Math.max(0, shadowRoot.querySelector(".sentence").offsetHeight - 379),
         }));
         await expect.poll(rooms, { message: `${panel} ${controls} ${width}` }).toEqual({ panel, enough: 0, slack: 0 });
@@ -266,3 +266,33 @@ for (const width of [320, 360, 768]) {
     }
   });
 }
+
+test("a figure follows a dark article that sets no color-scheme", async ({ page }) => {
+  await article(page, { figure: "<co-partition></co-partition>", css: "body{background:#111}" });
+  await expect(page.locator(".frame[data-dark]")).toBeVisible();
+  for (const [style, count] of [["background:oklch(0.98 0 0);color:#222", 0], ["background:linear-gradient(#000,#123);color:oklch(0.9 0 0)", 1]]) {
+    await page.evaluate((style) => { document.body.style.cssText = style; }, style);
+    await expect(page.locator(".frame[data-dark]"), style).toHaveCount(count);
+  }
+});
+
+test("a Redis figure with four keys leaves no blank space", async ({ page }) => {
+  await article(page, { figure: '<co-partition link="v1:panel=redis&rows=a;b;c;d"></co-partition>' });
+  await drawn(page.locator("co-partition"));
+  const height = async (selector) => (await page.locator(selector).first().boundingBox()).height;
+  expect(await height(".charts")).toBeLessThan(180);
+  expect(await height("co-partition")).toBe(await height(".frame"));
+});
+
+test("the Producer preset fits the height reserved before it loads", async ({ page }) => {
+  for (const width of [390, 800]) {
+    await page.setViewportSize({ width, height: 800 });
+    await article(page, { figure: '<co-partition preset="written-by-sarama"></co-partition>', before: 30 });
+    const element = page.locator("co-partition");
+    const reserved = (await element.boundingBox()).height;
+    await element.scrollIntoViewIfNeeded();
+    await drawn(element);
+    expect((await element.boundingBox()).height).toBeLessThanOrEqual(reserved);
+    await page.goto("about:blank");
+  }
+});

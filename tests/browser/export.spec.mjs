@@ -2,10 +2,11 @@
 
 import { readFileSync } from "node:fs";
 
-import { axe, expect, go, open, panel, settled, test } from "./support.mjs";
+import { article } from "./article.mjs";
+import { axe, expect, go, open, panel, settled, test, typeKeys } from "./support.mjs";
 
 const share = (page) => page.locator(".share");
-const act = (page, name) => page.locator(`.share [data-act="${name}"]`);
+const act = (page, name) => page.locator(`:is(.share, .embed-dialog) [data-act="${name}"]`);
 
 /** Opens the share box. */
 async function openBox(page) {
@@ -330,8 +331,12 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
   await openBox(page);
   const sentence = await page.evaluate(() => document.querySelector("co-partition").sentence);
   const link = await page.evaluate(() => document.querySelector("co-partition").link);
+  await act(page, "embed").click();
   const code = await copied(page, act(page, "copy-element"));
   const frame = await copied(page, act(page, "copy-frame"));
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".embed-dialog")).toHaveCount(0);
+  await expect(act(page, "embed")).toBeFocused();
   const found = await page.evaluate(([code, frame]) => {
     const parse = (html) => new DOMParser().parseFromString(`<!doctype html><body>${html}`, "text/html");
     const [one, other] = [parse(code), parse(frame)];
@@ -347,8 +352,8 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
       height: Number(iframe.height),
     };
   }, [code, frame]);
-  // A script, the element, two paragraphs and a way to the page; and a frame.
-  expect(found.counts).toEqual([1, 5, 1]);
+  // A script, the element, two paragraphs and a way to the page; and a frame with its script.
+  expect(found.counts).toEqual([1, 5, 2]);
   expect(found).toMatchObject({ script: `${baseURL}co-partition-define.js`, link, text: sentence.trim(), href: `${baseURL}#${link}`, src: `${baseURL}embed.html#${link}` });
   expect(found.title).toBe(`Copartition: ${await page.locator(".says strong > span").last().textContent()}`);
   expect(found.height).toBeGreaterThan(400);
@@ -384,11 +389,11 @@ test("where the clipboard is refused the text is there to be copied by hand", { 
   await page.evaluate(() => {
     navigator.clipboard.writeText = navigator.clipboard.write = () => Promise.reject(new DOMException("no", "NotAllowedError"));
   });
-  await act(page, "copy-frame").click();
+  await act(page, "copy-link").click();
   await expect(share(page)).toContainText("Clipboard access is blocked.");
   const box = share(page).locator("textarea");
   await expect(box).toBeFocused();
-  expect(await box.evaluate((box) => box.value.slice(box.selectionStart, box.selectionEnd))).toMatch(/^<iframe .*<\/iframe>\n$/);
+  expect(await box.evaluate((box) => box.value.slice(box.selectionStart, box.selectionEnd))).toMatch(/^http.*#v1:b=6$/);
   await expect(page.locator("[aria-live]")).toHaveText(/Clipboard access is blocked/);
   await axe(page, "co-partition");
   await act(page, "save-svg").click();
@@ -474,11 +479,12 @@ for (const [width, lang] of [[320, "id"], [360, "en"], [768, "id"], [1280, "en"]
 test("a whole figure for an article is copied, with a word about addresses that only this computer has", async ({ page }) => {
   await open(page, "v1:pin=UNVR");
   await openBox(page);
+  await act(page, "embed").click();
   const code = await copied(page, act(page, "copy-figure"));
-  await expect(share(page)).toContainText("URLs point to this computer");
+  await expect(page.getByRole("dialog")).toContainText("URLs point to this computer");
   expect(code.trimEnd().split("\n").every((line) => line.trim() !== "")).toBe(true);
   // Where no script runs it says and shows what the page does.
-  const [sentence, keys] = await page.locator("co-partition").evaluate((element) => [element.sentence, element.report.keys.rows.length]);
+  const [sentence, keys] = await page.locator("co-partition").first().evaluate((element) => [element.sentence, element.report.keys.rows.length]);
   const article = await page.context().newPage();
   await article.setContent(`<html lang="en"><title>An article</title><main><h1>Joins</h1>${code.replace(/<script.*<\/script>/, "")}</main>`);
   await expect(article.locator("co-partition")).toHaveAttribute("link", "v1:pin=UNVR");
@@ -503,4 +509,33 @@ test("where the site has a page for each preset, its address is copied, as long 
   for (const button of [page.locator("#copy"), act(page, "copy-link")]) expect(await copied(page, button)).toBe("https://example.org/keys/hot-region/");
   await go(page, "v1:a=7");
   for (const button of [page.locator("#copy"), act(page, "copy-link")]) expect(await copied(page, button)).toMatch(/#v1:a=7$/);
+});
+
+test("the embed preview follows theme and width, and the iframe fits a phone without its script", async ({ page }) => {
+  await open(page, "v1:panel=load&rows=eu,7;us,2;asia,1");
+  await openBox(page);
+  await act(page, "embed").click();
+  const dialog = page.getByRole("dialog");
+  for (const name of ["Dark", "Phone"]) await dialog.getByRole("button", { name }).click();
+  await expect(dialog.locator(".frame[data-dark]")).toHaveCSS("width", "328px");
+  const [iframe] = (await copied(page, act(page, "copy-frame"))).split("\n");
+  await axe(page, "co-partition");
+  await page.setViewportSize({ width: 390, height: 800 });
+  await article(page, { figure: iframe });
+  const figure = page.frameLocator("iframe").locator(".frame[data-dark]");
+  await expect(figure).toBeVisible();
+  expect(await figure.evaluate(() => document.body.offsetHeight - innerHeight)).toBeLessThanOrEqual(0);
+});
+
+test("keys that do not fit in a link are embedded only as a static figure", async ({ page }) => {
+  await open(page, "", false);
+  await typeKeys(page, Array.from({ length: 3000 }, (_, n) => `customer-account-number-${n}`).join("\n"));
+  await expect.poll(() => page.locator("co-partition").evaluate(({ report }) => report.linkComplete)).toBe(false);
+  await openBox(page);
+  await act(page, "embed").click();
+  await expect(page.getByRole("dialog")).toContainText("too large for a link");
+  await expect(act(page, "copy-frame")).toHaveCount(0);
+  const file = String((await saved(page, act(page, "download"))).bytes);
+  expect(file).toContain("3,000");
+  expect(file).not.toContain("<script");
 });

@@ -54,6 +54,7 @@ for (const lang of ["en", "id"]) {
           await expect(page.locator("[data-answer] h2")).toBeFocused();
           const isRight = (await page.locator(".compared").getAttribute("data-right")) !== null;
           found.push(isRight);
+          await expect(page.locator(`[data-correct]${isRight ? "[data-chosen]" : ":not([data-chosen])"}`)).toHaveCount(1);
           if (isRight) break;
           await press(page, "PageUp");
           await expect(page.locator("[data-answer]")).toHaveCount(0);
@@ -159,6 +160,13 @@ test("a code leads phones to the question once the page knows its address", asyn
 test("a puzzle says by itself when it is solved", async ({ page }) => {
   await open(page, place("puzzles", 1, "en"));
   await expect(page.locator("[data-solved]")).toHaveCount(0);
+  await expect(page.locator(".tries .goal")).toContainText("goal 1.5");
+  // The goal line is the only mark in this colour.
+  await expect.poll(() => page.locator('canvas[data-chart="load"]').first().evaluate((canvas) => {
+    const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d");
+    copy.drawImage(canvas, 0, 0);
+    return new Uint32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer).filter((pixel) => pixel === 0xff9a6608).length / canvas.width;
+  })).toBeGreaterThan(1);
   const salt = page.getByLabel("salt buckets for hot keys");
   for (const [value, solved] of [["4", 0], ["8", 0], ["14", 1]]) {
     await salt.fill(value);
@@ -286,4 +294,39 @@ test("once the page is open, lessons and panels need no network", async ({ page,
   await context.setOffline(false);
   // Browsers ask for the icon anew with each address.
   expect(problems.splice(0).filter((problem) => !problem.includes("logo.svg"))).toEqual([]);
+});
+
+test("a presentation shows the givens and choices, advances on click and has an exit", async ({ page }) => {
+  await open(page, `${place("partitions", 1, "en")}&view=present`);
+  await expect(page.locator(".topic-head")).toHaveCount(1);
+  await expect(page.getByRole("button", { name: "A random partition" })).toBeVisible();
+  await page.mouse.click(900, 300);
+  await expect(page.locator("[data-correct]:visible")).toContainText("Always the same one");
+  await page.mouse.click(900, 300);
+  await expect(page.locator(".key-weights")).toContainText("BBCA 24%");
+  await page.getByRole("button", { name: "Exit presentation" }).click();
+  await expect(page.locator(".lesson .count:visible")).toHaveText("Step 2 of 12");
+});
+
+test("less traffic for a key visibly changes the figure of step 6", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, `${place("partitions", 6, "en")}&lesson.guess=0`);
+  const picture = () => page.locator("canvas:visible").first().evaluate((canvas) => canvas.toDataURL());
+  const before = await picture();
+  await press(page, "PageDown");
+  expect(await picture() === before).toBe(false);
+});
+
+test("a lesson draft survives reloading and closing until it is discarded", async ({ page }) => {
+  await open(page, "/#v1:lesson=new");
+  await page.getByLabel("Lesson title").fill("Our topics");
+  await page.getByLabel("Question").fill("Still typing");
+  for (const leave of [() => page.reload(), () => open(page, "/#v1:lesson=new")]) {
+    await leave();
+    await expect(page.getByLabel("Lesson title")).toHaveValue("Our topics");
+    await expect(page.getByLabel("Question")).toHaveValue("Still typing");
+  }
+  page.once("dialog", (dialog) => dialog.accept());
+  await page.getByRole("button", { name: "Discard draft" }).click();
+  await expect(page.getByLabel("Question")).toHaveValue("");
 });

@@ -9,6 +9,7 @@ import { at, compared, figure, filled, guess, guessesFor, isRight, told } from "
 import { Unreadable, coursesOf, written } from "../../www/lesson/course.js";
 import { linkOf, placeIn, sameFields, scenariosOf } from "../../www/lesson/place.js";
 import { best, changed, changes, isSolved } from "../../www/lesson/puzzle.js";
+import { supposition } from "../../www/lesson/supposed.js";
 import { Language, Session } from "../engine.mjs";
 
 const read = (name) => readFileSync(new URL(`../../${name}`, import.meta.url), "utf8");
@@ -162,4 +163,17 @@ test("both languages have the same texts, with the same numbers in them", () => 
   const [en, id] = ["en", "id"].map((lang) => JSON.parse(read(`www/lesson/${lang}.json`)));
   const shape = (value) => typeof value === "string" ? [...value.matchAll(/\{[\w.]+\}/g)].map(String).sort() : Object.fromEntries(Object.entries(value).map(([name, one]) => [name, shape(one)]));
   assert.deepEqual(shape(en), shape(id));
+});
+
+test("a link with two topics keeps both in a step that has one", () => {
+  const { steps } = english.courses.get("partitions");
+  const counts = (step, link, change) => scenariosOf(steps[step - 1], link, change).map(work).map(({ settings }) => `${settings.topics}: ${settings.a.partitions} ${settings.b.partitions}`);
+  assert.equal(counts(1, "v1:", 0)[0], "1: 6 6");
+  assert.equal(counts(1, "v1:b=9&rows=BBCA&panel=trace", 0)[0], "2: 6 9");
+  assert.deepEqual(counts(7, "v1:a=12&b=12", 1), ["2: 3 3", "2: 12 12", "2: 100 100"]);
+});
+
+test("a question about one topic supposes no second one", () => {
+  assert.equal(supposition(work("v1:topics=1"), english.words), "possible partitions");
+  assert.match(supposition(work("v1:topics=1&panel=change"), english.words), /stayed the same/);
 });
