@@ -370,6 +370,13 @@ fn names_and_structure_decide_generic_input() {
 }
 
 #[test]
+fn an_index_or_an_id_is_not_a_partition() {
+    for input in [",region,count\n0,a,5\n1,b,7\n", "eu|4\neu|7\neu|1\neu|9\neu|2\n"] {
+        assert!(import(input).seen.is_none(), "{input}");
+    }
+}
+
+#[test]
 fn json_is_read_the_same_at_any_size() {
     for size in [2_000, HEAD + 2_000, SNIFF_LIMIT + 2_000] {
         let keys: Vec<String> = (0..size / 1_000).map(|at| format!("k{at:0>999}")).collect();

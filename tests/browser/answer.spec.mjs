@@ -92,9 +92,9 @@ test("what nothing in a paste decides is asked once", async ({ page }) => {
     data.setData("text/plain", "BBCA 24\nTLKM 7\nASII 3\n");
     box.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
   });
-  const asked = page.locator(".datain .asked").filter({ hasText: "a count or a partition?" });
+  const asked = page.locator(".answer [data-warning]").filter({ hasText: "a count or a partition?" });
   await expect(asked).toBeVisible();
-  await asked.getByRole("button", { name: "A partition" }).click();
+  await asked.getByRole("button", { name: "Read as partitions" }).click();
   await expect(asked).toBeHidden();
   await expect.poll(() => page.evaluate(() => document.querySelector("co-partition").report.keys.weight)).toBe(3);
 });

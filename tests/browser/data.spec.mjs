@@ -1,5 +1,6 @@
 // Files of keys: read beside the page, or in slices on its own thread where workers are refused; nothing is loaded before.
 
+import { readFileSync } from "node:fs";
 import { expect, field, open, panel, sentence, test } from "./support.mjs";
 
 /** Reads a pasted text and a large file in the page, and cancels one. */
@@ -82,21 +83,21 @@ test("records by partition are opened like a file, and another count says what i
   await open(page, "v1:a=12");
   const pairs = "v1:a=6&b=8,b,records\n0,0,30\n0,2,50\n5,5,20\n";
   await page.locator('input[type="file"]').first().setInputFiles({ name: "pairs.csv", mimeType: "text/csv", buffer: Buffer.from(pairs) });
-  await expect(sentence(page)).toContainText("Only 50 % of the records line up.");
+  await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
   await expect(field(page, "a")).toHaveValue("6");
   const issue = page.getByText("The records were counted with 6: for another value count them again.");
   await expect(issue).toBeHidden();
   await field(page, "a").fill("7");
   await field(page, "a").press("Enter");
   await expect(issue).toBeVisible();
-  await expect(sentence(page)).toContainText("Only 50 % of the records line up.");
+  await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
   await panel(page, "redis");
   await expect(sentence(page)).toContainText("This needs the keys themselves.");
 
   const named = "v1:a=6&b=8,b,records,key\n0,2,30,\n0,2,70,BBCA\n";
   await page.locator('input[type="file"]').first().setInputFiles({ name: "named.csv", mimeType: "text/csv", buffer: Buffer.from(named) });
   await panel(page, "load");
-  await expect(sentence(page)).toContainText("Hot key: BBCA has 70 % of the traffic.");
+  await expect(sentence(page)).toContainText("Hot key: BBCA has 70% of the traffic.");
   await expect(page.getByRole("option")).toContainText(["BBCA", "others"]);
 });
 
@@ -109,10 +110,10 @@ test("a page that was written with many keys has them all, and its counts can be
     document.querySelector("co-partition").replaceWith(element);
     await element.settled;
   });
-  await expect(sentence(page)).toContainText("All 30,000 keys line up.");
+  await expect(sentence(page)).toContainText("All 30,000 keys have matching partitions.");
   await field(page, "b").fill("12");
   await field(page, "b").press("Enter");
-  await expect(sentence(page)).toContainText("of 30,000 keys line up.");
+  await expect(sentence(page)).toContainText("of 30,000 keys have matching partitions.");
   await expect(page.locator("co-partition")).toContainText("orders");
 });
 
@@ -133,4 +134,24 @@ test("a file with more keys than the open text field holds is not written out fo
   await expect(sentence(page)).toContainText("60,000");
   await expect(page.locator('textarea[data-field="rows"]')).toBeHidden();
   expect(await page.evaluate(() => window.written)).toBe(0);
+});
+
+test("records pasted anywhere set what was assumed and nothing else, in one undo step", async ({ page }) => {
+  const records = readFileSync(new URL("../data/cases/key-partition.tsv", import.meta.url));
+  const settings = () => page.evaluate(() => document.querySelector("co-partition").report.settings);
+  await open(page, "v1:b=24", false);
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, String(records));
+  await expect.poll(settings).toMatchObject({ exampleKeys: false, a: { partitions: 12, client: expect.stringContaining("librdkafka") } });
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect.poll(settings).toMatchObject({ exampleKeys: true, a: { partitions: 6 } });
+  await expect(page.locator(".datain")).toBeHidden();
+
+  await panel(page, "producer");
+  const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('[data-file-for="b"]').click()]);
+  await dialog.setFiles({ name: "b.tsv", mimeType: "text/plain", buffer: records });
+  await expect.poll(settings).toMatchObject({ a: { partitions: 6 }, b: { partitions: 24, client: expect.stringContaining("librdkafka") } });
 });

@@ -107,16 +107,21 @@ test("columns of a file are offered as keys, and what could not be read is named
   await open(page, "v1:a=3&b=3&panel=load");
   const rows = ["order;region;price", ...Array.from({ length: 40 }, (_, n) => `o-${n};${n % 4 ? "jakarta" : "medan"};${n},5`)];
   await give(page, "orders.csv", `\ufeff${rows.join("\r\n")}\r\nbroken;line\r\n"open;x;1\r\n`);
-  await expect(said(page)).toHaveText("CSV with semicolons: key order, each row counts once, 40 rows, 2 rows left out");
-  await expect(notes(page)).toHaveText([/1 row left out: it has too few fields\. Line 42\./, /1 row left out: a quote does not close\. Line 43\./]);
+  await expect(said(page)).toHaveText("CSV with semicolons: key order, each row counts once, 40 rows, 2 rows rejected");
+  await expect(notes(page)).toHaveText([/1 row rejected: it has too few fields\. Line 42\./, /1 row rejected: unclosed quote\. Line 43\./]);
   await page.locator(".dots").first().click();
   await page.locator('select[data-field="a.key"]').selectOption("region");
   await page.locator('select[data-field="b.key"]').selectOption("region");
   await expect(heaviest(page)).toHaveText(/^jakarta75%/);
   // As weights the prices have a decimal comma, which is said and not hidden.
-  await page.locator('select[data-field="data.weight"]').selectOption({ label: "price" });
+  await page.locator(".datain").getByRole("button", { name: "Review import" }).click();
+  await page.getByLabel("Role of price").selectOption("Weight");
   await expect(notes(page).first()).toContainText("40 weights were read with a decimal comma.");
-  await page.locator('input[data-column="0"]').uncheck();
+  await expect(page.locator(".import dd code")).toContainText(["broken;line"]);
+  await page.getByLabel("Role of region").selectOption("Key");
+  await page.getByLabel("Role of order").selectOption("Ignore");
+  await axe(page);
+  await page.getByRole("button", { name: "Back to the charts" }).click();
   await expect(page.locator(".keylist li")).toHaveCount(2);
   // The text is CSV with a header then, and keeps its columns while it is typed into.
   await page.getByRole("button", { name: "Paste or open" }).click();
@@ -128,10 +133,10 @@ test("columns of a file are offered as keys, and what could not be read is named
 
 for (const [name, content, notes_] of [
   ["nothing", "", /The file is empty/],
-  ["no text", Buffer.from([0, 1, 2, 0, 0, 255, 10, 0]), /This is no text/],
-  ["a broken line of JSON", '{"k":"a"}\n{"k":\n{"k":"b"}\n', /1 row left out: it is not JSON\. Line 2\./],
+  ["no text", Buffer.from([0, 1, 2, 0, 0, 255, 10, 0]), /The input is binary/],
+  ["a broken line of JSON", '{"k":"a"}\n{"k":\n{"k":"b"}\n', /1 row rejected: it is not JSON\. Line 2\./],
   ["weights with a decimal comma", "key;count\na;1,5\nb;2,25\n", /2 weights were read with a decimal comma/],
-  ["a column missing in the middle", "a,b,c\n1,2,3\n1,3\n4,5,6\n", /1 row left out: it has too few fields\. Line 3\./],
+  ["a column missing in the middle", "a,b,c\n1,2,3\n1,3\n4,5,6\n", /1 row rejected: it has too few fields\. Line 3\./],
 ]) {
   test(`a file with ${name} gets clear words, and what was there stays or is replaced by what could be read`, { tag: "@full" }, async ({ page }) => {
     await open(page, "v1:panel=load");
@@ -149,7 +154,7 @@ test("a .gz and a workbook are opened, and what keeps one shut is said", async (
   await give(page, "keys.csv.gz", two);
   await expect(said(page)).toHaveText("CSV: key key, weight count, 2 rows");
   await give(page, "broken.csv.gz", two.subarray(0, 20));
-  await expect(issue).toContainText("This file is damaged or not whole");
+  await expect(issue).toContainText("This file is damaged or incomplete");
   await expect(page.locator(".keylist li")).toHaveCount(2);
   const book = (name) => readFileSync(new URL(`../data/workbooks/${name}`, import.meta.url));
   await give(page, "orders.xlsx", book("orders.xlsx"));
@@ -159,39 +164,15 @@ test("a .gz and a workbook are opened, and what keeps one shut is said", async (
   await give(page, "locked.xlsx", book("locked.xlsx"));
   await expect(issue).toContainText("This workbook has a password");
   await give(page, "keys.zip", book("keys.zip"));
-  await expect(notes(page)).toContainText("unpack it first");
-});
-
-test("key and weight are chosen anew where it is said what was read", async ({ page }) => {
-  await open(page, "v1:panel=load");
-  await give(page, "orders.csv", "region,city,count\njakarta,x,3\njakarta,y,2\nmedan,z,1\n");
-  await expect(said(page)).toContainText("key region, weight count");
-  await said(page).getByRole("button", { name: "region" }).click();
-  const key = page.locator('select[data-field="data.key"]');
-  await expect(key).toBeFocused();
-  await key.selectOption({ label: "city" });
-  await expect(said(page)).toContainText("key city, weight count");
-  await expect(page.locator(".keylist li")).toHaveCount(3);
-  await key.selectOption({ label: "region" });
-  await expect(page.locator(".keylist li")).toHaveCount(2);
-  await said(page).getByRole("button", { name: "count" }).click();
-  await page.locator('select[data-field="data.weight"]').selectOption("");
-  await expect(said(page)).toContainText("key region, each row counts once");
-  await expect(page.locator(".keylist li").first()).toContainText("jakarta2");
-  // Where there is nothing to choose, a press does no harm.
-  for (const [name, text] of [["keys.txt", "a\nb\nc,3\n"], ["one.csv", "region\njakarta\nmedan\n"], ["odd.bin", "\0\x01,,\"\n"]]) {
-    await give(page, name, text);
-    await settled(page);
-    for (const button of await said(page).getByRole("button").all()) await button.press("Enter");
-  }
+  await expect(notes(page)).toContainText("decompress the file");
 });
 
 test("lines that bring keys are there to copy", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "v1:a.name=clicks");
   await page.getByRole("button", { name: "Paste or open" }).click();
-  await page.getByText("Lines that bring keys").click();
-  await page.getByRole("button", { name: "Copy the line: With kcat" }).click();
+  await page.getByText("Commands to export your keys").click();
+  await page.getByRole("button", { name: "Copy command: With kcat" }).click();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   // As in the manual.
   expect(readFileSync(new URL("../../docs/files.md", import.meta.url), "utf8")).toContain(`\n${copied}\n`);
@@ -203,7 +184,7 @@ test("UTF-16, a printed table, JSON with paths, and names that are markup", { ta
   await give(page, "utf16.csv", Buffer.from("\ufeffkey,count\nmédan,3\nbandung,1\n", "utf16le"));
   await expect(page.locator(".keylist li").first()).toContainText("médan");
   await give(page, "spark.txt", "+------+-----+\n|region|count|\n+------+-----+\n| medan|   12|\n|  bali|    7|\n+------+-----+\nonly showing top 2 rows\n");
-  await expect(notes(page).first()).toContainText("left rows out of it");
+  await expect(notes(page).first()).toContainText("omitted rows");
   await expect(page.locator(".keylist li").first()).toContainText("medan");
   await give(page, "nested.json", '[{"user":{"id":"u1"},"<img src=x onerror=alert(1)>":"y"},{"user":{"id":"u2"},"<img src=x onerror=alert(1)>":"z"}]');
   await expect(page.locator('select[data-field="a.key"] option').first()).toHaveText("user.id");

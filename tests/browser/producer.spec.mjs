@@ -29,8 +29,7 @@ test("pasted lines of kcat name the client, the reason and the line that mends t
   await expect(page.locator(".fix code")).toContainText("sarama.NewMurmur2Partitioner");
   // The link has all of it.
   await expect.poll(() => page.evaluate(() => document.querySelector("co-partition").link)).toContain("a.seen=");
-  // One press takes it over, and the verdict of the other panels follows.
-  await page.locator(".candidates button").first().click();
+  // The client is applied, and the verdict of the other panels follows.
   await settled(page);
   const client = () => page.evaluate(() => document.querySelector("co-partition").report.settings.a.client);
   expect(await client()).toBe("sarama-hash");

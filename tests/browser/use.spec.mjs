@@ -47,7 +47,8 @@ test("a key is added, several when several lines are pasted, and a table when it
     data.setData("text/plain", "ADRO\t5\nBRIS\t6\n");
     input.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
   });
-  await expect(sentence(page)).toContainText("of 13 keys");
+  // The example's keys go; the typed one stays.
+  await expect(page.locator(".keylist li")).toHaveCount(3);
   expect(await column(page, "mapping", "key")).toContain("BRIS");
 
   // A few cells of a spreadsheet.

@@ -62,11 +62,11 @@ export class Person {
     const { host, input } = this.#stage;
     if (this.example.key === null || host.controls !== 'all') return;
     input.drafts.set('assumed', this.example.leave(input.asked).join(','));
-    this.#preferLiteralKeys();
+    this.preferLiteralKeys();
   }
 
   /** In the Redis panel the user's keys are hashed as typed, unless the user chose patterns. */
-  #preferLiteralKeys() {
+  preferLiteralKeys() {
     const { input } = this.#stage;
     if (input.panel === 'redis' && !PATTERN_FIELDS.some((field) => this.example.edited.has(field))) input.drafts.set('redis.keys', 'literal');
   }
@@ -93,7 +93,7 @@ export class Person {
     // Keys as a link has them take the place of those that were typed.
     if (field === 'rows') input.replace(null, session.report);
     // A command without the example's keys is about keys of its own.
-    if (field === 'redis.command' && text !== '' && session.report?.settings.exampleKeys && !text.includes(this.example.key ?? '')) this.#preferLiteralKeys();
+    if (field === 'redis.command' && text !== '' && session.report?.settings.exampleKeys && !text.includes(this.example.key ?? '')) this.preferLiteralKeys();
     input.drafts.set(field, text);
     const [topic, setting] = field.split('.');
     const format = setting === 'client' && session.view?.formatFor(topic, text);
@@ -148,14 +148,10 @@ export class Person {
     loop.ask(WORK);
   }
 
-  /** Takes where the records of a topic stand; of the other one they are not, if they were taken for its. @param {Uint8Array} seen @param {'a' | 'b'} side @param {'a' | 'b' | null} was */
-  takeSeen(seen, side, was) {
+  /** Takes the observed records of a topic. @param {Uint8Array} seen @param {'a' | 'b'} side */
+  takeSeen(seen, side) {
     const { host, input, loop } = this.#stage;
     this.#change('seen');
-    if (was !== null && was !== side) {
-      input.see(was, null);
-      input.drafts.set(`${was}.seen`, '');
-    }
     input.see(side, seen);
     // The engine has them beside the link, and writes them into it where there is room.
     input.drafts.set(`${side}.seen`, '*');

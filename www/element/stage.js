@@ -7,6 +7,7 @@ import { Frame } from '../figure/frame.js';
 import { Charts } from './charts.js';
 import { choices, linkField, runs } from './engine.js';
 import { style } from './files.js';
+import { Imports } from './imports.js';
 import { EMPTY, Input } from './input.js';
 import { pinnedBytes } from './link.js';
 import { AGAIN, DRAW, Loop, PAINT, WORK } from './loop.js';
@@ -35,6 +36,7 @@ export class Stage {
   loop = new Loop((what) => this.#turn(what), () => this.#complete());
   session = new Session(() => this.loop.ask(DRAW));
   person = new Person(this);
+  imports = new Imports(this);
   #charts = new Charts(this);
   /** The figure, from shortly before the first picture. @type {Frame | null} */
   frame = null;
@@ -297,6 +299,7 @@ export class Stage {
     this.#isEnough = false;
     if (!this.#prepare(FIRST_ROWS, () => this.#stop())) return AGAIN;
     this.#evaluate(FIRST_ROWS);
+    if (this.imports.applyDetected()) return AGAIN;
     // Until there are words of another language it is said in those that there are.
     if (this.session.words?.lang !== this.input.language) this.awaitWords(this.#loadWords());
     return undefined;
@@ -484,7 +487,7 @@ export class Stage {
       bounds: (chart, pick) => session.view?.bounds(chart, pick) ?? [],
       weigh: (id, weight) => person.weigh(id, weight),
       table: (bytes, key, isTyped) => person.takeTable(bytes, key, isTyped),
-      seen: (seen, side, was) => person.takeSeen(seen, side, was),
+      imports: this.imports,
       saw: (side, id, text) => person.saw(side, id, text),
       read: (reading) => (session.isLost ? null : session.speech.language.reading(reading)),
       open: (link) => person.open(link),

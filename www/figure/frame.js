@@ -4,6 +4,7 @@ import { CommandBox } from '../panels/redis-command.js';
 import { Cards } from '../panels/topics.js';
 import { PANELS } from '../panels/panels.js';
 import { FIRST_ROWS } from '../element/session.js';
+import { acceptAnywhere } from '../keys/anywhere.js';
 import { KeyList } from '../keys/list.js';
 import { Share } from '../share/share.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
@@ -116,7 +117,7 @@ export class Frame {
       this.tabOf.get(this.#now?.report.settings.panel ?? '')?.focus({ preventScroll: true });
       edit(field, text);
     }, signal);
-    this.says.element.append(this.assumed.element);
+    this.says.element.append(this.keys.status.warnings, this.assumed.element);
     this.notice = el('p', { class: 'issue', part: 'notice', role: 'status', hidden: true });
     this.drawn = el('div', { class: 'instead' });
     this.below = el('div', { class: 'below' });
@@ -124,6 +125,8 @@ export class Frame {
     for (const part of [this.drawn, this.below]) part.addEventListener('click', (event) => {
       const button = /** @type {Element} */ (event.target).closest('[data-set]');
       for (const [field, text] of JSON.parse(button?.getAttribute('data-set') ?? '[]')) edit(field, text);
+      const { fileFor } = /** @type {HTMLElement} */ (event.target).dataset;
+      if (fileFor) this.keys.chooseFile(fileFor);
     }, { signal });
     this.drawn.addEventListener('change', (event) => {
       const input = /** @type {HTMLInputElement} */ (event.target);
@@ -160,7 +163,7 @@ export class Frame {
     this.narrow = new Narrow({ form: this.keys.form, answer: this.answer.element, controls: this.cards.element }, signal);
     this.live = el('p', { class: 'hidden', 'aria-live': 'polite' });
     this.element = el('div', { class: 'frame', part: 'frame', hidden: true },
-      this.answer.element, this.fix.element, this.narrow.element, this.tabRow, this.figure, this.foot.element, this.side, this.keys.element, this.live);
+      this.answer.element, this.fix.element, this.narrow.element, this.keys.status.review, this.tabRow, this.figure, this.foot.element, this.side, this.keys.element, this.live);
     for (const [element, part] of /** @type {const} */ ([[this.cards.element, 'controls'], [this.legend.element, 'legend'], [this.keys.element, 'keys']]))
       setAttribute(element, 'part', part);
     // The page around may have keys of its own, and cannot see into what somebody types here.
@@ -172,8 +175,7 @@ export class Frame {
       }
       if (isOurs(event)) event.stopPropagation();
     }, { signal });
-    for (const event of /** @type {const} */ (['dragover', 'dragleave', 'drop']))
-      this.element.addEventListener(event, (drag) => this.keys.drop(drag), { signal });
+    acceptAnywhere(this.element, actions.imports.isPage, (source) => this.keys.receive(source).then(() => this.#toTop()), signal);
     signal.addEventListener('abort', () => clearTimeout(this.#speak));
   }
 

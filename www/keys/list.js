@@ -4,7 +4,7 @@ import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
 import { keyNode } from '../ui/said.js';
 import { IssueText, freshId } from '../ui/controls.js';
 import { alike } from './alike.js';
-import { DataIn } from './files.js';
+import { ImportStatus } from './import-status.js';
 import { DrawBox } from './draw.js';
 import { draggable } from '../figure/scrub.js';
 import { Presets } from './presets.js';
@@ -29,7 +29,8 @@ import { stepped } from './weights.js';
  * @property {import('../ui/controls.js').Edit} edit
  * @property {(reading: string) => import('../pkg/copartition.js').SaidReading | null} read says what was read of a file
  * @property {(bytes: Uint8Array, key: string | null, isTyped?: boolean) => void} table takes a table from a file, and the name of its key
- * @property {(seen: Uint8Array, side: 'a' | 'b', was: 'a' | 'b' | null) => void} seen takes where the records of a topic stand
+ * @property {import('../element/imports.js').Imports} imports
+ * @property {import('../element/topics.js').Topics} topics
  */
 
 /** A list shows so many of the heaviest; the table has more. */
@@ -45,11 +46,16 @@ const MANY_LINES = 100;
 /** A table is read when a hand that types rests so long. */
 const PAUSE = 250;
 
+/** Whether pasted text is more than one typed key: several lines, JSON, or a list. @param {string} text */
+const isImport = (text) => /[\r\n]|^(\{\s*"|\[\s*["'{])|^[^",\t]*([,\t][^",\t]*){2}/.test(text.trim());
+
 export class KeyList {
   #stage;
   #listId = freshId();
   /** What reads files and tables. */
   #data;
+  /** The topic that the file being chosen is for. @type {string | undefined} */
+  #topic;
 
   /**
    * @param {KeyStage} stage
@@ -60,15 +66,15 @@ export class KeyList {
     this.draw = new DrawBox(workloads, stage.edit, signal);
     this.recipes = new Recipes(signal);
     this.#stage = stage;
-    this.#data = new DataIn(stage, signal);
+    this.status = new ImportStatus(stage, signal);
+    this.#data = this.status.importer;
     this.file = el('input', { type: 'file', class: 'hidden', tabindex: -1, 'aria-hidden': 'true' });
     this.choose = el('button', { type: 'button', 'data-act': 'file' });
-    this.choose.addEventListener('click', () => {
-      this.file.click();
-      this.#data.expect();
-    }, { signal });
+    this.choose.addEventListener('click', () => this.chooseFile(), { signal });
     this.file.addEventListener('change', () => {
-      this.#open(this.file.files?.[0]);
+      const [file] = this.file.files ?? [];
+      if (file) this.#data.receive(file, { topic: this.#topic });
+      this.#topic = undefined;
       this.file.value = '';
     }, { signal });
     this.title = el('h2');
@@ -104,7 +110,7 @@ export class KeyList {
       el('p', { class: 'listhead', 'aria-hidden': 'true' }, this.headKey, this.headWeight, this.headA, this.headB), this.list, this.empty, this.form, this.removeExample);
     this.presets = new Presets(presets, stage.open, signal);
     this.element = el('section', { class: 'keys', role: 'region' },
-      el('header', {}, this.title, this.summary), this.#data.element, this.view, this.editor, this.issue.element, this.presets.element);
+      el('header', {}, this.title, this.summary), this.status.summary, this.view, this.editor, this.issue.element, this.presets.element);
 
     this.toggle.addEventListener('click', () => this.#showText(true), { signal });
     this.done.addEventListener('click', () => this.#showText(false), { signal });
@@ -151,12 +157,12 @@ export class KeyList {
   #pasteMuch(event) {
     const pasted = event.clipboardData?.getData('text/plain') ?? '';
     const { value, selectionStart, selectionEnd } = this.text;
-    // Lines in place of all there was are read like a file.
-    const all = selectionEnd - selectionStart === value.length;
-    if (pasted.split('\n', MANY_LINES).length < MANY_LINES && !(all && /\S[^]*\n[^]*\S/.test(pasted))) return;
+    // Lines that replace everything, or the example, are read like a file.
+    const all = selectionEnd - selectionStart === value.length || (this.#stage.imports.report?.settings.exampleKeys ?? false);
+    if (pasted.split('\n', MANY_LINES).length < MANY_LINES && !(all && isImport(pasted))) return;
     event.preventDefault();
     if (all) {
-      this.#data.paste(pasted, (text) => this.#replace(text));
+      this.#data.receive(pasted, { into: 'editor' });
       return;
     }
     if (value.length + pasted.length > MOST_TEXT) {
@@ -170,9 +176,10 @@ export class KeyList {
   /** Several pasted lines are more than one key: a table with columns takes the place of the keys, lines go in as they are. @param {ClipboardEvent} event */
   #pasteLines(event) {
     const text = event.clipboardData?.getData('text/plain') ?? '';
-    if (!/[\r\n]/.test(text.trim())) return;
+    if (!isImport(text)) return;
     event.preventDefault();
-    this.#data.paste(text, (lines) => this.#stage.add(lines));
+    // Lines cannot be appended to a table with named columns.
+    this.#data.receive(text, this.#named ? {} : { into: 'list' });
   }
 
   /** The text was changed: lines, or a table with named columns. */
@@ -183,20 +190,17 @@ export class KeyList {
     else this.#pause = setTimeout(() => this.#data.retype(this.text.value), PAUSE);
   }
 
-  /** @param {DragEvent} event */
-  drop(event) {
-    const [file] = event.dataTransfer?.files ?? [];
-    if (!event.dataTransfer?.types.includes('Files')) return;
-    event.preventDefault();
-    setAttribute(this.element, 'data-over', event.type === 'dragover');
-    if (event.type !== 'drop' || !file) return;
+  /** Takes a paste or drop from outside the key fields. @param {File | string} source */
+  receive(source) {
     this.#showText(false);
-    this.#open(file);
+    return this.#data.receive(source);
   }
 
-  /** @param {File | undefined} file */
-  #open(file) {
-    if (file) this.#data.open(file, file.name);
+  /** Opens the file dialog. @param {string} [topic] the topic that the file's records belong to */
+  chooseFile(topic) {
+    this.#topic = topic;
+    this.file.click();
+    this.#data.warmUp();
   }
 
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -334,7 +338,7 @@ export class KeyList {
   update(report, words, draft, issueOf) {
     const issue = issueOf('rows');
     this.draw.update(report, words, draft, issueOf);
-    this.#data.update(words, report);
+    this.status.update(report, words);
     this.recipes.update(report.settings.a.name, words);
     setText(this.choose, words.text('data.file'));
     this.#named = report.settings.columns.some((column) => column !== '');

@@ -7,21 +7,27 @@ import init, { Reader, headLength } from '../pkg/copartition.js';
  * What a person knows better about a file than can be found out.
  * @typedef {object} Known
  * @property {string} [form] an id of a form, such as `comma`
- * @property {boolean} [header] whether the first row has the names of the columns
+ * @property {boolean | string} [header] whether the first row has the names of the columns
+ * @property {string} [key] a column, by name or as `#2`
+ * @property {string} [weight] a column, or `none`
+ * @property {string} [partition] a column, or `none`
+ * @property {boolean | string} [base64]
  */
 
 /** @typedef {{name: string, examples: string[], isNumber: boolean, isWeight: boolean}} Column */
 /** @typedef {{columns: number[], weight: number | null}} Choice columns by their places from 0, eight at most */
 /** @typedef {{key: number, partition: number, offset: number | null, time: number | null}} Sight the columns that say where records stand */
 /** @typedef {{encoding: string, form: string, header: boolean, columns: Column[], proposal: Choice, sight?: Sight}} Shape */
-/** @typedef {Known & Choice & {sight?: Sight}} Wanted */
+/** @typedef {Choice & {known?: Known, sight?: Sight}} Wanted */
+/** @typedef {{kind: string, subject: string, count: number, alternative: Record<string, string>[], confirm: Record<string, string>[]}} Warning */
+/** @typedef {{warnings: Warning[], preview: {cells: (string | null)[]}[], banners: number, bannerLines: number[], base64: boolean, isHex: boolean}} Review */
 /** @typedef {{code: string, count: number, lines: number[]}} Note so many lines, and the numbers of the first twenty */
 /** @typedef {{bytes: number, of: number, rows: number}} Progress */
 
 /**
  * What a file has. The bytes are for the site's module; their form is described in `src/data/table.rs`.
  * `reading` is what was read, for `Language.reading`, and `seen` where the records stand, if that was asked for.
- * @typedef {{rowsRead: number, rowsUnread: number, distinct: number, notes: Note[], bytes: Uint8Array, seen?: Uint8Array, reading: string}} Table
+ * @typedef {{rowsRead: number, rowsUnread: number, distinct: number, notes: Note[], bytes: Uint8Array, seen?: Uint8Array, reading: string} & Review} Table
  */
 
 /** So much is read at once: a few milliseconds. */
@@ -36,11 +42,13 @@ let ready;
  * @param {Blob} blob
  * @param {Known} known
  */
-async function opened(blob, { form = '', header }) {
+async function opened(blob, known) {
   ready ??= init({ module_or_path: load('pkg/copartition_bg.wasm') });
   await ready;
   const head = await blob.slice(0, headLength()).arrayBuffer();
-  return new Reader(new Uint8Array(head), form, header);
+  const reader = Reader.sniff(new Uint8Array(head), Object.entries(known).map((setting) => setting.join('=')).join('\0'));
+  if (!reader) throw new Error('unknown column');
+  return reader;
 }
 
 /**
@@ -77,7 +85,7 @@ const rest = () =>
  * @param {ReadableStream<Uint8Array>} [pieces] what it has, where somebody else reads it
  * @returns {Promise<Table>}
  */
-export async function read(blob, { columns, weight, sight, ...known }, slice, progress, signal, pieces = blob.stream()) {
+export async function read(blob, { columns, weight, sight, known = {} }, slice, progress, signal, pieces = blob.stream()) {
   const reader = await opened(blob, known);
   // Keys that collide on purpose would make it crawl, were it known how they are hashed.
   reader.seed(crypto.getRandomValues(new BigUint64Array(1))[0]);
@@ -107,7 +115,7 @@ export async function read(blob, { columns, weight, sight, ...known }, slice, pr
     }
     const said = JSON.parse(reader.finish());
     const seen = reader.seen();
-    return { ...said, ...(seen && { seen }), reading: reader.reading(), bytes: reader.table() };
+    return { ...said, ...JSON.parse(reader.review()), ...(seen && { seen }), reading: reader.reading(), bytes: reader.table() };
   } finally {
     stream.cancel();
     reader.free();

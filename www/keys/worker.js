@@ -55,7 +55,7 @@ async function work({ type, id, blob, ...wanted }) {
     if (type === 'unpack') {
       say({ type: 'done', id, result: await unpack(blob, stop.signal) });
     } else if (type === 'look') {
-      say({ type: 'done', id, result: await look(blob, wanted) });
+      say({ type: 'done', id, result: await look(blob, /** @type {Known} */ (wanted)) });
     } else {
       const told = (/** @type {import('./read.js').Progress} */ progress) => say({ type: 'progress', id, progress });
       const table = await read(blob, /** @type {import('./read.js').Wanted} */ (wanted), SLICE, told, stop.signal, piecesOf(id));

@@ -10,6 +10,7 @@ export const loadAhead = () => Promise.allSettled([
   import('../share/box.js'),
   import('../share/embed-dialog.js'),
   import('../keys/read.js'),
+  import('../keys/import-view.js'),
   import('../lesson/lesson.js'),
   import('../lesson/compose.js'),
   sheetOf('lesson/lesson.css'),

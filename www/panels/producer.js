@@ -2,6 +2,7 @@
 //
 // Nothing here is listened to: what is pressed or typed is heard by the frame, see `data-set` and `data-seen`.
 
+import { topicsOf } from '../element/imports.js';
 import { el, setSign } from '../ui/dom.js';
 import { keyNode } from '../ui/said.js';
 
@@ -25,7 +26,15 @@ const [WIDTH, LANE, EDGE] = [400, 26, 34];
 export function producer(now) {
   const { evidence } = now.report;
   const seen = /** @type {const} */ (['a', 'b']).flatMap((side) => (evidence[side] ? [{ side, found: evidence[side] }] : []));
-  return el('div', { class: seen.length > 0 ? 'producer' : 'producer asks' }, ...(seen.length > 0 ? seen.map(({ side, found }) => topic(side, found, now)) : [asked('a', now), causes(now)]));
+  return el('div', { class: seen.length > 0 ? 'producer' : 'producer asks' }, ...(seen.length > 0 ? seen.map(({ side, found }) => topic(side, found, now)) : [asked('a', now), causes(now)]), ...files(now));
+}
+
+/** A button per topic that opens its file of records. @param {Now} now */
+function files({ report, words, controls }) {
+  if (controls !== 'all') return [];
+  const label = words.text('import.openFor');
+  const buttons = topicsOf(report).map(({ id, name }) => el('button', { type: 'button', class: 'plain', 'data-file-for': id, 'aria-label': `${label} ${name}` }, name));
+  return [el('p', { class: 'topicfiles' }, label, ...buttons)];
 }
 
 /** @param {'a' | 'b'} side @param {Found} found @param {Now} now */

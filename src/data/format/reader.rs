@@ -85,7 +85,7 @@ impl Reader {
         reader.width = None;
         match &mut reader.kind {
             Kind::Json(json, _) => json.learns = true,
-            Kind::Named(named) => named.learns = true,
+            Kind::Named(fields) => fields.learns = true,
             _ => {}
         }
         reader

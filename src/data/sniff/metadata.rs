@@ -37,7 +37,8 @@ pub(super) fn sight(rows: &[Row], columns: &[Column], facts: &[Facts], choice: &
     if let Some(partition) = named(Stand::Partition) {
         return Some(Sight { key, partition, offset: named(Stand::Offset), time: named(Stand::Time) });
     }
-    // Numbers without names, as kcat prints them.
+    // Numbers without names, as kcat prints them. Next to a named key, such a column is an index.
+    let keys = facts.get(key as usize).filter(|keys| keys.meaning == Meaning::Unnamed)?;
     let numbers: Vec<(u32, &Facts)> = others()
         .filter(|(_, _, facts)| facts.meaning == Meaning::Unnamed && facts.filled == rows.len())
         .filter(|(_, _, facts)| facts.whole.as_ref().is_some_and(|whole| !whole.is_empty()))
@@ -54,7 +55,9 @@ pub(super) fn sight(rows: &[Row], columns: &[Column], facts: &[Facts], choice: &
     let offset = rest().map(|(place, _)| *place).find(|place| place != partition && goes_up(rows, *partition, *place));
     // Alone, numbers that go up from row to row are offsets, or count the rows.
     let is_sorted = facts.distinct > 2 && facts.is_sorted(|one, other| one < other);
-    (offset.is_some() || !is_sorted).then_some(Sight { key, partition: *partition, offset, time })
+    // A key is in few partitions, even with several producers.
+    let is_scattered = keys.filled == rows.len() && facts.distinct > 4 * keys.distinct;
+    (offset.is_some() || !is_sorted && !is_scattered).then_some(Sight { key, partition: *partition, offset, time })
 }
 
 /// Whether within each partition the offset goes up from record to record.

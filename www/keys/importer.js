@@ -1,0 +1,301 @@
+// Reads every paste, drop and file, and keeps the source so that it can be read again with other options.
+
+import { topicsOf } from '../element/imports.js';
+import { valueOf } from '../element/link.js';
+import { DataReader } from './reader.js';
+
+/** @typedef {import('./read.js').Known} Options */
+/** @typedef {import('./read.js').Shape} Shape */
+/** @typedef {import('./read.js').Table} Table */
+/** @typedef {import('../element/engine.js').Report} Report */
+/**
+ * @typedef {object} Actions
+ * @property {import('../element/imports.js').Imports} imports
+ * @property {import('../element/topics.js').Topics} topics
+ * @property {(bytes: Uint8Array, key: string | null, isTyped?: boolean) => void} table
+ * @property {(text: string) => void} type
+ * @property {(reading: string) => import('../pkg/copartition.js').SaidReading | null} read words a reading
+ */
+/**
+ * @typedef {object} Import
+ * @property {Blob} blob
+ * @property {string} name empty for pasted text
+ * @property {Options} options what the user specified
+ * @property {boolean} [isSheet]
+ * @property {boolean} [isLines] whether the text became typed lines, perhaps after others
+ * @property {number[]} [extra] the columns kept besides the key
+ * @property {Shape} [shape]
+ * @property {Table} [table]
+ * @property {string} [key] the key column that the topics were given
+ * @property {{id: string, name: string}} [topic] the topic that the records belong to
+ * @property {string} [failure] the id of a message
+ * @property {Report | null} [previous] the report from before the rows were applied
+ * @property {string} [fingerprint] of the scenario's keys once the rows were applied
+ */
+
+/** Longer text is handed over as a table, which is quicker than as typed lines. */
+const MAX_TYPED = 2_000_000;
+/** The reader keeps at most this many columns. */
+export const MAX_COLUMNS = 8;
+/** This many are kept by default: each one adds distinct rows. */
+const DEFAULT_COLUMNS = 4;
+/** The page's export for spreadsheets starts with two byte order marks. */
+const FOR_SHEETS = '\ufeff\ufeff';
+
+/** Undoes the formula escaping of that export. @param {Blob} blob */
+async function unescaped(blob) {
+  const { size } = new Blob([FOR_SHEETS]);
+  const head = new TextDecoder('utf-8', { ignoreBOM: true }).decode(await blob.slice(0, size).arrayBuffer());
+  if (head !== FOR_SHEETS) return blob;
+  const { withoutMarks } = await import('../share/sheet.js');
+  return new Blob([withoutMarks(new Uint8Array(await blob.slice(size).arrayBuffer()))]);
+}
+
+/** Whether a text is in the key list's own syntax: `key` or `key,weight`. @param {string} text @param {Shape} shape @param {Table} table */
+function isTyped(text, { form, header, columns, proposal }, { banners, notes }) {
+  if (header || banners > 0 || text.length > MAX_TYPED || text.includes('"')) return false;
+  if (notes.some(({ code }) => code === 'null-text')) return false;
+  // Anything but one number after a separator makes the separator part of a key.
+  if (/[,\t](?! *[\d.]+ *$)/m.test(text)) return false;
+  return form === 'lines' || (['comma', 'tab'].includes(form) && columns.length === 2 && proposal.weight === 1);
+}
+
+/** Changes when the keys do, as after typing, a preset or undo. @param {Report} report */
+const fingerprintOf = ({ link, settings }) =>
+  [settings.exampleKeys, settings.workload, settings.columns, valueOf(link, 'rows')].join();
+
+export class Importer {
+  #actions;
+  #onChange;
+  #reader = new DataReader();
+  /** @type {AbortController | null} */
+  #job = null;
+  /** @type {Import | null} */
+  #import = null;
+  #fingerprint = '';
+  /** `null` unless a read is running. @type {import('./read.js').Progress | null} */
+  progress = null;
+
+  /** @param {Actions} actions @param {() => void} onChange @param {AbortSignal} signal */
+  constructor(actions, onChange, signal) {
+    this.#actions = actions;
+    this.#onChange = onChange;
+    signal.addEventListener('abort', () => {
+      this.#job?.abort();
+      this.#reader.close();
+    });
+  }
+
+  /** The last import, unless the scenario has other keys by now. */
+  get current() {
+    return (this.#import?.fingerprint ?? this.#fingerprint) === this.#fingerprint ? this.#import : null;
+  }
+
+  /** Starts the reader while the user looks for a file. A failure is reported when the file arrives. */
+  warmUp() {
+    this.#reader.look('').catch(() => {});
+  }
+
+  /**
+   * The entry point for all pasted text, drops and files.
+   * @param {Blob | string} source
+   * @param {{topic?: string, into?: 'list' | 'editor'}} [target] the topic that records belong to, or the field that was pasted into
+   */
+  receive(source, { topic, into } = {}) {
+    const isText = typeof source === 'string';
+    /** @type {Import} */
+    const next = {
+      blob: isText ? new Blob([source]) : source,
+      name: source instanceof File ? source.name : '',
+      options: {},
+      topic: this.#topics.find(({ id }) => id === topic),
+    };
+    return this.#run(next, async (signal) => {
+      const { blob, sheet, fault } = await this.#reader.unpack(next.blob, signal);
+      if (fault) {
+        next.failure = `unread.file-${fault}`;
+        return;
+      }
+      next.blob = await unescaped(blob);
+      next.isSheet = sheet !== undefined;
+      if (sheet) next.name += `: ${sheet}`;
+      if (next.isSheet && blob.size > 0) next.options.form = 'comma';
+      const { shape, table } = await this.#read(next, signal);
+      if (!isText || !into || !isTyped(source, shape, table)) return this.#apply(next, shape, table);
+      this.#actions.imports.takeLines(source.replace(/\r\n?/g, '\n'), into === 'list');
+      next.isLines = true;
+      next.previous = this.#actions.imports.report;
+      // Typed lines may omit their weight, and the key list reports their errors itself.
+      if (table.warnings.length === 0 || table.rowsUnread > 0) this.#import = null;
+    });
+  }
+
+  /** Reads the same source again. @param {Options} changes @param {number[]} [extra] the columns to keep besides the key */
+  reread(changes, extra) {
+    const last = this.#import;
+    if (!last) return;
+    // Another format has other columns.
+    const isNewFormat = changes.form !== undefined && changes.form !== last.shape?.form;
+    const options = { ...(!isNewFormat && last.options), ...changes };
+    // Without its header a column has only its position.
+    for (const role of /** @type {const} */ (['key', 'weight', 'partition'])) {
+      const place = last.shape?.columns.findIndex(({ name }) => name === options[role]) ?? -1;
+      if (place >= 0) options[role] = `#${place + 1}`;
+    }
+    const next = {
+      ...last,
+      options,
+      extra: isNewFormat ? undefined : (extra ?? last.extra),
+      failure: undefined,
+      isLines: false,
+    };
+    this.#run(next, async (signal) => {
+      const { shape, table } = await this.#read(next, signal);
+      if (table.rowsRead > 0 && last.table?.seen && !table.seen && last.topic)
+        this.#actions.imports.dropRecords(last.topic.id);
+      this.#apply(next, shape, table);
+    });
+  }
+
+  /** Confirms the current reading. @param {Options} setting */
+  confirm(setting) {
+    // Reading again would drop the keys that the lines were appended to.
+    if (this.#import?.isLines) this.clear();
+    else this.reread(setting);
+  }
+
+  /** Takes the text of a table that is being edited: CSV with a header. @param {string} text */
+  retype(text) {
+    /** @type {Import} */
+    const next = { blob: new Blob([text]), name: '', options: { form: 'comma', header: true } };
+    return this.#run(next, async (signal) => {
+      const shape = await this.#reader.look(text, next.options, signal);
+      const place = shape.columns.findIndex(({ name }) => name === 'weight');
+      const columns = [...shape.columns.keys()].filter((at) => at !== place).slice(0, MAX_COLUMNS);
+      if (columns.length === 0) this.#actions.type(text);
+      else {
+        const table = await this.#reader.read(
+          text,
+          { known: next.options, columns, weight: place < 0 ? null : place },
+          { signal },
+        );
+        next.table = { ...table, warnings: [] };
+        this.#actions.table(table.bytes, null, true);
+      }
+      if (!next.table?.notes.length) this.#import = null;
+    });
+  }
+
+  /** Says which topic the records belong to. @param {string} id */
+  assign(id) {
+    const { imports, topics } = this.#actions;
+    const [current, topic] = [this.#import, this.#topics.find((one) => one.id === id)];
+    if (!current?.table?.seen || !topic) return;
+    if (current.topic && current.topic.id !== id) imports.dropRecords(current.topic.id);
+    // Only the compared pair is shown.
+    const side = id === 'a' ? 'a' : 'b';
+    if (id !== side) topics.select(id, side);
+    imports.takeRecords(current.table.seen, side);
+    current.topic = { id: side, name: topic.name };
+  }
+
+  /** Stops reading and forgets the source. The scenario keeps its keys. */
+  clear() {
+    this.#job?.abort();
+    this.#job = this.#import = this.progress = null;
+    this.#onChange();
+  }
+
+  /** Keeps the import in step with the scenario. @param {Report} report */
+  follow(report) {
+    const last = this.#import;
+    if (!last || last.previous === report) return;
+    this.#fingerprint = fingerprintOf(report);
+    if (last.previous !== undefined) [last.fingerprint, last.previous] = [this.#fingerprint, undefined];
+    const { topic, shape } = last;
+    if (!topic) return;
+    // The topic may have been moved or renamed.
+    const named = this.#topics.filter(({ name }) => name === topic.name);
+    last.topic = named.length === 1 ? named[0] : this.#topics.find(({ id }) => id === topic.id);
+    // Observed records follow the topic's key column.
+    const id = last.topic?.id;
+    const [key, second] = id === 'a' || id === 'b' ? report.settings[id].key : [];
+    const place = shape?.columns.findIndex(({ name }, at) => (name || String(at + 1)) === key) ?? -1;
+    if (
+      this.current &&
+      !this.#job &&
+      !last.failure &&
+      !second &&
+      shape?.sight &&
+      place >= 0 &&
+      last.extra?.includes(place)
+    ) {
+      last.key = key;
+      this.reread({ key: `#${place + 1}` }, [...last.extra, shape.sight.key]);
+    }
+  }
+
+  get #topics() {
+    const { report } = this.#actions.imports;
+    return report ? topicsOf(report) : [];
+  }
+
+  /** Runs one job, cancelling the one before. @param {Import} next @param {(signal: AbortSignal) => Promise<void>} work */
+  async #run(next, work) {
+    this.#job?.abort();
+    const { signal } = (this.#job = new AbortController());
+    this.#import = next;
+    this.progress = { bytes: 0, of: next.blob.size, rows: 0 };
+    this.#onChange();
+    try {
+      await work(signal);
+    } catch {
+      next.failure = 'data.failed';
+    }
+    if (signal.aborted) return;
+    this.#job = this.progress = null;
+    this.#onChange();
+  }
+
+  /** @param {Import} next @param {AbortSignal} signal */
+  async #read(next, signal) {
+    const shape = await this.#reader.look(next.blob, next.options, signal);
+    const {
+      proposal: { columns: keys, weight },
+      sight,
+    } = shape;
+    const others = [...shape.columns.keys()].filter((place) => place !== weight && place !== sight?.partition);
+    // Offsets and values would make every record a distinct row.
+    const wanted = next.extra ?? (sight || shape.form === 'record' ? [] : others.slice(0, DEFAULT_COLUMNS));
+    const extra = others
+      .filter((place) => wanted.includes(place) && !keys.includes(place))
+      .slice(0, MAX_COLUMNS - keys.length);
+    const columns = [...shape.columns.keys()].filter((place) => keys.includes(place) || extra.includes(place));
+    const progress = (/** @type {import('./read.js').Progress} */ now) => {
+      this.progress = now;
+      this.#onChange();
+    };
+    const table = await this.#reader.read(
+      next.blob,
+      { known: next.options, columns, weight, sight },
+      { signal, progress },
+    );
+    signal.throwIfAborted();
+    if (next.isSheet) table.reading = JSON.stringify({ ...JSON.parse(table.reading), form: 'workbook' });
+    return Object.assign(next, { shape, table, extra });
+  }
+
+  /** @param {Import} next @param {Shape} shape @param {Table} table */
+  #apply(next, shape, table) {
+    const { imports } = this.#actions;
+    if (table.rowsRead === 0) return;
+    const [place] = shape.proposal.columns;
+    // A topic without a key column uses the first.
+    const key = next.extra?.some((other) => other < place) ? shape.columns[place].name || String(place + 1) : '';
+    imports.takeTable(table, key === next.key ? null : key);
+    Object.assign(next, { key, previous: imports.report, fingerprint: undefined });
+    // A second file may be another topic's, so the user is asked.
+    const topic = next.topic?.id ?? (imports.report?.evidence.a && this.#topics.length > 1 ? null : 'a');
+    if (topic) this.assign(topic);
+  }
+}
