@@ -32,6 +32,8 @@ pub const FIELDS: &[&str] = &[
     "a.salted",
     "b.salted",
     "topics",
+    "t3",
+    "t3.name",
     "assumed",
     "join",
     "rows",
