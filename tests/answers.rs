@@ -88,5 +88,5 @@ fn no_line_of_kafkas_tools_is_given_for_other_systems() {
         assert!(other.iter().all(|fix| !fix.command.contains("kafka-topics")), "{panel}: {other:?}");
     }
     let [first, ..] = &fixes("v1:a.client=kinesis&b.client=kinesis")[..] else { panic!("a fix") };
-    assert_eq!(first.command, "Change the count with the tools of Kinesis: those of Kafka do not know it.");
+    assert_eq!(first.command, "Use the tools of Kinesis to change the partition count.");
 }

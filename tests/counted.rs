@@ -85,7 +85,7 @@ fn the_heaviest_keys_stand_beside_the_records_of_all_others() {
     assert_eq!(voice.sentence().lead.plain(), "Hot key: BBCA has 70% of the traffic.");
     let verdict = voice.verdict();
     assert!(verdict.fixes.iter().all(|fix| fix.set.is_empty()));
-    assert_eq!(verdict.advice.as_deref(), Some("Bring the keys with their counts, as GROUP BY gives them."));
+    assert_eq!(verdict.advice.as_deref(), Some("Paste the keys with their record counts, as GROUP BY returns them."));
     let mapping = voice.table("mapping").unwrap();
     let first: Vec<_> = mapping.rows.iter().map(|row| row.cells[0].plain()).collect();
     assert_eq!(first, ["BBCA", "others", "UNVR", "others", "others"]);

@@ -140,7 +140,7 @@ fn one_topic_by_symbol_and_the_other_by_user() {
     assert_eq!((light.id, light.on), ("key", false));
     assert_eq!(
         report.verdict.fixes[0].command,
-        "SET 'auto.offset.reset'='earliest'; CREATE STREAM `notifications-by-symbol` AS SELECT * FROM `notifications` PARTITION BY `symbol`;"
+        "SET 'auto.offset.reset'='earliest'; CREATE STREAM `NOTIFICATIONS_BY_SYMBOL` AS SELECT * FROM `NOTIFICATIONS` PARTITION BY `SYMBOL`;"
     );
     // What lines up or not is the row; each topic counts its own keys.
     let (scenario, _) = link::read("v1:b=6&b.key=user&workload=ticks", None);

@@ -130,7 +130,6 @@ fn whatever_the_code_names_has_its_words() {
         ids("light", report.verdict.lights.iter().map(|light| light.id).collect()),
         ids("rule", report.verdict.lights.iter().map(|light| light.id).collect()),
         ids("fix", FIXES.to_vec()),
-        ids("fix.not", FIXES.to_vec()),
         ids("reply", Reason::ALL.iter().map(|reason| reason.id()).collect()),
         ids("reply", vec!["not-sent", "runs.none", "cross-slot.same"]),
         ids("outcome", vec!["split", "refused", "passed", "unknown"]),

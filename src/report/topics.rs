@@ -104,6 +104,7 @@ pub const SECOND_TOPIC: &[&str] = &[
     "keys.rows.*.wayB",
     "keys.rows.*.memberB",
     "load.b",
+    "load.choices.*.b",
     "load.choices.*.ratioB",
     "load.choices.*.busiestB",
     "consumers.rows.*.b",

@@ -402,8 +402,8 @@ fn choices(maker: &Maker) -> SaidTable {
             let [key, order, join] = maker.voice.keyed_so(row);
             let take = (!is_plain).then(|| take(maker, row, &key).into());
             let mut cells = vec![key, words.count(row.keys).into()];
-            cells.extend(both([row.ratio_a, row.ratio_b].map(|ratio| words.ratio(ratio))));
-            cells.extend(both([row.busiest_a, row.busiest_b].map(|share| words.share(share))));
+            cells.extend(both([row.a.ratio, row.b.ratio].map(|ratio| words.ratio(ratio))));
+            cells.extend(both([row.a.busiest, row.b.busiest].map(|share| words.share(share))));
             cells.extend([order, join]);
             cells.extend(take);
             SaidRow::new(None, if row.now.is_empty() { "" } else { "now" }, cells)

@@ -94,7 +94,7 @@ fn the_side_further_from_murmur2_and_plain_text_changes() {
 #[test]
 fn a_salt_does_not_move_null_keys() {
     let nulls = case("b=6&b.client=platformatic-compatibility&b.null=50&panel=load");
-    let best = nulls.report.load.choices.iter().filter_map(|row| row.busiest_b).fold(1.0, f64::min);
+    let best = nulls.report.load.choices.iter().filter_map(|row| row.b.busiest).fold(1.0, f64::min);
     assert_eq!(format!("{best:.3}"), "0.601");
     mentions(&nulls.first().not, &["to 60.1%", "does not move null keys"]);
 }

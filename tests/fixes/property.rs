@@ -131,7 +131,7 @@ fn is_consistent(Case { report, headline, verdict }: &Case) {
     if let Some(row) =
         report.load.choices.iter().find(|row| row.now == "both" && row.salt == 0 && report.keys.left_out == 0)
     {
-        assert_eq!([row.busiest_a, row.busiest_b], Metrics::of(report).busiest, "{context}");
+        assert_eq!([row.a.busiest, row.b.busiest], Metrics::of(report).busiest, "{context}");
     }
     assert_eq!(
         verdict.fixes.iter().map(|fix| &fix.id).collect::<BTreeSet<_>>().len(),

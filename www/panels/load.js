@@ -30,9 +30,9 @@ export function ways({ report: { load, settings }, words, table, controls }) {
   const said = controls === 'all' ? table('load-choices') : undefined;
   if (said?.rows.length !== load.choices.length) return null;
   const all = said.rows.map(({ cells }, at) => {
-    const { busiestA, busiestB, now } = load.choices[at];
+    const { [load.of]: { busiest }, now } = load.choices[at];
     const cell = (/** @type {string} */ id) => cells[said.columns.findIndex((column) => column.id === id)];
-    return { cell, share: load.of === 'a' ? busiestA : busiestB, isNow: [load.of, 'both'].includes(now) };
+    return { cell, share: busiest, isNow: [load.of, 'both'].includes(now) };
   }).sort((one, other) => (one.share ?? 1) - (other.share ?? 1));
   const others = all.filter(({ isNow }) => !isNow).slice(0, LISTED - 1);
   const rows = all.filter((way) => way.isNow || others.includes(way)).map(({ cell, share, isNow }) => {

@@ -41,7 +41,7 @@ pub(super) fn propose(scenario: &Scenario, report: &Report) -> Vec<Fix> {
 
 /// The key or salt with the least skew, if that is less than now.
 fn rekey(scenario: &Scenario, choices: &[ChoiceRow], id: TopicId, load: &TopicLoad) -> Option<Fix> {
-    let skew = |row: &ChoiceRow| row.ratio_a.unwrap_or(0.0).max(row.ratio_b.unwrap_or(0.0));
+    let skew = |row: &ChoiceRow| row.a.ratio.unwrap_or(0.0).max(row.b.ratio.unwrap_or(0.0));
     let is_better = |row: &&ChoiceRow| skew(row) > 0.0 && is_lower(Some(skew(row)), load.max_over_mean);
     let better = choices.iter().filter(|row| row.now.is_empty()).filter(is_better);
     let row = better.min_by(|one, other| skew(one).total_cmp(&skew(other)))?;

@@ -24,14 +24,34 @@ pub struct ChoiceRow {
     pub now: &'static str,
     /// Different keys in topic A.
     pub keys: u32,
-    /// The load of topic A's busiest partition ÷ the mean load; `null` where no load is certain.
+    /// The load of topic A's busiest partition ÷ the mean load, without null keys; `null` where no load is certain.
     pub ratio_a: Option<f64>,
     /// The same of topic B.
     pub ratio_b: Option<f64>,
-    /// The busiest partition's share of topic A's load.
+    /// The busiest partition's share of topic A's load, without null keys.
     pub busiest_a: Option<f64>,
     /// The same of topic B.
     pub busiest_b: Option<f64>,
+    /// The skew of topic A as the Load panel would show it, including null keys that go to one partition.
+    pub a: Skew,
+    /// The same of topic B.
+    pub b: Skew,
+}
+
+/// How uneven a topic's load is; `null` where no load is certain.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+pub struct Skew {
+    /// The load of the busiest partition ÷ the mean load.
+    pub ratio: Option<f64>,
+    /// The busiest partition's share of the load.
+    pub busiest: Option<f64>,
+}
+
+impl Skew {
+    fn of(load: &skew::Load) -> Self {
+        Self { ratio: load.max_over_mean(), busiest: load.busiest().map(|(_, share)| share) }
+    }
 }
 
 /// Salts that are tried on the keys of today.
@@ -82,8 +102,8 @@ struct Plain {
     columns: Vec<String>,
     table: Rc<Table>,
     keys: i64,
-    /// In each topic how its client hashes them, and the load that they give.
-    sides: [(Rc<Hashed>, skew::Load); 2],
+    /// In each topic how its client hashes them, the load that they give, and the weight of the null keys.
+    sides: [(Rc<Hashed>, skew::Load, u64); 2],
 }
 
 impl Plain {
@@ -94,16 +114,12 @@ impl Plain {
             let hashed = table.hashed(topic, 0, id);
             let places =
                 (0..table.len()).map(|row| (hashed.at(row, topic.partitions), table.weight(row).thousandths()));
-            // Some clients send every null key to one partition, and no salt moves those.
             let (mut keyed, mut null) = (0_u64, 0_u64);
             for row in (0..table.len()).filter(|row| !hashed.is_left_out(*row)) {
                 let sum = if hashed.has_key(row) { &mut keyed } else { &mut null };
                 *sum = sum.saturating_add(table.weight(row).thousandths());
             }
-            let null =
-                at(topic.place(None)).map(|partition| (partition, null.saturating_add(topic.null_weight(keyed))));
-            let load = skew::load(topic.partitions, places.chain(null));
-            (hashed, load)
+            (Rc::clone(&hashed), skew::load(topic.partitions, places), null.saturating_add(topic.null_weight(keyed)))
         });
         let keys = (0..table.len()).filter(|row| table.cell(*row, 0).is_some()).count() as i64;
         Self { columns: columns.into(), table, keys, sides }
@@ -116,7 +132,7 @@ fn row(scenario: &Scenario, plain: &Plain, keyed: Keyed, now: [&Keyed; 2]) -> Ch
         let salted_alike = one.salt.max(1) == keyed.salt.max(1) && (unsalted || one.hot_only == keyed.hot_only);
         one.columns == keyed.columns && salted_alike
     });
-    let load = |topic: &Topic, (hashed, load): &(Rc<Hashed>, skew::Load)| {
+    let load = |topic: &Topic, (hashed, load, null): &(Rc<Hashed>, skew::Load, u64)| {
         let (count, mut load) = (topic.partitions, load.clone());
         let written = topic.written();
         let place = |key: &[u8]| Some(topic.place(Some(&written.bytes(key).ok()?)));
@@ -129,7 +145,12 @@ fn row(scenario: &Scenario, plain: &Plain, keyed: Keyed, now: [&Keyed; 2]) -> Ch
                 None => part.weight - weight.thousandths(),
             };
         });
-        ((plain.keys + more) as u32, load.max_over_mean(), load.busiest().map(|(_, share)| share))
+        let keyed = Skew::of(&load);
+        // Some clients send every null key to one partition, and no salt moves those.
+        if let Some(part) = at(topic.place(None)).and_then(|at| load.partitions.get_mut(at as usize)) {
+            part.weight = part.weight.saturating_add(*null);
+        }
+        ((plain.keys + more) as u32, keyed, Skew::of(&load))
     };
     let a = load(&scenario.a, &plain.sides[0]);
     let b = load(&scenario.b, &plain.sides[1]);
@@ -144,9 +165,11 @@ fn row(scenario: &Scenario, plain: &Plain, keyed: Keyed, now: [&Keyed; 2]) -> Ch
             _ => "",
         },
         keys: a.0,
-        ratio_a: a.1,
-        ratio_b: b.1,
-        busiest_a: a.2,
-        busiest_b: b.2,
+        ratio_a: a.1.ratio,
+        ratio_b: b.1.ratio,
+        busiest_a: a.1.busiest,
+        busiest_b: b.1.busiest,
+        a: a.2,
+        b: b.2,
     }
 }
