@@ -163,6 +163,8 @@ test("a .gz and a workbook are opened, and what keeps one shut is said", async (
   await expect(page.locator(".keylist li").first()).toContainText("00042");
   await give(page, "locked.xlsx", book("locked.xlsx"));
   await expect(issue).toContainText("This workbook has a password");
+  await give(page, "swelling.xlsx", book("swelling.xlsx"));
+  await expect(issue).toContainText("This workbook is too large");
   await give(page, "keys.zip", book("keys.zip"));
   await expect(notes(page)).toContainText("decompress the file");
 });

@@ -148,6 +148,7 @@ fn packed_files_are_opened() {
         (&two[..two.len() - 9], "This file is damaged or incomplete"),
         (&book[..3000], "This file is damaged or incomplete"),
         (&open("locked.xlsx"), "This workbook has a password"),
+        (&open("swelling.xlsx"), "This workbook is too large"),
         (&open("keys.zip"), "decompress the file"),
     ] {
         let ended = run("v1:", Some(file));
