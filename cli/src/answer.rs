@@ -5,29 +5,46 @@ use std::process::ExitCode;
 
 use copartition::report::{MAX_ROWS, Report, report_listing};
 use copartition::say::{SaidFix, SaidLight, SaidTable, SaidVerdict, Sentence, Text, Voice, Words};
-use copartition::scenario::{Panel, Scenario, TopicId};
+use copartition::scenario::{Join, Panel, Scenario, TopicId};
 
 use crate::asked::Asked;
 use crate::terminal::{self, BOLD, GREEN, PLAIN, RED, YELLOW, escape, styled};
-use crate::{Result, args, assumed, export, ignore_broken_pipe, load, table};
+use crate::{Result, args, assumed, export, ignore_broken_pipe, load, observed, table};
 
-/// Prints the answer. The exit status is the result of `--expect`.
+/// Prints the answer. The exit status is the result of `--expect` and `--max-skew`.
 pub fn run(args: &args::Answer) -> Result<ExitCode> {
-    let asked = Asked::new(&args.given.scenario)?;
+    let mut asked = Asked::new(&args.given.scenario)?;
     if args.expect.is_some() && asked.settings().is_single() {
         return Err(asked.words.text("cli.expectOneTopic").into());
     }
-    let (mut scenario, mut report) = load::report(&asked, &args.given, if args.json { usize::MAX } else { MAX_ROWS })?;
-    if !asked.sources.is_empty() && !scenario.data.is_empty() {
+    let (mut scenario, mut report) =
+        load::report(&mut asked, &args.given, if args.json { usize::MAX } else { MAX_ROWS })?;
+    if !asked.sources.is_empty() && !scenario.data.is_empty() && report.observed.is_none() {
         assumed::print(&asked, &scenario, &report);
     }
+    if let Some(found) = report.observed.as_ref().filter(|_| args.expect.is_some()) {
+        if report.is_single() || found.topics.iter().any(|topic| topic.partitions.is_none()) {
+            return Err(asked.words.text("cli.observed.expect").into());
+        }
+        // The check declares that the observed topics are joined.
+        if !asked.sets("join") {
+            scenario.join = Join::Keyed;
+            report = report_listing(&scenario, Vec::new(), MAX_ROWS);
+        }
+    }
+    observed::print_choices(&report, &asked.words);
+    let skewed =
+        args.max_skew.map(|limit| observed::check_skew(limit, &scenario, &report, &asked.words)).transpose()?.flatten();
     if !args.json && !args.csv && !asked.sets("pair") {
         compare_outlier(&mut scenario, &mut report);
     }
     ignore_broken_pipe(print(args, &scenario, &report, &asked))?;
     let failed = args.expect.map(|_| failed_checks(&report, &asked.words)).unwrap_or_default();
+    if let Some(message) = &skewed {
+        terminal::error(message);
+    }
     if failed.is_empty() {
-        return Ok(ExitCode::SUCCESS);
+        return Ok(ExitCode::from(u8::from(skewed.is_some())));
     }
     terminal::error(&asked.words.with("cli.notAsExpected", &[("rules", &failed.join(", "))], 1));
     Ok(ExitCode::from(1))
@@ -93,6 +110,9 @@ fn text(voice: &Voice, table: Option<&SaidTable>, asked: &Asked) -> String {
     let why = Text::join([counts, rest, voice.assumptions()]);
     if !why.is_empty() {
         out += &format!("{}\n", escape(&why.plain()));
+    }
+    for finding in voice.other_findings() {
+        out += &format!("- {}\n", escape(&finding.plain()));
     }
     if let Some(topics) = voice.table("topics").filter(|topics| !topics.rows.is_empty()) {
         out += "\n";

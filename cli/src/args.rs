@@ -161,6 +161,9 @@ pub struct Answer {
     /// Exit with status 1 unless all topics have the same key bytes, partition count and partitioner
     #[arg(long, value_name = "CHECK", help_heading = "Output")]
     pub expect: Option<Expected>,
+    /// Exit with status 1 if the busiest partition exceeds this multiple of the mean
+    #[arg(long, value_name = "RATIO", value_parser = crate::observed::ratio, help_heading = "Output")]
+    pub max_skew: Option<f64>,
 }
 
 /// Open the scenario and its keys in the browser, as one offline HTML file

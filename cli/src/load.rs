@@ -9,20 +9,31 @@ use crate::asked::Asked;
 use crate::input::Source;
 use crate::keys::{self, Records};
 use crate::packed::Inside;
-use crate::{Result, args, terminal};
+use crate::{Result, args, observed, terminal};
 
 /// Reads all input and reports on it, with `listed` rows per list. Warnings go to stderr.
-pub fn report(asked: &Asked, args: &args::Given, listed: usize) -> Result<(Scenario, Report)> {
-    let words = &asked.words;
+pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(Scenario, Report)> {
     // Fail on a mistyped setting before waiting for input.
     let mut issues = link::read(&asked.link, None).1;
     issues.retain(|issue| !matches!(issue.code, "no-column" | "rows-not-in-link" | "seen-not-in-link"));
     asked.refuse(&issues, &[])?;
 
     let mut files = Vec::new();
-    for source in &asked.sources {
-        files.push(read(source, files.is_empty(), asked, args).map_err(|error| source.about(error))?);
+    let mut outputs = String::new();
+    for source in &asked.sources.clone() {
+        let mut add = || -> Result {
+            let mut file = Inside::of(source.open(Some(&asked.words))?, &asked.words)?;
+            match observed::read(&mut file, source, asked, args)? {
+                Some(fields) => outputs += &(fields + "&"),
+                None => files.push(read(file, source, files.is_empty(), asked, args)?),
+            }
+            Ok(())
+        };
+        add().map_err(|error| source.about(error))?;
     }
+    // In front, so that the command line wins.
+    asked.link.insert_str("v1:".len(), &outputs);
+    let words = &asked.words;
     let (scenario, issues) = scenario(asked, &files)?;
     let report = report_listing(&scenario, issues, listed);
 
@@ -31,6 +42,10 @@ pub fn report(asked: &Asked, args: &args::Given, listed: usize) -> Result<(Scena
         let values = [("given", &*issue.given), ("n", &words.count(issue.count))];
         let message = words.with(&format!("issue.{}", issue.code), &values, issue.count);
         terminal::warning(&format!("{}: {message}", issue.field));
+        has_warnings = true;
+    }
+    if report.observed.as_ref().is_some_and(|observed| observed.is_incomplete()) {
+        terminal::warning(&copartition::say::Voice::new(&report, words).assumptions().plain());
         has_warnings = true;
     }
     if !files.is_empty() && report.keys.distinct == 0 && report.keys.left_out > 0 {
@@ -42,8 +57,7 @@ pub fn report(asked: &Asked, args: &args::Given, listed: usize) -> Result<(Scena
     Ok((scenario, report))
 }
 
-fn read(source: &Source, is_first: bool, asked: &Asked, args: &args::Given) -> Result<Records> {
-    let file = Inside::of(source.open(Some(&asked.words))?, &asked.words)?;
+fn read(file: Inside, source: &Source, is_first: bool, asked: &Asked, args: &args::Given) -> Result<Records> {
     let records = keys::read(file, source, is_first, asked, args)?;
     if !is_first && records.observed.is_none() {
         return Err(asked.words.text("cli.noPartitions").into());

@@ -12,6 +12,7 @@ mod list;
 mod load;
 mod lookup;
 mod nearest;
+mod observed;
 mod open;
 mod packed;
 mod papers;

@@ -9,6 +9,9 @@ use copartition::scenario::{Choices, consumers::SHARE_GROUP};
 pub const FIELDS: &[&str] = &[
     "a",
     "b",
+    "observed.group",
+    "observed.topic",
+    "observed.view",
     "a.name",
     "b.name",
     "a.client",

@@ -25,14 +25,14 @@ const ELEMENT: [&str; 2] = ["<co-partition controls=\"all\">", "</co-partition>"
 
 /// Opens the page, or writes it where somebody wants it.
 pub fn run(order: &args::Open) -> Result {
-    let asked = Asked::new(&order.given.scenario)?;
+    let mut asked = Asked::new(&order.given.scenario)?;
     let page = match (&order.page, PAGE) {
         (Some(file), _) => Cow::Owned(read(file)?),
         (None, Some(page)) => Cow::Borrowed(page),
         (None, None) => return Err(asked.words.text("cli.noPage").into()),
     };
-    let (mut scenario, _) = load::report(&asked, &order.given, 0)?;
-    if !asked.sources.is_empty() {
+    let (mut scenario, _) = load::report(&mut asked, &order.given, 0)?;
+    if !asked.sources.is_empty() && scenario.observed.is_empty() {
         scenario.assumed = assumed::list(&asked, &scenario);
     }
     scenario.view.lang = scenario.view.lang.or(order.given.scenario.lang);

@@ -57,4 +57,14 @@ impl<'a> Inside<'a> {
         let read = self.input.by_ref().take(size as u64).read_to_end(piece);
         read.map(drop).map_err(|error| self.damaged.take().map_or_else(|| error.into(), Into::into))
     }
+
+    /// The next `size` bytes, which are then read again.
+    pub fn peek(&mut self, size: usize) -> Result<Vec<u8>> {
+        let mut head = Vec::new();
+        self.piece(size, &mut head)?;
+        let rest = std::mem::replace(&mut self.input, Box::new(std::io::empty()));
+        // A terminal would wait for a second end of file.
+        self.input = Box::new(Cursor::new(head.clone()).chain(rest.take(if head.len() < size { 0 } else { u64::MAX })));
+        Ok(head)
+    }
 }

@@ -136,6 +136,13 @@ impl Diagnosis {
         out
     }
 
+    /// Whether the output was truncated, or could also be read as keys.
+    pub fn is_incomplete(&self) -> bool {
+        self.caveats
+            .iter()
+            .any(|caveat| matches!(caveat.id, "skipped" | "limit" | "guessed" | "masters-missing" | "unfinished"))
+    }
+
     /// The finding that a panel leads with. Load is about the selected topic.
     pub fn lead(&self, panel: &str) -> Option<&Finding> {
         self.findings

@@ -20,7 +20,11 @@ impl Voice<'_> {
         let rest = Text::join([rest, self.assumptions()]);
         let mut parts =
             Vec::from([format!("**{}** {}", marked(&lead, false), marked(&rest, false)).trim_end().to_owned()]);
-        if self.report.settings.panel != "redis" {
+        if self.report.observations().is_some() {
+            let others: Vec<_> =
+                self.other_findings().iter().map(|text| format!("- {}", marked(text, false))).collect();
+            parts.extend((!others.is_empty()).then(|| others.join("\n")));
+        } else if self.report.settings.panel != "redis" {
             let topics =
                 self.shown_topics().map(|(_, topic, _)| format!("- {}", escaped(&self.written_by(topic).line)));
             parts.push(topics.collect::<Vec<_>>().join("\n"));

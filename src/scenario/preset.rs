@@ -65,6 +65,18 @@ pub const ALL: &[Preset] = &[
     own("crossslot", "v1:panel=redis&pin=BBCA"),
     own("same-node", "v1:rows=BBCA,24;ASII,8;GOTO,8;INDF,3&panel=redis"),
     own("region-tags", regions!("v1:tags=on&redis.a=order:<key>&redis.b=payment:<key>&panel=redis")),
+    own(
+        "observed-hot-partition",
+        "v1:topics=1&a.name=orders&observed=source+group;note+example;group+billing;end+orders+41200,39800,40500,42100,236400,40900;lag+orders+3,0,5,2,58200,1;owner+orders+1,1,2,2,3,3&panel=load",
+    ),
+    own(
+        "observed-slow-consumer",
+        "v1:topics=1&a.name=orders&observed=source+group;note+example;group+billing;end+orders+81200,79800,80500,82100,80400,80900;lag+orders+3,0,31500,33900,4,1;owner+orders+1,1,2,2,3,3&panel=consumers",
+    ),
+    own(
+        "observed-idle-consumers",
+        "v1:topics=1&a=3&a.name=orders&observed=source+group;note+example;group+billing;held++1,1,1,0,0,0;end+orders+81200,79800,80500;lag+orders+12,9,14;owner+orders+1,2,3&members=6&panel=consumers",
+    ),
     reported(
         "kafkajs-357",
         "tulios/kafkajs#357",

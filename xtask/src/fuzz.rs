@@ -8,7 +8,7 @@ use crate::Result;
 use crate::project::{self, cargo, command, root, wipe};
 
 /// Each with the files that it starts from; of a list each line is one.
-const PARSERS: [(&str, &str); 7] = [
+const PARSERS: [(&str, &str); 8] = [
     ("links", "tests/links/released.txt"),
     ("rows", "tests/data/files"),
     ("files", "tests/data/files"),
@@ -16,6 +16,7 @@ const PARSERS: [(&str, &str); 7] = [
     ("commands", "tests/data/files"),
     ("layouts", "tests/redis"),
     ("tables", "tests/redis"),
+    ("output", "tests/observed/cases"),
 ];
 
 /// Has the compiler mark every way through the code, which is all that libFuzzer needs.

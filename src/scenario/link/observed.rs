@@ -117,6 +117,11 @@ impl<'a> Parser<'a> {
             }
         }
         observed.sources.append(&mut self.added);
+        let has_one_node = |sources: &[Source]| sources.iter().any(|source| source.has_note("one-node"));
+        if has_one_node(&before.sources) && !has_one_node(&observed.sources) {
+            scenario.redis.masters = Scenario::default().redis.masters;
+            scenario.assume(Assumed::Masters, true);
+        }
         let diagnosis = Diagnosis::new(&scenario.observed, &scenario.observed_context());
         for (field, asked, found) in [
             ("observed.group", &scenario.observed.group, &diagnosis.group),

@@ -7,6 +7,7 @@ use std::{env, sync::LazyLock};
 
 use copartition::{
     data::{Form, Gatherer, Options, sniff, warnings},
+    observed::import::{self, Import},
     redis::{client::ALL, command, pasted, topology, typed},
     scenario::{link, rows},
 };
@@ -20,7 +21,8 @@ static CHECK: LazyLock<fn(&[u8])> = LazyLock::new(|| match env::var("PARSER").as
     Ok("commands") => commands,
     Ok("layouts") => layouts,
     Ok("tables") => tables,
-    other => panic!("PARSER is {other:?}, not one of links, rows, files, records, commands, layouts, tables"),
+        Ok("output") => output,
+    other => panic!("PARSER is {other:?}, not one of links, rows, files, records, commands, layouts, tables, output"),
 });
 
 fuzz_target!(|bytes: &[u8]| CHECK(bytes));
@@ -92,6 +94,14 @@ fn commands(bytes: &[u8]) {
             quoted.push(b' ');
         }
         assert_eq!(typed::words(&quoted), Some(words));
+    }
+}
+
+/// Whatever the importer writes, a link reads and diagnoses.
+fn output(bytes: &[u8]) {
+    if let Import::Fields(fields) = import::read(bytes) {
+        let (_, issues) = link::read(&fields, None);
+        assert!(issues.iter().all(|issue| issue.code != "observed-damaged"), "{fields}");
     }
 }
 

@@ -1,0 +1,109 @@
+//! Output of Kafka and Redis tools as input, and the `--max-skew` check.
+
+use copartition::observed::import::{self, HEAD_BYTES, Import, MAX_BYTES};
+use copartition::report::{Report, report_listing};
+use copartition::say::Words;
+use copartition::scenario::{Panel, Scenario};
+
+use crate::asked::Asked;
+use crate::input::Source;
+use crate::packed::Inside;
+use crate::{Result, args, terminal};
+
+/// Reads a file if it is cluster output, and returns its link fields. Otherwise the file is left for the key reader.
+pub fn read(file: &mut Inside, source: &Source, asked: &mut Asked, args: &args::Given) -> Result<Option<String>> {
+    if args.form.is_some() || args.key.is_some() || asked.sets("a.key") {
+        return Ok(None);
+    }
+    let mut found = import::read(&file.peek(HEAD_BYTES)?);
+    if matches!(found, Import::Fields(_)) {
+        found = import::read(&file.peek(MAX_BYTES + 1)?);
+    }
+    match found {
+        // With a partition count on the command line, bare pairs of numbers are keys and weights.
+        Import::Fields(fields) if fields.contains(";note+guessed") && (asked.sets("a") || asked.sets("b")) => {}
+        Import::Fields(fields) => return Ok(Some(fields)),
+        Import::Unsupported(id) => return Err(asked.words.text(id).into()),
+        Import::RedisKeys if asked.link == "v1:" && *source != Source::Stdin => {
+            terminal::note(&source.about(asked.words.text("cli.observed.redisKeys")));
+            asked.link += "topics=1&panel=redis";
+        }
+        _ => {}
+    }
+    Ok(None)
+}
+
+/// Says how to select another group or topic.
+pub fn print_choices(report: &Report, words: &Words) {
+    let Some(observed) = report.observations() else { return };
+    let topics: Vec<_> =
+        observed.topics.iter().map(|topic| topic.name.clone()).filter(|_| report.panel() == Panel::Load).collect();
+    for (field, names) in [("observed.group", &observed.groups), ("observed.topic", &topics)] {
+        if names.len() > 1 {
+            let list = names[..names.len().min(20)].join(", ") + if names.len() > 20 { ", …" } else { "" };
+            terminal::note(&words.with("cli.observed.choose", &[("field", field), ("list", &list)], 1));
+        }
+    }
+}
+
+/// Parses the value of `--max-skew`.
+pub fn ratio(text: &str) -> std::result::Result<f64, &'static str> {
+    text.parse()
+        .ok()
+        .filter(|ratio: &f64| ratio.is_finite() && *ratio >= 1.0)
+        .ok_or("expected a number of at least 1, such as 1.5")
+}
+
+/// The skew of each topic: observed in any selected group, or else computed from keys.
+fn skews(scenario: &Scenario, report: &Report) -> Vec<(String, f64)> {
+    let mut all = Vec::new();
+    if let Some(observed) = &report.observed {
+        let selected = &scenario.observed;
+        let others =
+            observed.groups.iter().filter(|group| selected.group.is_empty() && **group != observed.group).filter_map(
+                |group| {
+                    let mut other = scenario.clone();
+                    std::rc::Rc::make_mut(&mut other.observed).group.clone_from(group);
+                    report_listing(&other, Vec::new(), 0).observed
+                },
+            );
+        let topics = others.flat_map(|other| other.topics).chain(observed.topics.clone());
+        all.extend(
+            topics
+                .filter(|topic| selected.topic.is_empty() || topic.name == selected.topic)
+                .filter_map(|topic| Some((topic.name, topic.skew?))),
+        );
+    }
+    if all.is_empty() && !scenario.rows.is_empty() {
+        for (id, topic) in scenario.topics() {
+            let skew = match id.index() {
+                0 => report.load.a.max_over_mean,
+                1 => report.load.b.max_over_mean,
+                _ => {
+                    let mut alone = scenario.clone();
+                    alone.rearrange(&[id]);
+                    alone.choose(None, &mut Vec::new());
+                    report_listing(&alone, Vec::new(), 0).load.a.max_over_mean
+                }
+            };
+            all.extend(skew.map(|skew| (topic.name.clone(), skew)));
+        }
+    }
+    all
+}
+
+/// The message if the skew exceeds the limit. Input without any load is an error, so that the check cannot pass by accident.
+pub fn check_skew(limit: f64, scenario: &Scenario, report: &Report, words: &Words) -> Result<Option<String>> {
+    let (id, worst) = if report.panel() == Panel::Redis {
+        let masters = report.observed.iter().flat_map(|observed| &observed.masters);
+        let keys: Vec<_> = masters.filter_map(|master| Some(master.keys? as f64)).collect();
+        let skew = |max| (String::new(), max * keys.len() as f64 / keys.iter().sum::<f64>().max(1.0));
+        ("cli.maxSkew.masters", keys.iter().copied().reduce(f64::max).map(skew))
+    } else {
+        ("cli.maxSkew", skews(scenario, report).into_iter().max_by(|one, other| one.1.total_cmp(&other.1)))
+    };
+    let (topic, skew) = worst.ok_or_else(|| words.text("cli.maxSkew.unknown"))?;
+    let topic = if topic.is_empty() { words.text("observed.unnamed.topic") } else { topic };
+    let values = [("topic", &*topic), ("ratio", &words.ratio(Some(skew))), ("limit", &limit.to_string())];
+    Ok((skew > limit + 1e-12).then(|| words.with(id, &values, 1)))
+}
