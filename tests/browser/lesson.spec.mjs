@@ -85,7 +85,7 @@ for (const lang of ["en", "id"]) {
       const [lead, is] = [await page.locator("[data-answer] h2").textContent(), await page.locator(".said dd b").last().textContent({ timeout: 500 }).catch(() => "")];
       expect(before, `question ${at + 1}`).not.toContain(lead);
       // A single number may be one of the guesses, and a share what the question begins with: more partitions do not change it.
-      if (/ |%/.test(is)) expect(before.replaceAll(told, ""), `question ${at + 1}`).not.toContain(is);
+      if (/ |%/.test(is) && !told.includes(is)) expect(before, `question ${at + 1}`).not.toContain(is);
       // Nor what the figure before has left behind.
       await press(page, "PageUp");
       expect(await everything(page), `back at question ${at + 1}`).not.toContain(lead);
@@ -238,7 +238,7 @@ test("on paper there is each question and no answer", async ({ page }) => {
   await expect(page.locator(".lesson .talk")).toBeHidden();
   const text = await page.locator(".sheet").innerText();
   expect(text).toContain("How many of the 10 keys land on the same partition in both topics?");
-  for (const answer of ["1 of 10", "54%", "48%", "Same key, same partition"]) expect(text).not.toContain(answer);
+  for (const answer of ["1 of 10", "54%", "48%", "matching partitions"]) expect(text).not.toContain(answer);
 });
 
 test("in an article a lesson asks in its place, and leaves the page its keys", async ({ page }) => {
