@@ -1,7 +1,7 @@
 // A puzzle: goals that the report tells of, settings to reach them, and a search for the best of them. All that was done stands in the link.
 
 import { linkField } from '../element/engine.js';
-import { at, figure } from './asked.js';
+import { figure } from './asked.js';
 import { fieldsIn, linkWith, scenarioIn } from './place.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
@@ -21,7 +21,7 @@ import { fieldsIn, linkWith, scenarioIn } from './place.js';
  * @property {number} [from]
  * @property {number} [to]
  * @property {string[]} [of] what can be chosen
- * @property {string} [mends] where the report has a text that solves it
+ * @property {string[]} [candidates] values of a free-text setting for the solver to try
  */
 /** @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], names: Record<string, string>}} Puzzle */
 /** @typedef {(link: string) => Report} Work */
@@ -69,7 +69,7 @@ export function best(puzzle, start, work) {
   const isLimit = puzzle.goals[0].below !== undefined;
   let found = null;
   for (const setting of puzzle.settings) {
-    for (const value of valuesOf(setting, work(start))) {
+    for (const value of valuesOf(setting)) {
       const link = changed(start, setting, value);
       const report = work(link);
       if (!isSolved(puzzle, report, link, start)) continue;
@@ -81,9 +81,9 @@ export function best(puzzle, start, work) {
   return found;
 }
 
-/** All that a setting can be. @param {Setting} setting @param {Report} report @returns {string[]} */
-function valuesOf({ from, to, of, mends }, report) {
+/** All that a setting can be. @param {Setting} setting @returns {string[]} */
+function valuesOf({ from, to, of, candidates }) {
   if (of) return of;
-  if (mends) return [String(at(report, mends) ?? '')];
+  if (candidates) return candidates;
   return Array.from({ length: (to ?? 0) - (from ?? 0) + 1 }, (_, place) => String(place + (from ?? 0)));
 }
