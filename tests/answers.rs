@@ -26,7 +26,7 @@ fn answers(lang: Lang) -> String {
         let question = words.text(&format!("question.{}", preset.id));
         writeln!(out, "{question}\n  {}", sentence.lead.plain()).unwrap();
         writeln!(out, "  {}", Text::join([sentence.counts, sentence.rest]).plain()).unwrap();
-        if let Some(fix) = verdict.fixes.first() {
+        if let Some(fix) = verdict.ranked().first() {
             writeln!(out, "  > {}: {}\n    {}", fix.title, fix.command.replace('\n', " ⏎ "), fix.not).unwrap();
         }
         if let Some(more) = verdict.advice {

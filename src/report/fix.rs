@@ -71,7 +71,7 @@ pub struct Fix {
 }
 
 /// The kinds of fix, safest first. Those that leave the topics untouched come before those that move keys or cannot be undone.
-const BY_SAFETY: &str = "repartition assignor bullmq split tags client both-clients ascii format column key salt new-topic more-partitions rollout";
+const BY_SAFETY: &str = "repartition assignor bullmq tags split client both-clients ascii format column key salt new-topic more-partitions rollout";
 /// Added to the rank of a fix that moves away from murmur2 or plain text.
 const UNUSUAL: u32 = 100;
 /// Added to the rank of a fix that breaks co-partitioning with further topics.

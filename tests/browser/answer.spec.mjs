@@ -8,12 +8,12 @@ test("a fix is tried where it stands, undone, and what is left to look at takes 
   await open(page, "", false);
   await expect(lead(page)).toHaveText("Only 1 of 10 keys has matching partitions.");
   const fix = page.locator(".fix");
-  await expect(fix).toContainText("Raise market-updates to 8 partitions");
+  await expect(fix).toContainText("Repartition market-updates to 8");
   await fix.getByRole("button", { name: "Try it" }).click();
   await expect(lead(page)).toHaveText("All 10 keys have matching partitions.");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
   // The button is gone, and the focus with it is not.
-  expect(await page.evaluate(() => document.activeElement.shadowRoot.activeElement?.textContent)).toBe("Look next");
+  expect(await page.evaluate(() => document.activeElement.shadowRoot.activeElement?.textContent)).toBe("Check next");
   await fix.getByRole("button", { name: /Load/ }).click();
   await expect(lead(page)).toContainText("Uneven load");
   await page.locator("#undo").click();
@@ -61,7 +61,7 @@ test("a command that was typed is mended with what its own keys share", async ({
   await page.getByRole("button", { name: "Try it" }).click();
   await expect(lead(page)).toHaveText("The command runs.");
   await go(page, "v1:panel=redis&redis.command=MGET%20user:1%20user:2");
-  await expect(page.locator(".fix")).toContainText("share nothing but a prefix");
+  await expect(page.locator(".fix")).toContainText("Send one command per slot");
 });
 
 test("beside keys that no link holds the picture of the fix follows them too, and names one only once it is known", async ({ page }) => {

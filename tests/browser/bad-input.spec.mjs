@@ -36,7 +36,7 @@ test("what cannot be is named beside its field, keeps the nearest, and stays as 
 
   await field(page, "a.name").fill("market updates");
   await expect(await issueOf(page, "a.name")).toContainText("Use 1 to 249 letters, digits");
-  await expect(page.locator(".fix code")).toContainText("--topic market-updates ");
+  await expect(page.locator(".fix .summary")).toContainText("market-updates");
   await panel(page, "redis");
   await field(page, "redis.a").fill("market:");
   await expect(await issueOf(page, "redis.a")).toContainText("must contain <key>");

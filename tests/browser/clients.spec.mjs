@@ -26,7 +26,7 @@ test("another client sends the keys elsewhere, and its own setting mends it", as
   await expect(verdict(page)).toHaveAttribute("data-verdict", "hash-differs");
   await expect(light(page, "partitioner")).toContainText("murmur2 and crc32");
   await expect(fix(page)).toHaveText('"partitioner": "murmur2_random"');
-  await expect(cost(page)).toContainText("Every producer of the topic has to change.");
+  await expect(cost(page)).toContainText("Change every producer of the topic.");
   await select(page, "b.client").selectOption("confluent-kafka-python/librdkafka-murmur2-random");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
   await expect(light(page, "partitioner")).toContainText("murmur2");
@@ -37,7 +37,7 @@ test("another client sends the keys elsewhere, and its own setting mends it", as
 
 test("a client that has no such setting is said to have none", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.client=kafka-rust");
-  await expect(cost(page)).toContainText("Neither client can follow the other");
+  await expect(cost(page)).toContainText("No setting is known");
   await expect(page.locator(".fix button.copy")).toBeHidden();
   await select(page, "b.client").selectOption("custom");
   await expect(sentence(page)).toContainText("This partitioner is not simulated.");
@@ -57,13 +57,13 @@ test("every rule that differs has its light, its silence and its fix", async ({ 
   for (const id of ["key", "count", "partitioner"]) await expect(light(page, id)).toHaveAttribute("data-on", "false");
   await expect(light(page, "key")).toContainText("text and JSON string");
   await expect(page.locator('[data-side="mapping"] .notes')).toContainText("key bytes differ");
-  await expect(page.locator(".leaves")).toContainText("1 of 5");
+  await expect(page.locator(".leaves")).toContainText("1 of 6");
   await page.getByRole("button", { name: "Next fix" }).click();
   await page.getByRole("button", { name: "Next fix" }).click();
-  await expect(fix(page)).toContainText("a serializer that writes text, UTF-8");
+  await expect(fix(page)).toContainText("a key serializer that writes text, UTF-8");
   await expect(cost(page)).toContainText("Still different: partition count, partitioner.");
   await page.getByRole("button", { name: "Next fix" }).click();
-  await expect(page.locator(".fix")).toContainText("Write the keys of market-updates as JSON string");
+  await expect(page.locator(".fix")).toContainText("Recreate notifications");
   // A GlobalKTable is looked up by the bytes of a key, and by nothing else.
   await more(page);
   await select(page, "join").selectOption("global");
@@ -78,13 +78,15 @@ test("every rule that differs has its light, its silence and its fix", async ({ 
 
 test("what is built on the Java client has names of its own for a serializer", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.format=json&b.client=kafka-connect");
-  await expect(fix(page)).toHaveText("No one line does it: give the producer of notifications a serializer that writes text, UTF-8.");
+  await expect(fix(page)).toHaveText("Give the producer of notifications a key serializer that writes text, UTF-8.");
 });
 
-test("a setting that is right for ASCII is better than none", { tag: "@full" }, async ({ page }) => {
-  await open(page, "v1:b=6&b.client=fluentd");
-  await expect(fix(page)).toHaveText("partitioner_hash_function murmur2");
-  await expect(cost(page)).toContainText("right for ASCII");
+test("picking Debezium sets its key format, and picking another client resets it", async ({ page }) => {
+  await open(page, "v1:b=6");
+  await select(page, "b.client").selectOption("debezium");
+  await expect(select(page, "b.format")).toHaveValue("pattern");
+  await select(page, "b.client").selectOption("java");
+  await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
 });
 
 test("what is the same at this count is not called luck of these keys", { tag: "@full" }, async ({ page }) => {
@@ -98,9 +100,9 @@ test("what is the same at this count is not called luck of these keys", { tag: "
 
 test("the Java client's serializer is a line of its configuration", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&a.format=long&rows=1;2;3");
-  await expect(fix(page)).toHaveText("key.serializer=org.apache.kafka.common.serialization.LongSerializer");
-  await page.getByRole("button", { name: "Next fix" }).click();
   await expect(fix(page)).toHaveText("key.serializer=org.apache.kafka.common.serialization.StringSerializer");
+  await page.getByRole("button", { name: "Next fix" }).click();
+  await expect(fix(page)).toHaveText("key.serializer=org.apache.kafka.common.serialization.LongSerializer");
 });
 
 test("a key that its format cannot take is left out, counted, and kept as typed", async ({ page }) => {

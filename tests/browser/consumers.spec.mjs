@@ -207,7 +207,7 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await page.keyboard.press("End");
   await expect(select(page, "join")).toHaveValue("none");
   await expect(sentence(page)).toContainText("3 of 9 consumers are idle.");
-  await expect(page.locator(".lights li")).toHaveText([/work for all\?/, /even load\?/]);
+  await expect(page.locator(".lights li")).toHaveText([/all consumers active\?/, /even load\?/]);
   await expect(page.locator(".keylist")).not.toContainText("different consumers");
   // The strip has the same numbers for every assignor, and the fix is measured.
   const cell = (id, size) => page.locator(`table[data-table="consumers-strip"] [data-assignor="${id}"] [data-col="${size}"]`);

@@ -72,7 +72,7 @@ test("a draw is set by its seed, and what cannot be drawn is said beside it", as
 test("symbol against user: the row is what lines up", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.key=user&workload=ticks");
   await expect(sentence(page)).toContainText(/^Only \d+ of \d+ rows have matching partitions\./);
-  await expect(page.locator(".fix code")).toContainText("PARTITION BY `symbol`;");
+  await expect(page.locator(".fix code")).toContainText("PARTITION BY `SYMBOL`;");
   expect((await column(page, "mapping", "key"))[0]).toMatch(/^[A-Z]{4} · user-\d+$/);
   await page.locator(".keylist li").first().click();
   await expect(page.locator('.keylist li[aria-selected="true"]')).toHaveCount(1);

@@ -190,10 +190,10 @@ test("tags side by side, and the slot that cannot be split", { tag: "@full" }, a
 
 test("a typed command is answered by the newest server, unless another was chosen", async ({ page }) => {
   await open(page, "v1:panel=redis");
-  await expect(choice(page, "server")).toHaveValue("redis-8.2");
+  await expect(choice(page, "server")).toHaveValue("redis-8.8");
   expect(new URL(page.url()).hash).not.toContain("redis.server");
   await type(page, "GET a");
-  await expect.poll(() => new URL(page.url()).hash).toContain("redis.server=redis-8.2");
+  await expect.poll(() => new URL(page.url()).hash).toContain("redis.server=redis-8.8");
   await choice(page, "server").selectOption("redis-7.0");
   await type(page, "GET b");
   await expect(choice(page, "server")).toHaveValue("redis-7.0");

@@ -8,6 +8,7 @@ use std::time::Instant;
 
 use crate::Result;
 use crate::build;
+use crate::clients;
 use crate::dist;
 use crate::hosts;
 use crate::project::{self, cargo, command, output, root};
@@ -34,7 +35,7 @@ const fn step(name: &'static str, since: Scope, run: fn(Scope) -> Result) -> Ste
     Step { name, since, run }
 }
 
-const STEPS: [Step; 20] = [
+const STEPS: [Step; 21] = [
     step("format", Scope::Quick, |_| project::run(&mut cargo("fmt --all --check"))),
     step("clippy", Scope::Quick, |_| clippy()),
     step("native", Scope::Quick, |_| native()),
@@ -42,6 +43,7 @@ const STEPS: [Step; 20] = [
     step("docs", Scope::Full, |_| docs()),
     step("redis", Scope::Full, |_| redis()),
     step("kcat", Scope::Full, |_| kcat()),
+    step("clients", Scope::Full, |_| fixes_with_clients()),
     step("engines", Scope::Full, |_| engines()),
     step("npm", Scope::Quick, |_| tools::packages()),
     step("lint", Scope::Quick, |_| lint()),
@@ -146,8 +148,16 @@ fn core() -> Result {
 
 /// The core against a Redis Cluster of its own.
 fn redis() -> Result {
-    tools::redis()?;
-    project::run(native_tests().args(["--test", "cluster", "--", "--ignored"]))
+    for path in clients::redis_paths()? {
+        project::run(native_tests().args(["--test", "cluster", "--", "--ignored"]).env("PATH", path))?;
+    }
+    Ok(())
+}
+
+/// The printed fixes, executed with real clients.
+fn fixes_with_clients() -> Result {
+    let folder = clients::install()?;
+    project::run(native_tests().args(["--test", "clients", "--", "--ignored"]).env("COPARTITION_CLIENTS", folder))
 }
 
 /// The documented kcat command, against librdkafka's mock cluster.

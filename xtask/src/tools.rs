@@ -171,12 +171,12 @@ pub fn mdbook() -> Result<PathBuf> {
     Ok(program)
 }
 
-fn on_path(name: &str) -> Option<PathBuf> {
+pub fn on_path(name: &str) -> Option<PathBuf> {
     let file = format!("{name}{}", if name.contains('.') { "" } else { env::consts::EXE_SUFFIX });
     env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(&file)).find(|path| path.is_file())
 }
 
-fn install(what: &str, packages: &[&str]) -> Result {
+pub fn install(what: &str, packages: &[&str]) -> Result {
     static UPDATED: OnceLock<()> = OnceLock::new();
     if on_path("apt-get").is_none() || output(command("id").arg("-u"))? != "0" {
         return Err(format!("{what} is missing: please install it (Debian: {})", packages.join(" ")).into());
