@@ -41,7 +41,7 @@ fn evidence(row: &Row) -> &'static str {
 }
 
 fn code(text: &str) -> String {
-    format!("`{}`", text.replace('|', "\\|").replace('\n', " "))
+    format!("`{}`", text.replace('|', "\\|").replace('\n', "; "))
 }
 
 fn placement(placement: Placement) -> String {
