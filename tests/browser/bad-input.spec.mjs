@@ -156,7 +156,7 @@ test("a link with more keys than a link is written with keeps them", async ({ pa
   await open(page, `v1:b=6&rows=${Array.from({ length: 5_000 }, (_, n) => `user-${n}`).join(";")}`);
   await expect(sentence(page)).toContainText("All 5,000 keys have matching partitions.");
   await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
-  await page.getByRole("button", { name: "One partition more in market-updates" }).click();
+  await page.getByRole("button", { name: "Add a partition to market-updates" }).click();
   await expect(sentence(page)).toContainText("of 5,000 keys");
   await settled(page);
   await expect.poll(async () => (await column(page, "mapping", "key")).length).toBe(1_000);

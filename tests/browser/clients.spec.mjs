@@ -9,7 +9,7 @@ const light = (page, id) => page.locator(`[data-light="${id}"]`);
 /** What a fix costs, and what it leaves as it is. */
 const cost = (page) => page.locator(".fix .cost");
 /** Opens what few people set: schema id, records without a key, join. */
-const more = (page) => page.getByRole("button", { name: "More settings of market-updates" }).click();
+const more = (page) => page.getByRole("button", { name: "More settings for market-updates" }).click();
 
 /** The answers of all clients, by the ids of their rows. */
 async function clients(page) {

@@ -276,7 +276,7 @@ test("the first picture of a compressed link is no other one", async ({ page }) 
 });
 
 for (const [name, damage, said, shown] of [
-  ["cut", (whole) => whole.slice(0, 1200), "The link is damaged: a part of it is missing", /All \d{3} keys/],
+  ["cut", (whole) => whole.slice(0, 1200), "The link is truncated or corrupted", /All \d{3} keys/],
   ["changed", (whole) => `${whole.slice(0, 1200)}${whole[1200] === "A" ? "B" : "A"}${whole.slice(1201)}`, "The link is damaged", /All \d{3} keys/],
   ["empty", () => "v1z:", "corrupted and cannot be read", /1 of 10 keys/],
   ["nonsense", () => "v1z:AAAAAAAA!", "corrupted and cannot be read", /1 of 10 keys/],

@@ -7,9 +7,9 @@ const PANELS = ["mapping", "producer", "alignment", "load", "consumers", "change
 test("a count is set by steps, by arrow keys, in the sentence and by typing", async ({ page }) => {
   await open(page);
   const count = field(page, "b");
-  await page.getByRole("button", { name: "One partition fewer in notifications" }).click();
+  await page.getByRole("button", { name: "Remove a partition from notifications" }).click();
   await expect(count).toHaveValue("7");
-  await page.getByRole("button", { name: "One partition more in notifications" }).click({ clickCount: 2 });
+  await page.getByRole("button", { name: "Add a partition to notifications" }).click({ clickCount: 2 });
   await expect(count).toHaveValue("9");
   await count.press("ArrowDown");
   await expect(count).toHaveValue("8");
@@ -25,7 +25,7 @@ test("a count is set by steps, by arrow keys, in the sentence and by typing", as
 test("a held step repeats, and stops when it is let go", { tag: "@full" }, async ({ page }) => {
   await page.clock.install();
   await open(page);
-  const more = page.getByRole("button", { name: "One partition more in market-updates" });
+  const more = page.getByRole("button", { name: "Add a partition to market-updates" });
   await more.hover();
   await page.mouse.down();
   await expect.poll(async () => Number(await field(page, "a").inputValue())).toBeGreaterThan(9);
