@@ -77,7 +77,7 @@ impl Asked {
     }
 
     /// Appends link fields, expanding shorthand for clients.
-    fn add(&mut self, fields: &str, is_explicit: bool) -> Result {
+    pub fn add(&mut self, fields: &str, is_explicit: bool) -> Result {
         for part in fields.split('&').filter(|part| !part.is_empty()) {
             let (field, mut value) = part.split_once('=').unwrap_or((part, ""));
             if field.strip_suffix(".client").and_then(TopicId::from_id).is_some() {

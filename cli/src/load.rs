@@ -33,6 +33,9 @@ pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(S
     }
     // In front, so that the command line wins.
     asked.link.insert_str("v1:".len(), &outputs);
+    if asked.link == "v1:" && matches!(asked.sources[..], [Source::File(_)]) {
+        identify_producer(asked, &files)?;
+    }
     let words = &asked.words;
     let (scenario, issues) = scenario(asked, &files)?;
     let report = report_listing(&scenario, issues, listed);
@@ -55,6 +58,21 @@ pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(S
         return Err(words.text("cli.strict").into());
     }
     Ok((scenario, report))
+}
+
+/// A file of records without any setting asks who wrote them. If that is certain, it replaces the example's topics.
+fn identify_producer(asked: &mut Asked, files: &[Records]) -> Result {
+    if files.iter().all(|file| file.observed.is_none()) {
+        return Ok(());
+    }
+    let found = report_listing(&scenario(asked, files)?.0, Vec::new(), 0).evidence.a;
+    if let Some(one) = found.iter().flat_map(|found| &found.candidates).find(|one| one.certain) {
+        asked.add(
+            &format!("topics=1&panel=producer&a={}&a.client={}&a.format={}", one.partitions, one.client, one.format),
+            true,
+        )?;
+    }
+    Ok(())
 }
 
 fn read(file: Inside, source: &Source, is_first: bool, asked: &Asked, args: &args::Given) -> Result<Records> {

@@ -20,8 +20,10 @@ pub fn read(file: &mut Inside, source: &Source, asked: &mut Asked, args: &args::
         found = import::read(&file.peek(MAX_BYTES + 1)?);
     }
     match found {
-        // With a partition count on the command line, bare pairs of numbers are keys and weights.
-        Import::Fields(fields) if fields.contains(";note+guessed") && (asked.sets("a") || asked.sets("b")) => {}
+        // With a partition count on the command line, input that can also be read as keys and weights is.
+        Import::Fields(fields)
+            if (fields.contains(";note+guessed") || fields.contains("=source+lfu"))
+                && (asked.sets("a") || asked.sets("b")) => {}
         Import::Fields(fields) => return Ok(Some(fields)),
         Import::Unsupported(id) => return Err(asked.words.text(id).into()),
         Import::RedisKeys if asked.link == "v1:" && *source != Source::Stdin => {

@@ -1,5 +1,7 @@
 // Applies imported keys and records to an element's scenario.
 
+import { ClusterOutput } from './output.js';
+
 /** @typedef {'a' | 'b'} Side */
 
 export class Imports {
@@ -12,6 +14,7 @@ export class Imports {
   /** @param {import('./stage.js').Stage} stage */
   constructor(stage) {
     this.#stage = stage;
+    this.output = new ClusterOutput(stage);
   }
 
   get report() {

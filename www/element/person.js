@@ -155,9 +155,12 @@ export class Person {
     input.see(side, seen);
     // The engine has them beside the link, and writes them into it where there is room.
     input.drafts.set(`${side}.seen`, '*');
+    // A sample explains the observed hot partition, which Load shows.
+    const { observed, settings } = this.#stage.session.report ?? {};
+    const isSample = !settings?.exampleKeys && observed?.findings.some(({ id }) => ['hot-partition', 'one-partition'].includes(id));
     if (!host.hasAttribute('panel')) {
       this.#change('panel');
-      input.drafts.set('panel', 'producer');
+      input.drafts.set('panel', isSample ? 'load' : 'producer');
     }
     loop.ask(WORK);
   }

@@ -6,7 +6,7 @@ import { el, patch, setAttribute, setSign } from '../ui/dom.js';
 /** @typedef {import('../element/engine.js').Said['verdict']} Verdict */
 
 /** Answers about too much of something, which have a sign of their own. */
-const HOT = ['hot-key', 'hot-partition', 'too-few-keys', 'idle-members', 'hot-member', 'hot-tag', 'uneven-masters'];
+const HOT = ['hot-key', 'hot-partition', 'too-few-keys', 'idle-members', 'hot-member', 'hot-tag', 'uneven-masters', 'one-partition', 'hot-lag', 'slow-consumer', 'stuck', 'group-behind', 'unbalanced', 'hot-slot', 'hot-tag', 'hot-redis-key', 'big-key'];
 
 export class AnswerView {
   lamp = el('div', { class: 'lamp' });

@@ -24,12 +24,16 @@ export class Assumed {
     if (!this.element.firstChild) this.element.append(this.#text, ' ', this.#single, ' ', this.#confirm);
     const { assumed, panel } = report.settings;
     const isShown = (/** @type {string} */ field) =>
-      field === 'members' ? ['consumers', 'trace'].includes(panel) : (field === 'masters') === (panel === 'redis');
+      report.observed?.shown
+        ? false
+        : field === 'members'
+          ? ['consumers', 'trace'].includes(panel)
+          : (field === 'masters') === (panel === 'redis');
     this.#elsewhere = assumed.filter((field) => !isShown(field));
     setText(this.#text, plain(said.assumed));
     setText(this.#single, words.text('assumed.single'));
     setText(this.#confirm, words.text('assumed.confirm'));
     this.#single.hidden = controls !== 'all' || !assumed.filter(isShown).includes('topics');
-    this.#confirm.hidden = controls !== 'all';
+    this.#confirm.hidden = controls !== 'all' || !assumed.some(isShown);
   }
 }

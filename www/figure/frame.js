@@ -2,8 +2,9 @@
 
 import { CommandBox } from '../panels/redis-command.js';
 import { Cards } from '../panels/topics.js';
-import { PANELS } from '../panels/panels.js';
+import { partsOf } from '../panels/panels.js';
 import { FIRST_ROWS } from '../element/session.js';
+import { acceptInFields } from '../keys/any-field.js';
 import { acceptAnywhere } from '../keys/anywhere.js';
 import { KeyList } from '../keys/list.js';
 import { Share } from '../share/share.js';
@@ -71,6 +72,8 @@ export class Frame {
   #picker = null;
   /** made when its panel is first shown @type {CommandBox | null} */
   #commands = null;
+  /** loaded with the first observation @type {Promise<import('../panels/observed-bar.js').ObservedBar> | null} */
+  #observedBar = null;
   /** made with the chart of Mapping @type {Rails | null} */
   #rails = null;
 
@@ -175,7 +178,9 @@ export class Frame {
       }
       if (isOurs(event)) event.stopPropagation();
     }, { signal });
-    acceptAnywhere(this.element, actions.imports.isPage, (source) => this.keys.receive(source).then(() => this.#toTop()), signal);
+    const receive = (/** @type {File | string} */ source) => this.keys.receive(source).then(() => this.#toTop());
+    acceptAnywhere(this.element, actions.imports.isPage, receive, signal);
+    acceptInFields(this.element, (text) => this.keys.status.importer.detect(text), receive, signal);
     signal.addEventListener('abort', () => clearTimeout(this.#speak));
   }
 
@@ -292,7 +297,7 @@ export class Frame {
     this.#now = now;
     const { report, said, words, controls, draft } = now;
     const { panel } = report.settings;
-    const { cards, figure } = PANELS[panel];
+    const { cards, figure } = partsOf(report);
     setAttribute(this.element, 'lang', words.lang);
     setAttribute(this.element, 'data-dark', now.dark);
     setAttribute(this.element, 'data-panel', panel);
@@ -300,6 +305,9 @@ export class Frame {
     this.element.style.setProperty('--key-length', String(Math.max(0, ...report.keys.rows.slice(0, FIRST_ROWS).map(({ key }) => key?.length ?? 0))));
     setAttribute(this.element, 'data-controls', controls);
     setAttribute(this.element, 'data-still', now.still);
+    const isObserved = report.observed?.shown ?? false;
+    setAttribute(this.element, 'data-observed', isObserved);
+    if (report.observed || this.#observedBar) this.#showSources();
     const whole = controls === 'all';
     for (const part of [this.answer.element, this.fix.element, this.tabRow, this.keys.element]) part.hidden = !whole;
     // In an article the sentence is a part of the figure.
@@ -308,15 +316,15 @@ export class Frame {
       if (whole) above.append(this.says.element, this.notice);
       else above.prepend(this.says.element, this.notice);
     }
-    for (const settings of [this.cards.element, this.cards.below]) settings.hidden = controls === 'none';
+    for (const settings of [this.cards.element, this.cards.below]) settings.hidden = controls === 'none' || isObserved;
     this.answer.update(said.verdict, words);
     this.fix.update(said.verdict, words);
     this.#showTabs(report, words, whole);
     this.foot.update(words, whole, now.full, now.touched);
     this.cards.update(now, cards, draft, this.#issue);
     this.legend.update(said.legend, report, words);
-    if (controls === 'none') this.legend.measure.element.hidden = true;
-    if (now.still) this.legend.hint.hidden = true;
+    if (controls === 'none' || isObserved) this.legend.measure.element.hidden = true;
+    if (now.still || isObserved) this.legend.hint.hidden = true;
     this.keys.presets.recognise(report.link);
     const preset = this.keys.presets.current?.id ?? '';
     // A figure asks where its article names the preset. After a change the question keeps its room, so that nothing moves under the hand.
@@ -339,6 +347,17 @@ export class Frame {
     this.figures.style.setProperty('--rows', String(panel === 'redis' ? report.redis.drawn : report.consumers.drawn));
     this.#rails?.update(report, controls !== 'none');
     this.share.update(words, controls !== 'none');
+  }
+
+  #showSources() {
+    this.#observedBar ??= import('../panels/observed-bar.js').then(({ ObservedBar }) => {
+      const refocus = () => this.tabOf.get(this.#now?.report.settings.panel ?? '')?.focus();
+      const bar = new ObservedBar(this.#actions.imports.output, this.#actions.edit, refocus, this.#signal);
+      this.figure.prepend(bar.element);
+      return bar;
+    });
+    // Without the network the answer still shows, and the next change tries again.
+    this.#observedBar.then((bar) => this.#now && bar.update(this.#now), () => { this.#observedBar = null; });
   }
 
   /** What was wrong with a field, in words. @param {string} field */
@@ -368,7 +387,7 @@ export class Frame {
       this.#commands = new CommandBox(this.#choices, this.#table('redis-command'), this.#actions.edit, this.#signal);
       this.cards.below.before(this.#commands.element);
     }
-    if (this.#commands) this.#commands.element.hidden = panel !== 'redis' || controls !== 'all';
+    if (this.#commands) this.#commands.element.hidden = panel !== 'redis' || controls !== 'all' || (report.observed?.shown === true && this.#now.said.charts.length > 0);
     if (panel === 'redis') this.#commands?.update(this.#now, draft, this.#issue);
     this.keys.update(report, words, draft, this.#issue);
     this.keys.removeExample.hidden = !this.#now.isMixed;
@@ -411,7 +430,7 @@ export class Frame {
 
   #showBelow() {
     if (!this.#now) return;
-    const { below, tables } = PANELS[this.#now.report.settings.panel];
+    const { below, tables } = partsOf(this.#now.report);
     for (const [holder, make] of /** @type {const} */ ([[this.below, below], [this.ownTables, tables], [this.measures, measures]])) {
       const made = make?.(this.#now);
       // What is still to come keeps the room that it had.
@@ -423,7 +442,7 @@ export class Frame {
   /** @param {Now} now */
   #nameCharts({ report, said, words, still, controls }) {
     for (const { id, title, label: ofBoth } of said.charts) {
-      const label = id === 'load' && controls === 'all' ? words.text('load.chart', { topic: report.settings[report.load.of].name }) : ofBoth;
+      const label = id === 'load' && controls === 'all' && !report.observed?.shown ? words.text('load.chart', { topic: report.settings[report.load.of].name }) : ofBoth;
       const chart = this.#chart(id);
       chart.view.label(still ? label : `${label} ${words.text('chartLabel.keys')}`, still);
       setText(chart.title, title ?? '');
@@ -489,7 +508,7 @@ export class Frame {
     const { panel } = report.settings;
     setAttribute(this.side, 'data-side', panel);
     setAttribute(this.side, 'aria-label', `${words.text('table.title')}: ${words.text(`tabs.${panel}`)}`);
-    const shown = [...said.tables, ...(panel === 'load' && controls === 'all' ? ['load-choices'] : [])];
+    const shown = [...said.tables, ...(panel === 'load' && controls === 'all' && !report.observed?.shown ? ['load-choices'] : [])];
     for (const id of shown) {
       const view = this.#table(id);
       const given = table(id);

@@ -96,6 +96,11 @@ export class Importer {
     this.#reader.look('').catch(() => {});
   }
 
+  /** Tells tool output from keys, without importing either. @param {string} text */
+  detect(text) {
+    return this.#reader.detect(text);
+  }
+
   /**
    * The entry point for all pasted text, drops and files.
    * @param {Blob | string} source
@@ -114,6 +119,16 @@ export class Importer {
       const { blob, sheet, fault } = await this.#reader.unpack(next.blob, signal);
       if (fault) {
         next.failure = `unread.file-${fault}`;
+        return;
+      }
+      const found = await this.#reader.detect(blob, signal);
+      signal.throwIfAborted();
+      if (found.kind === 'unsupported') {
+        next.failure = found.value;
+        return;
+      }
+      if (this.#actions.imports.output.take(found)) {
+        this.#import = null;
         return;
       }
       next.blob = await unescaped(blob);

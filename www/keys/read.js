@@ -1,7 +1,7 @@
 // The only module that knows the reader's wasm: a file in, its shape or its table out. It needs no page, so a worker can load it.
 
 import { load } from '../element/files.js';
-import init, { Reader, headLength } from '../pkg/copartition.js';
+import init, { Reader, headLength, importOutput } from '../pkg/copartition.js';
 
 /**
  * What a person knows better about a file than can be found out.
@@ -37,14 +37,14 @@ const TELL = 100;
 
 /** @type {Promise<unknown> | undefined} */
 let ready;
+const start = () => (ready ??= init({ module_or_path: load('pkg/copartition_bg.wasm') }));
 
 /**
  * @param {Blob} blob
  * @param {Known} known
  */
 async function opened(blob, known) {
-  ready ??= init({ module_or_path: load('pkg/copartition_bg.wasm') });
-  await ready;
+  await start();
   const head = await blob.slice(0, headLength()).arrayBuffer();
   const reader = Reader.sniff(new Uint8Array(head), Object.entries(known).map((setting) => setting.join('=')).join('\0'));
   if (!reader) throw new Error('unknown column');
@@ -120,4 +120,18 @@ export async function read(blob, { columns, weight, sight, known = {} }, slice, 
     stream.cancel();
     reader.free();
   }
+}
+
+/** As in src/observed/import.rs. */
+const [OUTPUT_HEAD, OUTPUT_MAX] = [64 << 10, 32 << 20];
+
+/** @typedef {{kind: string, value: string}} Detected `fields` with link fields, `unsupported` with a message id, `redis-keys` or `keys` */
+
+/** Tells the output of Kafka and Redis tools from keys. @param {Blob} blob @returns {Promise<Detected>} */
+export async function detect(blob) {
+  await start();
+  const upTo = async (/** @type {number} */ size) => importOutput(new Uint8Array(await blob.slice(0, size).arrayBuffer())).split(' ');
+  const head = await upTo(OUTPUT_HEAD);
+  const [kind, value = ''] = head[0] === 'fields' && blob.size > OUTPUT_HEAD ? await upTo(OUTPUT_MAX + 1) : head;
+  return { kind, value };
 }

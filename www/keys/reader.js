@@ -56,6 +56,12 @@ export class DataReader {
     return inside ?? (await import('./unpack.js')).unpack(blob, signal);
   }
 
+  /** Tells tool output from keys. @param {Source} source @param {AbortSignal} [signal] @returns {Promise<import('./read.js').Detected>} */
+  async detect(source, signal) {
+    const blob = blobOf(source);
+    return (await this.#ask('detect', blob, {}, { signal })) ?? (await import('./read.js')).detect(blob);
+  }
+
   /**
    * What a file is, by its beginning, and what to choose of it.
    * @param {Source} source
@@ -95,7 +101,7 @@ export class DataReader {
 
   /**
    * What the worker answers; null where there is none.
-   * @param {'unpack' | 'look' | 'read'} type
+   * @param {'unpack' | 'detect' | 'look' | 'read'} type
    * @param {Blob} blob
    * @param {Known | import('./read.js').Wanted} wanted
    * @param {Course} course

@@ -1,10 +1,10 @@
 // Reads files beside the page, so that it stays quick.
 
-import { look, read } from './read.js';
+import { detect, look, read } from './read.js';
 import { unpack } from './unpack.js';
 
 /** @typedef {import('./read.js').Known} Known */
-/** @typedef {{type: 'unpack', id: number, blob: Blob}} Unpack */
+/** @typedef {{type: 'unpack' | 'detect', id: number, blob: Blob}} Unpack */
 /** @typedef {{type: 'look', id: number, blob: Blob} & Known} Look */
 /** @typedef {{type: 'read', id: number, blob: Blob} & import('./read.js').Wanted} Read */
 /** @typedef {{type: 'piece', id: number, bytes: ArrayBuffer}} Piece what comes next of a file that is read; nothing at its end */
@@ -54,6 +54,8 @@ async function work({ type, id, blob, ...wanted }) {
   try {
     if (type === 'unpack') {
       say({ type: 'done', id, result: await unpack(blob, stop.signal) });
+    } else if (type === 'detect') {
+      say({ type: 'done', id, result: await detect(blob) });
     } else if (type === 'look') {
       say({ type: 'done', id, result: await look(blob, /** @type {Known} */ (wanted)) });
     } else {

@@ -27,3 +27,6 @@ export const PANELS = {
   trace: { cards: 'topics', figure: steps, below: answers, tables: clientTables },
   redis: { cards: 'redis' },
 };
+
+/** The parts of the open panel. Observations have only the engine's chart and tables. @param {import('../element/engine.js').Report} report @returns {Panel} */
+export const partsOf = ({ observed, settings }) => (observed?.shown ? { cards: PANELS[settings.panel].cards } : PANELS[settings.panel]);
