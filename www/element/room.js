@@ -21,7 +21,7 @@ const HEIGHTS = {
   trace: { basic: [1160, 945, 827, 534], none: [828, 720, 630, 360] },
   redis: { basic: [936, 884, 784, 576], none: [586, 528, 494, 469] },
   // Its answers take more than its questions: what follows it in an article stays where it is.
-  lesson: { basic: [1500, 1290, 1060, 830], none: [1500, 1290, 1060, 830] },
+  lesson: { basic: [1630, 1420, 1140, 850], none: [1630, 1420, 1140, 850] },
 };
 /** The form of the full page, whose height depends on its keys: at least so much. */
 const WHOLE = 640;
