@@ -79,6 +79,7 @@ fn a_bare_key_gives_its_slot() {
     for text in ["session:9f8a", "CLUSTER KEYSLOT session:9f8a", "redis-cli cluster keyslot session:9f8a"] {
         assert_eq!(command(text, "").headline, "session:9f8a is in slot 12296, on master 2.");
     }
+    assert!(command("a\nb", "").verdict.lights.is_empty());
     assert_eq!(command("MULTI\nEXCE", "").verdict.id, "refused");
 }
 

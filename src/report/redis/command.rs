@@ -54,7 +54,7 @@ pub struct CommandReport {
     /// The keys that the checks describe: of the first command or transaction that is refused, or else of the first with keys.
     #[serde(skip)]
     pub keys: Vec<RedisKey>,
-    /// The verified fixes, which [`Report::panel_fixes`](crate::report::Report::panel_fixes) has while the panel is open.
+    /// The fixes of typed commands, which [`Report::panel_fixes`](crate::report::Report::panel_fixes) has while the panel is open.
     #[serde(skip)]
     pub fixes: Vec<Fix>,
 }
@@ -144,6 +144,9 @@ pub(super) fn report(redis: &Redis, cluster: &Cluster, owners: &Owners, pair: Op
     // A fix replaces the whole text, so it must not drop lines that were not read.
     if report.more == 0 && all.len() == report.rows.len() {
         report.fixes = fixes::propose(&all, redis.client);
+    }
+    // The fix for the default command is that of the key patterns, which is verified with them.
+    if !report.standard {
         report.fixes.retain(|fix| {
             let fixed = typed::lines(fix.value("redis.command").unwrap_or_default().as_bytes());
             let read = |line: typed::Line| Some(CommandRow::new(0).read(redis.server, line.words?, owners, 0));
