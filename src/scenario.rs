@@ -27,6 +27,7 @@ pub mod keyed;
 pub(crate) mod layout;
 pub mod link;
 mod literal;
+pub mod plan;
 pub mod preset;
 pub mod rows;
 pub mod seen;
@@ -87,6 +88,8 @@ pub struct Scenario {
     pub join: Join,
     /// A new partition count for one of the topics.
     pub change: Change,
+    /// Inputs of the partition planner.
+    pub plan: plan::Plan,
     /// Where the load of one topic is drawn: whether it is that of B. `None` is the topic with the hotter partition.
     pub load_of_b: Option<bool>,
     /// The consumer group that reads both topics.
@@ -343,6 +346,10 @@ choice! {
         Trace = "trace",
         /// May these keys go into one command?
         Redis = "redis",
+        /// How many partitions does the topic need?
+        Plan = "plan",
+        /// Do the consumers keep up?
+        Lag = "lag",
     }
 }
 
@@ -432,6 +439,7 @@ impl Default for Scenario {
             seen: Default::default(),
             join: Join::default(),
             change: Change::default(),
+            plan: plan::Plan::default(),
             load_of_b: None,
             consumers: Consumers::default(),
             share_group: false,

@@ -13,7 +13,11 @@ use crate::{Result, args, assumed, export, ignore_broken_pipe, load, observed, t
 
 /// Prints the answer. The exit status is the result of `--expect` and `--max-skew`.
 pub fn run(args: &args::Answer) -> Result<ExitCode> {
-    let mut asked = Asked::new(&args.given.scenario)?;
+    respond(Asked::new(&args.given.scenario)?, args)
+}
+
+/// The same for a question that a subcommand has put together.
+pub fn respond(mut asked: Asked, args: &args::Answer) -> Result<ExitCode> {
     if args.expect.is_some() && asked.settings().is_single() {
         return Err(asked.words.text("cli.expectOneTopic").into());
     }
@@ -71,7 +75,10 @@ fn print(args: &args::Answer, scenario: &Scenario, report: &Report, asked: &Aske
     }
     // The table has a report of its own, with as many rows as were asked for.
     let listed = report_listing(scenario, Vec::new(), args.rows);
-    let table = Voice::new(&listed, words).with_whole_names().first_table(args.rows);
+    let tables = Voice::new(&listed, words).with_whole_names();
+    // The first rows of the sweep may not even reach the recommended count.
+    let table =
+        if report.panel() == Panel::Plan { tables.table("plan-comparison") } else { tables.first_table(args.rows) };
     let table = table.filter(|table| !table.rows.is_empty());
     let voice = Voice::new(report, words).with_whole_names();
     let text =
@@ -126,6 +133,7 @@ fn text(voice: &Voice, table: Option<&SaidTable>, asked: &Asked) -> String {
         out += "\n";
         out += &table::text(table);
     }
+    out += &crate::plan::details(voice);
     for SaidFix { title, command, not, .. } in verdict.ranked() {
         let lines: String = command.lines().map(|line| format!("  {line}\n")).collect();
         out += &format!("\n{}\n{}\n", styled(BOLD, title), escape(&(lines + not)));

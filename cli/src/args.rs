@@ -30,7 +30,7 @@ Examples:
 
 Common fields:
   panel=NAME          What to report: mapping (default), producer, alignment,
-                      load, consumers, change, trace or redis
+                      load, consumers, plan, change, lag, trace or redis
   a.name=TOPIC        Topic name; a, b, t3, t4 and so on are the topics
   a.format=ID         Key serializer (see `copartition list formats`)
   t3=N                Partition count of a third topic
@@ -61,6 +61,7 @@ pub enum Command {
     Slot(Keys),
     /// List the ids of clients, key formats, assignors or presets
     List(List),
+    Plan(crate::plan::Plan),
     Partitions(Filter),
     Open(Open),
     Figure(figure::Order),

@@ -33,11 +33,23 @@ pub struct Asked {
     pub sources: Vec<Source>,
     /// The fields that the user set. Those of a preset are example values.
     explicit: Vec<String>,
+    /// Whether a link or preset was given.
+    pub has_scenario: bool,
+    /// Columns to read besides those that the topics are keyed by.
+    pub extra_columns: Vec<String>,
 }
 
 impl Asked {
     pub fn new(args: &args::Scenario) -> Result<Self> {
-        let mut asked = Self { link: "v1:".into(), words: words(args.lang), sources: Vec::new(), explicit: Vec::new() };
+        let has_scenario = args.words.iter().any(|word| is_preset(word) || link_in(&word.to_string_lossy()).is_some());
+        let mut asked = Self {
+            link: "v1:".into(),
+            words: words(args.lang),
+            sources: Vec::new(),
+            explicit: Vec::new(),
+            has_scenario,
+            extra_columns: Vec::new(),
+        };
         for word in &args.words {
             match source(word) {
                 Some(Source::Stdin) if asked.sources.contains(&Source::Stdin) => {
@@ -121,7 +133,7 @@ impl Asked {
             "unknown-field" => (say("cli.unknownField"), plain(FIELDS.iter().copied())),
             "no-column" => (say("cli.noColumn"), plain(columns.iter().filter(|name| !name.is_empty()))),
             "not-a-choice" => (say("cli.notPossible"), choices(field)),
-            "counted" | "too-many-topics" | "not-a-pair" => (say(&format!("issue.{code}")), Vec::new()),
+            "counted" | "too-many-topics" | "not-a-pair" | "not-a-rate" => (say(&format!("issue.{code}")), Vec::new()),
             "rows-not-in-link" | "seen-not-in-link" => (say("cli.noKeys"), Vec::new()),
             _ => (say("cli.notPossible"), Vec::new()),
         };

@@ -45,6 +45,7 @@ fn used_values(settings: &Scenario, is_counted: bool) -> Vec<(String, String)> {
     let mut values = Vec::new();
     let mut add = |field: &str, value: &dyn ToString| values.push((field.to_owned(), value.to_string()));
     let panel = settings.view.panel;
+    let is_plan = matches!(panel, Panel::Plan | Panel::Lag);
     if panel == Panel::Redis {
         add("masters", &settings.redis.masters);
         if !settings.has_literal_keys() {
@@ -56,7 +57,9 @@ fn used_values(settings: &Scenario, is_counted: bool) -> Vec<(String, String)> {
     for (id, topic) in settings.topics() {
         let id = id.id();
         if !is_counted {
-            add(id, &topic.partitions.get());
+            if !(is_plan && settings.plan.new_topic && id == settings.change.topic().id()) {
+                add(id, &topic.partitions.get());
+            }
             add(&format!("{id}.client"), &topic.client.id());
         }
         if topic.format.has_schema() {
@@ -66,10 +69,11 @@ fn used_values(settings: &Scenario, is_counted: bool) -> Vec<(String, String)> {
             add(&format!("{id}.name"), &topic.name);
         }
     }
-    if matches!(panel, Panel::Consumers | Panel::Trace) || (panel == Panel::Mapping && !settings.is_single()) {
+    if is_plan || matches!(panel, Panel::Consumers | Panel::Trace) || (panel == Panel::Mapping && !settings.is_single())
+    {
         add("members", &settings.consumers.members);
     }
-    if panel == Panel::Consumers {
+    if is_plan || panel == Panel::Consumers {
         add("assignor", &settings.consumers.assignor.id());
     }
     values

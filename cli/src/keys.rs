@@ -126,7 +126,12 @@ fn select_columns(head: &[u8], mut options: Options, is_first: bool, asked: &Ask
     }
     // A topic that names no column takes the first.
     let mut columns = if named.iter().any(Vec::is_empty) { proposal.columns } else { Vec::new() };
-    for column in named.concat() {
+    let mut extra = Vec::new();
+    for name in &asked.extra_columns {
+        options.key = Some(name.clone());
+        extra.extend(sniff(&options)?.proposal().columns);
+    }
+    for column in named.concat().into_iter().chain(extra) {
         if !columns.contains(&column) {
             columns.push(column);
         }

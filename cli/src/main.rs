@@ -17,6 +17,7 @@ mod open;
 mod packed;
 mod papers;
 mod partitions;
+mod plan;
 mod stream;
 mod table;
 mod terminal;
@@ -53,6 +54,7 @@ fn main() -> ExitCode {
 fn run(args: &Args) -> Result<ExitCode> {
     let Some(command) = &args.command else { return answer::run(&args.answer) };
     ignore_broken_pipe(match command {
+        Command::Plan(args) => return plan::run(args),
         Command::Key(args) => lookup::partition(args),
         Command::Slot(args) => lookup::slot(args),
         Command::List(args) => list::run(args),

@@ -21,6 +21,8 @@ pub struct Answer {
     /// - in Consumers `pairs-together`, `pairs-parted`, or `idle-members`; of topics that are not joined `even-members`, `hot-member`, or
     ///   `idle-members`; of a share group `pairs-shared`, or `members-share` where that does no harm
     /// - in Change `keys-stay` or `keys-move`
+    /// - in Plan `keep-count`, `increase-count`, `create-topic`, `no-count`, or `even-spread` without keys
+    /// - in Lag `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without rate and capacity
     /// - in Producer `written-alike` or `written-apart` where the client is certain, `several-writers`, `few-records`, `no-rule`, or `nothing-seen`
     /// - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot` or `refused`
     /// - with one topic `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
@@ -41,7 +43,9 @@ pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
     let has_typed_commands = !report.redis.command.standard && !report.redis.command.rows.is_empty();
     let id = match panel {
         Panel::Redis if has_typed_commands => Some(redis(report)),
-        Panel::Change | Panel::Trace | Panel::Redis if report.keys.counted => Some("needs-keys"),
+        Panel::Change | Panel::Trace | Panel::Redis | Panel::Plan | Panel::Lag if report.keys.counted => {
+            Some("needs-keys")
+        }
         Panel::Load | Panel::Consumers | Panel::Change
             if report.keys.distinct == 0 && report.keys.no_key_weight == 0.0 =>
         {
@@ -50,6 +54,7 @@ pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
         Panel::Load => load(report),
         Panel::Consumers => consumers(report),
         Panel::Change => change(report),
+        Panel::Plan | Panel::Lag => report.plan.as_ref().map(|plan| plan.answer(panel)),
         Panel::Producer => Some(producer(report)),
         Panel::Redis => Some(redis(report)),
         Panel::Alignment if report.is_single() => Some("one-topic"),
@@ -58,12 +63,12 @@ pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
     };
     let id = id.unwrap_or_else(|| alignment(report));
     let tone = match id {
-        "aligned" | "written-alike" | "not-needed" | "even-load" | "drawn-load" | "pairs-together" | "even-members"
-        | "members-share" | "keys-stay" | "one-slot" | "answered" | "placed" | "identified" | "even-masters" => "on",
+        "keep-count" | "create-topic" | "no-lag" | "lag-drains" | "aligned" | "written-alike" | "not-needed"
+        | "even-load" | "drawn-load" | "pairs-together" | "even-members" | "members-share" | "keys-stay"
+        | "one-slot" | "answered" | "placed" | "identified" | "even-masters" => "on",
         "aligned-by-luck" => "luck",
-        "not-computed" | "no-keys" | "needs-keys" | "nothing-seen" | "few-records" | "no-rule" | "one-topic" => {
-            "random"
-        }
+        "even-spread" | "no-model" | "not-computed" | "no-keys" | "needs-keys" | "nothing-seen" | "few-records"
+        | "no-rule" | "one-topic" => "random",
         _ => "off",
     };
     Answer { id, tone }

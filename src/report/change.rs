@@ -76,6 +76,7 @@ fn held(scenario: &Scenario) -> Scenario {
         seen: Default::default(),
         join: Join::Keyed,
         change: scenario.change,
+        plan: scenario.plan.clone(),
         consumers: Consumers::default(),
         share_group: false,
         redis: scenario.redis.clone(),

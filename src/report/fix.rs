@@ -12,7 +12,7 @@ use serde::Serialize;
 use super::{MAX_ROWS, Report};
 use crate::scenario::{Panel, Scenario, TopicId};
 
-mod count;
+pub(crate) mod count;
 pub(crate) mod group;
 mod load;
 pub(super) mod pair;
@@ -105,7 +105,13 @@ pub(super) fn complete(scenario: &Scenario, report: &mut Report, listed: usize) 
         Panel::Load => load::propose(scenario, report),
         Panel::Change => count::rollout(scenario, report).into_iter().collect(),
         Panel::Redis => super::redis::fixes(&report.redis),
-        Panel::Mapping | Panel::Producer | Panel::Alignment | Panel::Consumers | Panel::Trace => Vec::new(),
+        Panel::Mapping
+        | Panel::Producer
+        | Panel::Alignment
+        | Panel::Consumers
+        | Panel::Trace
+        | Panel::Plan
+        | Panel::Lag => Vec::new(),
     };
     // Redis fixes are verified where commands are answered.
     if report.panel() != Panel::Redis {

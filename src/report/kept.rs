@@ -16,6 +16,7 @@ use crate::{
 /// All that is kept.
 #[derive(Default)]
 pub(crate) struct Kept {
+    pub(crate) plan: super::plan::Cache,
     /// Whether two formats write the same bytes for some of the keys.
     pub(crate) blurred: RefCell<Option<([Written; 2], bool)>>,
     /// Whether they do for all of the keys.

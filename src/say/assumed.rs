@@ -19,14 +19,22 @@ impl Voice<'_> {
         if self.report.panel() == Panel::Redis {
             parts.extend(is_assumed("masters").then(|| self.some("assumed.masters", settings.masters.into())));
         } else {
-            parts.extend(is_assumed("topics").then(|| self.say("assumed.topics", &[])));
+            // A plan is about one topic, and a new topic has no partition count yet.
+            let plan = self.report.plan.as_deref();
+            parts.extend((is_assumed("topics") && plan.is_none()).then(|| self.say("assumed.topics", &[])));
             for (id, topic, _) in self.shown_topics() {
-                let count = is_assumed(id).then(|| self.some("say.partitions", topic.partitions).plain());
+                if plan.is_some_and(|plan| plan.of != id && plan.followers.is_empty()) {
+                    continue;
+                }
+                let is_new = plan.is_some_and(|plan| plan.of == id && plan.current.is_none());
+                let count = (is_assumed(id) && !is_new).then(|| self.some("say.partitions", topic.partitions).plain());
                 let client = is_assumed(&format!("{id}.client")).then(|| names::title(&topic.client, &self.words));
                 let values = count.into_iter().chain(client).collect::<Vec<_>>().join(", ");
                 parts.extend((!values.is_empty()).then(|| format!("{} ({values})", self.name(topic)).into()));
             }
-            let has_consumers = matches!(self.report.panel(), Panel::Consumers | Panel::Trace) && is_assumed("members");
+            let has_consumers =
+                matches!(self.report.panel(), Panel::Consumers | Panel::Plan | Panel::Lag | Panel::Trace)
+                    && is_assumed("members");
             parts.extend(has_consumers.then(|| self.some("assumed.consumers", self.report.consumers.members)));
         }
         if parts.is_empty() {

@@ -57,9 +57,14 @@ impl Voice<'_> {
         let mut measures: Vec<_> = match self.report.panel() {
             Panel::Load => LOAD.map(|(id, value)| self.measure("load", id, self.of_load(value))).into(),
             Panel::Consumers => self.of_consumers(),
-            Panel::Mapping | Panel::Producer | Panel::Alignment | Panel::Change | Panel::Trace | Panel::Redis => {
-                Vec::new()
-            }
+            Panel::Mapping
+            | Panel::Producer
+            | Panel::Alignment
+            | Panel::Change
+            | Panel::Trace
+            | Panel::Plan
+            | Panel::Lag
+            | Panel::Redis => Vec::new(),
         };
         measures.retain(|measure| !self.report.keys.counted || !matches!(measure.id, "keys" | "chance"));
         measures
@@ -145,6 +150,7 @@ impl Voice<'_> {
                 entry("", "legend.shared").filter(|_| self.is_shared()),
                 part("legend.busiest", consumers.drawn, consumers.members),
             ],
+            Panel::Plan | Panel::Lag => self.plan().map(|plan| plan.legend()).unwrap_or_default(),
             Panel::Change => {
                 vec![entry("level", "legend.stays"), entry("dashed", "legend.moves"), entry("chance", "legend.chance")]
             }

@@ -118,6 +118,7 @@ impl Voice<'_> {
             Panel::Load => self.notes_of_load(),
             Panel::Consumers => consumers::notes(self),
             Panel::Change => self.notes_of_change(),
+            Panel::Plan | Panel::Lag => self.plan().map(|plan| plan.notes()).unwrap_or_default(),
             Panel::Producer => self.notes_of_producer(),
             Panel::Trace => self.notes_of_trace(),
             Panel::Redis => self.notes_of_redis(),

@@ -124,6 +124,9 @@ impl Voice<'_> {
         if let Some(observations) = self.observations() {
             return observations.mark(pick).unwrap_or_default();
         }
+        if let (Pick::Count { count }, Some(plan)) = (pick, self.plan()) {
+            return plan.mark(*count).unwrap_or_default();
+        }
         let mark = match &self.report.change {
             Some(change) => self.mark_of_change(pick, change),
             None => self.mark_of_topics(pick),

@@ -81,6 +81,7 @@ impl Voice<'_> {
                 pinned.map(|row| self.pinned_for_members(row)),
             ),
             Panel::Change => (self.change(), None),
+            Panel::Plan | Panel::Lag => (self.plan().map_or_else(|| self.nothing(), |plan| plan.sentence()), None),
             Panel::Producer => (self.producer(), None),
             // It is about one key anyway.
             Panel::Trace if self.report.verdict.id == "topics-differ" => (self.all_topics(self.trace()), None),
@@ -97,7 +98,7 @@ impl Voice<'_> {
         let count = |field, value| Value::from(Piece::Count { count: field, text: self.words.count(value) });
         let (a, b) = (settings.a.partitions, settings.b.partitions);
         match panel {
-            Panel::Change | Panel::Producer => Text::default(),
+            Panel::Change | Panel::Producer | Panel::Plan | Panel::Lag => Text::default(),
             Panel::Consumers => {
                 // After joins and leaves it is no setting any more.
                 let members = consumers.members;

@@ -21,6 +21,7 @@ use crate::{
 };
 
 mod literal;
+mod plan;
 mod producer;
 mod redis;
 mod topics;
@@ -100,6 +101,8 @@ impl Voice<'_> {
             Panel::Producer if self.seen().iter().all(|(.., found)| found.writers().count() == 0) => &["producer"],
             Panel::Producer => &["producer", "producer-misfits", "producer-change"],
             Panel::Trace => &["trace"],
+            Panel::Plan => &["plan"],
+            Panel::Lag => &["lag", "lag-partitions"],
             Panel::Redis => &["redis", "masters", "redis-slots", "redis-tags"],
             Panel::Mapping => &["mapping"],
         }
@@ -162,6 +165,11 @@ const TABLES: &[(&str, Make)] = &[
     ("change", change),
     ("change-curve", curve),
     ("change-flows", flows),
+    ("plan", plan::by_count),
+    ("plan-comparison", plan::comparison),
+    ("plan-options", plan::options),
+    ("lag", plan::lag),
+    ("lag-partitions", plan::lag),
     ("producer", producer::candidates),
     ("producer-misfits", producer::misfits),
     ("producer-change", producer::change),

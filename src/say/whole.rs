@@ -92,9 +92,11 @@ fn charts(report: &Report) -> &'static [&'static str] {
         Panel::Load => &["load"],
         Panel::Consumers => &["consumers"],
         Panel::Change => &["mapping", "by-count"],
-        Panel::Trace | Panel::Producer => &[],
         Panel::Redis => &["slots"],
+        Panel::Plan if report.plan.is_some() => &["plan"],
+        Panel::Lag if report.plan.as_ref().is_some_and(|plan| plan.lag.is_some()) => &["flow", "lag"],
         Panel::Mapping => &["mapping"],
+        Panel::Trace | Panel::Producer | Panel::Plan | Panel::Lag => &[],
     }
 }
 
@@ -153,9 +155,12 @@ impl Voice<'_> {
 
     pub(super) fn written_by(&self, topic: &TopicSettings) -> SaidTopic {
         let row = names::row_of(&topic.client);
+        // A topic that is yet to be created has the recommended count.
+        let new = self.plan().filter(|voice| voice.plan.current.is_none() && voice.topic == topic);
+        let count = new.map_or(topic.partitions, |voice| voice.plan.recommended.count);
         let values = [
             ("topic", topic.name.clone().into()),
-            ("partitions", self.say_of("say.partitions", &[("n", topic.partitions.into())], topic.partitions).into()),
+            ("partitions", self.some("say.partitions", count).into()),
             ("client", names::title(&topic.client, &self.words).into()),
             ("format", names::format(topic, &self.words).into()),
         ];

@@ -130,7 +130,7 @@ impl Hashed {
     /// What any count is divided into for a row's key, where it is as simple as that.
     #[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
     #[inline(always)]
-    fn dividend(&self, row: usize) -> Option<u32> {
+    pub(crate) fn dividend(&self, row: usize) -> Option<u32> {
         let is_simple = self.ways.get(row) == Some(&HASHED) && self.digests.is_empty();
         if is_simple { self.dividends.get(row).copied() } else { None }
     }

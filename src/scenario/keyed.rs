@@ -27,6 +27,18 @@ pub struct Keyed {
     pub hot_only: bool,
 }
 
+impl Keyed {
+    /// Whether the data has few enough rows for this salt.
+    pub(crate) fn fits(&self, data: &Table) -> bool {
+        self.salt < 2 || data.len() * self.salt as usize <= MAX_ROWS
+    }
+}
+
+/// Whether a key has more than an even partition share of the total weight.
+pub(crate) fn is_hot(weight: Weight, total: u64, partitions: PartitionCount) -> bool {
+    weight.thousandths().saturating_mul(partitions.get().into()) > total
+}
+
 /// The most buckets of a salt.
 pub const MAX_SALT: u32 = 64;
 /// Stands between the columns of a key.
@@ -211,7 +223,7 @@ fn side(data: &Table, keyed: &Keyed, partitions: PartitionCount) -> Side {
             let is_key = |row: &&u32| keys.cell(**row as usize, 0).is_some();
             let by_weight = keys.by_weight();
             let all: u64 = by_weight.iter().filter(is_key).map(weight).sum();
-            let is_hot = |row: &&u32| weight(row).saturating_mul(u64::from(partitions.get())) > all;
+            let is_hot = |row: &&u32| is_hot(keys.weight(**row as usize), all, partitions);
             let hot = by_weight.iter().take_while(is_hot).filter_map(|row| keys.cell(*row as usize, 0));
             side.hot = Some(hot.map(<[u8]>::to_vec).collect());
         }
@@ -263,6 +275,16 @@ fn split(weight: Weight, parts: u32) -> impl Iterator<Item = Weight> {
     (0..u64::from(parts)).map(move |part| Weight::of(each + u64::from(part < rest)))
 }
 
+/// Visits the salted keys of a key, with their weights.
+pub(crate) fn each_bucket(key: &[u8], weight: Weight, buckets: u32, visit: &mut dyn FnMut(&[u8], Weight)) {
+    let mut salted = key.to_vec();
+    for (bucket, weight) in (0..).zip(split(weight, buckets)) {
+        salted.truncate(key.len());
+        salt(&mut salted, buckets, bucket);
+        visit(&salted, weight);
+    }
+}
+
 /// What a salt makes of a table of keys; how many more different keys there are then.
 ///
 /// `take` is given the row of each key that is salted and its weight with `None`, then with each of its buckets and that one's.
@@ -273,7 +295,7 @@ pub(crate) fn salted(
     mut take: impl FnMut(usize, Option<&[u8]>, Weight),
 ) -> i64 {
     let side = side(plain, &Keyed { columns: Vec::new(), ..*keyed }, partitions);
-    let (mut more, mut bucket_of) = (0, Vec::new());
+    let mut more = 0;
     if side.salt == 0 || side.hot.as_ref().is_some_and(Vec::is_empty) {
         return more;
     }
@@ -287,12 +309,7 @@ pub(crate) fn salted(
         }
         more += i64::from(buckets) - 1;
         take(row, None, weight);
-        for (bucket, weight) in (0..).zip(split(weight, buckets)) {
-            bucket_of.clear();
-            bucket_of.extend_from_slice(key);
-            salt(&mut bucket_of, buckets, bucket);
-            take(row, Some(&bucket_of), weight);
-        }
+        each_bucket(key, weight, buckets, &mut |key, weight| take(row, Some(key), weight));
     }
     more
 }

@@ -19,7 +19,7 @@ use super::{
     Assumed, Consumers, Drawn, Given, Issue, Join, Lang, MAX_EVENTS, MAX_KEYS, MAX_MASTERS, MAX_MORE_PATTERNS,
     MAX_PARTITIONS, MAX_ZIPF, MIN_SLOTS, Measure, PLACEHOLDER, Panel, Redis, Scenario, Seen, Table, Theme, Weight,
     consumers::{MAX_MEMBERS, SHARE_GROUP},
-    issue, layout, partitions, place_of, preset, rows,
+    issue, layout, partitions, place_of, plan, preset, rows,
     table::{self, MAX_COLUMNS},
     weight::Wrong,
 };
@@ -237,6 +237,11 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     out.number("keys", draw.keys, usual_draw.keys);
     out.number("change", scenario.change.count.map_or(0, PartitionCount::get), 0);
     out.put("change.of", "b", !scenario.change.of_b);
+    out.text("rate", &plan::rate_text(scenario.plan.rate), "");
+    out.text("capacity", &plan::rate_text(scenario.plan.capacity), "");
+    out.put("plan.keys", "stable", !scenario.plan.stable_keys);
+    out.put("plan.topic", "new", !scenario.plan.new_topic);
+    out.text("lag.history", &scenario.plan.history_text(), "");
     out.text("load.of", scenario.load_of_b.map_or("", |of_b| if of_b { "b" } else { "a" }), "");
     let (consumers, usual) = (&scenario.consumers, &standard.consumers);
     out.number("members", consumers.members, usual.members);
@@ -342,7 +347,7 @@ fn is_version(text: &str) -> bool {
 fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Vec<Issue>) {
     let bytes = decode(value);
     let text = &*String::from_utf8_lossy(&bytes);
-    let Scenario { join, change, load_of_b, consumers, share_group, literal_keys, redis, view, .. } = scenario;
+    let Scenario { join, change, plan, load_of_b, consumers, share_group, literal_keys, redis, view, .. } = scenario;
     match field {
         "change" if text.is_empty() => change.count = None,
         "change" => {
@@ -350,6 +355,11 @@ fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Ve
             change.count = Some(partitions(number(field, text, (1, MAX_PARTITIONS), before, issues)));
         }
         "change.of" => flag(field, text, ["a", "b"], &mut change.of_b, issues),
+        "rate" => plan.rate = plan::read_rate(field, text, issues),
+        "capacity" => plan.capacity = plan::read_rate(field, text, issues),
+        "plan.keys" => flag(field, text, ["changing", "stable"], &mut plan.stable_keys, issues),
+        "plan.topic" => flag(field, text, ["existing", "new"], &mut plan.new_topic, issues),
+        "lag.history" => plan.read_history(field, text, issues),
         "load.of" if text.is_empty() => *load_of_b = None,
         "load.of" => flag(field, text, ["a", "b"], load_of_b.get_or_insert_default(), issues),
         "join" => {

@@ -59,6 +59,11 @@ pub const ALL: &[Preset] = &[
     ),
     own("shop-orders", "v1:a=3&a.name=orders&b=3&b.name=payments&workload=orders&panel=load"),
     own("more-partitions", "v1:b=6&panel=change"),
+    own("how-many-partitions", "v1:topics=1&plan.keys=stable&members=4&panel=plan"),
+    own(
+        "growing-lag",
+        "v1:topics=1&a=12&a.name=orders&workload=orders&events=1000&rate=1000&capacity=500&plan.keys=stable&members=4&panel=lag",
+    ),
     own("round-robin-trap", "v1:b=6&members=4&assignor=roundrobin&panel=consumers"),
     own("too-many-consumers", "v1:b=6&members=9&panel=consumers"),
     own("new-group-protocol", "v1:b=6&assignor=uniform&panel=consumers"),

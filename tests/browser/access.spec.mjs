@@ -246,7 +246,7 @@ test("at 400 % everything is reached, and nothing hides what has the focus", { t
     await settled(page);
     expect(await sideways(page), id).toBe(0);
     for (const key of ["Tab", "Shift+Tab"]) {
-      await page.locator(`[role="tab"][data-panel="${id}"]`).focus();
+      await page.locator('[role="tab"][aria-selected="true"]').focus();
       let last = "";
       for (let presses = 0; presses < 25; presses += 1) {
         await page.keyboard.press(key);

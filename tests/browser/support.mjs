@@ -86,6 +86,12 @@ export async function column(page, name, col) {
 
 /** Opens a panel by its tab. */
 export async function panel(page, id) {
+  if (id === "change" || id === "lag") {
+    await panel(page, "plan");
+    await page.locator(`.planviews [data-value="${id}"]`).click();
+    await expect(page.locator(`.planviews [data-value="${id}"]`)).toHaveAttribute("aria-pressed", "true");
+    return;
+  }
   await page.locator(`[role="tab"][data-panel="${id}"]`).click();
   await expect(page.locator(`[role="tab"][data-panel="${id}"]`)).toHaveAttribute("aria-selected", "true");
 }

@@ -2,7 +2,7 @@
 
 import { axe, column, expect, field, go, open, panel, preset, sentence, settled, table, test, typeKeys, verdict } from "./support.mjs";
 
-const PANELS = ["mapping", "producer", "alignment", "load", "consumers", "change", "trace", "redis"];
+const PANELS = ["mapping", "producer", "alignment", "load", "consumers", "plan", "change", "trace", "redis"];
 
 test("a count is set by steps, by arrow keys, in the sentence and by typing", async ({ page }) => {
   await open(page);
@@ -160,7 +160,7 @@ test("everything by keyboard alone", async ({ page }) => {
   await expect(sentence(page)).toContainText("misses 96% of the traffic");
   const tab = page.locator('[role="tab"][aria-selected="true"]');
   await tab.focus();
-  for (const next of ["producer", "alignment", "load", "consumers", "change", "trace", "redis", "mapping"]) {
+  for (const next of ["producer", "alignment", "load", "consumers", "plan", "trace", "redis", "mapping"]) {
     await page.keyboard.press("ArrowRight");
     await expect(page.locator(`[role="tab"][data-panel="${next}"]`)).toBeFocused();
     await expect(page.locator(`[data-side="${next}"]`)).toBeVisible();

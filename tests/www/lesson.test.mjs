@@ -39,7 +39,7 @@ function shown(step, { words }, link = "v1:") {
 const stepsOf = (name) => languages.flatMap((all) => all.courses.get(name).steps.map((step, at) => ({ ...all, step, name: `${all.lang}, ${name} ${at + 1}` })));
 
 test("every step can be read by the engine, and each of its texts is whole", () => {
-  for (const { step, name, ...all } of ["partitions", "six-against-eight", "puzzles"].flatMap(stepsOf)) {
+  for (const { step, name, ...all } of ["partitions", "six-against-eight", "sizing", "puzzles"].flatMap(stepsOf)) {
     const { reports, say } = shown(step, all);
     for (const { issues } of reports) assert.deepEqual(issues, [], name);
     const texts = [step.lead, step.question, step.take, ...step.guesses].map((text) => say(text)).concat(step.changes.map(({ text }, change) => say(text, change + 1)));
@@ -49,7 +49,7 @@ test("every step can be read by the engine, and each of its texts is whole", () 
 });
 
 test("each question has two to four guesses, of which one is right", () => {
-  for (const { step, name, ...all } of ["partitions", "six-against-eight"].flatMap(stepsOf)) {
+  for (const { step, name, ...all } of ["partitions", "six-against-eight", "sizing"].flatMap(stepsOf)) {
     const { guesses, right } = shown(step, all);
     assert.ok(guesses.length >= 2 && guesses.length <= 4, name);
     assert.equal(right.length, 1, `${name}: ${right}`);

@@ -61,7 +61,7 @@ export class Charts {
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
     const focused = canvas.matches(':focus-visible') ? focus : null;
     const marks = { hover: person.hovered ?? undefined, pin: person.pinned ?? undefined, focus: focused ?? undefined };
-    return view.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, ...marks, ...this.#goal, gone: before.gone });
+    return view.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, ...marks, ...this.#goal, gone: before.gone, time: this.#stage.frame?.plan.time });
   }
 
   /**
@@ -76,7 +76,7 @@ export class Charts {
   picture(chart, canvas, width, height, ratio, dark = this.isDark) {
     const { session, person } = this.#stage;
     const gone = session.before.isKept ? 1 : -1;
-    this.#view?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark, labels: this.#labels, pin: person.pinned ?? undefined, gone });
+    this.#view?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark, labels: this.#labels, pin: person.pinned ?? undefined, gone, time: this.#stage.frame?.plan.time });
   }
 
   /**

@@ -207,6 +207,11 @@ export class Person {
     const { host, input, session, room, loop } = this.#stage;
     if (host.static) return;
     const { report, view } = session;
+    // In Plan, a click on a count applies it as the new count, and a second click takes it back.
+    if (report?.plan && host.controls !== 'none' && pick?.startsWith('count:')) {
+      this.edit('change', pick === `count:${report.plan.selected?.count}` ? '' : pick.slice('count:'.length));
+      return;
+    }
     const { pinned } = this;
     const next = pick === pinned ? null : pick;
     // The keys of one topic have other ids than rows that have a key for each.

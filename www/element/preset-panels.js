@@ -14,6 +14,8 @@ const PRESETS = {
   ],
   alignment: ['lucky-jakarta'],
   load: ['hot-region', 'salting', 'shop-orders'],
+  plan: ['how-many-partitions'],
+  lag: ['growing-lag'],
   change: ['more-partitions'],
   consumers: ['round-robin-trap', 'too-many-consumers', 'new-group-protocol'],
   redis: ['crossslot', 'same-node', 'region-tags', 'bullmq-906'],

@@ -6,6 +6,7 @@ import { partsOf } from '../panels/panels.js';
 import { FIRST_ROWS } from '../element/session.js';
 import { acceptInFields } from '../keys/any-field.js';
 import { acceptAnywhere } from '../keys/anywhere.js';
+import { PlanHost, tabOfPanel } from '../plan/host.js';
 import { KeyList } from '../keys/list.js';
 import { Share } from '../share/share.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
@@ -83,7 +84,8 @@ export class Frame {
    * @param {AbortSignal} signal
    */
   constructor(choices, actions, signal) {
-    const { edit } = actions;
+    this.plan = new PlanHost(choices, actions.edit, () => this.draw(), signal);
+    const { edit } = this.plan;
     this.#choices = choices;
     this.#actions = actions;
     this.#signal = signal;
@@ -96,6 +98,8 @@ export class Frame {
     };
     this.tried = new Tried(actions, signal);
     this.cards = new Cards(choices, edit, (side) => this.#searchClient(side), actions.topics, signal);
+    this.cards.element.append(this.plan.controls);
+    this.cards.below.append(this.plan.results);
     this.legend = new Legend(choices.measures, edit, signal);
     const open = (/** @type {string} */ link) => {
       actions.open(link);
@@ -106,18 +110,18 @@ export class Frame {
 
     const panelId = `${this.keys.list.id}-panel`;
     this.tabs = el('div', { class: 'tabs', part: 'tabs', role: 'tablist' });
-    this.tabOf = new Map(choices.panels.map((id) => {
+    this.tabOf = new Map([...new Set(choices.panels.map(tabOfPanel))].map((id) => {
       const tab = el('button', { type: 'button', role: 'tab', id: `${panelId}-${id}`, 'data-panel': id, 'aria-controls': panelId });
       tab.addEventListener('click', () => edit('panel', id), { signal });
       this.tabs.append(tab);
       return [id, tab];
     }));
-    this.tabs.addEventListener('keydown', (event) => this.#tabKey(event, [...choices.panels], edit), { signal });
+    this.tabs.addEventListener('keydown', (event) => this.#tabKey(event, [...this.tabOf.keys()], edit), { signal });
 
     this.says = new Sentence(choices, edit, signal);
     this.assumed = new Assumed((field, text) => {
       // The pressed button goes away.
-      this.tabOf.get(this.#now?.report.settings.panel ?? '')?.focus({ preventScroll: true });
+      this.tabOf.get(tabOfPanel(this.#now?.report.settings.panel ?? ''))?.focus({ preventScroll: true });
       edit(field, text);
     }, signal);
     this.says.element.append(this.keys.status.warnings, this.assumed.element);
@@ -125,7 +129,7 @@ export class Frame {
     this.drawn = el('div', { class: 'instead' });
     this.below = el('div', { class: 'below' });
     // What is made anew with each report is heard here.
-    for (const part of [this.drawn, this.below]) part.addEventListener('click', (event) => {
+    for (const part of [this.drawn, this.below, this.plan.results]) part.addEventListener('click', (event) => {
       const button = /** @type {Element} */ (event.target).closest('[data-set]');
       for (const [field, text] of JSON.parse(button?.getAttribute('data-set') ?? '[]')) edit(field, text);
       const { fileFor } = /** @type {HTMLElement} */ (event.target).dataset;
@@ -143,11 +147,11 @@ export class Frame {
       edit('assignor', cell.closest('tr')?.getAttribute('data-assignor') ?? '');
     }, { signal });
     this.help = el('p', { class: 'issue help', hidden: true });
-    this.figures = el('div', { class: 'charts', part: 'charts' }, this.drawn, this.tried.now, this.tried.element, this.below, this.help);
+    this.figures = el('div', { class: 'charts', part: 'charts' }, this.drawn, this.tried.now, this.tried.element, this.plan.playback, this.below, this.help);
     this.share = new Share({ ...actions, shown: () => this.#shown(), say: (text) => this.say(text) }, signal);
     this.legend.element.append(this.share.button);
     this.answer = new AnswerView(this.says.element, this.notice);
-    this.figure = el('section', { class: 'figure', part: 'figure', id: panelId }, this.cards.element, this.figures, this.legend.element, this.cards.below, this.share.element);
+    this.figure = el('section', { class: 'figure', part: 'figure', id: panelId }, this.plan.views.element, this.cards.element, this.figures, this.legend.element, this.cards.below, this.share.element);
     this.measures = el('div', { class: 'measures' });
     this.ownTables = el('div', { class: 'owntables' });
     this.side = el('section', { class: 'side', part: 'tables', id: `${panelId}-side` }, this.measures, this.ownTables, this.notes.element);
@@ -190,7 +194,7 @@ export class Frame {
    * @param {import('../ui/controls.js').Edit} edit
    */
   #tabKey(event, panels, edit) {
-    const at = panels.indexOf(this.#now?.report.settings.panel ?? '');
+    const at = panels.indexOf(tabOfPanel(this.#now?.report.settings.panel ?? ''));
     /** @type {Record<string, number>} */
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1 + panels.length, Home: 0, End: panels.length - 1 };
     if (!(event.key in to) || event.altKey || event.ctrlKey || event.metaKey) return;
@@ -322,6 +326,7 @@ export class Frame {
     this.#showTabs(report, words, whole);
     this.foot.update(words, whole, now.full, now.touched);
     this.cards.update(now, cards, draft, this.#issue);
+    this.plan.update(now, this.#issue);
     this.legend.update(said.legend, report, words);
     if (controls === 'none' || isObserved) this.legend.measure.element.hidden = true;
     if (now.still || isObserved) this.legend.hint.hidden = true;
@@ -351,7 +356,7 @@ export class Frame {
 
   #showSources() {
     this.#observedBar ??= import('../panels/observed-bar.js').then(({ ObservedBar }) => {
-      const refocus = () => this.tabOf.get(this.#now?.report.settings.panel ?? '')?.focus();
+      const refocus = () => this.tabOf.get(tabOfPanel(this.#now?.report.settings.panel ?? ''))?.focus();
       const bar = new ObservedBar(this.#actions.imports.output, this.#actions.edit, refocus, this.#signal);
       this.figure.prepend(bar.element);
       return bar;
@@ -397,7 +402,7 @@ export class Frame {
   /** Brings the tab of the panel into sight; only the row of tabs scrolls, never the page. */
   #bringTab() {
     const panel = this.#now?.report.settings.panel ?? '';
-    const tab = this.tabOf.get(panel);
+    const tab = this.tabOf.get(tabOfPanel(panel));
     // Where it is costs a layout of the page, so it is asked only once it is another one.
     if (!tab || panel === this.#brought) return;
     this.#brought = panel;
@@ -419,7 +424,7 @@ export class Frame {
     setAttribute(this.tabs, 'aria-label', words.text('tabs.label'));
     setText(this.tableButton, words.text('table.title'));
     for (const [id, tab] of this.tabOf) {
-      const chosen = id === report.settings.panel;
+      const chosen = id === tabOfPanel(report.settings.panel);
       setText(tab, words.text(`tabs.${id}`));
       setAttribute(tab, 'title', words.text(`tabs.asks.${id}`));
       setAttribute(tab, 'aria-selected', chosen ? 'true' : 'false');
@@ -444,7 +449,8 @@ export class Frame {
     for (const { id, title, label: ofBoth } of said.charts) {
       const label = id === 'load' && controls === 'all' && !report.observed?.shown ? words.text('load.chart', { topic: report.settings[report.load.of].name }) : ofBoth;
       const chart = this.#chart(id);
-      chart.view.label(still ? label : `${label} ${words.text('chartLabel.keys')}`, still);
+      const isInert = still || report.settings.panel === 'lag';
+      chart.view.label(isInert ? label : `${label} ${words.text('chartLabel.keys')}`, isInert);
       setText(chart.title, title ?? '');
       chart.title.hidden = title === null;
     }
@@ -498,7 +504,7 @@ export class Frame {
 
   /** Whether all rows of the tables that are shown are in them. */
   get isWhole() {
-    return [...this.#tables.values()].every((table) => table.element.hidden || table.isWhole);
+    return !this.plan.isLoading && [...this.#tables.values()].every((table) => table.element.hidden || table.isWhole);
   }
 
   /** The tables and notes of the open panel. */
@@ -565,6 +571,7 @@ const TOPIC_FIELDS = ['a', 'b'].flatMap((topic) => ['', '.name', '.client', '.fo
 const FIELDS = {
   topics: TOPIC_FIELDS,
   load: [...TOPIC_FIELDS, 'a.salt', 'b.salt'],
+  plan: [...TOPIC_FIELDS, 'change', 'members', 'assignor', 'rate', 'capacity'],
   change: [...TOPIC_FIELDS, 'change'],
   consumers: [...TOPIC_FIELDS, 'members', 'assignor', 'steps', 'step'],
   redis: ['redis.a', 'redis.b', 'slots', 'masters', 'tags', ...['more', 'layout', 'command', 'node', 'client'].map((field) => `redis.${field}`)],

@@ -7,6 +7,9 @@ import { plain } from '../ui/said.js';
 /** So many ways have a line; the way of today always has one. */
 const LISTED = 5;
 
+/** @param {{share: number | null}} one @param {{share: number | null}} other */
+const byShare = (one, other) => (one.share ?? 1) - (other.share ?? 1);
+
 /** The switch between the topics. */
 export class LoadBar {
   /** @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal */
@@ -32,18 +35,26 @@ export function ways({ report: { load, settings }, words, table, controls }) {
   const all = said.rows.map(({ cells }, at) => {
     const { [load.of]: { busiest }, now } = load.choices[at];
     const cell = (/** @type {string} */ id) => cells[said.columns.findIndex((column) => column.id === id)];
-    return { cell, share: busiest, isNow: [load.of, 'both'].includes(now) };
-  }).sort((one, other) => (one.share ?? 1) - (other.share ?? 1));
-  const others = all.filter(({ isNow }) => !isNow).slice(0, LISTED - 1);
-  const rows = all.filter((way) => way.isNow || others.includes(way)).map(({ cell, share, isNow }) => {
     const [take] = cell('use');
-    const { set, text, title } = /** @type {Extract<typeof take, {set: unknown}>} */ (take);
-    const order = words.text('ways.order', { order: plain(cell('order')) });
+    const action = /** @type {Extract<typeof take, {set: unknown}>} */ (take);
+    const cost = words.text('ways.order', { order: plain(cell('order')) });
+    return { name: plain(cell('key')), cost, action, share: busiest, isNow: [load.of, 'both'].includes(now) };
+  }).sort(byShare);
+  const others = all.filter(({ isNow }) => !isNow).slice(0, LISTED - 1);
+  const listed = all.filter((way) => way.isNow || others.includes(way));
+  if (load.countChoice) {
+    const { count, busiestShare: share } = load.countChoice;
+    const name = words.text('plan.load.count', { n: count });
+    /** @type {[string, string][]} */
+    const set = [['change.of', load.of], ['panel', 'plan']];
+    listed.push({ name, cost: words.text('plan.load.cost'), action: { set, text: words.text('tabs.plan'), title: name }, share, isNow: false });
+  }
+  const rows = listed.sort(byShare).map(({ name, cost, action: { set, text, title }, share, isNow }) => {
     const bar = el('span', { class: 'bar', 'aria-hidden': 'true' });
     bar.style.setProperty('--share', String(share ?? 0));
     bar.style.setProperty('--chance', String(load[load.of].fairShare));
     return el('li', { 'data-certain': isNow },
-      el('span', { class: 'who' }, el('b', {}, plain(cell('key'))), ' ', order),
+      el('span', { class: 'who' }, el('b', {}, name), ' ', cost),
       el('span', { class: 'number' }, share === null ? '–' : words.share(share)), bar,
       el('button', { type: 'button', class: 'plain', 'aria-label': `${text}: ${title}`, 'aria-disabled': set.length === 0 && 'true', 'data-set': JSON.stringify(set) }, text));
   });

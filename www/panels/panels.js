@@ -10,7 +10,7 @@ import { steps } from './trace.js';
 /** @typedef {import('../figure/frame.js').Now} Now */
 /**
  * @typedef {object} Panel
- * @property {'topics' | 'redis' | 'consumers' | 'change' | 'load'} cards which settings stand above the charts
+ * @property {'topics' | 'redis' | 'consumers' | 'change' | 'load' | 'plan'} cards which settings stand above the charts
  * @property {(now: Now) => Node} [figure] what stands there in place of charts
  * @property {(now: Now) => Node | null} [below] what stands under the charts
  * @property {(now: Now) => Node | null} [tables] what stands behind the tables that the engine knows
@@ -24,6 +24,8 @@ export const PANELS = {
   load: { cards: 'load', below: ways },
   consumers: { cards: 'consumers', below: strip },
   change: { cards: 'change', below: brokenOrder },
+  plan: { cards: 'plan' },
+  lag: { cards: 'plan' },
   trace: { cards: 'topics', figure: steps, below: answers, tables: clientTables },
   redis: { cards: 'redis' },
 };

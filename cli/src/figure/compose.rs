@@ -64,6 +64,8 @@ impl Figure {
             Panel::Load => Some(Chart::Load),
             Panel::Consumers => Some(Chart::Consumers),
             Panel::Redis => Some(Chart::Slots),
+            Panel::Plan => Some(Chart::Plan),
+            Panel::Lag => Some(Chart::Lag),
             // What they show is text, and all in the table.
             Panel::Trace | Panel::Producer => None,
         };

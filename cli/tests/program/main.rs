@@ -5,6 +5,7 @@ mod commands;
 mod docs;
 mod input;
 mod kcat;
+mod plan;
 mod released;
 
 use std::io::Write;

@@ -11,7 +11,7 @@ use crate::{
     scenario::{Join, Scenario, TopicId},
 };
 
-const TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092";
+pub(crate) const TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092";
 
 /// Brings topics to a partition count. Kafka cannot remove partitions, so a topic with more is recreated.
 pub(super) fn resize(scenario: &Scenario, mut fix: Fix, topics: &[TopicId], count: u32) -> Fix {
@@ -40,7 +40,7 @@ pub(super) fn resize(scenario: &Scenario, mut fix: Fix, topics: &[TopicId], coun
 }
 
 /// `--alter` reads the name as a regular expression: unescaped, `shop.orders` would alter `shop-orders` too.
-fn alter(topic: &str, count: u32) -> String {
+pub(crate) fn alter(topic: &str, count: u32) -> String {
     let name = if topic.contains('.') { format!("'{}'", topic.replace('.', "\\.")) } else { topic.into() };
     format!("{TOPICS} --alter --topic {name} --partitions {count}")
 }

@@ -1,0 +1,345 @@
+//! How many partitions a topic needs: the load at every candidate count, one recommendation, and the lag to expect.
+//!
+//! The plan is for one topic and a group that reads only that topic.
+//!
+//! ```
+//! use copartition::{report::report, scenario::link};
+//!
+//! let (scenario, issues) = link::read("v1:topics=1&a=2&members=4&workload=uniform&panel=plan", None);
+//! let plan = report(&scenario, issues).plan.ok_or("a plan")?;
+//! assert_eq!((plan.recommended.count, plan.floor), (4, 0.25));
+//! # Ok::<(), &str>(())
+//! ```
+
+use alloc::{string::String, vec::Vec};
+use serde::Serialize;
+
+use super::{kept::Kept, label, load::HOT, weight};
+use crate::{
+    partitioner::PartitionCount,
+    scenario::{Assumed, Change, Join, Keyed, MAX_PARTITIONS, Panel, Scenario, Topic, TopicId},
+};
+
+mod band;
+mod cache;
+mod group;
+pub mod lag;
+mod options;
+mod recommend;
+mod residues;
+mod sweep;
+mod traffic;
+
+pub use band::Band;
+pub(crate) use cache::Cache;
+use cache::Job;
+use group::Group;
+pub use lag::LagReport;
+pub use options::PlanOption;
+use options::Search;
+pub use sweep::PlanRow;
+use sweep::Sweep;
+use traffic::Traffic;
+
+/// The relative rounding error that is tolerated when a rate is compared with a capacity.
+const EPSILON: f64 = 1e-9;
+
+/// A partition plan. Shares are fractions of all records of the topic.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+pub struct PlanReport {
+    /// The planned topic.
+    #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(type = "'a' | 'b'"))]
+    pub of: &'static str,
+    /// Records per second, if given.
+    pub rate: Option<f64>,
+    /// Records per second and consumer, if given.
+    pub capacity: Option<f64>,
+    /// Capacity ÷ rate: the largest share that one consumer can handle.
+    pub capacity_share: Option<f64>,
+    /// Rate ÷ capacity, rounded up: the consumers that an even spread needs.
+    pub min_consumers: Option<u32>,
+    /// Whether the key set is stable.
+    pub stable_keys: bool,
+    /// Every candidate count, ascending.
+    pub by_count: Vec<PlanRow>,
+    /// The larger of the heaviest key's share and an even share. No count gives the busiest consumer less.
+    pub floor: f64,
+    /// The heaviest key; `null` if that is the null key, or without keys.
+    pub heaviest_key: Option<String>,
+    /// Its share, or that of its largest bucket if it is salted.
+    pub heaviest_share: f64,
+    /// The share that the client spreads evenly.
+    pub spread_share: f64,
+    /// The largest acceptable share: the capacity, or without one [`HOT`] times an even share.
+    pub limit: f64,
+    /// `keep-count`, `increase-count`, `create-topic`, or `no-count` if no count is enough.
+    pub action: &'static str,
+    /// What the recommendation rests on: `best` (the smallest count within 5% of the best for these keys), `lucky` (the same, and
+    /// over 5% better than other keys would give), `expected` (the same for the mean over other keys), `headroom` (at most 80% of
+    /// the capacity is in use), `even-spread` (no key has a known partition) or `share-group`.
+    pub reason: &'static str,
+    /// The recommended count. If no count is enough, the one that comes closest.
+    pub recommended: Outcome,
+    /// The current count; `null` for a new topic.
+    pub current: Option<Outcome>,
+    /// The count in the link field `change`, if set.
+    pub selected: Option<Outcome>,
+    /// For changing keys, the count that would be recommended for stable keys, if it is clearly better.
+    pub if_stable: Option<Outcome>,
+    /// The joined topics, which need the same count.
+    pub followers: Vec<Follower>,
+    /// The alternatives if no count is enough.
+    pub options: Vec<PlanOption>,
+    /// The lag model at the selected count, or else the current or recommended one. Only in the `lag` panel.
+    pub lag: Option<LagReport>,
+}
+
+/// The benefit and cost of one partition count.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+pub struct Outcome {
+    /// The partition count.
+    pub count: u32,
+    /// The group size. Only the even-spread formula recommends one that differs from the scenario's.
+    pub consumers: u32,
+    /// The busiest consumer's share.
+    pub share: f64,
+    /// Its rate ÷ its capacity.
+    pub utilization: Option<f64>,
+    /// The busiest consumer's share with one consumer fewer.
+    pub one_fewer_share: Option<f64>,
+    /// The same with one consumer more.
+    pub one_more_share: f64,
+    /// The keys whose partition changes.
+    pub moved_keys: u32,
+    /// All keys that have a partition.
+    pub keys: u32,
+}
+
+/// A topic that is joined with the planned one.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+pub struct Follower {
+    /// Its [id](TopicId::id).
+    pub id: &'static str,
+    /// Its name.
+    pub name: String,
+    /// Its client.
+    pub client: String,
+    /// Its current partition count.
+    pub partitions: u32,
+}
+
+impl PlanReport {
+    /// Whether some count is enough.
+    pub fn has_recommendation(&self) -> bool {
+        self.action != "no-count"
+    }
+
+    /// The row of a count.
+    pub fn row(&self, count: u32) -> Option<&PlanRow> {
+        self.by_count.iter().find(|row| row.count == count)
+    }
+
+    /// The [answer](super::Answer::id) of the `plan` or `lag` panel.
+    pub(super) fn answer(&self, panel: Panel) -> &'static str {
+        match &self.lag {
+            _ if panel == Panel::Plan && self.reason == "even-spread" => self.reason,
+            _ if panel == Panel::Plan => self.action,
+            None => "no-model",
+            Some(lag) if lag.growth > 0.0 => "lag-grows",
+            Some(LagReport { drain_seconds: None, .. }) => "lag-stays",
+            Some(LagReport { drain_seconds: Some(0.0), .. }) => "no-lag",
+            Some(_) => "lag-drains",
+        }
+    }
+}
+
+/// What the sweep depends on, besides the keys.
+#[derive(Clone, Copy, PartialEq)]
+struct Question {
+    group: Group,
+    /// Salt buckets for hot keys.
+    salt: u32,
+    current: Option<u32>,
+    /// The range of the sweep.
+    first: u32,
+    last: u32,
+    /// The smallest count that can be recommended: neither the topic nor those joined with it can shrink.
+    min: u32,
+}
+
+impl Question {
+    fn of(scenario: &Scenario) -> Self {
+        let (topic, group) = (scenario.changed().0, Group::of(scenario));
+        let current = (!scenario.plan.new_topic).then_some(topic.partitions.get());
+        let own = current.unwrap_or(group.size);
+        let min = followers(scenario).map(|(_, topic)| topic.partitions.get()).fold(own, u32::max);
+        let last = (6 * group.size).max(2 * min).min(MAX_PARTITIONS);
+        Self { group, salt: hot_salt(&topic.keyed), current, first: own.min(group.size), last, min }
+    }
+
+    /// The smallest possible count that gives every consumer the same number of partitions.
+    fn balanced_count(self, consumers: u32) -> u32 {
+        self.min.next_multiple_of(consumers).min(MAX_PARTITIONS)
+    }
+}
+
+/// What a count has to achieve.
+#[derive(Clone, Copy, PartialEq)]
+struct Goal {
+    /// See [`PlanReport::capacity_share`].
+    capacity: Option<f64>,
+    /// 0 without a capacity.
+    min_consumers: u32,
+    stable_keys: bool,
+}
+
+impl Goal {
+    fn of(scenario: &Scenario) -> Self {
+        let plan = &scenario.plan;
+        let given = plan.rate.zip(plan.capacity).map(|(rate, each)| (rate.thousandths(), each.thousandths().max(1)));
+        Self {
+            capacity: given.map(|(rate, each)| each as f64 / rate as f64),
+            min_consumers: given.map_or(0, |(rate, each)| rate.div_ceil(each).min(u32::MAX.into()) as u32),
+            stable_keys: plan.stable_keys,
+        }
+    }
+
+    fn fits(self, share: f64) -> bool {
+        self.capacity.is_none_or(|capacity| share <= capacity * (1.0 + EPSILON))
+    }
+
+    fn limit(self, group: Group) -> f64 {
+        self.capacity.unwrap_or(HOT / f64::from(group.size))
+    }
+}
+
+fn hot_salt(keyed: &Keyed) -> u32 {
+    if keyed.hot_only && keyed.salt > 1 { keyed.salt } else { 0 }
+}
+
+/// The topics that are joined by key. One that is only left over from an example does not count.
+fn followers(scenario: &Scenario) -> impl Iterator<Item = (TopicId, &Topic)> {
+    let is_joined = scenario.join == Join::Keyed && !scenario.assumed.contains(&Assumed::Topics);
+    scenario.topics().filter(move |(id, _)| is_joined && *id != scenario.change.topic())
+}
+
+fn is_open(scenario: &Scenario) -> bool {
+    // Loads that were measured without keys would contradict an even spread, and say nothing about another count.
+    let is_observed = scenario.rows.is_empty() && !scenario.observed.sources.is_empty();
+    matches!(scenario.view.panel, Panel::Plan | Panel::Lag) && scenario.data.counted().is_none() && !is_observed
+}
+
+/// Does about as much work as hashing `budget` rows. Returns whether the plan is ready.
+pub(super) fn prepare(scenario: &Scenario, mut budget: usize) -> bool {
+    if !is_open(scenario) {
+        return true;
+    }
+    let (cache, keyed) = (&Kept::with(&scenario.data).plan, &scenario.changed().0.keyed);
+    let (question, goal, mut job) = (Question::of(scenario), Goal::of(scenario), cache.job.borrow_mut());
+    job.take_if(|job| job.sweep.question != question || job.sweep.traffic.topic != cache::source(scenario, keyed));
+    let Job { sweep, search } =
+        job.get_or_insert_with(|| Job { sweep: Sweep::new(cache.traffic(scenario, keyed), question), search: None });
+    search.take_if(|search| search.goal != goal);
+    while budget > 0 {
+        let effort = sweep.step().or_else(|| {
+            search.get_or_insert_with(|| Search::new(scenario, sweep, goal)).step(cache, scenario, question)
+        });
+        let Some(effort) = effort else { return true };
+        budget = budget.saturating_sub(effort);
+    }
+    false
+}
+
+/// The plan, if its panel is open.
+pub(super) fn report(scenario: &Scenario) -> Option<PlanReport> {
+    while !prepare(scenario, usize::MAX) {}
+    let kept = is_open(scenario).then(|| Kept::with(&scenario.data))?;
+    let job = kept.plan.job.borrow();
+    let Job { sweep, search } = job.as_ref()?;
+    let (question, goal) = (sweep.question, Goal::of(scenario));
+    let outcome = |count, size| Outcome::new(&sweep.traffic, question, goal, count, size);
+    let (choice, size) = (recommend::recommend(sweep, goal), question.group.size);
+    let recommended = outcome(choice.count, choice.consumers);
+    let stable = recommend::recommend(sweep, Goal { stable_keys: true, ..goal });
+    let if_stable = (stable.count != choice.count && stable.is_enough).then(|| outcome(stable.count, size));
+    let selected = scenario.change.count.map(PartitionCount::get);
+    let played = selected.or(question.current).unwrap_or(choice.count);
+    let follower = |(id, topic): (TopicId, &Topic)| Follower {
+        id: id.id(),
+        name: topic.name.clone(),
+        client: topic.client.id().into(),
+        partitions: topic.partitions.get(),
+    };
+    Some(PlanReport {
+        of: scenario.change.topic().id(),
+        rate: scenario.plan.rate.map(|rate| weight(rate.thousandths())),
+        capacity: scenario.plan.capacity.map(|capacity| weight(capacity.thousandths())),
+        capacity_share: goal.capacity,
+        min_consumers: goal.capacity.map(|_| goal.min_consumers),
+        stable_keys: goal.stable_keys,
+        by_count: sweep.rows.clone(),
+        floor: sweep.heaviest_share().max(1.0 / f64::from(size)),
+        heaviest_key: sweep.traffic.heaviest(&sweep.finest).0.map(label),
+        heaviest_share: sweep.heaviest_share(),
+        spread_share: sweep.finest.share(0, question.last),
+        limit: goal.limit(question.group),
+        action: match question.current {
+            _ if !choice.is_enough => "no-count",
+            None => "create-topic",
+            Some(current) if current == choice.count => "keep-count",
+            Some(_) => "increase-count",
+        },
+        reason: choice.reason,
+        recommended,
+        current: question.current.map(|count| outcome(count, size)),
+        selected: selected.map(|count| outcome(count, size)),
+        if_stable: if_stable.filter(|stable| stable.share * recommend::TOLERANCE < recommended.share),
+        followers: followers(scenario).map(follower).collect(),
+        options: search.as_ref()?.found.clone(),
+        lag: if scenario.view.panel == Panel::Lag { lag::report(&kept.plan, scenario, played) } else { None },
+    })
+}
+
+/// Twice the partitions, as one of the Load panel's options.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+pub struct CountChoice {
+    /// The partition count.
+    pub count: u32,
+    /// The busiest partition's share at that count.
+    pub busiest_share: f64,
+}
+
+pub(super) fn count_choice(scenario: &Scenario, id: TopicId) -> Option<CountChoice> {
+    let scenario = Scenario { change: Change { count: None, of_b: id == TopicId::B }, ..scenario.clone() };
+    let (topic, count) = scenario.changed();
+    let traffic = Kept::with(&scenario.data).plan.traffic(&scenario, &topic.keyed);
+    let load = traffic.load(count.get(), hot_salt(&topic.keyed));
+    let busiest_share = super::share(*load.partitions.iter().max()?, load.placed)?;
+    (count > topic.partitions).then_some(CountChoice { count: count.get(), busiest_share })
+}
+
+impl Outcome {
+    fn new(traffic: &Traffic, question: Question, goal: Goal, count: u32, consumers: u32) -> Self {
+        let load = traffic.load(count, question.salt);
+        let busiest = |size| PlanRow::new(&load, Group { size, ..question.group }, None).total_consumer_share;
+        let share = busiest(consumers);
+        let (moved_keys, keys) = traffic.moved(question.current.unwrap_or(count), count, question.salt);
+        Self {
+            count,
+            consumers,
+            share,
+            utilization: goal.capacity.map(|capacity| share / capacity),
+            one_fewer_share: (consumers > 1).then(|| busiest(consumers - 1)),
+            one_more_share: busiest(consumers + 1),
+            moved_keys,
+            keys,
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! A consumer group that reads only the planned topic, assigned afresh at each partition count.
+
+use alloc::{vec, vec::Vec};
+use core::iter::repeat_n;
+
+use super::traffic::Load;
+use crate::{
+    assignor::{self, Assignor},
+    scenario::Scenario,
+};
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Group {
+    pub size: u32,
+    /// `None` for a share group, whose consumers read partitions jointly.
+    pub assignor: Option<Assignor>,
+}
+
+/// What one consumer is assigned.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Assigned {
+    pub partitions: u32,
+    pub weight: u64,
+}
+
+impl Group {
+    pub fn of(scenario: &Scenario) -> Self {
+        let consumers = &scenario.consumers;
+        let size = consumers.present(consumers.step).len().max(1) as u32;
+        Self { size, assignor: (!scenario.share_group).then_some(consumers.assignor) }
+    }
+
+    /// The consumer of each partition; empty for a share group.
+    pub fn owners(self, count: u32) -> Vec<u32> {
+        let mut owners = Vec::with_capacity(count as usize);
+        match self.assignor {
+            // With the default assignor, building thousands of groups would dominate the sweep.
+            Some(Assignor::Range) => {
+                for consumer in 0..self.size {
+                    let partitions = count / self.size + u32::from(consumer < count % self.size);
+                    owners.extend(repeat_n(consumer, partitions as usize));
+                }
+            }
+            Some(assignor) => {
+                let group = assignor::Group::even(&[("topic", count)], self.size);
+                let assigned = assignor.assign(&group).unwrap_or_default();
+                owners.extend(assigned.owners(&group, 0).iter().map(|owner| owner.unwrap_or(0)));
+            }
+            None => {}
+        }
+        owners
+    }
+
+    pub fn assign(self, load: &Load) -> Vec<Assigned> {
+        let mut consumers = vec![Assigned::default(); self.size as usize];
+        for (owner, weight) in self.owners(load.partitions.len() as u32).into_iter().zip(&load.partitions) {
+            if let Some(consumer) = consumers.get_mut(owner as usize) {
+                consumer.partitions += 1;
+                consumer.weight += weight;
+            }
+        }
+        consumers
+    }
+}
+
+/// The busiest consumer's share of all records. In a share group, where nothing is assigned, it is an even share.
+pub(super) fn busiest(consumers: &[Assigned], load: &Load) -> f64 {
+    let shares = consumers.iter().map(|consumer| load.share(consumer.weight, consumer.partitions));
+    let is_shared = consumers.iter().all(|consumer| consumer.partitions == 0);
+    if is_shared { 1.0 / consumers.len() as f64 } else { shares.fold(0.0, f64::max) }
+}

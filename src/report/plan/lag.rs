@@ -1,0 +1,180 @@
+//! A deterministic model of consumer lag, in steps of one second.
+//!
+//! Records arrive at a constant rate in proportion to the key weights. A consumer divides its capacity equally among its
+//! partitions that have records waiting. A change takes effect at once, and records stay in the partition they were written to.
+
+use alloc::{string::String, vec, vec::Vec};
+use serde::Serialize;
+
+use super::{Cache, EPSILON, group::Group, hot_salt};
+use crate::{
+    order::descending,
+    report::weight,
+    scenario::{
+        Keyed, Scenario,
+        plan::{LAST_CHANGE, MAX_CHANGES, Phase},
+    },
+};
+
+/// The model runs for this many seconds after the last change.
+const HORIZON: u32 = 120;
+/// The animation shows at most this many partitions, those with the highest rate.
+const MAX_DRAWN: usize = 64;
+
+/// The result of the lag model. Lag is in records, and rates are in records per second.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+pub struct LagReport {
+    /// The periods of constant settings; the last has those of the scenario.
+    pub phases: Vec<LagPhase>,
+    /// The total lag at each second, from 0.
+    pub by_second: Vec<f64>,
+    /// The lag of each partition at the end.
+    pub by_partition: Vec<f64>,
+    /// The rate that the busiest consumer receives in the last phase.
+    pub busiest_rate: f64,
+    /// The rate at which lag grows behind the overloaded consumers in the last phase.
+    pub growth: f64,
+    /// Seconds from the last change until no lag is left; `null` if that never happens.
+    pub drain_seconds: Option<f64>,
+    /// The last second at which a further change can be recorded; 0 if the history is full.
+    pub last_change: u32,
+    /// The partitions that the animation shows.
+    #[serde(skip)]
+    pub drawn: Vec<u32>,
+    /// Their lag at each second.
+    #[serde(skip)]
+    pub frames: Vec<Vec<f64>>,
+}
+
+/// A period of constant settings.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+pub struct LagPhase {
+    /// The second at which it ends.
+    pub until: u32,
+    /// Its settings as in the link field `lag.history`.
+    pub settings: String,
+    /// The capacity per consumer.
+    #[serde(skip)]
+    pub capacity: f64,
+    /// The rate of each partition.
+    #[serde(skip)]
+    pub rates: Vec<f64>,
+    /// The partitions of each consumer.
+    #[serde(skip)]
+    pub consumers: Vec<Vec<u32>>,
+}
+
+/// Sums a per-partition value over some partitions.
+pub(crate) fn sum(values: &[f64], partitions: &[u32]) -> f64 {
+    partitions.iter().filter_map(|partition| values.get(*partition as usize)).fold(0.0, |sum, value| sum + value)
+}
+
+impl LagPhase {
+    fn new(cache: &Cache, scenario: &Scenario, until: u32, phase: &Phase) -> Self {
+        let names = phase.columns.iter().filter_map(|column| scenario.data.columns().get(*column as usize));
+        let keyed = Keyed { columns: names.cloned().collect(), salt: phase.salt, hot_only: phase.hot_only };
+        let load = cache.traffic(scenario, &keyed).load(phase.partitions, hot_salt(&keyed));
+        let rate = weight(phase.rate.thousandths());
+        let mut consumers = vec![Vec::new(); phase.consumers as usize];
+        let owners = Group { size: phase.consumers, ..Group::of(scenario) }.owners(phase.partitions);
+        for (partition, owner) in (0..).zip(owners) {
+            consumers[owner as usize].push(partition);
+        }
+        let rates = load.partitions.iter().map(|weight| rate * load.share(*weight, 1)).collect();
+        Self { until, settings: phase.text(), capacity: weight(phase.capacity.thousandths()), rates, consumers }
+    }
+
+    /// Whether a consumer cannot keep up with this rate.
+    pub(crate) fn exceeds_capacity(&self, rate: f64) -> bool {
+        rate > self.capacity * (1.0 + EPSILON)
+    }
+
+    /// Advances the lag of each partition by one second.
+    fn tick(&self, lag: &mut [f64]) {
+        lag.iter_mut().zip(&self.rates).for_each(|(lag, rate)| *lag += rate);
+        for partitions in &self.consumers {
+            let keeps_up = !self.exceeds_capacity(sum(lag, partitions));
+            let mut unused = if keeps_up { f64::MAX } else { self.capacity };
+            // What an emptied partition leaves of its quota goes to the others in the next round.
+            while unused > 0.0 {
+                let waiting = partitions.iter().filter(|partition| lag[**partition as usize] > 0.0).count();
+                let quota = core::mem::take(&mut unused) / waiting as f64;
+                for partition in partitions {
+                    let lag = &mut lag[*partition as usize];
+                    if *lag > 0.0 {
+                        let read = quota.min(*lag);
+                        *lag -= read;
+                        unused += quota - read;
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Runs the model at a partition count. `None` without rate and capacity, and for a share group.
+pub(super) fn report(cache: &Cache, scenario: &Scenario, partitions: u32) -> Option<LagReport> {
+    let (topic, group) = (scenario.changed().0, Group::of(scenario));
+    group.assignor?;
+    let position = |name: &String| scenario.data.columns().iter().position(|column| column == name);
+    let current = Phase {
+        partitions,
+        consumers: group.size,
+        rate: scenario.plan.rate?,
+        capacity: scenario.plan.capacity?,
+        salt: topic.keyed.salt,
+        hot_only: topic.keyed.hot_only,
+        columns: topic.keyed.columns.iter().filter_map(position).map(|column| column as u32).collect(),
+    };
+    // A topic cannot shrink: fewer partitions mean a new topic, without a history.
+    let mut history = &scenario.plan.history[..];
+    if !history.iter().map(|(_, phase)| phase.partitions).chain([partitions]).is_sorted() {
+        history = &[];
+    }
+    let changed = history.last().map_or(0, |(until, _)| *until);
+    let mut phases: Vec<_> =
+        history.iter().map(|(until, phase)| LagPhase::new(cache, scenario, *until, phase)).collect();
+    phases.push(LagPhase::new(cache, scenario, changed + HORIZON, &current));
+
+    let peak = |partition| phases.iter().map(|phase| sum(&phase.rates, &[partition]).to_bits()).max().unwrap_or(0);
+    let mut report = LagReport { drawn: descending((0..partitions).map(peak)), ..LagReport::default() };
+    report.drawn.truncate(MAX_DRAWN);
+    let mut lag = vec![0.0; partitions as usize];
+    report.record(&lag);
+    for phase in &phases {
+        report.forecast(phase, &lag);
+        while report.by_second.len() <= phase.until as usize {
+            phase.tick(&mut lag);
+            report.record(&lag);
+        }
+    }
+    let last_change = if history.len() < MAX_CHANGES { LAST_CHANGE } else { 0 };
+    Some(LagReport { phases, by_partition: lag, last_change, ..report })
+}
+
+impl LagReport {
+    fn record(&mut self, lag: &[f64]) {
+        self.by_second.push(lag.iter().sum());
+        self.frames.push(self.drawn.iter().map(|partition| lag[*partition as usize]).collect());
+    }
+
+    /// Sets what a phase leads to in the long run, given the lag at its start.
+    fn forecast(&mut self, phase: &LagPhase, lag: &[f64]) {
+        (self.busiest_rate, self.growth, self.drain_seconds) = (0.0, 0.0, Some(0.0));
+        for partitions in &phase.consumers {
+            let (rate, backlog) = (sum(&phase.rates, partitions), sum(lag, partitions));
+            let spare = phase.capacity - rate;
+            self.busiest_rate = self.busiest_rate.max(rate);
+            if phase.exceeds_capacity(rate) {
+                self.growth -= spare;
+                self.drain_seconds = None;
+            } else if backlog > 0.0 {
+                let drains = spare > phase.capacity * EPSILON;
+                self.drain_seconds = self.drain_seconds.filter(|_| drains).map(|seconds| seconds.max(backlog / spare));
+            }
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! What to do when no partition count is enough: another key, a salt, a dedicated partition or more consumers.
+
+use alloc::{string::String, vec::Vec};
+use serde::Serialize;
+
+use super::{Cache, EPSILON, Goal, PlanRow, Question, Sweep, group::Group, hot_salt, recommend::recommend, sweep};
+use crate::{
+    partitioner::Placement,
+    scenario::{Keyed, Scenario, consumers::MAX_MEMBERS, keyed::MAX_SALT},
+};
+
+/// Salting all keys is tried if salting hot keys is not enough, up to this many salted rows. Many keys gain nothing from it.
+const MAX_SALTED_ROWS: usize = 20_000;
+
+/// An alternative to adding partitions, and its result.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+pub struct PlanOption {
+    /// `key`, `salt` (hot keys), `salt-all`, `consumers`, or `dedicated`: one extra partition and consumer for the heaviest key.
+    pub id: &'static str,
+    /// The columns of the key.
+    pub key: Vec<String>,
+    /// Salt buckets; 0 for none.
+    pub salt: u32,
+    /// The partition count.
+    pub count: u32,
+    /// The group size.
+    pub consumers: u32,
+    /// The busiest consumer's share of all records.
+    pub share: f64,
+    /// Whether that is within [`PlanReport::limit`](super::PlanReport::limit); for changing keys, in 9 of 10 other key sets too.
+    pub enough: bool,
+}
+
+#[derive(Clone, Copy)]
+enum Candidate {
+    Column(usize),
+    /// Buckets, and whether only hot keys are salted.
+    Salt(u32, bool),
+    Dedicated,
+    Consumers(u32),
+}
+
+/// Evaluates one candidate per step. Of the salts and group sizes it keeps the first that is enough, or else the best.
+pub(super) struct Search {
+    pub goal: Goal,
+    stack: Vec<Candidate>,
+    pub found: Vec<PlanOption>,
+}
+
+impl Search {
+    pub fn new(scenario: &Scenario, sweep: &Sweep, goal: Goal) -> Self {
+        let (mut stack, heaviest, is_needed) = (Vec::new(), sweep.heaviest_share(), !recommend(sweep, goal).is_enough);
+        if is_needed && heaviest > 0.0 {
+            stack.extend([Candidate::Dedicated, Candidate::Salt(2, false), Candidate::Salt(2, true)]);
+            stack.extend((0..scenario.data.columns().len()).rev().map(Candidate::Column));
+        }
+        if is_needed && goal.capacity.is_some() && goal.fits(heaviest) {
+            stack.push(Candidate::Consumers(goal.min_consumers.max(sweep.question.group.size + 1)));
+        }
+        Self { goal, stack, found: Vec::new() }
+    }
+
+    /// Returns the effort in rows hashed, or `None` when the search is over.
+    pub fn step(&mut self, cache: &Cache, scenario: &Scenario, question: Question) -> Option<usize> {
+        let candidate = self.stack.pop()?;
+        let Some(option) = self.evaluate(candidate, cache, scenario, question) else { return Some(0) };
+        let effort = scenario.data.len() + 5_000 + 200 * option.consumers as usize;
+        match candidate {
+            _ if option.enough => {}
+            Candidate::Salt(salt, hot_only) => self.stack.push(Candidate::Salt(salt + 1, hot_only)),
+            Candidate::Consumers(size) => self.stack.push(Candidate::Consumers(size + 1 + size / 32)),
+            _ => {}
+        }
+        match self.found.last_mut().filter(|last| last.id == option.id && last.key == option.key) {
+            Some(last) if option.enough || option.share < last.share => *last = option,
+            Some(_) => {}
+            None => self.found.push(option),
+        }
+        Some(effort)
+    }
+
+    fn evaluate(
+        &self,
+        candidate: Candidate,
+        cache: &Cache,
+        scenario: &Scenario,
+        question: Question,
+    ) -> Option<PlanOption> {
+        let topic = scenario.changed().0;
+        let mut keyed = Keyed { columns: scenario.columns_of(topic), ..Keyed::default() };
+        // Too small a group fails with any key.
+        let mut size = question.group.size.max(self.goal.min_consumers);
+        let id = match candidate {
+            Candidate::Column(index) => {
+                let column = scenario.data.columns().get(index..=index)?;
+                keyed.columns = (keyed.columns != column).then(|| column.into())?;
+                "key"
+            }
+            Candidate::Salt(salt, false)
+                if scenario.data.len() * salt as usize > MAX_SALTED_ROWS
+                    || self.found.iter().any(|option| option.id == "salt" && option.enough) =>
+            {
+                return None;
+            }
+            Candidate::Salt(salt, hot_only) => {
+                (keyed.salt, keyed.hot_only) = (salt, hot_only);
+                if hot_only { "salt" } else { "salt-all" }
+            }
+            Candidate::Dedicated => "dedicated",
+            Candidate::Consumers(consumers) => {
+                (size, keyed.salt, keyed.hot_only) = (consumers, topic.keyed.salt, topic.keyed.hot_only);
+                "consumers"
+            }
+        };
+        if size > MAX_MEMBERS || keyed.salt > MAX_SALT || !keyed.fits(&scenario.data) {
+            return None;
+        }
+        let count = question.group.assignor.map_or(question.min, |_| question.balanced_count(size));
+        let traffic = cache.traffic(scenario, &keyed);
+        let mut load = traffic.load(count, hot_salt(&keyed));
+        let is_void = match candidate {
+            Candidate::Column(_) | Candidate::Salt(_, false) => traffic.len() == 0 || traffic.rejects_keys(),
+            Candidate::Salt(_, true) => load.rejects_salt || load.salted == 0,
+            _ => false,
+        };
+        if is_void {
+            return None;
+        }
+        let (mut isolated, mut extra) = (0.0, 0);
+        if let Candidate::Dedicated = candidate {
+            let (Some(_), Some(Placement::At(partition)), weight) = traffic.heaviest(&load) else { return None };
+            *load.partitions.get_mut(partition as usize)? -= weight;
+            (isolated, extra) = (load.share(weight, 0), 1);
+        }
+        let group = Group { size, ..question.group };
+        let limit = self.goal.limit(question.group) * (1.0 + EPSILON);
+        let share = PlanRow::new(&load, group, None).total_consumer_share.max(isolated);
+        // Only a key that is known in advance can be given its own partition.
+        let holds = || {
+            extra == 0
+                && PlanRow::new(&load, group, sweep::trials(&traffic, &load, group).as_ref()).peak(false) <= limit
+        };
+        let enough = share <= limit && (self.goal.stable_keys || holds());
+        let Keyed { columns: key, salt, .. } = keyed;
+        Some(PlanOption { id, key, salt, count: count + extra, consumers: size + extra, share, enough })
+    }
+}

@@ -1,0 +1,105 @@
+//! The load at every candidate partition count, computed in resumable steps.
+
+use alloc::{rc::Rc, vec, vec::Vec};
+use serde::Serialize;
+
+use super::{
+    Question,
+    band::{Band, Trials},
+    group::{self, Group},
+    residues,
+    traffic::{Load, Traffic},
+};
+use crate::{partitioner::Rule, report::share};
+
+/// The load at one partition count.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+pub struct PlanRow {
+    /// The partition count.
+    pub count: u32,
+    /// The busiest partition's share of the records whose partition is certain, as in Load. Without any, an even spread is assumed.
+    pub busiest_partition_share: f64,
+    /// The same for the busiest consumer, as in Consumers.
+    pub busiest_consumer_share: f64,
+    /// The busiest partition's share of all records, including those that the client spreads evenly, such as null keys.
+    pub total_partition_share: f64,
+    /// The same for the busiest consumer. This is what must stay within the capacity.
+    pub total_consumer_share: f64,
+    /// What other keys with the same weights would give.
+    pub other_keys: Band,
+}
+
+impl PlanRow {
+    pub(super) fn new(load: &Load, group: Group, trials: Option<&Trials>) -> Self {
+        let (count, consumers) = (load.partitions.len() as u32, group.assign(load));
+        let partition = load.partitions.iter().copied().max().unwrap_or(0);
+        let consumer = consumers.iter().map(|consumer| consumer.weight).max().filter(|weight| *weight > 0);
+        let total = group::busiest(&consumers, load);
+        Self {
+            count,
+            busiest_partition_share: share(partition, load.placed).unwrap_or(load.share(0, 1)),
+            busiest_consumer_share: consumer.and_then(|weight| share(weight, load.placed)).unwrap_or(total),
+            total_partition_share: load.share(partition, 1),
+            total_consumer_share: total,
+            other_keys: match trials {
+                Some(trials) => trials.band(&consumers, count),
+                None => Band { low: total, mean: total, high: total },
+            },
+        }
+    }
+
+    /// The share to provide capacity for.
+    pub(super) fn peak(&self, stable_keys: bool) -> f64 {
+        if stable_keys { self.total_consumer_share } else { self.total_consumer_share.max(self.other_keys.high) }
+    }
+}
+
+/// The trials for a load, unless the keys have no effect on it.
+pub(super) fn trials(traffic: &Traffic, load: &Load, group: Group) -> Option<Trials> {
+    let hashes = matches!(traffic.topic.partitioner().rule, Rule::Hash(..));
+    (hashes && load.placed > 0 && group.assignor.is_some()).then(|| Trials::new(traffic, load, group.size))
+}
+
+pub(super) struct Sweep {
+    pub traffic: Rc<Traffic>,
+    pub question: Question,
+    /// The load at the last count, where the most keys are salted.
+    pub finest: Load,
+    trials: Option<Trials>,
+    /// Counts that have no histogram yet, ascending.
+    waiting: Vec<u32>,
+    /// Counts that the histogram still has to be folded to.
+    batch: Vec<u32>,
+    histogram: Vec<u64>,
+    pub rows: Vec<PlanRow>,
+}
+
+impl Sweep {
+    pub fn new(traffic: Rc<Traffic>, question: Question) -> Self {
+        let waiting: Vec<_> = (question.first..question.last + 1).collect();
+        let load = traffic.load(question.balanced_count(question.group.size), question.salt);
+        let (trials, rows) = (trials(&traffic, &load, question.group), vec![PlanRow::default(); waiting.len()]);
+        let finest = traffic.load(question.last, question.salt);
+        Self { traffic, question, finest, trials, waiting, batch: Vec::new(), histogram: Vec::new(), rows }
+    }
+
+    /// The largest share that no count can split between consumers.
+    pub fn heaviest_share(&self) -> f64 {
+        self.question.group.assignor.map_or(0.0, |_| self.finest.share(self.traffic.heaviest(&self.finest).2, 0))
+    }
+
+    /// Computes one more count. Returns the effort in rows hashed, or `None` when all are done.
+    pub fn step(&mut self) -> Option<usize> {
+        if self.batch.is_empty() && !self.waiting.is_empty() {
+            let (modulus, batch) = residues::next_batch(&mut self.waiting, self.traffic.len());
+            (self.histogram, self.batch) = (self.traffic.histogram(modulus), batch);
+        }
+        let Question { first, group, salt, .. } = self.question;
+        let count = self.batch.pop()?;
+        let load = self.traffic.complete(residues::fold(&self.histogram, count), salt);
+        self.rows[(count - first) as usize] = PlanRow::new(&load, group, self.trials.as_ref());
+        Some(self.traffic.len() / 32 + (count + 4 * group.size) as usize)
+    }
+}

@@ -1,0 +1,243 @@
+//! A topic's keys, hashed once, and the load that they put on any number of partitions.
+
+use alloc::{rc::Rc, vec::Vec};
+
+use super::residues;
+use crate::{
+    partitioner::Placement,
+    scenario::{
+        Table, Topic, Weight,
+        hashed::Hashed,
+        keyed::{self, is_hot},
+        partitions,
+    },
+};
+
+/// No more keys than partitions can be hot, and the band treats lighter keys in bulk.
+const MAX_HEAVY: usize = 10_000;
+
+/// The keys of a topic before any salt on hot keys: which keys are hot depends on the partition count.
+///
+/// Weights are in thousandths. It holds no reference to the table, whose cache owns it.
+pub(super) struct Traffic {
+    pub topic: Topic,
+    hashed: Rc<Hashed>,
+    /// Hash and weight of the keys whose partition is `hash % count`.
+    modular: Vec<(u32, u64)>,
+    /// Row and weight of the other keys that have a partition.
+    irregular: Vec<(u32, u64)>,
+    /// The heaviest keys in descending order, with their rows in the source table.
+    heavy: Table,
+    heavy_rows: Vec<u32>,
+    /// The weight of all keys, including those that the key format rejects.
+    keyed: u64,
+    /// The weight of the keys that the key format accepts.
+    accepted: u64,
+    /// The weight of the keys that the client spreads evenly.
+    spread: u64,
+    null: u64,
+    squares: f64,
+}
+
+/// The load at one partition count.
+pub(super) struct Load {
+    /// The weight per partition of the records whose partition is certain.
+    pub partitions: Vec<u64>,
+    /// Their sum.
+    pub placed: u64,
+    /// The weight that the client spreads evenly, such as null keys.
+    pub spread: u64,
+    /// The weight of the null keys if the client sends them all to one partition.
+    pub pinned_null: u64,
+    /// Whether the key format rejects a salted key.
+    pub rejects_salt: bool,
+    /// The number of heavy keys that are salted.
+    pub salted: usize,
+    /// The weights of their buckets.
+    buckets: Vec<u64>,
+}
+
+impl Load {
+    /// The share of all records that a weight amounts to, together with what is spread over a number of partitions.
+    pub fn share(&self, weight: u64, partitions: u32) -> f64 {
+        let spread = self.spread as f64 * f64::from(partitions) / self.partitions.len() as f64;
+        (weight as f64 + spread) / (self.placed + self.spread) as f64
+    }
+}
+
+impl Traffic {
+    pub fn new(keys: &Table, topic: Topic, hashed: Rc<Hashed>) -> Self {
+        let (mut modular, mut irregular) = (Vec::with_capacity(keys.len()), Vec::new());
+        let (mut keyed, mut accepted, mut spread, mut null, mut squares) = (0, 0, 0, 0, 0.0);
+        // Keeps every sum within 64 bits, even with 99% null keys on top.
+        let sum: f64 = (0..keys.len()).map(|row| keys.weight(row).thousandths() as f64).sum();
+        let shift = u64::BITS - ((sum / 1e17) as u64).leading_zeros();
+        let weight_of = |row| keys.weight(row).thousandths() >> shift;
+        for row in 0..keys.len() {
+            let weight = weight_of(row);
+            if !hashed.has_key(row) {
+                null += weight;
+                continue;
+            }
+            keyed += weight;
+            accepted += if hashed.is_left_out(row) { 0 } else { weight };
+            match hashed.dividend(row).ok_or_else(|| hashed.way(row, topic.partitions)) {
+                Ok(hash) => modular.push((hash, weight)),
+                Err(Some(Placement::At(_))) => irregular.push((row as u32, weight)),
+                Err(way) => {
+                    spread += if way.is_some_and(Placement::is_even) { weight } else { 0 };
+                    continue;
+                }
+            }
+            squares += weight as f64 * weight as f64;
+        }
+        let (mut heavy, mut heavy_rows) = (Table::new([""]), Vec::new());
+        for &row in keys.by_weight().iter().filter(|row| hashed.has_key(**row as usize)).take(MAX_HEAVY) {
+            heavy.push([keys.cell(row as usize, 0)], Weight::of(weight_of(row as usize)));
+            heavy_rows.push(row);
+        }
+        Self { topic, hashed, modular, irregular, heavy, heavy_rows, keyed, accepted, spread, null, squares }
+    }
+
+    /// The number of keys that have a partition.
+    pub fn len(&self) -> usize {
+        self.modular.len() + self.irregular.len()
+    }
+
+    /// Whether the key format rejects some of the keys.
+    pub fn rejects_keys(&self) -> bool {
+        self.accepted < self.keyed
+    }
+
+    pub fn histogram(&self, modulus: u32) -> Vec<u64> {
+        residues::histogram(&self.modular, modulus)
+    }
+
+    /// The load with hot keys salted into `salt` buckets.
+    pub fn load(&self, count: u32, salt: u32) -> Load {
+        self.complete(self.histogram(count), salt)
+    }
+
+    /// Adds to a histogram everything that is not a plain remainder.
+    pub fn complete(&self, mut weights: Vec<u64>, salt: u32) -> Load {
+        let count = partitions(weights.len() as u32);
+        let (mut accepted, mut spread) = (self.accepted, self.spread);
+        let mut add = |way, weight: i64| {
+            let sum = match way {
+                Some(Placement::At(partition)) => weights.get_mut(partition as usize),
+                Some(way) if way.is_even() => Some(&mut spread),
+                _ => None,
+            };
+            if let Some(sum) = sum {
+                *sum = sum.saturating_add_signed(weight);
+            }
+        };
+        for &(row, weight) in &self.irregular {
+            add(self.hashed.way(row as usize, count), weight as i64);
+        }
+        let (salted, mut buckets, mut rejects_salt) = (self.salted(count.get(), salt), Vec::new(), false);
+        for rank in 0..salted {
+            let (way, weight) = (self.way(rank, count.get()), self.heavy.weight(rank).thousandths());
+            add(way, -(weight as i64));
+            accepted -= way.map_or(0, |_| weight);
+            for (way, weight) in self.buckets(rank, count.get(), salt) {
+                add(way, weight as i64);
+                accepted += way.map_or(0, |_| weight);
+                rejects_salt |= way.is_none();
+                if let Some(Placement::At(_)) = way {
+                    buckets.push(weight);
+                }
+            }
+        }
+        let null = self.null + self.topic.null_weight(accepted);
+        let null_way = self.place(None, count.get());
+        add(Some(null_way), null as i64);
+        let placed = weights.iter().sum();
+        Load {
+            partitions: weights,
+            placed,
+            // Without any known partition, the plan assumes an even spread.
+            spread: spread.max((placed == 0).into()),
+            pinned_null: if matches!(null_way, Placement::At(_)) { null } else { 0 },
+            rejects_salt,
+            salted,
+            buckets,
+        }
+    }
+
+    fn place(&self, key: Option<&[u8]>, count: u32) -> Placement {
+        self.topic.shards.place(self.topic.partitioner(), key, partitions(count))
+    }
+
+    fn way(&self, rank: usize, count: u32) -> Option<Placement> {
+        self.hashed.way(*self.heavy_rows.get(rank)? as usize, partitions(count))
+    }
+
+    /// The number of heavy keys that are salted at a count.
+    fn salted(&self, count: u32, salt: u32) -> usize {
+        self.heavy.rows().take_while(|(_, weight)| salt > 1 && is_hot(*weight, self.keyed, partitions(count))).count()
+    }
+
+    fn buckets(&self, rank: usize, count: u32, salt: u32) -> Vec<(Option<Placement>, u64)> {
+        let (written, mut buckets) = (self.topic.written(), Vec::new());
+        let key = self.heavy.cell(rank, 0).unwrap_or_default();
+        keyed::each_bucket(key, self.heavy.weight(rank), salt, &mut |key, weight| {
+            buckets.push((written.bytes(key).ok().map(|key| self.place(Some(&key), count)), weight.thousandths()));
+        });
+        buckets
+    }
+
+    /// The weights of the indivisible streams of a load, with at most `limit` unsalted keys, and the sum of the squared weights
+    /// of the remaining keys.
+    pub fn streams(&self, load: &Load, limit: usize) -> (Vec<u64>, f64) {
+        let (mut streams, mut squares) = (load.buckets.clone(), self.squares);
+        for rank in 0..self.heavy.len().min(load.salted + limit) {
+            if let Some(Placement::At(_)) = self.way(rank, 1) {
+                let weight = self.heavy.weight(rank).thousandths();
+                squares -= weight as f64 * weight as f64;
+                if rank >= load.salted {
+                    streams.push(weight);
+                }
+            }
+        }
+        streams.push(load.pinned_null);
+        (streams, squares.max(0.0))
+    }
+
+    /// The heaviest indivisible stream: its key before salting (`None` for null keys), that key's partition, and its weight.
+    pub fn heaviest(&self, load: &Load) -> (Option<&[u8]>, Option<Placement>, u64) {
+        let count = load.partitions.len() as u32;
+        let mut heaviest = (None, Some(self.place(None, count)), load.pinned_null);
+        let unsalted =
+            (load.salted..self.heavy.len()).find(|rank| matches!(self.way(*rank, 1), Some(Placement::At(_))));
+        let unsalted = unsalted.map(|rank| (rank, self.heavy.weight(rank).thousandths()));
+        for (rank, weight) in [load.buckets.first().map(|weight| (0, *weight)), unsalted].into_iter().flatten() {
+            if weight > heaviest.2 {
+                heaviest = (self.heavy.cell(rank, 0), self.way(rank, count), weight);
+            }
+        }
+        heaviest
+    }
+
+    /// The keys whose partition differs between two counts, and all keys. The buckets of a salted key count as keys.
+    pub fn moved(&self, from: u32, to: u32, salt: u32) -> (u32, u32) {
+        let at = |row: u32, count| self.hashed.at(row as usize, partitions(count));
+        let mut keys = self.len();
+        let mut moved = self.modular.iter().filter(|(hash, _)| hash % from != hash % to).count()
+            + self.irregular.iter().filter(|(row, _)| at(*row, from) != at(*row, to)).count();
+        let salted_before = self.salted(from, salt);
+        for rank in 0..self.salted(from.max(to), salt) {
+            let before @ Some(Placement::At(_)) = self.way(rank, from) else { continue };
+            moved -= usize::from(before != self.way(rank, to));
+            if rank < salted_before {
+                let pairs = self.buckets(rank, from, salt).into_iter().zip(self.buckets(rank, to, salt));
+                moved += pairs.filter(|(before, after)| before != after).count();
+                keys += salt as usize - 1;
+            } else {
+                // It becomes hot and is split.
+                moved += 1;
+            }
+        }
+        (moved as u32, keys as u32)
+    }
+}

@@ -1,0 +1,126 @@
+//! Inputs of the partition planner and the lag model, and their link fields.
+
+use alloc::{
+    format,
+    string::{String, ToString},
+    vec::Vec,
+};
+
+use super::{Issue, MAX_PARTITIONS, Weight, consumers::MAX_MEMBERS, issue, keyed::MAX_SALT, weight::Wrong};
+
+/// The last second at which the lag model accepts a change.
+pub const LAST_CHANGE: u32 = 600;
+/// The maximum number of changes in one run of the lag model.
+pub const MAX_CHANGES: usize = 40;
+
+/// Inputs of the planner. It plans the topic that [`Change`](super::Change) names.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Plan {
+    /// Records per second written to the topic.
+    pub rate: Option<Weight>,
+    /// Records per second that one consumer can process.
+    pub capacity: Option<Weight>,
+    /// Whether the same keys keep occurring (tenants, regions) rather than being replaced (orders, sessions).
+    pub stable_keys: bool,
+    /// Whether the topic is yet to be created, so that its partition count is no lower limit.
+    pub new_topic: bool,
+    /// Earlier settings of the lag model, each with the second at which it ended. The scenario's own settings follow.
+    pub history: Vec<(u32, Phase)>,
+}
+
+/// The settings that can change while the lag model runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Phase {
+    /// The partition count.
+    pub partitions: u32,
+    /// The group size.
+    pub consumers: u32,
+    /// See [`Plan::rate`].
+    pub rate: Weight,
+    /// See [`Plan::capacity`].
+    pub capacity: Weight,
+    /// Salt buckets; 0 for none.
+    pub salt: u32,
+    /// Whether only hot keys are salted.
+    pub hot_only: bool,
+    /// Zero-based positions of the key's columns.
+    pub columns: Vec<u32>,
+}
+
+impl Phase {
+    /// The link form: `partitions,consumers,rate,capacity,salt,all|hot,column…`.
+    pub(crate) fn text(&self) -> String {
+        let Self { partitions, consumers, rate, capacity, salt, .. } = self;
+        let salted = if self.hot_only { "hot" } else { "all" };
+        let fixed = format!("{partitions},{consumers},{rate},{capacity},{salt},{salted}");
+        self.columns.iter().fold(fixed, |text, column| format!("{text},{column}"))
+    }
+
+    /// Parses the end time followed by the link form.
+    fn parse(text: &str) -> Option<(u32, Self)> {
+        let parts: Vec<_> = text.split(',').collect();
+        let [until, partitions, consumers, rate, capacity, salt, salted @ ("all" | "hot"), ref rest @ ..] = parts[..]
+        else {
+            return None;
+        };
+        let number = |text: &str, min, max| text.parse().ok().filter(|number: &u32| (min..=max).contains(number));
+        let mut columns = Vec::new();
+        for column in rest {
+            columns.push(number(column, 0, u32::MAX)?);
+        }
+        let phase = Self {
+            partitions: number(partitions, 1, MAX_PARTITIONS)?,
+            consumers: number(consumers, 1, MAX_MEMBERS)?,
+            rate: parse_rate(rate)?,
+            capacity: parse_rate(capacity)?,
+            salt: number(salt, 0, MAX_SALT)?,
+            hot_only: salted == "hot",
+            columns,
+        };
+        Some((number(until, 1, LAST_CHANGE)?, phase))
+    }
+}
+
+/// Parses records per second: a number from 0.001 to one billion.
+///
+/// ```
+/// use copartition::scenario::{Weight, plan::parse_rate};
+///
+/// assert_eq!(parse_rate("2e3"), Some(Weight::whole(2_000)));
+/// assert_eq!(["0", "-5", "fast"].map(parse_rate), [None; 3]);
+/// ```
+pub fn parse_rate(text: &str) -> Option<Weight> {
+    let (rate, error) = Weight::read(text.trim());
+    (matches!(error, None | Some(Wrong::Rounded)) && rate.thousandths() > 0).then_some(rate)
+}
+
+/// Reads a rate field. An invalid rate is unset, so that no answer rests on a value that is no longer shown.
+pub(super) fn read_rate(field: &str, text: &str, issues: &mut Vec<Issue>) -> Option<Weight> {
+    let rate = parse_rate(text);
+    if rate.is_none() && !text.trim().is_empty() {
+        issue::tell(issues, field, "not-a-rate", text, "");
+    }
+    rate
+}
+
+pub(super) fn rate_text(rate: Option<Weight>) -> String {
+    rate.map(|rate| rate.to_string()).unwrap_or_default()
+}
+
+impl Plan {
+    pub(super) fn read_history(&mut self, field: &str, text: &str, issues: &mut Vec<Issue>) {
+        self.history.clear();
+        for part in text.split(';').filter(|part| !part.is_empty()) {
+            let start = self.history.last().map_or(0, |(until, _)| *until);
+            match Phase::parse(part) {
+                Some(phase) if phase.0 > start && self.history.len() < MAX_CHANGES => self.history.push(phase),
+                _ => issue::tell(issues, field, "not-a-phase", part, ""),
+            }
+        }
+    }
+
+    pub(super) fn history_text(&self) -> String {
+        let phases: Vec<_> = self.history.iter().map(|(until, phase)| format!("{until},{}", phase.text())).collect();
+        phases.join(";")
+    }
+}
