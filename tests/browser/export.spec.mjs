@@ -286,8 +286,8 @@ test("Markdown has the sentence, the table and the link", async ({ page, baseURL
   const text = await copied(page, act(page, "copy-markdown"));
   expect(text).toBe(`**All 3 keys have matching partitions.** Key bytes and partitioners also match, so a join finds every new record.
 
-- market-updates: 6 partitions, written by Java, keys as text, UTF-8
-- notifications: 6 partitions, written by Java, keys as text, UTF-8
+- market-updates: 6 partitions, producer Java, key format text, UTF-8
+- notifications: 6 partitions, producer Java, key format text, UTF-8
 
 | key | market-updates | notifications | match | weight |
 | :-- | --: | --: | :-- | --: |
@@ -308,9 +308,9 @@ test("Markdown for a ticket has the fix that is shown, its lines and what it cos
     const { shadowRoot } = document.querySelector("co-partition");
     return [".fix code", ".fix .cost"].map((part) => shadowRoot.querySelector(part).textContent.trim());
   });
-  expect(text).toContain("- notifications: 6 partitions, written by Sarama, keys as text, UTF-8\n");
+  expect(text).toContain("- notifications: 6 partitions, producer Sarama, key format text, UTF-8\n");
   expect(text).toContain(`\n\n\`\`\`\n${fix[0]}\n\`\`\`\n\n`);
-  expect(text).toMatch(/^\*\*Fix: Set the producer of notifications to .+\.\*\* Needs Sarama 1.* Old records stay where they are/m);
+  expect(text).toMatch(/^\*\*Fix: Set the producer of notifications to .+\.\*\* Needs Sarama 1.* Old records are not moved/m);
 });
 
 test("a topic that is named like an address is none in Markdown", async ({ page }) => {
