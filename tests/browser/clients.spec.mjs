@@ -207,7 +207,7 @@ test("every step of a key for both topics, and where every other client sends it
   expect(answers["librdkafka-consistent-random"]).toBe("2 4");
   expect(answers.platformatic).toBe("2 2");
   expect(answers["kafkajs-1"]).not.toBe("0 2");
-  expect(answers["java-round-robin"]).toBe("in turn in turn");
+  expect(answers["java-round-robin"]).toBe("round-robin round-robin");
   expect(answers.custom).toBe("not computed not computed");
   // Programs that are built on a client stand beside it.
   await expect(page.locator('tr[data-rows~="librdkafka-consistent-random"] [data-col="clients"]').first()).toContainText("librdkafka, confluent-kafka-python, ");

@@ -61,7 +61,7 @@ test("what is dragged is a number, not the text around it", async ({ page }) => 
   }
   // Text that is not held can be selected, with the numbers in it.
   await page.mouse.move(5, 5);
-  await page.locator(".says").click({ clickCount: 3, position: { x: 90, y: 36 } });
+  await page.locator(".says").click({ clickCount: 3, position: { x: 240, y: 36 } });
   expect(await page.evaluate(() => getSelection().toString())).toContain("partitions; notifications has");
 });
 
