@@ -62,11 +62,10 @@ impl Voice<'_> {
             (_, "uneven-masters") if self.report.settings.literal_keys => {
                 (Vec::new(), Some(self.words.text("advice.uneven-masters")))
             }
-            (_, "identified") => (Vec::new(), None),
+            (_, "identified" | "written-alike") => (Vec::new(), None),
             (Panel::Redis, _) => self.fixes_for_redis(answer),
             (Panel::Producer, "nothing-seen" | "few-records" | "no-keys") => (Vec::from([self.bring()]), None),
             (Panel::Producer, "no-rule") => (Vec::new(), Some(self.words.text("noRule.body"))),
-            (Panel::Producer, "written-alike") => (Vec::new(), None),
             (Panel::Producer, _) => self.fixes_for_found(),
             (Panel::Load, "hot-key" | "hot-partition" | "too-few-keys") => self.fixes_for_load(),
             (Panel::Change, "keys-move") => (self.worded(&self.report.panel_fixes), None),

@@ -1,6 +1,6 @@
 //! What a partitioner setting needs besides the setting itself.
 //!
-//! Source: CockroachDB's release note for `partition_alg` and its backports; the README and change log of fluent-plugin-kafka;
+//! Source: the release note of `cockroachdb/cockroach` for `partition_alg` and its backports; the README and change log of fluent-plugin-kafka;
 //! `publisher.go` of watermill-kafka; the documentation of Materialize's Kafka sink and of Spring Cloud Stream's Kafka binder.
 
 use super::row;
