@@ -60,6 +60,9 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("load-pinned-dark", Chart::Load, WIDE, "v1:", "pin=key:0 dark"),
     ("load-moved", Chart::Load, WIDE, "v1:b=6&by=keys", "before=v1:rows=BBCA,50;ANTM,10;UNVR,40&by=keys gone=1"),
     ("load-phone", Chart::Load, PHONE, "v1:", "keys=300 id"),
+    ("plan", Chart::Plan, WIDE, "how-many-partitions&rate=100&capacity=45&change=20", "hover=count:14"),
+    ("flow-phone", Chart::Flow, PHONE, "growing-lag", "id dark"),
+    ("lag-drains", Chart::Lag, WIDE, "growing-lag&a.key=customer&lag.history=40,12,4,1000,500,0,all", ""),
     ("load-64-300", Chart::Load, WIDE, "v1:a=64&b=300", "keys=1000"),
     ("mapping-drawn", Chart::Mapping, WIDE, DRAWN, "hover=key:2"),
     ("load-drawn", Chart::Load, WIDE, DRAWN, ""),
@@ -514,6 +517,24 @@ fn walk(hits: &Hits) -> Result<(), String> {
 }
 
 const COUNTS: [u32; 10] = [1, 2, 6, 7, 12, 24, 64, 65, 257, 10_000];
+
+#[test]
+fn plan_charts_fit_at_the_extremes() {
+    for fields in
+        ["a=1&members=1", "rows=", "a=64&members=16&capacity=1", "a=600&rate=1e9", "rate=0.002&capacity=0.001"]
+    {
+        let report = reported(&format!("v1:panel=lag&rate=100&capacity=60&{fields}"), None);
+        for chart in [Chart::Plan, Chart::Flow, Chart::Lag] {
+            for (width, lang) in [(288.0, "id"), (692.0, "en")] {
+                assert_eq!(
+                    check(chart, &report, &Told(lang).look(chart, width)).err(),
+                    None,
+                    "{chart:?} {width} {fields}"
+                );
+            }
+        }
+    }
+}
 
 #[test]
 fn pictures_hold_for_few_and_many() {

@@ -81,7 +81,14 @@ fn draw_markers(pen: &mut Pen, plot: &Plot, plan: &PlanReport, end: f64) {
         let text = format!("{name}: {}", outcome.count);
         let half = Type::STRONG.room(number::columns(&text)) / 2.0;
         let middle = number::within(x, half, pen.look.width - half);
-        if taken.iter().all(|(other, room)| (other - middle).abs() >= room + half) {
+        // Step aside from a neighbouring label, as long as the label stays near its marker.
+        let aside = |&(other, room): &(f64, f64)| other + (room + half + 0.5).copysign(x - other);
+        let is_free = |at: &f64| {
+            (half..=pen.look.width - half).contains(at)
+                && (at - x).abs() <= 2.0 * half
+                && taken.iter().all(|(other, room)| (other - at).abs() >= room + half)
+        };
+        if let Some(middle) = [middle].into_iter().chain(taken.iter().map(aside)).find(is_free) {
             pen.mid_text((middle, 10.0), Type::STRONG, color, &text);
             taken.push((middle, half));
         }

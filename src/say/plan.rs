@@ -38,6 +38,7 @@ impl Voice<'_> {
             ("key", self.words.spoken(plan.heaviest_key.as_deref()).into()),
             ("partitions", self.some("say.partitions", best.count).into()),
             ("consumers", self.some("plan.consumers", best.consumers).into()),
+            ("played", self.some("say.partitions", lag.by_partition.len() as u32).into()),
         ];
         for (name, share) in [
             ("share", best.share),
@@ -170,7 +171,8 @@ impl PlanVoice<'_> {
     pub fn fixes(&self) -> (Vec<SaidFix>, Option<String>) {
         let (plan, report) = (self.plan, self.voice.report);
         if self.is_lag() && report.answer.tone != "off" {
-            return (Vec::new(), plan.lag.is_none().then(|| self.say("model").plain()));
+            let selected = plan.selected.and_then(|outcome| self.resize(&outcome));
+            return (Vec::from_iter(selected), plan.lag.is_none().then(|| self.say("model").plain()));
         }
         let selected = plan.selected.as_ref().filter(|_| !self.is_lag());
         let outcome =

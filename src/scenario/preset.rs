@@ -59,7 +59,7 @@ pub const ALL: &[Preset] = &[
     ),
     own("shop-orders", "v1:a=3&a.name=orders&b=3&b.name=payments&workload=orders&panel=load"),
     own("more-partitions", "v1:b=6&panel=change"),
-    own("how-many-partitions", "v1:topics=1&plan.keys=stable&members=4&panel=plan"),
+    own("how-many-partitions", "v1:topics=1&a.name=quotes&plan.keys=stable&members=4&panel=plan"),
     own(
         "growing-lag",
         "v1:topics=1&a=12&a.name=orders&workload=orders&events=1000&rate=1000&capacity=500&plan.keys=stable&members=4&panel=lag",

@@ -272,7 +272,7 @@ test("the hotter topic is drawn, the other one at a press, and a way to spread t
   };
   await expect(chart).toHaveAccessibleName(/partition of notifications\./);
   await expect(await pointed()).toContainText("notifications");
-  await expect(shares).toHaveText(["20%", "24%", "25%", "54%"]);
+  await expect(shares).toHaveText(["20%", "24%", "25%", "54%", "54%"]);
   await page.locator('[data-field="load.of"][data-value="a"]').click();
   await expect(page).toHaveURL(/load\.of=a/);
   await expect(await pointed()).toContainText("market-updates");

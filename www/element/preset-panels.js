@@ -13,11 +13,17 @@ const PRESETS = {
     'confluent-kafka-dotnet-1729',
   ],
   alignment: ['lucky-jakarta'],
-  load: ['hot-region', 'salting', 'shop-orders'],
+  load: ['hot-region', 'salting', 'shop-orders', 'observed-hot-partition'],
   plan: ['how-many-partitions'],
   lag: ['growing-lag'],
   change: ['more-partitions'],
-  consumers: ['round-robin-trap', 'too-many-consumers', 'new-group-protocol'],
+  consumers: [
+    'round-robin-trap',
+    'too-many-consumers',
+    'new-group-protocol',
+    'observed-slow-consumer',
+    'observed-idle-consumers',
+  ],
   redis: ['crossslot', 'same-node', 'region-tags', 'bullmq-906'],
 };
 

@@ -65,7 +65,7 @@ impl Figure {
             Panel::Consumers => Some(Chart::Consumers),
             Panel::Redis => Some(Chart::Slots),
             Panel::Plan => Some(Chart::Plan),
-            Panel::Lag => Some(Chart::Lag),
+            Panel::Lag => scenario.plan.rate.and(scenario.plan.capacity).map(|_| Chart::Lag),
             // What they show is text, and all in the table.
             Panel::Trace | Panel::Producer => None,
         };

@@ -95,7 +95,7 @@ fn every_panel_is_a_figure() {
         let text = html(&["six-against-eight", "--panel", panel.id(), "--picture", "inline"]);
         assert_well_formed(&text);
         assert!(text.starts_with(&format!("<co-partition preset=\"six-against-eight\" panel=\"{}\">\n", panel.id())));
-        assert_eq!(text.contains("<svg"), !matches!(panel, Panel::Trace | Panel::Producer));
+        assert_eq!(text.contains("<svg"), !matches!(panel, Panel::Trace | Panel::Producer | Panel::Lag));
     }
 }
 
@@ -123,7 +123,7 @@ fn texts_stay_texts() {
         for picture in ["file", "inline"] {
             // A record that was seen has the key named that is to be looked up next.
             let link = format!(
-                "v1:panel={}&a.seen=x+0&rows={encoded},1234.5;{encoded}{encoded},2&redis.a={encoded}<key>&redis.more=<key>{encoded}&pin={encoded}",
+                "v1:panel={}&rate=2&capacity=1&a.seen=x+0&rows={encoded},1234.5;{encoded}{encoded},2&redis.a={encoded}<key>&redis.more=<key>{encoded}&pin={encoded}",
                 panel.id(),
             );
             for File { name, text } in files(&[&link, "--picture", picture]) {
