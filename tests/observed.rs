@@ -173,6 +173,7 @@ fn keys_stay_keys_and_other_output_is_named() {
     {
         assert!(matches!(read(&fs::read(&file).unwrap()), Import::Keys | Import::RedisKeys), "{}", file.display());
     }
+    assert_eq!(read(b"INFO ConsumerRecord(topic = docks, partition = 4"), Import::Records("docks".into()));
     assert_eq!(read(b"cart:{7}:items\nsession:1"), Import::RedisKeys);
     assert_eq!(
         read(b"java.lang.NullPointerException\n\tat a.B.c(B.java:1)"),

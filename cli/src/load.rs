@@ -19,6 +19,7 @@ pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(S
     asked.refuse(&issues, &[])?;
 
     let mut files = Vec::new();
+    let is_bare = asked.link == "v1:";
     let mut outputs = String::new();
     for source in &asked.sources.clone() {
         let mut add = || -> Result {
@@ -33,7 +34,7 @@ pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(S
     }
     // In front, so that the command line wins.
     asked.link.insert_str("v1:".len(), &outputs);
-    if asked.link == "v1:" && matches!(asked.sources[..], [Source::File(_)]) {
+    if is_bare && matches!(asked.sources[..], [Source::File(_)]) {
         identify_producer(asked, &files)?;
     }
     let words = &asked.words;

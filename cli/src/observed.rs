@@ -30,6 +30,9 @@ pub fn read(file: &mut Inside, source: &Source, asked: &mut Asked, args: &args::
             terminal::note(&source.about(asked.words.text("cli.observed.redisKeys")));
             asked.link += "topics=1&panel=redis";
         }
+        Import::Records(topic) if asked.link == "v1:" && matches!(asked.sources[..], [Source::File(_)]) => {
+            asked.add(&format!("topics=1&a.name={topic}"), true)?;
+        }
         _ => {}
     }
     Ok(None)
@@ -95,6 +98,7 @@ fn skews(scenario: &Scenario, report: &Report) -> Vec<(String, f64)> {
 }
 
 /// The message if the skew exceeds the limit. Input without any load is an error, so that the check cannot pass by accident.
+#[expect(clippy::cast_precision_loss, reason = "observed counts are below 2^53")]
 pub fn check_skew(limit: f64, scenario: &Scenario, report: &Report, words: &Words) -> Result<Option<String>> {
     let (id, worst) = if report.panel() == Panel::Redis {
         let masters = report.observed.iter().flat_map(|observed| &observed.masters);

@@ -53,6 +53,8 @@ pub struct Diagnosis {
     pub shown: bool,
     /// Whether the open panel could show either.
     pub switchable: bool,
+    /// Whether the user also gave keys.
+    pub has_keys: bool,
     /// The assignor and the group size that are compared with the observed assignment, as link values; `null` if none can be.
     pub what_if: Option<[String; 2]>,
     /// What is missing from the output or assumed about it.
@@ -126,12 +128,12 @@ impl Diagnosis {
             match context.panel {
                 "load" => out.views.extend(load::view(topic, context)),
                 "consumers" if out.views.is_empty() && !topic.lag.is_empty() => {
-                    out.views.extend(load::view(topic, context))
+                    out.views.extend(load::view(topic, context));
                 }
                 "mapping" => out.views.extend(setup::view(&out.topics)),
                 _ => {}
             }
-            out.topic = topic.name.clone();
+            out.topic.clone_from(&topic.name);
         }
         out
     }

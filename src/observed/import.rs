@@ -30,6 +30,8 @@ pub enum Import {
     Fields(String),
     /// Output that has neither keys nor observations, as the id of the message that says so.
     Unsupported(&'static str),
+    /// Logged records of the topic with this name, for the key reader.
+    Records(String),
     /// Keys that look like those of Redis.
     RedisKeys,
     /// Anything else, for the key reader.
@@ -44,8 +46,16 @@ struct Output {
     fields: String,
 }
 
-/// A terminal session can hold the output of several commands, so every parser sees all lines.
-const PARSERS: [fn(&[&str], &mut Output); 13] = [
+impl Output {
+    fn set(&mut self, field: &str, value: &[u8]) {
+        self.fields.extend(["&", field, "=", &crate::percent::encode(value, b"")]);
+    }
+}
+
+/// A terminal session can hold the output of several commands, so every parser of a system sees all lines.
+type Parser = fn(&[&str], &mut Output);
+
+const KAFKA: &[Parser] = &[
     config::read,
     topics::descriptions,
     lists::log_dirs,
@@ -53,13 +63,9 @@ const PARSERS: [fn(&[&str], &mut Output); 13] = [
     lists::offsets,
     lists::counts,
     topics::join_error,
-    redis::layout,
-    redis::masters,
-    redis::key_scans,
-    redis::replies,
-    commands::monitor,
-    commands::read,
 ];
+const REDIS: &[Parser] =
+    &[redis::layout, redis::masters, redis::key_scans, redis::replies, commands::monitor, commands::read];
 
 /// Reads pasted text or a file.
 ///
@@ -74,11 +80,15 @@ pub fn read(bytes: &[u8]) -> Import {
     let text = text::decode(bytes.get(..MAX_BYTES).unwrap_or(bytes));
     let lines = text::lines(&text);
     if unsupported::has_records(&lines) {
-        return Import::Keys;
+        return topics::of_records(&lines).map_or(Import::Keys, |topic| Import::Records(topic.into()));
     }
     let mut output = Output::default();
-    for parse in PARSERS {
-        parse(&lines, &mut output);
+    for parsers in [KAFKA, REDIS] {
+        if output.sources.is_empty() {
+            for parse in parsers {
+                parse(&lines, &mut output);
+            }
+        }
     }
     let Some(last) = output.sources.last_mut() else {
         let keys = if redis::is_key_list(&lines) { Import::RedisKeys } else { Import::Keys };

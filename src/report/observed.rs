@@ -62,6 +62,7 @@ pub(super) fn report(scenario: &Scenario) -> Option<Box<Diagnosis>> {
         Panel::Producer => finding.id == "sampled-client" && is_one_partition,
         _ => matches!(panel, Panel::Load | Panel::Consumers),
     });
+    diagnosis.has_keys = !scenario.data.is_empty();
     diagnosis.switchable = can_compute && is_answered;
     diagnosis.shown = !can_compute || (is_answered && !scenario.observed.computed);
     if is_one_partition && !diagnosis.shown {

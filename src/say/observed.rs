@@ -107,13 +107,13 @@ impl Observations<'_> {
 
     pub(super) fn sentence(&self, panel: Panel) -> Sentence {
         let finding = self.lead(panel);
-        let mut rest = self.fill(&finding, ["", finding.id, ".why"]);
+        let confidence =
+            if finding.tone == "off" { self.word("confidence", finding.confidence) } else { String::new() };
+        let mut rest = Text::join([confidence.into(), self.fill(&finding, ["", finding.id, ".why"])]);
         for remark in &finding.remarks {
             rest = Text::join([rest, self.fill(&finding, ["remark.", remark, ""])]);
         }
-        if finding.tone == "off" {
-            rest = Text::join([rest, self.word("confidence", finding.confidence).into()]);
-        }
+
         Sentence { counts: Text::default(), lead: self.headline(&finding), rest }
     }
 

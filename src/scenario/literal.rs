@@ -30,7 +30,12 @@ impl Scenario {
 
     /// The rows of that panel. Without keys of the user's own, they are the keys of the user's commands.
     pub(super) fn literal_rows(&self, before: Option<&Self>) -> Rc<Table> {
-        if let Some(commands) = self.redis.command.as_ref().filter(|_| self.data == Self::default().data) {
+        if let Some(commands) = self
+            .redis
+            .command
+            .as_ref()
+            .filter(|_| self.data == Self::default().data || (self.data.is_empty() && !self.observed.is_empty()))
+        {
             let keys = self.keys_of(commands);
             return before
                 .filter(|before| *before.rows == keys)

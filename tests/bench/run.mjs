@@ -45,6 +45,7 @@ const filter = filterTimes(7);
 console.log('The CLI ...');
 const cli = await cliTimes(5);
 
+const described = [];
 const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [], topics: [] }, {}, {}];
 try {
@@ -65,6 +66,7 @@ try {
   for (const distinct of [100, 10_000, 100_000]) await change(changes.keys, { rows: 100_000, distinct, rounds: 5 });
   for (const count of [10, 100, 1000, 9990]) await change(changes.partitions, { rows: 10_000, a: count, b: count + 1, rounds: 5 });
   for (const members of [10, 100, 1000]) await change(changes.members, { rows: 10_000, a: 1000, b: 1001, members, rounds: 5 });
+  for (const count of [100, 1000, 10_000]) described.push([count, await page.ask('describedGroup', { count, rounds: 9 })]);
   for (const topics of [2, 50]) await change(changes.topics, { rows: 10_000, a: 100, b: 100, members: 100, topics, rounds: 15 });
 } finally {
   await page.close();
@@ -257,6 +259,12 @@ ${table(
   ['distinct keys', 'copartition', 'DuckDB', 'ratio'],
   [['100,000', cli.few], ['6.3 million', cli.many]].map(([keys, { ours, theirs }]) => [keys, number(ours), number(theirs), times(theirs / ours)]),
 )}
+
+## Cluster output
+
+From the text of a consumer group description to its diagnosis and chart, with one consumer per 10 partitions. The limit for 10,000 partitions is 200 ms.
+
+${table(['partitions', 'ms'], described.map(([count, taken]) => [count.toLocaleString('en'), number(taken)]))}
 
 ## Full updates
 

@@ -81,7 +81,7 @@ function cut(text) {
 }
 
 /** Fields that tell others what a person typed, in the order in which they are named; words begin with `gives.`. */
-const TELLING = { rows: 'keys', 'redis.command': 'commands', pin: 'pin', 'redis.layout': 'addresses' };
+const TELLING = { rows: 'keys', 'redis.command': 'commands', pin: 'pin', 'redis.layout': 'addresses', observed: 'observed' };
 
 /**
  * What a link gives away to whoever has it; what a preset says is nobody's. Whatever is said of that is asked for here.

@@ -16,7 +16,12 @@ export class ClusterOutput {
   take({ kind, value }) {
     const { person, session } = this.#stage;
     const isExample = session.report?.settings.exampleKeys;
-    if (kind === 'redis-keys' && isExample && person.example.edited.size === 0) {
+    const isFresh = isExample && person.example.edited.size === 0;
+    if (kind === 'records' && isFresh) {
+      person.edit('topics', '1');
+      person.edit('a.name', value);
+    }
+    if (kind === 'redis-keys' && isFresh) {
       person.edit('panel', 'redis');
       person.edit('redis.keys', 'literal');
     }
@@ -41,8 +46,7 @@ export class ClusterOutput {
       input.see('a', null);
       person.edit('a.seen', '');
       person.replace('');
-    } else if (session.report?.observed?.sources.length === 1 && session.report.keys.rows.length === 0)
-      person.open(EMPTY);
+    } else if (session.report?.observed?.sources.length === 1 && !session.report.observed.hasKeys) person.open(EMPTY);
     else this.#append(`observed.remove=${source}`);
   }
 

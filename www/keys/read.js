@@ -125,7 +125,7 @@ export async function read(blob, { columns, weight, sight, known = {} }, slice, 
 /** As in src/observed/import.rs. */
 const [OUTPUT_HEAD, OUTPUT_MAX] = [64 << 10, 32 << 20];
 
-/** @typedef {{kind: string, value: string}} Detected `fields` with link fields, `unsupported` with a message id, `redis-keys` or `keys` */
+/** @typedef {{kind: string, value: string}} Detected `fields` with link fields, `unsupported` with a message id, `records` with a topic, `redis-keys` or `keys` */
 
 /** Tells the output of Kafka and Redis tools from keys. @param {Blob} blob @returns {Promise<Detected>} */
 export async function detect(blob) {

@@ -2,6 +2,7 @@
 
 import { Choice, Select, SmallNumber } from '../ui/controls.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { plain } from '../ui/said.js';
 
 /** @param {HTMLElement[]} control */
 function labelled(...control) {
@@ -30,6 +31,7 @@ export class ObservedBar {
       members: labelled(this.members.element),
     };
     this.sources = el('ul');
+    this.others = el('p');
     this.sources.addEventListener(
       'click',
       ({ target }) => {
@@ -48,11 +50,12 @@ export class ObservedBar {
       ...Object.values(this.labels).map(({ element }) => element),
       this.view.element,
       ...issues,
+      this.others,
     );
   }
 
   /** @param {import('../figure/frame.js').Now} now */
-  update({ report: { observed, keys, settings }, words, offers, controls, draft }) {
+  update({ report: { observed, settings }, said, words, offers, controls, draft }) {
     this.element.hidden = !observed || controls !== 'all';
     if (!observed) return;
     const label = (/** @type {string} */ id) => words.text(`observed.control.${id}`);
@@ -71,7 +74,7 @@ export class ObservedBar {
       ...observed.sources.flatMap(([kind, group], index) =>
         group === '' || group === observed.group ? [chip(String(index), kind, group)] : [],
       ),
-      ...(keys.rows.length > 0 ? [chip('keys', 'keys')] : []),
+      ...(observed.hasKeys ? [chip('keys', 'keys')] : []),
     ]);
     for (const [id, { text }] of Object.entries(this.labels)) setText(text, label(id));
     const names = { group: observed.groups, topic: observed.topics.map(({ name }) => name) };
@@ -93,6 +96,14 @@ export class ObservedBar {
     this.assignor.update({ value: assignor, label: label('assignor'), issue: '' });
     this.members.text.update({ value: members, draft: draft('observed.members'), label: label('members'), issue: '' });
     setAttribute(this.members.element, 'placeholder', observed.members);
+    // The notes have the full list.
+    const note = said.notes.find(({ id }) => id === 'findings');
+    const others = note?.body.flatMap((block) => ('list' in block ? block.list : [])) ?? [];
+    this.others.hidden = !note;
+    setText(
+      this.others,
+      note ? `${note.title}: ${others.slice(0, 2).map(plain).join(' ')}${others.length > 2 ? ' …' : ''}` : '',
+    );
     this.view.element.hidden = !observed.switchable;
     this.view.update(observed.shown ? 'observed' : 'computed', label('view'), (id) =>
       words.text(`observed.view.${id}`),

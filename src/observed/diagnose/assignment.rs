@@ -214,12 +214,12 @@ pub(super) fn diagnose(
         view.values(subscribed.unit, Some(if is_unbalanced { Stats::of(&now.load).max } else { u64::MAX }), &now.load);
         if let Some(asked) = asked {
             view.values("computed", None, &asked.load);
-            let load = Stats::of(&asked.load);
+            let tried = Stats::of(&asked.load);
             lead.remark("what-if")
                 .text("tried", assignor.id())
                 .count("size", size as u64)
                 .count("triedIdle", asked.idle);
-            lead.share("triedShare", load.max, load.total).unit(subscribed.unit);
+            lead.share("triedShare", tried.max, tried.total).unit(subscribed.unit);
             others.retain(|other| (other.assignor, other.members) != (asked.assignor, size));
             others.push(asked);
         } else if can_simulate && owners.iter().any(|topic| topic.len() > members) {

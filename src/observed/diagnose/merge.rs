@@ -49,6 +49,7 @@ pub struct ObservedTopic {
 
 /// What is known about the group and the clients as a whole.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Group<'a> {
     pub exists: bool,
     /// The number of partitions of each consumer.

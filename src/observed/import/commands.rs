@@ -1,6 +1,6 @@
 //! Redis commands: `MONITOR` as load, and CROSSSLOT errors and sessions as commands to evaluate.
 
-use alloc::{collections::BTreeMap, format, vec::Vec};
+use alloc::{collections::BTreeMap, vec::Vec};
 
 use super::{
     Output,
@@ -10,7 +10,6 @@ use super::{
 use crate::{
     observed::source::Source,
     order::descending,
-    percent::encode,
     redis::{
         SLOTS,
         command::{Found, find},
@@ -75,6 +74,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
     }
     // Only the commands are kept: the text around them has addresses and stack frames.
     let (mut text, mut slots) = (Vec::new(), Vec::new());
+    let mut is_newer = false;
     for words in pasted::commands(lines.join("\n").as_bytes()).into_iter().filter_map(|line| line.words) {
         let Found::Command(command) = find(&words) else { continue };
         if command.name != "migrate"
@@ -84,6 +84,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
             slots.extend(
                 command.positions(&words).into_iter().filter_map(|index| Some(slot(words.get(index as usize)?))),
             );
+            is_newer |= command.newer;
             for word in &words {
                 typed::quote(word, &mut text);
                 text.push(b' ');
@@ -98,7 +99,10 @@ pub fn read(lines: &[&str], output: &mut Output) {
         return;
     }
     let mut source = Source::new("command");
-    output.fields += &format!("&redis.command={}", encode(&text, b""));
+    output.set("redis.command", &text);
+    if is_newer {
+        output.set("redis.server", crate::redis::server::Server::Redis8_8.id().as_bytes());
+    }
     if is_error && slots.iter().all(|slot| *slot == slots[0]) {
         source.push("note", "refused", &[]);
     }
@@ -107,7 +111,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
     }
     if is_error && mentions(lines, "QUEUED") && !mentions(lines, "MOVED|Redirected") {
         source.push("note", "one-node", &[]);
-        output.fields += "&masters=1";
+        output.set("masters", b"1");
     }
     output.sources.push(source);
 }

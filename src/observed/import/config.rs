@@ -67,7 +67,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
         match name {
             "String" => source.push("format", "text", &[]),
             _ if is_one_of(name, "short integer long float double boolean uuid") => {
-                source.push("format", &name.to_ascii_lowercase(), &[])
+                source.push("format", &name.to_ascii_lowercase(), &[]);
             }
             _ => source.push(
                 "note",

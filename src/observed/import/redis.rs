@@ -1,6 +1,6 @@
 //! Reports of redis-cli, and replies about slots and hot keys.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{string::String, vec::Vec};
 
 use super::{
     Output,
@@ -8,7 +8,6 @@ use super::{
 };
 use crate::{
     observed::source::{MAX_VALUE, Source},
-    percent::encode,
     redis::{SLOTS, hashed_part, slot, topology, typed},
 };
 
@@ -44,7 +43,7 @@ pub fn layout(lines: &[&str], output: &mut Output) {
         let unreadable = |index: usize| issues.iter().any(|issue| issue.line as usize == index + 1);
         let text: Vec<_> =
             lines.iter().enumerate().filter(|(index, _)| !unreadable(*index)).map(|(_, line)| *line).collect();
-        output.fields += &format!("&redis.layout={}", encode(text.join("\n").as_bytes(), b""));
+        output.set("redis.layout", text.join("\n").as_bytes());
         output.sources.push(Source::new("layout"));
     }
 }

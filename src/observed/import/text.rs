@@ -32,7 +32,7 @@ pub fn decode(bytes: &[u8]) -> String {
 
 /// The lines that are not blank or a code fence, without Markdown's quote marks.
 pub fn lines(text: &str) -> Vec<&str> {
-    let is_quoted = text.trim().split('\n').all(|line| line.starts_with('>'));
+    let is_quoted = text.trim().lines().all(|line| line.starts_with('>'));
     let lines = text.split('\n').map(|line| line.strip_prefix('>').filter(|_| is_quoted).unwrap_or(line));
     lines.filter(|line| !line.trim().is_empty() && !line.trim().starts_with("```")).collect()
 }
@@ -72,7 +72,7 @@ pub fn mentions(lines: &[&str], markers: &str) -> bool {
 /// A whole number, with or without thousands separators.
 pub fn number(text: &str) -> Option<u64> {
     let mut value = 0_u64;
-    for (index, group) in text.trim().split([',', '.', ' ', '_']).enumerate() {
+    for (index, group) in text.trim().trim_end_matches(".0").split([',', '.', ' ', '_']).enumerate() {
         if index > 0 && group.len() != 3 || group.starts_with('+') {
             return None;
         }

@@ -1,6 +1,6 @@
 //! Topics and partition counts: `kafka-topics --describe`, `kcat -L`, `rpk topic describe`, and the errors of joins.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 
 use super::{
     Output,
@@ -39,7 +39,7 @@ pub fn descriptions(lines: &[&str], output: &mut Output) {
         }
     }
     // `kcat -L -J`
-    let json = if mentions(lines, "\"originating_broker\"") { lines.concat() } else { "".into() };
+    let json = if mentions(lines, "\"originating_broker\"") { lines.concat() } else { String::new() };
     for part in json.split("\"topic\":").skip(1) {
         let (topic, count) = (part.split('"').nth(1).unwrap_or(""), part.split("\"partition\":").count() - 1);
         if is_topic(topic) && count > 0 {
@@ -79,4 +79,10 @@ pub fn join_error(lines: &[&str], output: &mut Output) {
     if source.facts.len() > 1 {
         output.sources.push(source);
     }
+}
+
+/// The topic of `ConsumerRecord` log lines, if they all have the same one.
+pub fn of_records<'a>(lines: &[&'a str]) -> Option<&'a str> {
+    let mut names = lines.iter().filter_map(|line| Some(after(line, "ConsumerRecord(topic = ")?.split_once(',')?.0));
+    names.next().filter(|first| is_topic(first) && names.all(|name| name == *first))
 }

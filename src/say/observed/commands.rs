@@ -1,6 +1,6 @@
 //! The commands of the steps that a finding suggests.
 
-use alloc::{format, string::String};
+use alloc::string::String;
 
 use crate::observed::{
     Diagnosis,
@@ -58,7 +58,7 @@ pub(super) fn command(step: &str, finding: &Finding, diagnosis: &Diagnosis) -> O
             out += value;
         } else {
             // Names come from a paste or a link: they must not end the shell's quotes, or ksqlDB's.
-            out += &format!("'{}'", value.replace('\'', r"'\''").replace('`', "``"));
+            out.extend(["'", &value.replace('\'', r"'\''").replace('`', "``"), "'"]);
         }
     }
     Some(out)

@@ -88,11 +88,12 @@ impl Observations<'_> {
         let (&Pick::Count { count }, view) = (pick, self.diagnosis.views.first()?) else { return None };
         let mut text = format!("{} {}", self.word("unit", view.of), view.labels.get(count as usize)?);
         for column in &view.columns {
-            text += &format!(
-                "; {}: {}",
-                self.word("unit", &column.id),
-                self.cell(&column.id, column.values[count as usize])
-            );
+            text.extend([
+                "; ",
+                &self.word("unit", &column.id),
+                ": ",
+                &self.cell(&column.id, column.values[count as usize]),
+            ]);
         }
         Some(text.into())
     }

@@ -45,6 +45,14 @@ impl Voice<'_> {
         ];
         let id = answer::of(self.report, Panel::Redis).id;
         let id = if id == "placed" && redis.slots_used == 1 { "one-slot" } else { id };
-        Sentence::new(self.say(&format!("literal.{id}"), &values), self.say(&format!("literal.{id}.rest"), &values))
+        let mut rest = self.say(&format!("literal.{id}.rest"), &values);
+        // So many slots do not end up on one master by chance.
+        if redis.slots_used >= 20
+            && redis.masters.len() > 1
+            && redis.masters.iter().filter(|master| master.keys > 0).count() == 1
+        {
+            rest = Text::join([rest, self.say("literal.oneNode", &[])]);
+        }
+        Sentence::new(self.say(&format!("literal.{id}"), &values), rest)
     }
 }

@@ -66,7 +66,7 @@ impl<'a> Parser<'a> {
             ".topic" => observed.topic = decode_text(value),
             ".members" if value.is_empty() => observed.members = 0,
             ".members" => {
-                observed.members = number(field, &decode_text(value), (1, MAX_MEMBERS), observed.members, issues)
+                observed.members = number(field, &decode_text(value), (1, MAX_MEMBERS), observed.members, issues);
             }
             ".assignor" => {
                 observed.assignor = Assignor::from_id(value);
@@ -240,7 +240,7 @@ fn adopt_clients(scenario: &mut Scenario, diagnosis: &Diagnosis, is_free: &dyn F
                 scenario.assume(Assumed::Client(TopicId::A), false);
             }
             "format" if is_free("a.format") => {
-                scenario.a.format = Format::from_id(&fact.name, scenario.a.schema).unwrap_or_default()
+                scenario.a.format = Format::from_id(&fact.name, scenario.a.schema).unwrap_or_default();
             }
             "assignor" => assignor = Some(&fact.name),
             _ => {}

@@ -73,8 +73,15 @@ impl Header {
             let mut header = Self { delimiter, roles: Vec::new() };
             header.roles = header.cells(line).into_iter().map(role).collect();
             let has = |role| header.has(role);
-            // An unknown column could be the key.
-            let has_counts = !has("") && !has("name") && (has("records") || has("bytes") || has("end") || has("lag"));
+            // An unknown column could be the key, unless it follows the partition and its count.
+            let is_remark = |index| {
+                has("records")
+                    && header.index("records").max(header.index("partition")) < Some(index)
+                    && !lower.contains("key")
+            };
+            let has_counts = header.index("").is_none_or(is_remark)
+                && !has("name")
+                && (has("records") || has("bytes") || has("end") || has("lag"));
             (header.is_group() || (has("partition") && has_counts) || header.is_topic_list()).then_some(header)
         })
     }
