@@ -42,7 +42,7 @@ use sweep::Sweep;
 use traffic::Traffic;
 
 /// The relative rounding error that is tolerated when a rate is compared with a capacity.
-const EPSILON: f64 = 1e-9;
+pub(crate) const EPSILON: f64 = 1e-9;
 
 /// A partition plan. Shares are fractions of all records of the topic.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -13,7 +13,7 @@ use crate::{
     report::{
         TopicSettings,
         fix::count::{TOPICS, alter},
-        plan::{LagReport, Outcome, PlanOption, PlanReport},
+        plan::{EPSILON, LagReport, Outcome, PlanOption, PlanReport},
     },
     scenario::{Panel, TopicId},
 };
@@ -156,7 +156,7 @@ impl PlanVoice<'_> {
         let (plan, answer) = (self.plan, self.voice.report.answer.id);
         let rest = [
             (true, "lag.busiest"),
-            (plan.heaviest_share > plan.limit, "hotKey"),
+            (plan.heaviest_share > plan.limit, "lag.hotKey"),
             (matches!(answer, "lag-drains" | "lag-stays"), "lag.old"),
             (self.is_even(), "reason.even-spread"),
         ];
@@ -210,6 +210,7 @@ impl PlanVoice<'_> {
         lines.first()?;
         let values = [
             ("partitions", self.voice.some("say.partitions", count).into()),
+            ("share", self.voice.share(Some(outcome.share))),
             ("moved", outcome.moved_keys.into()),
             ("keys", outcome.keys.into()),
             ("joined", joined.join(", ").into()),
@@ -223,6 +224,8 @@ impl PlanVoice<'_> {
         };
         let creates = current == 0 && joined.is_empty();
         let mut cost = vec![
+            say(count != plan.recommended.count, "cost.selected"),
+            say(outcome.utilization.is_some_and(|used| used > 1.0 + EPSILON), "cost.overloaded"),
             say(outcome.moved_keys > 0, "cost.moved"),
             say(!joined.is_empty(), "cost.joined"),
             say(creates, "cost.create"),

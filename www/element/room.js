@@ -18,8 +18,8 @@ const HEIGHTS = {
   load: { basic: [1441, 1224, 1020, 911], none: [1184, 1076, 892, 754] },
   consumers: { basic: [1305, 1080, 904, 778], none: [805, 753, 603, 544] },
   change: { basic: [1246, 1085, 1009, 943], none: [858, 826, 773, 773] },
-  plan: { basic: [1200, 1020, 860, 740], none: [720, 640, 580, 540] },
-  lag: { basic: [1200, 1060, 900, 800], none: [900, 820, 740, 700] },
+  plan: { basic: [1260, 1190, 880, 740], none: [600, 560, 500, 480] },
+  lag: { basic: [1120, 1030, 800, 720], none: [700, 700, 620, 600] },
   trace: { basic: [1160, 945, 827, 534], none: [828, 720, 630, 360] },
   redis: { basic: [936, 884, 784, 576], none: [586, 528, 494, 469] },
   // Its answers take more than its questions: what follows it in an article stays where it is.

@@ -78,7 +78,7 @@ pub(super) struct Sweep {
 
 impl Sweep {
     pub fn new(traffic: Rc<Traffic>, question: Question) -> Self {
-        let waiting: Vec<_> = (question.first..question.last + 1).collect();
+        let waiting: Vec<_> = (question.first..=question.last).collect();
         let load = traffic.load(question.balanced_count(question.group.size), question.salt);
         let (trials, rows) = (trials(&traffic, &load, question.group), vec![PlanRow::default(); waiting.len()]);
         let finest = traffic.load(question.last, question.salt);
