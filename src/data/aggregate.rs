@@ -88,8 +88,9 @@ impl Gatherer {
         let column = |place: &u32| shape.columns.get(*place as usize);
         let label = |place: &u32| column(place).map(|column| column.label.clone()).unwrap_or_default();
         let key = shape.choice.columns.first();
-        let is_binary =
-            shape.coding.base64 || shape.form == Form::KcatLength || shape.tool == "kcat" && shape.form.is_json();
+        let is_binary = shape.coding.base64
+            || matches!(shape.form, Form::KcatLength | Form::ConsumerRecord)
+            || shape.tool == "kcat" && shape.form.is_json();
         let mut picker = Picker {
             key_decoder: key.filter(|_| shape.coding.base64 || shape.coding.null_flag.is_some()).map(|key| {
                 KeyDecoder::new(place(key), shape.coding.base64, shape.coding.null_flag.as_ref().map(&mut place))

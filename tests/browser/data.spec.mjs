@@ -85,14 +85,14 @@ test("records by partition are opened like a file, and another count says what i
   await page.locator('input[type="file"]').first().setInputFiles({ name: "pairs.csv", mimeType: "text/csv", buffer: Buffer.from(pairs) });
   await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
   await expect(field(page, "a")).toHaveValue("6");
-  const issue = page.getByText("The records were counted with 6: for another value count them again.");
+  const issue = page.getByText("These record counts were computed with 6.");
   await expect(issue).toBeHidden();
   await field(page, "a").fill("7");
   await field(page, "a").press("Enter");
   await expect(issue).toBeVisible();
   await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
   await panel(page, "redis");
-  await expect(sentence(page)).toContainText("This needs the keys themselves.");
+  await expect(sentence(page)).toContainText("This panel needs individual keys.");
 
   const named = "v1:a=6&b=8,b,records,key\n0,2,30,\n0,2,70,BBCA\n";
   await page.locator('input[type="file"]').first().setInputFiles({ name: "named.csv", mimeType: "text/csv", buffer: Buffer.from(named) });

@@ -141,7 +141,8 @@ export class Importer {
       next.isLines = true;
       next.previous = this.#actions.imports.report;
       // Typed lines may omit their weight, and the key list reports their errors itself.
-      if (table.warnings.length === 0 || table.rowsUnread > 0) this.#import = null;
+      const isMixed = table.rowsUnread > 0 || (shape.form === 'lines' && /[,\t]/.test(source));
+      if (table.warnings.length === 0 || isMixed) this.#import = null;
     });
   }
 

@@ -113,7 +113,9 @@ fn has_summary(text: &[u8]) -> bool {
 
 pub(crate) fn detect(text: &[u8], lines: &[&[u8]]) -> Option<Dialect> {
     if let Some(separator) = separator_after_label(lines) {
-        return Some(dialect(separator, lines));
+        // `Offset:1:a` is as likely one key.
+        let joins_keys = matches!(separator.as_bytes(), b":" | b"-") && !has_summary(text);
+        return Some(dialect(separator, lines)).filter(|found| !joins_keys || found.metadata > 1);
     }
     lines.first().filter(|line| line.contains(&b'\t'))?;
     let dialect = dialect(Separator::new(b"\t")?, lines);

@@ -73,8 +73,7 @@ pub(crate) fn is_quantity(name: &str) -> bool {
 
 /// Whether a JSON path leads into a record's value or headers.
 pub(crate) fn is_in_payload(path: &str) -> bool {
-    path.split_once('.')
-        .is_some_and(|(outer, _)| has("value payload content body headers", &outer.to_ascii_lowercase()))
+    path.rsplit('.').skip(1).any(|outer| has("value payload content body headers", &outer.to_ascii_lowercase()))
 }
 
 fn has(list: &str, word: &str) -> bool {

@@ -50,9 +50,9 @@ impl Evidence<'_> {
             Warning::new(Kind::KeyColumn, &name).or("key", &self.profile.reference(other)).confirmed_by("key", &name)
         });
         [
-            self.format(key),
+            // Which column is the key matters only once there are columns.
+            self.format(key).or(rival),
             self.header(),
-            rival,
             self.weight(key),
             self.decimal_point(),
             self.base64(key),
@@ -88,6 +88,11 @@ impl Evidence<'_> {
         let warning = |kind, subject: &str| Warning::new(kind, subject).confirmed_by("form", &id);
         let may_be_whole = match shape.form {
             Form::Lines => {
+                let has_weight =
+                    |line: &&String| line.split_once(',').is_some_and(|(_, last)| is_integer(last.as_bytes()));
+                if let Some(line) = self.column(0).find(has_weight) {
+                    return Some(warning(Kind::TrailingNumber, line));
+                }
                 let ends_in_number =
                     |line: &String| line.rsplit_once([' ', '\t']).is_some_and(|(_, last)| is_integer(last.as_bytes()));
                 if 2 * self.column(0).filter(|line| ends_in_number(line)).count() > self.profile.rows.len() {

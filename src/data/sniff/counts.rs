@@ -70,7 +70,11 @@ impl Counts<'_> {
             let offsets = numbers.is_sorted(|one, other| one < other) && numbers.distinct > 2;
             return (is_typed && !offsets && !self.are_partitions(key, number)).then_some(false);
         }
-        if number < key && (is_index(self.rows, number) || self.are_ids(whole)) {
+        // The console consumer prints a key, a tab and a value. Counts rarely all have the same four digits or more.
+        let digits = |number: &u64| number.checked_ilog10();
+        let are_keys = self.form == Form::Delimited(b'\t')
+            && whole.iter().all(|number| *number >= 1_000 && digits(number) == whole.first().and_then(digits));
+        if number < key && (are_keys || is_index(self.rows, number) || self.are_ids(whole)) {
             return None;
         }
         if is_typed {

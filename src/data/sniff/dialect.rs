@@ -102,7 +102,7 @@ impl Head {
         let sample = |form| self.try_form(form);
         let most = |count: usize, of: usize| 10 * count >= 9 * of && count > 0;
         let numbers = |sample: &Sample, place: usize| {
-            let width = sample.width();
+            let width = sample.width().max(place + 1);
             let rows = sample.rows.iter().filter(|row| row.len() == width);
             let are_digits = |text: &String| text.bytes().all(|byte| byte.is_ascii_digit());
             rows.clone().count() > 0 && rows.filter_map(|row: &Row| row.get(place)?.as_ref()).all(are_digits)

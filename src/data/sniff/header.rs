@@ -84,6 +84,14 @@ impl FirstRow {
                     Self::Data
                 }
             }
+            // `api_key` above other words, or `ID` above other country codes.
+            () if first.len() == 1
+                && count(&|place, name| {
+                    names_key(place, name) && !contrasts(place, name) && !name.eq_ignore_ascii_case("key")
+                }) > 0 =>
+            {
+                Self::ProbablyHeader
+            }
             () if count(&names_key) > 0 || count(&stands_out) > 1 || count(&contrasts) > 1 && rest.len() > 2 => {
                 Self::Header
             }

@@ -73,8 +73,7 @@ const POSSIBLE_BANNERS: &[&str] = &[
 ];
 
 /// Behind a number of rows: `2 rows in set (0.00 sec)`, `(2 rows)`, `[2 rows x 3 columns]`, `(2 rows affected)`.
-const BEHIND_ROWS: [&str; 9] =
-    ["", " in set", " selected", " affected", " x ", " fetched", " returned", " in ", " retrieved"];
+const BEHIND_ROWS: [&str; 8] = ["", " in set", " selected", " affected", " x ", " fetched", " returned", " retrieved"];
 
 /// Whether a line that does not fit the format is a tool's message rather than a broken row.
 pub(crate) fn is_banner(line: &[u8]) -> bool {
@@ -125,10 +124,12 @@ fn counts_rows(line: &[u8]) -> bool {
         return false;
     };
     let rest = rest.strip_suffix(b")").or(rest.strip_suffix(b"]")).unwrap_or(rest);
+    let is_timed = matches!(rest.strip_prefix(b" in "), Some([b'0'..=b'9', ..]));
     digits > 0
-        && BEHIND_ROWS
-            .iter()
-            .any(|word| if word.is_empty() { rest.is_empty() && closed } else { rest.starts_with(word.as_bytes()) })
+        && (is_timed
+            || BEHIND_ROWS.iter().any(|word| {
+                if word.is_empty() { rest.is_empty() && closed } else { rest.starts_with(word.as_bytes()) }
+            }))
 }
 
 /// Programs whose output people paste together with their call.
