@@ -60,12 +60,11 @@ pub(super) fn compose(pen: &mut Pen, view: &View, states: &States) {
                 pen.hits.area(pick, [area[0], 0.0, pitch, look.height], 0, 0);
             }
             let is_hot = value >= column.hot_from;
-            let mut height = value.filter(|value| *value > 0).map_or(0.0, |value| (value as f64 * scale).max(1.0));
+            let height = value.filter(|value| *value > 0).map_or(0.0, |value| (value as f64 * scale).max(1.0));
             pen.rect(middle - width / 2.0, base - height, width, height, if is_hot { theme.off } else { theme.edge });
             if let Some(other) = computed.and_then(|other| other.values[row]) {
                 let outline = (other as f64 * scale).max(2.0);
                 pen.frame_dashed([middle - width / 2.0 - 2.0, base - outline, width + 4.0, outline], theme.ink);
-                height = height.max(outline);
             }
             let is_max = value == Some(column.max) && !has_max;
             has_max |= is_max;

@@ -8,7 +8,11 @@ use crate::scenario::Panel;
 impl Voice<'_> {
     /// A sentence that lists the open panel's assumed values; empty if there are none.
     pub fn assumptions(&self) -> Text {
-        let settings = if self.observations().is_some() { Text::default() } else { self.assumed_settings() };
+        // Load that is computed from keys and drawn over the observed load depends on the settings.
+        let is_observed = self.report.observations().is_some_and(|found| {
+            found.views.first().is_none_or(|view| view.of != "partition" || view.computed().is_none())
+        });
+        let settings = if is_observed { Text::default() } else { self.assumed_settings() };
         Text::join([self.observed_caveats(), settings])
     }
 

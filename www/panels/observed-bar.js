@@ -99,7 +99,7 @@ export class ObservedBar {
     // The notes have the full list.
     const note = said.notes.find(({ id }) => id === 'findings');
     const others = note?.body.flatMap((block) => ('list' in block ? block.list : [])) ?? [];
-    this.others.hidden = !note;
+    this.others.hidden = !note || others.length === said.verdict.next.length;
     setText(
       this.others,
       note ? `${note.title}: ${others.slice(0, 2).map(plain).join(' ')}${others.length > 2 ? ' …' : ''}` : '',

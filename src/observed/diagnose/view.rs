@@ -61,6 +61,7 @@ impl View {
     }
 
     /// The computed counterpart of the first bars.
+    #[cfg(feature = "say")]
     pub fn computed(&self) -> Option<&Column> {
         self.columns.iter().find(|column| column.id == "computed")
     }
