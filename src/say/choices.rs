@@ -20,6 +20,7 @@ use serde::Serialize;
 use super::{names, words::Words};
 use crate::{
     assignor::{Assignor, catalog as assignors},
+    order::OrderBy,
     partitioner::catalog::{ALIASES, Alias, Group, Offer, ROWS, Row, row},
     scenario::consumers::SHARE_GROUP,
 };
@@ -101,11 +102,11 @@ const LANGUAGES: &[(&str, &[&str])] = &[
             "Spark",
         ],
     ),
-    ("Go, Golang", &["Sarama", "kafka-go", "franz-go", "confluent-kafka-go", "Watermill"]),
     (
         "Python",
         &["kafka-python", "aiokafka", "pykafka", "afkak", "confluent-kafka-python", "FastStream", "Faust", "Quix"],
     ),
+    ("Go, Golang", &["Sarama", "kafka-go", "franz-go", "confluent-kafka-go", "Watermill"]),
     (
         "JavaScript, TypeScript, Node.js",
         &["KafkaJS", "@platformatic", "kafka-node", "no-kafka", "confluent-kafka-javascript", "node-rdkafka"],
@@ -160,6 +161,9 @@ pub fn partitioners(words: &Words) -> Vec<SaidGroup> {
     }
     let others = grouped(rows(Group::NotKafka).chain(programs(Group::NotKafka))).into_iter();
     groups.extend(others.map(|group| SaidGroup { language: "others".into(), ..group }));
+    groups.order_by_key(|group| {
+        LANGUAGES.iter().position(|(name, _)| *name == group.language).unwrap_or(LANGUAGES.len())
+    });
     for group in &mut groups {
         let id = format!("language.{}", group.language);
         if words.has(&id) {

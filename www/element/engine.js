@@ -46,6 +46,7 @@ export const choices = async () => (offered ??= (await engine()).choices());
  * @typedef {object} Offers What can be chosen, and what it is called.
  * @property {import('../pkg/copartition.js').SaidGroup[]} clients
  * @property {import('../pkg/copartition.js').SaidGroup[]} assignors
+ * @property {(client: string) => string} hash
  * @property {Map<string, import('../pkg/copartition.js').ClientName>} clientNames
  * @property {Map<string, import('../pkg/copartition.js').AssignorName>} assignorNames
  */
@@ -59,7 +60,7 @@ export function speechOf(engine, words) {
   if (!speech) {
     const language = new engine.Language(words.lang, words.json);
     const named = (/** @type {any[]} */ rows) => new Map(rows.map((row) => [row.id, row]));
-    const offers = { clients: language.partitioners(), assignors: language.assignors(), clientNames: named(language.clientNames()), assignorNames: named(language.assignorNames()) };
+    const offers = { clients: language.partitioners(), assignors: language.assignors(), hash: (/** @type {string} */ client) => language.hash(client), clientNames: named(language.clientNames()), assignorNames: named(language.assignorNames()) };
     speech = { language, offers };
     spoken.set(words.lang, speech);
   }

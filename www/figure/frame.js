@@ -237,7 +237,7 @@ export class Frame {
         const n = key === '' ? null : this.#actions.putBy(side, id);
         return n === null ? '' : words.text('picker.puts', { client: offers.clientNames.get(id)?.title ?? id, key, n });
       };
-      picker.show({ topic: name, value: client, groups: offers.clients, words, puts, take: (id) => {
+      picker.show({ topic: name, value: client, groups: offers.clients, words, puts, hash: offers.hash, take: (id) => {
         this.#actions.edit(`${side}.client`, id);
         select.focus();
       } });

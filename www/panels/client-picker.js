@@ -12,11 +12,15 @@ import { el, setAttribute, setText } from '../ui/dom.js';
  * @property {import('../element/engine.js').Offers['clients']} groups
  * @property {Words} words
  * @property {(id: string) => string} puts where a client puts the key that is looked at, in words
+ * @property {(id: string) => string} hash the hash function of a client
  * @property {(id: string) => void} take
  */
 
 /** What can be searched in: without case, marks and signs. @param {string} text */
 const plain = (text) => text.normalize('NFD').toLowerCase().replace(/[^a-z0-9#+. ]/g, ' ');
+
+/** How many libraries of a language are listed before a search, so that the most used languages fit on the screen. */
+const LISTED = 3;
 
 export class ClientPicker {
   /** @type {Asked | null} */
@@ -34,7 +38,7 @@ export class ClientPicker {
     this.answer = el('p', { 'aria-live': 'polite' });
     this.keys = el('span', { class: 'hint' });
     this.element = el('dialog', { class: 'picker' },
-      el('header', {}, this.title, this.search, this.close), this.list, this.none, el('footer', {}, this.answer, this.keys));
+      el('header', {}, this.title, this.search, this.close), this.none, this.list, el('footer', {}, this.answer, this.keys));
     this.search.addEventListener('input', () => this.#show(), { signal });
     this.close.addEventListener('click', () => this.element.close(), { signal });
     this.element.addEventListener('click', (event) => this.#press(/** @type {HTMLElement} */ (event.target)), { signal });
@@ -80,7 +84,6 @@ export class ClientPicker {
     setAttribute(this.search, 'placeholder', words.text('picker.search'));
     setText(this.close, words.text('picker.close'));
     setText(this.keys, words.text('picker.keys'));
-    setText(this.none, words.text('picker.none'));
     this.search.value = '';
     this.#open.clear();
     this.#show();
@@ -91,10 +94,11 @@ export class ClientPicker {
 
   #show() {
     if (!this.#asked) return;
-    const { groups, words, value } = this.#asked;
+    const { groups, words, value, hash } = this.#asked;
     const wanted = plain(this.search.value).split(' ').filter(Boolean);
     /** @type {Map<string, HTMLElement>} */
     const languages = new Map();
+    const hashes = new Set();
     for (const { title, language, options } of groups) {
       const found = options.filter(({ text }) => {
         const said = plain(`${language} ${title} ${text}`);
@@ -103,16 +107,25 @@ export class ClientPicker {
       if (found.length === 0) continue;
       const box = languages.get(language) ?? el('section', {}, el('h3', {}, language));
       languages.set(language, box);
+      hashes.add(hash(found[0].id));
+      const libraries = groups.filter((group) => group.language === language);
+      const rank = libraries.findIndex((group) => group.title === title);
+      if (wanted.length === 0 && rank >= LISTED && !this.#open.has(`language ${language}`)) {
+        const more = words.text('picker.libraries', { n: libraries.length });
+        if (rank === LISTED) box.append(el('button', { type: 'button', class: 'others', 'data-more': `language ${language}`, 'aria-label': `${language}: ${more}` }, more));
+        if (!options.some(({ id }) => id === value)) continue;
+      }
       // What the client does if nobody chooses comes first, and is mostly what is asked for.
       const isOpen = this.#open.has(title) || found.slice(1).some(({ id }) => id === value);
       for (const { id, text } of isOpen ? found : found.slice(0, 1)) {
         const [name, ...rest] = text.split(' · ');
-        box.append(el('button', { type: 'button', 'data-client': id, 'aria-current': id === value ? 'true' : null }, el('b', {}, name), ' ', rest.join(' · ')));
+        box.append(el('button', { type: 'button', 'data-client': id, 'aria-current': id === value ? 'true' : null }, el('b', {}, name), ' ', [...rest, ...(wanted.length > 0 ? [hash(id)] : [])].join(' · ')));
       }
       const more = words.text('picker.more', { n: found.length - 1 });
       if (!isOpen && found.length > 1) box.append(el('button', { type: 'button', class: 'others', 'data-more': title, 'aria-label': `${title}: ${more}` }, more));
     }
     this.list.replaceChildren(...languages.values());
-    this.none.hidden = languages.size > 0;
+    setText(this.none, words.text(languages.size === 0 ? 'picker.none' : 'picker.disagree'));
+    this.none.hidden = languages.size > 0 && (wanted.length === 0 || hashes.size === 1);
   }
 }
