@@ -1,10 +1,6 @@
 //! The reader's boundary to the browser, a module of its own that is loaded when a file comes: conversions only.
-//!
-//! It is built without the standard library, whose way to end a panic would be a quarter of the module.
 
 use alloc::{boxed::Box, string::String, vec::Vec};
-#[cfg(not(feature = "wasm"))]
-use core::panic::PanicInfo;
 
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
@@ -18,12 +14,6 @@ use crate::scenario::table::name_columns;
 #[cfg(not(feature = "wasm"))]
 #[global_allocator]
 static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
-
-#[cfg(not(feature = "wasm"))]
-#[panic_handler]
-fn panic(_: &PanicInfo) -> ! {
-    core::arch::wasm32::unreachable()
-}
 
 /// How many bytes at the beginning of a file are to be looked at.
 #[wasm_bindgen(js_name = headLength)]

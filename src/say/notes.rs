@@ -15,6 +15,7 @@ use super::{
 };
 use crate::{
     hash::HashFn,
+    order::OrderBy,
     partitioner::{
         Partitioner, Reduction, Rule,
         catalog::{COMPARED, Flaw, resolve, row},
@@ -464,6 +465,6 @@ fn fields(link: &str) -> Vec<&str> {
     let fields = link.strip_prefix("v1:").unwrap_or(link).split('&').filter(|field| !field.is_empty());
     let mut fields: Vec<_> =
         fields.filter(|field| !["lang=", "theme=", "pin=", "by="].iter().any(|look| field.starts_with(look))).collect();
-    fields.sort_unstable();
+    fields.order_by(Ord::cmp);
     fields
 }

@@ -240,6 +240,8 @@ export function keysHere(keyCount, count, rounds) {
 
 /** Median milliseconds from the text of a group description to its diagnosis and chart. */
 export async function describedGroup({ count, rounds }) {
+  const reader = await import('/www/pkg/reader.js');
+  await reader.default({ module_or_path: '/www/pkg/reader_bg.wasm' });
   const words = new engine.Language('en', await (await fetch('/www/pkg/en.json')).text());
   const row = (_, n) => `billing orders ${n} ${500_000 + n} ${500_000 + n + (n === 7 ? 90_000 : 0)} ${n === 7 ? 90_000 : 0} consumer-${10_000 + Math.floor(n / 10)}-46db7607-8d95-4e50-8890-afe0b0ac88b8 /192.0.2.20 billing`;
   const text = linesOf(['GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID', ...Array.from({ length: count }, row)]);
@@ -247,7 +249,7 @@ export async function describedGroup({ count, rounds }) {
   return median(Array.from({ length: rounds }, () => {
     const start = performance.now();
     const session = new engine.Session();
-    const view = session.evaluate(engine.importOutput(text).split(' ')[1], LISTED);
+    const view = session.evaluate(reader.importOutput(text).split(' ')[1], LISTED);
     const [{ observed }, { verdict }] = [view.report(), view.say(words)];
     draw(view, 'load', target);
     const taken = performance.now() - start;

@@ -11,6 +11,7 @@ const ADDRESSES = {
   'lesson/en.json': () => new URL('../lesson/en.json', import.meta.url),
   'lesson/id.json': () => new URL('../lesson/id.json', import.meta.url),
   'pkg/copartition_bg.wasm': () => new URL('../pkg/copartition_bg.wasm', import.meta.url),
+  'pkg/reader_bg.wasm': () => new URL('../pkg/reader_bg.wasm', import.meta.url),
   'pkg/workbook_bg.wasm': () => new URL('../pkg/workbook_bg.wasm', import.meta.url),
 };
 

@@ -1,7 +1,7 @@
 // The only module that knows the reader's wasm: a file in, its shape or its table out. It needs no page, so a worker can load it.
 
 import { load } from '../element/files.js';
-import init, { Reader, headLength, importOutput } from '../pkg/copartition.js';
+import init, { Reader, headLength, importOutput } from '../pkg/reader.js';
 
 /**
  * What a person knows better about a file than can be found out.
@@ -37,7 +37,11 @@ const TELL = 100;
 
 /** @type {Promise<unknown> | undefined} */
 let ready;
-const start = () => (ready ??= init({ module_or_path: load('pkg/copartition_bg.wasm') }));
+/** Loads the module. After a failure, the next call tries again. */
+export const start = () => (ready ??= init({ module_or_path: load('pkg/reader_bg.wasm') }).catch((error) => {
+  ready = undefined;
+  throw error;
+}));
 
 /**
  * @param {Blob} blob

@@ -25,8 +25,8 @@ pub fn run(options: &[&str]) -> Result {
     if build {
         build::page()?;
         *lock(&COMING) = Some(thread::spawn(|| {
-            if let Err(error) = build::workbook() {
-                eprintln!("xtask: no workbook can be opened: {error:#}");
+            if let Err(error) = build::importers() {
+                eprintln!("xtask: no file can be opened: {error:#}");
             }
         }));
     }
@@ -37,7 +37,7 @@ pub fn run(options: &[&str]) -> Result {
     serve(&listener, &root().join("www"))
 }
 
-/// The module for workbooks while it is built: the page is there before.
+/// The importers while they are built: the page is there before.
 static COMING: Mutex<Option<JoinHandle<()>>> = Mutex::new(None);
 
 fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -110,7 +110,7 @@ fn answer(mut stream: &TcpStream, root: &Path) -> io::Result<()> {
     while lines.next().transpose()?.is_some_and(|line| !line.is_empty()) {}
     let (method, target) = first.split_once(' ').unwrap_or_default();
     let target = target.split(' ').next().unwrap_or_default();
-    if target.starts_with("/pkg/workbook")
+    if ["/pkg/reader", "/pkg/workbook"].iter().any(|module| target.starts_with(module))
         && let Some(coming) = lock(&COMING).take()
     {
         // Others who ask for it wait for the lock.
