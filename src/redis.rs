@@ -21,6 +21,8 @@ pub mod client;
 pub mod cluster;
 pub mod command;
 pub mod difference;
+#[cfg(feature = "report")]
+pub(crate) mod lookup;
 pub mod pasted;
 pub mod server;
 pub mod tag;

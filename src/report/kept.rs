@@ -44,6 +44,8 @@ pub(crate) struct Kept {
     /// What every assignor keeps together, and what is being tried for that.
     pub(crate) tried: Last<Tried>,
     pub(crate) trying: Cell<Option<Tried>>,
+    /// A copy of the rows on which fixes are evaluated, so that they do not evict what is cached here.
+    pub(crate) trial: OnceCell<Rc<Table>>,
     /// The weight per partition of topics outside the compared pair.
     pub(crate) topic_weights: RefCell<Vec<(Topic, Rc<[u64]>)>>,
 }

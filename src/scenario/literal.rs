@@ -3,10 +3,7 @@
 use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
 
 use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
-use crate::redis::{
-    command::{Found, find_on},
-    pasted,
-};
+use crate::redis::lookup;
 
 impl Scenario {
     /// Whether Redis keys are hashed as typed. That is the default with one topic.
@@ -53,9 +50,9 @@ impl Scenario {
 
     fn keys_of(&self, commands: &[u8]) -> Table {
         let mut keys = Table::new([""]);
-        for words in pasted::commands(commands).into_iter().filter_map(|line| line.words) {
-            let Found::Command(command) = find_on(self.redis.server, &words) else { continue };
-            for key in command.positions(&words).into_iter().filter_map(|at| words.get(at as usize)) {
+        for words in lookup::commands(commands).into_iter().take(lookup::MAX_COMMANDS).filter_map(|line| line.words) {
+            for key in lookup::positions(self.redis.server, &words).into_iter().filter_map(|at| words.get(at as usize))
+            {
                 keys.push([Some(key.as_slice())], Weight::ONE);
             }
         }

@@ -29,6 +29,8 @@ export class Topics {
     const copied = link.match(/(?<=^v1:a|&a)\.(?!seen=|name=)[^&]*/g) ?? [];
     for (const field of [`=${settings.a.partitions}`, `.name=topic-${number}`, ...copied])
       input.link += `&${id}${field}`;
+    // With the user's own keys, the copied values are a guess that the topic's records may correct.
+    if (!settings.exampleKeys) input.link += `&assumed=${[...settings.assumed, id, `${id}.client`]}`;
     this.select(id, 'b');
   }
 

@@ -35,8 +35,11 @@ function runtimeOf(html) {
  */
 export async function loadRuntime(full) {
   if (isAlone()) {
-    const parts = document.querySelectorAll('meta[http-equiv], script:not([src])');
-    return runtimeOf([...parts].map((part) => part.outerHTML).join(''));
+    const scripts = [...document.scripts].map(({ dataset: { file }, text }) =>
+      file ? `<script type="text/plain" data-file="${xml(file)}">${text}</script>` : `<script>${text}</script>`,
+    );
+    const policy = document.querySelector('meta[http-equiv]')?.getAttribute('content');
+    return runtimeOf(`${policy};${scripts.join('')}`);
   }
   for (const url of full ? [new URL('embed.html', full), full] : []) {
     const runtime = await fetch(url)

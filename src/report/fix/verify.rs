@@ -1,13 +1,13 @@
 //! Applies a fix and evaluates the result: always the settings, which hold for any keys, and the keys themselves within a work limit.
 
 use alloc::{rc::Rc, vec::Vec};
-use core::cell::OnceCell;
+
 use serde::Serialize;
 
 use super::{BREAKING, Fix};
 use crate::{
     report::{
-        AlignmentReport, ConsumersReport, LoadReport, Places, Report, alignment, consumers, load, share,
+        AlignmentReport, ConsumersReport, LoadReport, Places, Report, alignment, consumers, kept::Kept, load, share,
         topics::differences, verdict::Conditions,
     },
     scenario::{Join, Panel, Scenario, Table, TopicId, link},
@@ -106,13 +106,11 @@ const REKEY: usize = 5;
 pub(super) struct Trial<'a> {
     scenario: &'a Scenario,
     before: Metrics,
-    /// A copy of the rows, so that variants do not evict what is cached for the scenario itself.
-    rows: OnceCell<Rc<Table>>,
 }
 
 impl<'a> Trial<'a> {
     pub(super) fn new(scenario: &'a Scenario, report: &Report) -> Self {
-        Self { scenario, before: Metrics::of(report), rows: OnceCell::new() }
+        Self { scenario, before: Metrics::of(report) }
     }
 
     /// Records the outcome of a fix and what gets worse, if the work limit allows. Returns whether to offer it.
@@ -171,7 +169,8 @@ impl<'a> Trial<'a> {
         fixed.drawn = None;
         fixed.choose(Some(self.scenario), &mut Vec::new());
         if Rc::ptr_eq(&fixed.rows, &self.scenario.rows) {
-            fixed.rows = Rc::clone(self.rows.get_or_init(|| Rc::new(Table::clone(&fixed.rows))));
+            fixed.rows =
+                Rc::clone(Kept::with(&self.scenario.rows).trial.get_or_init(|| Rc::new(Table::clone(&fixed.rows))));
         }
         let places = Places::new(&fixed, &mut Vec::new());
         let alignment = alignment::report(&fixed, &places, false, 0);

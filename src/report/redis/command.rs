@@ -13,8 +13,8 @@ use crate::{
         answer::{Connection, Reason},
         client::{Client, Outcome},
         cluster::Cluster,
-        command::{Command, Found, Keys, find, find_on},
-        pasted,
+        command::{Command, Found, Keys, find_on},
+        lookup,
         server::Server,
         slot, typed,
     },
@@ -120,7 +120,7 @@ pub struct Word {
 }
 
 /// So many commands are sent.
-pub const MAX_COMMANDS: usize = 50;
+pub const MAX_COMMANDS: usize = lookup::MAX_COMMANDS;
 /// So many words of a command are shown.
 pub const MAX_WORDS: usize = 24;
 
@@ -159,23 +159,10 @@ pub(super) fn report(redis: &Redis, cluster: &Cluster, owners: &Owners, pair: Op
     report
 }
 
-/// The commands of a text. A text of single words, none of them a command, is a list of keys to look up.
-fn commands(text: &[u8]) -> Vec<typed::Line> {
-    let mut lines = pasted::commands(text);
-    let is_key = |words: &Vec<Vec<u8>>| words.len() == 1 && find(words) == Found::UnknownCommand;
-    if lines.iter().take(MAX_COMMANDS).all(|line| line.words.as_ref().is_some_and(is_key)) {
-        for words in lines.iter_mut().take(MAX_COMMANDS).filter_map(|line| line.words.as_mut()) {
-            words.insert(0, b"CLUSTER".into());
-            words.insert(1, b"KEYSLOT".into());
-        }
-    }
-    lines
-}
-
 /// Answers each command.
 fn run(redis: &Redis, cluster: &Cluster, owners: &Owners, text: &[u8]) -> (CommandReport, Vec<Sent>) {
     let standard = redis.command.is_none();
-    let lines = commands(text);
+    let lines = lookup::commands(text);
     let more = lines.len().saturating_sub(MAX_COMMANDS) as u32;
     // A master that is no longer there cannot be asked.
     let chosen = redis.node.filter(|node| usize::from(*node) < cluster.masters.len());
@@ -324,15 +311,11 @@ impl CommandRow {
     /// Takes in what can be told from the words alone.
     fn read(&mut self, server: Server, words: Vec<Vec<u8>>, owners: &Owners, row: usize) -> Sent {
         let found = find_on(server, &words);
-        self.lookup = matches!(found, Found::Command(Command { name: "keyslot", .. })) && words.len() == 3;
-        let keys = match found {
-            _ if self.lookup => Vec::from([2]),
-            Found::Command(command) => command.positions_on(server, &words),
-            _ => {
-                self.available_on = Server::oldest_with(&words).map(Server::id).collect();
-                Vec::new()
-            }
-        };
+        self.lookup = lookup::is_lookup(&words);
+        let keys = lookup::positions(server, &words);
+        if !matches!(found, Found::Command(_)) {
+            self.available_on = Server::oldest_with(&words).map(Server::id).collect();
+        }
         self.script = matches!(found, Found::Command(Command { keys: Keys::Counted(0, 2, 1), arity: -3, .. }));
         let mut sent = Sent { row, words, keys, first: None, is_script: self.script };
         for at in (0..).take(sent.words.len().min(MAX_WORDS)) {
