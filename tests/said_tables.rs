@@ -116,7 +116,7 @@ fn what_is_more_than_text_is_a_piece_of_its_own() {
     };
     assert_eq!(set(0), (vec![], "now".into(), "Both topics are keyed by key".into()));
     let (fields, text, title) = set(1);
-    assert_eq!((text.as_str(), title.as_str()), ("use", "Key both topics by key, salt of 4 on hot keys"));
+    assert_eq!((text.as_str(), title.as_str()), ("use", "Key both topics by key, hot keys salted into 4 buckets"));
     let fields: Vec<_> = fields.iter().map(|[field, value]| format!("{field}={value}")).collect();
     assert_eq!(fields, ["a.key=", "a.salt=4", "a.salted=hot", "b.key=", "b.salt=4", "b.salted=hot"]);
 

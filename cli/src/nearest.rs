@@ -9,9 +9,7 @@ use copartition::scenario::{Choices, consumers::SHARE_GROUP};
 pub const FIELDS: &[&str] = &[
     "a",
     "b",
-    "observed.group",
-    "observed.topic",
-    "observed.view",
+    "observed",
     "a.name",
     "b.name",
     "a.client",

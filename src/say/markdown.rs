@@ -12,7 +12,7 @@ impl Voice<'_> {
     ///
     /// let report = report(&Scenario::default(), Vec::new());
     /// let text = Voice::new(&report, &Words::of(Lang::En)).markdown("", None);
-    /// assert!(text.starts_with("**Only 1 of 10 keys lines up.** So a join by partition misses 96 % of the traffic.\n\n- market-updates: 6"));
+    /// assert!(text.starts_with("**Only 1 of 10 keys has matching partitions.** A join misses 96% of the traffic.\n\n- market-updates: 6"));
     /// assert!(text.contains("\n\n**Fix: Repartition market-updates to 8"));
     /// ```
     pub fn markdown(&self, fix: &str, table: Option<&SaidTable>) -> String {
@@ -160,9 +160,9 @@ mod tests {
         let voice = Voice::new(&report, &words).with_whole_names();
         let text = voice.markdown("", voice.first_table(2).as_ref());
         for part in [
-            "\n\n- market-updates: 6 partitions, written by Java, keys as text, UTF-8\n- `www.example.org`: 6 partitions, written by Sarama, ",
+            "\n\n- market-updates: 6 partitions, producer Java, key format text, UTF-8\n- `www.example.org`: 6 partitions, producer Sarama, ",
             "\n\n```\nconfig.Producer.Partitioner = sarama.NewMurmur2Partitioner\n```\n\n",
-            "\n\n| key | market-updates | `www.example.org` | lines up | weight |\n| :-- | --: | --: | :-- | --: |\n| `a\\|b` | ",
+            "\n\n| key | market-updates | `www.example.org` | match | weight |\n| :-- | --: | --: | :-- | --: |\n| `a\\|b` | ",
             " |\n\n1 more\n",
         ] {
             assert!(text.contains(part), "{part} in {text}");

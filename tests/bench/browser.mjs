@@ -7,6 +7,7 @@ import { chromium } from 'playwright-core';
 
 import { fileTimes } from './files.mjs';
 import { firstPaints } from './paint.mjs';
+import { plan } from './plan.mjs';
 
 const ORIGIN = 'http://localhost';
 const ROOT = new URL('../../', import.meta.url);
@@ -38,6 +39,7 @@ export async function browser() {
       page.evaluate(async ([name, given]) => (await import('/tests/bench/page.mjs'))[name](...given), [name, given]),
     paints: (rounds) => firstPaints(chrome, rounds),
     files: (rounds) => fileTimes(chrome, rounds),
+    plan: () => plan(chrome),
     close: () => chrome.close(),
   };
 }

@@ -48,7 +48,10 @@ const cli = await cliTimes(5);
 const described = [];
 const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [], topics: [] }, {}, {}];
+const planner = {};
 try {
+  console.log('The planner ...');
+  Object.assign(planner, await page.plan());
   console.log('First paints ...');
   Object.assign(paints, await page.paints(15));
   console.log('Files ...');
@@ -82,6 +85,7 @@ goal('slots with hash tags vs cluster-key-slot', 12, tagged.clusterKeySlot, tagg
 goal('CLI filter vs copying lines', 0.67, filter.copy, filter.java);
 goal('CLI filter, librdkafka vs Java', 0.67, filter.java, filter.librdkafka);
 for (const count of [64, 1000]) goal(`bars of ${count} partitions vs Chart.js, painted`, 10, bars[count].theirs.flushed, bars[count].ours.flushed);
+goal('planner sweep vs plain JavaScript', 3, planner.javascript, planner.engine);
 goal('256 × 256 matrix vs ECharts, painted', 40, matrix.theirs.flushed, matrix.ours.flushed);
 for (const [name, keys, least] of [['few', '100,000 distinct keys', 3], ['many', '6.3 million distinct keys', 1.5]]) {
   goal(`a file with ${keys} vs duckdb-wasm`, least, files[name].theirs, files[name].ours);
@@ -265,6 +269,13 @@ ${table(
 From the text of a consumer group description to its diagnosis and chart, with one consumer per 10 partitions. The limit for 10,000 partitions is 200 ms.
 
 ${table(['partitions', 'ms'], described.map(([count, taken]) => [count.toLocaleString('en'), number(taken)]))}
+
+## Planner
+
+The sweep evaluates 256 partition counts for 100,000 weighted keys; both sides hash each key once. The page runs it in steps.
+Play is timed for five seconds with 64 partitions.
+
+${table(['ours, ms', 'plain JavaScript, ms', 'longest step, ms', 'Play, frames/s'], [[planner.engine, planner.javascript, planner.longestStep, planner.framesPerSecond].map(number)])}
 
 ## Full updates
 
