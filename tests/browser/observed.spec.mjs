@@ -1,4 +1,4 @@
-// Pasted cluster output. The diagnoses themselves are tested in tests/observed.rs.
+// Pasted cluster output. The diagnoses themselves are tested in tests/native/observed.rs.
 
 import { readFileSync } from 'node:fs';
 

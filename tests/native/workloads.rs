@@ -75,7 +75,7 @@ fn ranks_follow_the_law_of_zipf() {
 
 #[test]
 fn a_seed_gives_the_same_events_for_ever() {
-    let recorded: Value = serde_json::from_str(include_str!("workloads/events.json")).unwrap();
+    let recorded: Value = serde_json::from_str(include_str!("../workloads/events.json")).unwrap();
     for row in recorded.as_array().unwrap() {
         let number = row["number"].as_u64().unwrap();
         let workload = match row["kind"].as_str().unwrap() {

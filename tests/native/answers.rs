@@ -9,9 +9,7 @@ use copartition::{
     scenario::{Lang, link, preset},
 };
 
-#[path = "said/golden.rs"]
-mod golden;
-use golden::golden;
+use crate::golden::golden;
 
 /// The outcome, why, and what to do.
 fn answers(lang: Lang) -> String {

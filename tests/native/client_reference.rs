@@ -12,8 +12,7 @@ use copartition::{
     scenario::Lang,
 };
 
-#[path = "said/golden.rs"]
-mod golden;
+use crate::golden;
 
 const INTRODUCTION: &str = "\
 # Client reference

@@ -9,9 +9,7 @@ use copartition::{
     scenario::{Lang, link},
 };
 
-#[path = "said/golden.rs"]
-mod golden;
-use golden::golden;
+use crate::golden::golden;
 
 /// Answer, reason, and what mends it, for each line of the scenarios.
 fn said(lang: Lang, links: &str) -> String {
@@ -41,7 +39,7 @@ fn said(lang: Lang, links: &str) -> String {
 #[test]
 fn every_scenario_is_answered_as_it_was_read() {
     for lang in [Lang::En, Lang::Id] {
-        golden(&format!("said/{}.txt", lang.id()), &said(lang, include_str!("said/links.txt")));
+        golden(&format!("said/{}.txt", lang.id()), &said(lang, include_str!("../said/links.txt")));
     }
 }
 

@@ -640,7 +640,7 @@ mod scenarios {
 
         #[test]
         fn reports_add_up(scenario in scenario()) {
-            // Thousands of partitions under every assignor take seconds here; `tests/consumers.rs` looks at groups.
+            // Thousands of partitions under every assignor take seconds here; `tests/native/consumers.rs` looks at groups.
             let view = View { panel: Panel::Mapping, ..scenario.view };
             let scenario = Scenario { view, consumers: Consumers::default(), ..scenario };
             let rows = &scenario.rows;

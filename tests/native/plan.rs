@@ -31,7 +31,7 @@ fn rows(keys: impl Iterator<Item = String>) -> String {
 }
 
 fn tenants(fields: &str) -> String {
-    let keys = include_str!("workloads/tenants.csv").lines().skip(1).map(String::from);
+    let keys = include_str!("../workloads/tenants.csv").lines().skip(1).map(String::from);
     format!("{}&a=8&members=8&panel=plan&{fields}", rows(keys))
 }
 

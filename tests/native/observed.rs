@@ -14,8 +14,7 @@ use copartition::{
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-#[path = "said/golden.rs"]
-mod golden;
+use crate::golden;
 
 fn case(name: &str) -> String {
     fs::read_to_string(format!("tests/observed/cases/{name}")).unwrap()
@@ -27,7 +26,7 @@ fn inputs() -> Vec<(String, String)> {
         fs::read_dir("tests/observed/cases").unwrap().map(|file| file.unwrap().file_name().into_string().unwrap());
     let mut all: Vec<_> = names.map(|name| (name.clone(), case(&name))).collect();
     all.sort();
-    let layouts = include_str!("observed/layouts.txt").split("=== ").filter_map(|part| part.split_once('\n'));
+    let layouts = include_str!("../observed/layouts.txt").split("=== ").filter_map(|part| part.split_once('\n'));
     all.extend(layouts.map(|(name, text)| (name.into(), text.into())));
     all
 }
@@ -71,7 +70,7 @@ fn every_input_gets_its_diagnosis() {
 
 #[test]
 fn the_json_has_the_independently_computed_facts() {
-    let all: Value = serde_json::from_str(include_str!("observed/facts.json")).unwrap();
+    let all: Value = serde_json::from_str(include_str!("../observed/facts.json")).unwrap();
     for (name, facts) in all.as_object().unwrap() {
         let report = json!(paste("v1:", &case(name)));
         let observed = &report["observed"];
@@ -162,7 +161,7 @@ fn keys_stay_keys_and_other_output_is_named() {
         "user,partition,count\na,0,5\nb,1,7",
         "part-1\npart-2\npart-3",
         "1001\t0\n1002\t1\n1003\t2",
-        include_str!("observed/kcat-partition-0.txt"),
+        include_str!("../observed/kcat-partition-0.txt"),
     ] {
         assert_eq!(read(text.as_bytes()), Import::Keys, "{text}");
     }

@@ -10,7 +10,7 @@ use copartition::{
     scenario::{Lang, Panel, link},
 };
 
-const SCAN: &str = include_str!("topics/scan.txt");
+const SCAN: &str = include_str!("../topics/scan.txt");
 const KEYS: &str =
     "354afe16-939a-4ea8-8e17-8bb0840b6886,40\nsales@example.com,3\ntenant:{acme}:order:123\nuser:1001\nuser:2001\n,2\n";
 

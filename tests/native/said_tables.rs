@@ -9,9 +9,7 @@ use copartition::{
     scenario::{Lang, link, preset},
 };
 
-#[path = "said/golden.rs"]
-mod golden;
-use golden::golden;
+use crate::golden::golden;
 
 /// The first rows of a table are written down, and of the next ones those with a mark; of a trace all.
 const ROWS: usize = 4;
@@ -87,7 +85,7 @@ fn everything(lang: Lang, scenarios: &str) -> String {
 #[test]
 fn everything_is_said_as_it_was_read() {
     for lang in [Lang::En, Lang::Id] {
-        golden(&format!("said/tables.{}.txt", lang.id()), &everything(lang, include_str!("said/tables.txt")));
+        golden(&format!("said/tables.{}.txt", lang.id()), &everything(lang, include_str!("../said/tables.txt")));
     }
 }
 

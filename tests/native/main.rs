@@ -1,0 +1,26 @@
+//! Integration tests in one binary, which compiles their shared generic code once and runs them in parallel.
+
+mod answers;
+mod charts;
+mod client_reference;
+mod consumers;
+mod counted;
+mod data;
+mod data_formats;
+mod evidence;
+mod files;
+#[cfg(feature = "say")]
+mod golden;
+mod kept;
+mod load;
+mod observed;
+mod page;
+mod pasted;
+mod plan;
+mod properties;
+mod redis_report;
+mod said_tables;
+mod scenarios;
+mod topics;
+mod voice;
+mod workloads;
