@@ -27,44 +27,81 @@ export interface RedisKey {
 }
 
 /**
- * A change that mends one rule.
+ * A change that fixes a problem.
  */
 export interface Fix {
     /**
-     * `more-partitions` for the topic with fewer, or `new-topic` in place of the one with more; `client` for another partitioner
-     * of the same client, `column` for a topic that is written anew with the other one's key, `both-clients` where the other topic's has to change as well, `format` for another serializer;
-     * `assignor` for another assignor of the group's client.
+     * - partition count: `more-partitions`, `new-topic`, or `repartition` in Kafka Streams
+     * - partitioner: `client`, `both-clients` where both producers change, or `ascii` where the result is right for ASCII keys only
+     * - key: `column` or `format`
+     * - consumer group: `assignor`
+     * - only in [`Report::panel_fixes`]: `key`, `salt`, `rollout`, and for Redis `tags`, `split` and `bullmq`
      */
     id: string;
     /**
-     * `a` or `b`, the side that changes; empty where it is the group.
+     * `a` or `b`, the topic that changes; empty for the consumer group and Redis.
      */
     side: string;
     /**
-     * Its new count; `null` where the count stays.
+     * The new partition count, if it changes.
      */
     partitions: number | null;
     /**
-     * The client to choose, by a name of the catalog, which has its line; `null` where the client stays.
+     * The new client id, if the partitioner changes. The catalog has its setting.
      */
     client: string | null;
     /**
-     * The id of its new key format, of which the Java client has a line, see [`Format::line`](crate::key::Format::line); `null`
-     * where the format stays.
+     * The id of the new key format, if it changes. See [`Format::line`](crate::key::Format::line).
      */
     format: string | null;
     /**
-     * The id of the assignor to choose, of which the catalog has the line; `null` where that stays.
+     * The id of the new assignor, if it changes. The catalog has its setting.
      */
     assignor: string | null;
     /**
-     * The line that does it, and runs as it stands but for the address; empty where it is the catalog's or there is none.
+     * The id of the client that consumers are assumed to use, where the assignor does not identify it.
+     */
+    library: string | null;
+    /**
+     * The command to run; empty where the catalog has the setting or there is none.
      */
     command: string;
     /**
-     * The lights that stay off all the same.
+     * The checks that still fail afterwards.
      */
     leaves: string[];
+    /**
+     * Display order: lower is safer. Ranks need not be consecutive or distinct.
+     */
+    rank: number;
+    /**
+     * The link fields that the fix changes, with unencoded values. A newline separates key columns.
+     */
+    edits: [string, string][];
+    /**
+     * The ids of its preconditions.
+     */
+    requires: string[];
+    /**
+     * The ids of its risks.
+     */
+    risks: string[];
+    /**
+     * Whether it can be undone.
+     */
+    reversible: boolean;
+    /**
+     * What gets worse: `key`, `matches`, `skipped`, `load-a`, `load-b`, `consumers`, `idle`, `consumer-load` or `master`.
+     */
+    worsens: string[];
+    /**
+     * Topics outside the compared pair that are co-partitioned with a changed topic now, and not afterwards.
+     */
+    breaks: string[];
+    /**
+     * The measured effect. `null` for Redis, for very large scenarios, and for large ones in a report with short lists.
+     */
+    outcome: Outcome | null;
 }
 
 /**
@@ -95,6 +132,10 @@ export interface SaidFix {
      * The fields of a link that show what comes of it, each with what it is set to as if somebody had typed it.
      */
     set: [string, string][];
+    /**
+     * Display order: lower is safer. See [`SaidVerdict::ranked`](super::SaidVerdict::ranked).
+     */
+    rank: number;
 }
 
 /**
@@ -236,6 +277,14 @@ export interface CommandRow {
      */
     script: boolean;
     /**
+     * Whether it only asks for a key's slot: `CLUSTER KEYSLOT`, or a bare key.
+     */
+    lookup: boolean;
+    /**
+     * The ids of the oldest Redis and Valkey versions that have the command, where the chosen server does not.
+     */
+    availableOn: string[];
+    /**
      * What the client makes of it: `whole`, `split`, `refused`, `passed`, `unknown`; empty where there is nothing to say.
      */
     outcome: string;
@@ -247,6 +296,58 @@ export interface CommandRow {
      * The first key for which the client finds another slot than the server, with the client's slot.
      */
     otherSlot: Word | null;
+}
+
+/**
+ * A conclusion from the observations.
+ */
+export interface Finding {
+    /**
+     * Listed in `docs/cluster-output.md`.
+     */
+    id: string;
+    /**
+     * The panel that shows it.
+     */
+    panel: string;
+    /**
+     * `off` for a problem, `luck` for a risk, `on` if healthy, `random` if the data cannot tell.
+     */
+    tone: string;
+    /**
+     * `certain` if the output shows it, `likely` if it is the usual cause, `possible` if several causes fit.
+     */
+    confidence: string;
+    /**
+     * The topic that it is about.
+     */
+    topic: string | null;
+}
+
+/**
+ * A hash tag and its load.
+ */
+export interface HotTag {
+    /**
+     * The tag with its braces.
+     */
+    tag: string;
+    /**
+     * Its slot.
+     */
+    slot: number;
+    /**
+     * The master of that slot; `null` if the slot is unassigned.
+     */
+    master: number | null;
+    /**
+     * The number of keys that have it.
+     */
+    keys: number;
+    /**
+     * Their share of the weight.
+     */
+    share: number | null;
 }
 
 /**
@@ -457,6 +558,10 @@ export interface MemberRow {
      */
     b: number[];
     /**
+     * The number of its partitions in all topics.
+     */
+    partitions: number;
+    /**
      * The weight of their records.
      */
     weight: number;
@@ -633,11 +738,103 @@ export interface PartitionRow {
 }
 
 /**
+ * A partition plan. Shares are fractions of all records of the topic.
+ */
+export interface PlanReport {
+    /**
+     * The planned topic.
+     */
+    of: 'a' | 'b';
+    /**
+     * Records per second, if given.
+     */
+    rate: number | null;
+    /**
+     * Records per second and consumer, if given.
+     */
+    capacity: number | null;
+    /**
+     * Capacity ÷ rate: the largest share that one consumer can handle.
+     */
+    capacityShare: number | null;
+    /**
+     * Rate ÷ capacity, rounded up: the consumers that an even spread needs.
+     */
+    minConsumers: number | null;
+    /**
+     * Whether the key set is stable.
+     */
+    stableKeys: boolean;
+    /**
+     * Every candidate count, ascending.
+     */
+    byCount: PlanRow[];
+    /**
+     * The larger of the heaviest key's share and an even share. No count gives the busiest consumer less.
+     */
+    floor: number;
+    /**
+     * The heaviest key; `null` if that is the null key, or without keys.
+     */
+    heaviestKey: string | null;
+    /**
+     * Its share, or that of its largest bucket if it is salted.
+     */
+    heaviestShare: number;
+    /**
+     * The share that the client spreads evenly.
+     */
+    spreadShare: number;
+    /**
+     * The largest acceptable share: the capacity, or without one [`HOT`] times an even share.
+     */
+    limit: number;
+    /**
+     * `keep-count`, `increase-count`, `create-topic`, or `no-count` if no count is enough.
+     */
+    action: string;
+    /**
+     * What the recommendation rests on: `best` (the smallest count within 5% of the best for these keys), `lucky` (the same, and
+     * over 5% better than other keys would give), `expected` (the same for the mean over other keys), `headroom` (at most 80% of
+     * the capacity is in use), `even-spread` (no key has a known partition) or `share-group`.
+     */
+    reason: string;
+    /**
+     * The recommended count. If no count is enough, the one that comes closest.
+     */
+    recommended: Outcome;
+    /**
+     * The current count; `null` for a new topic.
+     */
+    current: Outcome | null;
+    /**
+     * The count in the link field `change`, if set.
+     */
+    selected: Outcome | null;
+    /**
+     * For changing keys, the count that would be recommended for stable keys, if it is clearly better.
+     */
+    ifStable: Outcome | null;
+    /**
+     * The joined topics, which need the same count.
+     */
+    followers: Follower[];
+    /**
+     * The alternatives if no count is enough.
+     */
+    options: PlanOption[];
+    /**
+     * The lag model at the selected count, or else the current or recommended one. Only in the `lag` panel.
+     */
+    lag: LagReport | null;
+}
+
+/**
  * A partition that changed its member.
  */
 export interface MoveRow {
     /**
-     * `a` or `b`.
+     * The topic, see [`TopicId::id`].
      */
     topic: string;
     /**
@@ -666,6 +863,20 @@ export interface TellingPlace {
      * The clients.
      */
     clients: string[];
+}
+
+/**
+ * A period of constant settings.
+ */
+export interface LagPhase {
+    /**
+     * The second at which it ends.
+     */
+    until: number;
+    /**
+     * Its settings as in the link field `lag.history`.
+     */
+    settings: string;
 }
 
 /**
@@ -904,6 +1115,62 @@ export interface TopicSettings {
 }
 
 /**
+ * A topic in the overview.
+ */
+export interface TopicRow {
+    /**
+     * The prefix of its link fields, see [`TopicId::id`].
+     */
+    id: string;
+    /**
+     * Its name.
+     */
+    name: string;
+    /**
+     * Its partition count.
+     */
+    partitions: number;
+    /**
+     * The id of its client.
+     */
+    client: string;
+    /**
+     * The id of its key format.
+     */
+    format: string;
+    /**
+     * Topics of one class are co-partitioned. Class 0 is the largest.
+     */
+    class: number;
+    /**
+     * What differs from class 0: any of `key`, `count` and `partitioner`.
+     */
+    differs: string[];
+}
+
+/**
+ * A topic that is joined with the planned one.
+ */
+export interface Follower {
+    /**
+     * Its [id](TopicId::id).
+     */
+    id: string;
+    /**
+     * Its name.
+     */
+    name: string;
+    /**
+     * Its client.
+     */
+    client: string;
+    /**
+     * Its current partition count.
+     */
+    partitions: number;
+}
+
+/**
  * A way to key both topics, and the load that it gives.
  */
 export interface ChoiceRow {
@@ -928,7 +1195,7 @@ export interface ChoiceRow {
      */
     keys: number;
     /**
-     * The load of topic A's busiest partition ÷ the mean load; `null` where no load is certain.
+     * The load of topic A's busiest partition ÷ the mean load, without null keys; `null` where no load is certain.
      */
     ratioA: number | null;
     /**
@@ -936,13 +1203,21 @@ export interface ChoiceRow {
      */
     ratioB: number | null;
     /**
-     * The busiest partition's share of topic A's load.
+     * The busiest partition's share of topic A's load, without null keys.
      */
     busiestA: number | null;
     /**
      * The same of topic B.
      */
     busiestB: number | null;
+    /**
+     * The skew of topic A as the Load panel would show it, including null keys that go to one partition.
+     */
+    a: Skew;
+    /**
+     * The same of topic B.
+     */
+    b: Skew;
 }
 
 /**
@@ -976,6 +1251,40 @@ export interface Word {
 }
 
 /**
+ * An alternative to adding partitions, and its result.
+ */
+export interface PlanOption {
+    /**
+     * `key`, `salt` (hot keys), `salt-all`, `consumers`, or `dedicated`: one extra partition and consumer for the heaviest key.
+     */
+    id: string;
+    /**
+     * The columns of the key.
+     */
+    key: string[];
+    /**
+     * Salt buckets; 0 for none.
+     */
+    salt: number;
+    /**
+     * The partition count.
+     */
+    count: number;
+    /**
+     * The group size.
+     */
+    consumers: number;
+    /**
+     * The busiest consumer's share of all records.
+     */
+    share: number;
+    /**
+     * Whether that is within [`PlanReport::limit`](super::PlanReport::limit); for changing keys, in 9 of 10 other key sets too.
+     */
+    enough: boolean;
+}
+
+/**
  * An assignor and the share that it keeps together.
  */
 export interface StripRow {
@@ -1000,6 +1309,66 @@ export interface StripRow {
      * How many members have no partition.
      */
     idle: number[];
+}
+
+/**
+ * An observed Redis master.
+ */
+export interface ObservedMaster {
+    /**
+     * Host and port.
+     */
+    address: string;
+    /**
+     * The number of keys; `null` if unknown.
+     */
+    keys: number | null;
+    /**
+     * The number of slots; `null` if unknown.
+     */
+    slots: number | null;
+}
+
+/**
+ * An observed topic. Lists are by partition, have `null` for an unknown value, and are absent if nothing is known.
+ */
+export interface ObservedTopic {
+    /**
+     * Empty if the output does not name it.
+     */
+    name: string;
+    /**
+     * The stated partition count, or the highest partition number plus one; `null` if unknown.
+     */
+    partitions: number | null;
+    /**
+     * Record counts, or the latest end offsets.
+     */
+    records: (number | null)[];
+    /**
+     * Records between the last two snapshots.
+     */
+    recent: (number | null)[];
+    /**
+     * The size of the largest replica.
+     */
+    bytes: (number | null)[];
+    /**
+     * The group's lag.
+     */
+    lag: (number | null)[];
+    /**
+     * Its lag in the earlier snapshot.
+     */
+    lagBefore: (number | null)[];
+    /**
+     * The consumer's number, from 1; 0 for none.
+     */
+    consumers: (number | null)[];
+    /**
+     * The busiest partition ÷ the mean, by recent records, else records, else bytes; `null` without any.
+     */
+    skew: number | null;
 }
 
 /**
@@ -1074,6 +1443,18 @@ export interface DrawOptions {
      * How much of their way the marks have gone from what stood before, 0 to 1, where there is such; below 0 for a picture without a trace.
      */
     gone: number;
+    /**
+     * The second of the lag model to show; its end by default.
+     */
+    time?: number;
+    /**
+     * A goal line for the load charts, as a multiple of the mean.
+     */
+    goal?: number;
+    /**
+     * The label of the goal line.
+     */
+    goalLabel?: string;
 }
 
 /**
@@ -1165,7 +1546,7 @@ export interface Agreement {
 export interface Mapping {
     /**
      * `lines` up to 40 keys, `bands` past that, `widest` with more than 24 partitions as well,
-     * `matrix` with more than 64.
+     * `matrix` with more than 64; `partitions` with one topic.
      */
     form: string;
     /**
@@ -1180,6 +1561,20 @@ export interface Mapping {
      * The share of the traffic, or of the keys, that the drawn bands cover.
      */
     covers: number;
+}
+
+/**
+ * How uneven a topic's load is; `null` where no load is certain.
+ */
+export interface Skew {
+    /**
+     * The load of the busiest partition ÷ the mean load.
+     */
+    ratio: number | null;
+    /**
+     * The busiest partition's share of the load.
+     */
+    busiest: number | null;
 }
 
 /**
@@ -1371,10 +1766,66 @@ export interface CommandReport {
      */
     pipelineError: string;
     /**
-     * The same commands with what the keys of each have in common in braces, so that they share a slot; `null` where that is not needed or not
-     * possible, see [`in_braces`].
+     * The same commands with hash tags that put their keys in one slot; `null` where that is not needed or not safe, see
+     * [`by_entity`](crate::redis::tag::by_entity).
      */
     mended: string | null;
+}
+
+/**
+ * The benefit and cost of one partition count.
+ */
+export interface Outcome {
+    /**
+     * The partition count.
+     */
+    count: number;
+    /**
+     * The group size. Only the even-spread formula recommends one that differs from the scenario's.
+     */
+    consumers: number;
+    /**
+     * The busiest consumer's share.
+     */
+    share: number;
+    /**
+     * Its rate ÷ its capacity.
+     */
+    utilization: number | null;
+    /**
+     * The busiest consumer's share with one consumer fewer.
+     */
+    oneFewerShare: number | null;
+    /**
+     * The same with one consumer more.
+     */
+    oneMoreShare: number;
+    /**
+     * The keys whose partition changes.
+     */
+    movedKeys: number;
+    /**
+     * All keys that have a partition.
+     */
+    keys: number;
+}
+
+/**
+ * The busiest consumer's share of all records over random key sets with the same weights.
+ */
+export interface Band {
+    /**
+     * The 10th percentile.
+     */
+    low: number;
+    /**
+     * The mean.
+     */
+    mean: number;
+    /**
+     * The 90th percentile.
+     */
+    high: number;
 }
 
 /**
@@ -1429,6 +1880,18 @@ export interface ConsumersReport {
      * Members without a partition; in a share group there are none.
      */
     idle: number;
+    /**
+     * The number of partitions in all topics.
+     */
+    partitions: number;
+    /**
+     * The fewest and the most partitions that a consumer has.
+     */
+    partitionsEach: [number, number];
+    /**
+     * Of three or more topics, the names of two that are co-partitioned but assigned differently.
+     */
+    split: [string, string] | null;
     /**
      * 1 ÷ members.
      */
@@ -1533,6 +1996,10 @@ export interface Choices {
      */
     maxPartitions: number;
     /**
+     * The maximum number of topics.
+     */
+    maxTopics: number;
+    /**
      * Masters of a cluster at most.
      */
     maxMasters: number;
@@ -1605,6 +2072,36 @@ export interface Keys {
 }
 
 /**
+ * The load at one partition count.
+ */
+export interface PlanRow {
+    /**
+     * The partition count.
+     */
+    count: number;
+    /**
+     * The busiest partition's share of the records whose partition is certain, as in Load. Without any, an even spread is assumed.
+     */
+    busiestPartitionShare: number;
+    /**
+     * The same for the busiest consumer, as in Consumers.
+     */
+    busiestConsumerShare: number;
+    /**
+     * The busiest partition's share of all records, including those that the client spreads evenly, such as null keys.
+     */
+    totalPartitionShare: number;
+    /**
+     * The same for the busiest consumer. This is what must stay within the capacity.
+     */
+    totalConsumerShare: number;
+    /**
+     * What other keys with the same weights would give.
+     */
+    otherKeys: Band;
+}
+
+/**
  * The load of both topics.
  */
 export interface LoadReport {
@@ -1632,6 +2129,10 @@ export interface LoadReport {
      * What else the records could be keyed by; empty unless the panel is open, and while many rows are listed in part only.
      */
     choices: ChoiceRow[];
+    /**
+     * More partitions for the drawn topic, as an alternative to those choices; absent while they are empty.
+     */
+    countChoice?: CountChoice;
 }
 
 /**
@@ -1714,6 +2215,50 @@ export interface TopicLoad {
 }
 
 /**
+ * The measured effect of a fix.
+ */
+export interface Outcome {
+    /**
+     * Without the fix.
+     */
+    before: Metrics;
+    /**
+     * With it.
+     */
+    after: Metrics;
+}
+
+/**
+ * The numbers by which a fix is judged.
+ */
+export interface Metrics {
+    /**
+     * The share of keys with the same partition in both topics.
+     */
+    matches: number | null;
+    /**
+     * The share of keys that a key format rejects.
+     */
+    skipped: number | null;
+    /**
+     * The busiest partition's share of the load, in topics A and B.
+     */
+    busiest: [number | null, number | null];
+    /**
+     * Keys with matching partitions that are read by different consumers.
+     */
+    split: number;
+    /**
+     * Consumers without a partition.
+     */
+    idle: number;
+    /**
+     * The busiest consumer's share of the load.
+     */
+    busiestConsumer: number | null;
+}
+
+/**
  * The records of a topic that have no key.
  */
 export interface NoKey {
@@ -1732,6 +2277,40 @@ export interface NoKey {
 }
 
 /**
+ * The result of the lag model. Lag is in records, and rates are in records per second.
+ */
+export interface LagReport {
+    /**
+     * The periods of constant settings; the last has those of the scenario.
+     */
+    phases: LagPhase[];
+    /**
+     * The total lag at each second, from 0.
+     */
+    bySecond: number[];
+    /**
+     * The lag of each partition at the end.
+     */
+    byPartition: number[];
+    /**
+     * The rate that the busiest consumer receives in the last phase.
+     */
+    busiestRate: number;
+    /**
+     * The rate at which lag grows behind the overloaded consumers in the last phase.
+     */
+    growth: number;
+    /**
+     * Seconds from the last change until no lag is left; `null` if that never happens.
+     */
+    drainSeconds: number | null;
+    /**
+     * The last second at which a further change can be recorded; 0 if the history is full.
+     */
+    lastChange: number;
+}
+
+/**
  * The time in which records were seen, cut into slices of the same length.
  */
 export interface Course {
@@ -1747,6 +2326,20 @@ export interface Course {
      * One after the other.
      */
     slices: Slice[];
+}
+
+/**
+ * Twice the partitions, as one of the Load panel's options.
+ */
+export interface CountChoice {
+    /**
+     * The partition count.
+     */
+    count: number;
+    /**
+     * The busiest partition's share at that count.
+     */
+    busiestShare: number;
 }
 
 /**
@@ -1866,6 +2459,14 @@ export interface RedisReport {
      * What other tags would do.
      */
     tags: TagRow[];
+    /**
+     * The number of slots that have keys.
+     */
+    slotsUsed: number;
+    /**
+     * The heaviest hash tags of literal keys.
+     */
+    hotTags: HotTag[];
     /**
      * What the nodes answer to the commands.
      */
@@ -2054,6 +2655,10 @@ export interface Said {
      */
     sentence: Sentence;
     /**
+     * The example values that it assumes; may be empty.
+     */
+    assumed: Text;
+    /**
      * What the scenario comes to, and what mends it.
      */
     verdict: SaidVerdict;
@@ -2099,6 +2704,22 @@ export interface Settings {
      * The second topic.
      */
     b: TopicSettings;
+    /**
+     * The number of topics.
+     */
+    topics: number;
+    /**
+     * The link fields whose values are left over from an example.
+     */
+    assumed: string[];
+    /**
+     * Whether the keys are the default ones, a preset's, or generated.
+     */
+    exampleKeys: boolean;
+    /**
+     * Whether Redis keys are hashed as typed.
+     */
+    literalKeys: boolean;
     /**
      * The names of the data's columns; the one of plain lines has none.
      */
@@ -2202,7 +2823,7 @@ export interface Verdict {
      */
     lights: Light[];
     /**
-     * What would mend it, the gentlest first; empty where nothing is to mend, or nothing can.
+     * The verified fixes, in a stable order. Show them by [`Fix::rank`].
      */
     fixes: Fix[];
 }
@@ -2242,7 +2863,7 @@ export interface SaidVerdict {
      */
     lights: SaidLight[];
     /**
-     * What would mend it, the gentlest first.
+     * The fixes, in a stable order. Show them as [`ranked`](Self::ranked).
      */
     fixes: SaidFix[];
     /**
@@ -2264,8 +2885,13 @@ export interface Answer {
      * - in Consumers `pairs-together`, `pairs-parted`, or `idle-members`; of topics that are not joined `even-members`, `hot-member`, or
      *   `idle-members`; of a share group `pairs-shared`, or `members-share` where that does no harm
      * - in Change `keys-stay` or `keys-move`
+     * - in Plan `keep-count`, `increase-count`, `create-topic`, `no-count`, or `even-spread` without keys
+     * - in Lag `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without rate and capacity
      * - in Producer `written-alike` or `written-apart` where the client is certain, `several-writers`, `few-records`, `no-rule`, or `nothing-seen`
      * - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot` or `refused`
+     * - with one topic `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
+     * - with three or more topics `topics-differ` where the compared pair matches and another topic does not
+     * - with literal Redis keys `placed`, `hot-tag`, `uneven-masters` or `even-masters`
      * - elsewhere the id of the verdict, or `not-computed` where nobody knows how a client hashes
      * - `no-keys` where there is nothing to answer, and `needs-keys` where only numbers of records are known
      */
@@ -2274,6 +2900,68 @@ export interface Answer {
      * `on` where all is well, `luck` where it only looks so, `off` where it is not, `random` where nothing can be said.
      */
     tone: string;
+}
+
+/**
+ * What the pasted output shows.
+ */
+export interface Diagnosis {
+    /**
+     * The kind of each source, and its group, if any.
+     */
+    sources: [string, string][];
+    /**
+     * All consumer groups.
+     */
+    groups: string[];
+    /**
+     * The group that is diagnosed.
+     */
+    group: string;
+    /**
+     * The topic that is shown.
+     */
+    topic: string;
+    /**
+     * The topics of that group and of sources without a group, by name.
+     */
+    topics: ObservedTopic[];
+    /**
+     * The number of consumers; `null` if unknown.
+     */
+    members: number | null;
+    /**
+     * The listed consumers without a partition; `null` if unknown.
+     */
+    idle: number | null;
+    /**
+     * The assignors that give exactly the observed assignment, of those that do not depend on the group's history.
+     */
+    assignors: string[];
+    /**
+     * The Redis masters.
+     */
+    masters: ObservedMaster[];
+    /**
+     * Most serious first.
+     */
+    findings: Finding[];
+    /**
+     * Whether the open panel shows observations, and not values computed from keys.
+     */
+    shown: boolean;
+    /**
+     * Whether the open panel could show either.
+     */
+    switchable: boolean;
+    /**
+     * Whether the user also gave keys.
+     */
+    hasKeys: boolean;
+    /**
+     * The assignor and the group size that are compared with the observed assignment, as link values; `null` if none can be.
+     */
+    whatIf: [string, string] | null;
 }
 
 /**
@@ -2303,6 +2991,10 @@ export interface Report {
      */
     settings: Settings;
     /**
+     * All topics by class and name; empty unless there are three or more.
+     */
+    topics: TopicRow[];
+    /**
      * The keys and where each goes.
      */
     keys: Keys;
@@ -2314,6 +3006,10 @@ export interface Report {
      * Whether the topics line up, with its lights and fixes.
      */
     verdict: Verdict;
+    /**
+     * The verified fixes of Load, Change or Redis, whichever is open.
+     */
+    panelFixes: Fix[];
     /**
      * How the mapping is drawn.
      */
@@ -2335,6 +3031,10 @@ export interface Report {
      */
     change: ChangeReport | null;
     /**
+     * The partition plan; absent unless the `plan` or `lag` panel is open.
+     */
+    plan?: PlanReport;
+    /**
      * One key step by step, and on every client; `null` without a key.
      */
     trace: TraceReport | null;
@@ -2350,6 +3050,10 @@ export interface Report {
      * Who wrote the records that were seen.
      */
     evidence: Evidence;
+    /**
+     * The diagnosis of pasted cluster output; absent without any.
+     */
+    observed?: Diagnosis;
 }
 
 /**
@@ -2598,6 +3302,10 @@ export class Language {
      */
     clientNames(): ClientName[];
     /**
+     * The name of a client's hash function.
+     */
+    hash(client: string): string;
+    /**
      * Reads the file of a language.
      */
     constructor(lang: string, json: string);
@@ -2629,58 +3337,6 @@ export class Lines {
      * [`bulk::slots`].
      */
     slots(): Uint32Array;
-}
-
-/**
- * A file: what it is, and then the whole of it.
- */
-export class Reader {
-    free(): void;
-    [Symbol.dispose](): void;
-    /**
-     * Begins at the first byte of so many, for the columns and the weight of these places.
-     */
-    begin(columns: Uint32Array | number[], weight: number | null | undefined, size: number): void;
-    /**
-     * Reads on.
-     */
-    feed(chunk: Uint8Array | number[]): void;
-    /**
-     * Reads what is left, and says what is to be said as JSON, see [`Table::to_json`].
-     */
-    finish(): string;
-    /**
-     * Looks at the beginning of a file; a form that is not known and a header that is not given are found out.
-     */
-    constructor(head: Uint8Array | number[], form: string, header?: boolean | null);
-    /**
-     * What was read as JSON, see [`Reading::to_json`]; `Language.reading` has the words for it.
-     */
-    reading(): string;
-    /**
-     * How many rows were read so far.
-     */
-    rows(): number;
-    /**
-     * Has it gather where the records stand as well, by the places of these columns. It counts before the reading begins.
-     */
-    see(key: number, partition: number, offset?: number | null, time?: number | null): void;
-    /**
-     * Takes a random number, so that nobody can make a file whose keys collide; see [`Gatherer::with_seed`].
-     */
-    seed(seed: bigint): void;
-    /**
-     * Where the records stand, as `Given` takes it; nothing where none says it.
-     */
-    seen(): Uint8Array | undefined;
-    /**
-     * What the file is as JSON, see [`Shape::to_json`].
-     */
-    shape(): string;
-    /**
-     * The rows, see [`Table::to_bytes`]; written where the page has them, since they may be half of what there is memory for.
-     */
-    table(): Uint8Array;
 }
 
 /**
@@ -2726,6 +3382,10 @@ export class View {
     free(): void;
     [Symbol.dispose](): void;
     /**
+     * The left, top, width and height of a mark in a chart that was drawn; empty if it has no such mark.
+     */
+    bounds(chart: string, pick: string): Float64Array;
+    /**
      * What stands over the picture of the open panel, see [`Voice::caption`].
      */
     caption(language: Language, topic: string): string;
@@ -2746,6 +3406,10 @@ export class View {
      */
     forgetBefore(): void;
     /**
+     * The key format to set when the user picks a client for a topic, if any.
+     */
+    formatFor(topic: string, client: string): string | undefined;
+    /**
      * The id of what is drawn at a place of a chart, in CSS pixels.
      */
     hit(chart: string, x: number, y: number): string | undefined;
@@ -2765,6 +3429,10 @@ export class View {
      * The link field that pins a key by its id; one that pins none where there is no such key.
      */
     pin(id?: number | null): string;
+    /**
+     * The link with only the topics at these positions, in this order.
+     */
+    rearranged(order: Uint32Array | number[]): string;
     /**
      * The numbers, the issues and the canonical link.
      */
@@ -2790,6 +3458,10 @@ export class View {
      */
     setBefore(before: View): void;
     /**
+     * Gives the load charts of this view and of a fix's preview one scale.
+     */
+    shareScale(preview: View): void;
+    /**
      * The id of the mark that a key press leads to: `next`, `previous`, `up`, `down`, `first` or `last`.
      */
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
@@ -2812,12 +3484,12 @@ export function chartHeight(chart: string, width: number): number;
 export function choices(): Choices;
 
 /**
- * How many bytes at the beginning of a file are to be looked at.
- */
-export function headLength(): number;
-
-/**
  * A text as a QR code, to be read from a screen: a byte a module, row by row, 1 where it is dark; nothing where the text is too long for one.
  */
 export function qrCode(text: string): Uint8Array;
+
+/**
+ * The paths of a report that are `null` with one topic, one per line.
+ */
+export function secondTopic(): string;
 

@@ -1,6 +1,6 @@
 //! Pictures as SVG, compared with `tests/charts/*.svg`, and what holds for every picture.
 //!
-//! `BLESS=1 cargo test --features svg --test charts` writes the files anew: read each difference before it is kept.
+//! `BLESS=1 cargo test --features svg --test native charts` writes the files anew: read each difference before it is kept.
 #![cfg(feature = "svg")]
 
 use std::{cell::RefCell, collections::BTreeSet, env, fs, path::Path, path::PathBuf, rc::Rc};

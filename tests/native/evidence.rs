@@ -275,7 +275,7 @@ fn busy() -> Duration {
     Duration::from_nanos(times.split(' ').next().and_then(|time| time.parse().ok()).unwrap_or(0))
 }
 
-/// How long it takes, for whoever asks: `cargo test --release --features report --test evidence -- --ignored --nocapture`.
+/// How long it takes, for whoever asks: `cargo test --release --features report --test native evidence -- --ignored --nocapture`.
 #[test]
 #[ignore = "it measures, and says nothing about right and wrong"]
 fn how_long_it_takes() {

@@ -1,7 +1,7 @@
 //! Link in, whole report out. Each released link form keeps a file here: it must give the same report for ever.
 //!
 //! `NAME.link` is a link, `NAME.rows` the lines typed with it, where there are some, and `NAME.json` the report.
-//! `BLESS=1 cargo test --features report --test scenarios` rewrites the reports; read the difference.
+//! `BLESS=1 cargo test --features report --test native scenarios` rewrites the reports; read the difference.
 #![cfg(feature = "report")]
 
 use std::{collections::BTreeSet, env, fs, path::Path};

@@ -19,8 +19,8 @@ for (const { file, form, shape, columns, weight, table, bytes } of cases) {
     const blob = new Blob([Buffer.from(file, 'latin1')]);
     const known = form ? { form, header: false } : {};
     assert.deepEqual(await look(blob, known), shape);
-    const { bytes: own, reading, ...said } = await read(blob, { columns, weight, ...known }, 0, nothing);
-    assert.deepEqual(said, table);
+    const { bytes: own, reading, distinct, notes, rowsRead, rowsUnread } = await read(blob, { columns, weight, known }, 0, nothing);
+    assert.deepEqual({ distinct, notes, rowsRead, rowsUnread }, table);
     assert.equal(JSON.parse(reading).rows, table.rowsRead);
     assert.equal(Buffer.from(own).toString('latin1'), bytes);
     assert.equal(own.byteLength, own.buffer.byteLength, 'nothing but the table is handed over');

@@ -57,5 +57,5 @@ test("a site that knows no address names none", () => {
   const { "og:title": title, "og:image": image } = head(folder, "hot-region");
   assert.ok(title && image === undefined);
   assert.ok(!existsSync(join(folder, "hot-region/oembed.json")));
-  assert.equal(readdirSync(folder).length, presets.length + 3 + 1);
+  assert.equal(readdirSync(folder).length, presets.length + 4 + 1);
 });

@@ -17,8 +17,22 @@ const ADDRESSES = {
 
 /** @typedef {keyof typeof ADDRESSES} File */
 
+/** @param {File} file */
+const blockOf = (file) => globalThis.document?.querySelector(`script[data-file="${file}"]`);
+
 /** A file that a page of one file has inside, as base64 of gzip. @param {File} file */
-const inside = (file) => globalThis.document?.querySelector(`script[data-file="${file}"]`)?.textContent;
+const inside = (file) => blockOf(file)?.textContent;
+
+/** @param {string} text @returns {Uint8Array<ArrayBuffer>} */
+function fromBase64(text) {
+  const native = /** @type {any} */ (Uint8Array).fromBase64?.(text);
+  if (native) return native;
+  const letters = atob(text);
+  const bytes = new Uint8Array(letters.length);
+  // `Uint8Array.from` would make a string of each byte, which takes a phone a fifth of a second.
+  for (let at = 0; at < bytes.length; at += 1) bytes[at] = letters.charCodeAt(at);
+  return bytes;
+}
 
 /**
  * A file; rejects where it cannot be had.
@@ -26,12 +40,13 @@ const inside = (file) => globalThis.document?.querySelector(`script[data-file="$
  * @returns {Promise<Response>}
  */
 export async function load(file) {
+  // A single-file page starts before its last files have arrived.
+  if (isAlone() && document.readyState === 'loading' && !blockOf(file)?.nextSibling) {
+    await new Promise((parsed) => { document.addEventListener('DOMContentLoaded', parsed); });
+  }
   const packed = inside(file);
   if (packed) {
-    const letters = atob(packed);
-    const bytes = new Uint8Array(letters.length);
-    // `Uint8Array.from` would make a string of each byte, which takes a phone a fifth of a second.
-    for (let at = 0; at < bytes.length; at += 1) bytes[at] = letters.charCodeAt(at);
+    const bytes = fromBase64(packed);
     const type = file.endsWith('.wasm') ? 'application/wasm' : 'text/plain; charset=utf-8';
     return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')), { headers: { 'content-type': type } });
   }
@@ -50,7 +65,7 @@ export async function load(file) {
 export const outOf = (file, coming) => coming.catch((error) => { throw Object.assign(error, { file: file.split('/').at(-1) }); });
 
 /** An address of a file, for a link to it. @param {File} file */
-export const href = async (file) => (inside(file) ? URL.createObjectURL(await (await load(file)).blob()) : ADDRESSES[file]().href);
+export const href = async (file) => (isAlone() ? URL.createObjectURL(await (await load(file)).blob()) : ADDRESSES[file]().href);
 
 /**
  * The text of a style sheet with its imports inlined, because a constructed sheet ignores `@import`. A bundled sheet has none.
@@ -90,4 +105,4 @@ export async function style(root, file = 'style.css') {
 const sheets = new Map();
 
 /** Whether a page brings all files inside, and so has none to start a worker from. */
-export const isAlone = () => Boolean(inside('style.css'));
+export const isAlone = () => Boolean(blockOf('style.css'));

@@ -14,6 +14,8 @@
   const start = () => {
     ask({ rel: 'modulepreload', href: './pkg/copartition.js' });
     ask({ rel: 'preload', as: 'fetch', type: 'application/wasm', crossOrigin: 'anonymous', href: './pkg/copartition_bg.wasm' });
+    const lang = /[:&]lang=(en|id)/.exec(location.hash)?.[1] ?? (navigator.languages.some((lang) => /^(id|in)\b/i.test(lang)) ? 'id' : 'en');
+    ask({ rel: 'preload', as: 'fetch', crossOrigin: 'anonymous', href: `./pkg/${lang}.json` });
     const { content } = /** @type {HTMLTemplateElement} */ (document.getElementById('later'));
     const script = /** @type {Element} */ (content.querySelector('script'));
     script.remove();
