@@ -4,6 +4,7 @@ pub(crate) mod console;
 mod consumer_record;
 mod delimited;
 pub(crate) mod envelope;
+mod events;
 pub(crate) mod grid;
 mod json;
 pub(crate) mod kcat;
@@ -21,7 +22,7 @@ use super::model::{Dialect, Form, KeyCoding, Row, Warning};
 type Detector = fn(&[u8], &[&[u8]]) -> Option<Dialect>;
 
 /// The line formats of tools, most specific first.
-pub(crate) const TOOL_FORMATS: [Detector; 3] = [consumer_record::detect, kcat::detect, console::detect];
+pub(crate) const TOOL_FORMATS: [Detector; 4] = [events::detect, consumer_record::detect, kcat::detect, console::detect];
 
 /// The column roles that a tool's format defines.
 #[derive(Default)]

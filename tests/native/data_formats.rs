@@ -349,8 +349,24 @@ fn a_warning_offers_the_other_reading_and_can_be_confirmed() {
 }
 
 #[test]
+fn an_event_stream_gives_the_keys_of_its_messages() {
+    let stream = r#"data:{"type":"PHASE","message":null,"phase":{"name":"Polling"}}
+
+data:{"type":"MESSAGE","message":{"partition":1,"offset":0,"key":"a}","content":"v"},"phase":null}
+
+data:{"type":"MESSAGE","message":{"partition":0,"offset":0,"key":null,"content":"v"},"phase":null}
+"#;
+    assert_eq!(import(stream).summary(), "∅=1 a}=1");
+    assert_eq!(import(&stream[..stream.len() - 30]).summary(), "a}=1 !rejected");
+}
+
+#[test]
 fn names_and_structure_decide_generic_input() {
     for (input, expected) in [
+        ("Customer,Q1\nid,count\na,900\nb,1\n", "a=900 b=1"),
+        ("\x1b[1;31ma\n\x1b[1;31mb\n", "\x1b[1;31ma=1 \x1b[1;31mb=1 !invisible"),
+        ("a\n\u{feff}b\n", "a=1 \u{feff}b=1 !invisible"),
+        ("partition,msgs_per_sec\n0,5\n1,7\n", "0=5 1=7 !partition-as-key"),
         ("tenant,msgs_per_day\na,5\nb,7\n", "a=5 b=7"),
         ("tenant,price_per_day,peak_rps\na,1,5\nb,2,7\n", "a=5 b=7"),
         ("email,plan\na@example.com,pro\nb@example.com,free\n", "a@example.com=1 b@example.com=1"),

@@ -34,6 +34,8 @@ pub fn warnings(shape: &Shape, table: &Table) -> Vec<Warning> {
     let key = table.names.iter().position(|one| Some(one) == name).unwrap_or(0);
     if !matches!(shape.form, Form::KcatLength | Form::Raw) && !shape.coding.base64 {
         all.extend(table.find_value(key, b'+', is_rounded).map(|id| Warning::new(WarningKind::Rounded, &lossy(id))));
+        let invisible = [0x1b, 0xe2, 0xef].into_iter().find_map(|byte| table.find_value(key, byte, has_invisible));
+        all.extend(invisible.map(|key| Warning::new(WarningKind::Invisible, &lossy(key))));
         if has(Code::NotUtf8)
             || has(Code::NulByte)
             || table.find_value(key, 0xef, |key| find(key, "\u{fffd}").is_some()).is_some()
@@ -48,6 +50,11 @@ pub fn warnings(shape: &Shape, table: &Table) -> Vec<Warning> {
         all.push(Warning::counting(WarningKind::Rejected, table.rows_unread));
     }
     all
+}
+
+/// Whether a key has a colour code, a zero-width space or a byte order mark.
+fn has_invisible(key: &[u8]) -> bool {
+    key.windows(3).any(|bytes| matches!(bytes, [0x1b, b'[', _] | [0xe2, 0x80, 0x8b] | [0xef, 0xbb, 0xbf]))
 }
 
 /// Whether a key is a long number in scientific notation: `1.23457E+18`.

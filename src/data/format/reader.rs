@@ -10,6 +10,7 @@ use memchr::memchr2;
 use super::{
     consumer_record,
     delimited::Delimited,
+    events,
     grid::{Grid, Line},
     json::{self, Json},
     kcat::{self, Parsed},
@@ -345,6 +346,7 @@ impl Reader {
             }
             // A line out of an array has the comma that stood there.
             Kind::Json(json, _) => {
+                let Some(content) = events::record(content) else { return sink.pass(line) };
                 match json.value(content.trim_ascii_end().strip_suffix(b",").unwrap_or(content), &mut self.cells) {
                     Err(_) if is_banner(content) => return sink.pass(line),
                     Err(code) => return sink.note(line, code),

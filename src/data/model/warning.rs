@@ -52,6 +52,10 @@ pub enum WarningKind {
     Truncated,
     /// Some rows could not be read.
     Rejected,
+    /// Keys contain terminal colour codes or zero-width characters.
+    Invisible,
+    /// The key column holds partition numbers.
+    PartitionAsKey,
 }
 
 impl WarningKind {
@@ -80,6 +84,8 @@ impl WarningKind {
         Self::NotText,
         Self::Truncated,
         Self::Rejected,
+        Self::Invisible,
+        Self::PartitionAsKey,
     ];
 
     /// Its id in the message catalog, after `warning.`.
@@ -108,6 +114,8 @@ impl WarningKind {
             Self::NotText => "not-text",
             Self::Truncated => "truncated",
             Self::Rejected => "rejected",
+            Self::Invisible => "invisible",
+            Self::PartitionAsKey => "partition-as-key",
         }
     }
 }

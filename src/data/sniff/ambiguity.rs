@@ -49,9 +49,13 @@ impl Evidence<'_> {
         let rival = self.runner_up.map(|other| {
             Warning::new(Kind::KeyColumn, &name).or("key", &self.profile.reference(other)).confirmed_by("key", &name)
         });
+        let is_partition = self.options.key.is_none()
+            && ["partition", "partition_id"].iter().any(|known| name.eq_ignore_ascii_case(known))
+            && self.column(key).all(|text| is_integer(text.as_bytes()));
+        let partition = is_partition.then(|| Warning::new(Kind::PartitionAsKey, &name).confirmed_by("key", &name));
         [
             // Which column is the key matters only once there are columns.
-            self.format(key).or(rival),
+            partition.or_else(|| self.format(key)).or(rival),
             self.header(),
             self.weight(key),
             self.decimal_point(),

@@ -82,7 +82,12 @@ impl Head {
     fn fields(&self, first: &[u8]) -> Option<Form> {
         // Most rows have the same number of fields; a decimal comma is a field's own where semicolons part the fields.
         let mut best = (0, None);
-        for separator in *b"\t;,|\x01\x1f" {
+        // The semicolon in a colour code such as `ESC[1;31m` separates nothing.
+        let is_coloured = first
+            .split(|byte| *byte == 0x1b)
+            .skip(1)
+            .any(|code| code.iter().skip(1).find(|byte| !byte.is_ascii_digit()) == Some(&b';'));
+        for &separator in b"\t;,|\x01\x1f".iter().filter(|byte| **byte != b';' || !is_coloured) {
             let form = Form::Delimited(separator);
             let sample = self.try_form(form);
             let width = sample.width();

@@ -103,11 +103,16 @@ impl FirstRow {
     }
 }
 
-/// The number of title rows above the header: text with empty fields next to it.
+/// The number of title rows above the header: text with empty fields next to it, or the upper row of a two-row header.
 pub(super) fn titles(rows: &[Row], width: usize) -> usize {
     let is_full = |row: &Row| row.len() == width && row.iter().all(Option::is_some);
     let is_text = |row: &Row| row.iter().flatten().all(|text: &String| !is_number(text, Style::default()));
     let count = rows.iter().take_while(|row| width > 1 && row.len() == width && !is_full(row) && is_text(row)).count();
     let is_named = |rows: &[Row]| rows.first().is_some_and(is_full) && FirstRow::of(rows) == FirstRow::Header;
+    let is_known = |row: &Row| row.iter().flatten().all(|name| is_column_name(name));
+    let has_two_rows = matches!(&rows[count..], [upper, lower, rest @ ..]
+        if width > 1 && is_full(upper) && is_full(lower) && is_text(upper) && !is_known(upper) && is_known(lower)
+            && (0..width).any(|place| mostly_numbers(rest, place)));
+    let count = count + usize::from(has_two_rows);
     if count > 0 && rows.get(count..).is_some_and(is_named) { count } else { 0 }
 }
