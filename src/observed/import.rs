@@ -6,6 +6,7 @@ use super::source::Source;
 
 mod commands;
 mod config;
+mod labelled;
 mod lists;
 mod partitions;
 mod redis;
@@ -61,6 +62,7 @@ const KAFKA: &[Parser] = &[
     lists::log_dirs,
     table::read,
     lists::offsets,
+    labelled::read,
     lists::counts,
     topics::join_error,
 ];

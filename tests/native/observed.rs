@@ -152,6 +152,41 @@ fn truncation_never_changes_a_number() {
 }
 
 #[test]
+fn values_keep_their_unit_and_meaning() {
+    for (text, facts) in [
+        ("partition size\n0 2 MB\n1 900 KB", "bytes++2097152,921600"),
+        ("partition 0: 2 MB\npartition 1: 900 KB", "bytes++2097152,921600"),
+        ("partition count\n0 1 200 000\n1 90 000", "records++1200000,90000"),
+        ("partition 0: 1.2 million, partition 1: 7", "records++1200000,7"),
+        ("partition,count\n0,1.2345678901e+10\n1,7", "records++12345678901,7"),
+        ("partition,offset\n0,5\n1,7", "end++5,7"),
+        ("PARTITION REPLICAS HIGH-WATERMARK\n0 [0 1 2] 5\n1 [0 1 2] 7", "end++5,7"),
+        ("Lag per partition:\npartition 0: 5\npartition 1: 7", "lag++5,7"),
+        ("partition 0 lag: 5\npartition 1 lag: 7", "lag++5,7"),
+        ("{TopicPartition(topic='o', partition=0): 5, TopicPartition(topic='o', partition=1): 7}", "end+o+5,7"),
+        (r#"[{"partition":0,"count":5},{"partition":1,"count":7}]"#, "records++5,7"),
+        (
+            "[\n { partition: 0, offset: '5', high: '5', low: '0' },\n { partition: 1, offset: '7', high: '7', low: '0' }\n]",
+            "end++5,7",
+        ),
+        (r#"kafka_topic_partition_current_offset{job="k",partition="0",topic="o"} 1.5e+06"#, "end+o+1500000"),
+    ] {
+        assert_eq!(read(text.as_bytes()), Import::Fields(format!("observed.add=source+counts;{facts}")), "{text}");
+    }
+}
+
+#[test]
+fn group_and_client_ids_can_contain_spaces() {
+    let text = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n\
+        my group o 0 4 5 1 My App-a /h My App\nmy group o 1 5 7 2 My App-b /h My App";
+    let found = paste("v1:", text).observed.unwrap();
+    assert_eq!(json!([found.group, found.members, found.topics[0].lag]), json!(["my group", 2, [1, 2]]));
+    let text = "GROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS\ng My App-a /h My App 1\ng My App-b /h My App 0";
+    let found = paste("v1:", text).observed.unwrap();
+    assert_eq!((found.members, found.idle), (Some(2), Some(1)));
+}
+
+#[test]
 fn keys_stay_keys_and_other_output_is_named() {
     for text in [
         "0,500\n1,700\n2,900",
@@ -159,6 +194,9 @@ fn keys_stay_keys_and_other_output_is_named() {
         "user:1:100\nuser:2:200",
         "00:00:01\n00:01:02",
         "user,partition,count\na,0,5\nb,1,7",
+        "pid,count\n1001,5\n2040,900",
+        "part-1 500\npart-7 900\npart-22 40",
+        r#"[{"partition":0,"count":5,"user":"a"},{"partition":1,"count":7,"user":"b"}]"#,
         "part-1\npart-2\npart-3",
         "1001\t0\n1002\t1\n1003\t2",
         include_str!("../observed/kcat-partition-0.txt"),
@@ -173,6 +211,10 @@ fn keys_stay_keys_and_other_output_is_named() {
         assert!(matches!(read(&fs::read(&file).unwrap()), Import::Keys | Import::RedisKeys), "{}", file.display());
     }
     assert_eq!(read(b"INFO ConsumerRecord(topic = docks, partition = 4"), Import::Records("docks".into()));
+    assert_eq!(
+        read(br#"{"version":1,"partitions":[{"topic":"o","partition":0,"replicas":[1]}]}"#),
+        Import::Unsupported("observed.unsupported.table")
+    );
     assert_eq!(read(b"cart:{7}:items\nsession:1"), Import::RedisKeys);
     assert_eq!(
         read(b"java.lang.NullPointerException\n\tat a.B.c(B.java:1)"),

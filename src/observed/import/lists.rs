@@ -7,8 +7,8 @@ use super::{
     Output,
     partitions::Partitions,
     text::{
-        after, first_word, has, is_banner, is_ellipsis, is_one_of, is_topic, leading_number, mentions, number, scaled,
-        split, topic_partition, unquoted, words,
+        after, first_word, has, is_banner, is_ellipsis, is_one_of, is_topic, join_values, leading_number, mentions,
+        number, scaled, split, topic_partition, unquoted, words,
     },
 };
 use crate::observed::source::Source;
@@ -108,13 +108,14 @@ fn count_first(line: &str) -> Option<Count<'_>> {
 /// `part_3: 120`, `Partition 3 has 1,200 messages`, `orders-3=120` or `3 120`.
 fn partition_first(line: &str) -> Option<Count<'_>> {
     const LABELS: &str = "partition partitions part partisi";
-    const FILLERS: &str = "topic topicpartition has had got received count messages message msgs records events offset end size bytes total no id - ->";
+    const FILLERS: &str = "topic topicpartition has had got received count messages message msgs records events offset end size bytes lag total no id - ->";
     let mut count = Count { field: "records", topic: "", partition: 0, value: None, is_explicit: false };
     let mut partition = None;
     let is_assigned = mentions(&[line], ": |=|->|→");
     let tokens = line.split(|c: char| c.is_whitespace() || ":=>→()[]'\"|#".contains(c)).map(unquoted);
+    let tokens: Vec<_> = tokens.filter(|token| !token.is_empty() && !token.ends_with('%')).collect();
     let mut has_value = false;
-    for token in tokens.filter(|token| !token.is_empty() && !token.ends_with('%')) {
+    for token in join_values(line, &tokens) {
         let label = token.trim_end_matches(|c: char| c.is_ascii_digit());
         let name = label.trim_end_matches(['-', '_']);
         if is_one_of(token, LABELS) {
@@ -125,10 +126,16 @@ fn partition_first(line: &str) -> Option<Count<'_>> {
                 count.field = "end";
             } else if is_one_of(token, "bytes") {
                 count.field = "bytes";
+            } else if is_one_of(token, "lag") {
+                count.field = "lag";
             }
         } else if partition.is_some() {
             has_value = true;
-            if count.value.replace(scaled(token, 1000)?).is_some() {
+            let is_size = token.ends_with(['B', 'b']);
+            if is_size {
+                count.field = "bytes";
+            }
+            if count.value.replace(scaled(token, if is_size { 1024 } else { 1000 })?).is_some() {
                 return None;
             }
         } else if label.len() < token.len() {
@@ -152,35 +159,44 @@ pub fn counts(lines: &[&str], output: &mut Output) {
         return;
     }
     let mut items: Vec<&str> = lines.iter().copied().filter(|line| !is_banner(line)).collect();
-    // A map as Python or Java prints it.
-    if let [line] = items[..]
-        && let Some((map, _)) = after(line, "{").and_then(|rest| rest.split_once('}'))
-    {
-        items = map.split(if has(map, "TopicPartition") { ", Topic" } else { ", " }).collect();
+    // A list on one line, or a map as Python or Java prints it.
+    if let [line] = items[..] {
+        let map = after(line, "{").and_then(|rest| rest.split_once('}')).map_or(line, |(map, _)| map);
+        // The first `TopicPartition` stays behind as the title.
+        items = map.split(if has(map, "TopicPartition(") { "(topic=" } else { ", " }).collect();
     }
     output.sources.extend([partition_first, count_first].into_iter().find_map(|parse| list(&items, parse)));
+}
+
+/// What the title of a list says that its values are.
+fn titled_field(title: &str) -> Option<&'static str> {
+    let fields = [("lag", "lag lags"), ("bytes", "bytes"), ("end", "offset offsets topicpartition")];
+    let is_named = |names| title.split(|c: char| " :(),".contains(c)).any(|word| is_one_of(word, names));
+    fields.into_iter().find(|(_, names)| is_named(names)).map(|(field, _)| field)
 }
 
 fn list(items: &[&str], parse: fn(&str) -> Option<Count<'_>>) -> Option<Source> {
     let title = items.first().filter(|line| parse(line).is_none());
     let mut partitions = Partitions::default();
     let (mut is_explicit, mut largest, mut rows, mut skipped) = (true, 0, 0, 0);
-    let mut lowest = u64::MAX;
+    let (mut lowest, mut highest) = (u64::MAX, 0);
+    let titled = title.and_then(|title| titled_field(title));
     for item in &items[usize::from(title.is_some())..] {
-        let Some(count) = parse(item) else {
+        let Some(mut count) = parse(item) else {
             skipped += 1;
             if skipped > 2 {
                 return None;
             }
             continue;
         };
+        count.field = titled.filter(|_| count.field == "records").unwrap_or(count.field);
         if partitions.get(count.field, count.topic, count.partition).is_some() {
             return None;
         }
         partitions.set(count.field, count.topic, count.partition, count.value);
         is_explicit &= count.is_explicit;
         largest = largest.max(count.value.unwrap_or(0));
-        lowest = lowest.min(count.partition);
+        (lowest, highest) = (lowest.min(count.partition), highest.max(count.partition));
         rows += 1;
     }
     let mut source = Source::new("counts");
@@ -197,7 +213,8 @@ fn list(items: &[&str], parse: fn(&str) -> Option<Count<'_>>) -> Option<Source> 
     let is_plausible = title
         .is_none_or(|line| !is_one_of(first_word(line), "key") && (is_explicit || line.trim().ends_with(':')))
         && if is_explicit {
-            lowest < 100 && rows > skipped + 1
+            // Sparse numbers after `part` are part numbers.
+            lowest < 100 && rows > skipped + 1 && (highest < 2 * rows || mentions(items, "arti|ARTI"))
         } else {
             rows >= 3 && skipped == 0 && largest >= rows.max(100) && partitions.is_dense()
         };

@@ -38,8 +38,10 @@ struct Reader<'a> {
     now: Snapshot<'a>,
     /// Rows since the last header.
     rows: usize,
-    /// A count table lists a partition twice, so its rows are records.
-    has_repeats: bool,
+    /// A count table lists a partition twice, or numbers that are ids.
+    has_keys: bool,
+    /// The column is called `part` or `pid`, which need not mean partition.
+    is_vague: bool,
     is_rpk: bool,
 }
 
@@ -57,6 +59,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
         if let Some(found) = Header::read(line) {
             (header, reader.rows) = (Some(found), 0);
             reader.is_rpk = has(line, "MEMBER-ID");
+            reader.is_vague = !has(&line.to_ascii_lowercase(), "parti");
             continue;
         }
         if header.is_none() && (index < 50 || reader.rows > 0) {
@@ -75,7 +78,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
         }
     }
     reader.flush();
-    if !reader.has_repeats {
+    if !reader.has_keys {
         output.sources.append(&mut reader.done);
     }
 }
@@ -83,6 +86,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
 impl<'a> Reader<'a> {
     fn flush(&mut self) {
         let Snapshot { mut source, partitions, skipped } = take(&mut self.now);
+        self.has_keys |= source.kind == "counts" && self.is_vague && !partitions.is_dense();
         if source.kind == "group" {
             source.push("group", self.group, &[]);
         }
@@ -209,7 +213,7 @@ impl<'a> Reader<'a> {
         self.enter(kind, group);
         let fields = ["end", "records", "bytes", "lag"].into_iter().filter(|field| header.has(field));
         if fields.clone().any(|field| self.now.partitions.get(field, topic, partition).is_some()) {
-            self.has_repeats |= kind == "counts" && self.rows > 0;
+            self.has_keys |= kind == "counts" && self.rows > 0;
             self.flush();
             self.enter(kind, group);
         }

@@ -41,6 +41,30 @@ pub fn words(line: &str) -> Vec<&str> {
     line.split_ascii_whitespace().collect()
 }
 
+/// Replaces `cells[first..=last]`, which are slices of `line`, with the text that they span.
+pub fn merge<'a>(line: &'a str, cells: &mut Vec<&'a str>, first: usize, last: usize) {
+    let start = |cell: &str| cell.as_ptr().addr() - line.as_ptr().addr();
+    cells[first] = &line[start(cells[first])..start(cells[last]) + cells[last].len()];
+    cells.drain(first + 1..=last);
+}
+
+/// Keeps `2 GB` and `[0 1 2]` together. The words are slices of `line`.
+pub fn join_values<'a>(line: &'a str, words: &[&'a str]) -> Vec<&'a str> {
+    let mut cells: Vec<&str> = Vec::new();
+    for word in words {
+        let (last, count) = (cells.last().copied().unwrap_or(""), cells.len());
+        cells.push(word);
+        let is_unit = || {
+            is_one_of(word, "k m b kb mb gb tb kib mib gib tib million billion")
+                && scaled(&[last, "k"].concat(), 1).is_some()
+        };
+        if (last.starts_with('[') && !last.ends_with(']')) || is_unit() {
+            merge(line, &mut cells, count - 1, count);
+        }
+    }
+    cells
+}
+
 pub fn first_word(line: &str) -> &str {
     line.split_ascii_whitespace().next().unwrap_or("")
 }
@@ -86,18 +110,24 @@ pub fn leading_number(text: &str) -> Option<u64> {
     number(&text[..text.bytes().take_while(u8::is_ascii_digit).count()])
 }
 
-/// A number that may have a unit, such as `406.40K` or `1.2 GiB`; `base` is what K stands for.
+/// A number that may have a unit, such as `406.40K`, `1.2e+06` or `1.2 GiB`; `base` is what K stands for.
 pub fn scaled(text: &str, base: u64) -> Option<u64> {
     let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let unit = text[digits.len()..].to_ascii_uppercase();
-    let prefix = unit.trim_end_matches(['B', 'I']);
+    let prefix = match unit.as_str() {
+        "MILLION" => "M",
+        "BILLION" => "G",
+        unit => unit.trim_end_matches(['B', 'I']),
+    };
     let power = ["", "K", "M", "G", "T"].iter().position(|known| *known == prefix)?;
-    if power == 0 {
-        return number(digits);
-    }
+    let (digits, scale) = match digits.split_once(['e', 'E']) {
+        Some((digits, exponent)) if power == 0 => (digits, 10_u64.checked_pow(exponent.parse().ok()?)?),
+        _ if power == 0 => return number(digits),
+        _ => (digits, base.pow(power as u32)),
+    };
     let (whole, fraction) = digits.trim().split_once('.').unwrap_or((digits, "0"));
-    let scale = base.pow(power as u32);
-    let fraction = number(fraction)?.checked_mul(scale)? / 10_u64.checked_pow(fraction.len() as u32)?;
+    let divisor = 10_u64.checked_pow(fraction.len() as u32)?;
+    let fraction = u64::try_from(u128::from(number(fraction)?) * u128::from(scale) / u128::from(divisor)).ok()?;
     number(whole)?.checked_mul(scale)?.checked_add(fraction).filter(|value| *value <= MAX_VALUE)
 }
 

@@ -57,6 +57,8 @@ pub fn kind(lines: &[&str]) -> Option<&'static str> {
         start,
         "Current ACLs for|configs for topic|Configs for topic|cluster_state:|redis_version:|used_memory:|# Keyspace|Current partition replica assignment|Scanning the entire keyspace|Metadata for |Querying brokers for log",
     );
+    let is_reassignment = ["\"version\"", "\"partitions\"", "\"replicas\""].iter().all(|name| mentions(head, name));
     let is_bare_header = lines.last().and_then(|line| Header::read(line)).is_some_and(|header| header.is_group());
-    (is_report || is_bare_header || start.iter().any(is_admin_header)).then_some("observed.unsupported.table")
+    (is_report || is_reassignment || is_bare_header || start.iter().any(is_admin_header))
+        .then_some("observed.unsupported.table")
 }

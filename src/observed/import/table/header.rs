@@ -2,7 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use crate::observed::import::text::{is_one_of, number, unquoted, words};
+use crate::observed::import::text::{is_one_of, join_values, mentions, merge, number, unquoted, words};
 
 /// Roles with their column names, in lower case and letters only.
 const ROLES: [(&str, &str); 17] = [
@@ -72,6 +72,12 @@ impl Header {
         ["|", "\t", ",", ";"].into_iter().chain(spaces).find_map(|delimiter| {
             let mut header = Self { delimiter, roles: Vec::new() };
             header.roles = header.cells(line).into_iter().map(role).collect();
+            if let ["partition", offset @ "current"] | ["topic", "partition", offset @ "current"] =
+                &mut header.roles[..]
+                && !mentions(&[&lower], "current|committed|consumer|group")
+            {
+                *offset = "end";
+            }
             let has = |role| header.has(role);
             // An unknown column could be the key, unless it follows the partition and its count.
             let is_remark = |index| {
@@ -124,6 +130,9 @@ impl Header {
     pub fn cells<'a>(&self, line: &'a str) -> Vec<&'a str> {
         if self.delimiter.starts_with(' ') {
             let mut cells = words(line);
+            if !self.roles.is_empty() && cells.len() > self.roles.len() {
+                self.join_words(line, &mut cells);
+            }
             if self.delimiter == "  " && cells.len() != self.roles.len() {
                 cells = line.split(self.delimiter).map(str::trim).filter(|cell| !cell.is_empty()).collect();
             }
@@ -136,6 +145,36 @@ impl Header {
             !quoted && self.delimiter.starts_with(c)
         };
         line.trim_matches([' ', '|']).split(is_delimiter).map(unquoted).collect()
+    }
+
+    /// Restores the cells that contain spaces, in a row with more words than columns.
+    fn join_words<'a>(&self, line: &'a str, cells: &mut Vec<&'a str>) {
+        let is_value = |cell: &&str| *cell == "-" || number(cell).is_some();
+        if !self.is_group() {
+            *cells = join_values(line, cells);
+            // `1 200 000`
+            if self.roles.len() == 2
+                && cells.len() > 2
+                && cells[1].len() <= 3
+                && number(&cells[1..].join(" ")).is_some()
+            {
+                merge(line, cells, 1, cells.len() - 1);
+            }
+        } else if self.roles.starts_with(&["group", "topic", "partition"])
+            && cells.iter().any(|cell| cell.starts_with('/') || *cell == "-")
+            && let Some(partition @ 3..) = cells.windows(4).position(|cells| cells.iter().all(is_value))
+        {
+            merge(line, cells, 0, partition - 2);
+        }
+        if let Some(owner) = self.index("owner").filter(|owner| self.index("host") == Some(owner + 1))
+            && let Some(length @ 2..) = cells.iter().skip(owner).position(|cell| cell.starts_with('/'))
+        {
+            merge(line, cells, owner, owner + length - 1);
+            // The client id is the start of the consumer id, so it has the same spaces.
+            if cells.len() > owner + length + 1 {
+                merge(line, cells, owner + 2, owner + length + 1);
+            }
+        }
     }
 
     /// Before Kafka 1.1 a long consumer id runs into the host. A consumer without `group.instance.id` has a blank cell before it.
