@@ -163,8 +163,8 @@ impl Assignment {
         }
         let mut moves = Vec::new();
         for (topic, owners) in (0..).zip(owners) {
-            let moved = (0..).zip(owners).filter(|(_, [from, to])| from != to);
-            moves.extend(moved.map(|(number, [from, to])| Move { partition: Partition { topic, number }, from, to }));
+            let changed = (0..).zip(owners).filter(|(_, [from, to])| from != to);
+            moves.extend(changed.map(|(number, [from, to])| Move { partition: Partition { topic, number }, from, to }));
         }
         moves
     }
