@@ -25,6 +25,13 @@ pub fn respond(mut asked: Asked, args: &args::Answer) -> Result<ExitCode> {
         load::report(&mut asked, &args.given, if args.json { usize::MAX } else { MAX_ROWS })?;
     if !asked.sources.is_empty() && !scenario.data.is_empty() && report.observed.is_none() {
         assumed::print(&asked, &scenario, &report);
+    } else if report.is_single()
+        && report.settings.example_keys
+        && report.observed.is_none()
+        && report.panel() != Panel::Redis
+        && asked.sets("a")
+    {
+        terminal::note(&asked.words.text("cli.assumedKeys"));
     }
     if let Some(found) = report.observed.as_ref().filter(|_| args.expect.is_some()) {
         if report.is_single() || found.topics.iter().any(|topic| topic.partitions.is_none()) {
@@ -56,7 +63,8 @@ pub fn respond(mut asked: Asked, args: &args::Answer) -> Result<ExitCode> {
 
 /// Makes a topic that differs one of the compared pair, so that the output includes its fix.
 fn compare_outlier(scenario: &mut Scenario, report: &mut Report) {
-    let is_about_pair = matches!(report.panel(), Panel::Mapping | Panel::Alignment) && !report.keys.counted;
+    let is_about_pair =
+        matches!(report.panel(), Panel::Mapping | Panel::Alignment | Panel::Consumers) && !report.keys.counted;
     let Some(pair) = report.outlier_pair().filter(|_| is_about_pair) else { return };
     let pair: Vec<_> = pair.iter().filter_map(|topic| TopicId::from_id(topic.id)).collect();
     let others = scenario.topics().map(|(id, _)| id).filter(|id| !pair.contains(id)).collect();
@@ -121,9 +129,15 @@ fn text(voice: &Voice, table: Option<&SaidTable>, asked: &Asked) -> String {
     for finding in voice.other_findings() {
         out += &format!("- {}\n", escape(&finding.plain()));
     }
-    if let Some(topics) = voice.table("topics").filter(|topics| !topics.rows.is_empty()) {
+    let overviews: &[&str] = match verdict.id {
+        "hot-tag" | "uneven-masters" | "even-masters" if voice.tables().contains(&"redis-keys") => {
+            &["masters", "redis-hot-tags"]
+        }
+        _ => &["topics"],
+    };
+    for overview in overviews.iter().filter_map(|id| voice.table(id)).filter(|table| !table.rows.is_empty()) {
         out += "\n";
-        out += &table::text(&topics);
+        out += &table::text(&overview);
     }
     if !lights.is_empty() {
         out += "\n";

@@ -40,7 +40,7 @@ Common fields:
 
 Exit status:
   0  Success
-  1  The --expect check failed
+  1  The --expect or --max-skew check failed
   2  Invalid arguments or input, or a warning with --strict";
 
 /// Show which Kafka partition or Redis Cluster slot each key goes to, how even the load is, and whether topics are co-partitioned

@@ -177,7 +177,9 @@ impl Group {
     }
 
     pub(super) fn subscribes(&self, member: usize, topic: u32) -> bool {
-        self.members[member].subscriptions.contains(&topic)
+        let subscriptions = &self.members[member].subscriptions;
+        // Usually every member lists all topics in order, which needs no search.
+        subscriptions.get(topic as usize) == Some(&topic) || subscriptions.contains(&topic)
     }
 
     /// The members that subscribe to a topic, as the broker lists them.

@@ -14,6 +14,8 @@ use crate::{
     report::{MasterRow, Pick, RedisRow, Report},
 };
 
+mod load;
+
 /// So many of the heaviest pairs have a row.
 use crate::report::redis::MAX_DRAWN as MAX_ROWS;
 /// Where the rows begin.
@@ -57,6 +59,11 @@ impl Plot {
         (self.shown[0]..=self.shown[1]).contains(&slot)
     }
 
+    /// How many columns of text a row's label can have.
+    fn label_columns(&self) -> usize {
+        ((self.left - 20.0) / Type::KEY.room(1)).floor() as usize
+    }
+
     fn middle(&self, row: usize) -> f64 {
         TOP + self.row * (row as f64 + 0.5)
     }
@@ -71,18 +78,32 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     draw_rows(pen, &plot, report, states);
     draw_axis(pen, &plot, report);
     draw_masters(pen, &plot, report, states);
-    for (place, row) in report.redis.rows.iter().take(MAX_ROWS).enumerate() {
+    if let Some(tags) = report.drawn_tags() {
+        load::draw(pen, &plot, report, &tags);
+    }
+    for (place, row) in key_rows(report) {
         draw_ghosts(pen, plot.middle(place), &plot, report, row);
         draw_pair(pen, plot.middle(place), &plot, row, states.key(row.id));
     }
+}
+
+/// The keys that are drawn, each with its row below the summary rows.
+fn key_rows(report: &Report) -> impl Iterator<Item = (usize, &RedisRow)> {
+    (report.summary_rows()..MAX_ROWS).zip(&report.redis.rows)
+}
+
+fn widest_range(master: &MasterRow) -> [u16; 2] {
+    let wider =
+        |widest: [u16; 2], range: &[u16; 2]| if range[1] - range[0] > widest[1] - widest[0] { *range } else { widest };
+    master.ranges.iter().fold([0, 0], wider)
 }
 
 /// Names, the ground of what is pointed at, hairlines and signs.
 fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let theme = pen.theme;
     let width = pen.look.width;
-    let columns = ((plot.left - 20.0) / Type::KEY.room(1)).floor() as usize;
-    for (place, row) in report.redis.rows.iter().take(MAX_ROWS).enumerate() {
+    let columns = plot.label_columns();
+    for (place, row) in key_rows(report) {
         let (y, state) = (plot.middle(place), states.key(row.id));
         let area = [0.0, y - plot.row / 2.0, width, plot.row];
         if state.stands_out() {
@@ -146,10 +167,7 @@ fn draw_axis(pen: &mut Pen, plot: &Plot, report: &Report) {
 fn draw_masters(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let [top, height] = BLOCKS;
     for master in &report.redis.masters {
-        let widest = master
-            .ranges
-            .iter()
-            .fold([0, 0], |widest, range| if range[1] - range[0] > widest[1] - widest[0] { *range } else { widest });
+        let widest = widest_range(master);
         let pick = Pick::Master { master: master.master };
         let marked = states.marked(&pick);
         for &range in &master.ranges {
@@ -173,7 +191,7 @@ fn draw_masters(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
             } else {
                 pen.hits.also(pick, shape, 0);
             }
-            name_master(pen, from, width, report, master, range == widest);
+            name_master(pen, from, width, report, master, range == widest && report.summary_rows() == 0);
             if range[0] > plot.shown[0] && width >= 4.0 {
                 pen.rect(from.round(), 0.0, 1.0, plot.bottom(), theme.edge);
             }

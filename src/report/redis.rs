@@ -109,6 +109,20 @@ pub struct RedisKey {
     pub master: Option<u16>,
 }
 
+#[cfg(feature = "say")]
+impl super::Report {
+    /// The shared hash tags that the slot chart draws. `None` unless the keys are literal and too many to draw.
+    pub(crate) fn drawn_tags(&self) -> Option<Vec<&HotTag>> {
+        let is_summarised = self.settings.literal_keys && self.redis.pairs > self.redis.drawn;
+        is_summarised.then(|| self.redis.hot_tags.iter().filter(|tag| tag.keys > 1).collect())
+    }
+
+    /// How many rows of the slot chart show the masters' load and those tags instead of keys.
+    pub(crate) fn summary_rows(&self) -> usize {
+        self.drawn_tags().map_or(0, |tags| tags.len() + 1)
+    }
+}
+
 /// Finds the slots of so many rows; whether those of all are known.
 pub(super) fn prepare(scenario: &Scenario, rows: usize) -> bool {
     Slots::work_on(&scenario.effective_redis(), &scenario.rows, rows).is_some()

@@ -130,9 +130,11 @@ impl Voice<'_> {
                 entry("", "legend.shared").filter(|_| self.is_shared()),
                 part("legend.busiest", consumers.drawn, consumers.members),
             ],
-            Panel::Redis if settings.literal_keys => {
-                vec![entry("squarea", "legend.slot"), part("legend.heaviest", redis.drawn, redis.pairs)]
-            }
+            Panel::Redis if settings.literal_keys => vec![
+                entry("squarea", "legend.slot"),
+                entry("", "legend.tagSlot").filter(|_| self.report.summary_rows() > 1),
+                part("legend.heaviest", redis.drawn - self.report.summary_rows() as u32, redis.pairs),
+            ],
             Panel::Alignment => {
                 vec![entry("same", "legend.same"), entry("other", "legend.other"), entry("chance", "legend.chance")]
             }

@@ -227,6 +227,20 @@ fn keys_stay_keys_and_other_output_is_named() {
 }
 
 #[test]
+fn links_and_tab_separated_admin_tables_are_not_hashed() {
+    for link in ["v1:a=10&b=10\n", "https://example.org/copartition/#v1:b=12"] {
+        assert_eq!(read(link.as_bytes()), Import::Unsupported("observed.unsupported.link"));
+    }
+    for key in ["v1:user:7", "v1:token=YQ==", "https://example.org/#top"] {
+        assert!(matches!(read(key.as_bytes()), Import::Keys | Import::RedisKeys), "{key}");
+    }
+    assert_eq!(
+        read(b"NodeId\tLogEndOffset\tLag\tStatus\n1\t1000\t0\tLeader"),
+        Import::Unsupported("observed.unsupported.table")
+    );
+}
+
+#[test]
 fn pastes_add_up_and_can_be_removed() {
     let words = Words::of(Lang::En);
     let error = paste("v1:", &case("streams-exception-1.txt"));

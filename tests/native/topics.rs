@@ -179,6 +179,19 @@ fn redis_keys_are_hashed_as_typed() {
 }
 
 #[test]
+fn the_slot_chart_of_many_keys_shows_masters_and_tags() {
+    let report = evaluate("panel=redis&redis.keys=literal", Some(SCAN));
+    let words = Words::of(Lang::En);
+    let voice = Voice::new(&report, &words);
+    let drawn = svg(Chart::Slots, &report, &Look::new(Chart::Slots, 944.0, voice.labels()));
+    for text in [">258 keys · 8.6%<", ">2,453 keys · 82%<", ">{acme}<", ">1,801 keys · 60%<", ">11304<"] {
+        assert!(drawn.contains(text), "{text}");
+    }
+    let keys = drawn.matches(">session:").count();
+    assert!(voice.legend().iter().any(|entry| entry.text.starts_with(&format!("{keys} of 3,001 keys"))));
+}
+
+#[test]
 fn charts_tell_real_keys_apart() {
     let keys = ["user:1001", "user:2001", "user:3001", "cache:home", "tenant:{acme}:order:123"];
     for (fields, chart) in [("", Chart::Mapping), ("topics=1", Chart::Mapping), ("panel=redis", Chart::Slots)] {

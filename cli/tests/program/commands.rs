@@ -97,6 +97,21 @@ fn example_values_are_named_with_their_flags() {
     assert!(said("aligned").contains("--b 6"));
     assert!(said("panel=redis").contains("redis.keys=literal"));
     assert!(!said("--partitions 6 --client java").contains("note:"));
+    assert!(run("--partitions 6 panel=load", None).said.contains("the example’s keys are used"));
+}
+
+#[test]
+fn many_redis_keys_are_summed_by_master() {
+    let text = out("panel=redis redis.keys=literal --rows 1", Some(include_bytes!("../../../tests/topics/scan.txt")));
+    assert!(["258", "290", "2,453", "1,801"].iter().all(|keys| text.contains(keys)), "{text}");
+}
+
+#[test]
+fn an_outlier_gets_its_fix_and_no_hint_is_repeated() {
+    let text = out("a=6 b=6 t3=6 t3.client=sarama panel=consumers", None);
+    assert!(text.contains("do not always put a key") && text.contains("NewMurmur2Partitioner"), "{text}");
+    let text = out("b=6 a.client=java-round-robin b.client=java-round-robin panel=load", None);
+    assert_eq!(text.matches("No key has a fixed partition").count(), 1, "{text}");
 }
 
 #[test]

@@ -23,6 +23,9 @@ pub fn has_records(lines: &[&str]) -> bool {
 
 /// The message that names the output.
 pub fn kind(lines: &[&str]) -> Option<&'static str> {
+    if matches!(lines, [line] if is_link(line.trim())) {
+        return Some("observed.unsupported.link");
+    }
     let head = lines.get(..200).unwrap_or(lines);
     let is_frame = |line: &str| {
         let line = line.trim();
@@ -50,7 +53,9 @@ pub fn kind(lines: &[&str]) -> Option<&'static str> {
     let is_admin_header = |line: &&str| {
         let names = words(line);
         let known = names.iter().filter(|name| ADMIN_COLUMNS.split(' ').any(|known| known == **name)).count();
-        known >= 2 && has(line, "  ") && !mentions(&[line], "KEY|Key|key|_ID")
+        known >= if line.contains('\t') { 3 } else { 2 }
+            && mentions(&[line], "  |\t")
+            && !mentions(&[line], "KEY|Key|key|_ID")
     };
     let start = head.get(..4).unwrap_or(head);
     let is_report = mentions(
@@ -61,4 +66,11 @@ pub fn kind(lines: &[&str]) -> Option<&'static str> {
     let is_bare_header = lines.last().and_then(|line| Header::read(line)).is_some_and(|header| header.is_group());
     (is_report || is_reassignment || is_bare_header || start.iter().any(is_admin_header))
         .then_some("observed.unsupported.table")
+}
+
+/// Whether the text is one of our links, with or without its URL. A key such as `v1:user:7` has no field.
+fn is_link(text: &str) -> bool {
+    let is_url = text.starts_with("http") && mentions(&[text], "#v1:|#v1z:");
+    let field = text.strip_prefix("v1:").and_then(|fields| fields.split_once('='));
+    is_url || field.is_some_and(|(name, _)| !name.contains(':') && text.contains('&'))
 }

@@ -107,11 +107,11 @@ pub(super) fn key_places(scenario: &Scenario, id: TopicId) -> Vec<KeySeen> {
     }
     let column = usize::from(id == TopicId::B && rows.columns().len() > 1);
     let listed = rows.by_weight().iter().take(LISTED);
-    let ids: BTreeMap<&[u8], u32> = listed.filter_map(|row| Some((rows.cell(*row as usize, column)?, *row))).collect();
+    let ids: Vec<_> = listed.filter_map(|row| Some((rows.cell(*row as usize, column)?, *row))).collect();
     // By its id the most records of each key that are in one partition, and this partition.
     let mut most: BTreeMap<u32, (u32, u32)> = BTreeMap::new();
     for (row, (key, partition)) in (0..seen.len()).filter_map(|row| Some((row, seen.place(row)?))) {
-        if let Some(id) = ids.get(key) {
+        if let Some((_, id)) = ids.iter().rfind(|(listed, _)| *listed == key) {
             let most = most.entry(*id).or_default();
             if seen.records(row) > most.0 {
                 *most = (seen.records(row), partition);

@@ -1,6 +1,6 @@
 //! The work on what was seen, piece by piece: of a million keys each piece is kept, and the next call goes on behind it.
 
-use alloc::{collections::BTreeSet, rc::Rc, vec::Vec};
+use alloc::{rc::Rc, vec::Vec};
 use core::cell::RefCell;
 
 use super::{
@@ -170,7 +170,10 @@ impl Screened {
     pub(super) fn fitting_all(&self) -> u32 {
         let outcome = |score: &Score| (score.outcome, score.tried.format.id(), score.tried.count);
         let fitting = self.scores.iter().filter(|score| score.fit == self.keys).map(outcome);
-        fitting.collect::<BTreeSet<_>>().len() as u32
+        let mut outcomes: Vec<_> = fitting.collect();
+        outcomes.order_by(Ord::cmp);
+        outcomes.dedup();
+        outcomes.len() as u32
     }
 
     /// The rules that fit best, each outcome once.

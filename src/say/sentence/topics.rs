@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::Sentence;
 use crate::{
-    report::{Report, TopicRow},
+    report::{Report, TopicRow, answer::is_computed},
     say::{Text, Voice, names, shorten::cut},
 };
 
@@ -69,7 +69,10 @@ impl Voice<'_> {
             ("client", names::title(&outlier.client, &self.words).into()),
             ("otherClient", names::title(&reference.client, &self.words).into()),
         ];
-        Text::join(outlier.differs.iter().map(|check| self.say(&format!("topics.differs.{check}"), &values)))
+        let is_known = is_computed(&outlier.client) && is_computed(&reference.client);
+        let checks =
+            outlier.differs.iter().map(|check| if *check == "partitioner" && !is_known { "unknown" } else { check });
+        Text::join(checks.map(|check| self.say(&format!("topics.differs.{check}"), &values)))
     }
 
     /// Adds what a group does with three or more topics to the answer about the pair.
