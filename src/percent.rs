@@ -6,7 +6,7 @@ use crate::{hash::hex_digit, key::encoded::hex_value};
 
 /// Percent-encoding of all but letters, digits and these signs.
 pub(crate) fn encode(bytes: &[u8], plain: &[u8]) -> String {
-    let mut out = String::new();
+    let mut out = String::with_capacity(bytes.len());
     for &byte in bytes {
         if byte.is_ascii_alphanumeric() || plain.contains(&byte) {
             out.push(byte.into());

@@ -8,7 +8,7 @@ const BLOCK: usize = 64;
 /// The range may go on past 255 with 0.
 #[inline(always)]
 fn marks(text: &[u8], at: usize, low: u8, high: u8) -> u64 {
-    let rest = text.get(at..).unwrap_or_default();
+    let rest = text.split_at(at.min(text.len())).1;
     match rest.first_chunk() {
         Some(block) => of_block(block, low, high),
         None => one_by_one(rest, low, high),
@@ -25,11 +25,16 @@ fn one_by_one(bytes: &[u8], low: u8, high: u8) -> u64 {
 fn of_block(block: &[u8; BLOCK], low: u8, high: u8) -> u64 {
     use core::arch::wasm32::{u8x16_bitmask, u8x16_le, u8x16_splat, u8x16_sub};
 
-    let quarter = |nth: usize| {
+    // Not a closure, which a build for size does not inline.
+    #[inline(always)]
+    fn quarter(block: &[u8; BLOCK], nth: usize, low: u8, high: u8) -> u64 {
         let above = u8x16_sub(vector(&block.as_chunks().0[nth]), u8x16_splat(low));
         u64::from(u8x16_bitmask(u8x16_le(above, u8x16_splat(high.wrapping_sub(low))))) << (16 * nth)
-    };
-    quarter(0) | quarter(1) | quarter(2) | quarter(3)
+    }
+    quarter(block, 0, low, high)
+        | quarter(block, 1, low, high)
+        | quarter(block, 2, low, high)
+        | quarter(block, 3, low, high)
 }
 
 /// 16 bytes as a vector.

@@ -27,11 +27,15 @@ const M: u32 = 0x5bd1_e995;
 /// ```
 #[inline(always)]
 pub fn murmur2(key: &[u8]) -> u32 {
-    // The first, the middle and the last byte are all of one to three, and no branch has to guess how many there are.
-    with_tail(key, |tail| {
-        let byte = |at: usize| u32::from(tail[at]) << (8 * at);
-        byte(0) | byte(tail.len() / 2) | byte(tail.len() - 1)
-    })
+    with_tail(
+        key,
+        #[inline(always)]
+        |tail| {
+            // The first, the middle and the last byte are all of one to three, and no branch has to guess how many there are.
+            let (middle, last) = (tail.len() / 2, tail.len() - 1);
+            u32::from(tail[0]) | u32::from(tail[middle]) << (8 * middle) | u32::from(tail[last]) << (8 * last)
+        },
+    )
 }
 
 /// The hash with the one to three bytes left over made a word by `tail_word`.

@@ -22,6 +22,12 @@ const SHOWN: usize = 120;
 /// assert_eq!(label(b""), "");
 /// ```
 pub fn label(key: &[u8]) -> String {
+    if let Ok(text) = str::from_utf8(key)
+        && key.len() <= SHOWN
+        && key.iter().all(u8::is_ascii_graphic)
+    {
+        return text.into();
+    }
     let mut out = String::new();
     let lead = key.iter().take_while(|&&byte| byte == b' ').count();
     let trail = key.len() - key.iter().rev().take_while(|&&byte| byte == b' ').count();

@@ -220,9 +220,10 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     let has_default_rows =
         if scenario.observed.is_empty() { scenario.data == standard.data } else { scenario.data.is_empty() };
     if scenario.drawn.is_none() && !has_default_rows {
-        let rows = write_rows(&scenario.data, most);
-        complete &= rows.len() <= most;
-        if rows.len() <= most {
+        let rows = may_fit(&scenario.data, most).then(|| write_rows(&scenario.data, most));
+        let rows = rows.filter(|rows| rows.len() <= most);
+        complete &= rows.is_some();
+        if let Some(rows) = rows {
             out.text("columns", &write_names(scenario.data.columns()), "");
             out.put("rows", &rows, false);
         } else {
@@ -617,6 +618,12 @@ fn read_rows(field: &str, columns: &str, value: &str, issues: &mut Vec<Issue>) -
         }
     }
     table.distinct()
+}
+
+/// Whether the first column and the separators fit in `most` bytes. Every report checks this, and most large tables fail early.
+fn may_fit(table: &Table, most: usize) -> bool {
+    let mut lengths = (0..table.len()).map(|row| table.cell(row, 0).map_or(0, <[u8]>::len) + 1);
+    lengths.try_fold(most.saturating_add(1), usize::checked_sub).is_some()
 }
 
 fn write_rows(table: &Table, most: usize) -> String {

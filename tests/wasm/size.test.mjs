@@ -19,6 +19,15 @@ test("all that the page loads is at most 750 KB by gzip", (t) => {
   assert.ok(total <= 750_000, `${total} bytes: ${list}`);
 });
 
+test("a figure in an article loads at most 702 KB by gzip", (t) => {
+  const read = (name) => readFileSync(new URL(`site/${name}`, dist));
+  const parts = [...read("co-partition-define.js").toString().matchAll(/"\.\/([^"]+)"/g)].map(([, name]) => name);
+  const names = ["co-partition-define.js", ...parts, "style.css", "pkg/copartition.js", "pkg/copartition_bg.wasm", "pkg/en.json"];
+  const total = names.reduce((sum, name) => sum + gzipSync(read(name), { level: 9 }).length, 0);
+  t.diagnostic(`${total} bytes`);
+  assert.ok(parts.length > 0 && total <= 702_000, `${total} bytes`);
+});
+
 test("the page of one file is at most 1.3 MB, plus the importers that the site loads on demand", (t) => {
   const page = readFileSync(new URL("copartition.html", dist), "latin1");
   const { length } = page.replace(/(?<=data-file="pkg\/reader_bg.wasm">)[^<]*/, "");

@@ -35,7 +35,11 @@ pub(crate) fn many(text: &[u8], parts: &[Range<usize>]) -> [u16; TOGETHER] {
     let zero = black_box(u16x8_splat(0));
     let mut folded = [[[0; 2]; 8]; TOGETHER];
     for (folded, part) in folded.iter_mut().zip(parts) {
-        folded.as_flattened_mut().copy_from_slice(&bytes(fold(&text[part.start..], part.end - part.start, zero)));
+        folded.as_flattened_mut().copy_from_slice(&bytes(fold(
+            text.split_at(part.start).1,
+            part.end - part.start,
+            zero,
+        )));
     }
     let mut sums = [0; TOGETHER];
     for (sums, keys) in sums.as_chunks_mut::<8>().0.iter_mut().zip(folded.as_chunks::<8>().0) {
@@ -70,7 +74,7 @@ fn fold(text: &[u8], len: usize, zero: v128) -> v128 {
     // Zeros in front change nothing, so what fills no block is the end of one.
     let (head, blocks) = text[..len].as_rchunks::<16>();
     let first = text.first_chunk().map_or_else(|| padded(text), vector);
-    let head = u8x16_swizzle(first, vector(&TO_THE_END[head.len()..].as_chunks().0[0]));
+    let head = u8x16_swizzle(first, vector(&TO_THE_END.split_at(head.len()).1.as_chunks().0[0]));
     blocks.iter().fold(head, |digits, block| {
         let fours = xor(digits, window!(zero, digits, 16 - 4));
         let quotient = xor(xor(fours, window!(zero, fours, 16 - 8)), window!(zero, digits, 16 - 11));

@@ -130,7 +130,7 @@ pub(super) fn prepare(scenario: &Scenario, most: usize) -> bool {
     }
     let mut tried = Tried::unfinished(scenario, &kept, || {
         let places = Places::new(scenario, &mut Vec::new());
-        let load = load::report(scenario, &places, false, 0);
+        let load = load::totals(scenario, &places);
         (places.cells().collect(), Weights::new(scenario, &places, &load))
     });
     let each = tried.cells.len() + tried.topics.iter().map(|(_, partitions)| *partitions as usize).sum::<usize>();

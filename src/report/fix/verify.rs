@@ -174,7 +174,7 @@ impl<'a> Trial<'a> {
         }
         let places = Places::new(&fixed, &mut Vec::new());
         let alignment = alignment::report(&fixed, &places, false, 0);
-        let load = load::report(&fixed, &places, false, 0);
+        let load = load::totals(&fixed, &places);
         let consumers = consumers::report(&fixed, &places, &[], &alignment, &load, 0);
         Metrics::new(&alignment, &load, &consumers, places.left_out)
     }
