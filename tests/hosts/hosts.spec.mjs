@@ -321,6 +321,21 @@ test("a frame that may do nothing but run scripts", FULL, async ({ page }) => {
   await close();
 });
 
+test("a sandboxed frame downloads the reader only to read a file", async ({ page }) => {
+  const frame = '<iframe title="A figure" sandbox="allow-scripts" width="1200" height="760" src="frame/copartition/embed.html?controls=all"></iframe>';
+  const { address, close } = await serve(root("target/hosts/public"), { page: frame });
+  const readers = [];
+  page.on("request", (request) => request.url().includes("reader") && readers.push(request.url()));
+  await page.goto(`${address}/page.html`);
+  const figure = page.frameLocator("iframe").locator("co-partition");
+  await drawn(figure);
+  expect(readers).toEqual([]);
+  await figure.locator('input[type="file"]').setInputFiles(root("docs/samples/tenant-traffic.csv"));
+  await expect(figure.locator(".keylist li")).toHaveCount(8);
+  expect(readers).toHaveLength(1);
+  await close();
+});
+
 test("embed.html shows the figure of the default before its engine runs, and never where another one is asked for", async ({ page, hosts, problems }) => {
   // What stands then for a moment stays without an engine.
   await page.addInitScript(() => { delete window.WebAssembly; });
@@ -334,6 +349,19 @@ test("embed.html shows the figure of the default before its engine runs, and nev
     expect(await figure.isVisible()).toBe(isThere);
   }
   problems.splice(0);
+});
+
+test("embed.html paints a neutral placeholder until another scenario is drawn", async ({ page, hosts }) => {
+  await page.addInitScript(() => {
+    const { instantiateStreaming } = WebAssembly;
+    const released = new Promise((release) => { window.release = release; });
+    WebAssembly.instantiateStreaming = (...given) => released.then(() => instantiateStreaming(...given));
+  });
+  await page.goto(`${hosts}/site/embed.html#v1:b=12`);
+  const placeholder = () => page.locator("main").evaluate((main) => getComputedStyle(main, "::before").content);
+  expect(await placeholder()).toContain("Copartition");
+  await page.evaluate(() => window.release());
+  await expect.poll(placeholder).toBe("none");
 });
 
 /** Opens the page of one file from disk; `asked` fills with what it asks for. */
@@ -369,7 +397,7 @@ test("copartition.html teaches without a network, and the folder beside it says 
   expect(outside()).toEqual([]);
   // Browsers let no module be loaded from a disk.
   await page.goto(pathToFileURL(root("dist/site/index.html")).href);
-  await expect(page.locator(".missing")).toContainText("Open instead: copartition.html");
+  await expect(page.locator(".missing")).toContainText("open the single-file version: copartition.html");
   problems.splice(0);
 });
 

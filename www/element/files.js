@@ -23,6 +23,16 @@ const blockOf = (file) => globalThis.document?.querySelector(`script[data-file="
 /** A file that a page of one file has inside, as base64 of gzip. @param {File} file */
 const inside = (file) => blockOf(file)?.textContent;
 
+/** Runs the script that a block names in place of its content, as embed.html does for the reader. @param {File} file */
+async function fill(file) {
+  const src = blockOf(file)?.getAttribute('data-src');
+  if (!src || inside(file)) return;
+  await new Promise((onload, reject) => {
+    const onerror = () => reject(new Error(`${src} failed to load`));
+    document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror }));
+  });
+}
+
 /** @param {string} text @returns {Uint8Array<ArrayBuffer>} */
 function fromBase64(text) {
   const native = /** @type {any} */ (Uint8Array).fromBase64?.(text);
@@ -44,6 +54,7 @@ export async function load(file) {
   if (isAlone() && document.readyState === 'loading' && !blockOf(file)?.nextSibling) {
     await new Promise((parsed) => { document.addEventListener('DOMContentLoaded', parsed); });
   }
+  await fill(file);
   const packed = inside(file);
   if (packed) {
     const bytes = fromBase64(packed);
