@@ -87,9 +87,9 @@ const LANGUAGES: &[(&str, &[&str])] = &[
         "Java",
         &[
             "Java",
-            "Spring",
             "Kafka Streams",
             "Kafka Connect",
+            "Spring",
             "ksqlDB",
             "Debezium",
             "Vert.x",
@@ -104,12 +104,12 @@ const LANGUAGES: &[(&str, &[&str])] = &[
     ),
     (
         "Python",
-        &["kafka-python", "aiokafka", "pykafka", "afkak", "confluent-kafka-python", "FastStream", "Faust", "Quix"],
+        &["confluent-kafka-python", "kafka-python", "aiokafka", "FastStream", "Faust", "Quix", "pykafka", "afkak"],
     ),
     ("Go, Golang", &["Sarama", "kafka-go", "franz-go", "confluent-kafka-go", "Watermill"]),
     (
         "JavaScript, TypeScript, Node.js",
-        &["KafkaJS", "@platformatic", "kafka-node", "no-kafka", "confluent-kafka-javascript", "node-rdkafka"],
+        &["KafkaJS", "confluent-kafka-javascript", "node-rdkafka", "@platformatic", "kafka-node", "no-kafka"],
     ),
     (".NET, C#", &["confluent-kafka-dotnet"]),
     ("C, C++", &["librdkafka"]),
@@ -162,7 +162,9 @@ pub fn partitioners(words: &Words) -> Vec<SaidGroup> {
     let others = grouped(rows(Group::NotKafka).chain(programs(Group::NotKafka))).into_iter();
     groups.extend(others.map(|group| SaidGroup { language: "others".into(), ..group }));
     groups.order_by_key(|group| {
-        LANGUAGES.iter().position(|(name, _)| *name == group.language).unwrap_or(LANGUAGES.len())
+        let language = LANGUAGES.iter().position(|(name, _)| *name == group.language);
+        let library = language.and_then(|at| LANGUAGES[at].1.iter().position(|name| group.title.starts_with(name)));
+        (language.unwrap_or(LANGUAGES.len()), library)
     });
     for group in &mut groups {
         let id = format!("language.{}", group.language);

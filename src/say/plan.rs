@@ -43,6 +43,7 @@ impl Voice<'_> {
         for (name, share) in [
             ("share", best.share),
             ("nowShare", now.share),
+            ("oneMore", now.one_more_share),
             ("stableShare", stable.share),
             ("low", row.other_keys.low),
             ("high", row.other_keys.high),
@@ -145,6 +146,7 @@ impl PlanVoice<'_> {
             (!self.is_even(), effect),
             (has_capacity && !self.is_even(), "utilization"),
             (true, &format!("reason.{}", plan.reason)),
+            (effect == "improves" && plan.current.is_some_and(|now| now.one_more_share <= best.share), "orConsumer"),
             (self.is_even(), if has_capacity { "formula" } else { "formula.none" }),
             if_stable,
             incomplete,

@@ -63,7 +63,7 @@ fn other_keys_are_split_in_the_librarys_terms() {
 
 #[test]
 fn tags_that_overload_a_master_say_so() {
-    mentions(&case("panel=redis&rows=BBRI,90;b;c").first().not, &["busiest master rises"]);
+    mentions(&case("panel=redis&rows=BBRI,90;b;c").first().not, &["busiest master’s share rises"]);
 }
 
 #[test]

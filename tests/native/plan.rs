@@ -264,3 +264,12 @@ fn every_message_is_complete_in_both_languages() {
         }
     }
 }
+
+#[test]
+fn another_consumer_is_named_if_it_does_as_well_as_more_partitions() {
+    let keys = "rows=acme,2200;globex,900;initech,800;umbrella,700;hooli,600;stark,400;wayne,250;wonka,150";
+    let report = reported(&format!("{keys}&a=4&members=3&plan.keys=stable&rate=1000&capacity=500&panel=plan"));
+    let sentence = voice(&report).sentence().plain();
+    assert!(sentence.contains("Adding one consumer instead gives 43.3%."), "{sentence}");
+    assert!(!voice(&reported(&tenants("plan.keys=stable"))).sentence().plain().contains("instead"));
+}

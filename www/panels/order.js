@@ -31,5 +31,5 @@ export function brokenOrder({ report, words, controls }) {
       el('p', { class: 'axis' }, el('b', {}, words.text('order.become', { from: before.partitions, to: after.partitions }))),
       el('p', {}, words.text('order.reads')),
       reading('order.atOnce', LATE, 'off'),
-      reading('fix.with', ALL, 'on')));
+      reading('order.drained', ALL, 'on')));
 }

@@ -38,7 +38,10 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, tags: &[&HotTag]
         if !plot.shows(tag.slot) {
             continue;
         }
-        let (x, text) = (plot.x(tag.slot), amount(pen, tag.keys, tag.share));
+        let (x, mut text) = (plot.x(tag.slot), amount(pen, tag.keys, tag.share));
+        if room(&text) + 10.0 > (plot.right - x).max(x - plot.left) {
+            text = number::percent(tag.share.unwrap_or(0.0), &pen.look.labels);
+        }
         // The rectangles cover a master's border behind the text.
         if x + 10.0 + room(&text) <= plot.right {
             pen.rect(x, y - 7.0, room(&text) + 10.0, 13.0, theme.surface);

@@ -90,6 +90,7 @@ impl Voice<'_> {
         let Sentence { lead, rest, .. } = match (answer, &consumers.split) {
             ("topics-differ", Some([a, b])) => Sentence::new(self.say("topics.split", &names(a, b)), Text::default()),
             ("topics-differ", None) => self.all_topics(pair),
+            ("pairs-parted", _) if self.report.outliers().next().is_some() => self.all_topics(pair),
             ("pairs-together", None) if topics.iter().all(|topic| topic.class == 0) => {
                 Sentence::new(self.some("topics.together", settings.topics), pair.rest)
             }
