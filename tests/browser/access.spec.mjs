@@ -142,7 +142,7 @@ test("what cannot be sorted has no buttons", { tag: "@full" }, async ({ page }) 
   await expect(head(page, "mapping", "key").getByRole("button")).toHaveCount(0);
   await page.goto("/embed.html?static");
   await expect(page.locator("co-partition .frame")).toBeVisible();
-  await page.getByRole("button", { name: "Numbers" }).click();
+  await page.getByRole("button", { name: "Statistics" }).click();
   await expect(head(page, "mapping", "weight")).toBeVisible();
   await expect(page.locator("table button")).toHaveCount(0);
 });

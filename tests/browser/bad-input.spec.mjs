@@ -103,7 +103,7 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   await expect(sentence(page)).toContainText("of 100,000 keys have matching partitions", { timeout: 15_000 });
   await expect(page.locator(".side .more").filter({ visible: true }).first()).toHaveText("99,000 more");
   await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
-  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:b=12&data=100000");
+  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:b=12&data=100000&assumed=a,a.client,b.client,members,masters");
   await panel(page, "load");
   const keys = (await table(page, "load")).filter((row) => row.topic === "market-updates").map((row) => Number(row.keys.replace(/,/g, "")));
   expect(keys.reduce((sum, count) => sum + count)).toBe(100_000);

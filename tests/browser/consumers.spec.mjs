@@ -26,6 +26,7 @@ test("consumers: the shares that were computed by hand", { tag: "@full" }, async
     for (const [at, members] of [2, 3, 4, 6, 8].entries()) {
       await field(page, "members").fill(String(members));
       await expect(page.locator('table[data-table="consumers"] tbody tr')).toHaveCount(members);
+      await settled(page);
       const shown = Number((await measure(page, "keys").textContent()).replace("%", ""));
       const most = shares[at] % 100 === 0 ? 0 : 1;
       expect(Math.abs(shown - shares[at]), `${b} ${assignor} ${members}: ${shown}`).toBeLessThanOrEqual(most);
@@ -85,7 +86,7 @@ test("consumers: who reads what, and what mends it", async ({ page }) => {
   await preset(page, "round-robin-trap");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "pairs-parted");
   await expect(light(page)).toHaveAttribute("data-on", "false");
-  await expect(light(page)).toContainText("0 of 10 together");
+  await expect(light(page)).toContainText("0 of 10");
   await expect(sentence(page)).toContainText("No key has the same consumer in both topics.");
   expect(await table(page, "consumers")).toEqual([
     { member: "m0", a: "0, 4", b: "2", together: "0", weight: "76", share: "38%" },

@@ -69,6 +69,7 @@ test("the end of a rail is dragged to another count, by mouse and by finger", as
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
   await open(page, "", false);
+  await page.evaluate(() => scrollTo(0, 300));
   const counts = () => page.evaluate(() => ["a", "b"].map((topic) => document.querySelector("co-partition").report.settings[topic].partitions));
   const middle = async (side) => {
     const { x, y, width, height } = await page.locator(`[data-rail="${side}"]`).boundingBox();
@@ -91,7 +92,7 @@ test("the end of a rail is dragged to another count, by mouse and by finger", as
   await touch("touchEnd");
   await settled(page);
   expect(await counts()).toEqual([8, 6]);
-  expect(await page.evaluate(() => scrollY), "and the page stays").toBe(0);
+  expect((await middle("a")).y, "and the chart stays").toBe(end.y);
   await context.close();
 });
 

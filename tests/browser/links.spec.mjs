@@ -141,7 +141,7 @@ test("data too long for a link survives a reload, and Back to other data", { tag
   await page.locator('[role="tab"][data-panel="mapping"]').press("r");
   await typeKeys(page, users(6000).join("\n"));
   await expect(sentence(page)).toContainText("of 6,000 keys");
-  await expect.poll(() => hash(page)).toBe("#v1:data=6000");
+  await expect.poll(() => hash(page)).toMatch(/^#v1:data=6000&assumed=/);
   await page.evaluate((steps) => history.go(-steps), (await entries(page)) - here);
   await expect(sentence(page)).toContainText("of 100,000 keys");
   await settled(page);
@@ -277,7 +277,7 @@ test("the first picture of a compressed link is no other one", async ({ page }) 
 
 for (const [name, damage, said, shown] of [
   ["cut", (whole) => whole.slice(0, 1200), "The link is truncated or corrupted", /All \d{3} keys/],
-  ["changed", (whole) => `${whole.slice(0, 1200)}${whole[1200] === "A" ? "B" : "A"}${whole.slice(1201)}`, "The link is damaged", /All \d{3} keys/],
+  ["changed", (whole) => `${whole.slice(0, 1200)}${whole[1200] === "A" ? "B" : "A"}${whole.slice(1201)}`, "The link is truncated or corrupted", /All \d{3} keys/],
   ["empty", () => "v1z:", "corrupted and cannot be read", /1 of 10 keys/],
   ["nonsense", () => "v1z:AAAAAAAA!", "corrupted and cannot be read", /1 of 10 keys/],
 ]) {

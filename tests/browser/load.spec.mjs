@@ -25,9 +25,9 @@ test("120 drawn orders stand beside what to expect, and another key is one press
   expect((await column(page, "load", "expected")).slice(0, 3)).toEqual(["≈ 27.6", "≈ 84", "≈ 8.4"]);
   await expect(heaviest(page)).toHaveText(/^jakarta \d+ of ≈ 84/);
   const choices = await table(page, "load-choices");
-  expect(choices.map(({ key }) => key)).toEqual(["region", "customer", "order", "region + customer", "region, salt of 4 on hot keys", "region, salt of 16 on hot keys", "region, salt of 4 on all"]);
+  expect(choices.map(({ key }) => key)).toEqual(["region", "customer", "order", "region + customer", "region, hot keys salted into 4 buckets", "region, hot keys salted into 16 buckets", "region, all salted into 4 buckets"]);
   expect(choices[0]).toMatchObject({ keys: "5", order: "per region", use: "now" });
-  expect(choices[4].join).toBe("by region, if both take the same bucket, or one is written to all 4");
+  expect(choices[4].join).toBe("by region, if both use the same bucket or one is copied to all 4");
   await page.getByRole("button", { name: "Key both topics by order", exact: true }).click();
   await expect(sentence(page)).toContainText("The load is even");
   await expect.poll(() => new URL(page.url()).hash).toContain("a.key=order&b=3&b.name=payments&b.key=order");

@@ -120,7 +120,8 @@ for (const [width, height] of [[360, 780], [768, 1024]]) {
       await expect(button).toHaveAttribute("aria-current", "true");
       await settled(page);
       expect(await page.evaluate(() => scrollY)).toBe(0);
-      expect((await page.locator(".figure").boundingBox()).y).toBeLessThan(height / 2);
+      // Below the answer, the key field and the tabs, a third of the screen is left for it.
+      expect((await page.locator(".figure").boundingBox()).y).toBeLessThan((height * 2) / 3);
       expect(await focused(page)).toBe(id);
     }
   });

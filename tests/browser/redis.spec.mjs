@@ -5,6 +5,9 @@ import { axe, column, expect, go, open, sentence, settled, table, test, typeKeys
 const box = (page) => page.locator('textarea[data-field="redis.command"]');
 const layout = (page) => page.locator('textarea[data-field="redis.layout"]');
 const choice = (page, id) => page.locator(`select[data-field="redis.${id}"]`);
+const unfold = (page) => page.locator(".sentby summary").click();
+/** The user's own keys are hashed as typed until pair patterns are chosen. */
+const patterns = (page) => page.locator('button[data-field="redis.keys"][data-value="patterns"]').click();
 const reasons = (page) => page.locator('table[data-table="redis-command"] tbody [data-col="reason"]');
 const type = async (page, text) => {
   await box(page).fill(text);
@@ -46,6 +49,7 @@ test("each line is answered by the master that is asked, a transaction at its en
   await type(page, "MULTI\nSET market:BBCA 1\nSET notif:BBCA 2\nEXEC\nGET market:BBRI\n");
   expect(await column(page, "redis-command", "answer")).toEqual(["ok", "QUEUED", "QUEUED", "CROSSSLOT", "ok"]);
   expect(await page.locator('[data-col="command"] [data-blamed]').allTextContents()).toEqual(["market:BBCA", "notif:BBCA"]);
+  await unfold(page);
   await choice(page, "node").selectOption("0");
   expect(await column(page, "redis-command", "answer")).toEqual(["ok", "MOVED", "MOVED", "EXECABORT", "ok"]);
   await expect(reasons(page).nth(1)).toContainText("MOVED 9301 127.0.0.1:7001");
@@ -76,6 +80,7 @@ test("what is wrong is told in the server's words where it has some", { tag: "@f
 test("a client library splits, refuses, passes on, or finds another slot", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis");
   await type(page, "MGET market:BBCA notif:BBCA\nGET {}{a}");
+  await unfold(page);
   for (const [id, said] of [
     ["node-redis", "silently splits it by slot"],
     ["redis-py", "rejects it before sending: RedisClusterException: MGET - all keys must map to the same key slot"],
@@ -97,6 +102,7 @@ test("several commands are judged as one pipeline too", { tag: "@full" }, async 
   await expect(said).toBeHidden();
   await type(page, "SET market:BBCA 1\nSET market:BBRI 2");
   await expect(said).toHaveText("As a pipeline, node-redis 6.3.1 sends everything to the first key's node and raises: Error: MOVED 5407 127.0.0.1:7000");
+  await unfold(page);
   await choice(page, "client").selectOption("");
   await expect(said).toBeHidden();
 });
@@ -104,6 +110,7 @@ test("several commands are judged as one pipeline too", { tag: "@full" }, async 
 test("what was typed stays through other changes, and gives way to a preset", async ({ page }) => {
   await open(page, "v1:panel=redis");
   await box(page).fill('MGET "a b"  c');
+  await patterns(page);
   await page.locator('button[data-field="tags"][data-value="on"]').click();
   await settled(page);
   await expect(box(page)).toHaveValue('MGET "a b"  c');
@@ -137,6 +144,7 @@ test("a pasted cluster owns the slots, and says what it lacks", async ({ page })
   expect(await table(page, "masters")).toMatchObject([{ master: "0", slots: "0–99, 200–8191" }, { master: "1", slots: "100–199, 8192–16383" }]);
   await expect(page.locator(".groupbar.redis")).toContainText("pasted: 2");
   expect((await table(page, "redis"))[0]).toMatchObject({ "master-a": "1", "master-b": "0" });
+  await unfold(page);
   await choice(page, "node").selectOption("0");
   await type(page, "GET market:BBCA");
   await expect(reasons(page).first()).toContainText("MOVED 9301 10.0.0.2:6379");
@@ -177,6 +185,7 @@ test("why it never happens is worked out for the patterns and the masters at han
 test("tags side by side, and the slot that cannot be split", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis&tags=on");
   await typeKeys(page, "jkt:1,60\njkt:2,20\nbdg:1,20\n");
+  await patterns(page);
   const rows = await table(page, "redis-tags");
   expect(rows.map((row) => [row.tag, row.pairs, row.slots, row["busiest-slot"]])).toEqual([
     ["none", "0", "6", "30%"],
@@ -194,6 +203,7 @@ test("a typed command is answered by the newest server, unless another was chose
   expect(new URL(page.url()).hash).not.toContain("redis.server");
   await type(page, "GET a");
   await expect.poll(() => new URL(page.url()).hash).toContain("redis.server=redis-8.8");
+  await unfold(page);
   await choice(page, "server").selectOption("redis-7.0");
   await type(page, "GET b");
   await expect(choice(page, "server")).toHaveValue("redis-7.0");
@@ -204,6 +214,7 @@ test("a typed command is answered by the newest server, unless another was chose
 
 test("box, choices and folds are reached and worked by keyboard", async ({ page }) => {
   await open(page, "v1:panel=redis");
+  await page.locator(".sentby summary").press("Enter");
   await choice(page, "client").focus();
   await page.keyboard.press("ArrowRight");
   await expect(choice(page, "node")).toBeFocused();
@@ -219,6 +230,7 @@ test("box, choices and folds are reached and worked by keyboard", async ({ page 
   await page.keyboard.press("Enter");
   await expect(page.locator('table[data-table="redis-atomic"]')).toBeVisible();
   // It stays open while the rest changes.
+  await patterns(page);
   await page.locator('button[data-field="tags"][data-value="on"]').click();
   await settled(page);
   await expect(page.locator('table[data-table="redis-atomic"]')).toBeVisible();
@@ -231,6 +243,7 @@ for (const lang of ["en", "id"]) {
       await open(page, `v1:panel=redis&lang=${lang}&theme=${theme}&redis.client=ioredis`);
       await page.locator(".atomic summary").click();
       await page.locator(".layout summary").click();
+      await unfold(page);
       await page.locator(".patterns summary").click();
       await page.locator('[data-field="redis.more"]').fill("audit:<key>;log:<key>;nothing");
       await layout(page).fill("a:1@0-5\nnoise");

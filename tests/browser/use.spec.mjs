@@ -79,7 +79,7 @@ test("the link holds what was set, and gives it back", async ({ page }) => {
   await typeKeys(page, "a,1\n\"b,c\",2\n,3\n");
   await panel(page, "redis");
   await page.locator('button[data-field="tags"][data-value="on"]').click();
-  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a.name=prices&rows=a;b%2Cc,2;!null,3&tags=on&panel=redis");
+  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a.name=prices&rows=a;b%2Cc,2;!null,3&tags=on&panel=redis&assumed=topics,a,a.client,b,b.client,members,masters");
   await page.reload();
   await expect(page.locator("co-partition .frame")).toBeVisible();
   expect(await column(page, "redis", "key")).toEqual(["b,c", "a"]);

@@ -504,7 +504,8 @@ export class Stage {
       putBy: (side, client) => {
         const format = session.view?.formatFor(side, client);
         const link = `${input.asked}&${linkField(`${side}.client`, client)}${format ? `&${side}.format=${format}` : ''}`;
-        return session.cost > FELT ? null : session.firstPlace(link, side);
+        // With few keys, a slow report means a busy machine rather than a costly scenario.
+        return session.cost > FELT && session.report?.keys.more ? null : session.firstPlace(link, side);
       },
       picture: (chart, canvas, width, height, ratio, dark) => charts.picture(chart, canvas, width, height, ratio, dark),
       hit: (chart, x, y) => charts.hit(chart, x, y),

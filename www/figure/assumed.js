@@ -27,7 +27,7 @@ export class Assumed {
       report.observed?.shown
         ? false
         : field === 'members'
-          ? ['consumers', 'trace'].includes(panel)
+          ? ['consumers', 'plan', 'lag', 'trace'].includes(panel)
           : (field === 'masters') === (panel === 'redis');
     this.#elsewhere = assumed.filter((field) => !isShown(field));
     setText(this.#text, plain(said.assumed));

@@ -118,7 +118,7 @@ export class FixView {
     // Only a fix that the user turned to stays in front of a safer one.
     const before = this.#leaf > 0 ? this.shown?.id : undefined;
     this.#fixes = [...fixes].sort((one, other) => one.rank - other.rank);
-    this.#advice = advice ?? (next.length > 0 || tone === 'off' ? '' : words.text('fix.none'));
+    this.#advice = advice ?? (next.length > 0 || tone === 'off' || tone === 'random' ? '' : words.text('fix.none'));
     this.#leaf = Math.max(0, this.#fixes.findIndex((fix) => fix.id === before));
     const title = words.text(next.length > 0 ? 'fix.next.title' : 'fix.title');
     setText(this.title, title);

@@ -52,6 +52,8 @@ import { Tried } from './tried.js';
 
 /** How long the live sentence waits before it is read aloud: a fast hand is not followed by a long list. */
 const BEFORE_SPEAKING = 400;
+/** The characters of a key and its weight that fit in the key list at its least width. */
+const SHORT_ROW = 14;
 
 export class Frame {
   /** @type {Now | null} */
@@ -306,7 +308,10 @@ export class Frame {
     setAttribute(this.element, 'data-dark', now.dark);
     setAttribute(this.element, 'data-panel', panel);
     setAttribute(this.element, 'data-single', report.settings.topics === 1);
-    this.element.style.setProperty('--key-length', String(Math.max(0, ...report.keys.rows.slice(0, FIRST_ROWS).map(({ key }) => key?.length ?? 0))));
+    const rowLengths = report.keys.rows.slice(0, FIRST_ROWS).map(({ key, weight }) => (key?.length ?? 0) + Math.max(words.number(weight).length, 3));
+    const rowLength = Math.max(0, ...rowLengths);
+    this.element.style.setProperty('--row-length', String(rowLength));
+    setAttribute(this.element, 'data-long-keys', rowLength > SHORT_ROW);
     setAttribute(this.element, 'data-controls', controls);
     setAttribute(this.element, 'data-still', now.still);
     const isObserved = report.observed?.shown ?? false;

@@ -68,7 +68,7 @@ export class ImportStatus {
   /** @type {import('./import-view.js').ImportView | null} */
   #view = null;
   summary = el('section', { class: 'datain', hidden: true, role: 'group' });
-  warnings = el('div', { class: 'inputwarnings', role: 'status', tabindex: -1 });
+  warnings = el('div', { class: 'inputwarnings', role: 'status' });
   review = el('section', { class: 'import', hidden: true, tabindex: -1 });
 
   /** @param {import('./importer.js').Actions} actions @param {AbortSignal} signal */
@@ -95,7 +95,7 @@ export class ImportStatus {
     if (!pressed) return;
     const { act } = pressed.dataset;
     // The pressed button may go away.
-    if (act !== 'done') this.warnings.focus({ preventScroll: true });
+    if (act !== 'done') Object.assign(this.warnings, { tabIndex: -1 }).focus({ preventScroll: true });
     if (act === 'reread') this.importer.reread(JSON.parse(pressed.value));
     else if (act === 'confirm') this.importer.confirm(JSON.parse(pressed.value));
     else if (act === 'assign') this.importer.assign(pressed.value);

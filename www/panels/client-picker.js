@@ -43,7 +43,7 @@ export class ClientPicker {
     this.close.addEventListener('click', () => this.element.close(), { signal });
     this.element.addEventListener('click', (event) => this.#press(/** @type {HTMLElement} */ (event.target)), { signal });
     this.element.addEventListener('keydown', (event) => this.#key(event), { signal });
-    for (const event of ['focusin', 'pointerover']) this.list.addEventListener(event, ({ target }) => {
+    for (const event of ['focusin', 'pointermove']) this.list.addEventListener(event, ({ target }) => {
       const id = /** @type {HTMLElement} */ (target).closest('button')?.dataset.client;
       if (id) setText(this.answer, this.#asked?.puts(id) ?? '');
     }, { signal });

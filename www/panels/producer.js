@@ -26,7 +26,10 @@ const [WIDTH, LANE, EDGE] = [400, 26, 34];
 export function producer(now) {
   const { evidence } = now.report;
   const seen = /** @type {const} */ (['a', 'b']).flatMap((side) => (evidence[side] ? [{ side, found: evidence[side] }] : []));
-  return el('div', { class: seen.length > 0 ? 'producer' : 'producer asks' }, ...(seen.length > 0 ? seen.map(({ side, found }) => topic(side, found, now)) : [asked('a', now), causes(now)]), ...files(now));
+  if (seen.length === 0) return el('div', { class: 'producer asks' }, asked('a', now), causes(now), ...files(now));
+  const sections = seen.map(({ side, found }) => topic(side, found, now));
+  sections.at(-1)?.querySelector('.candidates footer > :last-child')?.before(...files(now));
+  return el('div', { class: 'producer' }, ...sections);
 }
 
 /** A button per topic that opens its file of records. @param {Now} now */

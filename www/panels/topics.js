@@ -178,7 +178,7 @@ export class Cards {
     add.addEventListener('click', () => topics.add(), { signal });
     const remove = (/** @type {string} */ id) => {
       // The pressed button may go away.
-      add.focus();
+      this.a.more.focus();
       topics.remove(id);
     };
     for (const card of [this.a, this.b]) card.remove.addEventListener('click', () => remove(card.id), { signal });
@@ -214,6 +214,12 @@ export class Cards {
     this.overview.update(now, shown !== 'redis');
     for (const part of [this.b.element, this.b.rest, this.joined]) part.hidden = report.settings.topics === 1;
     this.add.hidden = now.controls !== 'all';
+    // Panels with settings of their own have no room for it between two topics.
+    const isFolded = shown !== 'topics' && report.settings.topics > 1;
+    if (isFolded !== this.rest.contains(this.add)) {
+      if (isFolded) this.rest.append(this.add);
+      else this.a.element.after(this.add);
+    }
     setText(this.addLabel, words.text('topics.add'));
     for (const label of ['aria-label', 'title']) setAttribute(this.add, label, words.text('topics.add'));
     if (this.#make[shown] && !this.#own[shown]) {
