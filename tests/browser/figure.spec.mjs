@@ -165,17 +165,17 @@ for (const [width, size] of [[1280, [944, 390]], [768, [728, 390]], [360, [328, 
       await expect(sentence(page)).toHaveText(answer);
     });
 
-test("what is to take the place of the first picture is fetched once that is painted, for a link to something else before", { tag: "@full" }, async ({ page }) => {
+test("the engine downloads at once, and the scripts after the first paint unless a link asks for another scenario", { tag: "@full" }, async ({ page }) => {
   const engine = (address) => page.goto(address).then(() => expect(page.locator('[data-chart="mapping"]')).toBeVisible()).then(() => page.evaluate(() => {
     const [painted] = performance.getEntriesByType("paint");
     const of = (part) => performance.getEntriesByType("resource").find(({ name }) => name.includes(part)).startTime - painted.startTime;
     return { sheet: of("first.css"), main: of("main.js"), wasm: of("copartition_bg.wasm") };
   }));
   const { sheet, main, wasm } = await engine("/");
-  expect(sheet).toBeLessThan(0);
-  expect(Math.min(main, wasm)).toBeGreaterThanOrEqual(0);
+  expect(Math.max(sheet, wasm)).toBeLessThan(0);
+  expect(main).toBeGreaterThanOrEqual(0);
   await page.goto("about:blank");
-  expect((await engine("/#v1:b=6")).wasm).toBeLessThan(0);
+  expect((await engine("/#v1:b=6")).main).toBeLessThan(0);
 });
 
 test("a link to something else never shows the chart of the default, even where nothing else can be had", { tag: "@full" }, async ({ page, problems }) => {

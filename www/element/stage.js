@@ -196,6 +196,8 @@ export class Stage {
       () => this.#work(),
       () => void this.session.speech,
       () => {
+        // Asked before the frame is attached, so that no layout of the empty frame is forced.
+        void this.room.isDark;
         this.room.prepare(frame.element, this.host.controls !== 'all');
         this.#paint();
       },

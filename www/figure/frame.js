@@ -64,7 +64,7 @@ export class Frame {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #speak;
   /** the panel whose tab was brought into sight */
-  #brought = '';
+  #brought = 'mapping';
   /** the preset whose question stands above the answer */
   #asked = '';
   /** @type {Map<string, {view: ChartView, title: HTMLElement}>} */

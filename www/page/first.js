@@ -13,7 +13,6 @@
     document.head.append(Object.assign(document.createElement('link'), attributes));
   const start = () => {
     ask({ rel: 'modulepreload', href: './pkg/copartition.js' });
-    ask({ rel: 'preload', as: 'fetch', type: 'application/wasm', crossOrigin: 'anonymous', href: './pkg/copartition_bg.wasm' });
     const lang = /[:&]lang=(en|id)/.exec(location.hash)?.[1] ?? (navigator.languages.some((lang) => /^(id|in)\b/i.test(lang)) ? 'id' : 'en');
     ask({ rel: 'preload', as: 'fetch', crossOrigin: 'anonymous', href: `./pkg/${lang}.json` });
     const { content } = /** @type {HTMLTemplateElement} */ (document.getElementById('later'));
@@ -25,7 +24,7 @@
     if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', run);
     else run();
   };
-  // Fetched and compiled at the same time it would hold up that paint by a fifth. In the background nothing is painted.
+  // The engine is already downloading, but compiling it and the scripts would delay that paint. A background tab never paints.
   if (linked || document.hidden || !PerformanceObserver.supportedEntryTypes.includes('paint')) start();
   else
     new PerformanceObserver((_, paint) => {
