@@ -26,7 +26,6 @@ test("consumers: the shares that were computed by hand", { tag: "@full" }, async
     for (const [at, members] of [2, 3, 4, 6, 8].entries()) {
       await field(page, "members").fill(String(members));
       await expect(page.locator('table[data-table="consumers"] tbody tr')).toHaveCount(members);
-      await settled(page);
       const shown = Number((await measure(page, "keys").textContent()).replace("%", ""));
       const most = shares[at] % 100 === 0 ? 0 : 1;
       expect(Math.abs(shown - shares[at]), `${b} ${assignor} ${members}: ${shown}`).toBeLessThanOrEqual(most);

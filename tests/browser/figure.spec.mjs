@@ -169,7 +169,7 @@ test("the engine downloads at once, and the scripts after the first paint unless
   const engine = (address) => page.goto(address).then(() => expect(page.locator('[data-chart="mapping"]')).toBeVisible()).then(() => page.evaluate(() => {
     const [painted] = performance.getEntriesByType("paint");
     const of = (part) => performance.getEntriesByType("resource").find(({ name }) => name.includes(part)).startTime - painted.startTime;
-    return { sheet: of("first.css"), main: of("main.js"), wasm: of("copartition_bg.wasm") };
+    return { sheet: of("first.css"), main: of("pkg/copartition.js"), wasm: of("copartition_bg.wasm") };
   }));
   const { sheet, main, wasm } = await engine("/");
   expect(Math.max(sheet, wasm)).toBeLessThan(0);

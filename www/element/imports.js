@@ -30,6 +30,12 @@ export class Imports {
     return this.#stage.host.matches('body > main > :only-child');
   }
 
+  /** Makes the element's `settled` wait for a paste. @template T @param {Promise<T>} work */
+  pending(work) {
+    this.#stage.loop.expect(work);
+    return work;
+  }
+
   /** Takes pasted lines. The example's keys are always replaced. @param {string} text @param {boolean} append */
   takeLines(text, append) {
     const { person } = this.#stage;

@@ -98,7 +98,7 @@ export class Importer {
 
   /** Tells tool output from keys, without importing either. @param {string} text */
   detect(text) {
-    return this.#reader.detect(text);
+    return this.#actions.imports.pending(this.#reader.detect(text));
   }
 
   /**
@@ -115,7 +115,7 @@ export class Importer {
       options: {},
       topic: this.#topics.find(({ id }) => id === topic),
     };
-    return this.#run(next, async (signal) => {
+    const done = this.#run(next, async (signal) => {
       const { blob, sheet, fault } = await this.#reader.unpack(next.blob, signal);
       if (fault) {
         next.failure = `unread.file-${fault}`;
@@ -144,6 +144,7 @@ export class Importer {
       const isMixed = table.rowsUnread > 0 || (shape.form === 'lines' && /[,\t]/.test(source));
       if (table.warnings.length === 0 || isMixed) this.#import = null;
     });
+    return isText ? this.#actions.imports.pending(done) : done;
   }
 
   /** Reads the same source again. @param {Options} changes @param {number[]} [extra] the columns to keep besides the key */
