@@ -22,6 +22,8 @@ async function look(links) {
   const element = document.querySelector("co-partition");
   await element.settled;
   const seen = [];
+  // The windows differ in width, which decides where the key field is.
+  element.style.width = "1200px";
   for (const link of links.split(" ")) {
     element.link = link;
     await element.settled;

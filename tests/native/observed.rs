@@ -227,6 +227,24 @@ fn keys_stay_keys_and_other_output_is_named() {
 }
 
 #[test]
+fn rules_and_column_types_are_not_partitions() {
+    let names = ["Markdown with", "pandas", "DuckDB", "unnamed count", "Jira"];
+    for (name, text) in inputs().iter().filter(|(name, _)| names.iter().any(|part| name.contains(part))) {
+        let said = said(&paste("v1:", text), &Words::of(Lang::En));
+        assert!(
+            said.contains("96.1% of 46,850 records in 3 partitions") && !said.contains("missing"),
+            "{name}: {said}"
+        );
+    }
+}
+
+#[test]
+fn a_slow_log_gives_its_commands() {
+    let log = "1) 1) (integer) 14\n   2) (integer) 1309448221\n   3) (integer) 15\n   4) 1) \"mget\"\n      2) \"a\"\n      3) \"b\"";
+    assert_eq!(paste("v1:", log).redis.command.text, "mget a b");
+}
+
+#[test]
 fn links_and_tab_separated_admin_tables_are_not_hashed() {
     for link in ["v1:a=10&b=10\n", "https://example.org/copartition/#v1:b=12"] {
         assert_eq!(read(link.as_bytes()), Import::Unsupported("observed.unsupported.link"));

@@ -136,3 +136,10 @@ fn keys_keep_their_spaces_and_headings_appear_once() {
     assert!(out("hot-region --markdown", None).lines().next().unwrap().contains(" `jakarta` "));
     assert!(out("panel=redis", None).contains("  slot A  slot B  "));
 }
+
+#[test]
+fn partitions_written_as_floats_identify_the_producer() {
+    let records =
+        include_str!("../../../docs/samples/order-partitions.csv").replace('\n', ".0\n").replacen(".0", "", 1);
+    assert!(out("panel=producer", Some(records.as_bytes())).contains("librdkafka’s partitioner: 30 of 30"));
+}

@@ -39,7 +39,8 @@ impl Sighted {
                 Cell::Null | Cell::Missing => None,
             }
         };
-        let number = |column| whole(text(column)?);
+        // pandas prints a column of integers as `7.0` if it has a missing value.
+        let number = |column| text(column).and_then(|text| whole(text.strip_suffix(b".0").unwrap_or(text)));
         let Some(partition) = number(1) else { return };
         let key = text(0);
         self.bytes.clear();

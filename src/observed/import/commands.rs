@@ -69,7 +69,8 @@ pub fn read(lines: &[&str], output: &mut Output) {
                 .iter()
                 .any(|line| line.rsplit('>').next().is_some_and(|typed| typed.trim().eq_ignore_ascii_case("exec")))
             && mentions(lines, " "));
-    if !is_error && !is_session {
+    let is_slow_log = lines.iter().take(3).any(|line| line.trim_start().starts_with("1) 1) (integer)"));
+    if !is_error && !is_session && !is_slow_log {
         return;
     }
     // Only the commands are kept: the text around them has addresses and stack frames.

@@ -178,6 +178,8 @@ fn titled_field(title: &str) -> Option<&'static str> {
 fn list(items: &[&str], parse: fn(&str) -> Option<Count<'_>>) -> Option<Source> {
     let title = items.first().filter(|line| parse(line).is_none());
     let mut partitions = Partitions::default();
+    // pandas prints the name of the index above the counts.
+    let is_named = title.is_some_and(|title| is_one_of(title.trim(), "partition"));
     let (mut is_explicit, mut largest, mut rows, mut skipped) = (true, 0, 0, 0);
     let (mut lowest, mut highest) = (u64::MAX, 0);
     let titled = title.and_then(|title| titled_field(title));
@@ -194,7 +196,7 @@ fn list(items: &[&str], parse: fn(&str) -> Option<Count<'_>>) -> Option<Source> 
             return None;
         }
         partitions.set(count.field, count.topic, count.partition, count.value);
-        is_explicit &= count.is_explicit;
+        is_explicit &= count.is_explicit || is_named;
         largest = largest.max(count.value.unwrap_or(0));
         (lowest, highest) = (lowest.min(count.partition), highest.max(count.partition));
         rows += 1;

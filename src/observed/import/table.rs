@@ -68,7 +68,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
         if header.as_ref().is_some_and(|header| reader.row(header, line).is_some()) {
             reader.rows += 1;
             last_row = line.trim();
-        } else if reader.summary(line, lines.get(index + 1).unwrap_or(&"")) || has(line, " --") {
+        } else if reader.summary(line, lines.get(index + 1).unwrap_or(&"")) || has_flag(line) {
             header = None;
         } else if header.as_ref().is_some_and(|header| {
             is_ellipsis(line)
@@ -81,6 +81,18 @@ pub fn read(lines: &[&str], output: &mut Output) {
     if !reader.has_keys {
         output.sources.append(&mut reader.done);
     }
+}
+
+/// The number in `3`, `#3`, `P3` or `partition 3`.
+fn partition_number(cell: &str) -> Option<u64> {
+    let (label, digits) = cell.split_at(cell.find(|c: char| c.is_ascii_digit())?);
+    let label = label.trim_end_matches(['-', '_', ' ', '#']);
+    number(digits).filter(|_| label.is_empty() || is_one_of(label, "partition part p"))
+}
+
+/// Whether a line has a command's `--flag`, as opposed to a table's rule such as `| --- |`.
+fn has_flag(line: &str) -> bool {
+    line.split(" --").skip(1).any(|rest| rest.starts_with(char::is_alphabetic))
 }
 
 impl<'a> Reader<'a> {
@@ -204,7 +216,7 @@ impl<'a> Reader<'a> {
         let (topic, partition) = match topic_partition(text) {
             Some(both) if !header.has("topic") && !is_one_of(both.0, "partition part p") => both,
             _ if text.starts_with('-') => return None,
-            _ => (cell("topic").unwrap_or(""), number(text.trim_start_matches(|c| "Ppartion-_ #".contains(c)))?),
+            _ => (cell("topic").unwrap_or(""), partition_number(text)?),
         };
         if !topic.is_empty() && !is_topic(topic) {
             return None;

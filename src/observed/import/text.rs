@@ -147,7 +147,7 @@ pub fn topic_partition(text: &str) -> Option<(&str, u64)> {
     is_topic(topic).then_some((topic, number(partition)?))
 }
 
-/// A shell prompt, comment, log line, table border or total: expected around output, and not data.
+/// A shell prompt, comment, log line, table border, row of column types or total: expected around output, and not data.
 pub fn is_banner(line: &str) -> bool {
     let line = line.trim();
     let first = first_word(line.trim_start_matches(['|', '*'])).split([':', ',', '*']).next().unwrap_or("");
@@ -155,7 +155,8 @@ pub fn is_banner(line: &str) -> bool {
         || line.starts_with(['$', '#', '%', '(', '['])
         || line.ends_with(['$', '#'])
         || is_one_of(first, "note warning warn total sum slf4j defaulted")
-        || mentions(&[line], " --|$ |rpk ")
+        || is_one_of(first, "int16 int32 int64 varchar i16 i32 i64 u32 str")
+        || mentions(&[line], " --|$ |rpk |dtype: ")
 }
 
 /// Whether a line marks rows that were left out.

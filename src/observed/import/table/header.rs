@@ -26,7 +26,7 @@ const ROLES: [(&str, &str); 17] = [
     ("assignor", "assignmentstrategy"),
     ("state", "state"),
     ("name", "name"),
-    ("records", "n cnt total rows jumlah volume"),
+    ("records", "n cnt total rows len jumlah volume ksqlcol"),
     ("bytes", "size bytes sizebytes sizeondisk totalsize"),
     (
         "ignored",
@@ -71,6 +71,8 @@ impl Header {
         let spaces = if line.contains(['-', '#']) { [" ", "  "] } else { ["  ", " "] };
         ["|", "\t", ",", ";"].into_iter().chain(spaces).find_map(|delimiter| {
             let mut header = Self { delimiter, roles: Vec::new() };
+            // Jira doubles the bars of a header.
+            let line = if line.starts_with("||") { &line.replace("||", "|") } else { line };
             header.roles = header.cells(line).into_iter().map(role).collect();
             if let ["partition", offset @ "current"] | ["topic", "partition", offset @ "current"] =
                 &mut header.roles[..]
