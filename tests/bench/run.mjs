@@ -244,6 +244,9 @@ Milliseconds from navigation start, with a fresh browser process, no cache and a
 
 ${paintsTable}
 
+On the phone, the engine has arrived after about half of the time. The rest is the first run of its code and of the page's, with no dominant part: a CPU profile shows
+the report, the text, the DOM, layout and the chart in roughly equal shares.
+
 ## Files
 
 Milliseconds from opening a 100 MB topic dump (one key per line) to the rendered chart, on a page that has not yet read a file. The baseline is the time ${named('@duckdb/duckdb-wasm')}

@@ -32,24 +32,29 @@ pub(super) fn next_batch(counts: &mut Vec<u32>, keys: usize) -> (u32, Vec<u32>) 
 /// Two multiplications replace the division: Lemire, Kaser, Kurz, "Faster remainder by direct computation", 2019. Rounding the
 /// fraction up to 32 bits avoids a 128-bit product, which WebAssembly lacks.
 pub(super) fn histogram(keys: &[(u32, u64)], modulus: u32) -> Vec<u64> {
-    let mut sums = vec![0_u64; modulus as usize];
-    let inverse = (u64::MAX / u64::from(modulus)).wrapping_add(1);
-    let mut add = |&(hash, weight): &(u32, u64)| {
+    #[expect(clippy::inline_always, reason = "a call takes as long as the work")]
+    #[inline(always)]
+    fn add(sums: &mut [u64], inverse: u64, (hash, weight): (u32, u64)) {
         let fraction = (inverse.wrapping_mul(hash.into()) >> 32) + 1;
-        if let Some(sum) = sums.get_mut(((fraction * u64::from(modulus)) >> 32) as usize) {
+        if let Some(sum) = sums.get_mut(((fraction * sums.len() as u64) >> 32) as usize) {
             *sum += weight;
         }
-    };
-    // The engine is optimised for size, so the compiler does not unroll this.
+    }
+
+    let mut histogram = vec![0_u64; modulus as usize];
+    let (sums, inverse) = (histogram.as_mut_slice(), (u64::MAX / u64::from(modulus)).wrapping_add(1));
+    // The engine is optimised for size, so the compiler neither inlines nor unrolls this on its own.
     let (blocks, rest) = keys.as_chunks();
     for [a, b, c, d] in blocks {
-        add(a);
-        add(b);
-        add(c);
-        add(d);
+        add(sums, inverse, *a);
+        add(sums, inverse, *b);
+        add(sums, inverse, *c);
+        add(sums, inverse, *d);
     }
-    rest.iter().for_each(add);
-    sums
+    for key in rest {
+        add(sums, inverse, *key);
+    }
+    histogram
 }
 
 /// Reduces a histogram to a count that divides its length.
