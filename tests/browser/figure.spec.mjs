@@ -31,7 +31,7 @@ const ofPage = (page) => page.locator("co-partition").evaluate((element, most) =
   const cells = (row) => [...row.children].map((cell) => [cell.dataset.col, text(cell)]);
   return {
     lead: text(root.querySelector(".says strong")),
-    reason: [...root.querySelectorAll(".says strong + span, .says .assumed > span")].map(text).join(" "),
+    reason: [...root.querySelectorAll(".says strong + span, .assumed > span")].map(text).join(" "),
     caption: text(side.querySelector("caption span")),
     heads: cells(side.querySelector("thead tr:last-child")),
     rows: [...side.querySelector("tbody").children].slice(0, most).map(cells),
