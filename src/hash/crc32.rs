@@ -1,6 +1,6 @@
 //! CRC-32, as librdkafka's default partitioner and its likes take it.
 //!
-//! Source: `confluentinc/librdkafka` 2.16, `src/rdcrc32.c`; the catalogue entry is `CRC_32_ISO_HDLC` of the `crc` crate 3.4, which computes it.
+//! Source: `confluentinc/librdkafka` 2.16, `src/rdcrc32.c`; the catalogue entry is `CRC_32_ISO_HDLC` of the `crc` crate 3.4.
 //! Parameters: polynomial `0x04c11db7`, start value and final xor all ones, bits reflected in and out: the checksum of zip and Ethernet.
 //! Result: 32 bits.
 //! Empty input: 0, which many clients never ask for: they send the empty key elsewhere, see [`crate::partitioner`].
@@ -10,10 +10,7 @@ use crc::{CRC_32_ISO_HDLC, Crc, Table};
 
 use super::java_string::each_code_unit;
 
-/// Each lane is a 1 KiB lookup table, which the page would have to download.
-const LANES: usize = if cfg!(target_arch = "wasm32") { 1 } else { 16 };
-
-static ISO_HDLC: Crc<u32, Table<LANES>> = Crc::<u32, Table<LANES>>::new(&CRC_32_ISO_HDLC);
+static ISO_HDLC: Crc<u32, Table<1>> = Crc::<u32, Table<1>>::new(&CRC_32_ISO_HDLC);
 
 /// The CRC-32 of `key`: any `u32`; for no bytes at all it is 0.
 ///
@@ -26,7 +23,11 @@ static ISO_HDLC: Crc<u32, Table<LANES>> = Crc::<u32, Table<LANES>>::new(&CRC_32_
 /// assert_eq!(crc32(b""), 0);
 /// ```
 pub fn crc32(key: &[u8]) -> u32 {
-    ISO_HDLC.checksum(key)
+    // `crc32fast` is faster, but the page would have to download its 16 KiB of lookup tables.
+    #[cfg(target_arch = "wasm32")]
+    return ISO_HDLC.checksum(key);
+    #[cfg(not(target_arch = "wasm32"))]
+    crc32fast::hash(key)
 }
 
 /// The CRC-32 of a text's UTF-16 code units, of each its low byte only: the same as [`crc32()`] for ASCII.

@@ -15,7 +15,8 @@ use crate::project::{self, cargo, command, output, root};
 use crate::tools;
 
 /// What the core may depend on. Nothing else, so that it can go wherever its numbers are wanted.
-const CORE: [&str; 7] = ["copartition", "crc", "crc-catalog", "hash32", "libm", "seahash", "twox-hash"];
+const CORE: [&str; 9] =
+    ["copartition", "cfg-if", "crc", "crc-catalog", "crc32fast", "hash32", "libm", "seahash", "twox-hash"];
 
 /// How much is checked: what finds most mistakes in minutes, or all there is.
 #[derive(Clone, Copy, PartialEq, Eq)]
