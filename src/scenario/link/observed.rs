@@ -7,7 +7,12 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{Fields, PLAIN, choice, decode_text, encode, number, topics::ONLY_TOPIC};
+use super::{
+    PLAIN, decode_text, encode,
+    topics::ONLY_TOPIC,
+    value::{choice, flag, number},
+    write::Fields,
+};
 use crate::{
     assignor::Assignor,
     key::Format,
@@ -72,7 +77,7 @@ impl<'a> Parser<'a> {
                 observed.assignor = Assignor::from_id(value);
                 choice(field, value, (value.is_empty() || observed.assignor.is_some()).then_some(()), "", issues);
             }
-            ".view" => super::flag(field, value, ["observed", "computed"], &mut observed.computed, issues),
+            ".view" => flag(field, value, ["observed", "computed"], &mut observed.computed, issues),
             _ => return false,
         }
         true

@@ -3,8 +3,10 @@
 use alloc::{format, rc::Rc, string::ToString, vec::Vec};
 
 use super::{
-    BESIDE, Fields, MAX_KEY_PATTERN, PATTERN, PLAIN, choice, decode_text, encode, flag, number, pattern, read_names,
-    read_rows, write_names, write_rows,
+    BESIDE, MAX_KEY_PATTERN, PATTERN, PLAIN, decode_text, encode,
+    table::{read_names, read_rows, write_names, write_rows},
+    value::{choice, flag, number, pattern},
+    write::Fields,
 };
 use crate::{
     key::Format,

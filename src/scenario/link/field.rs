@@ -1,0 +1,133 @@
+//! Parses the link fields that are independent of all others.
+
+use alloc::{
+    format,
+    string::{String, ToString},
+    vec::Vec,
+};
+
+use super::value::{choice, flag, number, pattern};
+use crate::{
+    assignor::Assignor,
+    partitioner::PartitionCount,
+    percent::decode,
+    redis::{SLOTS, client::Client as Library, server::Server},
+    scenario::{
+        Consumers, Issue, Join, Lang, MAX_MASTERS, MAX_MORE_PATTERNS, MAX_PARTITIONS, MIN_SLOTS, Measure, PLACEHOLDER,
+        Panel, Redis, Scenario, Theme,
+        consumers::{MAX_MEMBERS, SHARE_GROUP},
+        issue, layout, partitions, plan,
+    },
+};
+
+/// How long a pattern may be, in bytes.
+const MAX_PATTERN: usize = 200;
+
+const ALL_SLOTS: [u16; 2] = [0, SLOTS - 1];
+
+pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Vec<Issue>) {
+    let bytes = decode(value);
+    let text = &*String::from_utf8_lossy(&bytes);
+    let Scenario { join, change, plan, load_of_b, consumers, share_group, literal_keys, redis, view, .. } = scenario;
+    match field {
+        "change" if text.is_empty() => change.count = None,
+        "change" => {
+            let before = change.count.map_or(1, PartitionCount::get);
+            change.count = Some(partitions(number(field, text, (1, MAX_PARTITIONS), before, issues)));
+        }
+        "change.of" => flag(field, text, ["a", "b"], &mut change.of_b, issues),
+        "rate" => plan.rate = plan::read_rate(field, text, issues),
+        "capacity" => plan.capacity = plan::read_rate(field, text, issues),
+        "plan.keys" => flag(field, text, ["changing", "stable"], &mut plan.stable_keys, issues),
+        "plan.topic" => flag(field, text, ["existing", "new"], &mut plan.new_topic, issues),
+        "lag.history" => plan.read_history(field, text, issues),
+        "load.of" if text.is_empty() => *load_of_b = None,
+        "load.of" => flag(field, text, ["a", "b"], load_of_b.get_or_insert_default(), issues),
+        "join" => {
+            let found = Join::from_id(text).map(|choice| *join = choice);
+            choice(field, text, found, join.id(), issues);
+        }
+        "members" => consumers.members = number(field, text, (1, MAX_MEMBERS), consumers.members, issues),
+        "assignor" if text == SHARE_GROUP => (consumers.assignor, *share_group) = (Consumers::default().assignor, true),
+        "assignor" => {
+            let found = Assignor::from_id(text).map(|choice| (consumers.assignor, *share_group) = (choice, false));
+            choice(field, text, found, scenario.assignor_id(), issues);
+        }
+        "masters" => {
+            redis.masters = number(field, text, (1, MAX_MASTERS.into()), redis.masters.into(), issues) as u16;
+        }
+        "redis.keys" => flag(field, text, ["patterns", "literal"], literal_keys.get_or_insert_default(), issues),
+        "redis.a" => pattern(field, text, &mut redis.pattern_a, MAX_PATTERN, issues),
+        "redis.b" => pattern(field, text, &mut redis.pattern_b, MAX_PATTERN, issues),
+        "redis.more" => more_patterns(field, text, redis, issues),
+        "slots" => slots(field, text, &mut view.slots, issues),
+        "redis.command" => redis.command = Some(bytes),
+        "redis.layout" if bytes.trim_ascii().is_empty() => redis.layout = None,
+        "redis.layout" => redis.layout = layout::read(&bytes, issues).or(redis.layout.take()),
+        // As a choice among the masters, not as a number of them: none of it is none chosen.
+        "redis.node" => {
+            let most = u32::from(MAX_MASTERS) - 1;
+            redis.node = (!text.is_empty())
+                .then(|| number(field, text, (0, most), redis.node.unwrap_or(0).into(), issues) as u16);
+        }
+        "redis.server" => {
+            let found = Server::from_id(text).map(|server| redis.server = server);
+            choice(field, text, found, redis.server.id(), issues);
+        }
+        "redis.client" if text.is_empty() => redis.client = None,
+        "redis.client" => {
+            choice(field, text, Library::from_id(text).map(|choice| redis.client = Some(choice)), "", issues);
+        }
+        "tags" => flag(field, text, ["off", "on"], &mut redis.tags, issues),
+        "panel" => {
+            let found = Panel::from_id(text).map(|choice| view.panel = choice);
+            choice(field, text, found, view.panel.id(), issues);
+        }
+        "by" => {
+            choice(field, text, Measure::from_id(text).map(|choice| view.measure = Some(choice)), "", issues);
+        }
+        "theme" => {
+            let found = Theme::from_id(text).map(|choice| view.theme = choice);
+            choice(field, text, found, view.theme.id(), issues);
+        }
+        "lang" => {
+            choice(field, text, Lang::from_id(text).map(|choice| view.lang = Some(choice)), "", issues);
+        }
+        "pin" => view.pin = (!value.is_empty()).then_some(bytes),
+        _ => issue::tell(issues, "link", "unknown-field", field, ""),
+    }
+}
+
+pub(super) fn slots_text([first, last]: [u16; 2]) -> String {
+    format!("{first}-{last}")
+}
+
+/// The first and the last slot that are shown; blank stands for all.
+fn slots(field: &str, text: &str, kept: &mut Option<[u16; 2]>, issues: &mut Vec<Issue>) {
+    let ends = text.split_once('-').and_then(|(first, last)| Some([first.parse::<u32>().ok()?, last.parse().ok()?]));
+    match ends {
+        Some([first, last]) if last < SLOTS.into() && last.saturating_sub(first) >= u32::from(MIN_SLOTS) - 1 => {
+            *kept = Some([first as u16, last as u16]).filter(|ends| *ends != ALL_SLOTS);
+        }
+        _ if text.trim().is_empty() => *kept = None,
+        _ => {
+            issue::tell(issues, field, "not-slots", text, &slots_text(kept.unwrap_or(ALL_SLOTS)));
+        }
+    }
+}
+
+/// Patterns joined by `;`: those that cannot be are left out, and so is what is between two `;` and blank.
+fn more_patterns(field: &str, text: &str, redis: &mut Redis, issues: &mut Vec<Issue>) {
+    redis.more_patterns.clear();
+    for text in text.split(';').map(str::trim).filter(|text| !text.is_empty()) {
+        if redis.more_patterns.len() == MAX_MORE_PATTERNS {
+            issue::tell(issues, field, "too-many", text, &MAX_MORE_PATTERNS.to_string());
+            return;
+        }
+        if text.contains(PLACEHOLDER) && text.len() <= MAX_PATTERN {
+            redis.more_patterns.push(text.to_string());
+        } else {
+            issue::tell(issues, field, "not-a-pattern", text, "");
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! Writes a scenario as its shortest link.
+
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
+
+use super::{
+    LAYOUT, MAX_ROWS, MAX_TEXT, PATTERN, PLAIN, VERSION,
+    draw::{Draw, zipf_text},
+    field::slots_text,
+    observed,
+    table::{may_fit, write_names, write_rows},
+    topics,
+};
+use crate::{
+    partitioner::PartitionCount,
+    percent::encode,
+    scenario::{Lang, Measure, Panel, Scenario, Theme, layout, plan},
+};
+
+/// The shortest link that gives this scenario back, and whether its rows are in it.
+///
+/// ```
+/// use copartition::scenario::{Scenario, link};
+/// let mut scenario = Scenario::default();
+/// assert_eq!(link::write(&scenario), ("v1:".to_string(), true));
+/// scenario.redis.tags = true;
+/// assert_eq!(link::write(&scenario).0, "v1:tags=on");
+/// ```
+pub fn write(scenario: &Scenario) -> (String, bool) {
+    write_up_to(MAX_ROWS, scenario)
+}
+
+/// The same with all of its rows, however long that is: for a file that is made of it, and no address.
+///
+/// ```
+/// use copartition::scenario::link;
+///
+/// let keys: String = (0..9_000).map(|n| format!("user-{n}\n")).collect();
+/// let (scenario, _) = link::read("v1:b=6", Some(keys.as_bytes()));
+/// assert_eq!(link::write(&scenario).0, "v1:b=6&data=9000");
+/// assert_eq!(link::read(&link::write_whole(&scenario), None).0, scenario);
+/// ```
+pub fn write_whole(scenario: &Scenario) -> String {
+    write_up_to(usize::MAX, scenario).0
+}
+
+fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
+    let standard = Scenario::default();
+    let mut out = Fields { link: String::from(VERSION), topic: "" };
+    let mut complete = topics::write(&mut out, scenario, most);
+    observed::write(&mut out, scenario);
+    // Observations come without the example keys.
+    let has_default_rows =
+        if scenario.observed.is_empty() { scenario.data == standard.data } else { scenario.data.is_empty() };
+    if scenario.drawn.is_none() && !has_default_rows {
+        let rows = may_fit(&scenario.data, most).then(|| write_rows(&scenario.data, most));
+        let rows = rows.filter(|rows| rows.len() <= most);
+        complete &= rows.is_some();
+        if let Some(rows) = rows {
+            out.text("columns", &write_names(scenario.data.columns()), "");
+            out.put("rows", &rows, false);
+        } else {
+            out.put("data", &scenario.data.len().to_string(), false);
+        }
+    }
+    let (draw, usual_draw) = (Draw::of(scenario), Draw::default());
+    out.text("workload", draw.workload, "");
+    out.number("events", draw.events, usual_draw.events);
+    out.number("seed", draw.seed, usual_draw.seed);
+    out.put("zipf", &zipf_text(draw.zipf), draw.zipf == usual_draw.zipf);
+    out.number("keys", draw.keys, usual_draw.keys);
+    out.number("change", scenario.change.count.map_or(0, PartitionCount::get), 0);
+    out.put("change.of", "b", !scenario.change.of_b);
+    out.text("rate", &plan::rate_text(scenario.plan.rate), "");
+    out.text("capacity", &plan::rate_text(scenario.plan.capacity), "");
+    out.put("plan.keys", "stable", !scenario.plan.stable_keys);
+    out.put("plan.topic", "new", !scenario.plan.new_topic);
+    out.text("lag.history", &scenario.plan.history_text(), "");
+    out.text("load.of", scenario.load_of_b.map_or("", |of_b| if of_b { "b" } else { "a" }), "");
+    let (consumers, usual) = (&scenario.consumers, &standard.consumers);
+    out.number("members", consumers.members, usual.members);
+    out.text("assignor", scenario.assignor_id(), usual.assignor.id());
+    out.text("steps", &consumers.steps_text(), "");
+    out.number("step", consumers.step as u32, consumers.steps.len() as u32);
+    let (redis, usual) = (&scenario.redis, &standard.redis);
+    out.number("masters", redis.masters.into(), usual.masters.into());
+    out.put("tags", "on", !redis.tags);
+    out.text(
+        "redis.keys",
+        scenario.literal_keys.map_or("", |literal| if literal { "literal" } else { "patterns" }),
+        "",
+    );
+    out.text("redis.a", &encode(redis.pattern_a.as_bytes(), PATTERN), &usual.pattern_a);
+    out.text("redis.b", &encode(redis.pattern_b.as_bytes(), PATTERN), &usual.pattern_b);
+    let more = redis.more_patterns.iter().map(|text| encode(text.as_bytes(), PATTERN)).collect::<Vec<_>>();
+    out.put("redis.more", &more.join(";"), more.is_empty());
+    let (layout, fits) = write_layout(scenario);
+    out.put("redis.layout", &layout, redis.layout.is_none() || !fits);
+    let (command, fits) = write_command(scenario);
+    out.put("redis.command", &command, redis.command.is_none() || !fits);
+    out.put("redis.node", &redis.node.unwrap_or(0).to_string(), redis.node.is_none());
+    out.text("redis.server", redis.server.id(), usual.server.id());
+    out.text("redis.client", redis.client.map(|client| client.id).unwrap_or_default(), "");
+    let view = &scenario.view;
+    out.text("panel", view.panel.id(), Panel::default().id());
+    out.text("by", view.measure.map(Measure::id).unwrap_or_default(), "");
+    out.text("slots", &view.slots.map(slots_text).unwrap_or_default(), "");
+    let pin = view.pin.as_deref();
+    out.put("pin", &encode(pin.unwrap_or_default(), PLAIN), pin.is_none());
+    out.text("lang", view.lang.map(Lang::id).unwrap_or_default(), "");
+    out.text("theme", view.theme.id(), Theme::default().id());
+    // Last, because a later field is no longer assumed.
+    out.text("assumed", &scenario.assumed.iter().map(|one| one.field()).collect::<Vec<_>>().join(","), "");
+    (out.link, complete)
+}
+
+/// The commands of a link, and whether they are short enough for one.
+pub(super) fn write_command(scenario: &Scenario) -> (String, bool) {
+    let command = scenario.redis.command.as_deref().unwrap_or_default();
+    // What is far too long need not be encoded to know it.
+    let encoded = encode(command.get(..MAX_TEXT + 1).unwrap_or(command), PATTERN);
+    let fits = encoded.len() <= MAX_TEXT;
+    (encoded, fits)
+}
+
+/// The same of a layout.
+pub(super) fn write_layout(scenario: &Scenario) -> (String, bool) {
+    let layout = scenario.redis.layout.as_ref().map(layout::write).unwrap_or_default();
+    let fits = layout.len() <= MAX_TEXT;
+    (encode(layout.as_bytes(), LAYOUT), fits)
+}
+
+/// The fields of a link one after the other; those that have their default are left out.
+pub(super) struct Fields {
+    link: String,
+    /// What stands in front of a field's name: the topic's letter.
+    pub(super) topic: &'static str,
+}
+
+impl Fields {
+    pub(super) fn put(&mut self, field: &str, value: &str, is_usual: bool) {
+        if !is_usual {
+            let before = if self.link.len() > VERSION.len() { "&" } else { "" };
+            for part in [before, self.topic, field, "=", value] {
+                self.link.push_str(part);
+            }
+        }
+    }
+
+    pub(super) fn text(&mut self, field: &str, value: &str, usual: &str) {
+        self.put(field, value, value == usual);
+    }
+
+    pub(super) fn number(&mut self, field: &str, value: u32, usual: u32) {
+        self.put(field, &value.to_string(), value == usual);
+    }
+}
