@@ -165,12 +165,19 @@ fn redis(report: &Report) -> &'static str {
     }
 }
 
+impl RedisReport {
+    /// Whether this share of the load would make a master hot.
+    pub(crate) fn is_hot(&self, share: Option<f64>) -> bool {
+        share.is_some_and(|share| share * self.masters.len() as f64 >= HOT)
+    }
+}
+
 /// With fewer keys per master, an uneven spread is mostly chance.
 const KEYS_PER_MASTER: usize = 10;
 
 fn literal_keys(redis: &RedisReport) -> &'static str {
     let masters = redis.masters.len();
-    let is_hot = |share: Option<f64>| share.is_some_and(|share| share * masters as f64 >= HOT);
+    let is_hot = |share| redis.is_hot(share);
     let hot_master = |number| redis.masters.iter().any(|master| Some(master.master) == number && is_hot(master.share));
     // A tag is the cause if it alone is the excess that makes a master hot.
     let is_cause = |tag: &HotTag| {

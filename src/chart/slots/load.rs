@@ -5,14 +5,13 @@ use alloc::{format, string::String, string::ToString};
 use super::{Plot, widest_range};
 use crate::{
     chart::{number, pen::Pen, scene::Type},
-    report::{Report, load::HOT, redis::HotTag},
+    report::{Report, redis::HotTag},
 };
 
 /// Draws the rows from the top of the plot.
 pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, tags: &[&HotTag]) {
     let theme = pen.theme;
-    let is_hot = |share: Option<f64>| share.is_some_and(|share| share * report.redis.masters.len() as f64 >= HOT);
-    let color = |share| if is_hot(share) { theme.off } else { theme.ink2 };
+    let color = |share| if report.redis.is_hot(share) { theme.off } else { theme.ink2 };
     let label = |pen: &mut Pen, row, font, text: &str| {
         let y = plot.middle(row);
         pen.rect(0.0, y + plot.row / 2.0 - 1.0, pen.look.width, 1.0, theme.line);
