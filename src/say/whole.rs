@@ -22,6 +22,8 @@ pub struct Said {
     pub sentence: Sentence,
     /// The example values that it assumes; may be empty.
     pub assumed: Text,
+    /// The link fields of those values.
+    pub assumed_fields: Vec<String>,
     /// What the scenario comes to, and what mends it.
     pub verdict: SaidVerdict,
     /// What could not be taken as it stood, field by field.
@@ -118,6 +120,7 @@ impl Voice<'_> {
         Said {
             sentence: self.sentence(),
             assumed: self.assumptions(),
+            assumed_fields: self.assumed_fields(),
             verdict: self.verdict(),
             issues: self.report.issues.iter().map(|issue| self.issue(issue)).collect(),
             topics: self.shown_topics().filter(|_| has_topics).map(|(_, topic, _)| self.written_by(topic)).collect(),

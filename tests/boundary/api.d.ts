@@ -2659,6 +2659,10 @@ export interface Said {
      */
     assumed: Text;
     /**
+     * The link fields of those values.
+     */
+    assumedFields: string[];
+    /**
      * What the scenario comes to, and what mends it.
      */
     verdict: SaidVerdict;

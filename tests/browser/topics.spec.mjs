@@ -17,6 +17,7 @@ test('one key in one topic takes four actions, and what is assumed is named', as
   await expect(page.locator('.assumed')).toContainText(
     'two topics; market-updates (6 partitions, Java); notifications',
   );
+  await expect(page.locator('#name')).toBeEmpty();
   await page.getByRole('button', { name: 'I have only one topic' }).click();
   await page.locator('input[data-field="a"]').fill('12');
   await expect(headline(page)).toHaveText('user-42 goes to partition 4.');
@@ -33,6 +34,14 @@ test('one key in one topic takes four actions, and what is assumed is named', as
       expect(await page.locator(part).innerText()).not.toMatch(/market|notif|BBCA|both topics|(a|the) join/i);
     }
   }
+});
+
+test('Confirm accepts the values that the open panel names, and no others', async ({ page }) => {
+  await open(page, 'v1:rows=ada;bo&panel=plan&assumed=topics,a,b.client,members,masters', false);
+  await expect(page.locator('.assumed span')).toContainText('consumers');
+  await page.getByRole('button', { name: 'Confirm' }).click();
+  await expect(page.locator('.assumed')).toBeHidden();
+  expect((await report(page)).settings.assumed).toEqual(['topics', 'b.client', 'masters']);
 });
 
 test('topics are added, compared and removed by keyboard', async ({ page }) => {

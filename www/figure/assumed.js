@@ -22,18 +22,12 @@ export class Assumed {
     this.element.hidden = said.assumed.length === 0;
     if (this.element.hidden) return this.element.replaceChildren();
     if (!this.element.firstChild) this.element.append(this.#text, ' ', this.#single, ' ', this.#confirm);
-    const { assumed, panel } = report.settings;
-    const isShown = (/** @type {string} */ field) =>
-      report.observed?.shown
-        ? false
-        : field === 'members'
-          ? ['consumers', 'plan', 'lag', 'trace'].includes(panel)
-          : (field === 'masters') === (panel === 'redis');
-    this.#elsewhere = assumed.filter((field) => !isShown(field));
+    const named = said.assumedFields;
+    this.#elsewhere = report.settings.assumed.filter((field) => !named.includes(field));
     setText(this.#text, plain(said.assumed));
     setText(this.#single, words.text('assumed.single'));
     setText(this.#confirm, words.text('assumed.confirm'));
-    this.#single.hidden = controls !== 'all' || !assumed.filter(isShown).includes('topics');
-    this.#confirm.hidden = controls !== 'all' || !assumed.some(isShown);
+    this.#single.hidden = controls !== 'all' || !named.includes('topics');
+    this.#confirm.hidden = controls !== 'all' || named.length === 0;
   }
 }

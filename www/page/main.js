@@ -105,7 +105,8 @@ async function steps() {
   const same = presets.filter(({ link }) => settings(link) === set);
   const preset = same.find(({ link }) => fieldsOf(link) === fields) ?? same.find(({ id }) => id === last) ?? same[0];
   if (preset) last = preset.id;
-  else if (/[:&]observed=(?![^&]*note\+example)/.test(element.link)) last = '';
+  // The user's own keys or cluster output are not a changed preset.
+  else if (/[:&](assumed=|observed=(?![^&]*note\+example))/.test(element.link)) last = '';
   const name = last && words.text(`presets.${last}`);
   setText(byId('name'), preset || !last ? name : words.text('page.changed', { name }));
   for (const [id, may] of [['undo', address.ways.back], ['redo', address.ways.forward]]) setAttribute(byId(String(id)), 'aria-disabled', may ? 'false' : 'true');
