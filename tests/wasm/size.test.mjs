@@ -28,6 +28,12 @@ test("a figure in an article loads at most 702 KB by gzip", (t) => {
   assert.ok(parts.length > 0 && total <= 702_000, `${total} bytes`);
 });
 
+test("a figure in an iframe loads at most 773 KB by gzip", (t) => {
+  const { length } = gzipSync(readFileSync(new URL("site/embed.html", dist)), { level: 9 });
+  t.diagnostic(`${length} bytes`);
+  assert.ok(length <= 773_000, `${length} bytes`);
+});
+
 test("the page of one file is at most 1.3 MB, plus the importers that the site loads on demand", (t) => {
   const page = readFileSync(new URL("copartition.html", dist), "latin1");
   const { length } = page.replace(/(?<=data-file="pkg\/reader_bg.wasm">)[^<]*/, "");

@@ -23,6 +23,22 @@ const blockOf = (file) => globalThis.document?.querySelector(`script[data-file="
 /** A file that a page of one file has inside, as base64 of gzip. @param {File} file */
 const inside = (file) => blockOf(file)?.textContent;
 
+/** Resolves once a file's block is complete: a single-file page starts before its last files have arrived. @param {File} file */
+async function arrival(file) {
+  const isComplete = () => document.readyState !== 'loading' || Boolean(blockOf(file)?.nextSibling);
+  if (isComplete()) return;
+  await new Promise((resolve) => {
+    const check = () => {
+      if (!isComplete()) return;
+      parser.disconnect();
+      resolve(undefined);
+    };
+    const parser = new MutationObserver(check);
+    parser.observe(document.body, { childList: true });
+    document.addEventListener('DOMContentLoaded', check);
+  });
+}
+
 /** Runs the script that a block names in place of its content, as embed.html does for the reader. @param {File} file */
 async function fill(file) {
   const src = blockOf(file)?.getAttribute('data-src');
@@ -50,16 +66,13 @@ function fromBase64(text) {
  * @returns {Promise<Response>}
  */
 export async function load(file) {
-  // A single-file page starts before its last files have arrived.
-  if (isAlone() && document.readyState === 'loading' && !blockOf(file)?.nextSibling) {
-    await new Promise((parsed) => { document.addEventListener('DOMContentLoaded', parsed); });
-  }
+  if (isAlone()) await arrival(file);
   await fill(file);
   const packed = inside(file);
   if (packed) {
     const bytes = fromBase64(packed);
     const type = file.endsWith('.wasm') ? 'application/wasm' : 'text/plain; charset=utf-8';
-    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')), { headers: { 'content-type': type } });
+    return new Response(new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip')), { headers: { 'content-type': type } });
   }
   const address = ADDRESSES[file]();
   let answer = await fetch(address);

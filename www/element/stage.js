@@ -195,14 +195,13 @@ export class Stage {
     const steps = /** @type {(() => unknown)[]} */ ([
       () => this.#work(),
       () => void this.session.speech,
-      () => {
-        // Asked before the frame is attached, so that no layout of the empty frame is forced.
-        void this.room.isDark;
-        this.room.prepare(frame.element, this.host.controls !== 'all');
-        this.#paint();
-      },
+      () => this.#paint(),
       () => frame.updateRest(),
-      () => void frame.element.offsetHeight,
+      // Attached only when it is complete, so that it is laid out once.
+      () => {
+        this.room.prepare(frame.element, this.host.controls !== 'all');
+        void frame.element.offsetHeight;
+      },
       () => {
         this.#draw();
         this.room.give(frame.element);
