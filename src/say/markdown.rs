@@ -128,11 +128,6 @@ fn is_address(word: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::{code, escaped};
-    use crate::{
-        report::report,
-        say::{Voice, Words},
-        scenario::{Lang, link},
-    };
 
     #[test]
     fn nothing_in_a_key_or_a_name_is_markup() {
@@ -149,23 +144,5 @@ mod tests {
             escaped("3.24 of 1,000: a.b_c, x@example.com (https://a.example/b_c). Kafka 2.4."),
             r"3.24 of 1,000: a.b\_c, `x@example.com` (`https://a.example/b_c`). Kafka 2.4."
         );
-    }
-
-    #[test]
-    fn a_ticket_has_topics_fix_and_table() {
-        let (scenario, issues) =
-            link::read("v1:b=6&b.client=sarama-hash&rows=a%7Cb;BBCA;c&b.name=www.example.org", None);
-        let report = report(&scenario, issues);
-        let words = Words::of(Lang::En);
-        let voice = Voice::new(&report, &words).with_whole_names();
-        let text = voice.markdown("", voice.first_table(2).as_ref());
-        for part in [
-            "\n\n- market-updates: 6 partitions, producer Java, key format text, UTF-8\n- `www.example.org`: 6 partitions, producer Sarama, ",
-            "\n\n```\nconfig.Producer.Partitioner = sarama.NewMurmur2Partitioner\n```\n\n",
-            "\n\n| key | market-updates | `www.example.org` | match | weight |\n| :-- | --: | --: | :-- | --: |\n| `a\\|b` | ",
-            " |\n\n1 more\n",
-        ] {
-            assert!(text.contains(part), "{part} in {text}");
-        }
     }
 }

@@ -93,3 +93,20 @@ fn subtasks_with_a_key_group_more_are_the_cause_and_not_chance() {
     let text = sentence.rest.plain();
     assert!(text.contains("256 key groups are not divisible by 170, so 86 subtasks get an extra group."), "{text}");
 }
+
+#[test]
+fn a_ticket_has_topics_fix_and_table() {
+    let (scenario, issues) = link::read("v1:b=6&b.client=sarama-hash&rows=a%7Cb;BBCA;c&b.name=www.example.org", None);
+    let report = report(&scenario, issues);
+    let words = Words::of(Lang::En);
+    let voice = Voice::new(&report, &words).with_whole_names();
+    let text = voice.markdown("", voice.first_table(2).as_ref());
+    for part in [
+        "\n\n- market-updates: 6 partitions, producer Java, key format text, UTF-8\n- `www.example.org`: 6 partitions, producer Sarama, ",
+        "\n\n```\nconfig.Producer.Partitioner = sarama.NewMurmur2Partitioner\n```\n\n",
+        "\n\n| key | market-updates | `www.example.org` | match | weight |\n| :-- | --: | --: | :-- | --: |\n| `a\\|b` | ",
+        " |\n\n1 more\n",
+    ] {
+        assert!(text.contains(part), "{part} in {text}");
+    }
+}

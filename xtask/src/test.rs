@@ -221,10 +221,11 @@ fn in_chromium(script: &str) -> Result<Command> {
 /// One of the projects of `playwright.config.mjs`. A test may fail once, as on a busy machine, and is then named at the end; in the full
 /// run that is a failure, and what was ever seen to fail so runs five times more.
 fn playwright(project: &str, scope: Scope) -> Result {
+    let browser = if scope == Scope::Full { tools::chromium() } else { tools::headless_chromium() }?;
     let run = |arguments: &[&str]| {
         let mut tests = tools::from_npm("@playwright/test/cli.js")?;
         tests.args(["test", "--project", project]).args(arguments);
-        tests.env("CHROMIUM", tools::chromium()?).env("XTASK", env::current_exe()?);
+        tests.env("CHROMIUM", &browser).env("XTASK", env::current_exe()?);
         project::run(tests.env("PIXEL_RATIO", if scope == Scope::Full { "2" } else { "1" }))
     };
     if scope == Scope::Quick {
