@@ -244,8 +244,9 @@ Milliseconds from navigation start, with a fresh browser process, no cache and a
 
 ${paintsTable}
 
-On the phone, the engine has arrived after about half of the time. The rest is the first run of its code and of the page's, with no dominant part: a CPU profile shows
-the report, the text, the DOM, layout and the chart in roughly equal shares.
+On the phone, the download takes a little over half of the time. In a Chromium trace of the rest, compiling the engine's functions on their first call takes about 30%,
+style and layout 25%, and building the DOM, the report, the text and the chart the remainder. The site requests its scripts after the first paint:
+requesting them earlier delays that paint as much as it advances interactivity.
 
 ## Files
 
