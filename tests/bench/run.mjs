@@ -246,7 +246,7 @@ ${paintsTable}
 
 On the phone, the download takes a little over half of the time. In a Chromium trace of the rest, compiling the engine's functions on their first call takes about 30%,
 style and layout 25%, and building the DOM, the report, the text and the chart the remainder. The site requests its scripts after the first paint:
-requesting them earlier delays that paint as much as it advances interactivity.
+requesting them earlier delayed that paint and did not improve the ratio in a whole run.
 
 ## Files
 

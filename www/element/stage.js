@@ -197,7 +197,7 @@ export class Stage {
       () => void this.session.speech,
       () => this.#paint(),
       () => frame.updateRest(),
-      // Attached only when it is complete, so that it is laid out once.
+      // Attached only when it is complete, so that no partial figure is laid out.
       () => {
         this.room.prepare(frame.element, this.host.controls !== 'all');
         void frame.element.offsetHeight;
