@@ -12,6 +12,12 @@ const args = [
   "--disable-sync",
 ];
 
+/** Serves a folder on any free port. Playwright puts the address into the environment variable of that name, in capitals. */
+const server = (folder, variable) => ({
+  command: `"${process.env.XTASK ?? "target/debug/xtask"}" serve --no-build --port 0 --folder ${folder}`,
+  wait: { stdout: new RegExp(`Copartition: (?<${variable}>\\S+)`) },
+});
+
 export default defineConfig({
   projects: [
     { name: "page", testDir: "tests/browser" },
@@ -27,11 +33,7 @@ export default defineConfig({
   // Generous, for busy machines: what is checked is that it comes right, not when.
   timeout: 90_000,
   expect: { timeout: 15_000 },
-  webServer: {
-    command: `"${process.env.XTASK ?? "target/debug/xtask"}" serve --no-build --port 0`,
-    // The name of the group becomes the variable that `baseURL` reads: any free port will do.
-    wait: { stdout: /Copartition: (?<copartition_url>\S+)/ },
-  },
+  webServer: [server(process.env.SITE ?? "www", "copartition_url"), server("www", "copartition_source")],
   use: {
     baseURL: process.env.COPARTITION_URL,
     // The system's browser: the tests download none.

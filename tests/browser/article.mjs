@@ -43,8 +43,7 @@ export async function watchShifts(page) {
 /** Counts evaluations and drawings of all elements of the page. */
 export async function watchWork(page) {
   await page.evaluate(async () => {
-    const { engine } = await import("./element/engine.js");
-    const { Session, View } = await engine();
+    const { Session, View } = await import("./pkg/copartition.js");
     window.work = { evaluate: 0, draw: 0 };
     for (const [type, name] of [[Session, "evaluate"], [View, "draw"]]) {
       const real = type.prototype[name];

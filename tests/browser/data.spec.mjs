@@ -37,7 +37,7 @@ const expected = {
   after: "lines",
 };
 
-test("a worker reads files", async ({ page }) => {
+test("a worker reads files", { tag: "@source" }, async ({ page }) => {
   const modules = [];
   page.on("worker", (worker) => modules.push(worker.url()));
   await open(page);
@@ -68,7 +68,7 @@ for (const [how, refuse] of [
   ["throw", () => (window.Worker = class { constructor() { throw new DOMException("refused", "SecurityError"); } })],
   ["fail", () => (window.Worker = class extends EventTarget { constructor() { super(); setTimeout(() => this.dispatchEvent(new Event("error"))); } })],
 ]) {
-  test(`where workers ${how}, the page reads files itself and stays quick`, { tag: "@full" }, async ({ page }) => {
+  test(`where workers ${how}, the page reads files itself and stays quick`, { tag: ["@full", "@source"] }, async ({ page }) => {
     await open(page);
     await page.evaluate(refuse);
     const read = await readFiles(page);

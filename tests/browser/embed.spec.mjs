@@ -136,8 +136,7 @@ test("an engine that aborts is started anew for all elements, nothing typed is l
   const [first, second] = [page.locator("co-partition").first(), await another(page, { preset: "hot-region", panel: "mapping" })];
   // Drawing aborts once, and then wherever a topic has 13 partitions.
   await first.evaluate(async (element) => {
-    const { engine } = await import("./element/engine.js");
-    const { View } = await engine();
+    const { View } = await import("./pkg/copartition.js");
     const { draw } = View.prototype;
     let aborts = true;
     View.prototype.draw = function (...given) {

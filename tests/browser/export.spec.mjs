@@ -258,7 +258,7 @@ test("CSV has every row and every key as it is, however many and whatever they h
   await expect(page.locator(".more:visible").last()).toContainText("515 more");
 });
 
-test("a spreadsheet gets no formula, and the page reads the same keys out of its file", async ({ page }) => {
+test("a spreadsheet gets no formula, and the page reads the same keys out of its file", { tag: "@source" }, async ({ page }) => {
   const keys = ["=1+1", "+3", "-2", "@x", "\tt", "\rr", "'=1", "''-", "'plain", 'a"b', '"\'=q', ",'=z", "é", "a;'=b", "=a,b"];
   await open(page, `v1:rows=${keys.map(encodeURIComponent).join(";")}`);
   await openBox(page);
@@ -420,7 +420,7 @@ test("a frame that may not save says so, and shows what it made", { tag: "@full"
   problems.splice(0);
 });
 
-test("nothing of it is loaded before it is wanted, and what cannot be loaded is said", async ({ page, problems }) => {
+test("nothing of it is loaded before it is wanted, and what cannot be loaded is said", { tag: "@source" }, async ({ page, problems }) => {
   const asked = [];
   page.on("request", (request) => request.url().includes("/share/box.js") && asked.push(request.url()));
   // What is loaded ahead for a network that goes comes later than this.

@@ -5,11 +5,10 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+import { choices } from "../engine.mjs";
 import { axe, expect, go, open, sentence, test } from "./support.mjs";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
-/** What there is to choose from, as the page knows it. */
-const choices = (page) => page.evaluate(async () => (await import("./element/engine.js")).choices());
 
 /** What cargo makes of these arguments: each file by its name. */
 function figures(...args) {
@@ -58,7 +57,7 @@ const ofFigure = (page, html) => page.evaluate(([html, most]) => {
 test("every preset says in its figure what it says in the page", { tag: "@full" }, async ({ page }) => {
   test.setTimeout(300_000);
   await open(page);
-  const { presets } = await choices(page);
+  const { presets } = choices();
   const files = figures(...presets.map(({ id }) => id), "--lang", "en", "--picture", "none");
   for (const { id, link } of presets) {
     await go(page, `${link}&lang=en`);
@@ -83,7 +82,7 @@ const ODD = [
 test("every odd case says in its figure what it says in the page", { tag: "@full" }, async ({ page }) => {
   test.setTimeout(300_000);
   await open(page);
-  const { panels } = await choices(page);
+  const { panels } = choices();
   const links = ODD.flatMap((link) => panels.map((panel) => `${link}&panel=${panel}&lang=en`));
   const files = figures(...links, "--picture", "none");
   for (const [place, link] of links.entries()) {

@@ -273,7 +273,7 @@ test("lessons fit every screen and every reader", { tag: "@full" }, async ({ pag
   }
 });
 
-test("once the page is open, lessons and panels need no network", async ({ page, context, problems }) => {
+test("once the page is open, lessons and panels need no network", { tag: "@source" }, async ({ page, context, problems }) => {
   await page.goto("/");
   await expect(page.locator("co-partition .frame")).toBeVisible();
   await settled(page);

@@ -1,5 +1,7 @@
 // Links in the address bar and out of it: both forms, Back and Forward, a reload, damage, and what the page says of them.
 
+import { deflateSync } from "node:zlib";
+
 import { axe, column, copiesOnlyAtPress, expect, field, open, panel, preset, sentence, settled, table, test, typeKeys } from "./support.mjs";
 
 const hash = (page) => new URL(page.url()).hash;
@@ -11,12 +13,8 @@ const users = (count) => Array.from({ length: count }, (_, n) => `user-${n}`);
 /** Longer than a change takes to settle. */
 const REST = 1200;
 
-/** The compressed form of a text, as the page makes it. */
-const packed = (page, text) =>
-  page.evaluate(async (text) => {
-    const { pack } = await import("./element/link.js");
-    return `v1z:${await pack(new TextEncoder().encode(text))}`;
-  }, text);
+/** The compressed form of a link. */
+const packed = (text) => `v1z:${deflateSync(text).toString("base64url")}`;
 
 // Rests are skipped by the page's clock, which otherwise goes on as usual.
 test.beforeEach(({ page }) => page.clock.install());
@@ -172,7 +170,7 @@ test("commands too long for a link survive a reload", { tag: "@full" }, async ({
 
 test("commands too long for a link are no harm where no panel shows them", { tag: "@full" }, async ({ page }) => {
   await open(page);
-  const address = await packed(page, `v1:b=6&redis.command=${"GET%20a%0A".repeat(1500)}`);
+  const address = packed(`v1:b=6&redis.command=${"GET%20a%0A".repeat(1500)}`);
   await open(page, address);
   await expect(sentence(page)).toContainText("All 10 keys");
   await panel(page, "redis");
@@ -225,7 +223,7 @@ test("where nothing can be kept the page says so before", { tag: "@full" }, asyn
 
 test("of links that come at once the last one holds, and an edit after it counts; a compressed one is taken by address and attribute too", async ({ page }) => {
   await open(page);
-  const [long, short] = [await packed(page, `v1:rows=${users(3000).join(";")}`), await packed(page, "v1:b=7")];
+  const [long, short] = [packed(`v1:rows=${users(3000).join(";")}`), packed("v1:b=7")];
   const shown = (act) => page.evaluate(async ([act, long, short]) => {
     const element = document.querySelector("co-partition");
     if (act === "packed") {
@@ -247,7 +245,7 @@ test("of links that come at once the last one holds, and an edit after it counts
   expect(await shown("readable")).toEqual(["v1:b=5", "v1:b=5"]);
   expect(await shown("edit")).toEqual(["v1:b=5", "v1:a=3&b=7"]);
 
-  const one = await packed(page, "v1:b=6&rows=a;b;c");
+  const one = packed("v1:b=6&rows=a;b;c");
   await page.evaluate((one) => { location.hash = one; }, one);
   await expect(sentence(page)).toContainText("All 3 keys");
   await page.evaluate((one) => {
@@ -261,7 +259,7 @@ test("of links that come at once the last one holds, and an edit after it counts
 
 test("the first picture of a compressed link is no other one", async ({ page }) => {
   await open(page);
-  const address = await packed(page, `v1:b=6&rows=${users(900).join(";")}`);
+  const address = packed(`v1:b=6&rows=${users(900).join(";")}`);
   await page.addInitScript(() => {
     window.seen = new Set();
     const real = CanvasRenderingContext2D.prototype.setTransform;
@@ -283,7 +281,7 @@ for (const [name, damage, said, shown] of [
 ]) {
   test(`a compressed link that is ${name} gives what is left of it, and says so`, { tag: name === "cut" ? [] : "@full" }, async ({ page }) => {
     await open(page);
-    const whole = await packed(page, `v1:b=6&rows=${users(900).join(";")}`);
+    const whole = packed(`v1:b=6&rows=${users(900).join(";")}`);
     await open(page, damage(whole));
     await expect(notice(page)).toContainText(said);
     await expect(sentence(page)).toContainText(shown);
@@ -295,10 +293,7 @@ for (const [name, damage, said, shown] of [
 
 test("a link that unpacks without end is stopped", { tag: "@full" }, async ({ page }) => {
   await open(page);
-  const bomb = await page.evaluate(async () => {
-    const { pack } = await import("./element/link.js");
-    return `v1z:${await pack(new TextEncoder().encode(`v1:b=6&rows=${"A;".repeat(20_000_000)}`))}`;
-  });
+  const bomb = packed(`v1:b=6&rows=${"A;".repeat(20_000_000)}`);
   await page.evaluate((bomb) => { location.hash = bomb; }, bomb);
   await expect(notice(page)).toContainText("decompresses to more than a million characters");
   await expect(sentence(page)).toContainText("The key has");

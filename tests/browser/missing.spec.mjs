@@ -27,7 +27,7 @@ for (const [file, how, said = file, tag = "@full"] of [
   ["pkg/en.json", "is cut off"],
   ["style.css", "is missing"],
 ])
-  test(`where ${file} ${how} the page says so, shows no other scenario's answer, and can try again`, { tag: tag ? [tag] : [] }, async ({ page, problems }) => {
+  test(`where ${file} ${how} the page says so, shows no other scenario's answer, and can try again`, { tag: [tag, file.startsWith("element/") && "@source"].filter(Boolean) }, async ({ page, problems }) => {
     await page.route(`**/${file}`, ways[how]);
     await page.goto("/#v1:b=6");
     const line = page.locator(".missing, .failed");
@@ -54,7 +54,7 @@ test("a style sheet of the page that is missing is named, and the page works", {
   problems.splice(0);
 });
 
-test("a frame whose script is missing says so", { tag: "@full" }, async ({ page, problems }) => {
+test("a frame whose script is missing says so", { tag: ["@full", "@source"] }, async ({ page, problems }) => {
   await page.route("**/page/embed.js", ways["is missing"]);
   await page.goto("/embed.html#v1:b=6");
   await expect(page.locator(".missing")).toContainText("embed.js");

@@ -3,12 +3,11 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 
+import { choices } from "../engine.mjs";
 import { article, drawn } from "./article.mjs";
 import { expect, go, open, settled, test, verdict } from "./support.mjs";
 
 const WORDS = Object.fromEntries(["en", "id"].map((lang) => [lang, JSON.parse(readFileSync(new URL(`../../www/pkg/${lang}.json`, import.meta.url), "utf8"))]));
-/** All presets, in the order of their list. */
-const presetsOf = (page) => page.evaluate(async () => (await (await import("./element/engine.js")).choices()).presets);
 
 /** What is known of a preset: from the clients, from the reports of their users, and from the product's own list. */
 const KNOWN = {
@@ -99,7 +98,7 @@ for (const lang of ["en", "id"]) {
 
       await page.keyboard.press("ArrowDown");
     }
-    expect(seen).toEqual((await presetsOf(page)).map(({ id }) => id));
+    expect(seen).toEqual(choices().presets.map(({ id }) => id));
     // One stop for all of them.
     await page.keyboard.press("Tab");
     expect(await focused(page)).toBe("");
@@ -151,7 +150,7 @@ for (const lang of ["en", "id"]) {
       // Read once for all presets, by the means of the test, which no policy of the page concerns.
       await page.evaluate(readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
       const found = [];
-      for (const { id, link } of await presetsOf(page)) {
+      for (const { id, link } of choices().presets) {
         await go(page, `${link}&lang=${lang}&theme=${theme}`);
         await expect(page.locator(`[data-preset="${id}"]`)).toHaveAttribute("aria-current", "true");
         await settled(page);

@@ -251,7 +251,7 @@ for (const [what, breakIt] of [
     problems.splice(0);
   });
 
-test("the class can be had without its name, and every method does what it did", async ({ page, origin }) => {
+test("the class can be had without its name, and every method does what it did", { tag: "@source" }, async ({ page, origin }) => {
   await article(page, { figure: `${RECORD_EVENTS}<my-figure link="v1:b=6"></my-figure>`, script: "co-partition.js" });
   const figure = page.locator("my-figure");
   const full = await page.evaluate(async () => {

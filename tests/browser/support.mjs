@@ -11,6 +11,9 @@ export { expect };
  * it out, with `problems.splice(0)`.
  */
 export const test = base.extend({
+  // A test that imports or intercepts a module by its path in `www` is tagged `@source`: a bundle has no such path.
+  baseURL: ({ baseURL }, use, { tags }) => use(tags.includes("@source") ? process.env.COPARTITION_SOURCE : baseURL),
+
   problems: async ({}, use) => {
     const problems = [];
     await use(problems);

@@ -20,7 +20,7 @@ const TEXT: &str = "text/plain; charset=utf-8";
 const PORTS: std::ops::Range<u16> = 8080..8180;
 
 pub fn run(options: &[&str]) -> Result {
-    let Options { port, build } = Options::parse(options)?;
+    let Options { port, build, folder } = Options::parse(options)?;
     let started = Instant::now();
     if build {
         build::page()?;
@@ -34,7 +34,7 @@ pub fn run(options: &[&str]) -> Result {
     let address = listener.local_addr()?;
     let built = if build { format!(" (built in {:.1} s)", started.elapsed().as_secs_f32()) } else { String::new() };
     println!("Copartition: http://{address}/{built}");
-    serve(&listener, &root().join("www"))
+    serve(&listener, &folder)
 }
 
 /// The importers while they are built: the page is there before.
@@ -48,11 +48,12 @@ struct Options {
     /// None: the first free one of `PORTS`.
     port: Option<u16>,
     build: bool,
+    folder: PathBuf,
 }
 
 impl Options {
     fn parse(mut options: &[&str]) -> Result<Self> {
-        let mut parsed = Self { port: None, build: true };
+        let mut parsed = Self { port: None, build: true, folder: root().join("www") };
         loop {
             options = match options {
                 [] => return Ok(parsed),
@@ -64,8 +65,15 @@ impl Options {
                     parsed.port = Some(port.parse().map_err(|_| format!("--port: `{port}` is not 0 to 65535"))?);
                     rest
                 }
+                ["--folder", folder, rest @ ..] => {
+                    parsed.folder = root().join(folder);
+                    if !parsed.folder.is_dir() {
+                        return Err(format!("--folder: `{folder}` is not a folder").into());
+                    }
+                    rest
+                }
                 [other, ..] => {
-                    return Err(format!("serve has no option `{other}`: [--port N] [--no-build]").into());
+                    return Err(format!("serve has no option `{other}`: [--port N] [--no-build] [--folder DIR]").into());
                 }
             };
         }
@@ -353,8 +361,10 @@ mod tests {
         let parsed = Options::parse(&["--no-build", "--port", "0"]).unwrap();
         assert!(!parsed.build && parsed.port == Some(0));
         let parsed = Options::parse(&[]).unwrap();
-        assert!(parsed.build && parsed.port.is_none());
-        for refused in [&["--port"][..], &["--port", "65536"], &["--port", "-1"], &["8080"]] {
+        assert!(parsed.build && parsed.port.is_none() && parsed.folder == root().join("www"));
+        assert_eq!(Options::parse(&["--folder", "docs"]).unwrap().folder, root().join("docs"));
+        for refused in [&["--port"][..], &["--port", "65536"], &["--port", "-1"], &["8080"], &["--folder", "README.md"]]
+        {
             assert!(Options::parse(refused).is_err(), "{refused:?}");
         }
     }

@@ -225,7 +225,7 @@ fn playwright(project: &str, scope: Scope) -> Result {
     let run = |arguments: &[&str]| {
         let mut tests = tools::from_npm("@playwright/test/cli.js")?;
         tests.args(["test", "--project", project]).args(arguments);
-        tests.env("CHROMIUM", &browser).env("XTASK", env::current_exe()?);
+        tests.env("CHROMIUM", &browser).env("XTASK", env::current_exe()?).env("SITE", "dist/site");
         project::run(tests.env("PIXEL_RATIO", if scope == Scope::Full { "2" } else { "1" }))
     };
     if scope == Scope::Quick {
