@@ -46,7 +46,7 @@ fn scripts() -> Vec<(PathBuf, String)> {
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();
-            if path.is_dir() && !path.ends_with("pkg") {
+            if path.is_dir() && !path.ends_with("pkg") && !path.ends_with("help") {
                 folders.push(path);
             } else if path.extension().is_some_and(|extension| extension == "js") {
                 let script = read(&path);

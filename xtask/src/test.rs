@@ -1,7 +1,8 @@
-//! Everything that is checked, in the order in which a mistake is cheapest to learn.
+//! The steps of `cargo xtask test`.
 
 use std::env;
 use std::fs;
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
@@ -11,6 +12,7 @@ use crate::build;
 use crate::clients;
 use crate::dist;
 use crate::hosts;
+use crate::lanes;
 use crate::project::{self, cargo, command, output, root};
 use crate::tools;
 
@@ -36,16 +38,41 @@ const fn step(name: &'static str, since: Scope, run: fn(Scope) -> Result) -> Ste
     Step { name, since, run }
 }
 
-const STEPS: [Step; 21] = [
+impl Step {
+    fn run(&self, scope: Scope) -> Result {
+        let Self { name, run, .. } = self;
+        println!("\n--- {name}");
+        let started = Instant::now();
+        run(scope).map_err(|error| format!("{name} failed: {error}"))?;
+        println!("--- {name}: {:.1} s", started.elapsed().as_secs_f32());
+        Ok(())
+    }
+
+    /// Runs in a child process and prints the output in one piece, so that it does not mix with that of another step.
+    fn run_buffered(&self) -> Result {
+        let (mut reader, writer) = io::pipe()?;
+        let mut child = command(env::current_exe()?)
+            .args(["test", self.name])
+            .stdout(writer.try_clone()?)
+            .stderr(writer)
+            .spawn()?;
+        let mut printed = Vec::new();
+        reader.read_to_end(&mut printed)?;
+        println!("{}", String::from_utf8_lossy(&printed));
+        if child.wait()?.success() { Ok(()) } else { Err(format!("{0} failed: see `--- {0}` above", self.name).into()) }
+    }
+}
+
+/// Run beside [`SITE`]: each of the two lists leaves a core idle for part of its time.
+const RUST: &[Step] = &[
     step("format", Scope::Quick, |_| project::run(&mut cargo("fmt --all --check"))),
-    step("clippy", Scope::Quick, |_| clippy()),
-    step("native", Scope::Quick, |_| native()),
     step("core", Scope::Quick, |_| core()),
-    step("docs", Scope::Full, |_| docs()),
-    step("redis", Scope::Full, |_| redis()),
-    step("kcat", Scope::Full, |_| kcat()),
-    step("clients", Scope::Full, |_| fixes_with_clients()),
-    step("engines", Scope::Full, |_| engines()),
+    step("native", Scope::Quick, |_| native()),
+    // Last, because it reuses the procedural macros of `native` and `build`.
+    step("clippy", Scope::Quick, |_| clippy()),
+];
+
+const SITE: &[Step] = &[
     step("npm", Scope::Quick, |_| tools::packages()),
     step("lint", Scope::Quick, |_| lint()),
     step("build", Scope::Quick, |_| build::site()),
@@ -53,6 +80,15 @@ const STEPS: [Step; 21] = [
     step("types", Scope::Quick, |_| types()),
     step("dist", Scope::Quick, |_| dist::packages()),
     step("node", Scope::Quick, |_| node()),
+];
+
+/// Run after the others, one at a time: they have timeouts or install packages.
+const ALONE: &[Step] = &[
+    step("docs", Scope::Full, |_| docs()),
+    step("redis", Scope::Full, |_| redis()),
+    step("kcat", Scope::Full, |_| kcat()),
+    step("clients", Scope::Full, |_| fixes_with_clients()),
+    step("engines", Scope::Full, |_| engines()),
     step("browser", Scope::Quick, |scope| playwright("page", scope)),
     step("browsers", Scope::Full, |_| browsers()),
     step("random", Scope::Full, |_| project::run(&mut in_chromium("tests/random.mjs")?)),
@@ -60,9 +96,13 @@ const STEPS: [Step; 21] = [
     step("package", Scope::Full, |_| dist::package()),
 ];
 
+fn steps() -> impl Iterator<Item = &'static Step> {
+    [RUST, SITE, ALONE].into_iter().flatten()
+}
+
 /// The steps, for the help.
 pub fn names() -> String {
-    STEPS.map(|step| step.name).join(" ")
+    steps().map(|step| step.name).collect::<Vec<_>>().join(" ")
 }
 
 /// Runs the quick steps, all after `full`, or those named, and stops at the first that fails.
@@ -71,21 +111,18 @@ pub fn run(asked: &[&str]) -> Result {
         ["full", named @ ..] => (Scope::Full, named),
         named => (Scope::Quick, named),
     };
-    if let Some(unknown) = named.iter().find(|wanted| STEPS.iter().all(|step| step.name != **wanted)) {
+    if let Some(unknown) = named.iter().find(|wanted| steps().all(|step| step.name != **wanted)) {
         return Err(format!("test has no step `{unknown}`: {}", names()).into());
     }
-    let started = Instant::now();
-    for Step { name, since, run } in STEPS {
-        let is_asked =
-            if named.is_empty() { scope == Scope::Full || since == Scope::Quick } else { named.contains(&name) };
-        if !is_asked {
-            continue;
-        }
-        println!("\n--- {name}");
-        let started = Instant::now();
-        run(scope).map_err(|error| format!("{name} failed: {error}"))?;
-        println!("--- {name}: {:.1} s", started.elapsed().as_secs_f32());
+    let here = |step: &Step| step.run(scope);
+    if !named.is_empty() {
+        return steps().filter(|step| named.contains(&step.name)).try_for_each(here);
     }
+    let started = Instant::now();
+    // Both lists need it, and rustup cannot install it twice at once.
+    tools::wasm_sysroot()?;
+    lanes::side_by_side((SITE, here), (RUST, Step::run_buffered))?;
+    ALONE.iter().filter(|step| scope == Scope::Full || step.since == Scope::Quick).try_for_each(here)?;
     println!("\nAll is well ({:.1} s).", started.elapsed().as_secs_f32());
     Ok(())
 }
@@ -97,16 +134,15 @@ pub fn bless() -> Result {
     project::run(command(tools::node()?).args(["--test", "tests/wasm/boundary.test.mjs"]).env("BLESS", "1"))
 }
 
-/// The library with all that it has natively, alone as the core, and as it is in a browser.
+/// Lints the native crates, the core alone, the browser bindings and xtask. Each uses the target folder of the same build, and its macros.
 fn clippy() -> Result {
-    tools::wasm_sysroot()?;
-    for selection in [
-        "--workspace --all-targets --features svg,data,say,bindgen,manual",
-        "--package copartition --lib --no-default-features",
-        "--package copartition --lib --no-default-features --target wasm32-unknown-unknown --features wasm,reader,replay",
+    for mut clippy in [
+        cargo(&format!("clippy --locked --all-targets {NATIVE}")),
+        cargo("clippy --locked --package copartition --lib --no-default-features"),
+        build::for_wasm("clippy", "copartition", "wasm,reader,replay", build::ENGINE)?,
+        cargo(&format!("clippy --all-targets {}", build::HELPERS)),
     ] {
-        println!("clippy {selection}");
-        project::run(cargo("clippy --locked").args(selection.split(' ')).args(["--", "-D", "warnings"]))?;
+        project::run(clippy.args(["--", "-D", "warnings"]))?;
     }
     Ok(())
 }
@@ -117,11 +153,11 @@ fn native() -> Result {
     project::run(&mut cargo("test --locked --profile dev --package xtask"))
 }
 
-/// The tests of the library and of the program that is made with it: together they need it compiled once.
+/// The library, the CLI and the workbook reader: selected together, they compile the library once.
+const NATIVE: &str = "--workspace --exclude xtask --features copartition/svg,copartition/data,copartition/say";
+
 fn native_tests() -> Command {
-    cargo(
-        "test --locked --package copartition --package copartition-cli --package copartition-workbook --features copartition/svg,copartition/data,copartition/say",
-    )
+    cargo(&format!("test --locked {NATIVE}"))
 }
 
 /// Lints all JavaScript and checks the formatting of JavaScript and CSS.
