@@ -234,7 +234,7 @@ fn test_files(folder: &Path) -> Result<Vec<PathBuf>> {
 
 /// The types of the page's own modules, and those that a page which uses the element gets.
 fn types() -> Result {
-    project::run(build::tsc()?.args(["--project", "www/jsconfig.json"]))?;
+    // Emitting the declarations also checks the modules.
     build::declarations(&root().join("target/types"))?;
     project::run(build::tsc()?.args(["--project", "tests/types"]))
 }
