@@ -1,11 +1,10 @@
 // Every preset, as a person goes through the list: what it shows, the numbers that are known of it, and its accessibility.
 
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 
 import { choices } from "../engine.mjs";
 import { article, drawn } from "./article.mjs";
-import { expect, go, open, settled, test, verdict } from "./support.mjs";
+import { expect, go, open, settled, test, verdict, violations } from "./support.mjs";
 
 const WORDS = Object.fromEntries(["en", "id"].map((lang) => [lang, JSON.parse(readFileSync(new URL(`../../www/pkg/${lang}.json`, import.meta.url), "utf8"))]));
 
@@ -147,18 +146,12 @@ for (const lang of ["en", "id"]) {
       // A minute alone, some on a busy machine.
       test.setTimeout(900_000);
       await open(page, `v1:lang=${lang}&theme=${theme}`);
-      // Read once for all presets, by the means of the test, which no policy of the page concerns.
-      await page.evaluate(readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
       const found = [];
       for (const { id, link } of choices().presets) {
         await go(page, `${link}&lang=${lang}&theme=${theme}`);
         await expect(page.locator(`[data-preset="${id}"]`)).toHaveAttribute("aria-current", "true");
         await settled(page);
-        // With its copy of the style sheets it would break the page's policy; no rule that is on by default needs one.
-        found.push(...(await page.evaluate(async (id) => {
-          const { violations } = await window.axe.run(document, { preload: false, resultTypes: ["violations"] });
-          return violations.flatMap(({ id: rule, help, nodes }) => nodes.map(({ target }) => `${id}: ${rule}: ${help}: ${target.join(" ")}`));
-        }, id)));
+        found.push(...(await violations(page)).map((violation) => `${id}: ${violation}`));
       }
       expect(found).toEqual([]);
     });

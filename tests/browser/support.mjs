@@ -1,6 +1,8 @@
 // What every browser test starts from: a page that must not complain, and a look at its accessibility.
 
-import AxeBuilder from "@axe-core/playwright";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+
 import { test as base, expect } from "@playwright/test";
 
 export { expect };
@@ -34,15 +36,26 @@ export const test = base.extend({
   },
 });
 
-/** Asserts that axe finds nothing wrong with the page, or with the part of it that a selector names; some rules may be left out. */
-export async function axe(page, selector, without = []) {
-  // Its copy of the style sheets would break the page's policy; no rule that is on by default needs one.
-  const builder = new AxeBuilder({ page }).options({ preload: false }).disableRules(without);
-  const { violations } = await (selector ? builder.include(selector) : builder).analyze();
-  const found = violations.flatMap(({ id, help, nodes }) =>
-    nodes.map((node) => `${id}: ${help}: ${node.target.join(" ")}`),
-  );
-  expect(found, "accessibility").toEqual([]);
+const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+
+/** What axe finds wrong with the page and its frames, or with the part that a selector names; some rules may be left out. */
+export async function violations(page, selector, without = []) {
+  for (const frame of page.frames()) {
+    if (await frame.evaluate(() => "axe" in window)) continue;
+    await frame.evaluate(`${AXE}; axe.configure({ allowedOrigins: ["<unsafe_all_origins>"] })`);
+  }
+  // Only the messages leave the page: copying axe's whole result takes longer than the check.
+  return page.evaluate(async ([selector, without]) => {
+    const rules = Object.fromEntries(without.map((rule) => [rule, { enabled: false }]));
+    // Its copy of the style sheets would break the page's policy; no rule that is on by default needs one.
+    const { violations } = await window.axe.run(selector ?? document, { preload: false, resultTypes: ["violations"], rules });
+    return violations.flatMap(({ id, help, nodes }) => nodes.map(({ target }) => `${id}: ${help}: ${target.join(" ")}`));
+  }, [selector, without]);
+}
+
+/** Asserts that there are no `violations`. */
+export async function axe(page, selector, without) {
+  expect(await violations(page, selector, without), "accessibility").toEqual([]);
 }
 
 /** Opens the page with a link, and waits for the first picture; with its tables, which a person has to ask for. */

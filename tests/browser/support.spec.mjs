@@ -19,4 +19,9 @@ test("problems of a page are noticed, and a field without a label", async ({ pag
   }
   await page.setContent(`<html lang="en"><title>alarm</title><main><h1>alarm</h1><input></main>`);
   await expect(axe(page)).rejects.toThrow("label");
+  await axe(page, "h1");
+  await axe(page, undefined, ["label"]);
+  await page.reload();
+  await page.setContent(`<html lang="en"><title>alarm</title><main><h1>alarm</h1><iframe title="a" sandbox="allow-scripts" srcdoc="<input>"></iframe></main>`);
+  await expect(axe(page)).rejects.toThrow("label: Form elements must have labels: iframe input");
 });
