@@ -14,6 +14,7 @@ use crate::dist;
 use crate::hosts;
 use crate::lanes;
 use crate::project::{self, cargo, command, output, root};
+use crate::rustc;
 use crate::tools;
 
 /// What the core may depend on. Nothing else, so that it can go wherever its numbers are wanted.
@@ -129,7 +130,7 @@ pub fn run(asked: &[&str]) -> Result {
 
 /// The tests that have golden files, writing them: the native ones, and the boundary of the build.
 pub fn bless() -> Result {
-    project::run(native_tests().env("BLESS", "1"))?;
+    project::run(native_tests()?.env("BLESS", "1"))?;
     build::site()?;
     project::run(command(tools::node()?).args(["--test", "tests/wasm/boundary.test.mjs"]).env("BLESS", "1"))
 }
@@ -149,15 +150,15 @@ fn clippy() -> Result {
 
 /// The xtask is tested apart, and as it was built to run this: nothing in it is slow enough to be compiled anew for speed.
 fn native() -> Result {
-    project::run(&mut native_tests())?;
+    project::run(&mut native_tests()?)?;
     project::run(&mut cargo("test --locked --profile dev --package xtask"))
 }
 
 /// The library, the CLI and the workbook reader: selected together, they compile the library once.
 const NATIVE: &str = "--workspace --exclude xtask --features copartition/svg,copartition/data,copartition/say";
 
-fn native_tests() -> Command {
-    cargo(&format!("test --locked {NATIVE}"))
+fn native_tests() -> Result<Command> {
+    rustc::wrap(cargo(&format!("test --locked {NATIVE}")))
 }
 
 /// Lints all JavaScript and checks the formatting of JavaScript and CSS.
@@ -186,7 +187,7 @@ fn core() -> Result {
 /// The core against a Redis Cluster of its own.
 fn redis() -> Result {
     for path in clients::redis_paths()? {
-        project::run(native_tests().args(["--test", "cluster", "--", "--ignored"]).env("PATH", path))?;
+        project::run(native_tests()?.args(["--test", "cluster", "--", "--ignored"]).env("PATH", path))?;
     }
     Ok(())
 }
@@ -194,13 +195,13 @@ fn redis() -> Result {
 /// The printed fixes, executed with real clients.
 fn fixes_with_clients() -> Result {
     let folder = clients::install()?;
-    project::run(native_tests().args(["--test", "clients", "--", "--ignored"]).env("COPARTITION_CLIENTS", folder))
+    project::run(native_tests()?.args(["--test", "clients", "--", "--ignored"]).env("COPARTITION_CLIENTS", folder))
 }
 
 /// The documented kcat command, against librdkafka's mock cluster.
 fn kcat() -> Result {
     tools::kcat()?;
-    project::run(native_tests().args(["--test", "program", "--", "--ignored", "kcat"]))
+    project::run(native_tests()?.args(["--test", "program", "--", "--ignored", "kcat"]))
 }
 
 /// The recipes for query engines, in those.
