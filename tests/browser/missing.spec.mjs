@@ -7,7 +7,8 @@ const ways = {
   "is cut off": async (route) => {
     const answer = await route.fetch();
     const body = await answer.body();
-    await route.fulfill({ response: answer, body: body.subarray(0, body.length / 2) });
+    // After an opening parenthesis: half of a minified script can be a valid script, which no browser reports.
+    await route.fulfill({ response: answer, body: body.subarray(0, body.lastIndexOf("(", body.length / 2) + 1) });
   },
 };
 const again = (page) => page.getByRole("button", { name: "Try again" });
