@@ -46,7 +46,7 @@ mod tests {
 
     #[test]
     fn the_compiler_is_told_from_a_command() {
-        assert!(["rustc", "/opt/rust/bin/rustc", "rustc.exe"].into_iter().all(is_compiler));
+        assert!(["rustc", "bin/rustc", "rustc.exe"].into_iter().all(is_compiler));
         assert!(!is_compiler("test"));
     }
 }
