@@ -71,6 +71,20 @@ fn released_links_say_what_they_said() {
 }
 
 #[test]
+fn links_of_2e7c920_open_whole_and_survive_being_shared_again() {
+    let text = file("tests/links/2e7c920.txt");
+    let links = blocks(&text);
+    assert!(links.len() >= 50, "links were taken out");
+    let mut differences = Vec::new();
+    for (link, facts) in links {
+        let facts = [&facts[..], &[("/issues", "[]"), ("/linkComplete", "true")]].concat();
+        let shared = link::write(&link::read(link, None).0).0;
+        differences.extend([link, &shared].into_iter().flat_map(|link| changed(link, &facts)));
+    }
+    assert!(differences.is_empty(), "{differences:#?}");
+}
+
+#[test]
 fn presets_give_the_links_that_they_gave() {
     let text = file("tests/links/presets.txt");
     let held = blocks(&text);

@@ -23,8 +23,17 @@ mod data;
 mod hash;
 #[path = "programs/key.rs"]
 mod key;
+#[cfg(feature = "report")]
+#[path = "programs/many_topics.rs"]
+mod many_topics;
+#[cfg(feature = "data")]
+#[path = "programs/observed.rs"]
+mod observed;
 #[path = "programs/partitioner.rs"]
 mod partitioner;
+#[cfg(feature = "report")]
+#[path = "programs/plan.rs"]
+mod plan;
 #[path = "programs/redis.rs"]
 mod redis;
 #[cfg(feature = "report")]
@@ -36,6 +45,12 @@ mod scenario;
 #[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures.rs"]
 mod signatures;
+#[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/signatures_2e7c920.rs"]
+mod signatures_2e7c920;
+#[cfg(feature = "data")]
+#[path = "programs/sniff.rs"]
+mod sniff;
 #[cfg(feature = "svg")]
 #[path = "programs/svg.rs"]
 mod svg;

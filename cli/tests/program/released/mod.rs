@@ -1,4 +1,5 @@
 //! What scripts rely on, recorded from the CLI of de58252. The recordings are never edited to fit.
+//! What 2e7c920 added is recorded from its CLI, at the end of each file and in `csv-starts.jsonl` and `lists.txt`.
 
 use serde_json::Value;
 
@@ -20,6 +21,31 @@ fn recorded_calls_give_the_same_results() {
             for (pointer, expected) in facts {
                 assert_eq!(report.pointer(pointer), Some(expected), "{args}: {pointer}");
             }
+        }
+    }
+}
+
+/// The header and the first cells of the first rows. The length of a plan and its simulated band are not held.
+#[test]
+fn plan_and_lag_tables_start_the_same() {
+    for line in include_str!("csv-starts.jsonl").lines() {
+        let call: Value = serde_json::from_str(line).unwrap();
+        let args = call["args"].as_str().unwrap();
+        let expected: Vec<Vec<String>> = serde_json::from_value(call["rows"].clone()).unwrap();
+        let csv = out(args, call["stdin"].as_str().map(str::as_bytes));
+        let rows = csv.lines().zip(&expected).map(|(row, cells)| row.split(',').take(cells.len()).collect());
+        assert_eq!(rows.collect::<Vec<Vec<&str>>>(), expected, "{args}");
+    }
+}
+
+/// Descriptions and the order of the lines are not held.
+#[test]
+fn listed_lines_start_with_an_id() {
+    for line in include_str!("lists.txt").lines() {
+        let (what, ids) = line.split_once(": ").unwrap();
+        let listed = out(&format!("list {what}"), None);
+        for id in ids.split(' ') {
+            assert!(listed.lines().any(|line| line.split(' ').next() == Some(id)), "{what}: {id}");
         }
     }
 }
