@@ -43,6 +43,12 @@ pub use model::{
 pub use reading::{ReadColumn, Reading};
 pub use sniff::{look, look_as, sniff};
 pub use table::{TABLE_LIMIT, Table};
+pub(crate) use {model::names::Meaning, text::banner::is_certain_banner};
+
+/// A whole input as UTF-8, without its byte order mark.
+pub(crate) fn to_utf8(input: &[u8]) -> alloc::borrow::Cow<'_, [u8]> {
+    text::decode::Decoder::new(Encoding::of(input)).feed(input)
+}
 
 /// Reads a whole text by what is most likely meant, and says what was read.
 ///

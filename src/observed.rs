@@ -1,10 +1,10 @@
 //! Output of Kafka and Redis tools, and its diagnosis.
 //!
 //! ```text
-//! text ──import──▶ link fields ──▶ Observed ──diagnose──▶ Diagnosis
+//! text ──input::classify──▶ link fields ──▶ Observed ──diagnose──▶ Diagnosis
 //! ```
 //!
-//! `import` (feature `data`) is the only part that sees the text. What it returns has no Kafka hosts, consumer ids or credentials.
+//! Only the classifier (feature `data`) sees the text. What it returns has no Kafka hosts, consumer ids or credentials.
 //!
 //! ```
 //! use copartition::{report::report, scenario::link};
@@ -16,7 +16,7 @@
 pub mod diagnose;
 #[cfg(feature = "data")]
 pub mod import;
-mod source;
+pub(crate) mod source;
 
 pub use diagnose::Diagnosis;
 pub use source::Observed;

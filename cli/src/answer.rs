@@ -3,7 +3,7 @@
 use std::io::Write as _;
 use std::process::ExitCode;
 
-use copartition::report::{MAX_ROWS, Report, report_listing};
+use copartition::report::{MAX_ROWS, Report, evidence::Found, report_listing};
 use copartition::say::{SaidFix, SaidLight, SaidTable, SaidVerdict, Sentence, Text, Voice, Words};
 use copartition::scenario::{Join, Panel, Scenario, TopicId};
 
@@ -33,15 +33,13 @@ pub fn respond(mut asked: Asked, args: &args::Answer) -> Result<ExitCode> {
     {
         terminal::note(&asked.words.text("cli.assumedKeys"));
     }
-    if let Some(found) = report.observed.as_ref().filter(|_| args.expect.is_some()) {
-        if report.is_single() || found.topics.iter().any(|topic| topic.partitions.is_none()) {
-            return Err(asked.words.text("cli.observed.expect").into());
-        }
-        // The check declares that the observed topics are joined.
-        if !asked.sets("join") {
-            scenario.join = Join::Keyed;
-            report = report_listing(&scenario, Vec::new(), MAX_ROWS);
-        }
+    if let Some(id) = args.expect.and_then(|_| missing_for_check(&report, &asked)) {
+        return Err(asked.words.text(id).into());
+    }
+    // The check declares that the observed topics are joined.
+    if args.expect.is_some() && report.observed.is_some() && !asked.sets("join") {
+        scenario.join = Join::Keyed;
+        report = report_listing(&scenario, Vec::new(), MAX_ROWS);
     }
     observed::print_choices(&report, &asked.words);
     let skewed =
@@ -59,6 +57,21 @@ pub fn respond(mut asked: Asked, args: &args::Answer) -> Result<ExitCode> {
     }
     terminal::error(&asked.words.with("cli.notAsExpected", &[("rules", &failed.join(", "))], 1));
     Ok(ExitCode::from(1))
+}
+
+/// The id of a message that says what `--expect` needs and the input does not have.
+fn missing_for_check(report: &Report, asked: &Asked) -> Option<&'static str> {
+    let observed = report.observed.as_deref();
+    let is_open =
+        |id: &str, found: &Option<Found>| found.is_some() && report.settings.assumed.iter().any(|field| field == id);
+    if report.is_single()
+        || is_open("a", &report.evidence.a)
+        || is_open("b", &report.evidence.b)
+        || observed.is_some_and(|found| found.topics.iter().any(|topic| topic.partitions.is_none()))
+    {
+        return Some("cli.observed.expect");
+    }
+    observed.filter(|found| found.has_unknown_library() && !asked.sets("a.client")).map(|_| "cli.observed.expectClient")
 }
 
 /// Makes a topic that differs one of the compared pair, so that the output includes its fix.
@@ -87,10 +100,17 @@ fn print(args: &args::Answer, scenario: &Scenario, report: &Report, asked: &Aske
     // The first rows of the sweep may not even reach the recommended count.
     let table =
         if report.panel() == Panel::Plan { tables.table("plan-comparison") } else { tables.first_table(args.rows) };
-    let table = table.filter(|table| !table.rows.is_empty());
+    // The example's keys have nothing to do with the user's Redis command.
+    let is_unrelated = |table: &SaidTable| {
+        table.id == "redis" && !report.redis.command.standard && report.settings.example_keys && !asked.has_scenario
+    };
+    let table = table.filter(|table| !table.rows.is_empty() && !is_unrelated(table));
     let voice = Voice::new(report, words).with_whole_names();
-    let text =
-        if args.markdown { escape(&voice.markdown("", table.as_ref())) } else { text(&voice, table.as_ref(), asked) };
+    let text = if args.markdown {
+        escape(&voice.markdown("", table.as_ref()))
+    } else {
+        text(&voice, table.as_ref(), args.rows, asked)
+    };
     Ok(anstream::stdout().write_all(text.as_bytes())?)
 }
 
@@ -110,7 +130,7 @@ fn failed_checks(report: &Report, words: &Words) -> Vec<String> {
 }
 
 /// Sentence, rules, table and fixes.
-fn text(voice: &Voice, table: Option<&SaidTable>, asked: &Asked) -> String {
+fn text(voice: &Voice, table: Option<&SaidTable>, rows: usize, asked: &Asked) -> String {
     let Sentence { counts, lead, rest } = voice.sentence();
     let verdict = voice.verdict();
     let SaidVerdict { tone, lights, advice, next, .. } = &verdict;
@@ -146,6 +166,13 @@ fn text(voice: &Voice, table: Option<&SaidTable>, asked: &Asked) -> String {
     if let Some(table) = table {
         out += "\n";
         out += &table::text(table);
+    }
+    let is_extracted = |table: &SaidTable| table.columns.first().is_some_and(|column| column.id == "extracted");
+    for extracted in
+        voice.tables().iter().skip(1).filter_map(|id| voice.part_of_table(id, 0..rows)).filter(is_extracted)
+    {
+        out += "\n";
+        out += &table::text(&extracted);
     }
     out += &crate::plan::details(voice);
     for SaidFix { title, command, not, .. } in verdict.ranked() {

@@ -25,6 +25,9 @@ Examples:
   Identify the partitioner that wrote a topic:
     kcat -C -b localhost -t orders -e -f '%K\\t%k\\t%p\\t%o\\t%T\\n' |
       copartition --partitions 12 panel=producer
+  Diagnose cluster output, such as a consumer group description:
+    kafka-consumer-groups.sh --bootstrap-server localhost:9092 \\
+      --describe --group billing | copartition
   Check three topics in CI:
     copartition a=12 b=12 t3=12 t3.client=kcat --expect aligned < /dev/null
 
@@ -76,7 +79,7 @@ pub enum Command {
 /// The topics and other settings.
 #[derive(Group, Default)]
 pub struct Scenario {
-    /// A file of keys or records (- for stdin), a link copied from the web page, a preset, or a setting such as panel=load. Several
+    /// A file of keys, records, cluster output or client configuration (- for stdin), a link copied from the web page, a preset, or a setting such as panel=load. Several
     /// files are one per topic, in order. If a field is repeated, the last value wins
     #[arg(value_name = "FILE|LINK|PRESET|FIELD=VALUE")]
     pub words: Vec<OsString>,

@@ -133,7 +133,9 @@ impl Asked {
             "unknown-field" => (say("cli.unknownField"), plain(FIELDS.iter().copied())),
             "no-column" => (say("cli.noColumn"), plain(columns.iter().filter(|name| !name.is_empty()))),
             "not-a-choice" => (say("cli.notPossible"), choices(field)),
-            "counted" | "too-many-topics" | "not-a-pair" | "not-a-rate" => (say(&format!("issue.{code}")), Vec::new()),
+            "counted" | "too-many-topics" | "not-a-pair" | "not-a-rate" | "observed-too-long" | "observed-damaged" => {
+                (say(&format!("issue.{code}")), Vec::new())
+            }
             "rows-not-in-link" | "seen-not-in-link" => (say("cli.noKeys"), Vec::new()),
             _ => (say("cli.notPossible"), Vec::new()),
         };

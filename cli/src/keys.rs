@@ -4,6 +4,7 @@ use std::hash::{BuildHasher, Hasher, RandomState};
 use std::rc::Rc;
 
 use copartition::data::{self, Choice, Code, Form, Gatherer, Note, Options, Reading, SNIFF_LIMIT, Shape};
+use copartition::key::Format;
 use copartition::report::label;
 use copartition::say::{SaidReading, Words, warning_line};
 use copartition::scenario::{Seen, Table, link};
@@ -21,8 +22,10 @@ const PIECE: usize = 1 << 18;
 pub struct Records {
     /// The distinct keys with their weights.
     pub keys: Rc<Table>,
-    /// Whether the keys are binary, and written as hex digits.
-    pub is_hex: bool,
+    /// The key format of binary keys that were rewritten as text.
+    pub format: Option<Format>,
+    /// The topic that the records name.
+    pub topic: Option<String>,
     /// The partitions of the records, if the file has them.
     pub observed: Option<Rc<Seen>>,
     pub has_warnings: bool,
@@ -40,7 +43,10 @@ pub fn read(mut file: Inside, source: &Source, is_first: bool, asked: &Asked, ar
     let (shape, choice) = select_columns(&piece, options, is_first, asked)?;
     // Nobody can make keys that collide where nobody knows how they are hashed.
     let secret = RandomState::new().build_hasher().finish();
-    let mut gatherer = Gatherer::seeing(&shape, &choice, shape.sight().as_ref()).with_seed(secret).for_size(0);
+    let mut gatherer = Gatherer::seeing(&shape, &choice, shape.sight().as_ref())
+        .with_seed(secret)
+        .for_size(0)
+        .decoding_longs(!asked.sets("a.format"));
     while !piece.is_empty() {
         piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));
         file.piece(PIECE, &mut piece)?;
@@ -67,7 +73,8 @@ pub fn read(mut file: Inside, source: &Source, is_first: bool, asked: &Asked, ar
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
     let rows = |table: data::Table| Table::from_bytes(&table.to_bytes()).unwrap_or_default();
     Ok(Records {
-        is_hex: table.is_hex(),
+        format: table.key_format(),
+        topic: None,
         keys: Rc::new(rows(table)),
         observed: seen.map(|seen| Rc::new(Seen::new(rows(seen), "a.seen", &mut Vec::new()))),
         has_warnings: !warnings.is_empty(),

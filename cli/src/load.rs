@@ -2,14 +2,16 @@
 
 use std::rc::Rc;
 
+use copartition::input::Rows;
 use copartition::report::{Report, report_listing};
 use copartition::scenario::{Given, Issue, Scenario, TopicId, link};
 
 use crate::asked::Asked;
+use crate::classify::{self, Class};
 use crate::input::Source;
 use crate::keys::{self, Records};
 use crate::packed::Inside;
-use crate::{Result, args, observed, terminal};
+use crate::{Result, args, records, terminal};
 
 /// Reads all input and reports on it, with `listed` rows per list. Warnings go to stderr.
 pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(Scenario, Report)> {
@@ -18,15 +20,14 @@ pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(S
     issues.retain(|issue| !matches!(issue.code, "no-column" | "rows-not-in-link" | "seen-not-in-link"));
     asked.refuse(&issues, &[])?;
 
-    let mut files = Vec::new();
     let is_bare = asked.link == "v1:";
-    let mut outputs = String::new();
+    let (mut files, mut outputs) = (Vec::new(), String::new());
     for source in &asked.sources.clone() {
         let mut add = || -> Result {
             let mut file = Inside::of(source.open(Some(&asked.words))?, &asked.words)?;
-            match observed::read(&mut file, source, asked, args)? {
-                Some(fields) => outputs += &(fields + "&"),
-                None => files.push(read(file, source, files.is_empty(), asked, args)?),
+            match classify::file(&mut file, asked, args)? {
+                Class::Fields(fields) => outputs += &(fields + "&"),
+                Class::Rows(rows) => files.push(read(file, rows, source, files.is_empty(), asked, args)?),
             }
             Ok(())
         };
@@ -34,11 +35,12 @@ pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(S
     }
     // In front, so that the command line wins.
     asked.link.insert_str("v1:".len(), &outputs);
-    if is_bare && matches!(asked.sources[..], [Source::File(_)]) {
-        identify_producer(asked, &files)?;
-    }
+    adopt_records(asked, &files, is_bare && outputs.is_empty())?;
     let words = &asked.words;
     let (scenario, issues) = scenario(asked, &files)?;
+    if files.len() > 1 {
+        terminal::note(&words.text("cli.severalFiles"));
+    }
     let report = report_listing(&scenario, issues, listed);
 
     let mut has_warnings = files.iter().any(|file| file.has_warnings);
@@ -61,23 +63,38 @@ pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(S
     Ok((scenario, report))
 }
 
-/// A file of records without any setting asks who wrote them. If that is certain, it replaces the example's topics.
-fn identify_producer(asked: &mut Asked, files: &[Records]) -> Result {
-    if files.iter().all(|file| file.observed.is_none()) {
+/// Records with partitions replace the example's topics, unless a link, a preset or cluster output describes the topics.
+fn adopt_records(asked: &mut Asked, files: &[Records], is_bare: bool) -> Result {
+    let evaluate = |asked: &Asked| -> Result<Report> { Ok(report_listing(&scenario(asked, files)?.0, Vec::new(), 0)) };
+    let has_topics =
+        || report_listing(&asked.settings(), Vec::new(), 0).observed.is_some_and(|found| !found.topics.is_empty());
+    if files.first().is_none_or(|file| file.observed.is_none()) || asked.has_scenario || has_topics() {
         return Ok(());
     }
-    let found = report_listing(&scenario(asked, files)?.0, Vec::new(), 0).evidence.a;
-    if let Some(one) = found.iter().flat_map(|found| &found.candidates).find(|one| one.certain) {
-        asked.add(
-            &format!("topics=1&panel=producer&a={}&a.client={}&a.format={}", one.partitions, one.client, one.format),
-            true,
-        )?;
-    }
-    Ok(())
+    records::set_topics(asked, &files.iter().map(|file| file.topic.clone()).collect::<Vec<_>>())?;
+    records::set_counts(asked, &evaluate(asked)?)?;
+    // A producer is identified for the topic's partition count.
+    records::set_clients(asked, &evaluate(asked)?)?;
+    if is_bare { records::set_panel(asked) } else { Ok(()) }
 }
 
-fn read(file: Inside, source: &Source, is_first: bool, asked: &Asked, args: &args::Given) -> Result<Records> {
-    let records = keys::read(file, source, is_first, asked, args)?;
+fn read(
+    file: Inside,
+    rows: Rows,
+    source: &Source,
+    is_first: bool,
+    asked: &mut Asked,
+    args: &args::Given,
+) -> Result<Records> {
+    if rows.is_redis && asked.link == "v1:" && (*source != Source::Stdin || rows.extracted.is_some()) {
+        terminal::note(&source.about(asked.words.text("cli.observed.redisKeys")));
+        asked.link += "topics=1&panel=redis";
+    }
+    let file = match &rows.extracted {
+        Some(text) => Inside::of(text.as_bytes(), &asked.words)?,
+        None => file,
+    };
+    let records = Records { topic: rows.topic, ..keys::read(file, source, is_first, asked, args)? };
     if !is_first && records.observed.is_none() {
         return Err(asked.words.text("cli.noPartitions").into());
     }
@@ -89,9 +106,6 @@ fn scenario(asked: &Asked, files: &[Records]) -> Result<(Scenario, Vec<Issue>)> 
     if files.len() > asked.settings().topic_count() {
         return Err(asked.words.with("cli.tooManyFiles", &[("n", &files.len().to_string())], 1).into());
     }
-    if files.len() > 1 {
-        terminal::note(&asked.words.text("cli.severalFiles"));
-    }
     let observed = |index: usize| files.get(index)?.observed.clone();
     let given =
         Given { rows: files.first().map(|file| (Rc::clone(&file.keys), Vec::new())), seen: [0, 1].map(observed) };
@@ -102,10 +116,10 @@ fn scenario(asked: &Asked, files: &[Records]) -> Result<(Scenario, Vec<Issue>)> 
     } else {
         let topics = (0..files.len()).filter(|index| observed(*index).is_some()).filter_map(TopicId::new);
         let mut link = topics.fold(asked.link.clone(), |link, id| format!("{link}&{}.seen=*", id.id()));
-        if files.first().is_some_and(|file| file.is_hex) {
+        if let Some(format) = files.first().and_then(|file| file.format) {
             let settings = asked.settings();
             let fields = settings.topics().map(|(id, _)| format!("{}.format", id.id()));
-            link.extend(fields.filter(|field| !asked.sets(field)).map(|field| format!("&{field}=hex")));
+            link.extend(fields.filter(|field| !asked.sets(field)).map(|field| format!("&{field}={}", format.id())));
         }
         link::read_all(&link, &given, &(2..files.len()).map(observed).collect::<Vec<_>>(), None)
     };

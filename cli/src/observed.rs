@@ -1,42 +1,10 @@
-//! Output of Kafka and Redis tools as input, and the `--max-skew` check.
+//! The groups and topics of cluster output, and the `--max-skew` check.
 
-use copartition::observed::import::{self, HEAD_BYTES, Import, MAX_BYTES};
 use copartition::report::{Report, report_listing};
 use copartition::say::Words;
 use copartition::scenario::{Panel, Scenario};
 
-use crate::asked::Asked;
-use crate::input::Source;
-use crate::packed::Inside;
-use crate::{Result, args, terminal};
-
-/// Reads a file if it is cluster output, and returns its link fields. Otherwise the file is left for the key reader.
-pub fn read(file: &mut Inside, source: &Source, asked: &mut Asked, args: &args::Given) -> Result<Option<String>> {
-    if args.form.is_some() || args.key.is_some() || asked.sets("a.key") {
-        return Ok(None);
-    }
-    let mut found = import::read(&file.peek(HEAD_BYTES)?);
-    if matches!(found, Import::Fields(_)) {
-        found = import::read(&file.peek(MAX_BYTES + 1)?);
-    }
-    match found {
-        // With a partition count on the command line, input that can also be read as keys and weights is.
-        Import::Fields(fields)
-            if (fields.contains(";note+guessed") || fields.contains("=source+lfu"))
-                && (asked.sets("a") || asked.sets("b")) => {}
-        Import::Fields(fields) => return Ok(Some(fields)),
-        Import::Unsupported(id) => return Err(asked.words.text(id).into()),
-        Import::RedisKeys if asked.link == "v1:" && *source != Source::Stdin => {
-            terminal::note(&source.about(asked.words.text("cli.observed.redisKeys")));
-            asked.link += "topics=1&panel=redis";
-        }
-        Import::Records(topic) if asked.link == "v1:" && matches!(asked.sources[..], [Source::File(_)]) => {
-            asked.add(&format!("topics=1&a.name={topic}"), true)?;
-        }
-        _ => {}
-    }
-    Ok(None)
-}
+use crate::{Result, terminal};
 
 /// Says how to select another group or topic.
 pub fn print_choices(report: &Report, words: &Words) {

@@ -17,6 +17,7 @@ use super::{
         is_null, number, unlabelled,
     },
 };
+use crate::key::Format;
 use crate::{key::has_lone_surrogate, scan::Found, scenario::Weight};
 use key::KeyDecoder;
 use observed::Sighted;
@@ -40,6 +41,7 @@ pub struct Gatherer {
     decoder: Decoder,
     reader: Reader,
     picker: Picker,
+    decodes_longs: bool,
     /// How many bytes the file has, where that is known, and how many were read.
     size: Option<usize>,
     fed: usize,
@@ -132,7 +134,7 @@ impl Gatherer {
             shape.header,
             names,
         );
-        Self { decoder: Decoder::new(shape.encoding), reader, picker, size: None, fed: 0 }
+        Self { decoder: Decoder::new(shape.encoding), reader, picker, decodes_longs: false, size: None, fed: 0 }
     }
 
     /// The same with a seed of the caller's own for telling rows apart: then nobody can make a file whose keys collide and
@@ -196,10 +198,18 @@ impl Gatherer {
         }
         let (mut table, seen) = (self.picker.table, self.picker.sighted.and_then(Sighted::finish));
         table.empty_lines = self.reader.empty_lines();
-        match self.picker.binary_key.filter(|key| table.find_value(*key, 0xed, has_lone_surrogate).is_some()) {
-            Some(key) => (table.into_hex(key), seen.map(|seen| seen.into_hex(0))),
-            None => (table, seen),
-        }
+        let (key, format) = match self.picker.binary_key {
+            Some(key) if self.decodes_longs && table.has_longs(key) => (key, Format::Long),
+            Some(key) if table.find_value(key, 0xed, has_lone_surrogate).is_some() => (key, Format::Hex),
+            _ => return (table, seen),
+        };
+        (table.into_format(key, format), seen.map(|seen| seen.into_format(0, format)))
+    }
+
+    /// Reads binary keys of eight bytes as the numbers that `LongSerializer` wrote. [`Table::key_format`] says whether it did.
+    #[must_use]
+    pub fn decoding_longs(self, decodes_longs: bool) -> Self {
+        Self { decodes_longs, ..self }
     }
 }
 

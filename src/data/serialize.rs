@@ -158,7 +158,7 @@ pub(super) fn review(shape: &Shape, table: &Table) -> String {
     out.count(",", "banners", table.passed);
     out.counts(",", "bannerLines", &table.passed_lines);
     out.flag(",", "base64", shape.coding.base64);
-    out.flag(",", "isHex", table.is_hex());
+    out.text(",", "keyFormat", table.key_format().map_or("", crate::key::Format::id));
     out.put("}");
     out.0
 }

@@ -128,6 +128,7 @@ impl Sniffer {
             sight: roles.sight,
             tool,
             dialect: layout.dialect.clone(),
+            has_schema,
             coding,
             warnings: Vec::new(),
             is_detected: options.form.is_none(),
@@ -141,7 +142,6 @@ impl Sniffer {
             profile: &profile,
             shape: &shape,
             options,
-            has_schema,
             runner_up: roles.runner_up,
         };
         warnings.extend(evidence.warnings());

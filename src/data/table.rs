@@ -8,6 +8,7 @@ mod late;
 mod places;
 
 use super::model::{Code, Note};
+use crate::key::Format;
 use crate::{hash::hex_digit, scenario::Weight};
 use hash::{Hasher, same};
 use late::Late;
@@ -41,7 +42,7 @@ pub struct Table {
     pub(super) passed_lines: Vec<u32>,
     /// The number of empty lines skipped.
     pub(super) empty_lines: u32,
-    is_hex: bool,
+    key_format: Option<Format>,
     /// The cells end to end, and where each of them ends: a million small vectors would take as long as the reading.
     bytes: Vec<u8>,
     ends: Vec<u32>,
@@ -222,25 +223,39 @@ impl Table {
         (self.rows_read, self.passed) = (self.rows_read.saturating_sub(1), self.passed.saturating_add(1));
     }
 
-    /// Whether the keys are hex digits, to be hashed with [`Format::Hex`](crate::key::Format::Hex). That is so when a binary key
+    /// Whether the keys are hex digits, to be hashed with [`Format::Hex`]. That is so when a binary key
     /// has bytes that the text format would replace.
     pub const fn is_hex(&self) -> bool {
-        self.is_hex
+        matches!(self.key_format, Some(Format::Hex))
     }
 
-    /// The same table with one column in hex.
-    pub(super) fn into_hex(mut self, column: usize) -> Self {
+    /// The key format that gives binary keys their bytes back, if they were rewritten as hex digits or as numbers.
+    pub const fn key_format(&self) -> Option<Format> {
+        self.key_format
+    }
+
+    /// Whether every key in a column has eight bytes, and some of them are not text.
+    pub(super) fn has_longs(&self, column: usize) -> bool {
+        let keys = || (0..self.len()).filter_map(|row| self.cell(row * self.names.len() + column));
+        let is_binary = |key: &[u8]| key.iter().any(u8::is_ascii_control) || str::from_utf8(key).is_err();
+        keys().all(|key| key.len() == size_of::<i64>()) && keys().any(is_binary)
+    }
+
+    /// The same table with one column as the text that [`Format::Long`], or else [`Format::Hex`], serializes to its bytes.
+    pub(super) fn into_format(mut self, column: usize, format: Format) -> Self {
         let (mut bytes, mut ends) = (Vec::new(), Vec::new());
         for (at, end) in self.ends.iter().enumerate() {
             let cell = self.cell(at).unwrap_or_default();
-            if at % self.names.len() == column {
-                bytes.extend(cell.iter().flat_map(|byte| [hex_digit(byte >> 4), hex_digit(byte & 15)]));
-            } else {
-                bytes.extend_from_slice(cell);
+            match cell.try_into() {
+                _ if at % self.names.len() != column => bytes.extend_from_slice(cell),
+                Ok(long) if format == Format::Long => {
+                    bytes.extend(alloc::format!("{}", i64::from_be_bytes(long)).bytes());
+                }
+                _ => bytes.extend(cell.iter().flat_map(|byte| [hex_digit(byte >> 4), hex_digit(byte & 15)])),
             }
             ends.push(bytes.len() as u32 | end & NULL);
         }
-        (self.bytes, self.ends, self.is_hex) = (bytes, ends, true);
+        (self.bytes, self.ends, self.key_format) = (bytes, ends, Some(format));
         self
     }
 

@@ -91,6 +91,7 @@ impl Reader {
         self.gatherer = Some(Box::new(
             Gatherer::seeing(&self.shape, &Choice { columns, weight }, self.sight.as_ref())
                 .with_seed(self.seed)
+                .decoding_longs(true)
                 .for_size(size as usize),
         ));
     }

@@ -7,11 +7,13 @@ use super::Observed;
 use crate::redis::cluster::Cluster;
 
 mod assignment;
+mod extracted;
 mod finding;
 mod lag;
 mod load;
 mod merge;
 mod redis;
+mod replies;
 mod setup;
 mod view;
 
@@ -135,14 +137,29 @@ impl Diagnosis {
             }
             out.topic.clone_from(&topic.name);
         }
+        // A table by partition already lists what was extracted about a single topic, unless it is mostly gaps.
+        let is_listed =
+            out.topics.len() == 1 && !out.has_caveat("unknown") && out.views.iter().any(|view| view.of == "partition");
+        if out.has_caveat("extracted") && !is_listed && !out.views.is_empty() {
+            out.views.extend(extracted::view(&out.topics));
+        }
         out
     }
 
     /// Whether the output was truncated, or could also be read as keys.
     pub fn is_incomplete(&self) -> bool {
-        self.caveats
+        ["skipped", "limit", "group-limit", "guessed", "masters-missing", "unfinished", "no-records"]
             .iter()
-            .any(|caveat| matches!(caveat.id, "skipped" | "limit" | "guessed" | "masters-missing" | "unfinished"))
+            .any(|id| self.has_caveat(id))
+    }
+
+    /// Whether pasted configuration left the producer's partitioner open, because its library could not be identified.
+    pub fn has_unknown_library(&self) -> bool {
+        self.has_caveat("unknown-library")
+    }
+
+    fn has_caveat(&self, id: &str) -> bool {
+        self.caveats.iter().any(|caveat| caveat.id == id)
     }
 
     /// The finding that a panel leads with. Load is about the selected topic.

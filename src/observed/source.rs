@@ -12,14 +12,13 @@ use crate::{
 };
 
 /// The largest number. JavaScript represents it exactly, and 16,384 of them add up without overflow.
-pub(super) const MAX_VALUE: u64 = 999_999_999_999_999;
+pub(crate) const MAX_VALUE: u64 = 999_999_999_999_999;
 /// The most partitions of a topic, and the most consumers of a group.
-pub(super) const MAX_COUNT: usize = 10_000;
+pub(crate) const MAX_COUNT: usize = 10_000;
 
 const KINDS: &str = "group offsets log-dirs counts topics streams ksql config crossslot command layout masters slot-stats bigkeys \
-    memkeys lfu hotkeys monitor";
-const FIELDS: &str =
-    "group members held assignor client format note count end records bytes lag owner master slots key total";
+    memkeys lfu hotkeys monitor sample redis-error keyspace tags commandstats rebalance";
+const FIELDS: &str = "group members held assignor client format note count end records bytes lag owner master slots key total error command move";
 
 /// Everything that was pasted, and which part of it is shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

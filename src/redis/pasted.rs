@@ -99,7 +99,7 @@ fn is_command(words: &[Vec<u8>]) -> bool {
 }
 
 /// What stands behind the prompt of redis-cli: `127.0.0.1:7000[1]> `, `10.0.0.1:6379(TX)> `, `not connected> `.
-fn typed_behind_prompt(line: &[u8]) -> Option<&[u8]> {
+pub(crate) fn typed_behind_prompt(line: &[u8]) -> Option<&[u8]> {
     let end = line.iter().take(100).position(|byte| *byte == b'>')?;
     let (prompt, typed) = line.split_at(end);
     let typed = typed.get(1..)?;

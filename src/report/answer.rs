@@ -51,6 +51,7 @@ pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
         {
             Some("no-keys")
         }
+        Panel::Load if report.biased_sample().is_some() => Some("partial-sample"),
         Panel::Load => load(report),
         Panel::Consumers => consumers(report),
         Panel::Change => change(report),
@@ -68,7 +69,7 @@ pub(crate) fn of(report: &Report, panel: Panel) -> Answer {
         | "one-slot" | "answered" | "placed" | "identified" | "even-masters" => "on",
         "aligned-by-luck" => "luck",
         "even-spread" | "no-model" | "not-computed" | "no-keys" | "needs-keys" | "nothing-seen" | "few-records"
-        | "no-rule" | "one-topic" => "random",
+        | "no-rule" | "one-topic" | "partial-sample" => "random",
         _ => "off",
     };
     Answer { id, tone }

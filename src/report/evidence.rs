@@ -18,6 +18,7 @@ use crate::{
 mod causes;
 mod chance;
 mod course;
+mod coverage;
 mod picture;
 mod rules;
 mod tell;
@@ -26,6 +27,7 @@ mod work;
 
 pub use causes::Cause;
 pub use course::{Course, Slice};
+pub use coverage::Coverage;
 pub use picture::{Against, Flow, KeySeen};
 pub use tell::{Telling, TellingPlace};
 pub use when::{Moment, PartitionOffset};
@@ -89,6 +91,8 @@ pub struct Found {
     pub course: Option<Course>,
     /// A key that tells apart what the seen ones cannot; `null` where there is nothing to tell apart, or no such key was found.
     pub telling: Option<Telling>,
+    /// The partitions that the records come from.
+    pub coverage: Coverage,
 }
 
 /// A client that may have written records.
@@ -214,7 +218,8 @@ fn work_out(fits: &mut Fits, scenario: &Scenario, topic: &Topic) -> Option<Found
     let seen = fits.seen;
     let counted = fits.counted();
     let ([observed, no_key], rows) = (counted.records, &counted.rows);
-    let mut found = Found { observed, no_key, keys: rows.len() as u32, ..Found::default() };
+    let mut found =
+        Found { observed, no_key, keys: rows.len() as u32, coverage: counted.coverage.clone(), ..Found::default() };
     if rows.is_empty() {
         return Some(found);
     }
@@ -268,6 +273,9 @@ fn work_out(fits: &mut Fits, scenario: &Scenario, topic: &Topic) -> Option<Found
         part(&mut found.candidates, seen, &passes);
         found.course = course::of(seen, &passes);
     }
+    let identified =
+        found.writers().map(|writer| writer.partitions).max().filter(|count| *count >= found.coverage.least_count);
+    found.coverage.count = rules::largest_count(seen, rows, topic.format, found.coverage.least_count).or(identified);
     found.telling = telling(&writers, &first, scenario, seen);
     Some(found)
 }
@@ -382,8 +390,8 @@ fn join(a: &Seen, b: &Seen) -> Option<JoinSeen> {
 }
 
 impl Found {
-    /// The client that writes the topic now: of several the one that took over, or else the one with the most records.
-    pub(crate) fn now(&self) -> Option<&Candidate> {
+    /// The current producer: of several, the one that took over, or else the one with the most records. `None` if none is certain.
+    pub fn now(&self) -> Option<&Candidate> {
         let mut certain = self.candidates.iter().filter(|one| one.certain);
         certain.clone().find(|one| one.from.is_some()).or_else(|| certain.next())
     }

@@ -65,9 +65,6 @@ pub(super) fn report(scenario: &Scenario) -> Option<Box<Diagnosis>> {
     diagnosis.has_keys = !scenario.data.is_empty();
     diagnosis.switchable = can_compute && is_answered;
     diagnosis.shown = !can_compute || (is_answered && !scenario.observed.computed);
-    if is_one_partition && !diagnosis.shown {
-        diagnosis.caveats.push(Finding::new("", "one-partition"));
-    }
     Some(diagnosis)
 }
 

@@ -13,7 +13,7 @@ impl Voice<'_> {
     pub fn assumptions(&self) -> Text {
         let parts: Vec<_> = self.assumed_parts().iter().map(|(text, _)| text.plain()).collect();
         let list = (!parts.is_empty()).then(|| self.say("assumed.list", &[("list", parts.join("; ").into())]));
-        Text::join([self.observed_caveats(), list.unwrap_or_default()])
+        Text::join([self.observed_caveats(), self.sample_caveats(), list.unwrap_or_default()])
     }
 
     /// The link fields that this sentence names.
@@ -44,7 +44,7 @@ impl Voice<'_> {
             }
             let is_new = plan.is_some_and(|plan| plan.of == id && plan.current.is_none());
             let (mut values, mut fields) = (Vec::new(), Vec::new());
-            if is_assumed(id) && !is_new {
+            if is_assumed(id) && !is_new && !self.has_least_count(id) {
                 values.push(self.some("say.partitions", topic.partitions).plain());
                 fields.push(id.to_owned());
             }

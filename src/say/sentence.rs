@@ -43,7 +43,7 @@ pub struct Sentence {
 }
 
 impl Sentence {
-    fn new(lead: Text, rest: Text) -> Self {
+    pub(super) fn new(lead: Text, rest: Text) -> Self {
         Self { counts: Text::default(), lead, rest }
     }
 
@@ -75,7 +75,7 @@ impl Voice<'_> {
                 (Sentence::new(self.say("single.alignment", &[]), self.say("single.alignment.rest", &[])), None)
             }
             Panel::Alignment => (self.all_topics(self.alignment()), pinned.map(|row| self.pinned(row))),
-            Panel::Load => (self.load(), pinned.map(|row| self.pinned(row))),
+            Panel::Load => (self.sample_load().unwrap_or_else(|| self.load()), pinned.map(|row| self.pinned(row))),
             Panel::Consumers => (
                 self.all_assignments(answer::of(self.report, panel).id, self.consumers()),
                 pinned.map(|row| self.pinned_for_members(row)),

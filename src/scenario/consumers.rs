@@ -103,10 +103,11 @@ impl Consumers {
         self.steps.clear();
         let (mut present, mut next) = (self.present(0), self.members);
         for (place, part) in (1..).zip(text.split(';').filter(|part| !part.is_empty())) {
+            if self.steps.len() == MAX_STEPS {
+                return issue::tell(issues, "steps", "too-many", part, &MAX_STEPS.to_string());
+            }
             match Step::read(part) {
-                Some(step) if self.steps.len() < MAX_STEPS && step.play(&mut present, &mut next) => {
-                    self.steps.push(step);
-                }
+                Some(step) if step.play(&mut present, &mut next) => self.steps.push(step),
                 _ => issue::tell_line(issues, "steps", "not-a-step", part, "", place),
             }
         }

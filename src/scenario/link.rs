@@ -18,7 +18,7 @@ use alloc::{
 use super::{Assumed, Given, Issue, Scenario, Seen, Table, issue, layout, preset, rows};
 use crate::percent::{decode_text, encode};
 use field::read_field;
-use table::{read_rows, write_rows};
+use table::{check_columns, read_rows, write_rows};
 use value::number;
 use write::{write_command, write_layout};
 
@@ -146,6 +146,7 @@ pub fn read_all(
         let all = consumers.step as u32;
         consumers.step = number("step", step, (0, all), all, &mut issues) as usize;
     }
+    check_columns("columns", columns, &mut issues);
     if let Some((table, found)) = &given.rows {
         scenario.data = Rc::clone(table);
         issues.extend(found.iter().cloned());

@@ -129,6 +129,11 @@ impl Seen {
         table
     }
 
+    /// The partition of a row, also of one without a key.
+    pub(crate) fn partition(&self, row: usize) -> Option<u32> {
+        partition(&self.0, row)
+    }
+
     /// The key of one of them and its partition, which is all that most of the work asks for.
     pub(crate) fn place(&self, row: usize) -> Option<(&[u8], u32)> {
         Some((self.0.cell(row, 0)?, partition(&self.0, row)?))

@@ -249,7 +249,7 @@ export async function describedGroup({ count, rounds }) {
   return median(Array.from({ length: rounds }, () => {
     const start = performance.now();
     const session = new engine.Session();
-    const view = session.evaluate(reader.importOutput(text).split(' ')[1], LISTED);
+    const view = session.evaluate(new reader.Classified(text).value(), LISTED);
     const [{ observed }, { verdict }] = [view.report(), view.say(words)];
     draw(view, 'load', target);
     const taken = performance.now() - start;

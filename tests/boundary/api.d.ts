@@ -2259,6 +2259,44 @@ export interface Metrics {
 }
 
 /**
+ * The partitions that the observed records come from.
+ */
+export interface Coverage {
+    /**
+     * The number of partitions with a record.
+     */
+    partitions: number;
+    /**
+     * The highest observed partition plus one: the topic has at least this many.
+     */
+    leastCount: number;
+    /**
+     * The partition count that the keys prove; `null` if they prove none.
+     */
+    count: number | null;
+    /**
+     * The number of records at which most partitions were cut off, as by `kcat -o -1000`; `null` if they were not.
+     */
+    cap: number | null;
+    /**
+     * The key with the most records in one partition, as [`label()`] shows it; `null` for the null key.
+     */
+    topKey: string | null;
+    /**
+     * That partition.
+     */
+    topPartition: number;
+    /**
+     * The key's share of the records of that partition, from 0 to 1.
+     */
+    topShare: number;
+    /**
+     * The number of records, with or without a key.
+     */
+    records: number;
+}
+
+/**
  * The records of a topic that have no key.
  */
 export interface NoKey {
@@ -3284,6 +3322,10 @@ export interface Found {
      * A key that tells apart what the seen ones cannot; `null` where there is nothing to tell apart, or no such key was found.
      */
     telling: Telling | null;
+    /**
+     * The partitions that the records come from.
+     */
+    coverage: Coverage;
 }
 
 

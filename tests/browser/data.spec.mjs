@@ -153,5 +153,6 @@ test("records pasted anywhere set what was assumed and nothing else, in one undo
   await panel(page, "producer");
   const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('[data-file-for="b"]').click()]);
   await dialog.setFiles({ name: "b.tsv", mimeType: "text/plain", buffer: records });
-  await expect.poll(settings).toMatchObject({ a: { partitions: 6 }, b: { partitions: 24, client: expect.stringContaining("librdkafka") } });
+  await expect.poll(settings).toMatchObject({ a: { partitions: 12 }, b: { partitions: 24, client: expect.stringContaining("librdkafka") } });
+  expect((await settings()).assumed).toContain("a");
 });

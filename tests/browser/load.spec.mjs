@@ -109,6 +109,7 @@ test("columns of a file are offered as keys, and what could not be read is named
   await give(page, "orders.csv", `\ufeff${rows.join("\r\n")}\r\nbroken;line\r\n"open;x;1\r\n`);
   await expect(said(page)).toHaveText("CSV with semicolons: key order, each row counts once, 40 rows, 2 rows rejected");
   await expect(notes(page)).toHaveText([/1 row rejected: it has too few fields\. Line 42\./, /1 row rejected: unclosed quote\. Line 43\./]);
+  await page.locator(".candidates").getByRole("button", { name: "region" }).click();
   await page.locator(".dots").first().click();
   await page.locator('select[data-field="a.key"]').selectOption("region");
   await page.locator('select[data-field="b.key"]').selectOption("region");

@@ -25,7 +25,7 @@ test('a group description and recorded kcat output name the hot key and the prod
     ['GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID', ...rows].join('\n'),
   );
   await expect(page.locator('.fix code')).toHaveText(
-    String.raw`kcat -b localhost:9092 -C -t payouts -p 0 -o -1000 -e -f '%K\t%k\t%p\t%o\t%T\n'`,
+    String.raw`kcat -b localhost:9092 -C -t payouts -p 0 -o -1000 -X auto.offset.reset=earliest -e -f '%K\t%k\t%p\t%o\t%T\n'`,
   );
   expect(await page.locator('.frame').innerText()).not.toMatch(/BBCA|market-updates|notifications/);
 
@@ -51,7 +51,8 @@ test('topics and what-ifs can be selected, and other pastes go where they belong
   await expect(sentence(page)).toContainText('The load of vessels is even.');
 
   await paste(page, 'java.lang.NullPointerException\n\tat a.B.c(B.java:1)');
-  await expect(page.locator('.answer')).toContainText('stack trace');
+  await expect(page.locator('.unrecognised')).toContainText('stack trace');
+  await page.getByRole('button', { name: 'Clear' }).click();
   await page.locator('[data-field="add"]').focus();
   await paste(page, 'a key of five words');
   await expect(page.locator('[data-field="add"]')).toHaveValue('a key of five words');

@@ -22,7 +22,7 @@ async function paste(page, text) {
 }
 
 test("pasted lines of kcat name the client, the reason and the line that mends the join", async ({ page }) => {
-  await open(page, "v1:b=6", false);
+  await open(page, "v1:b=6&b.name=payments", false);
   await paste(page, kcat);
   await expect(page.locator("[role='tab'][aria-selected='true']")).toHaveText("Producer");
   await expect(page.locator(".sentence")).toContainText("matches Sarama’s partitioner: 50 of 50 records");

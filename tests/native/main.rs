@@ -11,6 +11,7 @@ mod evidence;
 mod files;
 #[cfg(feature = "say")]
 mod golden;
+mod input;
 mod kept;
 mod load;
 mod observed;

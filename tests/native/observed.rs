@@ -171,7 +171,8 @@ fn values_keep_their_unit_and_meaning() {
         ),
         (r#"kafka_topic_partition_current_offset{job="k",partition="0",topic="o"} 1.5e+06"#, "end+o+1500000"),
     ] {
-        assert_eq!(read(text.as_bytes()), Import::Fields(format!("observed.add=source+counts;{facts}")), "{text}");
+        let Import::Fields(fields) = read(text.as_bytes()) else { panic!("{text}") };
+        assert_eq!(fields.replace("note+extracted;", ""), format!("observed.add=source+counts;{facts}"), "{text}");
     }
 }
 

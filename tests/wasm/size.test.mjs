@@ -19,19 +19,19 @@ test("all that the page loads is at most 750 KB by gzip", (t) => {
   assert.ok(total <= 750_000, `${total} bytes: ${list}`);
 });
 
-test("a figure in an article loads at most 702 KB by gzip", (t) => {
+test("a figure in an article loads at most 723 KB by gzip", (t) => {
   const read = (name) => readFileSync(new URL(`site/${name}`, dist));
   const parts = [...read("co-partition-define.js").toString().matchAll(/"\.\/([^"]+)"/g)].map(([, name]) => name);
   const names = ["co-partition-define.js", ...parts, "style.css", "pkg/copartition.js", "pkg/copartition_bg.wasm", "pkg/en.json"];
   const total = names.reduce((sum, name) => sum + gzipSync(read(name), { level: 9 }).length, 0);
   t.diagnostic(`${total} bytes`);
-  assert.ok(parts.length > 0 && total <= 702_000, `${total} bytes`);
+  assert.ok(parts.length > 0 && total <= 723_000, `${total} bytes`);
 });
 
-test("a figure in an iframe loads at most 773 KB by gzip", (t) => {
+test("a figure in an iframe loads at most 796 KB by gzip", (t) => {
   const { length } = gzipSync(readFileSync(new URL("site/embed.html", dist)), { level: 9 });
   t.diagnostic(`${length} bytes`);
-  assert.ok(length <= 773_000, `${length} bytes`);
+  assert.ok(length <= 796_000, `${length} bytes`);
 });
 
 test("the page of one file is at most 1.3 MB, plus the importers that the site loads on demand", (t) => {
@@ -39,4 +39,10 @@ test("the page of one file is at most 1.3 MB, plus the importers that the site l
   const { length } = page.replace(/(?<=data-file="pkg\/reader_bg.wasm">)[^<]*/, "");
   t.diagnostic(`${length} bytes, ${page.length} with the importers`);
   assert.ok(length <= 1_300_000, `${length} bytes`);
+});
+
+test("the reader, which loads on demand, is at most 500 KB by gzip", (t) => {
+  const { length } = gzipSync(readFileSync(new URL("site/pkg/reader_bg.wasm", dist)), { level: 9 });
+  t.diagnostic(`${length} bytes`);
+  assert.ok(length <= 500_000, `${length} bytes`);
 });

@@ -38,8 +38,11 @@ export class Example {
   leave(link) {
     this.key = null;
     this.added = '';
-    const isUnset = (/** @type {string} */ field) =>
-      !this.edited.has(field) && valueOf(link, field) === valueOf(this.#link, field);
-    return ASSUMABLE.filter((field) => [field, ...(IMPLIED_BY[field] ?? [])].every(isUnset));
+    return ASSUMABLE.filter((field) => [field, ...(IMPLIED_BY[field] ?? [])].every((one) => this.owns(one, link)));
+  }
+
+  /** Whether a field still has the example's value. @param {string} field @param {string} link */
+  owns(field, link) {
+    return !this.edited.has(field) && valueOf(link, field) === valueOf(this.#link, field);
   }
 }

@@ -1,15 +1,18 @@
 // Applies imported keys and records to an element's scenario.
 
 import { ClusterOutput } from './output.js';
+import { producerFields, topicFields } from './records.js';
 
-/** @typedef {'a' | 'b'} Side */
+/** @typedef {import('./records.js').Side} Side */
+/** @typedef {import('./records.js').Field} Field */
+/** @typedef {import('./engine.js').Report} Report */
 
 export class Imports {
   #stage;
-  /** The topic whose new records have not been evaluated yet. @type {Side | null} */
-  #detecting = null;
-  /** Whether the last import switched the key format to hex. */
-  #isHex = false;
+  /** What is still to be taken from new records, each after an evaluation. @type {((report: Report) => Field[])[]} */
+  #steps = [];
+  /** The key format that the last import set for its binary keys. */
+  #keyFormat = '';
 
   /** @param {import('./stage.js').Stage} stage */
   constructor(stage) {
@@ -45,21 +48,26 @@ export class Imports {
   }
 
   /** @param {import('../keys/read.js').Table} table @param {string | null} key the key column; `null` keeps each topic's */
-  takeTable({ bytes, isHex }, key) {
+  takeTable({ bytes, keyFormat }, key) {
     const { person, input } = this.#stage;
     person.preferLiteralKeys();
     person.takeTable(bytes, key);
     for (const { id, format } of this.report ? topicsOf(this.report) : []) {
       if (key !== null) input.drafts.set(`${id}.key`, key);
-      if (isHex || (this.#isHex && format === 'hex')) input.drafts.set(`${id}.format`, isHex ? 'hex' : 'text');
+      if (keyFormat || format === this.#keyFormat) input.drafts.set(`${id}.format`, keyFormat || 'text');
     }
-    this.#isHex = isHex;
+    this.#keyFormat = keyFormat;
   }
 
-  /** Gives a topic its observed records. @param {Uint8Array} records @param {Side} side */
-  takeRecords(records, side) {
-    this.#stage.person.takeSeen(records, side);
-    this.#detecting = side;
+  /** Gives a topic its observed records. @param {Uint8Array} records @param {Side} side @param {string} [name] the topic that they name */
+  takeRecords(records, side, name) {
+    const { person } = this.#stage;
+    person.takeSeen(records, side);
+    // A producer is identified for the topic's partition count, so that comes first.
+    this.#steps = [
+      (report) => topicFields(report, side, person.example, name),
+      (report) => producerFields(report, side, person.example),
+    ];
   }
 
   /** @param {string} topic */
@@ -74,26 +82,13 @@ export class Imports {
    * @returns {boolean} whether the scenario has to be evaluated again
    */
   applyDetected() {
-    const [side, { report }, { input, person }] = [this.#detecting, this, this.#stage];
-    this.#detecting = null;
-    if (!side || !report) return false;
-    const certain = report.evidence[side]?.candidates.filter((one) => one.certain) ?? [];
-    // If one producer took over from another, the later one describes the topic.
-    const found = certain.find(({ from }) => from) ?? certain[0];
-    if (!found) return false;
-    const { assumed } = report.settings;
-    const fields = [
-      [side, String(found.partitions)],
-      [`${side}.client`, found.client],
-    ].filter(([field]) => assumed.includes(field));
-    const format = `${side}.format`;
-    if (
-      assumed.includes(`${side}.client`) &&
-      report.settings[side].format === 'text' &&
-      !person.example.edited.has(format)
-    )
-      fields.push([format, found.format]);
+    const [{ report }, { input, person }] = [this, this.#stage];
+    /** @type {Field[]} */
+    let fields = [];
+    while (fields.length === 0 && report && this.#steps.length > 0) fields = this.#steps.shift()?.(report) ?? [];
     for (const [field, value] of fields) {
+      // The order counts: a field is no longer assumed if it follows `assumed`.
+      input.drafts.delete(field);
       input.drafts.set(field, value);
       person.changed.add(field);
     }

@@ -12,20 +12,16 @@ export class ClusterOutput {
     this.#stage = stage;
   }
 
-  /** Applies what the reader detected. Returns whether it was cluster output. @param {import('../keys/read.js').Detected} found */
+  /** Applies what the reader detected. Returns whether it came as link fields. @param {import('../keys/read.js').Detected} found */
   take({ kind, value }) {
     const { person, session } = this.#stage;
     const isExample = session.report?.settings.exampleKeys;
     const isFresh = isExample && person.example.edited.size === 0;
-    if (kind === 'records' && isFresh) {
-      person.edit('topics', '1');
-      person.edit('a.name', value);
-    }
     if (kind === 'redis-keys' && isFresh) {
       person.edit('panel', 'redis');
       person.edit('redis.keys', 'literal');
     }
-    if (kind !== 'fields') return false;
+    if (!['cluster-output', 'configuration', 'redis-command'].includes(kind)) return false;
     if (isExample) person.open(EMPTY + value);
     else {
       if (person.example.key !== null) person.replace(person.example.added);

@@ -172,7 +172,7 @@ export class Frame {
     this.narrow = new Narrow({ form: this.keys.form, answer: this.answer.element, controls: this.cards.element }, signal);
     this.live = el('p', { class: 'hidden', 'aria-live': 'polite' });
     this.element = el('div', { class: 'frame', part: 'frame', hidden: true },
-      this.answer.element, this.fix.element, this.narrow.element, this.keys.status.review, this.tabRow, this.figure, this.foot.element, this.side, this.keys.element, this.live);
+      this.answer.element, this.fix.element, this.narrow.element, this.keys.status.review, this.keys.status.unrecognised.element, this.tabRow, this.figure, this.foot.element, this.side, this.keys.element, this.live);
     for (const [element, part] of /** @type {const} */ ([[this.cards.element, 'controls'], [this.legend.element, 'legend'], [this.keys.element, 'keys']]))
       setAttribute(element, 'part', part);
     // The page around may have keys of its own, and cannot see into what somebody types here.

@@ -1,49 +1,67 @@
-// Recognises tool output that is pasted into a text field meant for something else.
+// Classifies text that is pasted or dropped into a text field, so that tool output and unrecognised text do not stay there.
 
-/** Tool output has several lines or words. Anything shorter is pasted without delay. */
-const MAY_BE_OUTPUT = /\S\s*\n\s*\S|(\S+ +){3}|"logDirs"|"key-count"|CROSSSLOT|(partition|serializer|sasl)\S* ?=/;
+/** Anything else is a single key or value, and is inserted without delay. */
+const NEEDS_CLASSIFYING = /\S\s*\n\s*\S|(\S+ +){2}\S|^[A-Z]{3,} \S|[^=]=[^=]|: |":|:\/\/\S*@|CROSSSLOT/;
+/** The fields whose text goes into the link as it is. The others validate theirs. */
+const FREE_TEXT = ['add', 'rows', 'redis.command'];
 
-/** Whether the output is what the field asks for. @param {string} field @param {string} text @param {import('./read.js').Detected} found */
-function belongsIn(field, text, { kind, value }) {
-  if (field === 'redis.layout' && value.includes('=source+layout&')) return true;
-  if (field === 'redis.command' && value.includes('=source+command') && !/slot/i.test(text)) return true;
-  return kind === 'keys' || kind === 'redis-keys';
+/** Whether the text is what the field asks for. @param {string} field @param {string} text @param {import('./read.js').Detected} found */
+function belongsIn(field, text, { kind, value, extracted, hasSecret }) {
+  switch (kind) {
+    case 'cluster-output':
+      return field === 'redis.layout' && value.includes('=source+layout&');
+    case 'redis-command':
+      return field === 'redis.command' && !value.includes('note+values-dropped') && !/slot/i.test(text);
+    case 'configuration':
+      return false;
+    case 'unrecognised':
+      // The command box explains a single line that it cannot run.
+      return !hasSecret && (!FREE_TEXT.includes(field) || (field === 'redis.command' && !text.trim().includes('\n')));
+    default:
+      return extracted === undefined && value === '';
+  }
 }
 
 /**
- * Detection is asynchronous, so the paste is held back, and repeated if the text is not tool output.
+ * Classifying is asynchronous, so the text is held back, and inserted afterwards if it belongs in the field.
  * @param {HTMLElement} frame
  * @param {(text: string) => Promise<import('./read.js').Detected>} detect
  * @param {(text: string) => void} receive
  * @param {AbortSignal} signal
  */
 export function acceptInFields(frame, detect, receive, signal) {
-  /** @param {ClipboardEvent} event */
-  const intercept = async (event) => {
+  /** @param {Event} event @param {string} text */
+  const intercept = async (event, text) => {
     const { target } = event;
-    const text = event.clipboardData?.getData('text/plain') ?? '';
     const isField =
       target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && target.type === 'text');
     if (!isField || 'isRepeated' in event || frame.dataset.controls !== 'all' || target.closest('dialog')) return;
     const field = target.dataset.field ?? '';
-    // The key field imports several lines itself.
-    if (!MAY_BE_OUTPUT.test(text.slice(0, 2000)) || (field === 'add' && text.trim().includes('\n'))) return;
+    // The key field imports several pasted lines itself.
+    const isImported = event.type === 'paste' && field === 'add' && text.trim().includes('\n');
+    if (isImported || !NEEDS_CLASSIFYING.test(text.slice(0, 2000))) return;
     event.preventDefault();
     event.stopPropagation();
     const found = await detect(text).catch(() => null);
     if (found && !belongsIn(field, text, found)) return receive(text);
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', text);
-    if (
-      !target.dispatchEvent(
-        Object.assign(new Event('paste', { cancelable: true }), { clipboardData, isRepeated: true }),
-      )
-    )
-      return;
+    const repeated = Object.assign(new Event('paste', { cancelable: true }), { clipboardData, isRepeated: true });
+    if (!target.dispatchEvent(repeated)) return;
     // Only this keeps the field's undo history.
     if (target.matches(':focus') && document.execCommand('insertText', false, text)) return;
     target.setRangeText(text, target.selectionStart ?? 0, target.selectionEnd ?? 0, 'end');
     target.dispatchEvent(new Event('input', { bubbles: true }));
   };
-  frame.addEventListener('paste', intercept, { capture: true, signal });
+  const options = { capture: true, signal };
+  frame.addEventListener(
+    'paste',
+    (event) => intercept(event, event.clipboardData?.getData('text/plain') ?? ''),
+    options,
+  );
+  frame.addEventListener(
+    'beforeinput',
+    (event) => event.inputType === 'insertFromDrop' && intercept(event, event.data ?? ''),
+    options,
+  );
 }

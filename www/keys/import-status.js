@@ -3,13 +3,16 @@
 import { topicsOf } from '../element/imports.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
-import { Importer } from './importer.js';
+import { Importer, MAX_COLUMNS } from './importer.js';
+import { UnrecognisedView } from './unrecognised-view.js';
 
 /** @typedef {import('../element/words.js').Words} Words */
 /** @typedef {import('./importer.js').Import} Import */
 
 /** This many line numbers are listed per diagnostic. */
 const LISTED_LINES = 5;
+/** This many unused columns are offered; the import view has all. */
+const OFFERED_COLUMNS = 4;
 
 /** @param {string} act @param {string} text @param {string | null} [value] */
 const button = (act, text, value = null) =>
@@ -58,6 +61,17 @@ function warningLine({ kind, subject, count, alternative, confirm }, words) {
   );
 }
 
+/** Buttons that keep an unused column as a candidate key. @param {Import} current @param {Words} words */
+function candidateOffers({ shape, extra = [], isLines }, words) {
+  if (!shape || isLines || shape.sight || shape.proposal.columns.length + extra.length >= MAX_COLUMNS) return [];
+  const used = [...shape.proposal.columns, shape.proposal.weight, ...extra];
+  const offers = shape.columns.flatMap(({ name, isNumber }, place) =>
+    name === '' || isNumber || used.includes(place) ? [] : [button('candidate', name, String(place))],
+  );
+  if (offers.length === 0) return [];
+  return [el('p', { class: 'candidates' }, words.text('import.candidates'), ...offers.slice(0, OFFERED_COLUMNS))];
+}
+
 export class ImportStatus {
   #actions;
   #signal;
@@ -70,13 +84,14 @@ export class ImportStatus {
   summary = el('section', { class: 'datain', hidden: true, role: 'group' });
   warnings = el('div', { class: 'inputwarnings', role: 'status' });
   review = el('section', { class: 'import', hidden: true, tabindex: -1 });
+  unrecognised = new UnrecognisedView();
 
   /** @param {import('./importer.js').Actions} actions @param {AbortSignal} signal */
   constructor(actions, signal) {
     this.#actions = actions;
     this.#signal = signal;
     this.importer = new Importer(actions, () => this.#render(), signal);
-    for (const part of [this.summary, this.warnings, this.review])
+    for (const part of [this.summary, this.warnings, this.review, this.unrecognised.element])
       part.addEventListener('click', (event) => this.#click(event), { signal });
     this.review.addEventListener('keydown', ({ key }) => key === 'Escape' && this.#closeReview(), { signal });
   }
@@ -94,14 +109,17 @@ export class ImportStatus {
     const pressed = /** @type {Element} */ (target).closest('button');
     if (!pressed) return;
     const { act } = pressed.dataset;
-    // The pressed button may go away.
-    if (act !== 'done') Object.assign(this.warnings, { tabIndex: -1 }).focus({ preventScroll: true });
-    if (act === 'reread') this.importer.reread(JSON.parse(pressed.value));
+    if (act === 'lines') this.importer.reread({ form: 'raw' });
+    else if (act === 'candidate')
+      this.importer.reread({}, [...(this.importer.current?.extra ?? []), Number(pressed.value)]);
+    else if (act === 'reread') this.importer.reread(JSON.parse(pressed.value));
     else if (act === 'confirm') this.importer.confirm(JSON.parse(pressed.value));
     else if (act === 'assign') this.importer.assign(pressed.value);
     else if (act === 'review') this.#openReview();
     else if (act === 'done') this.#closeReview();
     else this.importer.clear();
+    // The pressed button may have gone away.
+    if (act !== 'done') Object.assign(this.warnings, { tabIndex: -1 }).focus({ preventScroll: true });
   }
 
   async #openReview() {
@@ -127,6 +145,7 @@ export class ImportStatus {
   #render() {
     const [words, { current, progress }] = [this.#words, this.importer];
     this.summary.hidden = !current;
+    if (words) this.unrecognised.update(current?.unrecognised, words);
     if (!current || !words) {
       this.review.hidden = true;
       patch(this.warnings, []);
@@ -154,6 +173,7 @@ export class ImportStatus {
         ...(table?.notes ?? []).map((note) => el('li', { 'data-code': note.code }, noteText(note, words))),
       ),
       ...(current.failure ? [el('p', { class: 'issue' }, failure)] : []),
+      ...candidateOffers(current, words),
       ...(shape ? [button('review', words.text('import.review'))] : []),
     ]);
     patch(this.warnings, [

@@ -209,7 +209,6 @@ export class ImportView {
     if (previous === 'weight' || previous === 'partition') changes[previous] = 'none';
     if (role === 'extra') extra.push(place);
     else if (role !== 'ignore') changes[role] = `#${place + 1}`;
-    if (role === 'key') extra.push(key);
     this.#importer.reread(changes, extra);
   }
 }

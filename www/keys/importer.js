@@ -1,7 +1,7 @@
 // Reads every paste, drop and file, and keeps the source so that it can be read again with other options.
 
 import { topicsOf } from '../element/imports.js';
-import { valueOf } from '../element/link.js';
+import { fieldsOf, valueOf } from '../element/link.js';
 import { DataReader } from './reader.js';
 
 /** @typedef {import('./read.js').Known} Options */
@@ -17,6 +17,13 @@ import { DataReader } from './reader.js';
  * @property {(reading: string) => import('../pkg/copartition.js').SaidReading | null} read words a reading
  */
 /**
+ * @typedef {object} Unrecognised
+ * @property {string} message the id of the message that says what the text seems to be
+ * @property {boolean} isSensitive whether the text must not be displayed
+ * @property {string} start the part of it that is displayed
+ * @property {string} fields those of the scenario that it covers
+ */
+/**
  * @typedef {object} Import
  * @property {Blob} blob
  * @property {string} name empty for pasted text
@@ -26,9 +33,11 @@ import { DataReader } from './reader.js';
  * @property {number[]} [extra] the columns kept besides the key
  * @property {Shape} [shape]
  * @property {Table} [table]
+ * @property {string} [topicName] the topic that the records name
  * @property {string} [key] the key column that the topics were given
  * @property {{id: string, name: string}} [topic] the topic that the records belong to
  * @property {string} [failure] the id of a message
+ * @property {Unrecognised} [unrecognised]
  * @property {Report | null} [previous] the report from before the rows were applied
  * @property {string} [fingerprint] of the scenario's keys once the rows were applied
  */
@@ -37,8 +46,8 @@ import { DataReader } from './reader.js';
 const MAX_TYPED = 2_000_000;
 /** The reader keeps at most this many columns. */
 export const MAX_COLUMNS = 8;
-/** This many are kept by default: each one adds distinct rows. */
-const DEFAULT_COLUMNS = 4;
+/** This much of an unrecognised text is displayed. */
+const DISPLAYED_BYTES = 20_000;
 /** The page's export for spreadsheets starts with two byte order marks. */
 const FOR_SHEETS = '\ufeff\ufeff';
 
@@ -123,20 +132,25 @@ export class Importer {
       }
       const found = await this.#reader.detect(blob, signal);
       signal.throwIfAborted();
-      if (found.kind === 'unsupported') {
-        next.failure = found.value;
+      if (found.kind === 'unrecognised') {
+        const isSensitive = found.hasSecret || found.value.endsWith('.configuration');
+        const start = isSensitive ? '' : await blob.slice(0, DISPLAYED_BYTES).text();
+        const fields = fieldsOf(this.#actions.imports.report?.link ?? '');
+        Object.assign(next, { blob, unrecognised: { message: found.value, isSensitive, start, fields } });
         return;
       }
       if (this.#actions.imports.output.take(found)) {
         this.#import = null;
         return;
       }
-      next.blob = await unescaped(blob);
+      next.blob = found.extracted === undefined ? await unescaped(blob) : new Blob([found.extracted]);
+      next.topicName = found.value;
       next.isSheet = sheet !== undefined;
       if (sheet) next.name += `: ${sheet}`;
       if (next.isSheet && blob.size > 0) next.options.form = 'comma';
       const { shape, table } = await this.#read(next, signal);
-      if (!isText || !into || !isTyped(source, shape, table)) return this.#apply(next, shape, table);
+      if (!isText || !into || found.extracted !== undefined || !isTyped(source, shape, table))
+        return this.#apply(next, shape, table);
       this.#actions.imports.takeLines(source.replace(/\r\n?/g, '\n'), into === 'list');
       next.isLines = true;
       next.previous = this.#actions.imports.report;
@@ -164,6 +178,7 @@ export class Importer {
       options,
       extra: isNewFormat ? undefined : (extra ?? last.extra),
       failure: undefined,
+      unrecognised: undefined,
       isLines: false,
     };
     this.#run(next, async (signal) => {
@@ -212,7 +227,7 @@ export class Importer {
     // Only the compared pair is shown.
     const side = id === 'a' ? 'a' : 'b';
     if (id !== side) topics.select(id, side);
-    imports.takeRecords(current.table.seen, side);
+    imports.takeRecords(current.table.seen, side, current.topicName);
     current.topic = { id: side, name: topic.name };
   }
 
@@ -226,6 +241,8 @@ export class Importer {
   /** Keeps the import in step with the scenario. @param {Report} report */
   follow(report) {
     const last = this.#import;
+    // The user has moved on to another scenario.
+    if (last?.unrecognised && last.unrecognised.fields !== fieldsOf(report.link)) this.#import = null;
     if (!last || last.previous === report) return;
     this.#fingerprint = fingerprintOf(report);
     if (last.previous !== undefined) [last.fingerprint, last.previous] = [this.#fingerprint, undefined];
@@ -282,10 +299,9 @@ export class Importer {
       sight,
     } = shape;
     const others = [...shape.columns.keys()].filter((place) => place !== weight && place !== sight?.partition);
-    // Offsets and values would make every record a distinct row.
-    const wanted = next.extra ?? (sight || shape.form === 'record' ? [] : others.slice(0, DEFAULT_COLUMNS));
+    // Whatever is kept goes into the link, so only the columns that the user chose are.
     const extra = others
-      .filter((place) => wanted.includes(place) && !keys.includes(place))
+      .filter((place) => next.extra?.includes(place) && !keys.includes(place))
       .slice(0, MAX_COLUMNS - keys.length);
     const columns = [...shape.columns.keys()].filter((place) => keys.includes(place) || extra.includes(place));
     const progress = (/** @type {import('./read.js').Progress} */ now) => {

@@ -1,7 +1,7 @@
 // The only module that knows the reader's wasm: a file in, its shape or its table out. It needs no page, so a worker can load it.
 
 import { load } from '../element/files.js';
-import init, { Reader, headLength, importOutput } from '../pkg/reader.js';
+import init, { Classified, Reader, headLength } from '../pkg/reader.js';
 
 /**
  * What a person knows better about a file than can be found out.
@@ -20,7 +20,7 @@ import init, { Reader, headLength, importOutput } from '../pkg/reader.js';
 /** @typedef {{encoding: string, form: string, header: boolean, columns: Column[], proposal: Choice, sight?: Sight}} Shape */
 /** @typedef {Choice & {known?: Known, sight?: Sight}} Wanted */
 /** @typedef {{kind: string, subject: string, count: number, alternative: Record<string, string>[], confirm: Record<string, string>[]}} Warning */
-/** @typedef {{warnings: Warning[], preview: {cells: (string | null)[]}[], banners: number, bannerLines: number[], base64: boolean, isHex: boolean}} Review */
+/** @typedef {{warnings: Warning[], preview: {cells: (string | null)[]}[], banners: number, bannerLines: number[], base64: boolean, keyFormat: string}} Review */
 /** @typedef {{code: string, count: number, lines: number[]}} Note so many lines, and the numbers of the first twenty */
 /** @typedef {{bytes: number, of: number, rows: number}} Progress */
 
@@ -126,16 +126,24 @@ export async function read(blob, { columns, weight, sight, known = {} }, slice, 
   }
 }
 
-/** As in src/observed/import.rs. */
-const [OUTPUT_HEAD, OUTPUT_MAX] = [64 << 10, 32 << 20];
+/**
+ * @typedef {object} Detected
+ * @property {string} kind `keys`, `redis-keys`, `records`, `cluster-output`, `configuration`, `redis-command` or `unrecognised`
+ * @property {string} value the link fields, the topic of records, or the id of the message about unrecognised text
+ * @property {string} [extracted] the text to read in place of the input
+ * @property {boolean} hasSecret
+ */
 
-/** @typedef {{kind: string, value: string}} Detected `fields` with link fields, `unsupported` with a message id, `records` with a topic, `redis-keys` or `keys` */
-
-/** Tells the output of Kafka and Redis tools from keys. @param {Blob} blob @returns {Promise<Detected>} */
+/** Classifies an input. @param {Blob} blob @returns {Promise<Detected>} */
 export async function detect(blob) {
   await start();
-  const upTo = async (/** @type {number} */ size) => importOutput(new Uint8Array(await blob.slice(0, size).arrayBuffer())).split(' ');
-  const head = await upTo(OUTPUT_HEAD);
-  const [kind, value = ''] = head[0] === 'fields' && blob.size > OUTPUT_HEAD ? await upTo(OUTPUT_MAX + 1) : head;
-  return { kind, value };
+  const classify = async (/** @type {number} */ size) => new Classified(new Uint8Array(await blob.slice(0, size).arrayBuffer()));
+  let input = await classify(Classified.headBytes());
+  if (blob.size > Classified.headBytes() && input.needsRest()) {
+    input.free();
+    input = await classify(Classified.maxBytes() + 1);
+  }
+  const detected = { kind: input.kind(), value: input.value(), extracted: input.extracted(), hasSecret: input.hasSecret() };
+  input.free();
+  return detected;
 }

@@ -5,8 +5,8 @@ import { el, setAttribute, setText, sign } from '../ui/dom.js';
 
 /** What brings them, for a topic of this name. What stands around it is in the language files. @type {Record<string, (topic: string) => string>} */
 const LINES = {
-  kcat: (topic) => `kcat -b localhost:9092 -C -t ${topic} -o -1000 -e -f '%K\\t%k\\t%p\\t%o\\t%T\\n'`,
-  console: (topic) => `kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic ${topic} --from-beginning --max-messages 10000 --timeout-ms 9000 --formatter-property print.partition=true --formatter-property print.key=true --formatter-property print.value=false`,
+  kcat: (topic) => `kcat -b localhost:9092 -C -t ${topic} -o -1000 -X auto.offset.reset=earliest -e -f '%K\\t%k\\t%p\\t%o\\t%T\\n'`,
+  console: (topic) => `for p in $(kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic '${topic.replaceAll('.', '\\.')}' | cut -d: -f2); do kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic ${topic} --partition $p --offset earliest --max-messages 1000 --timeout-ms 9000 --formatter-property print.partition=true --formatter-property print.key=true --formatter-property print.value=false; done`,
   group: () => 'SELECT key, count(*) AS records FROM orders GROUP BY key',
 };
 

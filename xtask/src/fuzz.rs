@@ -8,7 +8,7 @@ use crate::Result;
 use crate::project::{self, cargo, command, root, wipe};
 
 /// Each with the files that it starts from; of a list each line is one.
-const PARSERS: [(&str, &str); 8] = [
+const PARSERS: [(&str, &str); 9] = [
     ("links", "tests/links/released.txt"),
     ("rows", "tests/data/files"),
     ("files", "tests/data/files"),
@@ -17,6 +17,7 @@ const PARSERS: [(&str, &str); 8] = [
     ("layouts", "tests/redis"),
     ("tables", "tests/redis"),
     ("output", "tests/observed/cases"),
+    ("input", "tests/input"),
 ];
 
 /// Has the compiler mark every way through the code, which is all that libFuzzer needs.

@@ -89,7 +89,7 @@ fn files_that_were_once_misread_give_exact_keys_or_a_warning() {
     let cases: Value = serde_json::from_slice(&fs::read(root().join("tests/data/cases.json")).unwrap()).unwrap();
     for (name, case) in cases.as_object().unwrap() {
         let input = fs::read(root().join("tests/data/cases").join(name)).unwrap();
-        let ended = run("--json --partitions 3", Some(&input));
+        let ended = run("--json --partitions 3 a.format=text", Some(&input));
         let Some(expected) = case.as_object() else {
             assert!(ended.said.contains("\nwarning: "), "{name}: {}", ended.said);
             continue;
@@ -101,5 +101,77 @@ fn files_that_were_once_misread_give_exact_keys_or_a_warning() {
             let row = rows.iter().find(|row| row["key"].as_str().unwrap_or("∅") == label(key.as_bytes()));
             assert_eq!(row.and_then(|row| row["weight"].as_f64()), weight.as_f64(), "{name}: {key}");
         }
+    }
+}
+
+#[test]
+fn unrecognised_text_is_named_but_not_printed() {
+    let text = Some(&b"KAFKA_USERNAME=ana\nKAFKA_PASSWORD=hunter2\n"[..]);
+    for format in ["", "--json", "--csv", "--markdown"] {
+        let ended = run(format, text);
+        assert_eq!((ended.status, ended.out.as_str()), (2, ""));
+        assert!(
+            ended.said.contains("configuration")
+                && ended.said.contains("--form raw")
+                && !ended.said.contains("hunter2")
+        );
+    }
+    for args in ["--form raw", "--no-header", "key --partitions 3", "slot", "partitions"] {
+        assert_eq!(run(args, text).status, 0, "{args}");
+    }
+}
+
+#[test]
+fn a_secret_in_an_unused_column_is_in_no_output() {
+    let mut rng = copartition::rng::SplitMix64::new(45);
+    for (header, row) in [
+        ("user_id,email,api_token,count\n", "u#,u#@mail.example,§,#\n"),
+        ("customer_id,api_key\n", "u#,§\n"),
+        ("", "u#,§,plan-#\n"),
+        ("", "{\"user_id\":\"u#\",\"token\":\"§\"}\n"),
+        ("key\tpartition\toffset\tvalue\n", "u#\t#\t#\t§\n"),
+    ] {
+        let secret = format!("Zq{:x}", rng.next());
+        let rows = (1..6).map(|n| row.replace('#', &n.to_string()).replace('§', &format!("{secret}{n}")));
+        let input = header.to_owned() + &rows.collect::<String>();
+        for format in ["", "--json", "--csv", "--markdown panel=load"] {
+            let ended = run(format, Some(input.as_bytes()));
+            assert!(ended.status == 0 && !(ended.out + &ended.said).contains(&secret), "{format}: {input}");
+        }
+    }
+}
+
+#[test]
+fn ambiguous_columns_are_resolved_or_reported() {
+    assert_eq!(keys("", "part,count\n101,5200\n102,900\n"), "101=5200 102=900");
+    assert_eq!(keys("", "Struct{id=1,region=eu}\n"), "Struct{id=1,region=eu}=1");
+    let ended = run("", Some(b"code,category,exports\nAV,state,4.5\nBR,state,5.5\nCO,state,3.5\n"));
+    assert!(ended.said.contains("may be column code"), "{}", ended.said);
+}
+
+#[test]
+fn configuration_cannot_pass_a_check_by_default() {
+    let status = |args: &str, config: &str| {
+        run(&format!("--a 6 --b 6 rows=k panel=mapping --expect aligned {args}"), Some(config.as_bytes())).status
+    };
+    assert_eq!(status("", "partitioner.class=com.acme.TenantPartitioner"), 1);
+    assert_eq!(status("", "bootstrap.servers=b:9092\nacks=all"), 2);
+    assert_eq!(status("--a-client java", "bootstrap.servers=b:9092\nacks=all"), 0);
+}
+
+#[test]
+fn a_redis_command_is_not_followed_by_the_table_of_the_example() {
+    let text = run("panel=redis redis.command=MGET%20a%20b", None).out;
+    assert!(text.starts_with("CROSSSLOT") && !text.contains("BBCA"), "{text}");
+}
+
+#[test]
+fn an_entry_beyond_a_limit_is_named() {
+    let steps = format!("steps={}", "join;".repeat(41));
+    for (args, limit) in
+        [("columns=a+b+c+d+e+f+g+h+i", "8 entries"), ("a.key=a+b+c+d+e+f+g+h+i", "8 entries"), (&steps, "40 entries")]
+    {
+        let ended = run(args, None);
+        assert!(ended.status == 2 && ended.said.contains(limit), "{args}: {}", ended.said);
     }
 }

@@ -6,6 +6,7 @@ mod docs;
 mod input;
 mod kcat;
 mod plan;
+mod records;
 mod released;
 
 use std::io::Write;
@@ -275,7 +276,7 @@ fn records_by_partition_are_known_and_no_other_count_is_taken() {
 #[test]
 fn records_with_their_partitions_name_who_wrote_them() {
     let said = out("panel=producer", Some(include_bytes!("../kcat.tsv")));
-    assert!(said.starts_with("market-updates matches librdkafka’s partitioner: 20 of 20"), "{said}");
+    assert!(said.starts_with("my-topic matches librdkafka’s partitioner: 20 of 20"), "{said}");
 }
 
 #[test]

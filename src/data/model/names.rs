@@ -71,6 +71,14 @@ pub(crate) fn is_quantity(name: &str) -> bool {
         && !words(name).iter().any(|word| has(COUNTS, word) && !has("qty quantity", word))
 }
 
+/// Whether a name is that of a password, token or API key.
+pub(crate) fn is_credential(name: &str) -> bool {
+    let words = words(name);
+    let is_last = |list| words.last().is_some_and(|word| has(list, word));
+    is_last("password passwd secret token apikey")
+        || (is_last("key") && words.iter().any(|word| has("api secret access private", word)))
+}
+
 /// Whether a JSON path leads into a record's value or headers.
 pub(crate) fn is_in_payload(path: &str) -> bool {
     path.rsplit('.').skip(1).any(|outer| has("value payload content body headers", &outer.to_ascii_lowercase()))

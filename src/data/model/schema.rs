@@ -8,6 +8,7 @@ use super::{encoding::Encoding, form::Form, warning::Warning};
 
 /// What a file is, and which columns it offers.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent findings")]
 pub struct Shape {
     /// How its characters are written.
     pub encoding: Encoding,
@@ -26,6 +27,8 @@ pub struct Shape {
     /// What printed it, see [`Reading::form`](crate::data::Reading::form).
     pub(crate) tool: &'static str,
     pub(crate) dialect: Dialect,
+    /// Whether the format fixes the key column, as those of Kafka records do.
+    pub(crate) has_schema: bool,
     pub(crate) coding: KeyCoding,
     /// The ambiguities found in the sample.
     pub(crate) warnings: Vec<Warning>,

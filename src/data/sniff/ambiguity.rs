@@ -22,7 +22,6 @@ pub(super) struct Evidence<'a> {
     pub(super) profile: &'a Profile,
     pub(super) shape: &'a Shape,
     pub(super) options: &'a Options,
-    pub(super) has_schema: bool,
     pub(super) runner_up: Option<u32>,
 }
 
@@ -120,14 +119,14 @@ impl Evidence<'_> {
             Form::Spaces | Form::Gaps | Form::CountLast => {
                 shape.tool != "pandas" && !(has_offsets && shape.tool == "kcat")
             }
-            Form::Json => !self.has_schema && (width == 1 || !names_key && shape.sight.is_none()),
+            Form::Json => !self.shape.has_schema && (width == 1 || !names_key && shape.sight.is_none()),
             Form::Named => {
                 shape.tool == "named"
                     && shape.sight.is_none()
                     && !shape.columns.iter().any(|column| Stand::of(&column.name).is_some())
             }
             Form::JsonArray | Form::JsonArrayValues => {
-                !self.has_schema && lines.len() > 1 && first.starts_with('[') && first.ends_with(']')
+                !self.shape.has_schema && lines.len() > 1 && first.starts_with('[') && first.ends_with(']')
             }
             Form::List => lines.len() == 1 && !first.starts_with(['[', '(']),
             Form::Delimited(_) | Form::JsonValues => true,
@@ -135,7 +134,31 @@ impl Evidence<'_> {
         };
         // Unlike `raw`, `kcat` still skips banner lines.
         let whole = || if self.head.text.split(|byte| *byte == b'\n').any(is_certain_banner) { "kcat" } else { "raw" };
-        may_be_whole.then(|| warning(Kind::WholeLine, &first).or("form", whole()))
+        may_be_whole.then(|| warning(Kind::WholeLine, &self.without_unused(&first)).or("form", whole()))
+    }
+
+    /// The first line with `…` for the cells of unused columns, which may hold personal data or credentials.
+    fn without_unused(&self, line: &str) -> String {
+        let Shape { choice, sight, .. } = self.shape;
+        let metadata = sight.map(|sight| sight.columns()).unwrap_or_default();
+        let is_used =
+            |place| choice.columns.contains(&place) || choice.weight == Some(place) || metadata.contains(&Some(place));
+        let (mut shown, mut rest) = (String::new(), line);
+        for (place, cell) in (0..).zip(self.layout.rows.first().into_iter().flatten()) {
+            let Some(cell) = cell.as_deref().filter(|cell| !cell.is_empty()) else { continue };
+            let is_whole = |at: &usize| {
+                !rest[..*at].ends_with(char::is_alphanumeric)
+                    && !rest[at + cell.len()..].starts_with(char::is_alphanumeric)
+            };
+            // A cell with escapes is not in the line as it was parsed.
+            let Some(at) = rest.match_indices(cell).map(|(at, _)| at).find(is_whole) else {
+                return shown + if is_used(place) { cell } else { "…" };
+            };
+            let (before, after) = (&rest[..at], &rest[at + cell.len()..]);
+            shown.extend([before, if is_used(place) { cell } else { "…" }]);
+            rest = after;
+        }
+        shown + rest
     }
 
     fn header(&self) -> Option<Warning> {
@@ -154,7 +177,7 @@ impl Evidence<'_> {
     /// Whether a numeric column could have another role.
     fn weight(&self, key: u32) -> Option<Warning> {
         let Self { shape, profile, options, .. } = self;
-        if options.weight.is_some() || self.has_schema {
+        if options.weight.is_some() || self.shape.has_schema {
             return None;
         }
         let keys = profile.facts.get(key as usize)?;

@@ -88,6 +88,9 @@ impl Head {
             .skip(1)
             .any(|code| code.iter().skip(1).find(|byte| !byte.is_ascii_digit()) == Some(&b';'));
         for &separator in b"\t;,|\x01\x1f".iter().filter(|byte| **byte != b';' || !is_coloured) {
+            if separator == b',' && self.lines().iter().all(|line| has_commas_only_in_brackets(line)) {
+                continue;
+            }
             let form = Form::Delimited(separator);
             let sample = self.try_form(form);
             let width = sample.width();
@@ -175,4 +178,13 @@ impl Head {
     fn try_form(&self, form: Form) -> Sample {
         self.sample(&form.into(), Vec::new())
     }
+}
+
+/// Whether a line is one composite key, such as `Struct{id=1,region=eu}` or `('acme', 7)`.
+fn has_commas_only_in_brackets(line: &[u8]) -> bool {
+    let Some(open) = line.iter().position(|byte| b"({[,".contains(byte)).filter(|open| line[*open] != b',') else {
+        return false;
+    };
+    let close = line[open..].iter().position(|byte| b")}]".contains(byte));
+    close.is_some_and(|close| !line[open + close..].contains(&b','))
 }

@@ -11,7 +11,7 @@ use crate::{
         format::Schema,
         model::{
             Choice, Column, Doubt, Form, Options, Sight, UnknownColumn,
-            names::{Meaning, is_in_payload},
+            names::{Meaning, is_credential, is_in_payload},
         },
     },
     scenario::counted::is_counted,
@@ -58,6 +58,8 @@ pub(super) struct Roles {
 /// How strongly a column's name and type suggest a key.
 fn prior(column: &Column, facts: &Facts) -> i32 {
     let name = match facts.meaning {
+        // It would be displayed and shared.
+        _ if is_credential(&column.name) => 1,
         Meaning::Key if column.name.trim().eq_ignore_ascii_case("key") => 500,
         Meaning::Key if is_in_payload(&column.name) => 50,
         Meaning::Key => 100,
@@ -117,7 +119,9 @@ fn runner_up(profile: &Profile, choice: &Choice, sight: Option<Sight>) -> Option
             // Numbers before the key may be ids as well as counts or partitions.
             column.name.is_empty() && (*place == 0 || is_free && (!facts.is_number || is_weak))
         } else {
-            is_free && prior(column, facts) >= prior(key_column, key_facts)
+            let varies_instead =
+                key_facts.is_constant() && key_facts.meaning != Meaning::Key && !facts.is_number && facts.distinct > 1;
+            is_free && (varies_instead || prior(column, facts) >= prior(key_column, key_facts))
         }
     };
     profile.iter().find(is_rival).map(|(place, ..)| place)
@@ -143,8 +147,13 @@ pub(super) fn assign(
         Counts { form, rows, facts }.mark(columns)
     };
     let is_free = |place| ![chosen.key, chosen.partition].contains(&Some(place));
+    // If every column could be the weight, as in `part,count`, the first is the key.
+    let keeps_first = profile.columns.iter().all(|column| column.is_weight)
+        && chosen.key.is_none()
+        && profile.facts.first().is_some_and(|facts| facts.meaning != Meaning::Count);
     let detected = profile
         .iter()
+        .skip(usize::from(keeps_first))
         .find(|(place, column, _)| width > 1 && column.is_weight && is_free(*place))
         .map(|(place, ..)| place);
     let weight = if options.weight.is_some() { chosen.weight } else { detected };

@@ -26,6 +26,7 @@ const BANNERS: &[(&str, &str)] = &[
     ("Log starting offset: ", ""),
     ("Starting offset: ", ""),
     ("baseOffset: ", " lastOffset: "),
+    ("| offset: ", " endTxnMarker: "),
     // redis-cli and R
     ("# ", " keyspace"),
     ("# ", "average sizes"),

@@ -272,7 +272,10 @@ fn balance(group: &Group, diagnosis: &Diagnosis, now: &Outcome, others: &[Outcom
         let is_sound = total_lag(diagnosis, &mut out)
             && !is_skewed
             && findings.iter().all(|finding| finding.tone != "off")
-            && diagnosis.caveats.iter().all(|caveat| !matches!(caveat.id, "unknown" | "limit" | "skipped"));
+            && diagnosis
+                .caveats
+                .iter()
+                .all(|caveat| !matches!(caveat.id, "unknown" | "limit" | "group-limit" | "skipped"));
         out.healthy(if is_sound { "healthy" } else { "even-members" });
         if !group.is_complete && (!group.lists_idle || diagnosis.idle.is_none()) {
             out.undecided("no-assignment", "describe");

@@ -77,6 +77,9 @@ pub(super) fn finding(topic: &ObservedTopic) -> Option<Finding> {
     let is_small = now < 10_000 * partitions.len() as u64;
     if is_explained {
         out.problem("hot-lag", "likely", "sample").stats(Stats::of(load));
+    } else if lag.len() > 1 && Stats::of(lag).count == 1 {
+        // Without the other partitions, a slow consumer looks like a group that is behind.
+        out.problem("partition-lag", if is_growing { "certain" } else { "possible" }, "describe");
     } else if is_general {
         if is_small && !is_growing && now < sum(&topic.records, &partitions) / 100 {
             return None;

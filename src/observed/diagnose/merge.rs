@@ -143,7 +143,8 @@ impl ObservedTopic {
 }
 
 const NOTES: &str = "skipped limit guessed inferred custom-partitioner custom-serializer schema-serializer custom-assignor several-clients \
-    masters-missing unfinished rounded crossing list-cut refused one-node example";
+    masters-missing unfinished rounded crossing list-cut refused one-node example group-limit extracted positions no-records \
+    values-dropped sink-connector default-partitioner unknown-library";
 
 fn caveat<'a>(caveats: &'a mut Vec<Finding>, id: &'static str) -> &'a mut Finding {
     let index = caveats.iter().position(|known| known.id == id).unwrap_or(caveats.len());
@@ -209,7 +210,9 @@ pub(super) fn kafka<'a>(observed: &'a Observed, out: &mut Diagnosis) -> Group<'a
                 "client" => group.client = &fact.name,
                 "note" => {
                     if let Some(id) = NOTES.split(' ').find(|id| *id == fact.name) {
-                        caveat(&mut out.caveats, id).count("n", fact.at(0).unwrap_or(0));
+                        caveat(&mut out.caveats, id)
+                            .count("n", fact.at(0).unwrap_or(0))
+                            .count("m", fact.at(1).unwrap_or(0));
                     }
                 }
                 _ => {}

@@ -7,7 +7,10 @@ use alloc::{
 };
 use serde::Serialize;
 
-use super::{Context, Diagnosis, Finding, Stats, Value, View, at, lower_quartile, ranked};
+use super::{
+    Context, Diagnosis, Finding, Stats, Value, View, at, lower_quartile, ranked,
+    replies::{self, Answer},
+};
 use crate::{
     observed::{Observed, Source, source::Fact},
     redis::hashed_range,
@@ -33,14 +36,14 @@ pub struct ObservedMaster {
     pub slots: Option<u64>,
 }
 
-type Answer = Option<(Finding, Vec<View>)>;
-
 pub(super) fn diagnose(observed: &Observed, context: &Context, out: &mut Diagnosis, findings: &mut Vec<Finding>) {
     let latest = |kind: &str| observed.sources.iter().rfind(|source| source.kind == kind);
     if let Some(source) = latest("masters") {
         for fact in source.all("master") {
             out.masters.push(ObservedMaster { address: fact.name.clone(), keys: fact.at(0), slots: fact.at(1) });
         }
+    } else if latest("keyspace").is_some() {
+        out.masters = keyspaces(observed, context);
     } else if latest("layout").is_some() && context.has_layout {
         for master in &context.cluster.masters {
             let slots = master.ranges.iter().map(|range| range.len() as u64).sum();
@@ -57,6 +60,10 @@ pub(super) fn diagnose(observed: &Observed, context: &Context, out: &mut Diagnos
             "slot-stats" if latest("slot-stats") == Some(source) => slots(observed, source.kind, context, &out.masters),
             "monitor" => monitor(observed, source, context),
             "bigkeys" | "memkeys" | "lfu" | "hotkeys" => keys(source),
+            "redis-error" => replies::error(source),
+            "tags" => replies::tags(source, context, &out.masters),
+            "commandstats" => Some(replies::rejected(source)),
+            "rebalance" => Some(replies::rebalance(source)),
             _ => None,
         });
     }
@@ -74,13 +81,32 @@ pub(super) fn diagnose(observed: &Observed, context: &Context, out: &mut Diagnos
     }
 }
 
+/// The nodes of all pasted `INFO keyspace` replies. Those without an address are numbered.
+fn keyspaces(observed: &Observed, context: &Context) -> Vec<ObservedMaster> {
+    let mut masters: Vec<ObservedMaster> = Vec::new();
+    let sources = observed.sources.iter().filter(|source| source.kind == "keyspace");
+    for fact in sources.flat_map(|source| source.all("master")) {
+        masters.retain(|master| master.address != fact.name);
+        let known = context.cluster.masters.iter().find(|master| context.has_layout && master.address == fact.name);
+        masters.push(ObservedMaster {
+            address: if fact.name.is_empty() { format!("#{}", masters.len() + 1) } else { fact.name.clone() },
+            keys: fact.at(0),
+            slots: known.map(|master| master.ranges.iter().map(|range| range.len() as u64).sum()),
+        });
+    }
+    masters
+}
+
 fn masters(masters: &[ObservedMaster]) -> Answer {
     let (keys, slots): (Vec<_>, Vec<_>) = masters.iter().map(|master| (master.keys, master.slots)).unzip();
     let (by_keys, by_slots) = (Stats::of(&keys), Stats::of(&slots));
     let stats = if by_keys.total > 0 { by_keys } else { by_slots };
     let top = masters.get(stats.top)?;
     let mut out = Finding::new("redis", "");
-    out.stats(stats).text("address", &top.address).count("n", masters.len() as u64);
+    out.stats(stats).text("node", &top.address).count("n", masters.len() as u64);
+    if !top.address.starts_with('#') {
+        out.text("address", &top.address);
+    }
     out.share("slotShare", top.slots.unwrap_or(0), by_slots.total).unit(if by_keys.total > 0 {
         "keys"
     } else {
@@ -88,7 +114,9 @@ fn masters(masters: &[ObservedMaster]) -> Answer {
     });
     let slot_skew = top.slots.unwrap_or(0) as f64 / by_slots.mean().max(1.0);
     if stats.skew() >= UNEVEN && stats.is_significant() {
-        if stats.skew() < slot_skew * 1.15 {
+        if by_slots.count < masters.len() as u64 {
+            out.problem("uneven-keys", "certain", "cluster-info");
+        } else if stats.skew() < slot_skew * 1.15 {
             out.problem("uneven-slots", "certain", "rebalance");
         } else {
             out.problem("uneven-masters", "likely", "slot-stats scan-tags");

@@ -3,7 +3,10 @@
 use alloc::{format, string::ToString, vec::Vec};
 
 use super::{Diagnosis, Finding, ObservedTopic, Stats, Value, View, indexes};
-use crate::observed::Observed;
+use crate::{
+    observed::Observed,
+    partitioner::{Rule, catalog::resolve},
+};
 
 pub(super) fn join_error(observed: &Observed, diagnosis: &Diagnosis, findings: &mut Vec<Finding>) {
     let Some(source) = observed.sources.iter().rfind(|source| matches!(source.kind, "streams" | "ksql")) else {
@@ -73,9 +76,9 @@ pub(super) fn describe(observed: &Observed, diagnosis: &Diagnosis, findings: &mu
         });
         for fact in &source.facts {
             match fact.field {
-                "client" => {
+                "client" if fact.name != "custom" => {
                     let ignores_keys =
-                        matches!(&*fact.name, "java-round-robin" | "java-ignore-keys" | "librdkafka-random");
+                        resolve(&fact.name).is_some_and(|client| matches!(client.rule, Rule::IgnoresKey(_)));
                     (out.id, out.tone) =
                         if ignores_keys { ("ignores-keys", "luck") } else { ("partitioner", "random") };
                     out.set("client", Value::Client(fact.name.clone()));

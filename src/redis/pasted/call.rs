@@ -59,17 +59,23 @@ fn called(before: &[u8], arguments: &[u8]) -> Option<Vec<Vec<u8>>> {
 
 /// The texts and numbers up to the bracket that closes the call.
 pub(super) fn literals(text: &[u8]) -> Option<Vec<Vec<u8>>> {
-    let (mut found, mut rest, mut depth) = (Vec::new(), text, 0_usize);
+    let (mut found, mut rest, mut depth) = (Vec::<Vec<u8>>::new(), text, 0_usize);
     while let Some((&byte, after)) = rest.split_first() {
         match byte {
+            // Node.js prints a multi-line string as one literal per line, joined by `+`.
+            b'+' => {
+                let (next, after) = string(after.trim_ascii_start())?;
+                found.last_mut()?.extend(next);
+                rest = after;
+            }
             b')' | b']' | b'}' if depth == 0 => return Some(found),
             b')' | b']' | b'}' => (depth, rest) = (depth - 1, after),
             b'(' | b'[' | b'{' if depth == DEPTH => return None,
             b'(' | b'[' | b'{' => (depth, rest) = (depth + 1, after),
-            b'"' | b'\'' => {
-                let end = closing(after, byte)?;
-                found.extend(typed::words(rest.get(..end + 2)?)?);
-                rest = after.get(end + 1..)?;
+            b'"' | b'\'' | b'`' => {
+                let (text, after) = string(rest)?;
+                found.push(text);
+                rest = after;
             }
             b'0'..=b'9' | b'-' => {
                 let end = rest.iter().position(|byte| !matches!(byte, b'0'..=b'9' | b'-' | b'.')).unwrap_or(rest.len());
@@ -87,12 +93,22 @@ pub(super) fn literals(text: &[u8]) -> Option<Vec<Vec<u8>>> {
                 }
                 rest = after;
             }
-            b'`' => return None,
             _ => rest = after,
         }
     }
     // The call goes on in the next line.
     (depth == 0 && !found.is_empty()).then_some(found)
+}
+
+/// The string literal at the start of a text, and the text after it; `None` for a template with a variable.
+fn string(text: &[u8]) -> Option<(Vec<u8>, &[u8])> {
+    let (&quote, after) = text.split_first().filter(|(quote, _)| b"\"'`".contains(quote))?;
+    let (inside, rest) = after.split_at(closing(after, quote)?);
+    let value = match quote {
+        b'`' => Some(inside.to_vec()).filter(|_| !inside.windows(2).any(|pair| pair == b"${")),
+        _ => typed::words(text.get(..inside.len() + 2)?)?.pop(),
+    };
+    Some((value?, rest.get(1..)?))
 }
 
 /// Where the quote closes.

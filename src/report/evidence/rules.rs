@@ -108,6 +108,27 @@ pub(super) fn counts(topic: PartitionCount, highest: u32) -> Vec<PartitionCount>
     counts
 }
 
+/// The largest partition count at which one partitioner places every sampled key where it was observed.
+///
+/// Records from partitions 0 to 5 of 12 also fit a count of 6, but those of a topic with 6 do not fit 12.
+pub(super) fn largest_count(seen: &Seen, rows: &[u32], format: Format, least: u32) -> Option<u32> {
+    /// A wrong count fits this many keys once in a billion times.
+    const MIN_KEYS: usize = 30;
+    const MAX_KEYS: usize = 128;
+    const MAX_COUNT: u32 = 1_024;
+    let sampled = rows.len().min(MAX_KEYS);
+    let keys = (0..sampled).filter_map(|index| seen.place(*rows.get(index * rows.len() / sampled)? as usize));
+    let keys: Vec<_> = keys.filter_map(|(key, partition)| Some((format.bytes(key).ok()?, partition))).collect();
+    let largest = |rule: Partitioner| {
+        let digests: Vec<_> =
+            keys.iter().map(|(key, at)| Some((rule.digest(Some(key)).ok()?, *at))).collect::<Option<_>>()?;
+        let fits = |count: &u32| digests.iter().all(|(digest, at)| rule.reduce(*digest, partitions(*count)) == *at);
+        // A hash that is the key itself fits every large count.
+        (least.max(2)..=MAX_COUNT).rev().find(fits).filter(|count| *count < MAX_COUNT)
+    };
+    rules().into_iter().filter(|_| keys.len() >= MIN_KEYS).filter_map(largest).max()
+}
+
 /// Rules that hash for Kafka, each once.
 fn rules() -> Vec<Partitioner> {
     let mut rules: Vec<Partitioner> = Vec::new();

@@ -4,7 +4,7 @@ use alloc::{rc::Rc, vec::Vec};
 use core::cell::RefCell;
 
 use super::{
-    Found,
+    Coverage, Found,
     chance::{enough, keys_needed},
     rules::{self, Score, Screen, Tried},
 };
@@ -69,11 +69,12 @@ pub(super) struct Counted {
     pub(super) records: [u32; 2],
     /// The highest partition of them.
     highest: u32,
+    pub(super) coverage: Coverage,
 }
 
 impl Counted {
     fn of(seen: &Seen) -> Self {
-        let mut counted = Self { rows: Vec::new(), records: [0; 2], highest: 0 };
+        let mut counted = Self { rows: Vec::new(), records: [0; 2], highest: 0, coverage: Coverage::of(seen) };
         for row in 0..seen.len() {
             let place = seen.place(row).filter(|(key, _)| !key.is_empty());
             if let Some((_, partition)) = place {

@@ -8,7 +8,7 @@ use crate::observed::{
 };
 
 const DESCRIBE: &str = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group <group>";
-const RECORDS: &str = r" -o -1000 -e -f '%K\t%k\t%p\t%o\t%T\n'";
+const RECORDS: &str = r" -o -1000 -X auto.offset.reset=earliest -e -f '%K\t%k\t%p\t%o\t%T\n'";
 
 /// `None` for a step that is advice only.
 pub(super) fn command(step: &str, finding: &Finding, diagnosis: &Diagnosis) -> Option<String> {

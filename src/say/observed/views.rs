@@ -45,14 +45,14 @@ impl Observations<'_> {
         let mut rows = Vec::new();
         for row in part.start..part.end.min(view.labels.len()) {
             let label = &*view.labels[row];
-            let mut cells = Vec::from([if view.of == "key" { Text::key(label) } else { label.into() }]);
+            let mut cells = Vec::from([if matches!(view.of, "key" | "tag") { Text::key(label) } else { label.into() }]);
             cells.extend(view.columns.iter().map(|column| self.cell(&column.id, column.values[row]).into()));
             let is_hot =
                 view.columns.iter().any(|column| column.hot_from.is_some() && column.values[row] >= column.hot_from);
             let pick = (index == 0).then(|| Pick::Count { count: row as u32 }.id());
             rows.push(SaidRow { pick, mark: if is_hot { "busiest" } else { "" }, cells });
         }
-        let origin = if view.bars().is_empty() { "computed" } else { "observed" };
+        let origin = if view.of == "assignor" { "computed" } else { "observed" };
         let caption = format!("{} {}", self.word("view", origin), self.rows_of(view)).into();
         let more = self.voice.some("table.more", view.labels.len().saturating_sub(part.end) as u32).plain();
         Some(SaidTable { id: TABLES[index], caption, columns, rows, more })

@@ -181,6 +181,8 @@ impl Voice<'_> {
     /// The command that prints what is asked for here.
     pub(in crate::say) fn kcat(&self) -> String {
         let topic = &self.report.settings.a.name;
-        format!("kcat -b localhost:9092 -C -t {topic} -o -1000 -e -f '%K\\t%k\\t%p\\t%o\\t%T\\n'")
+        format!(
+            "kcat -b localhost:9092 -C -t {topic} -o -1000 -X auto.offset.reset=earliest -e -f '%K\\t%k\\t%p\\t%o\\t%T\\n'"
+        )
     }
 }

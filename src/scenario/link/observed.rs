@@ -148,8 +148,10 @@ impl<'a> Parser<'a> {
         }
         adopt_clients(scenario, &diagnosis, &is_free);
         if let Some(kind) = kind.filter(|_| is_free("panel")) {
-            let is_kafka =
-                matches!(kind, "group" | "offsets" | "log-dirs" | "counts" | "topics" | "streams" | "ksql" | "config");
+            let is_kafka = matches!(
+                kind,
+                "group" | "offsets" | "log-dirs" | "counts" | "topics" | "streams" | "ksql" | "config" | "sample"
+            );
             let worst = diagnosis.findings.iter().find(|finding| {
                 finding.panel != "redis"
                     && (finding.panel != "load" || finding.topic.as_ref() == Some(&diagnosis.topic))

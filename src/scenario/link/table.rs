@@ -17,6 +17,13 @@ use crate::{
 /// Stands for records without a key; a key that reads so has its first sign encoded.
 const NO_KEY: &str = "!null";
 
+/// Reports the first of the names joined by `+` that exceeds the limit.
+pub(super) fn check_columns(field: &str, names: &str, issues: &mut Vec<Issue>) {
+    if let Some(name) = names.split('+').filter(|name| !name.is_empty()).nth(MAX_COLUMNS) {
+        issue::tell(issues, field, "too-many", &decode_text(name), &MAX_COLUMNS.to_string());
+    }
+}
+
 pub(super) fn read_rows(field: &str, columns: &str, value: &str, issues: &mut Vec<Issue>) -> Table {
     let mut names: Vec<String> = columns.split('+').map(decode_text).collect();
     let plain = names.len() == 1 && columns.is_empty();
@@ -28,10 +35,7 @@ pub(super) fn read_rows(field: &str, columns: &str, value: &str, issues: &mut Ve
         names.retain(|name| !name.is_empty());
     }
     let width = names.len();
-    if width > MAX_COLUMNS {
-        issue::tell(issues, field, "too-many", columns, &MAX_COLUMNS.to_string());
-        names.truncate(MAX_COLUMNS);
-    }
+    names.truncate(MAX_COLUMNS);
     table::name_columns(&mut names, 1..);
     let mut table = Table::of(names);
     for (place, part) in value.split(';').enumerate() {

@@ -4,7 +4,7 @@ use alloc::{format, rc::Rc, string::ToString, vec::Vec};
 
 use super::{
     BESIDE, MAX_KEY_PATTERN, PATTERN, PLAIN, decode_text, encode,
-    table::{read_names, read_rows, write_names, write_rows},
+    table::{check_columns, read_names, read_rows, write_names, write_rows},
     value::{choice, flag, number, pattern},
     write::Fields,
 };
@@ -209,7 +209,10 @@ fn read_topic(
             topic.null_share = number(field, text, (0, most), topic.null_share.into(), issues) as u8;
         }
         // The plus between columns is no part of their names, where it is encoded.
-        ".key" => topic.keyed.columns = read_names(value),
+        ".key" => {
+            check_columns(field, value, issues);
+            topic.keyed.columns = read_names(value);
+        }
         ".salt" => topic.keyed.salt = number(field, text, (0, MAX_SALT), topic.keyed.salt, issues),
         ".salted" => flag(field, text, ["all", "hot"], &mut topic.keyed.hot_only, issues),
         _ => return false,

@@ -7,7 +7,7 @@ use std::{env, sync::LazyLock};
 
 use copartition::{
     data::{Form, Gatherer, Options, sniff, warnings},
-    observed::import::{self, Import},
+    input::{Input, classify},
     redis::{client::ALL, command, pasted, topology, typed},
     scenario::{link, rows},
 };
@@ -21,8 +21,8 @@ static CHECK: LazyLock<fn(&[u8])> = LazyLock::new(|| match env::var("PARSER").as
     Ok("commands") => commands,
     Ok("layouts") => layouts,
     Ok("tables") => tables,
-        Ok("output") => output,
-    other => panic!("PARSER is {other:?}, not one of links, rows, files, records, commands, layouts, tables, output"),
+    Ok("output" | "input") => output,
+    other => panic!("PARSER is {other:?}, not one of links, rows, files, records, commands, layouts, tables, output, input"),
 });
 
 fuzz_target!(|bytes: &[u8]| CHECK(bytes));
@@ -97,9 +97,9 @@ fn commands(bytes: &[u8]) {
     }
 }
 
-/// Whatever the importer writes, a link reads and diagnoses.
+/// Whatever the classifier writes, a link reads and diagnoses.
 fn output(bytes: &[u8]) {
-    if let Import::Fields(fields) = import::read(bytes) {
+    if let Input::ClusterOutput(fields) | Input::Configuration(fields) | Input::RedisCommand(fields) = classify(bytes) {
         let (_, issues) = link::read(&fields, None);
         assert!(issues.iter().all(|issue| issue.code != "observed-damaged"), "{fields}");
     }

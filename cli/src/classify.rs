@@ -1,0 +1,59 @@
+//! Decides how a file is read: as keys, as link fields, or not at all.
+
+use copartition::input::{HEAD_BYTES, Input, MAX_BYTES, Rows, TextKind, classify};
+
+use crate::asked::Asked;
+use crate::packed::Inside;
+use crate::{Result, args};
+
+pub enum Class {
+    /// Keys or records, for the key reader.
+    Rows(Rows),
+    /// Cluster output, configuration or Redis commands.
+    Fields(String),
+}
+
+/// Unrecognised text is an error that does not quote it.
+pub fn file(file: &mut Inside, asked: &Asked, args: &args::Given) -> Result<Class> {
+    if args.form.is_some() || args.key.is_some() || asked.sets("a.key") {
+        return Ok(Class::Rows(Rows::default()));
+    }
+    let head = file.peek(HEAD_BYTES)?;
+    let mut input = classify(&head);
+    if head.len() == HEAD_BYTES && input.needs_rest() {
+        input = classify(&file.peek(MAX_BYTES + 1)?);
+    }
+    let has_count = asked.sets("a") || asked.sets("b");
+    Ok(match input {
+        Input::Keys(rows) | Input::Records(rows) => Class::Rows(rows),
+        // With a partition count on the command line, output that can also be read as keys and weights is.
+        Input::ClusterOutput(fields)
+            if has_count
+                && ["note+guessed", "=source+lfu", "=source+tags"].iter().any(|fact| fields.contains(fact)) =>
+        {
+            Class::Rows(Rows::default())
+        }
+        Input::ClusterOutput(fields) | Input::Configuration(fields) | Input::RedisCommand(fields) => {
+            Class::Fields(fields)
+        }
+        Input::Unrecognised(text) if !(describes_table(asked, args) && may_be_table(text.kind)) => {
+            let [message, hint] = [text.kind.message_id(), "cli.unrecognised"].map(|id| asked.words.text(id));
+            return Err(format!("{message} {hint}").into());
+        }
+        _ => Class::Rows(Rows::default()),
+    })
+}
+
+/// Whether a flag says how to read the input's columns.
+fn describes_table(asked: &Asked, args: &args::Given) -> bool {
+    let has_switch = args.header || args.no_header || args.base64 || args.no_base64;
+    has_switch
+        || args.weight.is_some()
+        || args.partition_column.is_some()
+        || asked.sets("b.key")
+        || !asked.extra_columns.is_empty()
+}
+
+fn may_be_table(kind: TextKind) -> bool {
+    !matches!(kind, TextKind::StackTrace | TextKind::Link)
+}

@@ -1,0 +1,171 @@
+//! Classifies pasted text or a file. The page and the CLI both call [`classify`] before they parse anything.
+//!
+//! ```text
+//! bytes → decode → clean → classify ─┬─ keys or records → data
+//!                                    ├─ cluster output  → observations
+//!                                    ├─ configuration   → client settings
+//!                                    ├─ Redis command   → the command box
+//!                                    └─ unrecognised    → a message, and no verdict
+//! ```
+//!
+//! Keys are one class among the others, not the fallback. Link fields returned for cluster output and configuration contain no
+//! Kafka hosts, consumer ids or credentials.
+
+use alloc::string::String;
+
+mod clean;
+mod config;
+mod document;
+mod fields;
+mod kafka;
+mod keys;
+mod limit;
+mod output;
+mod pattern;
+mod redis;
+mod syntax;
+mod text;
+mod unrecognised;
+#[cfg(all(feature = "reader", target_arch = "wasm32"))]
+mod wasm;
+
+use clean::Cleaned;
+use keys::Sample;
+use output::Output;
+pub use unrecognised::{TextKind, Unrecognised};
+
+/// The number of bytes to classify first. [`Input::needs_rest`] says whether the rest of a longer input matters.
+pub const HEAD_BYTES: usize = 64 << 10;
+/// [`classify`] ignores input beyond this many bytes, and the diagnosis says so.
+pub const MAX_BYTES: usize = 32 << 20;
+
+/// The class of an input.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Input {
+    /// A list or table of keys, for [`data::sniff`](crate::data::sniff()).
+    Keys(Rows),
+    /// Kafka records as a tool prints or logs them, also for `data::sniff`.
+    Records(Rows),
+    /// Output of a Kafka or Redis tool, logs or metrics, as fields to append to a link.
+    ClusterOutput(String),
+    /// The settings of a Kafka client, as link fields.
+    Configuration(String),
+    /// Redis commands, as link fields.
+    RedisCommand(String),
+    /// Text that must not be hashed or stored unless the user asks for it.
+    Unrecognised(Unrecognised),
+}
+
+/// What is known about keys or records before they are parsed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Rows {
+    /// The text to parse in place of the input, if a tool's output had to be extracted from it.
+    pub extracted: Option<String>,
+    /// The topic that the records name.
+    pub topic: Option<String>,
+    /// Whether the keys are Redis keys: they have hash tags, or redis-cli printed them.
+    pub is_redis: bool,
+    /// Whether the keys are namespaced like Redis keys, so that hash tags may follow.
+    may_have_tags: bool,
+}
+
+impl Input {
+    /// Whether an input longer than [`HEAD_BYTES`] has to be classified again, up to [`MAX_BYTES`].
+    pub fn needs_rest(&self) -> bool {
+        match self {
+            Self::Keys(rows) | Self::Records(rows) => {
+                rows.extracted.is_some() || (rows.may_have_tags && !rows.is_redis)
+            }
+            _ => true,
+        }
+    }
+}
+
+/// Classifies text in UTF-8 or UTF-16. Empty and binary input count as keys, because the key reader has diagnostics for them.
+///
+/// ```
+/// use copartition::input::{Input, TextKind, classify};
+///
+/// assert!(matches!(classify(b"user-17\nuser-99\n"), Input::Keys(_)));
+/// assert!(matches!(classify(b"orders:0:120\norders:1:7\n"), Input::ClusterOutput(_)));
+/// let Input::Unrecognised(text) = classify(b"DB_PASSWORD=hunter2\n") else { return Err("unrecognised") };
+/// assert_eq!((text.kind, text.has_secret), (TextKind::Configuration, true));
+/// # Ok::<(), &str>(())
+/// ```
+pub fn classify(bytes: &[u8]) -> Input {
+    let sample = Sample::of(bytes);
+    let is_cut = bytes.len() > MAX_BYTES;
+    let text = clean::decode(bytes.get(..MAX_BYTES).unwrap_or(bytes));
+    // The values of records can quote any error or setting.
+    if sample.is_records() && !clean::is_quoted(&text) {
+        return Input::Records(Rows { topic: kafka::topic_of_records(&text), ..Rows::default() });
+    }
+    let evidence = sample.evidence();
+    let head_is_keys = || matches!(classify(&bytes[..HEAD_BYTES]), Input::Keys(Rows { extracted: None, .. }));
+    if (evidence.is_ok() && sample.is_conclusive()) || (bytes.len() > HEAD_BYTES && head_is_keys()) {
+        return keys(&text);
+    }
+    let cleaned = Cleaned::of(&text);
+    if let Some(input) = unwrap_rows(&cleaned).filter(|_| !is_cut) {
+        return input;
+    }
+    if let Some(output) = read_output(&cleaned) {
+        return output.into_input(is_cut);
+    }
+    if let Some(keys) = redis::keyslot_arguments(&cleaned.texts()) {
+        return Input::Keys(Rows { extracted: Some(keys), is_redis: true, ..Rows::default() });
+    }
+    match unrecognised::by_signature(&cleaned.texts()).map_or(evidence, Err) {
+        Ok(()) => keys(&text),
+        Err(kind) => Input::Unrecognised(Unrecognised { kind, has_secret: syntax::has_secret(&text) }),
+    }
+}
+
+fn keys(text: &str) -> Input {
+    Input::Keys(Rows {
+        is_redis: redis::has_redis_keys(text),
+        may_have_tags: redis::is_key_scan(text),
+        ..Rows::default()
+    })
+}
+
+/// Records or a query result inside a quotation or behind a prefix. A plain list of keys is never changed.
+fn unwrap_rows(cleaned: &Cleaned) -> Option<Input> {
+    let text = cleaned.had_prefix.then(|| cleaned.texts().join("\n") + "\n")?;
+    let sample = Sample::of(text.as_bytes());
+    let rows = Rows { topic: kafka::topic_of_records(&text), extracted: Some(text), ..Rows::default() };
+    if sample.is_records() {
+        return Some(Input::Records(rows));
+    }
+    (sample.is_query_result() && sample.evidence().is_ok()).then_some(Input::Keys(rows))
+}
+
+/// A terminal session can hold the output of several commands, so every parser of a system sees all lines.
+fn read_output(cleaned: &Cleaned) -> Option<Output> {
+    let lines = cleaned.texts();
+    let mut output = Output::default();
+    output.sources.extend(config::read(&lines));
+    kafka::read(&lines, &mut output);
+    if output.is_configuration() {
+        output.sources.extend(fields::read(&cleaned.lines));
+    }
+    if output.sources.is_empty() {
+        redis::read(&lines, &mut output);
+    }
+    (!output.sources.is_empty()).then_some(output)
+}
+
+impl Output {
+    fn into_input(mut self, is_cut: bool) -> Input {
+        self.sources = limit::fit(self.sources, is_cut);
+        if self.is_configuration() {
+            Input::Configuration(self.into_fields())
+        } else if self.sources.iter().all(|source| source.kind == "command") {
+            Input::RedisCommand(self.into_fields())
+        } else {
+            Input::ClusterOutput(self.into_fields())
+        }
+    }
+}

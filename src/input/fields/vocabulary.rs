@@ -1,0 +1,123 @@
+//! The names that tools and libraries give to Kafka's fields.
+
+use alloc::string::String;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Measure {
+    /// In records.
+    Lag,
+    /// The log end offset or high watermark.
+    End,
+    /// The group's committed offset.
+    Committed,
+    /// An offset that is not said to be either.
+    Position,
+    Records,
+    Bytes,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    Group,
+    Topic,
+    Partition,
+    /// A consumer, member or client id.
+    Consumer,
+    Measure(Measure),
+    /// Known, so that it is not taken for a key, but not used.
+    Unused,
+}
+
+/// In lower case, without separators.
+const NAMES: [(Field, &[&str]); 11] = [
+    (Field::Group, &["group", "groupid", "groupname", "consumergroup", "consumergroupid", "consumergroupname"]),
+    (Field::Topic, &["topic", "topicname"]),
+    (Field::Partition, &["partition", "partitionid", "partitionindex", "partitionnumber", "topicpartition"]),
+    (Field::Consumer, &["consumer", "consumerid", "member", "memberid", "clientid", "owner"]),
+    (
+        Field::Measure(Measure::Lag),
+        &[
+            "lag",
+            "consumerlag",
+            "currentlag",
+            "offsetlag",
+            "recordslag",
+            "grouplag",
+            "partitionlag",
+            "messagesbehind",
+            "behindby",
+        ],
+    ),
+    (
+        Field::Measure(Measure::End),
+        &[
+            "end",
+            "endoffset",
+            "logendoffset",
+            "latestoffset",
+            "lastoffset",
+            "newestoffset",
+            "maxoffset",
+            "offsetmax",
+            "high",
+            "highwatermark",
+            "highwatermarkoffset",
+            "highwateroffset",
+            "hioffset",
+            "hwm",
+        ],
+    ),
+    (
+        Field::Measure(Measure::Committed),
+        &["committed", "committedoffset", "currentoffset", "consumeroffset", "groupoffset", "commitoffset"],
+    ),
+    (Field::Measure(Measure::Position), &["offset", "position"]),
+    (
+        Field::Measure(Measure::Records),
+        &["count", "records", "messages", "recordcount", "messagecount", "total", "n", "cnt"],
+    ),
+    (Field::Measure(Measure::Bytes), &["bytes", "size", "sizebytes", "totalsize"]),
+    (
+        Field::Unused,
+        &[
+            "low",
+            "lowwatermark",
+            "startoffset",
+            "logstartoffset",
+            "earliestoffset",
+            "beginningoffset",
+            "firstoffset",
+            "minoffset",
+            "offsetmin",
+            "leader",
+            "leaderepoch",
+            "replicas",
+            "isr",
+            "metadata",
+            "host",
+            "broker",
+            "share",
+            "percent",
+        ],
+    ),
+];
+
+impl Field {
+    /// The field with this name in any case style. A namespace, as in `kafka.consumer.lag`, is ignored.
+    pub fn named(name: &str) -> Option<Self> {
+        let exact = |name: &str| {
+            let name: String =
+                name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect();
+            let name = name.strip_prefix("kafka").unwrap_or(&name);
+            NAMES.iter().find(|(_, names)| names.contains(&name)).map(|(field, _)| *field)
+        };
+        if name.len() > 64 {
+            return None;
+        }
+        exact(name).or_else(|| name.match_indices('.').find_map(|(dot, _)| exact(&name[dot..])))
+    }
+
+    pub fn is_lag(self) -> bool {
+        self == Self::Measure(Measure::Lag)
+    }
+}

@@ -1,0 +1,192 @@
+//! The delimiter and the column roles of a table, from its header.
+
+use alloc::{string::String, vec::Vec};
+
+use crate::input::text::{is_one_of, join_values, mentions, merge, number, unquoted, words};
+
+/// Roles with their column names, in lower case and letters only.
+const ROLES: [(&str, &str); 17] = [
+    ("group", "group groupid consumergroup"),
+    ("topic", "topic topicname kafkatopic"),
+    (
+        "partition",
+        "partition partitionid partitionno partitionnumber partitionnum partitionindex part pid partisi kafkapartition rowpartition topicpartition",
+    ),
+    ("current", "currentoffset committedoffset consumeroffset groupoffset offset"),
+    (
+        "end",
+        "logendoffset endoffset end logsize highwatermark highwatermarkoffset high latestoffset latest lastoffset nextoffset newestoffset maxoffset",
+    ),
+    ("lag", "lag consumerlag offsetlag messagesbehind"),
+    ("owner", "consumerid memberid owner consumer"),
+    ("host", "host"),
+    ("held", "partitions"),
+    ("assignment", "assignment currentassignment"),
+    ("members", "members"),
+    ("assignor", "assignmentstrategy"),
+    ("state", "state"),
+    ("name", "name"),
+    ("records", "n cnt total rows len jumlah volume ksqlcol"),
+    ("bytes", "size bytes sizebytes sizeondisk totalsize"),
+    (
+        "ignored",
+        " leader replicas isr insyncreplicas epoch leaderepoch broker share percent percentage pct oftotal clientid logstartoffset startoffset start firstoffset earliestoffset earliest oldestoffset beginningoffset minoffset low lowwatermark laststableoffset",
+    ),
+];
+
+#[derive(Clone)]
+pub struct Header {
+    delimiter: &'static str,
+    /// Empty for an unknown column.
+    pub roles: Vec<&'static str>,
+}
+
+fn role(name: &str) -> &'static str {
+    let name: String = name.chars().filter(|c| c.is_alphabetic()).map(|c| c.to_ascii_lowercase()).collect();
+    let is_count = || {
+        let mut rest = name.as_str();
+        while let Some(after) = "count record message msg event number num total no of received produced star row s"
+            .split(' ')
+            .find_map(|word| rest.strip_prefix(word))
+        {
+            rest = after;
+        }
+        rest.is_empty() && !is_one_of(&name, "message msg event record row no number num s")
+    };
+    let known = ROLES.iter().find(|(_, names)| is_one_of(&name, names));
+    known.map_or_else(|| if is_count() { "records" } else { "" }, |(role, _)| role)
+}
+
+impl Header {
+    /// The header of a table that we support, if the line is one.
+    pub fn read(line: &str) -> Option<Self> {
+        if line.len() > 2000 || line.bytes().filter(u8::is_ascii_digit).count() > 1 {
+            return None;
+        }
+        let lower = line.to_ascii_lowercase();
+        if !["part", "pid", "#members"].iter().any(|word| lower.contains(word)) {
+            return None;
+        }
+        // Kafka and rpk have no spaces in column names, and may leave only one between columns.
+        let spaces = if line.contains(['-', '#']) { [" ", "  "] } else { ["  ", " "] };
+        ["|", "\t", ",", ";"].into_iter().chain(spaces).find_map(|delimiter| {
+            let mut header = Self { delimiter, roles: Vec::new() };
+            // Jira doubles the bars of a header.
+            let line = if line.starts_with("||") { &line.replace("||", "|") } else { line };
+            header.roles = header.cells(line).into_iter().map(role).collect();
+            if let ["partition", offset @ "current"] | ["topic", "partition", offset @ "current"] =
+                &mut header.roles[..]
+                && !mentions(&[&lower], "current|committed|consumer|group")
+            {
+                *offset = "end";
+            }
+            let has = |role| header.has(role);
+            // An unknown column could be the key, unless it follows the partition and its count.
+            let is_remark = |index| {
+                has("records")
+                    && header.index("records").max(header.index("partition")) < Some(index)
+                    && !lower.contains("key")
+            };
+            let has_counts = header.index("").is_none_or(is_remark)
+                && !has("name")
+                && (has("records") || has("bytes") || has("end") || has("lag"));
+            (header.is_group() || (has("partition") && has_counts) || header.is_topic_list()).then_some(header)
+        })
+    }
+
+    /// The header that a row of `kafka-consumer-groups --describe` had before `grep` or `tail` removed it.
+    pub fn infer(line: &str) -> Option<Self> {
+        let roles = ["group", "topic", "partition", "current", "end", "lag", "owner", "host", "ignored"];
+        let mut header = Self { delimiter: " ", roles: roles.into() };
+        let cells = header.cells(line);
+        let [names @ .., partition, current, end, lag, _, host, _] = &cells[..] else { return None };
+        number(partition)?;
+        if names.len() == 1 {
+            header.roles.remove(0);
+        }
+        let adds_up = number(current)? + number(lag)? == number(end)?;
+        (adds_up && cells.len() == header.roles.len() && host.starts_with(['/', '-'])).then_some(header)
+    }
+
+    pub fn index(&self, role: &str) -> Option<usize> {
+        self.roles.iter().position(|known| *known == role)
+    }
+
+    pub fn has(&self, role: &str) -> bool {
+        self.index(role).is_some()
+    }
+
+    pub fn is_group(&self) -> bool {
+        let has = |role| self.has(role);
+        (has("partition") && has("current") && has("end"))
+            || (has("partition") && has("lag") && !has(""))
+            || (has("owner") && has("held"))
+            || (has("members") && has("assignor"))
+    }
+
+    /// `rpk topic list`.
+    pub fn is_topic_list(&self) -> bool {
+        matches!(self.roles[..], ["name" | "topic", "held", "ignored"] | ["topic", "held"])
+    }
+
+    pub fn cells<'a>(&self, line: &'a str) -> Vec<&'a str> {
+        if self.delimiter.starts_with(' ') {
+            let mut cells = words(line);
+            if !self.roles.is_empty() && cells.len() > self.roles.len() {
+                self.join_words(line, &mut cells);
+            }
+            if self.delimiter == "  " && cells.len() != self.roles.len() {
+                cells = line.split(self.delimiter).map(str::trim).filter(|cell| !cell.is_empty()).collect();
+            }
+            self.align_host(&mut cells);
+            return cells;
+        }
+        let mut quoted = false;
+        let is_delimiter = |c| {
+            quoted ^= c == '"';
+            !quoted && self.delimiter.starts_with(c)
+        };
+        line.trim_matches([' ', '|']).split(is_delimiter).map(unquoted).collect()
+    }
+
+    /// Restores the cells that contain spaces, in a row with more words than columns.
+    fn join_words<'a>(&self, line: &'a str, cells: &mut Vec<&'a str>) {
+        let is_value = |cell: &&str| *cell == "-" || number(cell).is_some();
+        if !self.is_group() {
+            *cells = join_values(line, cells);
+            // `1 200 000`
+            if self.roles.len() == 2
+                && cells.len() > 2
+                && cells[1].len() <= 3
+                && number(&cells[1..].join(" ")).is_some()
+            {
+                merge(line, cells, 1, cells.len() - 1);
+            }
+        } else if self.roles.starts_with(&["group", "topic", "partition"])
+            && cells.iter().any(|cell| cell.starts_with('/') || *cell == "-")
+            && let Some(partition @ 3..) = cells.windows(4).position(|cells| cells.iter().all(is_value))
+        {
+            merge(line, cells, 0, partition - 2);
+        }
+        if let Some(owner) = self.index("owner").filter(|owner| self.index("host") == Some(owner + 1))
+            && let Some(length @ 2..) = cells.iter().skip(owner).position(|cell| cell.starts_with('/'))
+        {
+            merge(line, cells, owner, owner + length - 1);
+            // The client id is the start of the consumer id, so it has the same spaces.
+            if cells.len() > owner + length + 1 {
+                merge(line, cells, owner + 2, owner + length + 1);
+            }
+        }
+    }
+
+    /// Before Kafka 1.1 a long consumer id runs into the host. A consumer without `group.instance.id` has a blank cell before it.
+    fn align_host(&self, cells: &mut Vec<&str>) {
+        let (Some(owner), Some(host)) = (self.index("owner"), self.index("host")) else { return };
+        if host <= owner || cells.get(host).is_some_and(|cell| cell.contains('/')) {
+            return;
+        }
+        let Some((cell, slash)) = cells.get(host - 1).and_then(|cell| Some((*cell, cell.rfind('/')?))) else { return };
+        cells[host - 1] = &cell[..slash];
+        cells.insert(host, &cell[slash..]);
+    }
+}

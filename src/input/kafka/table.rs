@@ -1,0 +1,243 @@
+//! Tables with a header: the views of `kafka-consumer-groups --describe`, `rpk group describe`, and counts by partition.
+
+use alloc::{string::String, vec::Vec};
+use core::mem::take;
+
+use super::{header::Header, partitions::Partitions, wrapped};
+use crate::{
+    input::{
+        config::assignor_id,
+        output::Output,
+        text::{
+            after, first_word, has, is_banner, is_ellipsis, is_one_of, is_topic, number, scaled, topic_partition,
+            unquoted, words,
+        },
+    },
+    observed::Source,
+};
+
+/// One group at one time, or one table of counts.
+#[derive(Default)]
+struct Snapshot<'a> {
+    /// Its kind is empty until something is read.
+    source: Source,
+    partitions: Partitions<'a>,
+    skipped: u64,
+}
+
+#[derive(Default)]
+struct Reader<'a> {
+    done: Vec<Source>,
+    group: &'a str,
+    now: Snapshot<'a>,
+    /// Rows since the last header.
+    rows: usize,
+    /// A count table lists a partition twice, or numbers that are ids.
+    has_keys: bool,
+    /// The column is called `part` or `pid`, which need not mean partition.
+    is_vague: bool,
+    is_rpk: bool,
+}
+
+pub fn read(lines: &[&str], output: &mut Output) {
+    let joined = wrapped::join(lines);
+    let unwrapped: Vec<&str> = joined.iter().map(String::as_str).collect();
+    let lines = if joined.is_empty() { lines } else { &unwrapped };
+    let mut reader = Reader::default();
+    let (mut header, mut last_row) = (None, "");
+    for (index, line) in lines.iter().enumerate() {
+        if let Some(found) = Header::read(line) {
+            (header, reader.rows) = (Some(found), 0);
+            reader.is_rpk = has(line, "MEMBER-ID");
+            reader.is_vague = !has(&line.to_ascii_lowercase(), "parti");
+            continue;
+        }
+        if header.is_none() && (index < 50 || reader.rows > 0) {
+            header = Header::infer(line);
+        }
+        if header.as_ref().is_some_and(|header| reader.row(header, line).is_some()) {
+            reader.rows += 1;
+            last_row = line.trim();
+        } else if reader.summary(line, lines.get(index + 1).unwrap_or(&"")) || has_flag(line) {
+            header = None;
+        } else if header.as_ref().is_some_and(|header| {
+            is_ellipsis(line)
+                || if header.is_group() { last_row.starts_with(first_word(line)) } else { !is_banner(line) }
+        }) {
+            reader.now.skipped += 1;
+        }
+    }
+    reader.flush();
+    if !reader.has_keys {
+        output.sources.append(&mut reader.done);
+    }
+}
+
+/// The number in `3`, `#3`, `P3` or `partition 3`.
+fn partition_number(cell: &str) -> Option<u64> {
+    let (label, digits) = cell.split_at(cell.find(|c: char| c.is_ascii_digit())?);
+    let label = label.trim_end_matches(['-', '_', ' ', '#']);
+    number(digits).filter(|_| label.is_empty() || is_one_of(label, "partition part p"))
+}
+
+/// Whether a line has a command's `--flag`, as opposed to a table's rule such as `| --- |`.
+fn has_flag(line: &str) -> bool {
+    line.split(" --").skip(1).any(|rest| rest.starts_with(char::is_alphabetic))
+}
+
+impl<'a> Reader<'a> {
+    fn flush(&mut self) {
+        let Snapshot { mut source, partitions, skipped } = take(&mut self.now);
+        self.has_keys |= source.kind == "counts" && self.is_vague && !partitions.is_dense();
+        if source.kind == "group" {
+            source.push("group", self.group, &[]);
+        }
+        if skipped > 0 {
+            source.push("note", "skipped", &[Some(skipped)]);
+        }
+        if !source.kind.is_empty() {
+            self.done.push(partitions.finish(source));
+        }
+    }
+
+    /// Starts a new snapshot unless this one is of the same kind and group.
+    fn enter(&mut self, kind: &'static str, group: &'a str) {
+        if !self.now.source.kind.is_empty() && (self.now.source.kind != kind || self.group != group) {
+            self.flush();
+        }
+        (self.now.source.kind, self.group) = (kind, group);
+    }
+
+    /// A line about the group outside its table: a warning, rpk's summary, or the command that was run.
+    fn summary(&mut self, line: &'a str, next: &str) -> bool {
+        if let Some((group, rest)) = after(line, "onsumer group '").and_then(|rest| rest.split_once('\'')) {
+            let is_empty = has(rest, "no active members");
+            if is_empty || has(rest, "is rebalancing") {
+                self.flush();
+                self.enter("group", group);
+                self.state(if is_empty { "Empty" } else { "Assigning" });
+            }
+            return true;
+        }
+        if let Some(rest) = after(line, " --group") {
+            self.flush();
+            self.group = unquoted(first_word(rest.trim_start_matches('=')));
+        }
+        let in_group = self.now.source.kind == "group";
+        match words(line)[..] {
+            ["GROUP", group] if next.trim_start().starts_with("COORDINATOR") => {
+                self.flush();
+                self.enter("group", group);
+            }
+            ["STATE", state] if in_group => self.state(state),
+            ["BALANCER", name] if in_group => self.assignor(name),
+            ["MEMBERS", count] if in_group => self.now.source.push("members", "", &[number(count)]),
+            [label, ..] => return label.starts_with("COORDINATOR") || is_one_of(label, "total-lag balancer"),
+            [] => {}
+        }
+        true
+    }
+
+    fn state(&mut self, state: &str) {
+        if state == "Empty" {
+            self.now.source.push("members", "", &[Some(0)]);
+        } else if is_one_of(state, "PreparingRebalance CompletingRebalance Assigning Reconciling") {
+            self.now.source.push("note", "rebalancing", &[]);
+        }
+    }
+
+    fn assignor(&mut self, name: &str) {
+        if let Some(id) = assignor_id(name) {
+            self.now.source.push("assignor", id, &[]);
+        }
+    }
+
+    fn row(&mut self, header: &Header, line: &'a str) -> Option<()> {
+        let mut cells = header.cells(line);
+        // rpk leaves the cells of a partition without a consumer blank.
+        if self.is_rpk && header.index("owner") == Some(cells.len()) {
+            cells.resize(header.roles.len(), "-");
+        }
+        // The last cell of a truncated row may be incomplete.
+        let is_cut = header.has("partition")
+            && cells.len() < header.roles.len()
+            && cells.len() <= header.index("owner").map_or(usize::MAX, |owner| owner + 1);
+        if is_cut {
+            cells.pop();
+        }
+        let cell = |role| cells.get(header.index(role)?).copied();
+        let group = cell("group").unwrap_or(self.group);
+        if header.is_topic_list() {
+            let (topic, count) = (cells.first().filter(|name| is_topic(name))?, number(cell("held")?)?);
+            self.enter("topics", group);
+            self.now.source.push("count", topic, &[Some(count)]);
+        } else if header.has("members") {
+            let members = number(cells.last().filter(|_| cells.len() + 1 >= header.roles.len())?)?;
+            self.enter("group", group);
+            self.now.source.push("members", "", &[Some(members)]);
+            self.assignor(cell("assignor")?);
+            // The assignor is blank during a rebalance.
+            self.state(cell(if cells.len() < header.roles.len() { "assignor" } else { "state" })?);
+        } else if header.has("held") {
+            let held = number(cell("held")?)?;
+            self.enter("group", group);
+            let owner = self.now.partitions.consumer(cell("owner")?, Some(held));
+            if let Some(first) = header.index("assignment") {
+                let count = if first + 1 == header.roles.len() { usize::MAX } else { 1 };
+                cells.iter().skip(first).take(count).for_each(|text| self.assignment(text, owner));
+            }
+        } else if cell("partition")? == "-" {
+            let id = cell("owner").filter(|id| *id != "-")?;
+            self.enter("group", group);
+            self.now.partitions.consumer(id, Some(0));
+        } else {
+            self.partition(header, group, &cell)?;
+        }
+        (!is_cut).then_some(())
+    }
+
+    fn partition(
+        &mut self,
+        header: &Header,
+        group: &'a str,
+        cell: &dyn Fn(&'static str) -> Option<&'a str>,
+    ) -> Option<()> {
+        let text = cell("partition")?;
+        let (topic, partition) = match topic_partition(text) {
+            Some(both) if !header.has("topic") && !is_one_of(both.0, "partition part p") => both,
+            _ if text.starts_with('-') => return None,
+            _ => (cell("topic").unwrap_or(""), partition_number(text)?),
+        };
+        if !topic.is_empty() && !is_topic(topic) {
+            return None;
+        }
+        let kind = if header.is_group() { "group" } else { "counts" };
+        self.enter(kind, group);
+        let fields = ["end", "records", "bytes", "lag"].into_iter().filter(|field| header.has(field));
+        if fields.clone().any(|field| self.now.partitions.get(field, topic, partition).is_some()) {
+            self.has_keys |= kind == "counts" && self.rows > 0;
+            self.flush();
+            self.enter(kind, group);
+        }
+        let partitions = &mut self.now.partitions;
+        for field in fields.filter(|field| *field != "end" || !header.has("records")) {
+            let value = cell(field).and_then(|text| scaled(text, if field == "bytes" { 1024 } else { 1000 }));
+            partitions.set(field, topic, partition, value);
+        }
+        if header.has("owner") {
+            let owner =
+                cell("owner").map(|id| if matches!(id, "-" | "" | "none") { 0 } else { partitions.consumer(id, None) });
+            partitions.set("owner", topic, partition, owner);
+        }
+        Some(())
+    }
+
+    /// `orders(0,1),` before Kafka 4.0, and `orders:0,1;payments:2` since.
+    fn assignment(&mut self, text: &'a str, owner: u64) {
+        for (topic, partitions) in text.split([';', ')']).filter_map(|part| unquoted(part).split_once(['(', ':'])) {
+            for partition in partitions.split(',').filter_map(number).filter(|_| is_topic(topic)) {
+                self.now.partitions.set("owner", topic, partition, Some(owner));
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Topics and partition counts: `kafka-topics --describe`, `kcat -L`, `rpk topic describe`, and the errors of joins.
+
+use alloc::{string::String, vec::Vec};
+
+use super::partitions::Partitions;
+use crate::{
+    input::{
+        output::Output,
+        text::{after, first_word, has, is_topic, leading_number, mentions, number, split, unquoted, words},
+    },
+    observed::Source,
+};
+
+/// A topic, its partition count, and whether that is stated rather than inferred from a partition number.
+fn described<'a>(line: &'a str, next: &str) -> Option<(&'a str, u64, bool)> {
+    let line = line.trim();
+    if let Some(rest) = line.strip_prefix("Topic:") {
+        if let Some(count) = after(rest, "PartitionCount:") {
+            return Some((first_word(rest), leading_number(count)?, true));
+        }
+        let partition = leading_number(after(rest, "Partition:").filter(|rest| has(rest, "Leader:"))?)?;
+        return Some((first_word(rest), partition.min(100_000) + 1, false));
+    }
+    if let Some(rest) = line.strip_prefix("NAME ") {
+        return Some((rest.trim(), number(next.trim().strip_prefix("PARTITIONS ")?)?, true));
+    }
+    let (topic, rest) = split(line.strip_prefix("topic \"")?, "\" with ")?;
+    Some((topic, leading_number(rest)?, true))
+}
+
+pub fn descriptions(lines: &[&str], output: &mut Output) {
+    let mut counts = Partitions::default();
+    let mut is_inferred = false;
+    for (index, line) in lines.iter().enumerate() {
+        if let Some((topic, count, is_stated)) = described(line, lines.get(index + 1).unwrap_or(&""))
+            && is_topic(topic)
+            && count > counts.get("count", topic, 0).unwrap_or(0)
+        {
+            is_inferred |= !is_stated;
+            counts.set("count", topic, 0, Some(count));
+        }
+    }
+    // `kcat -L -J`
+    let json = if mentions(lines, "\"originating_broker\"") { lines.concat() } else { String::new() };
+    for part in json.split("\"topic\":").skip(1) {
+        let (topic, count) = (part.split('"').nth(1).unwrap_or(""), part.split("\"partition\":").count() - 1);
+        if is_topic(topic) && count > 0 {
+            counts.set("count", topic, 0, Some(count as u64));
+        }
+    }
+    let mut source = Source::new("topics");
+    if is_inferred {
+        source.push("note", "inferred", &[]);
+    }
+    if !counts.is_empty() {
+        output.sources.push(counts.finish(source));
+    }
+}
+
+pub fn join_error(lines: &[&str], output: &mut Output) {
+    if !mentions(lines, "co-partitioned|number of|t join ") {
+        return;
+    }
+    let text = lines.iter().flat_map(|line| words(line)).collect::<Vec<_>>().join(" ");
+    let mut source = Source::new("streams");
+    let list = after(&text, "not co-partitioned: [").or_else(|| after(&text, "same number of partitions: ["));
+    if let Some(list) = list.and_then(|list| list.split(']').next()) {
+        for item in list.trim_matches(['{', '}']).split(',') {
+            let (topic, count) = item.split_once('=').unwrap_or((item, ""));
+            source.push("count", topic.trim(), &[number(count)]);
+        }
+    } else if let Some(rest) = after(&text, "since the number of partitions") {
+        source.kind = "ksql";
+        for window in words(rest).windows(4).take(12) {
+            if let [name, "partitions", "=", count] = window {
+                source.push("count", unquoted(name), &[leading_number(count)]);
+            }
+        }
+    }
+    source.facts.retain(|fact| is_topic(&fact.name));
+    if source.facts.len() > 1 {
+        output.sources.push(source);
+    }
+}

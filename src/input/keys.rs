@@ -1,0 +1,214 @@
+//! Positive evidence that an input is keys or records: a tool's schema, a consistent table, or lines without other syntax.
+
+use alloc::{string::String, vec::Vec};
+
+use super::{HEAD_BYTES, clean, fields::vocabulary::Field, syntax, unrecognised::TextKind};
+use crate::data::{self, Form, Gatherer, Meaning, SNIFF_LIMIT, Shape, Table};
+
+/// The number of lines and of distinct keys that are examined.
+const EXAMINED: usize = 200;
+
+/// The start of an input, as the key reader would parse it.
+pub struct Sample {
+    shape: Shape,
+    table: Table,
+    text: String,
+}
+
+impl Sample {
+    pub fn of(bytes: &[u8]) -> Self {
+        let shape = data::look(bytes);
+        // The rows of a JSON document can start late.
+        let head = bytes.get(..if shape.form.is_json() { SNIFF_LIMIT } else { HEAD_BYTES }).unwrap_or(bytes);
+        let mut gatherer = Gatherer::new(&shape, &shape.proposal());
+        gatherer.feed(head);
+        Self { shape, table: gatherer.finish(), text: clean::decode(head) }
+    }
+
+    /// Whether a tool printed the rows as Kafka records.
+    pub fn is_records(&self) -> bool {
+        match self.shape.form {
+            Form::KcatLength | Form::ConsumerRecord => true,
+            // Any line with JSON after a separator fits the console consumer's format, so that alone is weak evidence.
+            Form::Kcat | Form::Record(_) => {
+                let has_tabs = matches!(self.shape.form, Form::Record(separator) if separator.as_bytes() == b"\t");
+                self.shape.has_schema
+                    && self.is_consistent()
+                    && (self.shape.sight.is_some() || (has_tabs && self.has_plain_keys()))
+            }
+            Form::Named => self.shape.sight.is_some() && self.key_meaning() == Meaning::Key && self.is_consistent(),
+            _ => self.shape.has_schema,
+        }
+    }
+
+    /// Whether no tool's report looks like this: a column is called `key`, or every line is one id of letters and digits.
+    pub fn is_conclusive(&self) -> bool {
+        let is_id = |line: &&str| {
+            line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+                && line.contains(char::is_alphabetic)
+                && line.contains(char::is_numeric)
+        };
+        self.has_key_column()
+            || (self.shape.form == Form::Lines && self.table.rows_read > 0 && self.lines().iter().all(is_id))
+    }
+
+    fn has_key_column(&self) -> bool {
+        self.key_name().trim().eq_ignore_ascii_case("key") && self.shape.form != Form::Named
+    }
+
+    /// Whether the rows are a table with a frame, as query engines print it.
+    pub fn is_query_result(&self) -> bool {
+        self.shape.form == Form::Grid
+    }
+
+    /// `Ok` if the input is keys; otherwise what it seems to be.
+    pub fn evidence(&self) -> Result<(), TextKind> {
+        let lines = self.lines();
+        if matches!(self.shape.form, Form::Empty | Form::Binary) || lines.is_empty() {
+            return Ok(());
+        }
+        if self.is_about_cluster() {
+            return Err(TextKind::AdminOutput);
+        }
+        let foreign = if self.shape.form.is_json() && !self.is_unreadable_json(&lines) {
+            self.foreign_json(&lines)
+        } else if self.is_table(&lines) {
+            self.foreign_keys().map(|kind| syntax::foreign(&lines).unwrap_or(kind))
+        } else {
+            syntax::foreign(&lines)
+        };
+        foreign.map_or(Ok(()), Err)
+    }
+
+    fn lines(&self) -> Vec<&str> {
+        let is_row = |line: &&str| !line.trim().is_empty() && !data::is_certain_banner(line.as_bytes());
+        self.text.lines().filter(is_row).take(EXAMINED).collect()
+    }
+
+    fn key_name(&self) -> &str {
+        self.shape
+            .choice
+            .columns
+            .first()
+            .and_then(|key| self.shape.columns.get(*key as usize))
+            .map_or("", |key| &key.name)
+    }
+
+    fn key_meaning(&self) -> Meaning {
+        Meaning::of(self.key_name())
+    }
+
+    fn has_named_key(&self) -> bool {
+        matches!(self.key_meaning(), Meaning::Key | Meaning::Id | Meaning::Usual | Meaning::Group)
+    }
+
+    fn has_column(&self, names: &[&str]) -> bool {
+        self.shape.columns.iter().any(|column| names.iter().any(|name| column.name.eq_ignore_ascii_case(name)))
+    }
+
+    fn keys(&self) -> Vec<&str> {
+        self.table.iter().filter_map(|(cells, _)| str::from_utf8((*cells.first()?)?).ok()).take(EXAMINED).collect()
+    }
+
+    fn foreign_keys(&self) -> Option<TextKind> {
+        // A column that is called a key or an id is one, whatever it holds.
+        syntax::foreign_values(&self.keys()).filter(|_| self.shape.form == Form::Grid || !self.has_key_column())
+    }
+
+    /// Whether the rows are not indented and their keys have no syntax, unlike those of a JSON or YAML fragment.
+    fn has_plain_keys(&self) -> bool {
+        let keys = self.keys();
+        syntax::foreign_values(&keys).is_none()
+            && !keys.iter().any(|key| syntax::has_secret(key))
+            && !self.text.lines().take(EXAMINED).any(|line| line.starts_with("  "))
+    }
+
+    /// Whether at most a third of the rows were rejected. The reader reports them.
+    fn is_consistent(&self) -> bool {
+        self.table.rows_read >= 2 * self.table.rows_unread
+    }
+
+    /// Whether the columns describe topics, partitions or groups, and none of them is a key.
+    fn is_about_cluster(&self) -> bool {
+        let fields: Vec<_> = self.shape.columns.iter().filter_map(|column| Field::named(&column.name)).collect();
+        let is_cluster_key = Field::named(self.key_name()).is_some() || self.key_name().ends_with("__name__");
+        let has_lag = fields.iter().any(|field| field.is_lag());
+        let is_located = fields.contains(&Field::Partition) && fields.len() > 2;
+        (is_located && (is_cluster_key || (has_lag && self.key_meaning() != Meaning::Key)))
+            || (fields.contains(&Field::Partition) && self.has_column(&["leader", "replicas", "isr"]))
+    }
+
+    /// Whether the rows are a table, so that only its key column has to look like keys.
+    fn is_table(&self, lines: &[&str]) -> bool {
+        let Shape { form, header, choice, sight, tool, columns, .. } = &self.shape;
+        let has_roles = (*header && self.has_named_key()) || choice.weight.is_some() || sight.is_some();
+        // In code and prose a space follows a comma, and a semicolon ends the line.
+        let is_packed = |delimiter: u8| {
+            let is_row = |line: &&&str| {
+                line.split(char::from(delimiter)).nth(1).is_some_and(|cell| cell.starts_with(|c| c != ' '))
+            };
+            let rows = lines.iter().filter(is_row).filter(|line| !line.starts_with(char::is_whitespace)).count();
+            rows > 1 && 10 * rows >= 9 * lines.len() && !self.keys().iter().any(|key| key.contains('='))
+        };
+        match form {
+            // With a header the reader's own diagnostics are more useful than a refusal.
+            Form::Delimited(_) if *header && self.has_named_key() && choice.weight.is_some() => true,
+            _ if !self.is_consistent() => false,
+            Form::Grid => (has_roles || *tool != form.id()) && 2 * (self.table.rows_read as usize + 8) >= lines.len(),
+            Form::Named => {
+                *tool != form.id() || (self.key_meaning() == Meaning::Key && !syntax::has_secret(&self.text))
+            }
+            Form::Replies | Form::CountFirst => true,
+            Form::Delimited(delimiter) => (has_roles && columns.len() > 1) || is_packed(*delimiter),
+            Form::Spaces | Form::Gaps => {
+                *tool == "pandas" || (has_roles && (columns.len() <= 4 || *header && self.has_named_key()))
+            }
+            Form::Record(_) => self.has_plain_keys(),
+            Form::CountLast => *tool == "pandas",
+            Form::List => {
+                lines.len() == 1 && self.table.rows_read > 5 && !self.keys().iter().any(|key| key.contains([' ', '=']))
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether text that starts with a bracket is something other than JSON, such as code or a log.
+    fn is_unreadable_json(&self, lines: &[&str]) -> bool {
+        let is_broken = !self.is_consistent() || self.table.rows_read == 0;
+        (is_broken && !lines.iter().take(3).any(|line| line.contains("\":"))) || self.shape.form == Form::JsonValues
+    }
+
+    fn foreign_json(&self, lines: &[&str]) -> Option<TextKind> {
+        let Shape { form, dialect, columns, choice, .. } = &self.shape;
+        let rows = self.table.rows_read as usize;
+        if self.has_column(&["level", "severity", "log.level", "logger", "logger_name"])
+            && self.has_column(&["msg", "message"])
+        {
+            return Some(TextKind::Log).filter(|_| self.key_meaning() != Meaning::Key);
+        }
+        let is_rows = if !self.is_consistent() || rows == 0 {
+            // Truncated or too long: the reader says which, if these are rows.
+            self.text.trim_start().starts_with('[') || self.text.len() >= HEAD_BYTES
+        } else if !dialect.path.is_empty() {
+            // A response is mostly its rows. A manifest has a list somewhere among its settings.
+            let members = self.text.matches("\":").count();
+            2 * rows * columns.len() + 4 >= members
+                && (columns.len() == 1 || self.has_named_key() || choice.weight.is_some())
+        } else if form.has_objects() && rows == 1 {
+            // One short object can be a JSON key.
+            let is_key = lines.len() == 1 && columns.len() <= 4;
+            (is_key || self.has_key_column() || self.text.trim_start().starts_with('['))
+                && !syntax::has_secret(&self.text)
+        } else {
+            true
+        };
+        let is_setting = |key: &&str| key.contains('=') && syntax::has_secret(key);
+        let is_environment =
+            columns.len() == 2 && self.has_column(&["name"]) && self.has_column(&["value"]) && !columns[1].is_number;
+        if is_rows && !is_environment && !self.keys().iter().any(is_setting) {
+            self.foreign_keys()
+        } else {
+            Some(TextKind::Json)
+        }
+    }
+}

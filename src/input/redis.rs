@@ -1,0 +1,63 @@
+//! The output of redis-cli and of Redis clients, and lists of Redis keys.
+
+use alloc::string::String;
+
+use super::{output::Output, pattern::Pattern};
+use crate::redis::{hashed_part, typed};
+
+mod commands;
+mod errors;
+mod follow_up;
+mod reports;
+
+/// One in this many keys with a hash tag makes a list one of Redis keys. `--scan` lists the keys slot by slot, so they can come last.
+const TAGGED_ONE_IN: usize = 100;
+
+static KEYSLOT: Pattern = Pattern::new(r"(?i)(?:^|\s)cluster\s+keyslot\s+(.+)");
+static SLOT_REPLY: Pattern = Pattern::new(r"^\s*(?:\(integer\) )?\d{1,5}\s*$");
+
+pub fn read(lines: &[&str], output: &mut Output) {
+    for parse in [reports::layout, reports::masters, reports::key_scans, reports::replies, commands::monitor] {
+        parse(lines, output);
+    }
+    let parsers = [follow_up::keyspace, follow_up::tag_counts, follow_up::rejected_commands, follow_up::rebalance];
+    output.sources.extend(parsers.into_iter().filter_map(|parse| parse(lines)));
+    if output.sources.is_empty() {
+        commands::read(lines, output);
+    }
+    if output.sources.is_empty() {
+        output.sources.extend(errors::read(lines));
+    }
+}
+
+/// The keys of a session of `CLUSTER KEYSLOT` commands, one per line.
+pub fn keyslot_arguments(lines: &[&str]) -> Option<String> {
+    let mut keys = String::new();
+    for line in lines.iter().filter(|line| !SLOT_REPLY.is_match(line)) {
+        let [argument] = KEYSLOT.groups(line)?;
+        let key = String::from_utf8(typed::words(argument.as_bytes())?.into_iter().next()?).ok()?;
+        // As CSV, which keeps a key with a comma or a quote whole.
+        keys.extend([if keys.is_empty() { "key,count\n\"" } else { "\"" }, &key.replace('"', "\"\""), "\",1\n"]);
+    }
+    (!keys.is_empty()).then_some(keys)
+}
+
+/// Whether the first lines are namespaced keys and nothing else, as `--scan` prints them.
+pub fn is_key_scan(text: &str) -> bool {
+    let head = || text.lines().take(200);
+    head().all(|line| !line.contains([' ', '\t', ',']))
+        && 2 * head().filter(|line| line.contains(':')).count() > head().count()
+}
+
+/// Whether the text follows a `--scan` command, or enough of its lines are keys with a hash tag.
+pub fn has_redis_keys(text: &str) -> bool {
+    let is_tagged = |line: &&str| {
+        let tag = hashed_part(line.as_bytes());
+        tag.len() + 2 < line.len()
+            && line.contains(':')
+            && !line.contains('\t')
+            && !tag.iter().any(|byte| b"\"'= ".contains(byte))
+    };
+    text.trim_start().lines().next().is_some_and(|line| line.contains("-cli ") && line.contains("--scan"))
+        || (text.contains('{') && text.lines().filter(is_tagged).count() * TAGGED_ONE_IN > text.lines().count())
+}

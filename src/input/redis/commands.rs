@@ -1,0 +1,214 @@
+//! Redis commands: `MONITOR` as load, and typed commands, sessions and CROSSSLOT errors as commands to evaluate.
+
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
+
+use super::{
+    errors,
+    reports::{MAX_KEYS, push_key, push_slots},
+};
+use crate::{
+    input::{
+        output::Output,
+        text::{has, is_one_of, mentions},
+    },
+    observed::source::Source,
+    order::descending,
+    redis::{
+        SLOTS,
+        command::{Command, Found, find},
+        pasted, slot, typed,
+    },
+};
+
+/// Fewer `MONITOR` lines say nothing about load, and are evaluated as commands.
+const MIN_MONITORED: u64 = 10;
+
+pub fn monitor(lines: &[&str], output: &mut Output) {
+    let mut by_key = BTreeMap::<Vec<u8>, u64>::new();
+    let mut by_slot = alloc::vec![None; SLOTS.into()];
+    let mut cache: Vec<(Vec<u8>, Found)> = Vec::new();
+    let (mut total, mut crossing) = (0, 0);
+    // The calls of a script are part of the client's command.
+    for words in lines.iter().filter(|line| !has(line, " lua] ")).filter_map(|line| pasted::monitored(line.as_bytes()))
+    {
+        let cached = cache.iter().find(|(name, _)| *name == words[0]).map(|(_, found)| *found);
+        let found @ Found::Command(command) = cached.unwrap_or_else(|| find(&words)) else { continue };
+        if cached.is_none() && command.container.is_empty() {
+            cache.push((words[0].clone(), found));
+        }
+        let keys: Vec<_> =
+            command.positions(&words).into_iter().filter_map(|index| words.get(index as usize)).collect();
+        let Some(&first) = keys.first() else { continue };
+        total += 1;
+        crossing += u64::from(keys.iter().any(|key| slot(key) != slot(first)));
+        *by_slot[usize::from(slot(first).get())].get_or_insert(0) += 1;
+        *by_key.entry(first.clone()).or_default() += 1;
+    }
+    if total < MIN_MONITORED {
+        return;
+    }
+    let mut source = Source::new("monitor");
+    push_slots(&mut source, "commands", &by_slot);
+    source.push("total", "commands", &[Some(total)]);
+    let keys: Vec<_> = by_key.iter().collect();
+    for index in descending(by_key.values().copied()).into_iter().take(MAX_KEYS) {
+        let (key, count) = keys[index as usize];
+        push_key(&mut source, key, *count);
+    }
+    if crossing > 0 {
+        source.push("note", "crossing", &[Some(crossing)]);
+    }
+    output.sources.push(source);
+}
+
+/// Commands that are also English words, so that `Watch Dogs` or `TYPE A` may be a key.
+const WORDS: &str =
+    "append copy dump exists expire get keys move persist rename restore set sort substr touch type watch";
+/// Commands whose options decide whether a cluster runs them, and which carry no values.
+const WITH_OPTIONS: &str = "sort sort_ro copy move xread xreadgroup xgroup";
+/// Replaces a dropped value.
+const PLACEHOLDER: &[u8] = b"_";
+/// A key count or a keyword before keys is among the first words of a command.
+const MAX_OPTIONS: usize = 32;
+/// A quote that is still open after this many bytes is a typing error.
+const MAX_SCRIPT_BYTES: usize = 20_000;
+
+/// Whether the text is nothing but commands, with or without redis-cli's prompts and replies.
+fn is_typed(lines: &[&str]) -> bool {
+    let has_prompt = |line: &&str| pasted::typed_behind_prompt(line.as_bytes()).is_some() || has(line, "-cli ");
+    let is_session = lines.iter().take(10).any(has_prompt);
+    let commands = |lines: &[&str]| pasted::commands(lines.join("\n").as_bytes());
+    let known = |line: &typed::Line| match find(line.words.as_ref()?) {
+        Found::Command(command) => Some((command, line.words.clone()?)),
+        _ => None,
+    };
+    if lines.len() > 1000 || (!is_session && commands(&lines[..lines.len().min(1)]).first().and_then(known).is_none()) {
+        return false;
+    }
+    let commands: Vec<_> = commands(lines).iter().filter_map(known).collect();
+    let keys = |(command, words): &(Command, Vec<Vec<u8>>)| -> Vec<Vec<u8>> {
+        command.positions(words).into_iter().filter_map(|index| words.get(index as usize).cloned()).collect()
+    };
+    if is_session {
+        // The members that one key returned are more useful as keys.
+        return !lines.iter().any(|line| line.trim_start().starts_with("2) ")) && lines.len() <= 3 * commands.len()
+            || commands.iter().any(|command| keys(command).len() > 1);
+    }
+    let is_path = |key: &Vec<u8>| key.starts_with(b"/") || key.starts_with(b"http");
+    let is_certain = |found: &(Command, Vec<Vec<u8>>)| {
+        let (name, keys) = (&found.1[0], keys(found));
+        let is_one_case = !name.iter().any(u8::is_ascii_lowercase) || !name.iter().any(u8::is_ascii_uppercase);
+        let is_name = !is_one_of(found.0.name, WORDS) || (lines.len() == 1 && matches!(&name[..], b"GET" | b"SET"));
+        !keys.is_empty()
+            && ((is_one_case && is_name) || keys.iter().any(|key| key.contains(&b':') || key.contains(&b'{')))
+    };
+    commands.len() == lines.len()
+        && !commands.iter().flat_map(keys).any(|key| is_path(&key))
+        && commands.iter().any(is_certain)
+}
+
+/// Replaces every argument that does not decide where the command is sent or whether it may run there.
+fn drop_values(command: &Command, words: &mut [Vec<u8>]) {
+    if is_one_of(command.name, WITH_OPTIONS) || is_one_of(command.container, WITH_OPTIONS) {
+        return;
+    }
+    let keys = command.positions(words);
+    // The subcommand, or the name of a function or script.
+    let has_name =
+        !command.container.is_empty() || command.name.starts_with("fcall") || command.name.starts_with("evalsha");
+    for index in (1 + usize::from(has_name)..words.len()).filter(|index| !keys.contains(&(*index as u32))) {
+        let word = core::mem::replace(&mut words[index], PLACEHOLDER.into());
+        if index < MAX_OPTIONS && command.positions(words) != keys {
+            words[index] = word;
+        } else if command.name.starts_with("eval") && word.starts_with(b"#!lua") {
+            words[index] = word.split(|byte| *byte == b'\n').next().unwrap_or_default().into();
+        }
+    }
+}
+
+/// Puts an `EVAL` whose script spans several lines on one.
+fn join_scripts(lines: &[&str]) -> Vec<String> {
+    let mut joined: Vec<String> = Vec::new();
+    let mut is_open = false;
+    for line in lines {
+        match joined.last_mut().filter(|_| is_open) {
+            Some(last) => last.extend([" ", line.trim()]),
+            None => joined.push((*line).into()),
+        }
+        is_open = joined.last().is_some_and(|last| {
+            last.len() < MAX_SCRIPT_BYTES
+                && mentions(&[last], "EVAL \"|eval \"|EVAL '|eval '")
+                && typed::words(last.as_bytes()).is_none()
+        });
+    }
+    joined
+}
+
+pub fn read(lines: &[&str], output: &mut Output) {
+    let joined = join_scripts(lines);
+    let lines = &joined.iter().map(String::as_str).collect::<Vec<_>>();
+    // Prose also says "same slot".
+    let is_error = lines.iter().any(|line| {
+        pasted::is_crossslot(line.as_bytes()) && mentions(&[line], "CROSSSLOT|rror|xception|ERR|must|should")
+    });
+    let is_transaction = mentions(lines, "MULTI|multi")
+        && lines
+            .iter()
+            .any(|line| line.rsplit('>').next().is_some_and(|typed| typed.trim().eq_ignore_ascii_case("exec")))
+        && mentions(lines, " ");
+    // The server's logs hold other people's data, which the user has not read.
+    let is_log = lines
+        .iter()
+        .any(|line| line.trim_start().starts_with("1) 1) (integer)") || pasted::monitored(line.as_bytes()).is_some());
+    if !(is_error || is_log || is_transaction || (is_typed(lines) && errors::read(lines).is_none())) {
+        return;
+    }
+    // Only the commands are kept: the text around them has addresses and stack frames.
+    let (mut text, mut slots) = (Vec::new(), Vec::new());
+    let mut is_newer = false;
+    for mut words in pasted::commands(lines.join("\n").as_bytes()).into_iter().filter_map(|line| line.words) {
+        let Found::Command(command) = find(&words) else { continue };
+        if command.name != "migrate"
+            && (matches!(command.name, "multi" | "exec" | "discard" | "unwatch")
+                || !command.positions(&words).is_empty())
+        {
+            slots.extend(
+                command.positions(&words).into_iter().filter_map(|index| Some(slot(words.get(index as usize)?))),
+            );
+            is_newer |= command.newer;
+            if is_log {
+                drop_values(&command, &mut words);
+            }
+            for word in &words {
+                typed::quote(word, &mut text);
+                text.push(b' ');
+            }
+            text.pop();
+            text.push(b'\n');
+        }
+    }
+    text.pop();
+    if slots.is_empty() {
+        output.sources.extend(is_error.then(|| Source::new("crossslot")));
+        return;
+    }
+    let mut source = Source::new("command");
+    output.set("redis.command", &text);
+    if is_log {
+        source.push("note", "values-dropped", &[]);
+    }
+    if is_newer {
+        output.set("redis.server", crate::redis::server::Server::Redis8_8.id().as_bytes());
+    }
+    if is_error && slots.iter().all(|slot| *slot == slots[0]) {
+        source.push("note", "refused", &[]);
+    }
+    if mentions(lines, ", ...]| more item|...) of pipeline") {
+        source.push("note", "list-cut", &[]);
+    }
+    if is_error && mentions(lines, "QUEUED") && !mentions(lines, "MOVED|Redirected") {
+        source.push("note", "one-node", &[]);
+        output.set("masters", b"1");
+    }
+    output.sources.push(source);
+}

@@ -1,0 +1,28 @@
+//! Cluster errors other than CROSSSLOT: MOVED, ASK, TRYAGAIN, and a script's undeclared key.
+
+use crate::{
+    input::{pattern::Pattern, text::number},
+    observed::Source,
+    redis::SLOTS,
+};
+
+/// The server's reply, or redis-py's and Jedis's exception for it.
+static REDIRECT: Pattern = Pattern::new(r"\b(MOVED|ASK|MovedError:|AskError:) (\d{1,5}) ([\w.:-]*:\d+)");
+static TRY_AGAIN: Pattern = Pattern::new(r"TRYAGAIN |TryAgainError|request during rehashing of slot");
+static NON_LOCAL: Pattern =
+    Pattern::new(r"attempted to access (?:a non.local key|keys that do not hash to the same slot)");
+
+pub fn read(lines: &[&str]) -> Option<Source> {
+    let mut source = Source::new("redis-error");
+    if lines.iter().any(|line| NON_LOCAL.is_match(line)) {
+        source.push("error", "non-local-key", &[]);
+    } else if lines.iter().any(|line| TRY_AGAIN.is_match(line)) {
+        source.push("error", "tryagain", &[]);
+    } else {
+        let [kind, slot, address] = lines.iter().rev().find_map(|line| REDIRECT.groups(line))?;
+        let slot = number(slot).filter(|slot| *slot < SLOTS.into())?;
+        source.push("error", if kind.starts_with('M') { "moved" } else { "ask" }, &[Some(slot)]);
+        source.push("master", address, &[]);
+    }
+    Some(source)
+}

@@ -1,0 +1,223 @@
+//! Reports of redis-cli, and replies about slots and hot keys.
+
+use alloc::{string::String, vec::Vec};
+
+use crate::{
+    input::{
+        output::Output,
+        text::{after, first_word, has, is_one_of, leading_number, mentions, number, scaled, split, words},
+    },
+    observed::source::{MAX_VALUE, Source},
+    redis::{SLOTS, slot, topology, typed},
+};
+
+/// The most keys that a source keeps for one metric.
+pub const MAX_KEYS: usize = 50;
+
+/// Adds a key under the latest `total` fact. Its slot is stored because its name may be shortened or not be UTF-8.
+pub fn push_key(source: &mut Source, key: &[u8], value: u64) {
+    let name = String::from_utf8_lossy(key.get(..200).unwrap_or(key));
+    source.push("key", &name, &[Some(value), Some(slot(key).get().into())]);
+}
+
+/// A key as redis-cli prints it: `"key"`, `'"key"'`, `'key'` or bare, depending on the version.
+fn key(text: &str) -> Vec<u8> {
+    let text = text.trim();
+    let text = text.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')).unwrap_or(text);
+    let quoted = if text.starts_with('"') { typed::words(text.as_bytes()) } else { None };
+    quoted.and_then(|mut words| words.pop()).unwrap_or_else(|| text.into())
+}
+
+/// `CLUSTER NODES`, `SLOTS` and `SHARDS`, and `--cluster check`.
+pub fn layout(lines: &[&str], output: &mut Output) {
+    let is_node_id = |word: &str| word.len() == 40 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let is_raw_slots =
+        || lines.len() > 4 && [0, 1, 3].iter().all(|at| number(lines[*at]).is_some()) && is_node_id(lines[4].trim());
+    if !lines.iter().take(2000).any(|line| line.split([' ', '"']).any(is_node_id))
+        || !(mentions(lines, " connected|slots|(integer)") || is_raw_slots())
+    {
+        return;
+    }
+    let (cluster, issues) = topology::read(lines.join("\n").as_bytes());
+    if cluster.masters.iter().any(|master| !master.ranges.is_empty()) {
+        let unreadable = |index: usize| issues.iter().any(|issue| issue.line as usize == index + 1);
+        let text: Vec<_> =
+            lines.iter().enumerate().filter(|(index, _)| !unreadable(*index)).map(|(_, line)| *line).collect();
+        output.set("redis.layout", text.join("\n").as_bytes());
+        output.sources.push(Source::new("layout"));
+    }
+}
+
+/// `--cluster info` and `--cluster check`.
+pub fn masters(lines: &[&str], output: &mut Output) {
+    let mut source = Source::new("masters");
+    for line in lines.iter().filter(|line| has(line, " keys ")) {
+        match words(line)[..] {
+            [address, _, "->", keys, "keys", "|", slots, ..] if source.facts.len() < 1000 => {
+                source.facts.retain(|fact| fact.name != address);
+                source.push("master", address, &[number(keys), number(slots).filter(|_| has(line, " slots"))]);
+            }
+            ["[OK]", _, "keys", "in", count, ..]
+                if !source.facts.is_empty() && number(count) > Some(source.facts.len() as u64) =>
+            {
+                source.push("note", "masters-missing", &[number(count)]);
+            }
+            _ => {}
+        }
+    }
+    if !source.facts.is_empty() {
+        output.sources.push(source);
+    }
+}
+
+/// A key of `--bigkeys`, `--memkeys`, `--keystats` or `--hotkeys`, with its metric and value.
+fn scanned_key(line: &str, is_keystats: bool) -> Option<(&'static str, &str, u64)> {
+    if let Some(rest) = after(line, "hot key found with counter:") {
+        return Some(("counter", after(rest, "keyname:")?, leading_number(rest)?));
+    }
+    if let Some((name, value)) = after(line, "Hot key ").and_then(|rest| split(rest, " found so far with counter ")) {
+        return Some(("counter", name, number(value)?));
+    }
+    if let Some(rest) = after(line, "Biggest ").and_then(|rest| after(rest, " found ")) {
+        let mut parts = rest.strip_prefix("so far ").unwrap_or(rest).trim().rsplitn(4, ' ');
+        let (unit, value) = (parts.next()?, number(parts.next()?)?);
+        return Some((if unit == "bytes" { "bytes" } else { "elements" }, parts.nth(1)?, value));
+    }
+    let quote = line.find('"').filter(|_| is_keystats)?;
+    let [rank, size, _] = words(&line[..quote])[..] else { return None };
+    number(rank).and(Some(("bytes", &line[quote..], scaled(size, 1024)?)))
+}
+
+pub fn key_scans(lines: &[&str], output: &mut Output) {
+    if !mentions(lines, "Biggest |ot key | key sizes ---") {
+        return;
+    }
+    for run in lines.split(|line| has(line, "Scanning the entire keyspace")) {
+        let is_keystats = mentions(run, " key sizes ---");
+        let has_summary =
+            is_keystats || run.iter().any(|line| !has(line, "so far") && scanned_key(line, false).is_some());
+        let rows = run.iter().filter(|line| !has_summary || !has(line, "found so far"));
+        let keys: Vec<_> = rows.filter_map(|line| scanned_key(line, is_keystats)).collect();
+        // `--memkeys` differs from `--bigkeys` only in that it measures collections in bytes.
+        let (mut total, mut is_memory) = (None, is_keystats);
+        for line in run {
+            match words(line)[..] {
+                ["Keys", "size:", size] => total = scaled(size, 1024),
+                [_, kind, "with", size, "bytes", ..] => {
+                    total = number(size).map(|size| MAX_VALUE.min(size + total.unwrap_or(0)));
+                    is_memory |= kind != "strings";
+                }
+                ["Biggest", kind, .., "bytes"] | [_, "Biggest", kind, .., "bytes"] => is_memory |= kind != "string",
+                _ => {}
+            }
+        }
+        let mut source = Source::new(match keys.first() {
+            None => continue,
+            Some(("counter", ..)) => "lfu",
+            _ if is_memory => "memkeys",
+            _ => "bigkeys",
+        });
+        for metric in ["counter", "elements", "bytes"] {
+            let keys: Vec<_> = keys.iter().filter(|key| key.0 == metric).collect();
+            if !keys.is_empty() {
+                source.push("total", metric, &[total.filter(|_| is_memory)]);
+            }
+            for index in crate::order::descending(keys.iter().map(|key| key.2)).into_iter().take(MAX_KEYS) {
+                let (_, name, value) = keys[index as usize];
+                push_key(&mut source, &key(name), *value);
+            }
+        }
+        if is_keystats {
+            source.push("note", "rounded", &[]);
+        }
+        if !has_summary {
+            source.push("note", "unfinished", &[]);
+        }
+        output.sources.push(source);
+    }
+}
+
+/// The values of a reply without its nesting: as redis-cli prints RESP2 or RESP3, raw, or with `--json` or `--csv`.
+fn reply_values<'a>(lines: &[&'a str]) -> Vec<&'a str> {
+    let mut values = Vec::new();
+    for line in lines {
+        if line.starts_with('[') || has(line, "\",") {
+            let mut quoted = false;
+            let is_separator = |c| {
+                quoted ^= c == '"';
+                !quoted && "[]{},: ".contains(c)
+            };
+            values.extend(line.split(is_separator));
+            continue;
+        }
+        for mut part in line.split(" =>").map(str::trim) {
+            loop {
+                let word = first_word(part);
+                if word != "(integer)" && word.strip_suffix([')', '#']).and_then(number).is_none() {
+                    break;
+                }
+                part = part[word.len()..].trim_start();
+            }
+            values.push(part);
+        }
+    }
+    values.retain(|value| !value.is_empty());
+    values
+}
+
+/// `CLUSTER SLOT-STATS` and `HOTKEYS GET`.
+pub fn replies(lines: &[&str], output: &mut Output) {
+    if !mentions(lines, "key-count|by-cpu-time|by-net-bytes") {
+        return;
+    }
+    let values = reply_values(lines);
+    let name = |index: usize| values.get(index).map_or("", |value| value.trim_matches('"'));
+    let mut stats = Source::new("slot-stats");
+    for (label, metric) in [
+        ("key-count", "keys"),
+        ("memory-bytes", "bytes"),
+        ("cpu-usec", "cpu"),
+        ("network-bytes-in", "net-in"),
+        ("network-bytes-out", "net-out"),
+    ] {
+        let (mut by_slot, mut slot) = (alloc::vec![None; SLOTS.into()], None);
+        for index in 1..values.len() {
+            if name(index) == "key-count" {
+                slot = number(name(index - 1)).filter(|slot| *slot < SLOTS.into());
+            }
+            if let Some(slot) = slot.filter(|_| name(index) == label) {
+                by_slot[slot as usize] = number(name(index + 1));
+            }
+        }
+        push_slots(&mut stats, metric, &by_slot);
+    }
+    let mut hot = Source::new("hotkeys");
+    let find = |label: &str| (0..values.len()).rfind(|index| name(*index).starts_with(label));
+    let value = |label| number(name(find(label)? + 1));
+    for (list, total, metric) in [
+        ("by-cpu-time", "all-commands-all-slots-us", "cpu"),
+        ("by-net-bytes", "net-bytes-all-commands-all-slots", "net"),
+    ] {
+        let Some(start) = find(list) else { continue };
+        // Sampled values are not comparable with the total.
+        hot.push("total", metric, &[value(total).filter(|_| value("sample-ratio") <= Some(1))]);
+        for index in (start + 1..values.len()).step_by(2).take(MAX_KEYS) {
+            let Some(value) = number(name(index + 1)).filter(|_| !is_one_of(name(index), "by-net-bytes")) else {
+                break;
+            };
+            push_key(&mut hot, &key(values[index]), value);
+        }
+    }
+    output
+        .sources
+        .extend([stats, hot].into_iter().filter(|source| source.get("slots").or(source.get("key")).is_some()));
+}
+
+/// Adds the known values as pairs of slot and value.
+pub fn push_slots(source: &mut Source, metric: &str, by_slot: &[Option<u64>]) {
+    let known = (0..).zip(by_slot).filter(|(_, value)| value.is_some());
+    let pairs: Vec<_> = known.flat_map(|(slot, value)| [Some(slot), *value]).collect();
+    if !pairs.is_empty() {
+        source.push("slots", metric, &pairs);
+    }
+}

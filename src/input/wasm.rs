@@ -1,0 +1,64 @@
+//! The browser binding.
+
+use alloc::string::String;
+
+use wasm_bindgen::prelude::*;
+
+use super::{HEAD_BYTES, Input, MAX_BYTES, Rows, classify};
+
+/// An [`Input`] for JavaScript.
+#[wasm_bindgen]
+pub struct Classified(Input);
+
+#[wasm_bindgen]
+impl Classified {
+    #[wasm_bindgen(constructor)]
+    pub fn new(bytes: &[u8]) -> Self {
+        Self(classify(bytes))
+    }
+
+    #[wasm_bindgen(js_name = headBytes)]
+    pub fn head_bytes() -> usize {
+        HEAD_BYTES
+    }
+
+    #[wasm_bindgen(js_name = maxBytes)]
+    pub fn max_bytes() -> usize {
+        MAX_BYTES
+    }
+
+    #[wasm_bindgen(js_name = needsRest)]
+    pub fn needs_rest(&self) -> bool {
+        self.0.needs_rest()
+    }
+
+    pub fn kind(&self) -> String {
+        String::from(match self.0 {
+            Input::Keys(Rows { is_redis: true, .. }) => "redis-keys",
+            Input::Keys(_) => "keys",
+            Input::Records(_) => "records",
+            Input::ClusterOutput(_) => "cluster-output",
+            Input::Configuration(_) => "configuration",
+            Input::RedisCommand(_) => "redis-command",
+            Input::Unrecognised(_) => "unrecognised",
+        })
+    }
+
+    /// The link fields, the topic of records, or the id of the message about unrecognised text.
+    pub fn value(&self) -> String {
+        match &self.0 {
+            Input::Keys(rows) | Input::Records(rows) => rows.topic.clone().unwrap_or_default(),
+            Input::ClusterOutput(fields) | Input::Configuration(fields) | Input::RedisCommand(fields) => fields.clone(),
+            Input::Unrecognised(text) => text.kind.message_id().into(),
+        }
+    }
+
+    pub fn extracted(&self) -> Option<String> {
+        if let Input::Keys(rows) | Input::Records(rows) = &self.0 { rows.extracted.clone() } else { None }
+    }
+
+    #[wasm_bindgen(js_name = hasSecret)]
+    pub fn has_secret(&self) -> bool {
+        matches!(self.0, Input::Unrecognised(text) if text.has_secret)
+    }
+}

@@ -1,0 +1,65 @@
+//! How much of a topic its observed records cover, and which partition count they imply.
+
+use alloc::{collections::BTreeMap, string::String};
+use serde::Serialize;
+
+use crate::{report::label, scenario::Seen};
+
+/// With fewer records, a partition is often empty by chance.
+const MIN_RECORDS: u64 = 20;
+
+/// The partitions that the observed records come from.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Coverage {
+    /// The number of partitions with a record.
+    pub partitions: u32,
+    /// The highest observed partition plus one: the topic has at least this many.
+    pub least_count: u32,
+    /// The partition count that the keys prove; `null` if they prove none.
+    pub count: Option<u32>,
+    /// The number of records at which most partitions were cut off, as by `kcat -o -1000`; `null` if they were not.
+    pub cap: Option<u32>,
+    /// The key with the most records in one partition, as [`label()`] shows it; `null` for the null key.
+    pub top_key: Option<String>,
+    /// That partition.
+    pub top_partition: u32,
+    /// The key's share of the records of that partition, from 0 to 1.
+    pub top_share: f64,
+    /// The number of records, with or without a key.
+    pub records: u32,
+}
+
+impl Coverage {
+    pub(super) fn of(seen: &Seen) -> Self {
+        let (mut totals, mut top) = (BTreeMap::<u32, u64>::new(), 0);
+        for row in 0..seen.len() {
+            let Some(partition) = seen.partition(row) else { continue };
+            *totals.entry(partition).or_default() += u64::from(seen.records(row));
+            if seen.records(row) > seen.records(top) {
+                top = row;
+            }
+        }
+        let (Some(top), Some((highest, _))) = (seen.at(top), totals.last_key_value()) else { return Self::default() };
+        let most = totals.values().copied().max().unwrap_or(0);
+        let at_most = totals.values().filter(|total| **total == most).count();
+        Self {
+            partitions: totals.len() as u32,
+            least_count: highest + 1,
+            count: None,
+            // Real partitions do not have the same round number of records.
+            cap: (most.is_multiple_of(100) && at_most > 1).then_some(most as u32),
+            top_key: top.key.map(label),
+            top_partition: top.partition,
+            top_share: f64::from(top.records) / totals.get(&top.partition).map_or(1.0, |total| *total as f64),
+            records: totals.values().sum::<u64>().try_into().unwrap_or(u32::MAX),
+        }
+    }
+
+    /// Whether some of a topic's partitions have no record.
+    pub fn is_partial(&self, partitions: u32) -> bool {
+        self.partitions < partitions && u64::from(self.records) >= MIN_RECORDS
+    }
+}

@@ -1,0 +1,78 @@
+// What the page does with each class of input. The classes themselves are tested in tests/native/input.rs.
+
+import { readFileSync } from 'node:fs';
+
+import { axe, expect, open, sentence, settled, sideways, test } from './support.mjs';
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+
+async function paste(page, text) {
+  await page.evaluate((value) => navigator.clipboard.writeText(value), text);
+  await page.keyboard.press('ControlOrMeta+V');
+  await settled(page);
+}
+
+/** The link, the report, the history entry and the browser's storage. */
+const stored = (page) =>
+  page.evaluate(() => {
+    const { link, report } = document.querySelector('co-partition');
+    return JSON.stringify([location.href, link, report, history.state, { ...sessionStorage }, { ...localStorage }]);
+  });
+
+const settings = (page) => page.evaluate(() => document.querySelector('co-partition').report.settings);
+
+test('unrecognised text is kept without a verdict, and becomes keys on request', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await open(page, '', false);
+  await paste(
+    page,
+    'fn send(order: &Order) {\n    producer.send(order.id, "a line that is much wider than a phone");\n}',
+  );
+  await expect(page.locator('.unrecognised')).toContainText(/source code.*producer\.send/s);
+  await expect(page.locator('.unrecognised')).toBeFocused();
+  await expect(sentence(page)).toBeHidden();
+  expect(await stored(page)).not.toContain('producer.send');
+  expect(await sideways(page)).toBe(0);
+  await axe(page, 'co-partition');
+
+  await page.getByRole('button', { name: 'Use each line as a key' }).click();
+  await expect(sentence(page)).toContainText('3 keys');
+  await expect(page.locator('.unrecognised')).toBeHidden();
+});
+
+test('a secret is neither displayed nor stored, wherever it is pasted', async ({ page }) => {
+  await open(page, 'v1:panel=redis', false);
+  for (const [field, text] of [
+    [null, 'KAFKA_USERNAME=ana\nKAFKA_PASSWORD=hunter2'],
+    ['add', 'DB_PASSWORD=hunter2'],
+    ['redis.command', 'host: db\npassword: hunter2'],
+  ]) {
+    if (field) await page.locator(`[data-field="${field}"]`).focus();
+    await paste(page, text);
+    await expect(page.locator('.unrecognised')).toContainText('may contain credentials');
+    expect((await stored(page)) + (await page.locator('.frame').textContent())).not.toContain('hunter2');
+    await page.getByRole('button', { name: 'Clear' }).click();
+    await expect(sentence(page)).toBeVisible();
+  }
+  await page.locator('[data-field="redis.command"]').focus();
+  await paste(page, '1339518083.107412 [0 127.0.0.1:60866] "MSET" "a" "hunter2" "b" "hunter2"');
+  await expect(page.locator('[data-field="redis.command"]')).toHaveValue('MSET a _ b _');
+  expect(await stored(page)).not.toContain('hunter2');
+});
+
+test('a link has only the columns in use', async ({ page }) => {
+  await open(page, '', false);
+  await paste(page, readFileSync(new URL('../input/cases/hidden-columns-1.csv', import.meta.url), 'utf8'));
+  await expect(sentence(page)).toContainText('3 keys');
+  expect(await stored(page)).not.toMatch(/FAKETOK|mail\.example/);
+  await page.locator('.candidates').getByRole('button', { name: 'email' }).click();
+  await expect.poll(() => stored(page)).toContain('mail.example');
+  expect(await stored(page)).not.toContain('FAKETOK');
+});
+
+test('records replace the topics of the example', async ({ page }) => {
+  await open(page, '', false);
+  await paste(page, readFileSync(new URL('../input/follow-up/console.txt', import.meta.url), 'utf8'));
+  await expect(page.locator('.assumed')).toContainText('covers 7 of 12 partitions');
+  expect(await settings(page)).toMatchObject({ topics: 1, a: { name: 'my-topic', partitions: 12, client: 'java' } });
+});
