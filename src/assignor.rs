@@ -1,9 +1,14 @@
-//! Which consumer of a group gets which partitions: the assignors of clients and brokers, exactly, and one of our own.
+//! Partition assignors for consumer groups: models of those in Kafka clients and brokers, and this crate's co-partitioning assignor.
 //!
-//! Source: each module names the one that it follows; `tests/vectors` holds what the real ones answered.
-//! To add an assignor, add its file, a variant, a row in [`catalog`] and its vectors; tests ask for what is missing.
-//! No members: an empty assignment. A topic that nobody subscribes to is with nobody.
-//! Check: two topics of 6 and 4 members → together under [`Assignor::Range`], parted under [`Assignor::RoundRobin`].
+//! Describe a [`Group`], call [`Assignor::assign`], and analyse the resulting [`Assignment`] with [`measure`]. A group without members gets
+//! an empty assignment. A topic without subscribers stays unassigned.
+//!
+//! Source: each assignor's source file names the implementation that it follows; `tests/vectors` holds the recorded assignments.
+//!
+//! Check: with two topics of 6 partitions and 4 consumers, matching partitions share a consumer under [`Assignor::Range`] and are on
+//! different consumers under [`Assignor::RoundRobin`].
+//!
+//! To add an assignor, add its file, a variant, a row in [`catalog`] and its vectors; the tests report what is missing.
 
 pub mod catalog;
 mod copartition;
@@ -30,7 +35,7 @@ use sticky::Kind;
 
 pub use group::{Assignment, Group, Held, Member, Partition, Topic};
 
-/// A way to hand out the partitions of topics to the members of a group.
+/// A partition assignment strategy: how a consumer group distributes the partitions of its topics among its members.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, Group};
@@ -40,21 +45,25 @@ pub use group::{Assignment, Group, Held, Member, Partition, Topic};
 /// assert_eq!([0, 1, 2, 3].map(|member| assigned.of(member).len()), [4, 4, 2, 2]);
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "partition.assignment.strategy", alias = "assignment strategy", alias = "balancer")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assignor {
     /// Java's `RangeAssignor`.
     Range,
-    /// Java's `CooperativeStickyAssignor`: what the leader sends, so partitions that move are with nobody for one rebalance.
+    /// Java's `CooperativeStickyAssignor`. The result is what the group leader sends, so a partition that changes owner is unassigned for
+    /// one rebalance.
     CooperativeSticky,
     /// Java's `StickyAssignor`.
     Sticky,
     /// Java's `RoundRobinAssignor`.
     RoundRobin,
-    /// The broker's `uniform`, of the group protocol of KIP-848, before Kafka 4.1.
+    /// The server-side `uniform` assignor of the consumer protocol (KIP-848), before Kafka 4.1.
+    ///
+    /// Which member gets which partitions depends on the hash order of the member ids and [topic ids](Topic::id).
     Uniform,
-    /// The same since Kafka 4.1: who has one partition more than others keeps it.
+    /// The server-side `uniform` assignor since Kafka 4.1: a member that already owns one partition more than the others keeps it.
     UniformSince4_1,
-    /// The broker's `range`, of the group protocol of KIP-848.
+    /// The server-side `range` assignor of the consumer protocol (KIP-848).
     RangeServer,
     /// `roundRobin` of `KafkaJS` since 1.13.0.
     KafkaJs,
@@ -74,20 +83,24 @@ pub enum Assignor {
     KafkaPythonRoundRobin,
     /// `roundrobin` of `@platformatic/kafka`.
     PlatformaticRoundRobin,
-    /// librdkafka's `cooperative-sticky`: what the leader sends, as for [`Assignor::CooperativeSticky`].
+    /// librdkafka's `cooperative-sticky`. The result is what the group leader sends, as for [`Assignor::CooperativeSticky`].
     LibrdkafkaCooperativeSticky,
-    /// franz-go's `cooperative-sticky`, likewise. Its leader draws the order in which it takes the topics; here they come as in [`Group::topics`].
+    /// franz-go's `cooperative-sticky`. The result is what the group leader sends, as for [`Assignor::CooperativeSticky`].
+    ///
+    /// The real leader processes topics in random order; this model uses the order of [`Group::topics`].
     FranzGoCooperativeSticky,
-    /// franz-go's `sticky`, of topics in the same order.
+    /// franz-go's `sticky`, with topics processed in the order of [`Group::topics`].
     FranzGoSticky,
-    /// `cooperative-sticky` of `@platformatic/kafka`, likewise what the leader sends.
+    /// `cooperative-sticky` of `@platformatic/kafka`. The result is what the group leader sends, as for [`Assignor::CooperativeSticky`].
     PlatformaticCooperativeSticky,
-    /// Ours: partitions of one number go to one member.
+    /// This crate's co-partitioning assignor: partitions with the same number go to the same member, if one subscribes to all their topics.
+    ///
+    /// Within that constraint it balances the load by [`Topic::weights`] and keeps partitions with their current owner where it can.
     Copartition,
 }
 
 impl Assignor {
-    /// All of them, in the order to show them.
+    /// Every assignor, in display order.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, catalog::ROWS};
@@ -96,7 +109,7 @@ impl Assignor {
     /// ```
     pub const ALL: [Self; catalog::ROWS.len()] = catalog::assignors();
 
-    /// The name of this assignor in links and reports: ASCII, and for ever the same.
+    /// The assignor's id in links and reports: ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::assignor::Assignor::CooperativeSticky.id(), "cooperative-sticky");
@@ -127,7 +140,7 @@ impl Assignor {
         }
     }
 
-    /// The assignor with this id.
+    /// The assignor with this [id](Self::id), or `None` if there is none. Ids are case-sensitive.
     ///
     /// ```
     /// use copartition::assignor::Assignor;
@@ -139,7 +152,9 @@ impl Assignor {
         Self::ALL.into_iter().find(|assignor| assignor.id() == id)
     }
 
-    /// What each member of a group is given; `None` where the real assignor throws.
+    /// Computes the group's assignment. Returns `None` if the real assignor throws an exception for this group.
+    ///
+    /// For a [cooperative](Self::is_cooperative) assignor this is one rebalance; [`measure::cooperative_with`] also computes the second.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group, Partition};
@@ -201,7 +216,8 @@ impl Assignor {
         })
     }
 
-    /// Whether a partition that changes its member is with nobody for one rebalance, so that there are two.
+    /// Whether the assignor uses cooperative rebalancing: a partition that changes owner is revoked in one rebalance and assigned in a
+    /// second.
     ///
     /// ```
     /// use copartition::assignor::Assignor;
@@ -218,9 +234,10 @@ impl Assignor {
         )
     }
 
-    /// Whether the leader draws at each rebalance which topic it takes first, so that a group that reads several has several answers.
+    /// Whether the real group leader processes topics in random order at each rebalance, so that a group with several topics has several
+    /// possible assignments.
     ///
-    /// Here the topics come as in [`Group::topics`]: every order of these is one answer of the real group.
+    /// This model uses the order of [`Group::topics`]. Each order gives one assignment that the real group can produce.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group, Partition};
@@ -232,6 +249,7 @@ impl Assignor {
     /// assert!(Assignor::FranzGoCooperativeSticky.draws_topics());
     /// assert_eq!(first_of(&[("orders", 6), ("payments", 7)]), first_of(&[("payments", 7), ("orders", 6)]));
     /// ```
+    #[doc(alias = "random topic order")]
     pub const fn draws_topics(self) -> bool {
         matches!(self, Self::FranzGoCooperativeSticky | Self::FranzGoSticky)
     }

@@ -1,13 +1,12 @@
-//! What people need to know of each assignor: which clients have it, which take it by default, and how to choose it.
+//! The assignor catalog: which clients provide each assignor, which use it by default, and how to configure it.
 //!
-//! Source: the clients' own code and the versions of `tests/vectors`; for defaults `ConsumerConfig.java` and
-//! `GroupCoordinatorConfig.java` of `apache/kafka`, `config.go` of `IBM/sarama`, `reader.go` of `segmentio/kafka-go`,
-//! `pkg/kgo/config.go` of `twmb/franz-go`,
+//! Source: the clients' own code and the versions of `tests/vectors`; for defaults `ConsumerConfig.java` and `GroupCoordinatorConfig.java`
+//! of `apache/kafka`, `config.go` of `IBM/sarama`, `reader.go` of `segmentio/kafka-go`, `pkg/kgo/config.go` of `twmb/franz-go`,
 //! `kafka/consumer/group.py` of `dpkp/kafka-python`, `aiokafka/consumer/consumer.py` of `aio-libs/aiokafka`.
 
 use super::Assignor;
 
-/// An assignor and who has it.
+/// A catalog entry: an assignor and the clients that provide it.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, catalog::row};
@@ -20,11 +19,11 @@ use super::Assignor;
 pub struct Row {
     /// The assignor.
     pub assignor: Assignor,
-    /// The clients that have it, the one that it follows first.
+    /// The clients that provide it, starting with the one whose implementation this crate follows.
     pub users: &'static [User],
 }
 
-/// A client, or the broker, that has an assignor.
+/// A client library, or the broker, that provides an assignor.
 ///
 /// ```
 /// use copartition::assignor::catalog::ROWS;
@@ -32,21 +31,23 @@ pub struct Row {
 /// let mut users = ROWS.iter().flat_map(|row| row.users);
 /// assert!(users.any(|user| user.client == "broker" && user.name == "uniform"));
 /// ```
+#[doc(alias = "client")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct User {
-    /// The client, as its makers write it; `broker` for Kafka's own, of the group protocol of KIP-848.
+    /// The client's official name, or `broker` for a server-side assignor of the consumer protocol (KIP-848).
     pub client: &'static str,
-    /// What it calls the assignor.
+    /// The client's name for the assignor.
     pub name: &'static str,
-    /// The versions that assign as this crate does, written as in [`partitioner::catalog::Row`](crate::partitioner::catalog::Row).
+    /// The client versions that assign as this crate does, in the notation of
+    /// [`Row::versions`](crate::partitioner::catalog::Row::versions).
     pub versions: &'static str,
-    /// The versions that take this one if nobody chooses, written likewise; `None` where it must be chosen.
+    /// The client versions in which this assignor is the default, in the same notation; `None` if it must be configured.
     pub default_in: Option<&'static str>,
-    /// What one writes in the configuration or the code to choose it.
+    /// The setting or line of code that selects the assignor.
     pub config: &'static str,
 }
 
-/// Every assignor, in the order to show them.
+/// The catalog entry of every assignor, in display order.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, catalog::ROWS};
@@ -292,7 +293,7 @@ const LIBRDKAFKA: User = User { client: "librdkafka", versions: "2.16.0", ..KAFK
 const FRANZ_GO: User = User { client: "franz-go", versions: ">= 1.15.2", ..KAFKA_PYTHON };
 const AIOKAFKA: User = User { client: "aiokafka", versions: "0.14.0", ..KAFKA_PYTHON };
 
-/// The row of an assignor; every one has it.
+/// The catalog entry of an assignor. Every assignor has one.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, catalog::row};

@@ -2,7 +2,7 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-/// A consumer group at the moment of a rebalance.
+/// A consumer group at the start of a rebalance: the input of an assignor.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, Group};
@@ -11,17 +11,18 @@ use alloc::{format, string::String, vec::Vec};
 /// assert_eq!(group.members.len(), 2);
 /// assert!(Assignor::Range.assign(&group).is_some());
 /// ```
+#[doc(alias = "consumer group")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// The topics, in the order in which the cluster names them; everything else says topic by its place here, from 0.
+    /// The topics, in the order of the cluster metadata. All other types refer to a topic by its index in this list.
     pub topics: Vec<Topic>,
-    /// The members, in the order in which the broker lists them.
+    /// The members (consumers), in the order in which the broker lists them.
     pub members: Vec<Member>,
-    /// The place of the member that leads the group and, where a client assigns, computes the assignment.
+    /// The index in `members` of the group leader, which computes the assignment for client-side assignors.
     pub leader: u32,
 }
 
-/// A topic of a group.
+/// A topic's metadata, as an assignor sees it.
 ///
 /// ```
 /// use copartition::assignor::Topic;
@@ -31,22 +32,22 @@ pub struct Group {
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Topic {
-    /// Its name.
+    /// The topic name.
     pub name: String,
-    /// How many partitions it has; 0 for none, and for a topic that the cluster does not know.
+    /// The partition count; 0 if the topic has no partitions or is unknown to the cluster.
     pub partitions: u32,
-    /// The topic id, its 16 bytes as one number, the first byte highest; without one its place in the list stands for it.
+    /// The 16-byte topic id as a big-endian number. If `None`, the topic's index in [`Group::topics`] is used instead.
     pub id: Option<u128>,
-    /// The racks of each partition's replicas, partition 0 first; may end early.
+    /// The racks of each partition's replicas, indexed by partition. Partitions beyond the end of the list have no racks.
     pub racks: Vec<Vec<String>>,
-    /// The partition numbers in the order in which the cluster lists them, for clients that follow it; empty: 0, 1, 2 and on.
+    /// The partition numbers in the order of the cluster metadata, for clients that assign in that order. Empty means ascending order.
     pub order: Vec<u32>,
-    /// The traffic of each partition in any unit, partition 0 first; where it ends, and when it is empty, 1. Looked at by
-    /// [`Assignor::Copartition`](super::Assignor::Copartition) only.
+    /// The traffic of each partition in any unit, indexed by partition. Partitions beyond the end of the list have weight 1. Only
+    /// [`Assignor::Copartition`](super::Assignor::Copartition) uses weights.
     pub weights: Vec<u64>,
 }
 
-/// A member of a group.
+/// A member of a consumer group: one consumer, with its subscription and the partitions it owns.
 ///
 /// ```
 /// use copartition::assignor::{Member, Partition};
@@ -55,38 +56,40 @@ pub struct Topic {
 /// let member = Member { id: "consumer-1".into(), subscriptions: vec![0, 1], owned, ..Member::default() };
 /// assert!(member.generation.is_none());
 /// ```
+#[doc(alias = "consumer")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Member {
     /// The member id, unique in the group.
     pub id: String,
-    /// The topics that it subscribes to, by their places, in its own order, each once.
+    /// The subscribed topics, as indexes into [`Group::topics`], in subscription order and without duplicates.
     pub subscriptions: Vec<u32>,
-    /// The partitions that it says it owns, in its own order; for the broker's assignors those that it was given last.
+    /// The partitions that the member reports as owned, in the reported order. For server-side assignors, its previous assignment.
     pub owned: Vec<Partition>,
-    /// The generation of the group in which it owned them; `None` for a new member.
+    /// The group generation in which the member owned those partitions; `None` for a new member.
     pub generation: Option<i32>,
-    /// `group.instance.id`, of a static member.
+    /// The `group.instance.id` of a static member; `None` for a dynamic member.
     pub instance_id: Option<String>,
-    /// `client.rack`.
+    /// The consumer's `client.rack`, if set.
     pub rack: Option<String>,
 }
 
-/// A partition of a topic of a group.
+/// A topic partition, identified by topic index and partition number. Ordered by topic, then by number.
 ///
 /// ```
 /// use copartition::assignor::Partition;
 ///
 /// assert!(Partition { topic: 0, number: 9 } < Partition { topic: 1, number: 0 });
 /// ```
+#[doc(alias = "TopicPartition")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Partition {
-    /// The topic, by its place in the group.
+    /// The topic's index in [`Group::topics`].
     pub topic: u32,
-    /// The partition's number, from 0.
+    /// The partition number, from 0.
     pub number: u32,
 }
 
-/// A partition and the member that has it.
+/// One entry of an [`Assignment`]: a partition and the member it is assigned to.
 ///
 /// ```
 /// use copartition::assignor::{Held, Partition};
@@ -94,15 +97,16 @@ pub struct Partition {
 /// let held = Held { partition: Partition { topic: 0, number: 5 }, member: 1 };
 /// assert_eq!(held.partition.number, 5);
 /// ```
+#[doc(alias = "assigned partition")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Held {
     /// The partition.
     pub partition: Partition,
-    /// The member, by its place in the group.
+    /// The member's index in [`Group::members`].
     pub member: u32,
 }
 
-/// Which partitions the members of a group are given.
+/// The result of a rebalance: the partitions assigned to each member of a group.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, Group};
@@ -113,16 +117,18 @@ pub struct Held {
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Assignment {
-    /// Who has what, by topic, then by number.
+    /// The assigned partitions with their members, sorted by topic index, then by partition number.
     ///
-    /// A partition can be with nobody, beyond the topic's count, or with two members, where the real assignor does so.
+    /// Where the real assignor does the same, a partition can be missing (unassigned), exceed the topic's partition count, or be assigned
+    /// to two members.
     pub held: Vec<Held>,
 }
 
 impl Group {
-    /// A new group of members `member-01`, `member-02` and on, which all subscribe to all of these topics.
+    /// Creates a group of `members` new consumers that all subscribe to all `topics`, given as `(name, partition count)`.
     ///
-    /// The ids have as many digits as the largest of them, so every order of names is that of the numbers.
+    /// Member ids are `member-1`, `member-2` and so on, zero-padded to the same width (`member-01` in a group of 10), so that they sort in
+    /// numeric order. The first member is the leader.
     ///
     /// ```
     /// use copartition::assignor::Group;
@@ -131,6 +137,7 @@ impl Group {
     /// assert_eq!(group.members[0].id, "member-01");
     /// assert_eq!(group.members[9].subscriptions, [0, 1]);
     /// ```
+    #[doc(alias = "new")]
     pub fn even(topics: &[(&str, u32)], members: u32) -> Self {
         let width = members.checked_ilog10().unwrap_or(0) as usize + 1;
         let id = |number: u32| format!("member-{number:0width$}");
@@ -144,7 +151,7 @@ impl Group {
         Self { topics: topics.iter().map(topic).collect(), members: (1..=members).map(member).collect(), leader: 0 }
     }
 
-    /// The same group one rebalance later: every member owns what this assignment gave it, in the next generation.
+    /// The group after a rebalance: each member owns the partitions that `assigned` gave it, and the generation is incremented.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group};
@@ -204,7 +211,7 @@ impl Group {
 }
 
 impl Assignment {
-    /// What the member at this place is given, by topic, then by number.
+    /// The partitions assigned to the member with this index, sorted by topic, then by number. Empty for an idle or unknown member.
     ///
     /// ```
     /// use copartition::assignor::Assignment;

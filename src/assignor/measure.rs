@@ -1,13 +1,15 @@
-//! What an assignment means for people: which numbers stay together, how it loads members, and what it moves.
+//! Metrics of an assignment: whether matching partitions share a consumer, the load per consumer, and the partitions that a rebalance
+//! moves.
 //!
-//! Source: the definitions; no client computes these. How many *keys* stay together says [`crate::copartition::reach`].
-//! Sums saturate at `u64::MAX`.
+//! To count the *keys* that reach the same consumer, use [`crate::copartition::reach`]. Sums saturate at `u64::MAX`.
+//!
+//! Source: the definitions given here; no client computes these metrics.
 
 use alloc::{vec, vec::Vec};
 
 use super::{Assignment, Assignor, Group, Partition};
 
-/// How many partition numbers of two topics are with one member.
+/// Counts of matching partitions (those with the same number) in two topics, and of those that share a consumer.
 ///
 /// ```
 /// use copartition::assignor::measure::Numbers;
@@ -15,15 +17,16 @@ use super::{Assignment, Assignor, Group, Partition};
 /// let numbers = Numbers { both: 6, together: 3 };
 /// assert!(numbers.together < numbers.both);
 /// ```
+#[doc(alias = "matching partitions")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Numbers {
-    /// Numbers that are handed out in both topics.
+    /// The number of partition numbers that are assigned in both topics.
     pub both: u32,
-    /// Those of them that one member has of both.
+    /// How many of those are assigned to the same member in both topics.
     pub together: u32,
 }
 
-/// A partition that is with another member than before.
+/// A partition whose owner changes in a rebalance.
 ///
 /// ```
 /// use copartition::assignor::{Partition, measure::Move};
@@ -35,13 +38,13 @@ pub struct Numbers {
 pub struct Move {
     /// The partition.
     pub partition: Partition,
-    /// The place of the member that owned it; `None` if nobody who is still there did.
+    /// The index of the previous owner; `None` if no current member owned the partition.
     pub from: Option<u32>,
-    /// The place of the member that is given it; `None` if nobody is.
+    /// The index of the new owner; `None` if the partition is left unassigned.
     pub to: Option<u32>,
 }
 
-/// A cooperative rebalance, which takes two assignments where a partition changes its member.
+/// The steps of a cooperative rebalance, which needs a second assignment if any partition changes owner.
 ///
 /// ```
 /// use copartition::assignor::{Group, measure::cooperative};
@@ -52,16 +55,19 @@ pub struct Move {
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cooperative {
-    /// What members have after the first assignment: what moves is with nobody.
+    /// The first assignment, in which partitions that change owner are unassigned.
     pub first: Assignment,
-    /// What members give up in it.
+    /// The partitions that the first assignment revokes from their owners.
     pub revoked: Vec<Move>,
-    /// What members have after the second one; `None` if nothing was given up, for then there is none.
+    /// The second assignment; `None` if nothing was revoked, because no second rebalance follows.
     pub second: Option<Assignment>,
 }
 
 impl Assignment {
-    /// Who has each partition of a topic of the group, partition 0 first, by place; those beyond its count are left out.
+    /// The owner of each partition of a topic, indexed by partition: an index into [`Group::members`], or `None` if unassigned.
+    ///
+    /// `topic` is an index into [`Group::topics`]; an unknown topic gives an empty list. Assigned partitions beyond the partition count are
+    /// skipped.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group};
@@ -82,7 +88,7 @@ impl Assignment {
         owners
     }
 
-    /// How many partition numbers of two topics are with one member.
+    /// Counts the matching partitions of two topics, and those that share a consumer. `topics` are indexes into [`Group::topics`].
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group, measure::Numbers};
@@ -92,6 +98,7 @@ impl Assignment {
     /// assert_eq!(assigned.numbers(&group, [0, 1]), Numbers { both: 6, together: 5 });
     /// # Ok::<(), &str>(())
     /// ```
+    #[doc(alias = "matching partitions")]
     pub fn numbers(&self, group: &Group, topics: [u32; 2]) -> Numbers {
         let [a, b] = topics.map(|topic| self.owners(group, topic));
         let mut numbers = Numbers { both: 0, together: 0 };
@@ -102,7 +109,7 @@ impl Assignment {
         numbers
     }
 
-    /// The load of each member of the group: what its partitions weigh, in the unit of `weight`.
+    /// The load of each member, in the order of [`Group::members`]: the sum of `weight` over its partitions.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group};
@@ -123,7 +130,7 @@ impl Assignment {
         loads
     }
 
-    /// How many members of the group are given nothing.
+    /// The number of idle consumers: members that are assigned no partition.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group};
@@ -135,7 +142,10 @@ impl Assignment {
         self.loads(group, &|_| 1).iter().filter(|load| **load == 0).count() as u32
     }
 
-    /// What is with another member than the one of the group that owns it, by topic, then by number.
+    /// The partitions whose owner in this assignment differs from their owner in `group` ([`Member::owned`](super::Member::owned)), sorted
+    /// by topic, then by number.
+    ///
+    /// This includes partitions that had no owner, and partitions that become unassigned.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group};
@@ -170,7 +180,7 @@ impl Assignment {
     }
 }
 
-/// The steps of a rebalance under [`Assignor::CooperativeSticky`]; `None` where it throws.
+/// Computes the steps of a rebalance with [`Assignor::CooperativeSticky`]. Returns `None` if the real assignor throws an exception.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, Group, Member, measure::cooperative};
@@ -190,7 +200,8 @@ pub fn cooperative(group: Group) -> Option<Cooperative> {
     cooperative_with(Assignor::CooperativeSticky, group)
 }
 
-/// The same under any assignor that [is cooperative](Assignor::is_cooperative).
+/// Computes the steps of a rebalance with any [cooperative](Assignor::is_cooperative) assignor. Returns `None` if the real assignor throws
+/// an exception.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, Group, Member, measure::{Numbers, cooperative_with}};
