@@ -1,6 +1,6 @@
-//! The hash functions that decide where a key goes: one file each, bytes in, bits out.
+//! The hash functions that partitioners and Redis Cluster apply to key bytes, one per module.
 //!
-//! A hash that partitions keys is a variant of [`HashFn`], so that a [`Partitioner`](crate::partitioner::Partitioner) can name it.
+//! Each hash that a [`Partitioner`](crate::partitioner::Partitioner) can use is also a variant of [`HashFn`].
 
 use alloc::string::String;
 
@@ -39,9 +39,9 @@ pub use seahash::seahash;
 pub use sha1::sha1;
 pub use xxh32::xxh32;
 
-/// A hash of a key's bytes, as a partitioner names it.
+/// The hash function that a partitioner applies to a key's bytes.
 ///
-/// Source: the module of each variant names its own.
+/// Source: see the module of each function.
 ///
 /// ```
 /// use copartition::hash::{Digest, HashFn, murmur2};
@@ -50,54 +50,54 @@ pub use xxh32::xxh32;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HashFn {
-    /// [`murmur2()`], the Java producer's.
+    /// [`murmur2()`], used by the Java producer.
     Murmur2,
-    /// [`murmur2_kafkajs1()`]: meant to be the same, with double precision arithmetic.
+    /// [`murmur2_kafkajs1()`]: the murmur2 of `KafkaJS` 1, which differs from Java's because it uses double-precision arithmetic.
     Murmur2Kafkajs1,
-    /// [`murmur2_signed_tail()`]: meant to be the same, with signed bytes at the end.
+    /// [`murmur2_signed_tail()`]: the murmur2 of ruby-kafka, which differs from Java's because it reads the trailing bytes as signed.
     Murmur2SignedTail,
-    /// [`crc32()`], librdkafka's.
+    /// [`crc32()`], used by librdkafka's default partitioner.
     Crc32,
-    /// [`crc32::of_low_bytes`], no-kafka's.
+    /// [`crc32::of_low_bytes`], used by no-kafka.
     Crc32LowBytes,
-    /// [`fnv1a()`], Sarama's.
+    /// [`fnv1a()`], used by Sarama.
     Fnv1a,
-    /// [`xxh32()`], of the Rust crate `kafka`.
+    /// [`xxh32()`], used by the Rust crate `kafka`.
     Xxh32,
-    /// [`sha1()`], pykafka's.
+    /// [`sha1()`], used by pykafka.
     Sha1,
-    /// [`md5()`], of Kinesis.
+    /// [`md5()`], used by Kinesis.
     Md5,
-    /// [`md5::sum`], kaffe's.
+    /// [`md5::sum`], used by kaffe.
     Md5Sum,
-    /// [`phash2::binary`], brod's for a binary.
+    /// [`phash2::binary`], used by brod for a binary key.
     Phash2Binary,
-    /// [`phash2::list`], brod's for a list of bytes.
+    /// [`phash2::list`], used by brod for a key that is a list of bytes.
     Phash2List,
-    /// [`java_string()`]: Spring Cloud Stream's, kafka-node's, one of Pulsar's.
+    /// [`java_string()`], used by Spring Cloud Stream, kafka-node and Pulsar's `JavaStringHash`.
     JavaString,
-    /// [`murmur3()`], one of Pulsar's.
+    /// [`murmur3()`], used by Pulsar's `Murmur3_32Hash`.
     Murmur3,
-    /// [`key_group()`], Flink's.
+    /// [`key_group()`], used by Flink.
     KeyGroup,
-    /// [`lookup3()`], of Azure Event Hubs.
+    /// [`lookup3()`], used by Azure Event Hubs.
     Lookup3,
-    /// [`lookup3::of_chars`], of Azure Event Hubs in Python.
+    /// [`lookup3::of_chars`], used by the Python client of Azure Event Hubs.
     Lookup3Chars,
-    /// [`seahash()`], Materialize's.
+    /// [`seahash()`], used by Materialize.
     SeaHash,
-    /// [`boost()`], of Pulsar's C++ client.
+    /// [`boost()`], used by Pulsar's C++ client when built with Boost 1.82 or later.
     Boost,
-    /// [`boost::before_1_81`], of older ones.
+    /// [`boost::before_1_81`], used by Pulsar's C++ client when built with Boost 1.80 or earlier.
     BoostBefore181,
-    /// [`java_string::of_signed_bytes`], meant to be Java's, of Pulsar's C++ client.
+    /// [`java_string::of_signed_bytes`], the `JavaStringHash` of Pulsar's C++ client. It equals Java's for ASCII keys.
     JavaStringSignedBytes,
-    /// [`lookup3::signed_tail`], of Azure Event Hubs in Java.
+    /// [`lookup3::signed_tail`], used by the Java client of Azure Event Hubs.
     Lookup3SignedTail,
 }
 
 impl HashFn {
-    /// Every hash that a partitioner can name.
+    /// Every hash function that a partitioner can use.
     ///
     /// ```
     /// use copartition::hash::HashFn;
@@ -129,7 +129,7 @@ impl HashFn {
         Self::Lookup3SignedTail,
     ];
 
-    /// The name of this hash in links and reports: ASCII, and for ever the same.
+    /// The hash function's id in links and reports: ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::hash::HashFn::Murmur2.id(), "murmur2");
@@ -161,7 +161,7 @@ impl HashFn {
         }
     }
 
-    /// The hash of `key`, all bits of it; the empty key is hashed like any other.
+    /// Hashes `key` and returns the full-width result. The empty key is hashed like any other.
     ///
     /// ```
     /// use copartition::hash::{Digest, HashFn};
@@ -196,7 +196,7 @@ impl HashFn {
     }
 }
 
-/// What a hash gives, as wide as it is.
+/// A hash value of 32, 64, 128 or 160 bits.
 ///
 /// ```
 /// use copartition::hash::{Digest, HashFn};
@@ -204,20 +204,21 @@ impl HashFn {
 /// assert_eq!(HashFn::Crc32.digest(b"123456789"), Digest::Bits32(0xcbf4_3926));
 /// assert!(matches!(HashFn::Md5.digest(b""), Digest::Bits128(_)));
 /// ```
+#[doc(alias = "hash value")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Digest {
-    /// 32 bits, as most have; `as i32` is what Java prints.
+    /// A 32-bit hash, as most functions return. Cast it with `as i32` to get the number that Java prints.
     Bits32(u32),
-    /// 8 bytes, the first one the highest.
+    /// A 64-bit hash, big-endian.
     Bits64([u8; 8]),
-    /// 16 bytes, the first one the highest.
+    /// A 128-bit hash, big-endian.
     Bits128([u8; 16]),
-    /// 20 bytes, the first one the highest.
+    /// A 160-bit hash, big-endian.
     Bits160([u8; 20]),
 }
 
 impl Digest {
-    /// The lowest 32 bits, which of most hashes are all.
+    /// The low 32 bits, which for most hash functions is the whole hash.
     ///
     /// ```
     /// use copartition::hash::Digest;
@@ -232,7 +233,7 @@ impl Digest {
         }
     }
 
-    /// The lowest 128 bits.
+    /// The low 128 bits. Narrower hashes are zero-extended.
     ///
     /// ```
     /// assert_eq!(copartition::hash::Digest::Bits32(7).low_128(), 7);
@@ -244,7 +245,7 @@ impl Digest {
         }
     }
 
-    /// What is left when all bits, as one whole number, are divided by `divisor`.
+    /// The full-width hash, read as an unsigned integer, modulo `divisor`.
     ///
     /// ```
     /// use copartition::hash::Digest;
@@ -266,7 +267,7 @@ impl Digest {
         rest as u32
     }
 
-    /// All bits in hex, the highest first: 8, 16, 32 or 40 digits.
+    /// The hash as 8, 16, 32 or 40 lower-case hex digits, most significant first.
     ///
     /// ```
     /// assert_eq!(copartition::hash::Digest::Bits32(0x106e_08d9).hex(), "106e08d9");

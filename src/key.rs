@@ -1,9 +1,11 @@
-//! Key bytes as a serializer writes them: what is typed as text becomes what the client sends.
+//! Key serialization: converts a key given as text into the bytes that a producer sends and its partitioner hashes.
+//!
+//! Select a [`Format`] and call [`Format::bytes`]. For `ByteArraySerializer`, `BytesSerializer` and `ByteBufferSerializer`, give the bytes
+//! as [`Format::Hex`] or [`Format::Base64`]. `ListSerializer` keys have no text form; [`list()`] builds their bytes.
+//!
+//! A null key has no bytes with any serializer, and `VoidSerializer` accepts only null. Such a record has no key.
 //!
 //! Source: `apache/kafka` 4.0, `clients/…/common/serialization/*Serializer.java`; `tests/vectors/kafka-java/serializers.json`.
-//! `ByteArraySerializer`, `BytesSerializer` and `ByteBufferSerializer` take bytes, which one types as [`Format::Hex`] or
-//! [`Format::Base64`]. A `ListSerializer`'s key has no text of one line: [`list()`] makes its bytes, and one types those.
-//! A null gives no bytes whatever the serializer, and `VoidSerializer` takes nothing else: such a record has no key.
 
 use alloc::{borrow::Cow, format, string::String};
 
@@ -20,7 +22,9 @@ pub use charset::{Charset, has_lone_surrogate, text};
 use framed::Payload;
 pub use list::list;
 
-/// How the text of a key becomes bytes.
+/// A key format: the serializer or encoding that converts a key's text into bytes.
+///
+/// Schema Registry formats hold the schema id. They start with the magic byte 0 and that id in four big-endian bytes.
 ///
 /// ```
 /// use copartition::key::Format;
@@ -28,83 +32,86 @@ pub use list::list;
 /// assert_eq!(Format::Text.bytes(b"42").as_deref(), Ok(&b"42"[..]));
 /// assert_eq!(Format::Integer.bytes(b"42").as_deref(), Ok(&[0, 0, 0, 42][..]));
 /// ```
+#[doc(alias = "serializer", alias = "key.serializer")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Format {
-    /// Text, UTF-8: `StringSerializer` as it is.
+    /// A UTF-8 string: `StringSerializer` with its default encoding.
     #[default]
     Text,
-    /// Text and a line feed, as `echo` pipes it.
+    /// A UTF-8 string with a trailing line feed, as `echo` writes it.
     TextNewline,
-    /// Text and a space.
+    /// A UTF-8 string with a trailing space.
     TextSpace,
-    /// Text between quotes, escaped as JSON asks.
+    /// A JSON string, quoted and escaped as by `JSON.stringify`.
     Json,
-    /// Text behind the magic byte 0 and the id of a schema, as a Schema Registry client frames it.
+    /// The Schema Registry header, followed by the UTF-8 string without further encoding.
     SchemaRegistry(u32),
-    /// A whole number, two bytes: `ShortSerializer`.
+    /// A 16-bit big-endian integer: `ShortSerializer`.
     Short,
-    /// A whole number, four bytes: `IntegerSerializer`.
+    /// A 32-bit big-endian integer: `IntegerSerializer`.
     Integer,
-    /// A whole number, eight bytes: `LongSerializer`.
+    /// A 64-bit big-endian integer: `LongSerializer`.
     Long,
-    /// A decimal number, four bytes: `FloatSerializer`.
+    /// A 32-bit big-endian floating-point number: `FloatSerializer`.
     Float,
-    /// A decimal number, eight bytes: `DoubleSerializer`.
+    /// A 64-bit big-endian floating-point number: `DoubleSerializer`.
     Double,
-    /// `true` or `false`, one byte: `BooleanSerializer`.
+    /// `true` or `false` as one byte: `BooleanSerializer`.
     Boolean,
-    /// A UUID, as text in lower case: `UUIDSerializer`.
+    /// A UUID as a lower-case string: `UUIDSerializer`.
     Uuid,
-    /// Bytes, typed as hex digits.
+    /// Raw bytes, given as hex digits.
     Hex,
-    /// Bytes, typed as base64.
+    /// Raw bytes, given as base64.
     Base64,
-    /// Text, in UTF-16 behind a byte order mark: `StringSerializer` with `serializer.encoding` set.
+    /// A big-endian UTF-16 string with a byte order mark: `StringSerializer` with `serializer.encoding=UTF-16`.
     Utf16,
-    /// Text, in UTF-16, high byte first.
+    /// A big-endian UTF-16 string without a byte order mark.
     Utf16Be,
-    /// Text, in UTF-16, low byte first.
+    /// A little-endian UTF-16 string without a byte order mark.
     Utf16Le,
-    /// Text, in ISO-8859-1.
+    /// An ISO-8859-1 string. Other characters become `?`.
     Latin1,
-    /// Text, in ASCII.
+    /// An ASCII string. Other characters become `?`.
     Ascii,
-    /// Text, as Avro writes a string behind the id of its schema; a record with one such field has the same bytes.
+    /// An Avro `string` with the Schema Registry header. A record with a single string field has the same bytes.
     AvroString(u32),
-    /// Text, as Avro writes it where the schema allows null too.
+    /// An Avro string in the union `["null", "string"]`, with the Schema Registry header.
     AvroNullable(u32),
-    /// A whole number, as Avro writes an int or a long; a record with one such field has the same bytes.
+    /// An Avro `int` or `long` with the Schema Registry header. A record with a single such field has the same bytes.
     AvroLong(u32),
-    /// The fields of an Avro record, strings all, typed with [`framed::BETWEEN`] between them.
+    /// An Avro record of string fields, with the Schema Registry header. Separate the fields with [`framed::BETWEEN`].
     AvroRecord(u32),
-    /// Text, as a JSON string behind the id of its schema.
+    /// A JSON string with the Schema Registry header, as a JSON Schema serializer writes it.
     JsonSchema(u32),
-    /// Text, as field 1 of a Protobuf message behind the id of its schema.
+    /// A Protobuf message with the string in field 1, with the Schema Registry header. The message is the first in its schema.
     Protobuf(u32),
-    /// Text, as the only element of a JSON array.
+    /// A JSON array of one string, such as `["BBCA"]`: the key of a `CockroachDB` changefeed.
     JsonArray,
-    /// A whole number, as the only element of a JSON array.
+    /// A JSON array of one 64-bit integer, such as `[42]`.
     JsonArrayNumber,
-    /// Text, as the field `id` of a JSON object: what Debezium writes without schemas.
+    /// A JSON object with the string field `id`, such as `{"id":"BBCA"}`: what Debezium writes with schemas disabled.
     JsonId,
-    /// A whole number, as the field `id` of a JSON object.
+    /// A JSON object with the 64-bit integer field `id`, such as `{"id":42}`.
     JsonIdNumber,
-    /// Text, as a JSON string as Java's usual library writes it: letters beyond U+FFFF are escaped.
+    /// A JSON string as Jackson writes it: characters above U+FFFF are escaped.
     JsonJava,
-    /// Text within a longer one, which a scenario has for each topic; the text alone where there is none.
+    /// A string inserted into a template, which a scenario sets per topic. [`Format::bytes`] has no template and treats it as
+    /// [`Format::Text`].
+    #[doc(alias = "template")]
     Pattern,
-    /// A whole number, four bytes, low byte first.
+    /// A 32-bit little-endian integer.
     IntegerLe,
-    /// A whole number, eight bytes, low byte first.
+    /// A 64-bit little-endian integer.
     LongLe,
-    /// A UUID, as its 16 bytes.
+    /// A UUID as 16 bytes, in the order of its text form.
     UuidBytes,
-    /// A UUID, as the 16 bytes of .NET's `Guid`: the first three groups low byte first.
+    /// A UUID as the 16 bytes of .NET's `Guid`, in which the first three groups are little-endian.
     UuidDotnet,
 }
 
 impl Format {
-    /// Every format, in the order to show them; those with a schema id have 1.
+    /// Every format, in display order. Schema Registry formats have the schema id 1.
     ///
     /// ```
     /// use copartition::key::Format;
@@ -150,7 +157,7 @@ impl Format {
         Self::Ascii,
     ];
 
-    /// The name of this format in links and reports: ASCII, for ever the same, and without the schema id.
+    /// The format's id in links and reports: ASCII, and stable across releases. It does not include the schema id.
     ///
     /// ```
     /// use copartition::key::Format;
@@ -197,7 +204,7 @@ impl Format {
         }
     }
 
-    /// The same format with this schema id, if it has one.
+    /// This format with another schema id. Formats without a schema id are returned unchanged.
     ///
     /// ```
     /// use copartition::key::Format;
@@ -219,7 +226,7 @@ impl Format {
         }
     }
 
-    /// Whether keys have the id of a schema in them.
+    /// Whether the serialized key contains a Schema Registry schema id.
     ///
     /// ```
     /// use copartition::key::Format;
@@ -230,7 +237,7 @@ impl Format {
         self.with_schema(1) != self.with_schema(2)
     }
 
-    /// The format of a name, with this schema id if it has one.
+    /// The format with this [id](Self::id), or `None` if there is none. Ids are case-sensitive. Only Schema Registry formats use `schema`.
     ///
     /// ```
     /// use copartition::key::Format;
@@ -243,7 +250,7 @@ impl Format {
         Self::ALL.iter().find(|format| format.id() == id).map(|format| format.with_schema(schema))
     }
 
-    /// The lines of the Java client's configuration that choose this format; `None` where no serializer of Kafka's own writes it.
+    /// The Java producer settings that select this format, one per line; `None` if no built-in Kafka serializer writes it.
     ///
     /// Source: `apache/kafka` 4.0, `ProducerConfig.java` and `StringSerializer.java`.
     ///
@@ -254,6 +261,7 @@ impl Format {
     /// assert_eq!(long.as_deref(), Some("key.serializer=org.apache.kafka.common.serialization.LongSerializer"));
     /// assert_eq!(Format::Json.line(), None);
     /// ```
+    #[doc(alias = "config")]
     pub fn line(self) -> Option<String> {
         let (class, charset) = match self {
             Self::Text => ("String", ""),
@@ -276,9 +284,9 @@ impl Format {
         Some(format!("key.serializer=org.apache.kafka.common.serialization.{class}Serializer{encoding}{charset}"))
     }
 
-    /// The bytes of a key, or why its text cannot be one in this format.
+    /// Serializes a key given as text, or returns why the text is invalid in this format.
     ///
-    /// The text is UTF-8 in which a lone surrogate stands as its three bytes, as for [`text`]. Nothing is trimmed or guessed.
+    /// `key` is UTF-8 that may contain lone surrogates, as for [`text`]. Whitespace is not trimmed, and the format is never guessed.
     ///
     /// ```
     /// use copartition::key::{Format, KeyError};
@@ -288,6 +296,7 @@ impl Format {
     /// assert_eq!(Format::Long.bytes(b"abc"), Err(KeyError::NotANumber));
     /// assert_eq!(Format::Short.bytes(b"32768"), Err(KeyError::OutOfRange));
     /// ```
+    #[doc(alias = "serialize")]
     pub fn bytes(self, key: &[u8]) -> Result<Cow<'_, [u8]>, KeyError> {
         let with = |after: &[u8]| Cow::Owned([&text(key), after].concat());
         let number = |bits: u64, width: usize| {
@@ -341,7 +350,7 @@ fn boolean(key: &[u8]) -> Result<u64, KeyError> {
     }
 }
 
-/// Why a text cannot be a key in a format.
+/// The reason that a key's text cannot be serialized in a [`Format`].
 ///
 /// ```
 /// use copartition::key::{Format, KeyError};
@@ -351,22 +360,22 @@ fn boolean(key: &[u8]) -> Result<u64, KeyError> {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyError {
-    /// No number, or none of this kind.
+    /// The text is not a number of the required type.
     NotANumber,
-    /// A number that the format cannot hold.
+    /// The number is outside the format's range.
     OutOfRange,
-    /// Neither `true` nor `false`.
+    /// The text is neither `true` nor `false`.
     NotABoolean,
-    /// Not five groups of hex digits with dashes between.
+    /// The text is not a UUID: five groups of hex digits separated by hyphens.
     NotAUuid,
-    /// No pairs of hex digits.
+    /// The text is not an even number of hex digits.
     NotHex,
-    /// No base64.
+    /// The text is not valid base64.
     NotBase64,
 }
 
 impl KeyError {
-    /// The name of this error in reports: ASCII, and for ever the same.
+    /// The error's code in reports: ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::key::KeyError::NotANumber.code(), "key-not-a-number");

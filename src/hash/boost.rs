@@ -1,11 +1,11 @@
-//! `boost::hash` of a `std::string`, by which Pulsar's C++ client partitions unless told otherwise: as Boost has it since 1.82, and before 1.81.
+//! `boost::hash` of a `std::string`, the default hash of Pulsar's C++ client, for Boost 1.82 and later and for Boost 1.80 and earlier.
 //!
-//! Source: `boostorg/container_hash`, `detail/hash_range.hpp` and `detail/mulx.hpp` of 1.83; `hash.hpp` of 1.80.
-//! Parameters: seed 0, and a `std::size_t` of 64 bits; with 32 both are other functions. Boost 1.81 alone has a third.
-//! Result: all 64 bits; Pulsar keeps the low 31.
-//! Empty input: 0 before 1.81, else hashed like any other.
-//! Check: `BBCA` → `0xe62ade27f614bbde`, before 1.81 `0xef1418971fe5f530`.
-//! Why our own: no crate known has either.
+//! - Source: `boostorg/container_hash`, `detail/hash_range.hpp` and `detail/mulx.hpp` of 1.83; `hash.hpp` of 1.80.
+//! - Parameters: seed 0 and a 64-bit `std::size_t`. The 32-bit variants and that of Boost 1.81 are different and not implemented.
+//! - Result: 64 bits, of which Pulsar uses the low 31.
+//! - Empty input: 0 before 1.81; otherwise hashed like any other.
+//! - Check: `BBCA` → `0xe62ade27f614bbde`, before 1.81 `0xef1418971fe5f530`.
+//! - Implemented here because no known crate provides either version.
 
 use super::words::little_endian;
 
@@ -14,7 +14,7 @@ const STEP: u64 = 0x9e37_79b9_7f4a_7c15;
 /// The square of [`STEP`], with which blocks are multiplied.
 const FACTOR: u64 = 0xdf44_2d22_ce48_59b9;
 
-/// The hash of `key` since Boost 1.82: any `u64`; the empty key has one too.
+/// The `boost::hash` of `key` in Boost 1.82 and later. The empty key is hashed like any other.
 ///
 /// Source: `boostorg/container_hash` 1.83, `detail/hash_range.hpp`.
 ///
@@ -57,7 +57,9 @@ fn fold(word: u64) -> u64 {
     product as u64 ^ (product >> 64) as u64
 }
 
-/// The hash of `key` before Boost 1.81, where `char` has a sign, as on x86-64: a byte from `0x80` on counts as a negative number.
+/// The `boost::hash` of `key` before Boost 1.81, on platforms with a signed `char`, such as x86-64.
+///
+/// Bytes of `0x80` and above count as negative. The empty key hashes to 0.
 ///
 /// Source: `boostorg/container_hash` 1.80, `hash.hpp`.
 ///

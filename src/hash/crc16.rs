@@ -1,10 +1,10 @@
-//! CRC-16/XMODEM, the checksum behind Redis Cluster's hash slots.
+//! CRC-16/XMODEM, the checksum from which Redis Cluster computes hash slots.
 //!
-//! Source: `redis/redis` 7.0, `src/crc16.c`, `crc16`; the catalogue entry is `CRC_16_XMODEM` of the `crc` crate 3.4, which computes it.
-//! Parameters: polynomial `0x1021`, start value 0, nothing reflected, no final xor.
-//! Result: 16 bits; a slot takes the low 14, see [`crate::redis`].
-//! Empty input: 0, and so are any number of zero bytes.
-//! Check: `123456789` → `0x31c3`.
+//! - Source: `redis/redis` 7.0, `src/crc16.c`, `crc16`. Computed with `CRC_16_XMODEM` of the `crc` crate 3.4.
+//! - Parameters: polynomial `0x1021`, initial value 0, no reflection, no final XOR.
+//! - Result: 16 bits, of which the low 14 are the slot; see [`crate::redis`].
+//! - Empty input: 0, as for any number of zero bytes.
+//! - Check: `123456789` → `0x31c3`.
 
 use crc::{CRC_16_XMODEM, Crc, Table};
 
@@ -25,9 +25,7 @@ pub(crate) fn many(text: &[u8], parts: &[core::ops::Range<usize>]) -> [u16; TOGE
 /// One table: the crate's wider ones are faster only for more bytes than most keys have.
 static XMODEM: Crc<u16, Table<1>> = Crc::<u16, Table<1>>::new(&CRC_16_XMODEM);
 
-/// The CRC-16/XMODEM of `bytes`, as a Redis server computes it.
-///
-/// The result is any `u16`; for no bytes at all it is 0.
+/// The CRC-16/XMODEM of `bytes`, as a Redis server computes it. Empty input gives 0.
 ///
 /// Source: `redis/redis` 7.0, `src/crc16.c`, `crc16`.
 ///
@@ -41,9 +39,9 @@ pub fn crc16(bytes: &[u8]) -> u16 {
     XMODEM.checksum(bytes)
 }
 
-/// The same as [`crc16()`], bit by bit from the definition: slower, kept as the oracle of the tests.
+/// A bit-by-bit implementation of [`crc16()`]. It is slower, and serves as the reference in tests.
 ///
-/// Source: the parameters above, read as a shift register.
+/// Source: the module's parameters, implemented as a shift register.
 ///
 /// ```
 /// use copartition::hash::crc16;
@@ -60,9 +58,9 @@ pub fn bitwise(bytes: &[u8]) -> u16 {
     })
 }
 
-/// The same as [`crc16()`], eight bytes at a time by eight tables: for many keys, where 4 KiB of tables pay.
+/// A slicing-by-8 implementation of [`crc16()`], for large numbers of keys. It uses 4 KiB of lookup tables.
 ///
-/// Source: the parameters above, and that each byte's part of the sum depends only on how far from the end it stands.
+/// Source: the module's parameters; a byte's contribution to the checksum depends only on its distance from the end.
 ///
 /// ```
 /// use copartition::hash::crc16;

@@ -1,10 +1,10 @@
-//! CRC-32, as librdkafka's default partitioner and its likes take it.
+//! CRC-32, as used by librdkafka's default partitioner and compatible ones.
 //!
-//! Source: `confluentinc/librdkafka` 2.16, `src/rdcrc32.c`; the catalogue entry is `CRC_32_ISO_HDLC` of the `crc` crate 3.4.
-//! Parameters: polynomial `0x04c11db7`, start value and final xor all ones, bits reflected in and out: the checksum of zip and Ethernet.
-//! Result: 32 bits.
-//! Empty input: 0, which many clients never ask for: they send the empty key elsewhere, see [`crate::partitioner`].
-//! Check: `123456789` → `0xcbf43926`.
+//! - Source: `confluentinc/librdkafka` 2.16, `src/rdcrc32.c`; the algorithm is `CRC_32_ISO_HDLC` in the `crc` crate 3.4.
+//! - Parameters: polynomial `0x04c11db7`, initial value and final XOR all ones, input and output reflected, as in zip and Ethernet.
+//! - Result: 32 bits.
+//! - Empty input: 0. Many clients do not hash the empty key; see [`crate::partitioner`].
+//! - Check: `123456789` → `0xcbf43926`.
 
 use crc::{CRC_32_ISO_HDLC, Crc, Table};
 
@@ -12,7 +12,7 @@ use super::java_string::each_code_unit;
 
 static ISO_HDLC: Crc<u32, Table<1>> = Crc::<u32, Table<1>>::new(&CRC_32_ISO_HDLC);
 
-/// The CRC-32 of `key`: any `u32`; for no bytes at all it is 0.
+/// The CRC-32 of `key`. Empty input gives 0.
 ///
 /// Source: `confluentinc/librdkafka` 2.16, `src/rdcrc32.c`.
 ///
@@ -30,9 +30,9 @@ pub fn crc32(key: &[u8]) -> u32 {
     crc32fast::hash(key)
 }
 
-/// The CRC-32 of a text's UTF-16 code units, of each its low byte only: the same as [`crc32()`] for ASCII.
+/// The CRC-32 of the low byte of each UTF-16 code unit of a string, as no-kafka computes it. Equals [`crc32()`] for ASCII.
 ///
-/// The text comes as UTF-8; what is not UTF-8 counts as U+FFFD.
+/// `text` is UTF-8; invalid sequences are read as U+FFFD.
 ///
 /// Source: `oleksiyk/kafka` (the package no-kafka) 3.4.4, `lib/protocol/misc/crc32.js`, before it takes the absolute value.
 ///

@@ -1,16 +1,16 @@
-//! FNV-1a, 32 bit, as Sarama, kafka-go and those that follow them take it.
+//! 32-bit FNV-1a, as used by Sarama, kafka-go and compatible partitioners.
 //!
-//! Source: Go 1.22, `hash/fnv/fnv.go`, `New32a`; the `hash32` crate 1.0 computes it.
-//! Parameters: offset basis `0x811c9dc5`, prime `0x01000193`.
-//! Result: 32 bits; what clients do with the sign differs, see [`crate::partitioner::Reduction`].
-//! Empty input: the offset basis.
-//! Check: `foobar` → `0xbf9cf968`.
+//! - Source: Go 1.22, `hash/fnv/fnv.go`, `New32a`. Computed with the `hash32` crate 1.0.
+//! - Parameters: offset basis `0x811c9dc5`, prime `0x01000193`.
+//! - Result: 32 bits. Clients differ in how they handle the sign; see [`crate::partitioner::Reduction`].
+//! - Empty input: the offset basis.
+//! - Check: `foobar` → `0xbf9cf968`.
 
 use core::hash::Hasher as _;
 
 use hash32::{FnvHasher, Hasher as _};
 
-/// The 32-bit FNV-1a of `key`: any `u32`; for no bytes at all it is the offset basis.
+/// The 32-bit FNV-1a hash of `key`. Empty input gives the offset basis, `0x811c9dc5`.
 ///
 /// Source: Go 1.22, `hash/fnv/fnv.go`, `New32a`.
 ///

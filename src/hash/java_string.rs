@@ -1,14 +1,14 @@
-//! Java's `String.hashCode`, which several clients and systems partition by.
+//! Java's `String.hashCode`, which several clients and systems use for partitioning.
 //!
-//! Source: `java.lang.String.hashCode`, as its documentation defines it: times 31 and add, over UTF-16 code units.
-//! Result: the bits as `u32`; Java prints the same bits signed.
-//! Empty input: 0.
-//! Check: `polygenelubricants` → `-2147483648` signed.
-//! Why our own: no crate known has it.
+//! - Source: the documentation of `java.lang.String.hashCode`: `hash = 31 * hash + unit` for each UTF-16 code unit.
+//! - Result: 32 bits as `u32`; Java prints the same bits as a signed integer.
+//! - Empty input: 0.
+//! - Check: `polygenelubricants` → `-2147483648` signed.
+//! - Implemented here because no known crate provides it.
 
-/// `String.hashCode` of a text: any `u32`, as `i32` the number Java prints; for no text at all it is 0.
+/// Java's `String.hashCode` of a string. Cast it with `as i32` to get the number that Java prints. Empty input gives 0.
 ///
-/// The text comes as UTF-8. What is not UTF-8 counts as U+FFFD, once for each part that cannot be read, as browsers and Node.js decode.
+/// `text` is UTF-8. Each invalid sequence is read as one U+FFFD, as browsers and Node.js decode it.
 ///
 /// Source: `java.lang.String.hashCode`; `SOHU-Co/kafka-node` 5.0, `lib/partitioner.js`, for the decoding.
 ///
@@ -19,13 +19,14 @@
 /// assert_eq!(java_string("é".as_bytes()), 0xe9);
 /// assert_eq!(java_string(b"\xff"), 0xfffd);
 /// ```
+#[doc(alias = "hashCode")]
 pub fn java_string(text: &[u8]) -> u32 {
     let mut hash = 0_u32;
     each_code_unit(text, |unit| hash = hash.wrapping_mul(31).wrapping_add(u32::from(unit)));
     hash
 }
 
-/// The same sum over bytes that have a sign, as Pulsar's C++ client takes them on x86-64: of a text in ASCII it is Java's.
+/// The `String.hashCode` formula over signed bytes, as Pulsar's C++ client computes it on x86-64. Equals [`java_string()`] for ASCII.
 ///
 /// Source: `apache/pulsar-client-cpp` 4.2, `lib/JavaStringHash.cc`.
 ///

@@ -1,14 +1,14 @@
-//! The hash behind Flink's key groups: a murmur mix of `String.hashCode`.
+//! The hash from which Flink computes key groups: `MurmurHash3` of the key's `String.hashCode`.
 //!
-//! Source: `apache/flink` 2.3, `flink-core/…/util/MathUtils.java`, `murmurHash`, before it takes the absolute value.
-//! Parameters: one 32-bit word through `MurmurHash3` with seed 0, as if it were a key of four bytes.
-//! Result: the bits as `u32`; Flink then takes the absolute value, and 0 for the number that has none.
-//! Empty input: the mix of 0, `0x2362f9de`.
-//! Check: `murmur3` of the hash code's four bytes, low byte first.
+//! - Source: `apache/flink` 2.3, `flink-core/…/util/MathUtils.java`, `murmurHash`, before it takes the absolute value.
+//! - Parameters: seed 0; the 32-bit hash code is hashed as four bytes.
+//! - Result: 32 bits as `u32`. Flink then takes the absolute value, with 0 for `i32::MIN`.
+//! - Empty input: the hash of the hash code 0, `0x2362f9de`.
+//! - Check: equals `murmur3` of the hash code's four bytes, little-endian.
 
 use super::{java_string, murmur3};
 
-/// The key group hash of a text: any `u32`; the empty text has one too.
+/// Flink's key group hash of a UTF-8 string, before the absolute value is taken. The empty string is hashed like any other.
 ///
 /// Source: `apache/flink` 2.3, `MathUtils.java`, `murmurHash` of `String.hashCode`.
 ///

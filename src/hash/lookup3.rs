@@ -1,15 +1,15 @@
-//! Jenkins' lookup3, as Azure Event Hubs maps partition keys with it.
+//! Bob Jenkins' lookup3 hash, which Azure Event Hubs uses to map partition keys to partitions.
 //!
-//! Source: `Azure/azure-sdk-for-js`, `@azure/event-hubs` 6.0, `src/impl/partitionKeyToIdMapper.ts`.
-//! Parameters: both start values 0, words read little-endian.
-//! Result: the two words of lookup3 xored; Event Hubs keeps the low 16 bits, signed.
-//! Empty input: 0, as the two words are still equal.
-//! Check: `BBCA` → `0xb868ae0a`.
-//! Why our own: no well-kept crate gives both words.
+//! - Source: `Azure/azure-sdk-for-js`, `@azure/event-hubs` 6.0, `src/impl/partitionKeyToIdMapper.ts`.
+//! - Parameters: both seeds 0, words read little-endian.
+//! - Result: the XOR of the two 32-bit output words. Event Hubs uses the low 16 bits as a signed number.
+//! - Empty input: 0, because the two words are equal.
+//! - Check: `BBCA` → `0xb868ae0a`.
+//! - Implemented here because no maintained crate returns both words.
 
 use alloc::vec::Vec;
 
-/// lookup3 of `key`, its two words xored: any `u32`; for no bytes at all it is 0.
+/// The lookup3 hash of `key`, as the XOR of its two output words. Empty input gives 0.
 ///
 /// Source: `@azure/event-hubs` 6.0, `src/impl/partitionKeyToIdMapper.ts`.
 ///
@@ -23,7 +23,9 @@ pub fn lookup3(key: &[u8]) -> u32 {
     of_units(key)
 }
 
-/// The same over the characters of a text, as the Python client has it: beyond U+00FF they run into each other.
+/// [`lookup3()`] over a string's code points instead of its bytes, as the Python client of Event Hubs computes it.
+///
+/// Code points above U+00FF overflow into the next byte. `text` is UTF-8; invalid sequences are skipped.
 ///
 /// Source: `azure-eventhub` 5.15, `azure/eventhub/_buffered_producer/_partition_resolver.py`.
 ///
@@ -38,7 +40,9 @@ pub fn of_chars(text: &[u8]) -> u32 {
     of_units(&chars)
 }
 
-/// The same with the last one to three bytes read as signed, as the Java client has it: of a text in ASCII it is no other.
+/// [`lookup3()`] with the trailing one to three bytes read as signed, as the Java client of Event Hubs computes it.
+///
+/// Equals [`lookup3()`] for ASCII.
 ///
 /// Source: `Azure/azure-sdk-for-java`, `azure-messaging-eventhubs`, `PartitionResolver.java`.
 ///

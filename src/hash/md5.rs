@@ -1,14 +1,14 @@
-//! MD5, as Kinesis takes it, and the sum of its bytes, as kaffe does.
+//! MD5, as used by Kinesis, and the sum of its bytes, as used by kaffe.
 //!
-//! Source: RFC 1321; `spreedly/kaffe` 2.2, `lib/kaffe/partition_selector.ex`, for the sum.
-//! Result: 16 bytes, or their sum, 0 to 4080.
-//! Empty input: hashed like any other.
-//! Check: `abc` → `900150983cd24fb0d6963f7d28e17f72`, sum 1960.
-//! Why our own: it is short, and routing depends on no crate. The tests compare it with the `md5` crate.
+//! - Source: RFC 1321; `spreedly/kaffe` 2.2, `lib/kaffe/partition_selector.ex`, for the sum.
+//! - Result: 16 bytes, or their sum, 0 to 4080.
+//! - Empty input: hashed like any other.
+//! - Check: `abc` → `900150983cd24fb0d6963f7d28e17f72`, sum 1960.
+//! - Implemented here because it is short and avoids a dependency. The tests compare it with the `md5` crate.
 
 use super::blocks::padded;
 
-/// The MD5 of `key`, 16 bytes; the empty key has one too.
+/// The 16-byte MD5 digest of `key`. The empty key is hashed like any other.
 ///
 /// Source: RFC 1321.
 ///
@@ -25,7 +25,7 @@ pub fn md5(key: &[u8]) -> [u8; 16] {
     digest
 }
 
-/// The bytes of [`md5()`] added up: 0 to 4080.
+/// The sum of the 16 bytes of [`md5()`], 0 to 4080, as kaffe computes it.
 ///
 /// Source: `spreedly/kaffe` 2.2, `lib/kaffe/partition_selector.ex`.
 ///

@@ -1,11 +1,12 @@
-//! `MurmurHash2`, 32 bit, as the Java producer computes it.
+//! 32-bit `MurmurHash2`, as the Java producer computes it.
 //!
-//! Source: `apache/kafka` 4.0, `clients/src/main/java/org/apache/kafka/common/utils/Utils.java`, `murmur2`; the same since 2.8 at least.
-//! Parameters: seed `0x9747b28c`, multiplier `0x5bd1e995`, four-byte blocks read little-endian.
-//! Result: the bits as `u32`; Java prints the same bits signed.
-//! Empty input: hashed like any other, `0x106e08d9`. No key at all: see [`crate::partitioner`].
-//! Check: `foobar` → `-790332482` signed.
-//! Why our own: crates.io's `murmur2` 0.1.0 gives the same bits, but does not forbid `unsafe` and has had one release only.
+//! - Source: `apache/kafka` 4.0, `clients/src/main/java/org/apache/kafka/common/utils/Utils.java`, `murmur2`; unchanged since at least 2.8.
+//! - Parameters: seed `0x9747b28c`, multiplier `0x5bd1e995`, four-byte blocks read little-endian.
+//! - Result: 32 bits as `u32`; Java prints the same bits as a signed integer.
+//! - Empty input: hashed like any other, `0x106e08d9`. For null keys, see [`crate::partitioner`].
+//! - Check: `foobar` → `-790332482` signed.
+//! - Implemented here because the `murmur2` crate 0.1.0, which gives the same result, does not forbid `unsafe` and has had only one
+//!   release.
 #![expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
 
 const SEED: u32 = 0x9747_b28c;
@@ -13,8 +14,8 @@ const M: u32 = 0x5bd1_e995;
 
 /// The 32-bit `MurmurHash2` of `key`, as Java's `Utils.murmur2` computes it.
 ///
-/// The result is any `u32`; as `i32` it is the number Java prints.
-/// The empty key has a hash like any other. Of a length above `u32::MAX` bytes, which Java cannot have, the low 32 bits count.
+/// Cast it with `as i32` to get the number that Java prints. The empty key is hashed like any other. A length above `u32::MAX` bytes, which
+/// is impossible in Java, is truncated to 32 bits.
 ///
 /// Source: `apache/kafka` 4.0, `Utils.java`, `murmur2`.
 ///

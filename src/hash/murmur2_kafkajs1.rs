@@ -1,20 +1,20 @@
-//! `MurmurHash2` as `KafkaJS` 1 computed it: the right steps in the wrong arithmetic.
+//! The `MurmurHash2` variant of `KafkaJS` 1, which is incompatible with Java's.
 //!
-//! Source: `tulios/kafkajs` 1.16 and 2.2, `src/producer/partitioners/legacy/murmur2.js`.
-//! Parameters: those of [`murmur2`](super::murmur2()), but `JavaScript`'s `*` multiplies in double precision, which keeps 53 bits
-//! and loses the low ones; and one block too many is read when the length is no multiple of four, so that the bytes left over
-//! count twice.
-//! Result: the bits as `u32`; `KafkaJS` has them signed.
-//! Empty input: hashed like any other, `0x106e08dc`.
-//! Check: `foobar` → `-309133275` signed.
-//! Why our own: no crate repeats the mistake.
+//! - Source: `tulios/kafkajs` 1.16 and 2.2, `src/producer/partitioners/legacy/murmur2.js`.
+//! - Parameters: those of [`murmur2`](super::murmur2()), with two differences. JavaScript's `*` multiplies in double precision, which keeps
+//!   53 bits and loses the low ones. If the length is not a multiple of four, one extra block is read, so the trailing bytes are hashed
+//!   twice.
+//! - Result: 32 bits as `u32`; `KafkaJS` treats them as signed.
+//! - Empty input: hashed like any other, `0x106e08dc`.
+//! - Check: `foobar` → `-309133275` signed.
+//! - Implemented here because no crate reproduces the bug.
 
 use super::words::little_endian;
 
 const SEED: u32 = 0x9747_b28c;
 const M: f64 = 0x5bd1_e995_u32 as f64;
 
-/// The hash that `KafkaJS` 1 calls murmur2, and `KafkaJS` 2 offers as `LegacyPartitioner`: any `u32`; the empty key has one too.
+/// The murmur2 variant of `KafkaJS` 1, which `KafkaJS` 2 keeps in its `LegacyPartitioner`. The empty key is hashed like any other.
 ///
 /// Source: `tulios/kafkajs` 1.16, `src/producer/partitioners/legacy/murmur2.js`.
 ///

@@ -1,16 +1,16 @@
-//! `MurmurHash2` as a C extension of ruby-kafka computes it where `char` is signed.
+//! The `MurmurHash2` variant that ruby-kafka's C extension computes on platforms with a signed `char`.
 //!
-//! Source: `ksss/digest-murmurhash` 1.1.1, `ext/digest/murmurhash/2.c`, which ruby-kafka 1.5 calls for `:murmur2`.
-//! Parameters: those of [`murmur2`](super::murmur2()), but the last one to three bytes are read as signed numbers, so that a byte from
-//! `0x80` on also turns the bits above it.
-//! Result: the bits as `u32`. Where `char` is unsigned, as on 64-bit ARM Linux, the same code gives Java's hash.
-//! Empty input: hashed like any other, `0x106e08d9`.
-//! Check: equal to [`murmur2`](super::murmur2()) while no byte of the tail has its high bit set.
-//! Why our own: no crate repeats the mistake.
+//! - Source: `ksss/digest-murmurhash` 1.1.1, `ext/digest/murmurhash/2.c`, which ruby-kafka 1.5 calls for `:murmur2`.
+//! - Parameters: those of [`murmur2`](super::murmur2()), but the trailing one to three bytes are sign-extended, so a byte of `0x80` or
+//!   above also flips the higher bits.
+//! - Result: 32 bits as `u32`. Where `char` is unsigned, as on 64-bit ARM Linux, the same extension gives Java's hash.
+//! - Empty input: hashed like any other, `0x106e08d9`.
+//! - Check: equals [`murmur2`](super::murmur2()) if no trailing byte has its high bit set.
+//! - Implemented here because no crate reproduces the bug.
 
 use super::murmur2::with_tail;
 
-/// The `MurmurHash2` of `key` with its last bytes read as signed: any `u32`; the empty key has one too.
+/// The `MurmurHash2` of `key` with the trailing one to three bytes read as signed. The empty key is hashed like any other.
 ///
 /// Source: `ksss/digest-murmurhash` 1.1.1, `ext/digest/murmurhash/2.c`, on x86-64.
 ///

@@ -1,17 +1,17 @@
-//! `MurmurHash3`, x86 variant, 32 bit, as Pulsar takes it.
+//! 32-bit `MurmurHash3` (x86 variant), as used by Pulsar.
 //!
-//! Source: `apache/pulsar`, `Murmur3_32Hash.java`; `MurmurHash3_x86_32` of its author's reference.
-//! Parameters: seed 0, multipliers `0xcc9e2d51` and `0x1b873593`, four-byte blocks read little-endian.
-//! Result: 32 bits; Pulsar clears the sign bit.
-//! Empty input: 0.
-//! Check: `hello` → `0x248bfa47`.
-//! Why our own: it is short, and routing depends on no crate. The tests compare it with the `hash32` crate.
+//! - Source: `apache/pulsar`, `Murmur3_32Hash.java`; `MurmurHash3_x86_32` in the reference implementation.
+//! - Parameters: seed 0, multipliers `0xcc9e2d51` and `0x1b873593`, four-byte blocks read little-endian.
+//! - Result: 32 bits; Pulsar clears the sign bit.
+//! - Empty input: 0.
+//! - Check: `hello` → `0x248bfa47`.
+//! - Implemented here because it is short and avoids a dependency. The tests compare it with the `hash32` crate.
 
 use super::words::little_endian;
 
-/// The 32-bit `MurmurHash3` of `key` with seed 0: any `u32`; for no bytes at all it is 0.
+/// The 32-bit `MurmurHash3` of `key` with seed 0. Empty input gives 0.
 ///
-/// Of a length above `u32::MAX` bytes, which Java cannot have, the low 32 bits count.
+/// A length above `u32::MAX` bytes, which is impossible in Java, is truncated to 32 bits.
 ///
 /// Source: `apache/pulsar`, `Murmur3_32Hash.java`.
 ///

@@ -1,11 +1,11 @@
-//! Erlang's `erlang:phash2/1`, for the terms that a Kafka key can be: a binary, and a list of bytes.
+//! Erlang's `erlang:phash2/1`, for the terms that can be a Kafka key: a binary or a list of bytes.
 //!
-//! Source: `erlang/otp` 25, `erts/emulator/beam/utils.c`, `make_hash2`; documented to give the same on every machine and release.
-//! Parameters: Jenkins' lookup2 mix, golden ratio `0x9e3779b9` and multiples of it to tell the kinds of term apart.
-//! Result: 27 bits, 0 to 2^27 - 1.
-//! Empty input: the empty binary and the empty list have fixed values of their own.
-//! Check: the binary `BBCA` → 96167517, the list → 115381437.
-//! Why our own: no crate known has it.
+//! - Source: `erlang/otp` 25, `erts/emulator/beam/utils.c`, `make_hash2`; documented as stable across machines and releases.
+//! - Parameters: Jenkins' lookup2 mix, with the golden ratio `0x9e3779b9` and its multiples to distinguish term types.
+//! - Result: 27 bits, 0 to 2^27 - 1.
+//! - Empty input: the empty binary and the empty list each have a fixed hash.
+//! - Check: the binary `BBCA` → 96167517, the list → 115381437.
+//! - Implemented here because no known crate provides it.
 
 use super::words::{add, little_endian};
 
@@ -18,7 +18,7 @@ const BINARY: u32 = GOLDEN.wrapping_mul(13);
 /// The tag of the empty list, which ends every list.
 const NIL: u32 = 2;
 
-/// `phash2` of a binary: 0 to 2^27 - 1.
+/// The `erlang:phash2/1` hash of a binary: 0 to 2^27 - 1.
 ///
 /// Source: `erlang/otp` 25, `make_hash2`.
 ///
@@ -49,7 +49,7 @@ pub fn binary(key: &[u8]) -> u32 {
     cut(state[2])
 }
 
-/// `phash2` of a list of bytes, as Erlang's strings are: 0 to 2^27 - 1.
+/// The `erlang:phash2/1` hash of a list of bytes, such as an Erlang string: 0 to 2^27 - 1.
 ///
 /// Source: `erlang/otp` 25, `make_hash2`.
 ///

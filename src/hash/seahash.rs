@@ -1,10 +1,10 @@
-//! `SeaHash`, 64 bit, as Materialize computes it for its Kafka sinks.
+//! 64-bit `SeaHash`, as Materialize computes it for its Kafka sinks.
 //!
-//! Source: the crate `seahash` 4.1, which Materialize uses, with its own seeds.
-//! Result: all 64 bits, the highest byte first; what is divided is the whole number.
-//! Check: `to be or not to be` → `1988685042348123509`.
+//! - Source: the `seahash` crate 4.1, which Materialize uses, with the crate's default seeds.
+//! - Result: 64 bits. The partition is the full value modulo the partition count.
+//! - Check: `to be or not to be` → `1988685042348123509`.
 
-/// The hash of `key`, as one number.
+/// The 64-bit `SeaHash` of `key`.
 ///
 /// ```
 /// assert_eq!(copartition::hash::seahash(b"to be or not to be"), 1_988_685_042_348_123_509);

@@ -1,14 +1,14 @@
-//! SHA-1, as pykafka takes it.
+//! SHA-1, as used by pykafka.
 //!
-//! Source: FIPS 180-4; `Parsely/pykafka` 2.8, `pykafka/partitioners.py`, for its use.
-//! Result: 20 bytes; pykafka reads them as one whole number, the first byte the highest.
-//! Empty input: hashed like any other.
-//! Check: `abc` → `a9993e364706816aba3e25717850c26c9cd0d89d`.
-//! Why our own: it is short, and routing depends on no crate. The tests compare it with the `sha1_smol` crate.
+//! - Source: FIPS 180-4; `Parsely/pykafka` 2.8, `pykafka/partitioners.py`, for its use.
+//! - Result: 20 bytes, which pykafka reads as one big-endian integer.
+//! - Empty input: hashed like any other.
+//! - Check: `abc` → `a9993e364706816aba3e25717850c26c9cd0d89d`.
+//! - Implemented here because it is short and avoids a dependency. The tests compare it with the `sha1_smol` crate.
 
 use super::blocks::padded;
 
-/// The SHA-1 of `key`, 20 bytes; the empty key has one too.
+/// The 20-byte SHA-1 digest of `key`. The empty key is hashed like any other.
 ///
 /// Source: FIPS 180-4.
 ///

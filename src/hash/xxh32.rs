@@ -1,14 +1,14 @@
-//! XXH32, as the Rust crate `kafka` takes it.
+//! XXH32, as used by the Rust crate `kafka`.
 //!
-//! Source: `kafka-rust/kafka-rust` 0.10, `src/producer.rs`, `DefaultPartitioner`; the `twox-hash` crate 2.1 computes it.
-//! Parameters: seed 0.
-//! Result: 32 bits.
-//! Empty input: `0x02cc5d05`, which that client never asks for: it sends the empty key by round robin.
-//! Check: `abc` → `0x32d153ff`.
+//! - Source: `kafka-rust/kafka-rust` 0.10, `src/producer.rs`, `DefaultPartitioner`. Computed with the `twox-hash` crate 2.1.
+//! - Parameters: seed 0.
+//! - Result: 32 bits.
+//! - Empty input: `0x02cc5d05`. That client does not hash the empty key, but partitions it round-robin.
+//! - Check: `abc` → `0x32d153ff`.
 
 use twox_hash::XxHash32;
 
-/// The XXH32 of `key` with seed 0: any `u32`; the empty key has one too.
+/// The XXH32 hash of `key` with seed 0. The empty key is hashed like any other.
 ///
 /// Source: `kafka-rust/kafka-rust` 0.10, `src/producer.rs`, `DefaultPartitioner`.
 ///

@@ -1,13 +1,13 @@
-//! Text as the character sets of Java's `StringSerializer` write it.
+//! String keys in the character encodings of Java's `StringSerializer`.
 
 use alloc::{borrow::Cow, vec::Vec};
 
 use crate::hash::java_string::each_code_unit;
 
-/// The bytes that the Java client's `StringSerializer` writes for a text: UTF-8, with `?` for half of a surrogate pair.
+/// Serializes a string as Java's `StringSerializer` does: UTF-8, with `?` for each lone surrogate.
 ///
-/// The text comes as UTF-8 in which a lone surrogate stands as its three bytes, as a browser can have it.
-/// Any other bytes stay as they are.
+/// The input is UTF-8 in which a lone surrogate, which a JavaScript string can contain, is encoded as three bytes (WTF-8). All other bytes
+/// are unchanged.
 ///
 /// Source: `apache/kafka`, `StringSerializer.java` (`String.getBytes`); `tests/vectors/kafka-java`.
 ///
@@ -16,11 +16,12 @@ use crate::hash::java_string::each_code_unit;
 /// assert_eq!(&*text("Surabaya".as_bytes()), b"Surabaya");
 /// assert_eq!(&*text(b"a\xed\xa0\x80b"), b"a?b");
 /// ```
+#[doc(alias = "StringSerializer")]
 pub fn text(text: &[u8]) -> Cow<'_, [u8]> {
     without_lone_surrogates(text, b"?")
 }
 
-/// Whether half of a surrogate pair stands in a text, which UTF-8 does not allow.
+/// Whether the text contains a three-byte encoded UTF-16 surrogate, which is invalid in UTF-8.
 ///
 /// ```
 /// use copartition::key::has_lone_surrogate;
@@ -50,7 +51,7 @@ pub(crate) fn without_lone_surrogates<'a>(text: &'a [u8], instead: &[u8]) -> Cow
     Cow::Owned(out)
 }
 
-/// A character set that `serializer.encoding` can name.
+/// A character encoding that `serializer.encoding` can select for `StringSerializer`.
 ///
 /// ```
 /// use copartition::key::Charset;
@@ -58,26 +59,27 @@ pub(crate) fn without_lone_surrogates<'a>(text: &'a [u8], instead: &[u8]) -> Cow
 /// assert_eq!(&*Charset::Latin1.encode("café".as_bytes()), b"caf\xe9");
 /// assert_eq!(&*Charset::Ascii.encode("café".as_bytes()), b"caf?");
 /// ```
+#[doc(alias = "encoding")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Charset {
-    /// UTF-8, which is what nobody needs to name.
+    /// UTF-8, the serializer's default.
     Utf8,
-    /// UTF-16, high byte first, behind a byte order mark unless there is no text.
+    /// Big-endian UTF-16 with a byte order mark, which is omitted for the empty string.
     Utf16,
-    /// UTF-16, high byte first.
+    /// Big-endian UTF-16 without a byte order mark.
     Utf16Be,
-    /// UTF-16, low byte first.
+    /// Little-endian UTF-16 without a byte order mark.
     Utf16Le,
-    /// ISO-8859-1: the first 256 characters, a byte each.
+    /// ISO-8859-1: U+0000 to U+00FF, one byte each.
     Latin1,
-    /// ASCII: the first 128 characters.
+    /// US-ASCII: U+0000 to U+007F, one byte each.
     Ascii,
 }
 
 impl Charset {
-    /// The bytes of a text, which comes as for [`text`].
+    /// Encodes a string, given as UTF-8 that may contain lone surrogates, as for [`text`].
     ///
-    /// A character that the set does not have becomes `?`. Half of a surrogate pair does too, and in UTF-16 U+FFFD.
+    /// Characters that the encoding cannot represent become `?`. A lone surrogate becomes U+FFFD in UTF-16, and `?` otherwise.
     ///
     /// ```
     /// use copartition::key::Charset;

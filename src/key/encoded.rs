@@ -1,11 +1,11 @@
-//! Bytes written as text, and text written inside other text: hex, base64, JSON.
+//! Decoders for keys given as hex or base64, and encoders for JSON keys.
 
 use alloc::vec::Vec;
 
 use super::KeyError;
 use crate::hash::hex_digit;
 
-/// Bytes from pairs of hex digits, upper or lower case, with nothing between.
+/// Decodes pairs of hex digits, in upper or lower case, without separators or a prefix.
 ///
 /// ```
 /// use copartition::key::{KeyError, encoded::hex};
@@ -23,9 +23,9 @@ pub fn hex(text: &[u8]) -> Result<Vec<u8>, KeyError> {
     if rest.is_empty() { Ok(out) } else { Err(KeyError::NotHex) }
 }
 
-/// Bytes from base64, in the ordinary or the URL-safe alphabet, with all of its padding or with none.
+/// Decodes base64 in the standard or URL-safe alphabet, with full padding or none.
 ///
-/// Bits that belong to no byte must be 0, so that no two texts are one key.
+/// Unused trailing bits must be 0, so that texts that differ only in those bits do not decode to the same key.
 ///
 /// Source: RFC 4648, sections 4 and 5.
 ///
@@ -77,9 +77,9 @@ const fn base64_value(digit: u8) -> Option<u8> {
     }
 }
 
-/// A text between quotes, escaped as `JSON.stringify` does: only what JSON demands, and half of a surrogate pair.
+/// Encodes a JSON string as `JSON.stringify` does, escaping only what JSON requires and lone surrogates.
 ///
-/// The text comes as for [`text`](super::text()).
+/// The input is UTF-8 that may contain lone surrogates, as for [`text`](super::text()).
 ///
 /// ```
 /// use copartition::key::encoded::json;
@@ -93,10 +93,11 @@ pub fn json(text: &[u8]) -> Vec<u8> {
     out
 }
 
-/// A text as the only element of a JSON array, escaped as Go does that has no care for HTML: the key of a `CockroachDB` changefeed.
+/// Encodes a JSON array of one string, as in the key of a `CockroachDB` changefeed.
 ///
-/// Source: `cockroachdb/cockroach`, `pkg/util/json/json.go`, `encodeJSONString`: U+0008 and U+000C have no short form there, and
-/// U+2028 and U+2029 are escaped.
+/// HTML characters are not escaped. U+0008 and U+000C use the `\u` form, and U+2028 and U+2029 are escaped.
+///
+/// Source: `cockroachdb/cockroach`, `pkg/util/json/json.go`, `encodeJSONString`.
 ///
 /// ```
 /// use copartition::key::encoded::json_array;
@@ -112,25 +113,30 @@ pub fn json_array(text: &[u8]) -> Vec<u8> {
     out
 }
 
-/// A text between quotes, escaped as Jackson does when it writes UTF-8: the key that a REST proxy in Java hands on.
+/// Encodes a JSON string as Jackson's UTF-8 generator does, as in the keys that a Java REST proxy produces.
 ///
-/// Source: jackson-core 2.15.2, run: letters beyond U+FFFF are escaped, and escapes are in capitals.
+/// Characters above U+FFFF are escaped, and escapes use upper-case hex digits.
+///
+/// Source: recorded from jackson-core 2.15.2.
 ///
 /// ```
 /// use copartition::key::encoded::json_java;
 ///
 /// assert_eq!(json_java("é\u{1f600}\u{1f}".as_bytes()), "\"é\\uD83D\\uDE00\\u001F\"".as_bytes());
 /// ```
+#[doc(alias = "Jackson")]
 pub fn json_java(text: &[u8]) -> Vec<u8> {
     let mut out = Vec::with_capacity(text.len() + 2);
     quote(&mut out, &super::text(text), Writer::Jackson);
     out
 }
 
-/// A text as the field `id` of a JSON object, escaped as Kafka Connect's `JsonConverter` does without schemas: the key that Debezium
-/// writes for a table whose primary key is one column of this name.
+/// Encodes a JSON object with the string field `id`, as Kafka Connect's `JsonConverter` does with schemas disabled.
 ///
-/// Source: `apache/kafka` 4.3, `connect/json`, under Debezium 3.6; letters beyond U+FFFF are escaped there, and escapes are in capitals.
+/// This is Debezium's key for a table whose primary key is the single column `id`. Characters above U+FFFF are escaped, and escapes use
+/// upper-case hex digits.
+///
+/// Source: `apache/kafka` 4.3, `connect/json`, with Debezium 3.6.
 ///
 /// ```
 /// use copartition::key::encoded::json_id;

@@ -1,17 +1,19 @@
-//! Decimal numbers, as Java's `Float` and `Double` read them: the nearest number that the format has, of two the even one.
+//! Floating-point keys, parsed as Java's `Float` and `Double` do: rounded to the nearest value, with ties to even.
 //!
-//! Source: `apache/kafka` 4.0, `FloatSerializer.java`, `DoubleSerializer.java`; `java.lang.Double.parseDouble` for the text.
-//! Text: a sign or none, digits with or without a point, `e` and an exponent or none; or `NaN`, or `Infinity`. Java's hex digits, its
-//! `d` and `f` at the end and its white space are refused, and so are the other spellings that Rust has for the two words.
+//! The accepted syntax is an optional sign, digits with an optional decimal point, and an optional exponent; or `NaN` or `Infinity`. Java's
+//! hexadecimal notation, `d` and `f` suffixes and surrounding whitespace are rejected, as are Rust's other spellings of `NaN` and
+//! `Infinity`.
+//!
+//! Source: `apache/kafka` 4.0, `FloatSerializer.java`, `DoubleSerializer.java`; `java.lang.Double.parseDouble` for the syntax.
 
 use core::str::{FromStr, from_utf8};
 
 use super::KeyError;
 use super::number::signed;
 
-/// The bits of the float of a text.
+/// Parses a 32-bit float and returns its IEEE 754 bits.
 ///
-/// A number too large for a float is refused, and so is one that would become 0 though it is not.
+/// Returns [`KeyError::OutOfRange`] if the number overflows, or if it is non-zero and would round to 0.
 ///
 /// ```
 /// use copartition::key::{KeyError, float::float_bits};
@@ -29,7 +31,7 @@ pub fn float_bits(text: &[u8]) -> Result<u32, KeyError> {
     Ok(number.to_bits())
 }
 
-/// The bits of the double of a text; what is refused is as for [`float_bits`].
+/// Parses a 64-bit double and returns its IEEE 754 bits. It rejects overflow and underflow as [`float_bits`] does.
 ///
 /// ```
 /// use copartition::key::{KeyError, float::double_bits};
@@ -47,7 +49,7 @@ pub fn double_bits(text: &[u8]) -> Result<u64, KeyError> {
     Ok(number.to_bits())
 }
 
-/// What `FloatSerializer` writes for a float, given as its bits: those, whatever they mean.
+/// The bytes that `FloatSerializer` writes for a float's IEEE 754 bits: big-endian, with NaN payloads preserved.
 ///
 /// ```
 /// assert_eq!(copartition::key::float::float(0x7fc0_0001), [0x7f, 0xc0, 0, 1]);
@@ -56,7 +58,7 @@ pub const fn float(bits: u32) -> [u8; 4] {
     bits.to_be_bytes()
 }
 
-/// What `DoubleSerializer` writes for a double, given as its bits: of all that are no number, always the same.
+/// The bytes that `DoubleSerializer` writes for a double's IEEE 754 bits: big-endian, with every NaN replaced by the canonical NaN.
 ///
 /// ```
 /// assert_eq!(copartition::key::float::double(0xfff8_0000_0000_0001), [0x7f, 0xf8, 0, 0, 0, 0, 0, 0]);

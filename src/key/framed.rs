@@ -1,14 +1,18 @@
-//! Keys as the serializers of a Schema Registry write them: the magic byte 0, the id of the schema in four bytes, then Avro, JSON or
-//! Protobuf.
+//! The Schema Registry wire format for keys: the magic byte 0, a four-byte big-endian schema id, then Avro, JSON or Protobuf data.
 //!
-//! Source: `confluentinc/confluent-kafka-python` 2.16.1, run with a registry of its own; `tests/vectors/clients/registry-keys.json`.
-//! The id is part of the key, so the same text under another id has another partition.
+//! The schema id is part of the hashed bytes, so the same key with another schema id can go to another partition. Select these encodings
+//! with [`Format`](super::Format).
+//!
+//! Source: recorded from `confluentinc/confluent-kafka-python` 2.16.1 with a test registry; `tests/vectors/clients/registry-keys.json`.
+#![doc(alias = "schema registry", alias = "wire format")]
 
 use alloc::vec::Vec;
 
 use super::{KeyError, encoded, number, text};
 
-/// Stands between the fields of a record, as between the columns of a key.
+/// The byte that separates the fields of a [`Format::AvroRecord`](super::Format::AvroRecord) key in text form. It also separates the
+/// columns of a composite key.
+#[doc(alias = "separator")]
 pub const BETWEEN: u8 = b'|';
 
 /// What stands behind the schema id.

@@ -1,11 +1,12 @@
-//! Keys made of keys: `ListSerializer`, and the bytes of a `ByteBuffer`.
+//! Keys written by `ListSerializer` and `ByteBufferSerializer`.
 
 use alloc::vec::Vec;
 
-/// The bytes of a list: `width` is the size of an element if all have one by nature, as numbers and UUIDs do.
+/// Serializes a list as `ListSerializer` does, given the serialized elements, with `None` for null.
 ///
-/// With a width, nulls are listed by their place; without, each element has its length before it, and a null has -1.
-/// More than `i32::MAX` elements or bytes, which Java cannot have, count modulo 2^32.
+/// Set `same_width` for fixed-size element types, such as numbers and UUIDs: the indexes of the nulls are then written before the elements.
+/// Otherwise each element is prefixed with its length, which is -1 for null. Counts and lengths above `i32::MAX`, which are impossible in
+/// Java, are written modulo 2^32.
 ///
 /// Source: `apache/kafka` 4.0, `ListSerializer.java`.
 ///
@@ -15,6 +16,7 @@ use alloc::vec::Vec;
 /// assert_eq!(list(&[Some(b"a"), None], false), b"\x01\0\0\0\x02\0\0\0\x01a\xff\xff\xff\xff");
 /// assert_eq!(list(&[None, Some(&[0, 7])], true), b"\0\0\0\0\x01\0\0\0\0\0\0\0\x02\0\x07");
 /// ```
+#[doc(alias = "ListSerializer")]
 pub fn list(elements: &[Option<&[u8]>], same_width: bool) -> Vec<u8> {
     let number = |number: usize| (number as u32).to_be_bytes();
     let mut out = Vec::new();
@@ -34,9 +36,9 @@ pub fn list(elements: &[Option<&[u8]>], same_width: bool) -> Vec<u8> {
     out
 }
 
-/// The bytes that `ByteBufferSerializer` writes: from the start of the buffer to its limit, wherever its position is.
+/// The bytes that `ByteBufferSerializer` writes: from the start of the buffer to its limit, regardless of its position.
 ///
-/// A limit beyond the buffer is its end. Releases 3.4.0 to 3.5.1 and 3.6.0 flipped the buffer first, and are not followed.
+/// A limit beyond the end selects the whole buffer. Kafka 3.4.0 to 3.5.1 and 3.6.0 flipped the buffer first, which is not modelled.
 ///
 /// Source: `apache/kafka` 4.0, `ByteBufferSerializer.java`.
 ///

@@ -1,10 +1,10 @@
-//! Whole numbers, as Java's `Short`, `Integer` and `Long` read them: digits with an optional sign.
+//! Integer keys, parsed as Java's `Short`, `Integer` and `Long` do: decimal ASCII digits with an optional sign.
 
 use core::str::from_utf8;
 
 use super::KeyError;
 
-/// A whole number of two bytes.
+/// Parses a signed 16-bit decimal integer, as for `ShortSerializer`.
 ///
 /// ```
 /// use copartition::key::{KeyError, number::short};
@@ -16,7 +16,7 @@ pub fn short(text: &[u8]) -> Result<i16, KeyError> {
     whole(text, 16).map(|number| number as i16)
 }
 
-/// A whole number of four bytes.
+/// Parses a signed 32-bit decimal integer, as for `IntegerSerializer`.
 ///
 /// ```
 /// use copartition::key::{KeyError, number::integer};
@@ -28,7 +28,7 @@ pub fn integer(text: &[u8]) -> Result<i32, KeyError> {
     whole(text, 32).map(|number| number as i32)
 }
 
-/// A whole number of eight bytes.
+/// Parses a signed 64-bit decimal integer, as for `LongSerializer`.
 ///
 /// ```
 /// use copartition::key::{KeyError, number::long};

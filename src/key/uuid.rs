@@ -1,4 +1,4 @@
-//! UUIDs: as text, as `UUIDSerializer` writes them, or as bytes.
+//! UUID keys: as the string that `UUIDSerializer` writes, or as 16 bytes.
 
 use alloc::vec::Vec;
 
@@ -6,9 +6,9 @@ use super::KeyError;
 use super::encoded::{hex, hex_value};
 use crate::hash::hex_digit;
 
-/// The text of a UUID as Java prints it: lower case, groups filled up with zeros.
+/// Normalizes a UUID to the string that Java prints: lower case, with each group zero-padded.
 ///
-/// Groups may be short, as Java reads them; too many digits are refused, which Java would cut.
+/// Short groups are accepted, as in Java. Groups with too many digits are rejected, whereas Java would truncate them.
 ///
 /// Source: `apache/kafka` 4.0, `UUIDSerializer.java`; `java.util.UUID.fromString`.
 ///
@@ -36,7 +36,7 @@ pub fn text(text: &[u8]) -> Result<[u8; 36], KeyError> {
     Ok(out)
 }
 
-/// The 16 bytes of a UUID, in the order of its text: as Java's `ByteBuffer`, Python's `bytes` and Go's `[16]byte` have them.
+/// Parses a UUID into 16 big-endian bytes, as in Java's `ByteBuffer`, Python's `UUID.bytes` and Go's `[16]byte`.
 ///
 /// ```
 /// use copartition::key::uuid::bytes;
@@ -49,7 +49,7 @@ pub fn bytes(text: &[u8]) -> Result<[u8; 16], KeyError> {
     hex(&digits)?.try_into().map_err(|_| KeyError::NotAUuid)
 }
 
-/// The 16 bytes of .NET's `Guid.ToByteArray()`: the first three groups have their low byte first.
+/// Parses a UUID into the 16 bytes of .NET's `Guid.ToByteArray()`, in which the first three groups are little-endian.
 ///
 /// Source: `dotnet/runtime`, `Guid.cs`, and Python's `UUID.bytes_le`, which gives the same.
 ///
