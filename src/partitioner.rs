@@ -1,8 +1,10 @@
-//! Which partition a client chooses for a key: a hash, a reduction to the partition count, and what happens without a key.
+//! Producer partitioners: the partition that a Kafka client selects for a record key.
 //!
-//! A client is data, not code: a row in [`catalog`]. A null key and the empty key are two things: the first is
-//! `None` here, the second `Some(b"")`.
-//! Check: `BBCA` on [`JAVA`] → partition 0 of 6, partition 2 of 8.
+//! Use [`JAVA`] or look up another client with [`catalog::resolve`], then call [`Partitioner::place`] with the serialized key and a
+//! [`PartitionCount`]. A partitioner is data: a hash function, a [`Reduction`] to the partition count, and the handling of null and empty
+//! keys. A null key is `None`, and the empty key is `Some(b"")`.
+//!
+//! Check: with [`JAVA`], `BBCA` goes to partition 0 of 6 and to partition 2 of 8.
 
 use core::num::NonZeroU32;
 
@@ -16,7 +18,7 @@ pub use catalog::{ALL, JAVA};
 pub use reduction::{Reduction, key_groups};
 pub use trace::Trace;
 
-/// How a client chooses partitions, as data.
+/// A producer's partitioner: how one client maps record keys to partitions. [`catalog`] lists the known ones.
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, PartitionCount, Placement};
@@ -27,15 +29,15 @@ pub use trace::Trace;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Partitioner {
-    /// Its name in links and reports: ASCII, and for ever the same.
+    /// The partitioner's id in links and reports: ASCII, and stable across releases.
     pub id: &'static str,
-    /// How a key becomes a partition.
+    /// How a key is mapped to a partition.
     pub rule: Rule,
-    /// Which keys the client takes, and how much of them it hashes.
+    /// Which keys the client accepts, and which of their bytes it hashes.
     pub takes: Takes,
-    /// What happens to a record whose key is null.
+    /// How a record with a null key is partitioned.
     pub null_key: Handling,
-    /// What happens to a record whose key is there, with no bytes in it.
+    /// How a record with an empty (zero-length) key is partitioned.
     pub empty_key: Handling,
 }
 
@@ -55,7 +57,9 @@ impl Partitioner {
         )
     }
 
-    /// The hash of a key, good for any partition count, or where the record goes if no hash decides.
+    /// Hashes a key as this client does. The hash does not depend on the partition count; pass it to [`reduce`](Self::reduce).
+    ///
+    /// `None` is the null key. If no hash determines the partition, the error is the record's [`Placement`].
     ///
     /// ```
     /// use copartition::partitioner::{JAVA, Placement};
@@ -63,6 +67,7 @@ impl Partitioner {
     /// assert_eq!(JAVA.digest(Some(b"21")).map(|digest| digest.low() as i32), Ok(-973_932_308));
     /// assert_eq!(JAVA.digest(None), Err(Placement::Sticky));
     /// ```
+    #[doc(alias = "hash")]
     pub fn digest(&self, key: Option<&[u8]>) -> Result<Digest, Placement> {
         let (hash, hashed) = self.hashed(key)?;
         Ok(match hashed {
@@ -71,7 +76,7 @@ impl Partitioner {
         })
     }
 
-    /// The partition for a hash, `0..count`; 0 of a row that hashes nothing.
+    /// Maps a hash to a partition in `0..count`. Returns 0 if this partitioner does not hash keys.
     ///
     /// ```
     /// use copartition::{hash::Digest, partitioner::{JAVA, PartitionCount}};
@@ -89,8 +94,10 @@ impl Partitioner {
         }
     }
 
-    /// The number whose remainder is the partition at any count, where it is as simple as that: to divide it is a step of its own
-    /// for loops over many keys and counts.
+    /// The number `n` for which the partition is `n % count` at every partition count. Use it in loops over many keys and counts.
+    ///
+    /// Returns `None` if this partitioner does not hash keys, or uses [`Reduction::BigInteger`], [`Reduction::Range`],
+    /// [`Reduction::KeyGroup`] or [`Reduction::Low16Floored`].
     ///
     /// ```
     /// use copartition::{hash::Digest, partitioner::{JAVA, PartitionCount}};
@@ -106,7 +113,9 @@ impl Partitioner {
         }
     }
 
-    /// Where a record with this key goes; `None` is a record whose key is null.
+    /// The partition of a record with this serialized key, in a topic with `count` partitions. `None` is the null key.
+    ///
+    /// Returns [`Placement::At`] if the partition is fixed. The other variants say what the client does instead.
     ///
     /// ```
     /// use copartition::partitioner::{JAVA, PartitionCount, Placement};
@@ -115,6 +124,7 @@ impl Partitioner {
     /// assert_eq!(JAVA.place(Some(b"ANTM"), eight), Placement::At(7));
     /// # Ok::<(), &str>(())
     /// ```
+    #[doc(alias = "partition", alias = "partitionForKey")]
     pub fn place(&self, key: Option<&[u8]>, count: PartitionCount) -> Placement {
         match self.digest(key) {
             Ok(digest) => Placement::At(self.reduce(digest, count)),
@@ -122,7 +132,9 @@ impl Partitioner {
         }
     }
 
-    /// Every step from a key to its partition, or where the record goes if no hash decides.
+    /// Computes a key's partition and returns every intermediate value.
+    ///
+    /// `None` is the null key. If no hash determines the partition, the error is the record's [`Placement`].
     ///
     /// ```
     /// use copartition::partitioner::{JAVA, PartitionCount};
@@ -143,9 +155,9 @@ impl Partitioner {
         Ok(reduction.trace(hashed, digest, count))
     }
 
-    /// Whether two rows send every key that both hash to the same partition, whatever the count.
+    /// Whether two partitioners are compatible: at every partition count, they send each key that both hash to the same partition.
     ///
-    /// Null and empty keys are not looked at.
+    /// The handling of null and empty keys is not compared. Returns `false` if either does not hash keys.
     ///
     /// ```
     /// use copartition::partitioner::{JAVA, catalog::find};
@@ -154,6 +166,7 @@ impl Partitioner {
     /// assert!(python.is_some_and(|row| row.agrees(&JAVA)));
     /// assert!(sarama.is_some_and(|row| !row.agrees(&JAVA)));
     /// ```
+    #[doc(alias = "compatible")]
     pub fn agrees(&self, other: &Self) -> bool {
         let cuts = |row: &Self| matches!(row.takes, Takes::TextCut | Takes::Unframed);
         match (self.rule, other.rule) {
@@ -190,39 +203,43 @@ enum Hashed<'a> {
     As(u32),
 }
 
-/// How a key becomes a partition.
+/// A partitioning strategy: how a partitioner maps a key to a partition.
 ///
 /// ```
 /// use copartition::{hash::HashFn, partitioner::{JAVA, Reduction, Rule}};
 ///
 /// assert_eq!(JAVA.rule, Rule::Hash(HashFn::Murmur2, Reduction::Mask));
 /// ```
+#[doc(alias = "strategy")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// The key's hash decides.
+    /// The key is hashed, and the hash is reduced to a partition.
     Hash(HashFn, Reduction),
-    /// The key is not looked at; every record goes this way.
+    /// The key is ignored, and every record gets this placement.
     IgnoresKey(Placement),
-    /// What happens is not computed here: people's own code, or a number that changes with each process.
+    /// The partition cannot be computed: the partitioner is custom code, or its hash differs between processes.
     NotComputed,
 }
 
-/// Which keys a client takes, and how much of them it hashes.
+/// The keys that a partitioner accepts, and which of their bytes it hashes.
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, Takes};
 ///
 /// assert_eq!(JAVA.takes, Takes::Bytes);
 /// ```
+#[doc(alias = "key type")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Takes {
-    /// Any bytes, all of them.
+    /// Any bytes; the whole key is hashed.
     Bytes,
-    /// Text only, all of it.
+    /// Valid UTF-8 only; the whole key is hashed.
     Text,
-    /// Text only, and of its bytes as many as it has characters: what is not ASCII loses its end.
+    /// Valid UTF-8 only; as many bytes are hashed as the key has characters, so a non-ASCII key is truncated.
     TextCut,
-    /// Any bytes, without the magic byte 0 and the schema id that a Schema Registry client puts in front. Text never begins so.
+    /// Any bytes; the five-byte Schema Registry header (magic byte 0 and schema id) is not hashed.
+    ///
+    /// A key that does not start with a zero byte, such as ordinary text, or is shorter than the header is hashed whole.
     Unframed,
 }
 
@@ -242,7 +259,7 @@ impl Takes {
     }
 }
 
-/// What a client does with a key that is null, or there and empty.
+/// How a partitioner handles a null key or an empty key.
 ///
 /// ```
 /// use copartition::partitioner::{Handling, JAVA, Placement};
@@ -250,18 +267,19 @@ impl Takes {
 /// assert_eq!(JAVA.null_key, Handling::Placed(Placement::Sticky));
 /// assert_eq!(JAVA.empty_key, Handling::Hashed);
 /// ```
+#[doc(alias = "null key", alias = "empty key")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handling {
-    /// It is hashed: the empty key like any other, the null key as the empty one.
+    /// The key is hashed. A null key is hashed as the empty key.
     Hashed,
-    /// It is not hashed, but has these bits for a hash.
+    /// This fixed value is used as the key's hash.
     HashedAs(u32),
-    /// It is not hashed; the record goes this way.
+    /// The key is not hashed, and the record gets this placement.
     Placed(Placement),
 }
 
 impl Handling {
-    /// The name of this handling in reports: ASCII, and for ever the same.
+    /// The handling's id in reports: ASCII, and stable across releases. For [`Handling::Placed`], it is the placement's id.
     ///
     /// ```
     /// use copartition::partitioner::{Handling, Placement};
@@ -278,7 +296,7 @@ impl Handling {
     }
 }
 
-/// Where one record goes.
+/// The outcome of partitioning one record: a fixed partition, a strategy that ignores the key, or a rejection.
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, PartitionCount, Placement};
@@ -287,24 +305,27 @@ impl Handling {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Placement {
-    /// To this partition, from 0.
+    /// This partition, from 0.
     At(u32),
-    /// To one drawn anew for each record or batch.
+    /// A random partition, chosen again for each record or batch.
+    ///
+    /// The catalog also uses this for librdkafka, which keeps its random choice for null keys for `sticky.partitioning.linger.ms`.
     Random,
-    /// To one drawn at random and kept until a batch is full, then to another.
+    /// Sticky partitioning: a random partition, kept until a batch is full.
     Sticky,
-    /// To one after the other.
+    /// Each partition in turn.
     RoundRobin,
-    /// Nowhere: the client refuses the key.
+    /// No partition: the client rejects the key.
+    #[doc(alias = "rejected")]
     Refused,
-    /// Nowhere: the client takes text, and these bytes are none.
+    /// No partition: the client accepts only strings, and the key is not valid UTF-8.
     NotText,
-    /// Somewhere that is not computed here.
+    /// A partition that this crate cannot compute.
     NotComputed,
 }
 
 impl Placement {
-    /// Whether in the long run each partition gets as much as any other.
+    /// Whether records are spread evenly over all partitions in the long run: true for random, sticky and round-robin placement.
     ///
     /// ```
     /// use copartition::partitioner::Placement;
@@ -315,7 +336,7 @@ impl Placement {
         matches!(self, Self::Random | Self::Sticky | Self::RoundRobin)
     }
 
-    /// The name of this kind of placement in reports: ASCII, and for ever the same.
+    /// The placement's id in reports: ASCII, and stable across releases. It does not include the partition number.
     ///
     /// ```
     /// use copartition::partitioner::Placement;
@@ -336,7 +357,7 @@ impl Placement {
     }
 }
 
-/// How many partitions a topic has: 1 to `i32::MAX`, the most that Kafka's protocol can say.
+/// A topic's partition count: 1 to `i32::MAX`, the maximum in Kafka's protocol.
 ///
 /// ```
 /// use copartition::partitioner::PartitionCount;
@@ -345,20 +366,21 @@ impl Placement {
 /// assert_eq!(PartitionCount::new(0), None);
 /// assert_eq!(PartitionCount::new(1 << 31), None);
 /// ```
+#[doc(alias = "num.partitions")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PartitionCount(NonZeroU32);
 
 impl PartitionCount {
-    /// One partition, the fewest.
+    /// The minimum: one partition.
     pub const ONE: Self = Self(NonZeroU32::MIN);
 
-    /// 2,147,483,647 partitions, the most.
+    /// The maximum: 2,147,483,647 partitions.
     pub const MAX: Self = match Self::new(i32::MAX as u32) {
         Some(count) => count,
         None => Self::ONE,
     };
 
-    /// A count of `partitions`, or `None` for 0 and for more than `i32::MAX`.
+    /// Creates a partition count. Returns `None` if `partitions` is 0 or greater than `i32::MAX`.
     ///
     /// ```
     /// assert!(copartition::partitioner::PartitionCount::new(10_000).is_some());

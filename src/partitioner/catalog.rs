@@ -1,10 +1,12 @@
-//! The rows: every client and partitioner that this crate knows, a file for each language or kind.
+//! The partitioner catalog: every client and partitioner that this crate knows.
 //!
-//! To add a client, add a row to its file and its vectors to `tests/vectors/clients`; a test says which is missing.
-//! A row that is like another except for a few fields takes the rest from it. Programs that are built on a client of the catalog
-//! are not rows but an [`Alias`] of its rows.
+//! Each partitioner is a [`Row`]. A product or binding that is built on a catalogued client is an [`Alias`] of that client's rows.
+//! [`resolve`] looks up either by id.
 //!
-//! Source of every row: the client's own code, run; `tests/vectors/clients/README.md` says which version and how.
+//! Source: each client's own code. `tests/vectors/clients/README.md` says which versions were run and how.
+//!
+//! To add a client, add a row to the file for its language or kind, and its vectors to `tests/vectors/clients`; a test reports what is
+//! missing. A row can inherit the fields that it shares with another.
 
 use super::{Handling, Partitioner, Placement, Rule, Takes};
 
@@ -49,7 +51,7 @@ const PARTS: &[&[Row]] = &[
     not_kafka::ROWS,
 ];
 
-/// Every row, in the order to show them: Kafka clients first, and of a client the newest version first.
+/// Every catalog entry, in display order: Kafka clients first, and each client's newest version first.
 ///
 /// ```
 /// use copartition::partitioner::catalog::ROWS;
@@ -58,7 +60,9 @@ const PARTS: &[&[Row]] = &[
 /// ```
 pub const ROWS: &[Row] = &rows();
 
-/// What the rows compute, in the same order. A list of its own, so that a program that only routes holds no words of the rows.
+/// The [`Partitioner`] of every entry in [`ROWS`], in the same order.
+///
+/// It is a separate list so that a program that only computes partitions does not link the catalog's descriptive strings.
 ///
 /// ```
 /// use copartition::partitioner::{ALL, JAVA};
@@ -67,14 +71,14 @@ pub const ROWS: &[Row] = &rows();
 /// ```
 pub const ALL: &[Partitioner] = &partitioners();
 
-/// The day on which the newest releases of clients were last held against the catalog: `cargo xtask newest` does it.
+/// The date, as `YYYY-MM-DD`, on which `cargo xtask newest` last compared the newest client releases with the catalog.
 ///
 /// ```
 /// assert!(copartition::partitioner::catalog::COMPARED.starts_with("20"));
 /// ```
 pub const COMPARED: &str = "2026-12-20";
 
-/// Clients as their makers write them, where the rows have the name of a package.
+/// Display names, as `(package name, official name)`, for clients whose [`Row::client`] is a package name.
 ///
 /// ```
 /// use copartition::partitioner::catalog::NAMES;
@@ -95,7 +99,7 @@ pub const NAMES: &[(&str, &str)] = &[
     ("spring-cloud-stream", "Spring Cloud Stream"),
 ];
 
-/// Those of [`ALL`] that are clients of Kafka: the others come last.
+/// The Kafka partitioners: [`ALL`] without the other systems, which are at its end.
 ///
 /// ```
 /// use copartition::partitioner::catalog::KAFKA;
@@ -110,7 +114,7 @@ pub(crate) fn is_kafka(client: &str) -> bool {
     resolve(client).is_none_or(|chosen| KAFKA.iter().any(|row| row.id == chosen.id))
 }
 
-/// What the row with this id computes.
+/// The partitioner with this row id, or `None` if there is none. Ids are case-sensitive. To accept alias ids too, use [`resolve`].
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, catalog::find};
@@ -122,7 +126,7 @@ pub fn find(id: &str) -> Option<&'static Partitioner> {
     ALL.iter().find(|row| row.id == id)
 }
 
-/// The row with this id.
+/// The catalog entry with this id, or `None` if there is none.
 ///
 /// ```
 /// use copartition::partitioner::catalog::row;

@@ -1,12 +1,14 @@
-//! How the bits of a hash become a partition number: the sign step, and the division by the partition count.
+//! The mapping from a hash to a partition number: sign handling, then usually the remainder modulo the partition count.
 //!
-//! The kinds must not be blurred: some of them agree at 8 partitions and differ at 6.
+//! The variants are not interchangeable: some give the same result with 8 partitions but not with 6.
 
 use super::PartitionCount;
 use super::trace::Trace;
 use crate::hash::Digest;
 
-/// How a hash becomes a partition number.
+/// How a partitioner maps a hash to a partition number.
+///
+/// All variants except [`Reduction::BigInteger`] and [`Reduction::Range`] use at most the low 32 bits of the hash.
 ///
 /// ```
 /// use copartition::{hash::Digest, partitioner::{PartitionCount, Reduction}};
@@ -18,34 +20,39 @@ use crate::hash::Digest;
 /// assert_eq!(reduce(Reduction::RemainderThenAbs), 2);
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "modulo")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reduction {
-    /// Clear the sign bit, then take the remainder: Java's `toPositive(hash) % partitions`.
+    /// Clears the sign bit, then takes the remainder: Java's `toPositive(hash) % partitions`.
+    #[doc(alias = "toPositive")]
     Mask,
-    /// Clear the sign bit, take 1 for 0, then the remainder.
+    /// Clears the sign bit, replaces 0 with 1, then takes the remainder, as kafka-node does.
     MaskOneForZero,
-    /// The bits as they are, no sign, then the remainder.
+    /// Takes the remainder of the unsigned hash: `hash % partitions`.
     Unsigned,
-    /// The remainder of the signed number, then its sign away.
+    /// Takes the remainder of the signed hash, then its absolute value: `abs(hash % partitions)`.
     RemainderThenAbs,
-    /// The sign of the signed number away, then the remainder. The same partitions as [`Reduction::RemainderThenAbs`].
+    /// Takes the absolute value of the signed hash, then the remainder. Gives the same partitions as [`Reduction::RemainderThenAbs`].
     AbsThenRemainder,
-    /// The same in 32 bits, where the lowest number has no positive twin: 0 is taken for it.
+    /// Like [`Reduction::AbsThenRemainder`], but uses 0 for `i32::MIN`, whose absolute value does not fit in 32 bits.
     AbsOrZero,
-    /// The low 16 bits as a signed number, its remainder, then the sign away.
+    /// Reads the low 16 bits as a signed integer, takes the remainder, then its absolute value.
     Low16ThenAbs,
-    /// The low 16 bits as a signed number, and its remainder as Python takes it: never below 0.
+    /// Reads the low 16 bits as a signed integer and takes the floored remainder, which is never negative, like Python's `%`.
     Low16Floored,
-    /// All bits as one whole number, however many there are, then the remainder.
+    /// Takes the remainder of the full-width hash, read as an unsigned integer.
     BigInteger,
-    /// Equal ranges of all 128-bit numbers, one for each part; the last takes what is left over.
+    /// Splits the 128-bit hash space into one equal range per partition, as Kinesis does for shards. The last range includes any leftover
+    /// values.
     Range,
-    /// As [`Reduction::AbsOrZero`] into Flink's key groups, and from there to a subtask in proportion.
+    /// Maps the hash to a Flink key group as [`Reduction::AbsOrZero`] does, then to the subtask `group * parallelism / groups`.
+    ///
+    /// The partition count is the parallelism, and [`key_groups`] gives the number of groups.
     KeyGroup,
 }
 
 impl Reduction {
-    /// The name of this reduction in links and reports: ASCII, and for ever the same.
+    /// The reduction's id in links and reports: ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::partitioner::Reduction::Mask.id(), "mask");
@@ -66,7 +73,7 @@ impl Reduction {
         }
     }
 
-    /// The partition for a hash, `0..count`.
+    /// Maps a hash to a partition in `0..count`.
     ///
     /// ```
     /// use copartition::{hash::Digest, partitioner::{PartitionCount, Reduction}};
@@ -132,7 +139,9 @@ impl Reduction {
     }
 }
 
-/// How many key groups Flink makes for a parallelism when nobody says.
+/// Flink's default number of key groups (its maximum parallelism) for an operator's parallelism.
+///
+/// It is 1.5 times the parallelism, rounded up to a power of two and clamped to between 128 and 32,768.
 ///
 /// ```
 /// use copartition::partitioner::{PartitionCount, key_groups};
@@ -140,6 +149,7 @@ impl Reduction {
 /// // So 86 of 170 subtasks have two groups, and the others one.
 /// assert_eq!(PartitionCount::new(170).map(key_groups), Some(256));
 /// ```
+#[doc(alias = "maxParallelism")]
 pub fn key_groups(parallelism: PartitionCount) -> u32 {
     let wanted = u64::from(parallelism.get()) * 3 / 2;
     wanted.next_power_of_two().clamp(128, 32_768) as u32

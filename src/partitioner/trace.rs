@@ -1,11 +1,11 @@
-//! The way of one key to its partition, step by step.
+//! The intermediate values in the computation of one key's partition.
 
 use crate::hash::Digest;
 
-/// Every value between a key's bytes and its partition.
+/// The intermediate values between a key's bytes and its partition, as returned by [`Partitioner::trace`](super::Partitioner::trace).
 ///
-/// Hash, sign step, division: of 32 bits as they are, their hex, unsigned and signed forms are `digest.hex()`, `digest.low()` and
-/// `digest.low() as i32`.
+/// The steps are hashing, sign handling and division. For a 32-bit hash, the hex, unsigned and signed forms are `digest.hex()`,
+/// `digest.low()` and `digest.low() as i32`.
 ///
 /// ```
 /// use copartition::partitioner::{PartitionCount, catalog::find};
@@ -20,15 +20,15 @@ use crate::hash::Digest;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trace<'a> {
-    /// The bytes that are hashed; `None` where fixed bits stand for a hash.
+    /// The bytes that are hashed; `None` if the client uses a fixed hash value for this key.
     pub hashed: Option<&'a [u8]>,
     /// The hash.
     pub digest: Digest,
-    /// The number after the sign step, which is divided; `None` where all bits are divided, however many.
+    /// The dividend: the hash after sign handling. `None` if the full-width hash is divided.
     pub signed: Option<i64>,
-    /// What it is divided by: the partition count, and for ranges the width of one, for key groups their number.
+    /// The divisor: the partition count, the width of one hash range, or the number of Flink key groups.
     pub divisor: u128,
-    /// What the division leaves, with the sign it still has; for ranges the whole part instead.
+    /// The remainder of the division, which may be negative. For hash ranges, the index of the range instead.
     pub remainder: i64,
     /// The partition, from 0.
     pub partition: u32,

@@ -1,4 +1,4 @@
-//! Programs that are built on a client of the catalog: bindings, agents, frameworks. They have no rows, they offer some.
+//! Products that are built on a catalogued client, such as bindings, agents and frameworks. They refer to that client's rows.
 
 use alloc::{format, string::String};
 
@@ -7,7 +7,7 @@ use crate::{key::Format, partitioner::Handling};
 
 pub use super::aliases::ALIASES;
 
-/// A program whose partitions are those of rows of the catalog.
+/// A product, binding or framework that uses the partitioners of a catalogued client, such as Kafka Streams or kcat.
 ///
 /// ```
 /// use copartition::partitioner::catalog::ALIASES;
@@ -16,29 +16,30 @@ pub use super::aliases::ALIASES;
 /// assert_eq!(go.offers.first().map(|offer| offer.row), Some("librdkafka-consistent-random"));
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "product", alias = "binding")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Alias {
-    /// Its name in links and reports: ASCII, for ever the same, and no row's.
+    /// The product's id in links and reports: ASCII, and stable across releases. It differs from every row id.
     pub id: &'static str,
-    /// The program, as its makers write it.
+    /// The product's official name.
     pub client: &'static str,
-    /// Whether it was run; otherwise its code or documentation was read.
+    /// Whether its behaviour was verified by running it, instead of by reading its source or documentation.
     pub run: bool,
-    /// Whether it takes the first of its offers if nobody chooses.
+    /// Whether the first of `offers` is its default partitioner.
     pub has_default: bool,
-    /// What it offers; never empty.
+    /// The partitioners that it supports; never empty.
     pub offers: &'static [Offer],
-    /// What one writes around the word of an offer to choose it; `None` where there is no such line.
+    /// The text before and after an [`Offer::word`] in the setting that selects it; `None` if there is no such setting.
     pub config: Option<(&'static str, &'static str)>,
-    /// What it does with a null key, where it differs from the row.
+    /// Its handling of null keys, if that differs from the row's.
     pub null_key: Option<Handling>,
-    /// What it does with an empty key, where it differs from the row.
+    /// Its handling of empty keys, if that differs from the row's.
     pub empty_key: Option<Handling>,
-    /// How it writes the text of a key if nobody says.
+    /// Its default key format.
     pub format: Format,
 }
 
-/// One partitioner that a program offers.
+/// A partitioner that an [`Alias`] supports.
 ///
 /// ```
 /// use copartition::partitioner::catalog::{Offer, row};
@@ -48,16 +49,16 @@ pub struct Alias {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// The id of the row.
+    /// The id of the partitioner's catalog [`Row`].
     pub row: &'static str,
-    /// What the program calls it.
+    /// The product's name for the partitioner, as written in its configuration; may be empty.
     pub word: &'static str,
 }
 
 impl Alias {
-    /// The row of an offer as this program runs it: with its own name and its own handling of null and empty keys.
+    /// The catalog entry of an offer, with this product's name and its handling of null and empty keys. `None` if the row id is unknown.
     ///
-    /// The line to choose it is not there, but in [`Alias::config`].
+    /// The entry's versions are `?` and it has no setting; get that from [`Alias::config()`].
     ///
     /// ```
     /// use copartition::partitioner::{Handling, Placement, catalog::ALIASES};
@@ -81,7 +82,7 @@ impl Alias {
         })
     }
 
-    /// What one writes in the program's configuration or code to choose an offer; `None` where there is no such line.
+    /// The setting or line of code that selects an offer in this product; `None` if there is no such setting.
     ///
     /// ```
     /// use copartition::partitioner::catalog::ALIASES;
@@ -97,13 +98,14 @@ impl Alias {
     }
 }
 
-/// How a client of this name writes the text of a key if nobody says: plain, but for some programs.
+/// The default key format of the client with this id: [`Format::Text`], unless it is an alias with another [`Alias::format`].
 ///
 /// ```
 /// use copartition::{key::Format, partitioner::catalog::writes};
 ///
 /// assert_eq!([writes("java"), writes("cockroachdb/sarama-murmur2")], [Format::Text, Format::JsonArray]);
 /// ```
+#[doc(alias = "default key format")]
 pub fn writes(id: &str) -> Format {
     let name = id.split('/').next().unwrap_or(id);
     ALIASES.iter().find(|alias| alias.id == name).map_or(Format::Text, |alias| alias.format)

@@ -11,7 +11,7 @@ use crate::{
     partitioner::{Handling, Placement},
 };
 
-/// Every program built on a client of the catalog that this crate knows, in the order to show them.
+/// Every known product that is built on a catalogued client, in display order.
 ///
 /// ```
 /// use copartition::partitioner::catalog::{ALIASES, find};

@@ -1,7 +1,6 @@
-//! The names under which people choose a partitioner, and what else the same client offers.
+//! Resolves client ids to partitioners, and lists the other partitioners that a client supports.
 //!
-//! What is needed of the rows and aliases is put together when the crate is compiled, so a program that only routes holds none of
-//! their words.
+//! The lookup tables are built at compile time, so a program that only computes partitions does not link the catalog's descriptive strings.
 
 use alloc::{
     format,
@@ -11,8 +10,10 @@ use alloc::{
 
 use super::{ALIASES, ALL, COUNT, Handling, Partitioner, Placement, ROWS, find};
 
-/// What a name computes that people may have chosen: the id of a row, of an alias for the first of its offers, or of an alias,
-/// a slash, and the row that it offers.
+/// The partitioner for a client id, or `None` if the id is unknown.
+///
+/// The id is a row id, an alias id (for the alias's first offer), or `alias/row` for another row that the alias offers. The alias's
+/// handling of null and empty keys is applied.
 ///
 /// ```
 /// use copartition::partitioner::{Handling, JAVA, Placement, catalog::resolve};
@@ -22,6 +23,7 @@ use super::{ALIASES, ALL, COUNT, Handling, Partitioner, Placement, ROWS, find};
 /// assert_eq!(resolve("lua-resty-kafka").map(|row| row.null_key), Some(Handling::Placed(Placement::RoundRobin)));
 /// assert_eq!(resolve("kcat/java"), None);
 /// ```
+#[doc(alias = "lookup")]
 pub fn resolve(id: &str) -> Option<Partitioner> {
     if let Some(row) = find(id) {
         return Some(*row);
@@ -35,9 +37,10 @@ pub fn resolve(id: &str) -> Option<Partitioner> {
     Some(row)
 }
 
-/// The other partitioners that a client offers, as far as they can be in the same installation; in the catalog's order.
+/// The other partitioners that the same installation of a client supports, in catalog order.
 ///
-/// Of a client whose default changed the rows of the other side of the change are left out. None for a name that means nothing.
+/// If the client's default changed in some release, rows for versions on the other side of that release are excluded. The list is empty for
+/// an unknown id.
 ///
 /// ```
 /// use copartition::partitioner::catalog::offers;
@@ -47,6 +50,7 @@ pub fn resolve(id: &str) -> Option<Partitioner> {
 /// assert!(offers("kcat").iter().any(|row| row.id == "librdkafka-murmur2-random"));
 /// assert!(offers("nobody").is_empty());
 /// ```
+#[doc(alias = "alternatives")]
 pub fn offers(id: &str) -> Vec<&'static Partitioner> {
     let (alias, own) = id.split_once('/').unwrap_or((id, ""));
     if let Some([_, _, rows @ ..]) = alias_line(alias) {
@@ -59,7 +63,9 @@ pub fn offers(id: &str) -> Vec<&'static Partitioner> {
     ALL.iter().zip(SAME).filter(|&(row, of)| row.id != id && fits(of)).map(|(row, _)| row).collect()
 }
 
-/// The name under which a client that was chosen by a name offers another row.
+/// The client id that selects `row` in the client `id`: `alias/row` for an alias, otherwise the row id.
+///
+/// It does not check that the client supports that row.
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, catalog::offered_as};

@@ -4,13 +4,13 @@ use super::{PLAIN, REFUSED, Row, STICKY};
 use crate::hash::HashFn;
 use crate::partitioner::{Handling, Partitioner, Placement, Reduction, Rule, Takes};
 
-/// The Java producer's own choice: `(murmur2(key) & 0x7fffffff) % partitions`.
+/// The Java producer's default partitioner: `(murmur2(key) & 0x7fffffff) % partitions`.
 ///
-/// Without a key it sends to a sticky partition. The empty key is hashed like any other.
-/// `partitioner.ignore.keys=true` or a `partitioner.class` of one's own turn it off.
+/// Records with a null key use sticky partitioning. The empty key is hashed like any other. It does not apply with
+/// `partitioner.ignore.keys=true` or a custom `partitioner.class`.
 ///
-/// Source: `apache/kafka` 4.0, `clients/…/producer/internals/BuiltInPartitioner.java`, `partitionForKey`, and
-/// `KafkaProducer.java`, `partition`; for a key the same as `DefaultPartitioner.java` since 2.8 at least.
+/// Source: `apache/kafka` 4.0, `clients/…/producer/internals/BuiltInPartitioner.java`, `partitionForKey`, and `KafkaProducer.java`,
+/// `partition`. For non-null keys it equals `DefaultPartitioner.java` since at least 2.8.
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, PartitionCount, Placement};
@@ -21,6 +21,7 @@ use crate::partitioner::{Handling, Partitioner, Placement, Reduction, Rule, Take
 /// assert_eq!(JAVA.place(None, six), Placement::Sticky);
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "DefaultPartitioner", alias = "BuiltInPartitioner")]
 pub const JAVA: Partitioner = JAVA_ROW.partitioner();
 
 const JAVA_ROW: Row = Row {

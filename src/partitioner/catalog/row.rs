@@ -1,8 +1,8 @@
-//! What a row of the catalog says.
+//! The types that describe an entry of the partitioner catalog.
 
 use crate::partitioner::{Handling, Partitioner, Rule, Takes};
 
-/// A client's partitioner with everything that people need to know of it.
+/// A catalog entry: one partitioner of one client, with its versions, its setting and its behaviour.
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, catalog::row};
@@ -11,37 +11,40 @@ use crate::partitioner::{Handling, Partitioner, Rule, Takes};
 /// assert_eq!((java.client, java.name, java.partitioner()), ("Java", "default", JAVA));
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "catalog entry")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Its name in links and reports: ASCII, and for ever the same.
+    /// The partitioner's id in links and reports: ASCII, and stable across releases.
     pub id: &'static str,
-    /// The client, as its makers write it.
+    /// The client's official name or package name; see [`NAMES`](super::NAMES).
     pub client: &'static str,
-    /// The partitioner, as the client calls it.
+    /// The client's name for the partitioner.
     pub name: &'static str,
     /// Whether the client writes to Kafka.
     pub group: Group,
-    /// The versions of the client for which this row holds, in numbers and signs only: `2.16.0`, `>= 2.0.0`, `< 2.0.0`,
-    /// `<= 1.1.0`, `1.22.1 – 1.60.1` with both ends; `?` if not known.
+    /// The client versions that this entry describes: `2.16.0`, `>= 2.0.0`, `< 2.0.0`, `<= 1.1.0`, or an inclusive range such as
+    /// `1.22.1 – 1.60.1`; `?` if unknown.
+    ///
+    /// Entries for other systems may name a branch or an emulator instead, such as `master` or `moto 5.2.5`.
     pub versions: &'static str,
-    /// The versions in which the client takes this one if nobody chooses, written like them; `None` where it must be chosen.
+    /// The versions in which this partitioner is the default, in the notation of `versions`; `None` if it must be configured.
     pub default_in: Option<&'static str>,
-    /// What one writes in the client's configuration or code to choose it; `None` where there is no such line.
+    /// The setting or line of code that selects the partitioner; `None` if there is none.
     pub config: Option<&'static str>,
-    /// How a key becomes a partition.
+    /// How a key is mapped to a partition.
     pub rule: Rule,
-    /// Which keys the client takes, and how much of them it hashes.
+    /// Which keys the client accepts, and which of their bytes it hashes.
     pub takes: Takes,
-    /// What happens to a record whose key is null.
+    /// How a record with a null key is partitioned.
     pub null_key: Handling,
-    /// What happens to a record whose key is there, with no bytes in it.
+    /// How a record with an empty (zero-length) key is partitioned.
     pub empty_key: Handling,
-    /// What is wrong with it, where it is meant to do something else than it does.
+    /// How the partitioner deviates from the behaviour it was meant to have, if it does.
     pub flaw: Option<Flaw>,
 }
 
 impl Row {
-    /// What this row computes.
+    /// The [`Partitioner`] that this entry describes.
     ///
     /// ```
     /// use copartition::partitioner::{ALL, catalog::ROWS};
@@ -54,23 +57,24 @@ impl Row {
     }
 }
 
-/// Whether a row of the catalog is about Kafka.
+/// Whether a catalog entry describes a Kafka client or another system. Unrelated to consumer groups.
 ///
 /// ```
 /// use copartition::partitioner::catalog::{Group, row};
 ///
 /// assert_eq!(row("java").map(|row| row.group), Some(Group::Kafka));
 /// ```
+#[doc(alias = "category")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// A client that writes to Kafka.
     Kafka,
-    /// Another system that divides keys among parts.
+    /// Another system that partitions by key, such as Pulsar, Flink, Kinesis or Azure Event Hubs.
     NotKafka,
 }
 
 impl Group {
-    /// The name of this group in reports: ASCII, and for ever the same.
+    /// The category's id in reports: ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::partitioner::catalog::Group::NotKafka.id(), "not-kafka");
@@ -83,7 +87,7 @@ impl Group {
     }
 }
 
-/// What is wrong with a partitioner that is meant to do something else than it does.
+/// A known bug that makes a partitioner incompatible with the one it was meant to match.
 ///
 /// ```
 /// use copartition::partitioner::catalog::{Flaw, row};
@@ -91,24 +95,25 @@ impl Group {
 /// assert_eq!(row("java").and_then(|row| row.flaw), None);
 /// assert_eq!(row("kafkajs-1").and_then(|row| row.flaw), Some(Flaw::Arithmetic));
 /// ```
+#[doc(alias = "bug", alias = "incompatibility")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flaw {
-    /// Meant to be Java's, without clearing the sign bit: right at counts that are powers of two.
+    /// Meant to match Java, but does not clear the hash's sign bit. It matches when the partition count is a power of two.
     NoMask,
-    /// The absolute value of a signed hash, where those it is meant to follow clear the sign or have none.
+    /// Takes the absolute value of a signed hash, where the original clears the sign bit or uses an unsigned hash.
     Abs,
-    /// Meant to be Sarama's, without its sign: right while the hash is below 2^31.
+    /// Meant to match Sarama, but treats the hash as unsigned. It matches for hashes below 2^31.
     NoSign,
-    /// Meant to be murmur2, in arithmetic that loses bits.
+    /// Meant to be murmur2, but uses floating-point arithmetic that loses bits.
     Arithmetic,
-    /// Meant to be another's hash, with bytes read as signed: right for ASCII.
+    /// Meant to match another client's hash, but reads bytes as signed. It matches for ASCII keys.
     SignedBytes,
-    /// Meant to hash the key, with its length taken in characters: right for ASCII.
+    /// Uses the key's length in characters as its length in bytes, which truncates the key. It matches for ASCII keys.
     KeyCut,
 }
 
 impl Flaw {
-    /// The name of this flaw in reports: ASCII, and for ever the same.
+    /// The flaw's id in reports: ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::partitioner::catalog::Flaw::NoMask.id(), "no-mask");
