@@ -1,17 +1,21 @@
-//! Redis Cluster: which bytes of a key are hashed, its hash slot, and which master owns the slot in a new cluster.
+//! Redis Cluster hash slots: a key's hash tag, its slot, and the master that owns the slot in a new cluster.
 //!
-//! Source: `redis/redis` 7.0, `src/cluster.c`, `keyHashSlot`, and `src/redis-cli.c`, `clusterManagerCommandCreate`.
-//! Redis 6.2 and Valkey 9.1 give the same slots.
-//! Result: a slot is the low 14 bits of the [CRC-16](crate::hash::crc16()) of the hash tag, or of the whole key where it has none.
-//! Empty key: slot 0.
+//! A key's [`slot()`] is the low 14 bits of the [CRC-16](crate::hash::crc16()) of its hash tag, or of the whole key if it has none. The
+//! empty key is in slot 0.
+//!
+//! Source: `redis/redis` 7.0, `src/cluster.c`, `keyHashSlot`, and `src/redis-cli.c`, `clusterManagerCommandCreate`. Redis 6.2 and Valkey
+//! 9.1 give the same slots.
+//!
 //! Check: `market:BBCA` → slot 9301, `notif:BBCA` → 7647, `market:{BBCA}` and `notif:{BBCA}` → 12355.
+//!
+//! The submodules model a cluster and its replies to commands:
 //!
 //! ```text
 //!  pasted text ──topology──▶ cluster ◀──change── reshard, rebalance
 //!                               │
-//!  typed text ──typed──▶ words ─┴─answer──▶ what a node says, and why
-//!                          │ └─command: which words are keys
-//!                          └─client──▶ what a library makes of it first
+//!  typed text ──typed──▶ words ─┴─answer──▶ predicted reply of a node
+//!                          │ └─command: key positions
+//!                          └─client──▶ cross-slot handling in a client library
 //! ```
 
 pub mod answer;
@@ -34,21 +38,22 @@ use core::ops::{Range, RangeInclusive};
 
 use crate::hash::crc16;
 
-/// How many hash slots every Redis Cluster has, whatever its size.
+/// The number of hash slots in every Redis Cluster, regardless of its size.
 ///
 /// ```
 /// assert!(copartition::redis::slot(b"BBCA").get() < copartition::redis::SLOTS);
 /// ```
 pub const SLOTS: u16 = 16_384;
 
-/// The fewest masters with which `redis-cli --cluster create` makes a cluster; it refuses fewer.
+/// The minimum number of masters that `redis-cli --cluster create` accepts.
 ///
 /// ```
 /// assert_eq!(copartition::redis::FEWEST_CREATED, 3);
 /// ```
+#[doc(alias = "minimum masters")]
 pub const FEWEST_CREATED: u16 = 3;
 
-/// A hash slot: 0 to 16383.
+/// A Redis Cluster hash slot: 0 to 16383.
 ///
 /// ```
 /// use copartition::redis::Slot;
@@ -56,6 +61,7 @@ pub const FEWEST_CREATED: u16 = 3;
 /// assert_eq!(Slot::new(16_383).map(Slot::get), Some(16_383));
 /// assert_eq!(Slot::new(16_384), None);
 /// ```
+#[doc(alias = "hash slot")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Slot(u16);
 
@@ -65,7 +71,7 @@ impl Slot {
         Self(sum % SLOTS)
     }
 
-    /// The slot of that number, or `None` from 16384 on.
+    /// The slot with this number, or `None` if the number is 16384 or higher.
     ///
     /// ```
     /// assert!(copartition::redis::Slot::new(0).is_some());
@@ -84,7 +90,7 @@ impl Slot {
     }
 }
 
-/// The hash slot of a key; the empty key is in slot 0.
+/// The hash slot of a key, as `CLUSTER KEYSLOT` returns it. The empty key is in slot 0.
 ///
 /// Source: `redis/redis` 7.0, `src/cluster.c`, `keyHashSlot`.
 ///
@@ -95,13 +101,14 @@ impl Slot {
 /// assert_eq!(slot(b"market:{BBCA}"), slot(b"notif:{BBCA}"));
 /// assert_eq!(slot(b"").get(), 0);
 /// ```
+#[doc(alias = "keyslot", alias = "keyHashSlot")]
 pub fn slot(key: &[u8]) -> Slot {
     Slot::of_checksum(crc16(hashed_part(key)))
 }
 
-/// The bytes of a key that decide its slot: the hash tag, or the whole key. Never empty unless the key is.
+/// The bytes that determine a key's slot: its hash tag, or the whole key if it has none. Empty only for the empty key.
 ///
-/// See [`hashed_range`] for the rule.
+/// See [`hashed_range`] for the hash tag rule.
 ///
 /// ```
 /// use copartition::redis::hashed_part;
@@ -109,14 +116,15 @@ pub fn slot(key: &[u8]) -> Slot {
 /// assert_eq!(hashed_part(b"market:{BBCA}:last"), b"BBCA");
 /// assert_eq!(hashed_part(b"market:BBCA"), b"market:BBCA");
 /// ```
+#[doc(alias = "hash tag")]
 pub fn hashed_part(key: &[u8]) -> &[u8] {
     key.get(hashed_range(key)).unwrap_or(key)
 }
 
-/// Where in a key the hashed bytes stand, as byte offsets from 0; always within the key.
+/// The byte range of a key that determines its slot: its hash tag, or the whole key. The range is always within the key.
 ///
-/// The hash tag stands between the first `{` and the first `}` after it.
-/// Without such a pair, or with nothing between them, the whole key is hashed, whatever braces come later.
+/// The hash tag is the text between the first `{` and the first `}` after it. If there is no such pair, or it is empty, the whole key is
+/// hashed, regardless of any later braces.
 ///
 /// Source: `redis/redis` 7.0, `src/cluster.c`, `keyHashSlot`.
 ///
@@ -141,13 +149,14 @@ pub fn hashed_range(key: &[u8]) -> Range<usize> {
     }
 }
 
-/// The slots that `redis-cli --cluster create` gives each of so many masters, first master first.
+/// The slot range that `redis-cli --cluster create` assigns to each of `masters` masters, in order.
 ///
-/// One range a master, without gaps, and together all 16384 slots. No masters: no ranges.
-/// redis-cli refuses 1 and 2 masters; for them this is what its formula would give.
-/// The formula adds up in single precision, so from 78 masters on a boundary can stand one slot beside the exact share.
-/// From 7542 masters on that sum may run out of slots before the masters end, where redis-cli has no answer;
-/// the masters left over get the empty range `16384..=16383` here. So do all beyond 16384.
+/// The ranges are contiguous and cover all 16384 slots. The list is empty for 0 masters. redis-cli rejects 1 and 2 masters; for those, this
+/// is the result of its formula.
+///
+/// The formula sums in single precision, so with 78 or more masters a boundary can be one slot away from the exact share. With 7542 or
+/// more, the slots may run out before the last master, and redis-cli has no valid result. The remaining masters get the empty range
+/// `16384..=16383`, as do all masters after the 16384th.
 ///
 /// Source: `redis/redis` 7.0, `src/redis-cli.c`, `clusterManagerCommandCreate`.
 ///
@@ -175,9 +184,9 @@ pub fn created_ranges(masters: u16) -> Vec<RangeInclusive<u16>> {
         .collect()
 }
 
-/// The master whose range has the slot, numbered from 0 in the order of `ranges`; `None` where no range has it.
+/// The index of the master whose range contains `slot`, given one range per master; `None` if no range contains it.
 ///
-/// Where ranges overlap, the first one that has it.
+/// If ranges overlap, the first one wins.
 ///
 /// ```
 /// use copartition::redis::{created_ranges, owner, slot};

@@ -1,11 +1,20 @@
-//! What a node of a cluster answers to commands, as far as it can be told without its data.
+//! Predicts a cluster node's reply to a command, such as `CROSSSLOT`, `MOVED` or `ASK`, as far as it does not depend on stored values.
 //!
-//! Source: `redis/redis` 7.0.15, `src/server.c`, `processCommand`, and `src/cluster.c`, `getNodeByQuery`, in their order: the
-//! command must be known, take so many words and be allowed in a transaction; its keys must be in one slot, that slot served,
-//! the cluster up, the slot whole, and here; then comes the transaction, and at last what the command itself refuses.
-//! What other [servers](Server) say otherwise is said for them, see [`Connection::on`]. Redis 6.2 answers ASK where 7.0 answers TRYAGAIN at the
-//! source of a half moved slot.
-//! Not told: transactions over a half moved slot on Valkey, passwords, users, memory limits, replicas, scripts while they run, and a connection that is subscribed.
+//! Open a [`Connection`] and call [`Connection::send`]. The checks run in the server's order:
+//!
+//! - the command exists, has a valid number of arguments, and is allowed in a transaction if one is open;
+//! - its keys are in one slot, the slot is served, and the cluster is up;
+//! - a migration of the slot does not affect the keys, and this node owns the slot;
+//! - the transaction state is valid, and the command accepts its arguments.
+//!
+//! The default server is Redis 7.0; select another [`Server`] with [`Connection::on`]. Redis 6.2, which is not modelled, replies `ASK`
+//! where 7.0 replies `TRYAGAIN` on the source node of a migrating slot.
+//!
+//! Also not modelled: transactions on a migrating slot in Valkey, authentication, ACL users, memory limits, replicas, running scripts, and
+//! subscribed connections.
+//!
+//! Source: `redis/redis` 7.0.15, `src/server.c`, `processCommand`, and `src/cluster.c`, `getNodeByQuery`.
+#![doc(alias = "reply")]
 
 mod reason;
 mod refusal;
@@ -23,7 +32,7 @@ use route::Key;
 
 pub use reason::Reason;
 
-/// What a node answers to one command.
+/// A node's predicted reply to one command.
 ///
 /// ```
 /// use copartition::redis::{answer::{Connection, KeyAt}, cluster::Cluster, typed::words};
@@ -35,21 +44,23 @@ pub use reason::Reason;
 /// assert_eq!(answer.keys, [KeyAt { command: 0, word: 1 }, KeyAt { command: 0, word: 3 }]);
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "reply")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// Why.
+    /// The kind of reply: accepted, queued, redirected, or a specific error.
     pub reason: Reason,
-    /// The error as the server words it; empty where there is none.
+    /// The error or redirection in the server's wording; empty if there is none.
     pub text: String,
-    /// The slot of the first key, where one was looked at.
+    /// The hash slot of the first key; `None` if the command was not routed by a key.
     pub slot: Option<Slot>,
-    /// The master that is to be asked instead, numbered from 0.
+    /// For `MOVED` and `ASK`, the index of the target master in [`Cluster::masters`].
     pub master: Option<u16>,
-    /// The keys that are to blame: the first and the first in another slot, or those that are not here, or the first one.
+    /// The keys that caused the reply: for `CROSSSLOT`, the first key and the first one in another slot; for `TRYAGAIN`, the keys that this
+    /// node lacks; for other routing errors and redirections, the first key.
     pub keys: Vec<KeyAt>,
 }
 
-/// Where a key stands among all commands that were sent.
+/// The position of a key among all commands sent on a [`Connection`].
 ///
 /// ```
 /// use copartition::redis::{answer::{Connection, KeyAt}, cluster::Cluster, typed::lines};
@@ -61,15 +72,16 @@ pub struct Answer {
 /// let answers: Vec<_> = typed.iter().flat_map(|line| &line.words).map(|words| connection.send(words)).collect();
 /// assert_eq!(answers[3].keys, [KeyAt { command: 1, word: 1 }, KeyAt { command: 2, word: 1 }]);
 /// ```
+#[doc(alias = "key position")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyAt {
-    /// The command, counted from 0.
+    /// The index of the command on the connection, from 0.
     pub command: u32,
-    /// The word of it, counted from 0, which is the command's name.
+    /// The index of the argument in that command; 0 is the command name.
     pub word: u32,
 }
 
-/// A connection to one master, with the transaction that may be open on it.
+/// A simulated connection to one master, including the state of an open `MULTI` transaction.
 ///
 /// ```
 /// use copartition::redis::{answer::{Connection, Reason}, cluster::Cluster};
@@ -103,9 +115,10 @@ struct Transaction {
 }
 
 impl<'a> Connection<'a> {
-    /// A connection to a master, numbered from 0, which has these keys: they decide about half moved slots, and nothing else.
+    /// Creates a connection to the master with index `node` in [`Cluster::masters`].
     ///
-    /// A number that no master has: a node that owns nothing.
+    /// `here` lists the keys that exist on that node, which matters only for migrating slots. An index beyond the last master gives a node
+    /// that owns no slots.
     ///
     /// ```
     /// use copartition::redis::{answer::{Connection, Reason}, cluster::Cluster, typed::lines};
@@ -123,16 +136,17 @@ impl<'a> Connection<'a> {
         Self { cluster, server: Server::default(), node, here, down, asking: false, transaction: None, sent: 0 }
     }
 
-    /// The same connection to another server than Redis 7.0, see [`Server`].
+    /// Sets the server version that this connection simulates. The default is Redis 7.0.
+    #[doc(alias = "with_server")]
     #[must_use]
     pub const fn on(mut self, server: Server) -> Self {
         self.server = server;
         self
     }
 
-    /// What the node answers to the words of a command, the command's name first; no words: as to an unknown command.
+    /// Predicts the reply to a command, given as its name followed by its arguments, and updates the transaction state.
     ///
-    /// See [`Connection::new`].
+    /// An empty list is treated as an unknown command. See [`Connection::new`] for an example.
     pub fn send(&mut self, words: &[Vec<u8>]) -> Answer {
         let mut answer =
             Answer { reason: Reason::Runs, text: String::new(), slot: None, master: None, keys: Vec::new() };

@@ -1,9 +1,10 @@
-//! How a cluster is laid out after it has grown or shrunk: what `redis-cli --cluster rebalance` and `reshard` move.
+//! Resharding: the slots that `redis-cli --cluster reshard` and `rebalance` move, and the resulting cluster.
+//!
+//! A source master gives up its lowest slots. Ties between masters are broken by their order in [`Cluster::masters`], which stands for the
+//! order in which the queried node lists them to redis-cli. Like redis-cli, this module computes in single precision.
 //!
 //! Source: `redis/redis` 7.0.15, `src/redis-cli.c`, `clusterManagerCommandRebalance`, `clusterManagerComputeReshardTable`.
-//! A source gives its lowest slots. Masters stand in the order in which redis-cli lists them, which is the order in which their
-//! nodes happen to be listed by the node asked: it decides between masters that are equal otherwise.
-//! redis-cli adds and divides in single precision, and so does this.
+#![doc(alias = "resharding")]
 
 use alloc::vec::Vec;
 use core::ops::RangeInclusive;
@@ -11,7 +12,7 @@ use core::ops::RangeInclusive;
 use super::{SLOTS, cluster::Cluster, cluster::ranges};
 use crate::order;
 
-/// What was moved, and what it led to.
+/// The result of a [`reshard`] or [`rebalance`]: the slot migrations and the resulting cluster.
 ///
 /// ```
 /// use copartition::redis::{change::reshard, cluster::Cluster};
@@ -22,16 +23,17 @@ use crate::order;
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// The cluster afterwards, each master's ranges in order.
+    /// The resulting cluster, with each master's slot ranges in ascending order.
     pub after: Cluster,
-    /// The moves in the order in which they were made.
+    /// The slot migrations, in execution order.
     pub moves: Vec<Move>,
-    /// Whether redis-cli stopped with an error half way: a master that lost its last slot had turned into a replica by itself,
-    /// and the next slot moved met `ERR Please use SETSLOT only with masters.`
+    /// Whether redis-cli stopped early with `ERR Please use SETSLOT only with masters.`
+    ///
+    /// A master that loses its last slot becomes a replica, and the migration of the next slot then causes this error.
     pub stopped: bool,
 }
 
-/// Slots that went from one master to another, both numbered from 0.
+/// A migration of slots from one master to another.
 ///
 /// ```
 /// use copartition::redis::{change::reshard, cluster::Cluster};
@@ -40,22 +42,23 @@ pub struct Change {
 /// assert_eq!((moves[0].from, moves[0].to, moves[0].slots), (0, 1, 10));
 /// assert_eq!(moves[0].ranges, [0..=9]);
 /// ```
+#[doc(alias = "migration")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
-    /// The master that gave them.
+    /// The index of the source master in [`Cluster::masters`].
     pub from: u16,
-    /// The master that got them.
+    /// The index of the target master in [`Cluster::masters`].
     pub to: u16,
-    /// How many they are, 1 or more.
+    /// The number of slots moved, at least 1.
     pub slots: u16,
-    /// Which they are, in order.
+    /// The slots moved, as ranges in ascending order.
     pub ranges: Vec<RangeInclusive<u16>>,
 }
 
-/// What `--cluster reshard` does when it is told to move so many slots from these masters to that one.
+/// Simulates `redis-cli --cluster reshard`, moving `slots` slots from the masters `sources` to the master `target`.
 ///
-/// Each source gives in proportion to what it owns, the one with the most first and rounded up, the others rounded down.
-/// Masters that are not there, and the target among the sources, are passed over.
+/// Masters are indexes into [`Cluster::masters`]. Each source contributes in proportion to the slots it owns: the largest first and rounded
+/// up, the others rounded down. Sources that do not exist or equal the target are skipped. Nothing moves if the target does not exist.
 ///
 /// ```
 /// use copartition::redis::{change::reshard, cluster::Cluster};
@@ -84,11 +87,13 @@ pub fn reshard(cluster: &Cluster, sources: &[u16], target: u16, slots: u16) -> C
     plan.change(cluster)
 }
 
-/// What `--cluster rebalance` does, with a weight for each master (1 where there is none), the threshold in per cent (2 by default)
-/// and `--cluster-use-empty-masters`.
+/// Simulates `redis-cli --cluster rebalance`.
 ///
-/// Nothing moves while every master is within the threshold of its share. Masters without slots are left out unless asked for.
-/// A weight below 0 or not finite is taken as 0; where all weigh nothing redis-cli never ends, and here nothing moves.
+/// - `weights` has one weight per master. Missing weights are 1; negative and non-finite weights are 0. If all are 0, nothing moves,
+///   whereas redis-cli never terminates.
+/// - `threshold` is a percentage, 2 by default in redis-cli. Nothing moves if every master is within the threshold of its share, or if the
+///   threshold is 0 or less.
+/// - `use_empty` is `--cluster-use-empty-masters`. Without it, masters that own no slots are excluded.
 ///
 /// ```
 /// use copartition::redis::{change::rebalance, cluster::{Cluster, Master}};

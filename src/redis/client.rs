@@ -1,8 +1,9 @@
-//! What client libraries for a cluster make of commands whose keys are not in one slot, before a server sees them.
+//! How Redis Cluster client libraries handle commands, pipelines and transactions whose keys are in several slots.
 //!
-//! Source: each client run against Redis 7.0.15 on three masters, `tests/vectors/redis/client-crossslot.json` and
-//! `client-keyslot.json`; `cluster-key-slot` 1.1.2, `lib/index.js`, for the slot that it finds.
-//! A command that is split goes to several nodes and is no longer atomic: the caller learns nothing of it.
+//! A client may split such a command across nodes. It is then no longer atomic, and the caller is not told.
+//!
+//! Source: each client was run against three Redis 7.0.15 masters; see `tests/vectors/redis/client-crossslot.json` and
+//! `client-keyslot.json`. For the slot computation of `cluster-key-slot` 1.1.2, its `lib/index.js`.
 
 mod rows;
 mod slots;
@@ -17,7 +18,7 @@ use super::{Slot, slot};
 pub use rows::ALL;
 pub use slots::{SlotRule, cluster_key_slot, sent};
 
-/// A client library, as one version of it was run.
+/// A Redis Cluster client library, with the cross-slot behaviour recorded from one version.
 ///
 /// ```
 /// use copartition::redis::client::{Client, SlotRule};
@@ -29,28 +30,30 @@ pub use slots::{SlotRule, cluster_key_slot, sent};
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Client {
-    /// Its id, which never changes.
+    /// The client's id, which is stable across releases.
     pub id: &'static str,
-    /// Its name and the version that was run.
+    /// The client's name and the tested version, such as `ioredis 6.0.0`.
     pub name: &'static str,
-    /// Commands that it splits by slot, and methods that split what the command of that name does not, parted by blanks.
+    /// The commands that the client splits by slot, separated by spaces. Includes methods such as `mget_nonatomic`, which split a command
+    /// that is otherwise not split.
     pub splits: &'static str,
-    /// What it raises for any other command with keys in several slots: class, colon, words, with `%` for the command's name and `#` for
-    /// its keys; `None`: it sends the command.
+    /// The error that the client raises for any other cross-slot command, as `class: message`; `None` if it sends the command.
+    ///
+    /// In the message, `%` is a placeholder for the command name and `#` for its keys.
     pub refuses: Option<&'static str>,
-    /// How the server's CROSSSLOT comes out of it: what stands in front of the server's words.
+    /// The prefix with which the client reports the server's `CROSSSLOT` error, such as `ReplyError: CROSSSLOT`.
     pub crossslot: &'static str,
-    /// What it makes of a pipeline over several slots.
+    /// How the client handles a pipeline whose keys are in several slots.
     pub pipeline: Batch,
-    /// What it makes of MULTI … EXEC over several slots.
+    /// How the client handles a `MULTI`/`EXEC` transaction whose keys are in several slots.
     pub transaction: Batch,
-    /// The package that finds its slots, as the vectors name it.
+    /// The package that computes the client's slots, as named in the test vectors; may be empty.
     pub keyslot: &'static str,
-    /// Which slot it finds for a key.
+    /// How the client computes a key's slot.
     pub slots: SlotRule,
 }
 
-/// What a client makes of several commands that are sent together.
+/// How a client handles a pipeline or transaction whose keys are in several slots.
 ///
 /// ```
 /// use copartition::redis::client::{Batch, Client};
@@ -59,21 +62,21 @@ pub struct Client {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Batch {
-    /// Nobody has looked.
+    /// Not tested.
     Unknown,
-    /// Each goes where its key is.
+    /// Each command is sent to the node that owns its key.
     Split,
-    /// All go to the node of the first, whose redirections come out as errors of this class.
+    /// All commands are sent to the first command's node. Its `MOVED` redirections are raised as errors of this class.
     FirstNode(&'static str),
-    /// All go to one node, and this is raised where they belong to several; the server judges the rest.
+    /// All commands are sent to one node. The client raises this error if the keys belong to several nodes; otherwise the server decides.
     OneNode(&'static str),
-    /// All must be in one slot, and this is raised where they are not.
+    /// The client raises this error unless all keys are in one slot.
     OneSlot(&'static str),
-    /// This is raised whatever the keys are.
+    /// The client always raises this error, regardless of the keys.
     Never(&'static str),
 }
 
-/// What becomes of a command or a batch.
+/// The result of sending a command, pipeline or transaction through a client library.
 ///
 /// ```
 /// use copartition::redis::client::{Client, Outcome};
@@ -83,20 +86,22 @@ pub enum Batch {
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It goes to one node as it is, and one slot (or none) is all that it touches.
+    /// It is sent unchanged to one node. Its keys, if any, are in one slot or, for a pipeline, on one node.
     Whole,
-    /// It goes to several nodes in parts.
+    /// It is split by slot, and the parts may go to several nodes.
     Split,
-    /// The client raises this and sends nothing, or gives up sending.
+    /// The client raises this error, either without sending anything or after giving up on redirections.
+    #[doc(alias = "client error")]
     Refused(String),
-    /// The server refuses it, and this is how the client says so.
+    /// The server returns an error or a redirection, which the client reports with this message.
+    #[doc(alias = "server error")]
     Passed(String),
-    /// Nobody has looked.
+    /// Not tested with this client.
     Unknown,
 }
 
 impl Client {
-    /// The client of that id.
+    /// The client with this id, or `None` if there is none.
     ///
     /// ```
     /// use copartition::redis::client::Client;
@@ -108,9 +113,10 @@ impl Client {
         ALL.iter().find(|client| client.id == id)
     }
 
-    /// What becomes of one command, its name first; a method that has a name of its own (`mget_nonatomic`) stands for it.
+    /// Predicts how the client handles one command, given as its name followed by its arguments.
     ///
-    /// Commands that are not known, and those without keys, go as they are.
+    /// A method name such as `mget_nonatomic` can replace the command name. Unknown commands and commands without keys give
+    /// [`Outcome::Whole`].
     ///
     /// ```
     /// use copartition::redis::{client::{Client, Outcome}, typed::words};
@@ -155,7 +161,7 @@ impl Client {
         Outcome::Refused(String::from_utf8_lossy(&error).into_owned())
     }
 
-    /// What becomes of commands that are sent together without MULTI, each of them within one slot.
+    /// Predicts how the client handles a pipeline without `MULTI`. The keys of each single command must be in one slot.
     ///
     /// ```
     /// use copartition::redis::{client::{Client, Outcome}, cluster::Cluster, typed::words};
@@ -169,7 +175,8 @@ impl Client {
         self.batch(self.pipeline, commands, cluster, Outcome::Whole)
     }
 
-    /// What becomes of commands between MULTI and EXEC, each of them within one slot.
+    /// Predicts how the client handles a transaction, given the commands between `MULTI` and `EXEC`. The keys of each single command must
+    /// be in one slot.
     ///
     /// ```
     /// use copartition::redis::{client::{Client, Outcome}, cluster::Cluster, typed::words};
@@ -219,8 +226,9 @@ impl Client {
         }
     }
 
-    /// The slot that the client finds for a key as it was typed: UTF-8 in which a lone surrogate stands as its three bytes, or
-    /// any bytes.
+    /// The slot that this client computes for a key, which can differ from the server's; see [`SlotRule`].
+    ///
+    /// `typed` is any bytes, or UTF-8 in which a lone surrogate is encoded as three bytes (WTF-8).
     ///
     /// ```
     /// use copartition::redis::{client::Client, slot};

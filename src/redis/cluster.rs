@@ -1,4 +1,4 @@
-//! A cluster as its nodes see it: which master owns which slots, and which slot is on its way to another.
+//! A Redis Cluster's topology: the slots that each master owns, and the slots that are migrating.
 
 use alloc::{
     format,
@@ -10,7 +10,7 @@ use core::ops::RangeInclusive;
 
 use super::{SLOTS, Slot, created_ranges};
 
-/// The masters of a cluster, with the state that decides what they answer.
+/// A Redis Cluster's masters and slot ownership, which determine how its nodes route commands. Replicas are not modelled.
 ///
 /// ```
 /// let cluster = copartition::redis::cluster::Cluster::created(3);
@@ -18,15 +18,18 @@ use super::{SLOTS, Slot, created_ranges};
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cluster {
-    /// Its masters, numbered from 0.
+    /// The masters. All other types refer to a master by its index in this list.
     pub masters: Vec<Master>,
-    /// Slots that are half moved.
+    /// The open slots: those in the migrating or importing state.
+    #[doc(alias = "migrating")]
     pub open: Vec<OpenSlot>,
-    /// `cluster-require-full-coverage`, on unless set: one slot without owner stops all of them.
+    /// The `cluster-require-full-coverage` setting: if `true`, one unowned slot takes the whole cluster down.
+    ///
+    /// It is `true` by default in Redis, but `false` in `Cluster::default()`.
     pub full_coverage: bool,
 }
 
-/// A master and what it owns.
+/// A master node and the hash slots that it owns.
 ///
 /// ```
 /// use copartition::redis::cluster::Master;
@@ -34,15 +37,16 @@ pub struct Cluster {
 /// let drained = Master { address: "10.0.0.1:6379".into(), ranges: Vec::new() };
 /// assert!(drained.ranges.is_empty());
 /// ```
+#[doc(alias = "primary", alias = "shard")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Master {
-    /// Host and port as a redirection names them, such as `127.0.0.1:7000`; its node id where they are not known.
+    /// The `host:port` used in redirections, such as `127.0.0.1:7000`, or the node id if the address is unknown.
     pub address: String,
-    /// Its slots, in the order in which they were told.
+    /// The slot ranges that the master owns, in input order.
     pub ranges: Vec<RangeInclusive<u16>>,
 }
 
-/// A slot that is being moved from one master, its owner still, to another.
+/// A slot that is being migrated to another master. The source owns it until the migration ends.
 ///
 /// ```
 /// use copartition::redis::{cluster::OpenSlot, slot};
@@ -50,20 +54,21 @@ pub struct Master {
 /// let open = OpenSlot { slot: slot(b"a"), from: Some(2), to: Some(0) };
 /// assert_eq!(open.slot.get(), 15_495);
 /// ```
+#[doc(alias = "migrating", alias = "importing")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OpenSlot {
     /// The slot.
     pub slot: Slot,
-    /// The master that has it marked as migrating, if any.
+    /// The index of the source master, on which the slot is `MIGRATING`, if known.
     pub from: Option<u16>,
-    /// The master that has it marked as importing, if any, or is to get it.
+    /// The index of the target master, on which the slot is `IMPORTING` or which the source names as its target, if known.
     pub to: Option<u16>,
 }
 
 impl Cluster {
-    /// The cluster that `redis-cli --cluster create` makes of so many masters, at `127.0.0.1:7000` and the ports after it.
+    /// The cluster that `redis-cli --cluster create` builds with this number of masters, on consecutive ports from `127.0.0.1:7000`.
     ///
-    /// See [`created_ranges`] for 1 and 2 masters and for very many. Ports stop at 65535.
+    /// See [`created_ranges`] for fewer than 3 masters and for very large clusters. Port numbers are capped at 65535.
     ///
     /// ```
     /// use copartition::redis::{cluster::Cluster, slot};
@@ -72,6 +77,7 @@ impl Cluster {
     /// assert_eq!(cluster.owner(slot(b"market:BBCA")), Some(1));
     /// assert_eq!(cluster.masters[1].address, "127.0.0.1:7001");
     /// ```
+    #[doc(alias = "new")]
     pub fn created(masters: u16) -> Self {
         let mut created = Self { masters: Vec::new(), open: Vec::new(), full_coverage: true };
         for (port, range) in (7000..).zip(created_ranges(masters)) {
@@ -81,7 +87,7 @@ impl Cluster {
         created
     }
 
-    /// The master that owns a slot: the first one where several do, `None` where none does.
+    /// The index of the master that owns a slot, or `None` if it is unowned. If several masters own it, the first one wins.
     ///
     /// ```
     /// use copartition::redis::{cluster::Cluster, slot};
@@ -93,7 +99,7 @@ impl Cluster {
         self.masters.iter().position(owns).and_then(|number| u16::try_from(number).ok())
     }
 
-    /// The owner of each slot, in order; always 16384 of them. See [`owner`](Self::owner).
+    /// The [owner](Self::owner) of every slot: 16384 entries, indexed by slot.
     ///
     /// ```
     /// let owners = copartition::redis::cluster::Cluster::created(3).owners();
@@ -103,17 +109,19 @@ impl Cluster {
         self.count().0
     }
 
-    /// The slots that no master owns, as ranges in order; none in a whole cluster.
+    /// The slots that no master owns, as ranges in ascending order. Empty in a healthy cluster.
     ///
     /// ```
     /// assert_eq!(copartition::redis::cluster::Cluster::default().unowned(), [0..=16_383]);
     /// ```
+    #[doc(alias = "uncovered")]
     pub fn unowned(&self) -> Vec<RangeInclusive<u16>> {
         let owners = self.count().0;
         ranges(|slot| owners.get(usize::from(slot)) == Some(&None))
     }
 
-    /// The slots that more than one master owns, or one of them twice, as ranges in order; none in a whole cluster.
+    /// The slots that are in more than one range, of the same or different masters, as ranges in ascending order. Empty in a healthy
+    /// cluster.
     ///
     /// ```
     /// let mut cluster = copartition::redis::cluster::Cluster::created(3);

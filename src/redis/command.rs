@@ -1,10 +1,14 @@
-//! The server's command table: which commands there are, how many words each takes, and which of them are keys.
+//! The Redis command table: each command's name, its arity, and which of its arguments are keys.
 //!
-//! Source: `redis/redis` 7.0.15, the answer of `COMMAND`; `src/db.c`, `getKeysFromCommand` and the functions it calls;
-//! `src/server.c`, `lookupCommand`. What other [servers](Server) answered to `COMMAND` is beside it: a command that Redis 7.0 does not
-//! know is [`newer`](Command::newer). Modules say of themselves how many words a command takes, so here they take any.
-//! Positions count words from 0, which is the command's name. They are the ones by which a cluster routes: `COMMAND GETKEYS`
-//! puts a destination first that routing looks at last, and tells keys of some calls with a wrong syntax where routing tells none.
+//! A command is given as a list of *words*: its name at position 0, then its arguments. Key positions are those that the cluster uses for
+//! routing. They can differ from `COMMAND GETKEYS`, which lists a destination key first instead of last, and reports keys for some
+//! malformed calls where routing finds none.
+//!
+//! The table also covers the other [servers](Server); a command that Redis 7.0 lacks is marked [`newer`](Command::newer). Module commands
+//! check their own arity, so the table accepts any number of arguments for them.
+//!
+//! Source: `redis/redis` 7.0.15, `src/db.c`, `getKeysFromCommand` and the functions it calls; `src/server.c`, `lookupCommand`; and each
+//! server's reply to `COMMAND`.
 
 mod keys;
 pub(super) mod positions;
@@ -23,7 +27,7 @@ pub(super) use keys::mark;
 /// a letter for [`Keys`], the arity, `|` and the container of subcommands, then the names. Text, because that is the smallest form to send to a browser.
 const TABLE: &str = include_str!("command/table.txt");
 
-/// A command or subcommand of the table.
+/// A Redis command or subcommand, as listed in the command table.
 ///
 /// ```
 /// use copartition::redis::command::all;
@@ -34,15 +38,15 @@ const TABLE: &str = include_str!("command/table.txt");
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Command {
-    /// The container of a subcommand, such as `object`; empty for a command.
+    /// The parent command of a subcommand, such as `object`; empty for a top-level command.
     pub container: &'static str,
-    /// Its name in small letters, such as `get` or `encoding`.
+    /// The lower-case name, such as `get` or `encoding`.
     pub name: &'static str,
-    /// How many words it takes, its name among them; below 0: so many or more.
+    /// The number of words, including the command name, as `COMMAND` reports it. A negative arity `-n` means at least `n`.
     pub arity: i8,
-    /// Where its keys stand.
+    /// Which arguments are keys.
     pub keys: Keys,
-    /// Whether Redis 7.0 does not know it yet.
+    /// Whether this entry is absent from Redis 7.0.
     pub newer: bool,
     /// The servers that know it, a bit each by discriminant.
     servers: u8,
@@ -50,7 +54,7 @@ pub struct Command {
     pub(super) letter: u8,
 }
 
-/// What became of a look-up by a command's first words.
+/// The result of looking up a command by name with [`find`] or [`find_on`].
 ///
 /// ```
 /// use copartition::redis::command::{Found, find};
@@ -61,13 +65,13 @@ pub struct Command {
 pub enum Found {
     /// The command, or the subcommand that the second word names.
     Command(Command),
-    /// No command has that name.
+    /// The command does not exist.
     UnknownCommand,
-    /// The first word is a container, and the second names no subcommand of it.
+    /// The first word is a command with subcommands, but the second word is not one of them.
     UnknownSubcommand,
 }
 
-/// Every command and subcommand, in no order that means anything.
+/// Every command and subcommand of all supported servers, in unspecified order. A command that differs between servers has several entries.
 ///
 /// ```
 /// assert_eq!(copartition::redis::command::all().iter().filter(|command| !command.newer).count(), 366);
@@ -91,7 +95,9 @@ fn table() -> impl Iterator<Item = Command> {
     TABLE.lines().filter_map(commands).flatten()
 }
 
-/// The command that these words begin with, letters of either case, of Redis 7.0 or else of any server; no words: an unknown command.
+/// Looks up the command that `words` starts with, ignoring case: first in Redis 7.0, then in the other supported servers.
+///
+/// An empty list gives [`Found::UnknownCommand`].
 ///
 /// ```
 /// use copartition::redis::command::{Found, Keys, find};
@@ -109,7 +115,7 @@ pub fn find(words: &[Vec<u8>]) -> Found {
     if matches!(found, Found::Command(_)) || !matches!(newer(), Found::Command(_)) { found } else { newer() }
 }
 
-/// The same, as this server knows it.
+/// Looks up the command that `words` starts with in one server's command table, ignoring case.
 ///
 /// ```
 /// use copartition::redis::{command::{Found, find_on}, server::Server};
@@ -144,7 +150,7 @@ fn find_among(words: &[Vec<u8>], is_known: impl Fn(&Command) -> bool) -> Found {
 }
 
 impl Command {
-    /// Whether a server knows it.
+    /// Whether this server has the command.
     ///
     /// ```
     /// use copartition::redis::{command::all, server::Server};
@@ -154,11 +160,12 @@ impl Command {
     /// assert!(Server::ALL.into_iter().all(|server| get.is_of(server)));
     /// # Ok::<(), &str>(())
     /// ```
+    #[doc(alias = "supported")]
     pub const fn is_of(&self, server: Server) -> bool {
         self.servers >> server as u8 & 1 == 1
     }
 
-    /// Whether it takes so many words, its name among them.
+    /// Whether the command's arity allows this number of words, including the command name.
     ///
     /// ```
     /// use copartition::redis::command::all;
@@ -178,10 +185,11 @@ impl Command {
         by_specs.unwrap_or_else(|| self.positions(words))
     }
 
-    /// The positions of the keys, in the order in which routing looks at them; none where they cannot be told.
+    /// The indexes of the keys in `words`, in the order in which the cluster checks them.
     ///
-    /// That is so for a number of keys that is none, below 1 or larger than the words left, for STREAMS with an odd rest,
-    /// and for MIGRATE with both a key and KEYS. Such a command goes to no slot: the node asked answers by itself.
+    /// The list is empty if the keys cannot be determined: if `numkeys` is not a number, is below 1 or exceeds the remaining arguments; if
+    /// an odd number of arguments follows `STREAMS`; or if `MIGRATE` has both a key and `KEYS`. Such a command is not routed to a slot, and
+    /// the node that receives it replies itself.
     ///
     /// ```
     /// use copartition::redis::command::{Found, find};
@@ -195,6 +203,7 @@ impl Command {
     /// assert!(keys("ZUNIONSTORE to 9 a b").is_empty());
     /// assert_eq!(keys("XREAD COUNT 1 STREAMS a b 0 0"), [4, 5]);
     /// ```
+    #[doc(alias = "getkeys")]
     pub fn positions(&self, words: &[Vec<u8>]) -> Vec<u32> {
         let len = words.len() as i64;
         let (first, last, step, destination) = match self.keys {

@@ -1,15 +1,16 @@
-//! Why two prefixes never meet: the slots of `prefix A + ending` and `prefix B + ending` differ by one and the same xor.
+//! The relation between the slots of two keys that have different prefixes and the same suffix, such as `market:BBCA` and `notif:BBCA`.
 //!
-//! CRC-16 as Redis has it starts from 0 and is linear over xor, so an ending adds the same to both slots, and what is left depends
-//! on the prefixes and on how many bytes follow them.
-//! Check: `market:` and `notif:` with any four bytes → 14730.
+//! Redis's CRC-16 starts from 0 and is linear over XOR. The XOR of the two slots therefore depends only on the prefixes and the suffix
+//! length, not on the suffix's content. Unless it is 0, the keys never share a slot.
+//!
+//! Check: `market:` and `notif:` with any four-byte suffix → 14730.
 
 use super::{Slot, cluster::Cluster, hashed_range, slot};
 
-/// The xor of the slots of the two prefixes followed by one ending of so many bytes, whichever ending; 0: always one slot.
+/// The XOR of the slots of two keys that consist of these prefixes and the same suffix of `ending_bytes` bytes. 0 means the same slot.
 ///
-/// `None` where it is not the same for all endings: one prefix has a hash tag, so that its ending is not hashed, and the other
-/// has not. Endings with braces can choose another hashed part and are not meant.
+/// Returns `None` if the result depends on the suffix, because only one prefix contains a hash tag. The result does not apply to suffixes
+/// with braces, which can change the hash tag.
 ///
 /// ```
 /// use copartition::redis::{difference::slot_difference, slot};
@@ -33,10 +34,10 @@ pub fn slot_difference(prefix_a: &[u8], prefix_b: &[u8], ending_bytes: u32) -> O
 /// The order of x in the polynomials modulo x^16 + x^12 + x^5 + 1; that of x^8 too, as 8 has no divisor in common with it.
 const PERIOD: u32 = 32_767;
 
-/// How many of the 16384 slots have an owner that also owns the slot which differs by that xor: the pairs that share a master.
+/// The number of slots `s`, out of 16384, for which `s` and `s ^ xor` are owned by the same master.
 ///
-/// Over 16384 it is the share of pairs kept on one master, if endings fall evenly on all slots. A xor of more than 14 bits: its
-/// low 14.
+/// With `xor` from [`slot_difference`], this number divided by 16384 is the share of key pairs that are on the same master, assuming that
+/// the keys are spread evenly over the slots. Only the low 14 bits of `xor` are used.
 ///
 /// ```
 /// use copartition::redis::{cluster::Cluster, difference::slots_kept};
@@ -45,6 +46,7 @@ const PERIOD: u32 = 32_767;
 /// assert_eq!(slots_kept(&Cluster::created(4), 14_730), 0);
 /// assert_eq!(slots_kept(&Cluster::created(4), 0), 16_384);
 /// ```
+#[doc(alias = "same master")]
 pub fn slots_kept(cluster: &Cluster, xor: u16) -> u16 {
     let owners = cluster.owners();
     let xor = Slot::new(xor % super::SLOTS).map_or(0, Slot::get);

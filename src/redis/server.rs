@@ -1,8 +1,8 @@
-//! The servers that answer: which commands each knows, and how it words what it refuses.
+//! The Redis and Valkey versions that this crate models. They differ in their commands and error messages.
 //!
-//! Source: Redis 7.0.15, 7.4.1, 8.2.3 and 8.8.0, Valkey 8.1.8 and 9.1.2, each asked; `tests/vectors/redis`.
+//! Source: replies recorded from Redis 7.0.15, 7.4.1, 8.2.3 and 8.8.0 and Valkey 8.1.8 and 9.1.2, in `tests/vectors/redis`.
 
-/// A server by the version that was asked.
+/// A Redis or Valkey server version whose replies were recorded. The default is Redis 7.0.
 ///
 /// ```
 /// use copartition::redis::{answer::{Connection, Reason}, cluster::Cluster, server::Server, typed::words};
@@ -13,6 +13,7 @@
 /// assert_eq!([Server::Redis7_0, Server::Redis8_2].map(reason), [Reason::NotInCluster, Reason::Runs]);
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "version")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Server {
     /// Redis 7.0.
@@ -20,18 +21,18 @@ pub enum Server {
     Redis7_0,
     /// Redis 7.4.
     Redis7_4,
-    /// Redis 8.2, with the modules that it brings.
+    /// Redis 8.2, with its bundled modules.
     Redis8_2,
     /// Valkey 8.1.
     Valkey8_1,
     /// Valkey 9.1.
     Valkey9_1,
-    /// Redis 8.8. Its module commands are taken to be those of 8.2.
+    /// Redis 8.8. Its module commands are assumed to be those of 8.2.
     Redis8_8,
 }
 
 impl Server {
-    /// Every server, in the order to show them.
+    /// Every server, in display order.
     ///
     /// ```
     /// use copartition::redis::server::Server;
@@ -41,11 +42,13 @@ impl Server {
     pub const ALL: [Self; 6] =
         [Self::Redis7_0, Self::Redis7_4, Self::Redis8_2, Self::Redis8_8, Self::Valkey8_1, Self::Valkey9_1];
 
-    /// The newest of Redis: who types a command on the page asks this one, as long as no link and no person says another. A link that names
-    /// none means [`Server::default`], as it always did.
+    /// The newest supported Redis version.
+    ///
+    /// The web page uses it for typed commands unless the link or the user selects another. A link without a server still means
+    /// [`Server::default`].
     pub const NEWEST: Self = Self::Redis8_8;
 
-    /// Its name in links and reports: ASCII, and for ever the same.
+    /// The server's id in links and reports: ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::redis::server::Server::Valkey9_1.id(), "valkey-9.1");
@@ -61,7 +64,7 @@ impl Server {
         }
     }
 
-    /// What people call it.
+    /// The server's display name, such as `Redis 8.2`.
     ///
     /// ```
     /// assert_eq!(copartition::redis::server::Server::Redis8_2.name(), "Redis 8.2");
@@ -77,7 +80,7 @@ impl Server {
         }
     }
 
-    /// The server with this id.
+    /// The server with this [id](Self::id), or `None` if there is none.
     ///
     /// ```
     /// use copartition::redis::server::Server;

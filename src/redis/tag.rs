@@ -1,4 +1,5 @@
-//! Keys of one command brought into one slot: what they have in common is put in braces.
+//! Suggests hash tags that put the keys of a command into one slot, by enclosing a shared part of the keys in braces.
+#![doc(alias = "hash tag")]
 
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -25,8 +26,11 @@ fn place(key: &[u8], run: &[u8]) -> Option<usize> {
     parts(key).into_iter().map(|part| part.start).find(|&at| key[at..].starts_with(run) && is_end(at + run.len()))
 }
 
-/// The keys with the longest run of parts that all of them have in braces, so that they share a slot. `None` where a brace stands already, or
-/// where they share nothing but the first part: that is the name of their kind, and would put every key of that kind into one slot.
+/// Rewrites keys to share a slot, using their longest common run of segments as the hash tag.
+///
+/// Segments are separated by a space or one of `:/|._-#,`. Returns `None` for fewer than two keys, if a key already contains a brace, or if
+/// the keys share at most their first segment. That segment names the type of key, so tagging it would put all keys of that type into one
+/// slot.
 ///
 /// ```
 /// use copartition::redis::tag::in_braces;
@@ -43,10 +47,18 @@ pub fn in_braces(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
     tagged(keys, longest_shared(keys, &|run| !is_name(run))?)
 }
 
-/// The keys with their shared entity id as the hash tag, or `None` if they do not clearly belong to one entity.
+/// Rewrites keys to share a slot, using their shared entity id as the hash tag. Returns `None` if they do not clearly belong to one entity.
 ///
-/// Tagging any other shared text, such as a field name or a namespace, would put every key that has it into one slot. An id is recognised
-/// by a digit, an `@` or being all capitals; a lower-case word could as well be a field name.
+/// The tag is the longest common run of segments that ends with the keys' last id. Tagging any other shared text, such as a field name or a
+/// namespace, would put every key that contains it into one slot.
+///
+/// A lower-case word could be a field name, so only these segments count as ids:
+///
+/// - a number, or text with at least two digits, unless it looks like a date;
+/// - text that contains an `@`;
+/// - two or more capital letters, after the first segment of a key that also has lower-case letters.
+///
+/// The result is also `None` for fewer than two keys, if their ids differ, or if a key already contains a brace.
 ///
 /// ```
 /// use copartition::redis::tag::by_entity;

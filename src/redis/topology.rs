@@ -1,9 +1,10 @@
-//! A cluster's layout as it is pasted: what `CLUSTER SLOTS`, `CLUSTER SHARDS`, `CLUSTER NODES` or `redis-cli --cluster check`
-//! print, whichever it is; and a short form of our own, a line `10.0.0.1:6379@0-99,200-8191` for each master.
+//! Parses a cluster's topology from the output of `CLUSTER SLOTS`, `CLUSTER SHARDS`, `CLUSTER NODES` or `redis-cli --cluster check`.
 //!
-//! Source: the words of Redis 7.0.15 and its redis-cli, each array both as people see it (`1) 1) (integer) 0`) and raw, a value
-//! a line; `src/cluster.c`, `clusterGenNodesSlotsInfo`, for slots on their way (`[12355->-…]`). Older ones differ in parts that
-//! are passed over. Replicas are left out.
+//! The format is detected automatically. Arrays may be in redis-cli's numbered form (`1) 1) (integer) 0`) or raw, with one value per line.
+//! This crate's short form, one line such as `10.0.0.1:6379@0-99,200-8191` per master, is also accepted. Replicas are skipped.
+//!
+//! Source: the output of Redis 7.0.15 and its redis-cli; `src/cluster.c`, `clusterGenNodesSlotsInfo`, for migrating slots (`[12355->-…]`).
+//! Older versions differ only in parts that are skipped.
 
 mod lists;
 
@@ -12,23 +13,28 @@ use alloc::{string::String, vec::Vec};
 use super::bytes::{cut, integer, parts};
 use super::cluster::{Cluster, Master, OpenSlot};
 use super::{SLOTS, Slot};
-/// Something in the text that could not be read.
+/// A problem found while parsing a topology.
 ///
 /// ```
 /// use copartition::redis::topology::{Issue, read};
 ///
 /// assert_eq!(read(b"noise").1[0], Issue { line: 1, code: "unreadable-line" });
 /// ```
+#[doc(alias = "diagnostic")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Issue {
-    /// The line that it stands on, from 1.
+    /// The line number, from 1.
     pub line: u32,
-    /// What it is: one of [`CODES`].
+    /// The kind of problem: one of [`CODES`].
     pub code: &'static str,
 }
 
-/// Every kind of issue: no master in the whole text; a line that is no part of any of the forms; slots that cannot be, such as
-/// `5-3` or 16384; a master past the thousandth.
+/// Every [`Issue::code`].
+///
+/// - `no-master`: the text contains no master.
+/// - `unreadable-line`: a line fits none of the supported formats.
+/// - `bad-slots`: a slot or range is invalid, such as `5-3` or 16384.
+/// - `too-many-masters`: a master after the first 1000 was skipped.
 ///
 /// ```
 /// assert!(copartition::redis::topology::CODES.contains(&"bad-slots"));
@@ -42,9 +48,10 @@ const TOO_MANY: &str = "too-many-masters";
 /// More masters than a cluster can have in practice: Redis advises against more than 1000 nodes.
 const MOST: usize = 1000;
 
-/// The masters in the order of their lowest slots, those without any last, and what could not be read.
+/// Parses a topology and returns the cluster with any problems found.
 ///
-/// Slots that nobody owns, or two do, are no issue here: ask the [`Cluster`]. Full coverage is taken as required, which is the default.
+/// Masters are sorted by their lowest slot, and those without slots come last. [`Cluster::full_coverage`] is `true`, as by default in
+/// Redis. Unowned and doubly owned slots are not reported as issues; use [`Cluster::unowned`] and [`Cluster::owned_twice`].
 ///
 /// ```
 /// use copartition::redis::topology::read;
@@ -56,6 +63,7 @@ const MOST: usize = 1000;
 /// assert!(issues.is_empty());
 /// assert_eq!(read(b"").1[0].code, "no-master");
 /// ```
+#[doc(alias = "parse")]
 pub fn read(text: &[u8]) -> (Cluster, Vec<Issue>) {
     let mut found = Found::default();
     // Lines that tell of no node: parts of a list, or other words.

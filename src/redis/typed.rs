@@ -1,22 +1,24 @@
-//! Commands as they are typed into redis-cli: lines, words, quotes and escapes.
+//! Splits command lines into arguments as redis-cli does, including its quoting and escape rules.
 //!
-//! Source: `redis/redis` 7.0, `src/sds.c`, `sdssplitargs`, as `src/redis-cli.c`, `repl`, uses it.
-//! A NUL ends a line, as in C. What redis-cli does itself (`quit`, a number in front that repeats a command) is not read:
-//! such a line comes out as the words that it has.
+//! A NUL byte ends a line, as in C. Features of redis-cli itself, such as `quit` or a leading repeat count, are not interpreted: such a
+//! line is split like any other.
+//!
+//! Source: `redis/redis` 7.0, `src/sds.c`, `sdssplitargs`, as called by `repl` in `src/redis-cli.c`.
+#![doc(alias = "tokenizer")]
 
 use alloc::vec::Vec;
 
 use super::bytes::cut;
 use crate::hash::hex_digit;
 
-/// What redis-cli prints for a line whose quotes do not balance; nothing is sent then.
+/// The message that redis-cli prints for a line with invalid quoting. It does not send such a line.
 ///
 /// ```
 /// assert_eq!(copartition::redis::typed::INVALID, "Invalid argument(s)");
 /// ```
 pub const INVALID: &str = "Invalid argument(s)";
 
-/// A line that is not blank.
+/// A non-blank input line, split into a command name and arguments.
 ///
 /// ```
 /// let lines = copartition::redis::typed::lines(b"MULTI\n\nSET a 1");
@@ -25,13 +27,13 @@ pub const INVALID: &str = "Invalid argument(s)";
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// Its number in the text, from 1.
+    /// The line number, from 1.
     pub number: u32,
-    /// Its words, the command's name first, at least one; `None` where quotes do not balance: see [`INVALID`].
+    /// The command name followed by its arguments, never empty; `None` if the quoting is invalid (see [`INVALID`]).
     pub words: Option<Vec<Vec<u8>>>,
 }
 
-/// The lines of a text that are not blank, in order; none for an empty text.
+/// Splits each non-blank line of a text into [`words`], in order. An empty text gives an empty list.
 ///
 /// ```
 /// use copartition::redis::typed::lines;
@@ -53,10 +55,10 @@ pub fn lines(text: &[u8]) -> Vec<Line> {
     lines
 }
 
-/// The words of one line; none for a blank line, `None` where quotes do not balance.
+/// Splits one line into a command name and arguments. Returns an empty list for a blank line, and `None` if the quoting is invalid.
 ///
-/// In double quotes `\xHH`, `\n`, `\r`, `\t`, `\b` and `\a` are escapes, and a backslash before any other byte goes away;
-/// in single quotes only `\'` is one. A closing quote ends its word, so something other than blank after it is an error.
+/// In double quotes, `\xHH`, `\n`, `\r`, `\t`, `\b` and `\a` are escapes, and a backslash before any other byte is dropped. In single
+/// quotes, `\'` is the only escape. A closing quote must be followed by whitespace or the end of the line.
 ///
 /// ```
 /// use copartition::redis::typed::words;
@@ -66,6 +68,7 @@ pub fn lines(text: &[u8]) -> Vec<Line> {
 /// assert_eq!(words(b"GET \"a\"b"), None);
 /// assert_eq!(words(b"GET 'a"), None);
 /// ```
+#[doc(alias = "sdssplitargs", alias = "split arguments")]
 pub fn words(line: &[u8]) -> Option<Vec<Vec<u8>>> {
     let (mut rest, _) = cut(line, 0);
     let mut words = Vec::new();
@@ -110,7 +113,9 @@ pub fn words(line: &[u8]) -> Option<Vec<Vec<u8>>> {
     }
 }
 
-/// Writes a word so that it is read as it is: bare where it can be, else in double quotes.
+/// Appends an argument to `line` so that redis-cli reads it back unchanged: unquoted if possible, otherwise escaped in double quotes.
+///
+/// No separating space is added.
 ///
 /// ```
 /// use copartition::redis::typed::{quote, words};

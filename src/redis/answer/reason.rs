@@ -2,7 +2,7 @@
 
 macro_rules! reasons {
     ($($(#[$doc:meta])+ $name:ident = $id:literal $text:literal,)+) => {
-        /// Why a node answers as it does.
+        /// The kind of a node's reply: whether the command is executed, queued, redirected or rejected, and why.
         ///
         /// ```
         /// use copartition::redis::answer::Reason;
@@ -13,10 +13,10 @@ macro_rules! reasons {
         pub enum Reason { $($(#[$doc])+ $name,)+ }
 
         impl Reason {
-            /// Every reason.
+            /// Every kind of reply.
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
-            /// Its id, which never changes.
+            /// The reason's id, which is stable across releases.
             ///
             /// ```
             /// assert_eq!(copartition::redis::answer::Reason::CrossSlot.id(), "cross-slot");
@@ -34,38 +34,40 @@ macro_rules! reasons {
 }
 
 reasons! {
-    /// The node runs the command; what comes of it depends on its data.
+    /// The node executes the command. The result depends on the stored data.
     Runs = "runs" "",
-    /// The node answers that all is well, though some of the keys are in slots that it does not look at.
+    /// The node executes the command without an error, although its keys are in several slots, because it does not check them all.
+    ///
+    /// This applies to `JSON.MGET` and to Valkey's `MSETEX`.
     Scattered = "scattered" "",
-    /// It keeps the command until EXEC.
+    /// `QUEUED`: the command is queued until `EXEC`.
     Queued = "queued" "",
-    /// No command has that name.
+    /// The command does not exist.
     UnknownCommand = "unknown-command" "",
-    /// No subcommand has that name.
+    /// The command has no such subcommand.
     UnknownSubcommand = "unknown-subcommand" "",
-    /// Too few words, or too many.
+    /// The command has the wrong number of arguments.
     WrongArity = "wrong-arity" "",
-    /// It may not stand between MULTI and EXEC.
+    /// The command is not allowed between `MULTI` and `EXEC`.
     NotInTransaction = "not-in-transaction" "ERR Command not allowed inside a transaction",
-    /// EXEC or DISCARD without MULTI.
+    /// `EXEC` or `DISCARD` was sent without `MULTI`.
     NoTransaction = "no-transaction" "ERR EXEC without MULTI",
-    /// A command before this EXEC was refused.
+    /// `EXECABORT`: the transaction is discarded because one of its commands was rejected.
     ExecAbort = "exec-abort" "EXECABORT Transaction discarded because of previous errors.",
-    /// Keys in more than one slot.
+    /// `CROSSSLOT`: the keys hash to more than one slot.
     CrossSlot = "cross-slot" "CROSSSLOT Keys in request don't hash to the same slot",
-    /// No master owns the slot of the first key.
+    /// `CLUSTERDOWN`: no master owns the slot of the first key.
     SlotNotServed = "slot-not-served" "CLUSTERDOWN Hash slot not served",
-    /// Some slot has no owner, which stops the whole cluster.
+    /// `CLUSTERDOWN`: another slot has no owner, and the cluster requires [full coverage](crate::redis::cluster::Cluster::full_coverage).
     ClusterDown = "cluster-down" "CLUSTERDOWN The cluster is down",
-    /// The slot is half moved, and some of several keys are not here.
+    /// `TRYAGAIN`: the slot is migrating, and some keys of a multi-key command are not on this node.
     TryAgain = "try-again" "TRYAGAIN Multiple keys request during rehashing of slot",
-    /// The slot is half moved, and the key is not here (any more).
+    /// `ASK`: the slot is migrating from this node, and the keys are not on it.
     Ask = "ask" "ASK",
-    /// Another master owns the slot.
+    /// `MOVED`: another master owns the slot.
     Moved = "moved" "MOVED",
-    /// The command cannot be used so in a cluster.
+    /// The command, or one of its options, is not allowed in cluster mode.
     NotInCluster = "not-in-cluster" "",
-    /// The command refuses its words, whatever is stored.
+    /// The arguments are invalid, regardless of the stored data.
     InvalidArguments = "invalid-arguments" "",
 }

@@ -36,7 +36,7 @@ const IOREDIS: Client = Client {
     ..PLAIN
 };
 
-/// Every client, those of one language together.
+/// Every known Redis Cluster client, grouped by programming language.
 ///
 /// ```
 /// use copartition::redis::client::ALL;

@@ -6,7 +6,7 @@ use crate::hash::crc16;
 use crate::key::without_lone_surrogates;
 use crate::redis::{SLOTS, Slot, slot};
 
-/// How a client finds the slot of a key.
+/// How a client computes a key's hash slot.
 ///
 /// ```
 /// use copartition::redis::client::{Client, SlotRule};
@@ -15,15 +15,19 @@ use crate::redis::{SLOTS, Slot, slot};
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SlotRule {
-    /// As the server does.
+    /// The same as the server.
     Server,
-    /// As the server does, but a JavaScript text is hashed with half of a surrogate pair as its three bytes, while U+FFFD is sent.
+    /// The same as the server, except that a lone surrogate in a JavaScript string is hashed as three WTF-8 bytes but sent as U+FFFD.
     JavaScript,
-    /// As `JavaScript`, and an empty hash tag makes it look for the next closing brace instead of hashing the whole key.
+    /// Like [`SlotRule::JavaScript`], but after an empty hash tag the client looks for the next `}` instead of hashing the whole key. See
+    /// [`cluster_key_slot`].
     ClusterKeySlot,
 }
 
-/// The slot that the npm package `cluster-key-slot` 1.1.2 finds; it differs from the server's after an empty hash tag only.
+/// The slot that the npm package `cluster-key-slot` 1.1.2, used by ioredis, computes for a key.
+///
+/// It differs from the server's only if the first `{` starts an empty hash tag and another `}` follows. The package then hashes the bytes
+/// between the two `}` instead of the whole key.
 ///
 /// ```
 /// use copartition::redis::client::cluster_key_slot;
@@ -45,7 +49,7 @@ pub fn cluster_key_slot(key: &[u8]) -> Slot {
     }
 }
 
-/// The bytes that a JavaScript client sends for a text: half of a surrogate pair becomes U+FFFD. Other bytes stay as they are.
+/// The bytes that a JavaScript client sends for a string key: each lone surrogate becomes U+FFFD, and all other bytes are unchanged.
 ///
 /// ```
 /// assert_eq!(&*copartition::redis::client::sent(b"a\xed\xb0\x80b"), b"a\xef\xbf\xbdb");

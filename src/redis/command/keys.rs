@@ -1,6 +1,6 @@
 //! The letters of the command table: where a command's keys stand, and which commands are like no other.
 
-/// Where the keys of a command stand.
+/// A command's key specification: which of its arguments are keys. Position 0 is the command name.
 ///
 /// ```
 /// use copartition::redis::command::{Keys, all};
@@ -9,24 +9,27 @@
 /// assert_eq!(eval.keys, Keys::Counted(0, 2, 1));
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "key spec")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Keys {
-    /// It has none.
+    /// The command has no keys.
     None,
-    /// From the first position to the last (from the end where it is below 0), in steps.
+    /// `(first, last, step)`: the keys are at positions `first` to `last`, `step` apart. A negative `last` counts from the end, where -1 is
+    /// the last argument.
     Range(i8, i8, i8),
-    /// A number of keys at the second position, and so many keys after it, in steps of the third; the first position has one
-    /// key more unless it is 0.
+    /// `(destination, numkeys, step)`: the argument at position `numkeys` is the number of keys, which follow it `step` apart. Unless
+    /// `destination` is 0, it is the position of one more key.
+    #[doc(alias = "numkeys")]
     Counted(i8, i8, i8),
-    /// After the word STREAMS, the first half of what follows.
+    /// The first half of the arguments after `STREAMS`, as in `XREAD`.
     Streams,
-    /// The third word, or all words after KEYS.
+    /// The argument at position 3, or all arguments after `KEYS`, as in `MIGRATE`.
     Migrate,
-    /// The first word, and the one after the last STORE.
+    /// The first argument, and the one after the last `STORE`, as in `SORT`.
     Sort,
-    /// The first word, and the one after the last STORE or STOREDIST.
+    /// The first argument, and the one after the last `STORE` or `STOREDIST`, as in `GEORADIUS`.
     Radius,
-    /// As a range, but the words are channels of sharded publish and subscribe, which have slots as keys do.
+    /// `(first, last)`: like [`Keys::Range`] with step 1, but the arguments are sharded Pub/Sub channels, which hash to slots like keys.
     Channels(i8, i8),
 }
 
