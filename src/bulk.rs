@@ -1,7 +1,7 @@
-//! Many keys at once: bytes with one key on each line in, the number of keys of each partition or slot out.
+//! Counts keys per Kafka partition or per Redis hash slot, for a large buffer with one key per line.
 //!
-//! Every line is a key, an empty one the empty key; lines end with `\n`, and the last one may go without.
-//! The answers are those of [`Partitioner::place`] and of [`slot`](crate::redis::slot) for each line.
+//! Every line is a key, and an empty line is the empty key. Lines end with `\n`, which is optional after the last line. A `\r` before it is
+//! part of the key. The results are those of calling [`Partitioner::place`] or [`slot`](crate::redis::slot) for each line.
 
 use alloc::{vec, vec::Vec};
 use core::ops::Range;
@@ -14,7 +14,7 @@ use crate::scan::Found;
 #[cfg(all(any(feature = "wasm", feature = "replay"), target_arch = "wasm32"))]
 pub(crate) mod wasm;
 
-/// How many keys went where.
+/// The number of keys in each partition, as returned by [`partitions`].
 ///
 /// ```
 /// use copartition::{bulk, partitioner::{PartitionCount, catalog::find}};
@@ -25,15 +25,16 @@ pub(crate) mod wasm;
 /// assert_eq!((counted.at.iter().sum::<u32>(), counted.elsewhere), (2, 1)); // its empty key is drawn at random
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "histogram")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counted {
-    /// The keys of each partition, from 0.
+    /// The number of keys per partition, indexed by partition.
     pub at: Vec<u32>,
-    /// The keys that no hash placed.
+    /// The number of keys without a fixed partition, for example because the client partitions them randomly or rejects them.
     pub elsewhere: u32,
 }
 
-/// The keys of each of so many partitions; it allocates four bytes for each.
+/// Counts the keys in each partition, for the partitioner `row` and a partition count. Allocates four bytes per partition.
 ///
 /// ```
 /// use copartition::{bulk, partitioner::{JAVA, PartitionCount}};
@@ -63,7 +64,7 @@ pub fn partitions(row: &Partitioner, lines: &[u8], count: PartitionCount) -> Cou
     counted
 }
 
-/// The keys of each of the 16384 slots.
+/// Counts the keys in each Redis Cluster hash slot. The result has 16384 entries, indexed by slot.
 ///
 /// ```
 /// use copartition::{bulk, redis};

@@ -1,17 +1,19 @@
-//! What another partition count does to the keys of a topic: which of them move, and what still holds.
+//! The effect of changing a topic's partition count: which keys move to another partition.
 //!
-//! Kafka moves no record: those already written stay in their partition, and a key that moves has two of them until the old
-//! records are gone. While those are unread, its order is broken.
+//! Kafka does not move existing records. A key that moves has records in two partitions until the old ones are deleted, and its ordering is
+//! not guaranteed while those are unread.
 //!
-//! Source: the definition; a topic's count is raised by `kafka-topics.sh --alter`, which says so itself.
-//! Check: from 6 to 12 partitions half of all hash values stay, and each key that moves goes 6 further.
+//! Source: the definition; `kafka-topics.sh --alter`, which increases the partition count, warns of this effect.
+//!
+//! Check: from 6 to 12 partitions, half of all hash values keep their partition, and the partition number of the others increases by 6.
+#![doc(alias = "add partitions")]
 
 use crate::{
     copartition::chance_between,
     partitioner::{PartitionCount, Partitioner},
 };
 
-/// How much of a topic's keys goes elsewhere.
+/// The number and weight of the keys that move to another partition when the partition count changes.
 ///
 /// ```
 /// use copartition::change::{Moved, moved};
@@ -21,17 +23,17 @@ use crate::{
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Moved {
-    /// All keys.
+    /// The total number of keys.
     pub keys: u64,
-    /// The weight of all keys.
+    /// The total weight of all keys, in the caller's unit.
     pub weight: u64,
-    /// Keys that have another partition than before.
+    /// The number of keys whose partition changes.
     pub keys_moved: u64,
-    /// The weight of those.
+    /// The total weight of the keys whose partition changes.
     pub weight_moved: u64,
 }
 
-/// Counts the keys that move, from `(before, after, weight)`; sums saturate at `u64::MAX`.
+/// Counts the keys that move, given one `(old partition, new partition, weight)` per key. Sums saturate at `u64::MAX`.
 ///
 /// ```
 /// assert_eq!(copartition::change::moved([]).keys, 0);
@@ -49,7 +51,9 @@ pub fn moved(keys: impl IntoIterator<Item = (u32, u32, u64)>) -> Moved {
     sum
 }
 
-/// The share of all hash values, 0 to 1, whose keys move; `None` where a client's hash is not divided by the count.
+/// The expected share of keys, 0 to 1, that move when the partition count changes, assuming uniformly distributed hashes.
+///
+/// Returns `None` if the partitioner does not hash keys, or if the counts differ and it uses hash ranges, key groups or a 16-bit hash.
 ///
 /// ```
 /// use copartition::{change::share_moved, partitioner::{JAVA, PartitionCount}};
@@ -63,8 +67,9 @@ pub fn share_moved(client: &Partitioner, before: PartitionCount, after: Partitio
     chance_between((client, before), (client, after), true).map(|stays| 1.0 - stays)
 }
 
-/// Whether a key's partition after the change still says which it was before: the new count is a whole number of old ones, so
-/// the rest of a division by the old count is left.
+/// Whether the new partition count is a multiple of the old one.
+///
+/// If so, and if the partitioner computes `hash % count`, a key's old partition is its new partition modulo the old count.
 ///
 /// ```
 /// use copartition::{change::keeps_remainders, partitioner::PartitionCount};
@@ -72,6 +77,7 @@ pub fn share_moved(client: &Partitioner, before: PartitionCount, after: Partitio
 /// let [six, eight, twelve] = [6, 8, 12].map(|count| PartitionCount::new(count).unwrap_or(PartitionCount::ONE));
 /// assert!(keeps_remainders(six, twelve) && !keeps_remainders(six, eight));
 /// ```
+#[doc(alias = "is multiple")]
 pub const fn keeps_remainders(before: PartitionCount, after: PartitionCount) -> bool {
     after.get().is_multiple_of(before.get())
 }

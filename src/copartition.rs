@@ -1,8 +1,12 @@
-//! Do two topics line up: how many keys have the same partition number in both, and how many would by chance.
+//! Co-partitioning of two topics: how many keys have the same partition number in both, and how many would by chance.
 //!
-//! Source: the definition, "the same partition number in both topics"; no client computes this.
-//! All sums saturate at `u64::MAX`; shares are 0 to 1.
-//! Check: one key at 0 and 0, one at 1 and 7 → half of the keys line up.
+//! Compute each key's partition in both topics with [`Partitioner::place`], and pass the [`Pair`]s to [`align`]. A key *matches* if the two
+//! numbers are equal; in co-partitioned topics every key matches. Sums saturate at `u64::MAX`, and shares are 0 to 1.
+//!
+//! Source: the definition above; no client computes this.
+//!
+//! Check: of one key in partitions 0 and 0 and one in partitions 1 and 7, half match.
+#![doc(alias = "co-partitioning", alias = "join")]
 
 use alloc::vec::Vec;
 
@@ -13,7 +17,7 @@ use crate::{
     partitioner::{PartitionCount, Partitioner, Reduction, Rule},
 };
 
-/// One key: its partition in each of two topics, from 0, and its weight.
+/// One key's partition in each of two topics, and its weight.
 ///
 /// ```
 /// let bbca = copartition::copartition::Pair { a: 0, b: 2, weight: 34 };
@@ -21,15 +25,15 @@ use crate::{
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pair {
-    /// Its partition in topic A.
+    /// The key's partition in topic A, from 0.
     pub a: u32,
-    /// Its partition in topic B.
+    /// The key's partition in topic B, from 0.
     pub b: u32,
-    /// Its traffic in any unit, such as records; may be 0.
+    /// The key's traffic in any unit, such as records; may be 0.
     pub weight: u64,
 }
 
-/// How much lines up.
+/// The number and weight of the keys that match in two topics, as returned by [`align`] and [`reach`].
 ///
 /// ```
 /// use copartition::copartition::Alignment;
@@ -38,20 +42,21 @@ pub struct Pair {
 /// assert_eq!(alignment.share_keys(), Some(0.1));
 /// assert_eq!(alignment.share_weight(), Some(0.04));
 /// ```
+#[doc(alias = "matching keys")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Alignment {
-    /// All keys.
+    /// The total number of keys.
     pub keys: u64,
-    /// The weight of all keys.
+    /// The total weight of all keys, in the unit of [`Pair::weight`].
     pub weight: u64,
-    /// Keys with the same partition number in both topics.
+    /// The number of matching keys: those with the same partition number in both topics or, for [`reach`], the same consumer.
     pub keys_together: u64,
-    /// The weight of those.
+    /// The total weight of the matching keys.
     pub weight_together: u64,
 }
 
 impl Alignment {
-    /// The share of the keys that line up, 0 to 1; `None` without keys.
+    /// The share of keys that match, 0 to 1; `None` if there are no keys.
     ///
     /// ```
     /// assert_eq!(copartition::copartition::Alignment::default().share_keys(), None);
@@ -60,7 +65,7 @@ impl Alignment {
         share(self.keys_together, self.keys)
     }
 
-    /// The share of the weight that lines up, 0 to 1; `None` when nothing weighs anything.
+    /// The matching keys' share of the total weight, 0 to 1; `None` if the total weight is 0.
     ///
     /// ```
     /// assert_eq!(copartition::copartition::Alignment::default().share_weight(), None);
@@ -74,7 +79,7 @@ fn share(part: u64, whole: u64) -> Option<f64> {
     (whole > 0).then(|| part as f64 / whole as f64)
 }
 
-/// Counts how many of the keys line up, and how much they weigh.
+/// Counts the keys that have the same partition number in both topics, and sums their weight.
 ///
 /// ```
 /// use copartition::copartition::{Pair, align};
@@ -96,9 +101,9 @@ pub fn align(pairs: impl IntoIterator<Item = Pair>) -> Alignment {
     sum
 }
 
-/// Counts how many of the keys reach one member with both their partitions, and how much they weigh.
+/// Counts the keys whose partitions in both topics are assigned to the same consumer, and sums their weight.
 ///
-/// `topics` are the places of A and B in the group; a partition that nobody has is with no member.
+/// `topics` are the indexes of topics A and B in [`Group::topics`]. A key in an unassigned partition does not match.
 ///
 /// ```
 /// use copartition::assignor::{Assignor, Group};
@@ -110,6 +115,7 @@ pub fn align(pairs: impl IntoIterator<Item = Pair>) -> Alignment {
 /// assert_eq!((reached.keys_together, reached.weight_together), (1, 5));
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "same consumer", alias = "co-located")]
 pub fn reach(
     group: &Group,
     assigned: &Assignment,
@@ -126,7 +132,7 @@ pub fn reach(
     }))
 }
 
-/// One cell of the matrix partitions of A × partitions of B: what lies in partition `a` of A and `b` of B.
+/// One cell of the partition [`matrix`]: the keys that are in partition `a` of topic A and in partition `b` of topic B.
 ///
 /// ```
 /// use copartition::copartition::{Cell, Pair, matrix};
@@ -139,13 +145,13 @@ pub struct Cell {
     pub a: u32,
     /// Partition of topic B, from 0.
     pub b: u32,
-    /// Keys in this cell, 1 or more.
+    /// The number of keys in this cell, at least 1.
     pub keys: u64,
-    /// Their weight; may be 0.
+    /// The total weight of those keys; may be 0.
     pub weight: u64,
 }
 
-/// The cells that have a key, ordered by `a`, then `b`; none without keys.
+/// Groups keys by their pair of partitions. Returns the non-empty cells, sorted by `a`, then by `b`.
 ///
 /// ```
 /// use copartition::copartition::{Pair, matrix};
@@ -189,10 +195,11 @@ fn cells(pairs: &[Pair]) -> Vec<Cell> {
     cells
 }
 
-/// The share of hash values, 0 to 1, that fall on the same partition number of both counts: `min(a, b) / lcm(a, b)`.
+/// The expected share of matching keys, 0 to 1, for two topics with the same partitioner and these partition counts:
+/// `min(a, b) / lcm(a, b)`.
 ///
-/// So much lines up by chance where both topics share hash and reduction but not the count. For equal counts it is 1.
-/// It takes every remainder by `lcm` as equally likely; with 31-bit hashes that is off by less than `lcm / 2^31`.
+/// It is 1 for equal counts. It assumes that the partitioner computes `hash % count` and that all remainders modulo `lcm` are equally
+/// likely. With 31-bit hashes the error is less than `lcm / 2^31`.
 ///
 /// ```
 /// use copartition::copartition::chance;
@@ -202,16 +209,21 @@ fn cells(pairs: &[Pair]) -> Vec<Cell> {
 /// assert_eq!(chance(six, eight), 0.25);
 /// assert_eq!(chance(six, six), 1.0);
 /// ```
+#[doc(alias = "match probability")]
 pub fn chance(a: PartitionCount, b: PartitionCount) -> f64 {
     // min / lcm = min · gcd / (a · b) = gcd / max, which cannot overflow.
     f64::from(gcd(a.get(), b.get())) / f64::from(a.max(b).get())
 }
 
-/// The same for two partitioners, with keys that have the same bytes in both topics or not.
+/// The expected share of matching keys, 0 to 1, for two topics that each have their own partitioner and partition count.
 ///
-/// Where they agree it is [`chance`]; where both numbers come from hashes that know nothing of each other, one divided by the
-/// larger count. `None` where it is neither: hashes of one family with another sign step, reductions that are no remainder,
-/// or a partitioner that does not hash.
+/// `same_bytes` says whether a key is serialized to the same bytes in both topics. The result is:
+///
+/// - [`chance`], if the bytes are the same and the partitioners [agree](Partitioner::agrees);
+/// - 1 divided by the larger partition count, if the hashes are independent because the bytes or the hash families differ;
+/// - `None` for related hashes, such as the same hash with different sign handling, and for a partitioner that does not hash keys.
+///
+/// Partitioners that use hash ranges, key groups or a 16-bit hash give `None`, unless the first case applies and the counts are equal.
 ///
 /// ```
 /// use copartition::copartition::chance_between;
@@ -224,6 +236,7 @@ pub fn chance(a: PartitionCount, b: PartitionCount) -> f64 {
 /// assert_eq!(with("platformatic"), None);
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "match probability")]
 pub fn chance_between(
     (a, count_a): (&Partitioner, PartitionCount),
     (b, count_b): (&Partitioner, PartitionCount),

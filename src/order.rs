@@ -1,4 +1,5 @@
-//! Orders by a number, or by a rule.
+//! Stable sorts that return indexes instead of reordering their input.
+#![doc(alias = "argsort")]
 
 use alloc::vec::Vec;
 use core::cmp::Ordering;
@@ -45,7 +46,7 @@ fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     }
 }
 
-/// Places of these numbers, the largest first; among equals the one given first.
+/// The indexes of `numbers`, from the largest number to the smallest. Equal numbers keep their input order.
 ///
 /// ```
 /// assert_eq!(copartition::order::descending([3, 9, 3, 7]), [1, 3, 0, 2]);
@@ -54,7 +55,7 @@ pub fn descending(numbers: impl IntoIterator<Item = u64>) -> Vec<u32> {
     sorted(numbers.into_iter().zip(0..).map(|(number, place)| (u64::MAX - number, place)).collect())
 }
 
-/// Places of these numbers, the smallest first; among equals the one given first.
+/// The indexes of `numbers`, from the smallest number to the largest. Equal numbers keep their input order.
 ///
 /// ```
 /// assert_eq!(copartition::order::ascending([3, 9, 3, 7]), [0, 2, 3, 1]);
@@ -63,15 +64,16 @@ pub fn ascending(numbers: impl IntoIterator<Item = u64>) -> Vec<u32> {
     sorted(numbers.into_iter().zip(0..).collect())
 }
 
-/// The numbers below `count` by a rule that says whether one comes before another; among equals the smaller one.
+/// The indexes `0..count`, sorted by the predicate `before(a, b)`, which says whether `a` sorts before `b`. Ties keep ascending order.
 ///
-/// For what no number stands for, such as names. Each is put in by halving, so lists of some thousands are its end.
+/// Use it for values that are not numbers, such as names. It is a binary insertion sort, suitable for up to a few thousand items.
 ///
 /// ```
 /// let names = ["b", "a", "c"];
 /// let order = copartition::order::by(3, &mut |one, other| names[one as usize] < names[other as usize]);
 /// assert_eq!(order, [1, 0, 2]);
 /// ```
+#[doc(alias = "sort_by")]
 pub fn by(count: u32, before: &mut dyn FnMut(u32, u32) -> bool) -> Vec<u32> {
     let mut sorted: Vec<u32> = Vec::new();
     for place in 0..count {

@@ -1,11 +1,11 @@
-//! Pseudo-random numbers for the seeded workloads: `SplitMix64`, small and the same on every machine.
+//! `SplitMix64`, the pseudorandom number generator of the seeded workloads. It gives the same sequence on every platform.
 //!
-//! Source: Guy L. Steele, Doug Lea, Christine H. Flood, "Fast splittable pseudorandom number generators", OOPSLA 2014; the reference
-//! code `splitmix64.c` by Sebastiano Vigna.
-//! Parameters: increment `0x9e3779b97f4a7c15`; the mix is Stafford's thirteenth.
-//! Check: seed 1234567 → 6457827717110365317, 3203168211198807973.
+//! - Source: Guy L. Steele, Doug Lea, Christine H. Flood, "Fast splittable pseudorandom number generators", OOPSLA 2014; the reference code
+//!   `splitmix64.c` by Sebastiano Vigna.
+//! - Parameters: increment `0x9e3779b97f4a7c15`; the mixing function is Stafford's variant 13.
+//! - Check: seed 1234567 → 6457827717110365317, 3203168211198807973.
 
-/// A stream of numbers from a seed.
+/// A seeded pseudorandom number generator with 64 bits of state. Not cryptographically secure.
 ///
 /// ```
 /// use copartition::rng::SplitMix64;
@@ -17,12 +17,12 @@
 pub struct SplitMix64(u64);
 
 impl SplitMix64 {
-    /// The stream of a seed; any seed will do, 0 as well.
+    /// Creates a generator. Any seed is valid, including 0.
     pub const fn new(seed: u64) -> Self {
         Self(seed)
     }
 
-    /// The next number, any of 64 bits.
+    /// Returns the next 64 random bits.
     pub const fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut bits = self.0;
@@ -31,10 +31,9 @@ impl SplitMix64 {
         bits ^ (bits >> 31)
     }
 
-    /// A number below a bound, each as likely as any other; 0 for a bound of 0.
+    /// Returns a uniformly distributed number in `0..bound`, or 0 if `bound` is 0.
     ///
-    /// Numbers that would favour some are drawn again, by the method of Daniel Lemire, "Fast random integer generation in an
-    /// interval", 2019.
+    /// Uses rejection sampling to avoid bias, as in Daniel Lemire, "Fast random integer generation in an interval", 2019.
     ///
     /// ```
     /// use copartition::rng::SplitMix64;

@@ -1,7 +1,9 @@
-//! Seeded workloads: events with columns that can be keys, the same on every machine, and how likely each value is.
+//! Synthetic workloads: seeded event generators whose columns can serve as record keys, and the probability of each value.
 //!
-//! Source: ours. The orders are those of a shop with one region far ahead; the ticks follow Zipf's law, `1 / rank^exponent`.
-//! Zipf's weights are rounded to whole numbers before anything is drawn, and `libm` computes them alike everywhere, so no platform decides a key.
+//! The same seed generates the same events on every platform: Zipf weights, `1 / rank^exponent`, are computed with `libm` and rounded to
+//! integers before sampling.
+//!
+//! Source: the workloads are this crate's own.
 
 use alloc::{
     format,
@@ -11,7 +13,7 @@ use alloc::{
 
 use crate::rng::SplitMix64;
 
-/// A kind of workload.
+/// A synthetic workload: a generator of events with one or more key columns.
 ///
 /// ```
 /// use copartition::simulate::Workload;
@@ -20,18 +22,20 @@ use crate::rng::SplitMix64;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Workload {
-    /// Orders of a shop: a region out of five with 70, 10, 8, 7 and 5 per cent, a customer out of [`CUSTOMERS`], an order id that is
-    /// never used again: they are counted up, from a number that the seed draws.
+    /// A shop's orders, with a hot region. The columns are one of five regions (70%, 10%, 8%, 7% and 5% of events), one of [`CUSTOMERS`]
+    /// customers, and a unique order id. Order ids are sequential, from a start that depends on the seed.
     Orders,
-    /// Ticks and alerts of a market: a symbol by Zipf's law with this exponent in hundredths, a user out of [`USERS`].
+    /// Market ticks and alerts. The columns are one of ten stock symbols, Zipf-distributed, and one of [`USERS`] users. The value is the
+    /// Zipf exponent in hundredths: 100 means 1.0.
+    #[doc(alias = "zipf")]
     Ticks(u16),
-    /// Keys of so many, each as likely as any other.
+    /// Uniformly distributed keys `key-1`, `key-2` and so on. The value is the number of distinct keys.
     Uniform(u32),
 }
 
-/// So many customers has the shop.
+/// The number of distinct customers in [`Workload::Orders`].
 pub const CUSTOMERS: u32 = 199;
-/// So many users watch the market.
+/// The number of distinct users in [`Workload::Ticks`].
 pub const USERS: u32 = 1_000;
 /// The regions with their per cent.
 const REGIONS: [(&str, u32); 5] = [("jakarta", 70), ("bandung", 10), ("surabaya", 8), ("medan", 7), ("makassar", 5)];
@@ -42,10 +46,10 @@ const FIRST_ORDER: u32 = 1_000_000;
 /// The weight of the first rank under Zipf's law; the others are rounded parts of it.
 const FIRST_RANK: f64 = 1_000_000.0;
 impl Workload {
-    /// The ids of the kinds.
+    /// The [id](Self::id) of every kind of workload.
     pub const IDS: [&'static str; 3] = ["orders", "ticks", "uniform"];
 
-    /// The id of its kind.
+    /// The workload's id, without its parameter: `orders`, `ticks` or `uniform`.
     ///
     /// ```
     /// assert_eq!(copartition::simulate::Workload::Ticks(100).id(), "ticks");
@@ -58,7 +62,7 @@ impl Workload {
         }
     }
 
-    /// The names of its columns, in their order.
+    /// The column names, in the order in which [`events`](Self::events) passes the values.
     pub const fn columns(self) -> &'static [&'static str] {
         match self {
             Self::Orders => &["region", "customer", "order"],
@@ -67,7 +71,7 @@ impl Workload {
         }
     }
 
-    /// Draws so many events, and hands over each one's values in the order of the columns; a seed gives the same ones for ever.
+    /// Generates `count` events and calls `take` with the column values of each. A seed gives the same events in every release.
     ///
     /// ```
     /// use copartition::simulate::Workload;
@@ -77,6 +81,7 @@ impl Workload {
     /// assert_eq!(orders.len(), 3);
     /// assert!(orders[2].contains(", order-1"));
     /// ```
+    #[doc(alias = "generate")]
     pub fn events(self, count: u32, seed: u64, take: &mut dyn FnMut(&[&str])) {
         let mut rng = SplitMix64::new(seed);
         let weights = self.weights();
@@ -97,8 +102,9 @@ impl Workload {
         }
     }
 
-    /// How likely each value of a column is, 0 to 1, for the columns whose values come again; `None` for a column of unique
-    /// values, or one that is not there.
+    /// Each value of a column with its probability, 0 to 1.
+    ///
+    /// `column` is an index into [`columns`](Self::columns). Returns `None` if it is out of range or the column's values are unique.
     ///
     /// ```
     /// use copartition::simulate::Workload;
@@ -108,6 +114,7 @@ impl Workload {
     /// assert_eq!(Workload::Orders.shares(2), None);
     /// # Ok::<(), &str>(())
     /// ```
+    #[doc(alias = "probabilities")]
     pub fn shares(self, column: usize) -> Option<Vec<(String, f64)>> {
         let even = |prefix: &str, count: u32| {
             (1..=count).map(|number| (numbered(prefix, number), 1.0 / f64::from(count))).collect()

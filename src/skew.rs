@@ -1,30 +1,33 @@
-//! How the load falls on a topic's partitions, and measures of how unevenly.
+//! Partition skew: the load on each partition of a topic, and measures of its imbalance.
 //!
-//! Source: the definitions as written at each measure; no client computes them.
-//! Loads of a partition saturate at `u64::MAX`; shares are 0 to 1.
-//! Check: weights 0 0 0 8 on four partitions → busiest share 1, max over mean 4, Gini 3/4.
+//! Per-partition sums saturate at `u64::MAX`, and shares are 0 to 1.
+//!
+//! Source: the definition given with each measure; no client computes them.
+//!
+//! Check: weights 0, 0, 0 and 8 on four partitions give a busiest share of 1, a max-to-mean ratio of 4 and a Gini coefficient of 3/4.
+#![doc(alias = "hot partition", alias = "imbalance")]
 
 use alloc::vec::Vec;
 use core::iter::repeat_n;
 
 use crate::{order::ascending, partitioner::PartitionCount};
 
-/// What lies in one partition.
+/// The load on one partition: its number of keys and their total weight.
 ///
 /// ```
 /// assert_eq!(copartition::skew::PartitionLoad::default().keys, 0);
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PartitionLoad {
-    /// Keys placed here.
+    /// The number of keys in the partition.
     pub keys: u64,
-    /// Their weight, in the unit of the caller; may be 0.
+    /// The total weight of those keys, in the caller's unit; may be 0.
     pub weight: u64,
 }
 
-/// Adds up the load of every partition from `(partition, weight)`, one item a key.
+/// Sums the load on each partition, given one `(partition, weight)` per key.
 ///
-/// A key whose partition is not below `count` is left out. The result takes 16 bytes a partition.
+/// Keys with a partition of `count` or higher are skipped. The result takes 16 bytes per partition.
 ///
 /// ```
 /// use copartition::partitioner::PartitionCount;
@@ -47,7 +50,7 @@ pub fn load(count: PartitionCount, placed: impl IntoIterator<Item = (u32, u64)>)
     Load { partitions }
 }
 
-/// The load of every partition of a topic, by partition number.
+/// The load on every partition of a topic, with measures of skew.
 ///
 /// ```
 /// use copartition::skew::{Load, PartitionLoad};
@@ -61,12 +64,12 @@ pub fn load(count: PartitionCount, placed: impl IntoIterator<Item = (u32, u64)>)
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Load {
-    /// Partition 0 first.
+    /// The load on each partition, indexed by partition.
     pub partitions: Vec<PartitionLoad>,
 }
 
 impl Load {
-    /// The weight of all partitions together; saturates at `u64::MAX`.
+    /// The total weight of all partitions; saturates at `u64::MAX`.
     ///
     /// ```
     /// assert_eq!(copartition::skew::Load::default().weight(), 0);
@@ -75,7 +78,9 @@ impl Load {
         u64::try_from(self.total()).unwrap_or(u64::MAX)
     }
 
-    /// The heaviest partition against the mean of all: 1 when even, up to the number of partitions; `None` when nothing weighs anything.
+    /// The weight of the busiest partition divided by the mean weight per partition.
+    ///
+    /// Ranges from 1, for an even load, to the partition count. `None` if the total weight is 0.
     ///
     /// ```
     /// use copartition::{partitioner::PartitionCount, skew::load};
@@ -90,7 +95,9 @@ impl Load {
         ratio(u128::from(max) * self.partitions.len() as u128, self.total())
     }
 
-    /// The partition with the most weight and its share of all, above 0 to 1; of equals the lowest number; `None` when nothing weighs anything.
+    /// The partition with the highest weight, and its share of the total weight (above 0, at most 1).
+    ///
+    /// On a tie, the lowest partition number wins. `None` if the total weight is 0.
     ///
     /// ```
     /// use copartition::{partitioner::PartitionCount, skew::load};
@@ -100,6 +107,7 @@ impl Load {
     /// assert_eq!(load(four, [(3, 0)]).busiest(), None);
     /// # Ok::<(), &str>(())
     /// ```
+    #[doc(alias = "hottest")]
     pub fn busiest(&self) -> Option<(u32, f64)> {
         // `max_by_key` keeps the last of equals, so walk from the end.
         let (number, busiest) =
@@ -107,7 +115,7 @@ impl Load {
         Some((number as u32, ratio(u128::from(busiest.weight), self.total())?))
     }
 
-    /// How many partitions no key lands on; one whose keys weigh nothing is not idle.
+    /// The number of partitions without keys. A partition whose keys all have weight 0 is not idle.
     ///
     /// ```
     /// use copartition::{partitioner::PartitionCount, skew::load};
@@ -116,13 +124,15 @@ impl Load {
     /// assert_eq!(load(four, [(3, 5), (1, 0)]).idle(), 2);
     /// # Ok::<(), &str>(())
     /// ```
+    #[doc(alias = "empty partitions")]
     pub fn idle(&self) -> u32 {
         self.partitions.iter().filter(|partition| partition.keys == 0).count() as u32
     }
 
-    /// The Gini coefficient of the partitions' weights: 0 when even, `1 - 1/partitions` when one has all; `None` when nothing weighs anything.
+    /// The Gini coefficient of the partition weights: 0 for an even load, `1 - 1/n` if one of `n` partitions has all of it.
     ///
-    /// With the `n` weights in ascending order, `Σ (2i - n - 1) · weight(i) / (n · Σ weight)`, `i` from 1; whole numbers up to the one division.
+    /// `None` if the total weight is 0. With the weights in ascending order and `i` from 1, the formula is
+    /// `Σ (2i - n - 1) · weight(i) / (n · Σ weight)`, computed in integers up to the final division.
     ///
     /// ```
     /// use copartition::{partitioner::PartitionCount, skew::load};
@@ -142,8 +152,9 @@ impl Load {
         ratio(twice_ranked - (n + 1) * total, n * total)
     }
 
-    /// The standard deviation of the partitions' weights ÷ their mean: 0 when even, √(partitions - 1) when one has all; `None` when
-    /// nothing weighs anything.
+    /// The coefficient of variation of the partition weights: their population standard deviation divided by their mean.
+    ///
+    /// It is 0 for an even load and `√(n - 1)` if one of `n` partitions has all of it. `None` if the total weight is 0.
     ///
     /// ```
     /// use copartition::{partitioner::PartitionCount, skew::load};
@@ -153,6 +164,7 @@ impl Load {
     /// assert_eq!(load(five, (0..5).map(|partition| (partition, 7))).deviation(), Some(0.0));
     /// # Ok::<(), &str>(())
     /// ```
+    #[doc(alias = "coefficient of variation")]
     pub fn deviation(&self) -> Option<f64> {
         let mean = ratio(self.total(), self.partitions.len() as u128).filter(|mean| *mean > 0.0)?;
         let squares = self.partitions.iter().map(|partition| square(partition.weight as f64 / mean - 1.0));
