@@ -1,8 +1,7 @@
-//! The backend that draws on an HTML canvas.
+//! A plotters backend for an HTML canvas.
 //!
-//! Around plotters-canvas, which knows no pixel ratio, blurs what lies between pixels, measures text in the page and
-//! formats a colour with its floating-point alpha for every mark:
-//! it finds the canvas and names the errors, the marks are drawn here.
+//! It wraps plotters-canvas for the canvas handle and the error type, but renders the marks itself. plotters-canvas ignores the device
+//! pixel ratio, blurs edges between pixels, measures text in the DOM, and formats a colour with a floating-point alpha for every mark.
 
 use alloc::{format, string::String, vec, vec::Vec};
 
@@ -29,7 +28,7 @@ type Drawn = Result<(), DrawingErrorKind<Error>>;
 /// Strokes up to so many CSS pixels keep their width and move to the pixels; the edges of larger marks move by themselves.
 const THIN: f64 = 3.0;
 
-/// A canvas in units of 1/8 CSS pixel.
+/// A plotters backend that renders on an HTML canvas, in units of 1/8 CSS pixel.
 pub struct Canvas {
     inner: CanvasBackend,
     context: CanvasRenderingContext2d,
@@ -52,7 +51,9 @@ struct Told {
 }
 
 impl Canvas {
-    /// The backend for a canvas whose backing store has the size in CSS pixels times the pixel ratio.
+    /// Creates a backend for a canvas of `width` by `height` CSS pixels, at the device pixel ratio `ratio`.
+    ///
+    /// The canvas's backing store must have that size multiplied by `ratio`. Returns `None` if the canvas has no 2D context.
     pub fn new(canvas: HtmlCanvasElement, width: f64, height: f64, ratio: f64) -> Option<Self> {
         let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         texts::with("alphabetic", |line| context.unchecked_ref::<texts::Texts>().baseline(line));

@@ -1,4 +1,4 @@
-//! What stands where in a picture, for pointers and for keys.
+//! Hit testing and keyboard navigation for the marks of a rendered chart.
 
 use alloc::vec::Vec;
 
@@ -7,7 +7,8 @@ use crate::report::Pick;
 /// Lines are hit so many CSS pixels beside them.
 const REACH: f64 = 8.0;
 
-/// The marks of a picture, in reading order. Places are CSS pixels from its upper left corner.
+/// The hit regions of a rendered chart, in reading order. Coordinates are CSS pixels from the chart's top left corner.
+#[doc(alias = "hit regions")]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Hits {
     hits: Vec<Hit>,
@@ -33,20 +34,20 @@ pub(super) enum Shape {
     Line(Vec<(f64, f64)>, f64),
 }
 
-/// A way to go on from a mark with the keyboard.
+/// A keyboard navigation step from one mark to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     /// To the next mark in reading order.
     Next,
-    /// To the one before.
+    /// To the previous mark in reading order.
     Previous,
     /// To the nearest mark of the row, series or topic above.
     Up,
-    /// To the nearest one below.
+    /// To the nearest mark of the row, series or topic below.
     Down,
     /// To the first mark.
     First,
-    /// To the last one.
+    /// To the last mark.
     Last,
 }
 
@@ -86,7 +87,10 @@ impl Hits {
         self.hits.push(Hit { pick, shape, layer, row: 0, stop: false });
     }
 
-    /// What stands at a place: of the topmost marks within reach the nearest.
+    /// The mark at a point, or `None` if there is none.
+    ///
+    /// Lines are hit up to 8 CSS pixels from their edge. Of several marks, the nearest one in the topmost layer wins.
+    #[doc(alias = "hit test")]
     pub fn at(&self, x: f64, y: f64) -> Option<&Pick> {
         let mut best: Option<(u8, f64, &Pick)> = None;
         for hit in &self.hits {
@@ -103,7 +107,9 @@ impl Hits {
         best.map(|(_, _, pick)| pick)
     }
 
-    /// The mark that a step leads to; the first one where there is none to start from, the same one at an end.
+    /// The mark that a keyboard step from `from` leads to, or `None` if the chart has no focusable marks.
+    ///
+    /// If `from` is `None` or not in the chart, every step except [`Step::Last`] leads to the first mark. Steps do not wrap around.
     pub fn step(&self, from: Option<&Pick>, step: Step) -> Option<&Pick> {
         let stops: Vec<&Hit> = self.hits.iter().filter(|hit| hit.stop).collect();
         let last = stops.len().checked_sub(1)?;
@@ -118,7 +124,7 @@ impl Hits {
         stops.get(to).map(|hit| &hit.pick)
     }
 
-    /// The box around all places of a mark: left, top, width and height.
+    /// The bounding box of all regions of a mark, as `[left, top, width, height]`; `None` if the mark is not in the chart.
     pub fn bounds(&self, pick: &Pick) -> Option<[f64; 4]> {
         let boxes = self.hits.iter().filter(|hit| hit.pick == *pick).map(|hit| around(&hit.shape));
         boxes.reduce(|one, other| {

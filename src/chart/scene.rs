@@ -17,7 +17,7 @@ use super::{
     theme::Rgb,
 };
 
-/// Backend units in a CSS pixel. Backends count in whole numbers, and an eighth of a pixel is fine enough for every stroke.
+/// The number of backend units per CSS pixel. Backend coordinates are integers, and 1/8 pixel is precise enough for every stroke.
 pub const UNIT: f64 = 8.0;
 /// Plotters' SVG backend divides sizes of text by this.
 pub(super) const TEXT_SCALE: f64 = 1.24;

@@ -1,4 +1,4 @@
-//! What a picture needs of a backend beside what plotters asks for: a bitmap that is scaled up, and a dashed line, each in one go.
+//! The operations that charts need from a backend beyond those of plotters: heat maps and dashed lines.
 
 use alloc::vec::Vec;
 
@@ -6,12 +6,15 @@ use plotters_backend::{BackendColor, BackendCoord, DrawingBackend, DrawingErrorK
 
 use super::theme::Rgb;
 
-/// A plotters backend that can also show a [`Heat`] in one go.
+/// A plotters backend that can also render a heat map ([`Heat`]) and a dashed line, each in one call.
+#[doc(alias = "backend")]
 pub trait Surface: DrawingBackend {
-    /// Draws the cells, each as large as the others up to one backend unit, without smoothing.
+    /// Renders a heat map without smoothing. Cells differ in size by at most one backend unit.
     fn heat(&mut self, heat: &Heat) -> Result<(), DrawingErrorKind<Self::ErrorType>>;
 
-    /// Fills a rectangle from left to right with dashes, so many units on and so many off; unless a backend knows better, one by one.
+    /// Fills the rectangle between two corners with dashes, from left to right. `dash` is `[dash length, gap length]` in backend units.
+    ///
+    /// The default implementation renders one rectangle per dash.
     fn dashes(
         &mut self,
         from: BackendCoord,
@@ -35,30 +38,31 @@ pub(super) fn each_dash<DB: DrawingBackend>(
     starts.try_for_each(|x| backend.draw_rect((x, from.1), (to.0.min(x + on), to.1), &color, true))
 }
 
-/// A bitmap of few cells over a large area.
+/// A heat map: a low-resolution bitmap that is scaled up to fill a rectangle.
+#[doc(alias = "heat map", alias = "heatmap")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heat {
     /// The upper left corner, in backend units.
     pub place: (i32, i32),
     /// Width and height, in backend units.
     pub size: (i32, i32),
-    /// Cells in a row.
+    /// The number of cells per row.
     pub columns: u32,
-    /// The colour of cells without anything.
+    /// The background colour, used for empty cells.
     pub ground: Rgb,
-    /// The cells, row by row from the upper left.
+    /// The cell colours in row-major order, from the top left.
     pub cells: Vec<Rgb>,
 }
 
 impl Heat {
-    /// How many rows there are.
+    /// The number of complete rows; 0 if there are no columns.
     pub fn rows(&self) -> u32 {
         (self.cells.len() as u32).checked_div(self.columns).unwrap_or(0)
     }
 
-    /// Where the cell of this number begins, of so many cells over a length, in whole multiples of a step.
+    /// The offset at which cell number `cell` starts when `cells` cells span `length`, rounded to a multiple of `step`.
     ///
-    /// Edges that fall on pixels leave no seams.
+    /// Rounding the edges to whole pixels avoids seams between cells.
     pub fn edge(cell: u32, cells: u32, length: f64, step: f64) -> f64 {
         (f64::from(cell) * length / f64::from(cells.max(1)) / step).round() * step
     }

@@ -15,7 +15,7 @@ use super::{
 use crate::report::Report;
 
 impl Surface for SVGBackend<'_> {
-    /// A rectangle for the ground, and one for each run of equal cells in a row.
+    /// Renders one background rectangle, and one rectangle for each run of equal cells in a row.
     fn heat(&mut self, heat: &Heat) -> Result<(), DrawingErrorKind<Self::ErrorType>> {
         let (left, top) = heat.place;
         let (width, height) = (f64::from(heat.size.0), f64::from(heat.size.1));
@@ -42,7 +42,9 @@ impl Surface for SVGBackend<'_> {
     }
 }
 
-/// The picture as SVG, as large as the look says; the same bytes on every machine. Empty where it cannot be drawn.
+/// Renders a chart as an SVG document with the size given in `look`.
+///
+/// The output is byte-identical on every platform. It is empty if rendering fails.
 pub fn svg(chart: Chart, report: &Report, look: &Look) -> String {
     let size = ((look.width * UNIT).round() as u32, (look.height * UNIT).round() as u32);
     let mut drawn = String::new();

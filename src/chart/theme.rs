@@ -1,75 +1,76 @@
-//! Every colour of the pictures. The page has the same values as custom properties, and a test compares the two.
+//! The colour themes of the charts. The web page defines the same values as CSS custom properties, and a test compares the two.
 
 use super::{Forced, Look};
 
-/// A colour: red, green and blue in one word, which is what passes at the least cost.
+/// An opaque RGB colour, packed into one word so that it is cheap to pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rgb(u32);
 
 impl Rgb {
-    /// From red, green and blue.
+    /// Creates a colour from `[red, green, blue]`.
     pub const fn new([red, green, blue]: [u8; 3]) -> Self {
         Self(u32::from_be_bytes([0, red, green, blue]))
     }
 
-    /// Red, green and blue.
+    /// The colour as `[red, green, blue]`.
     pub const fn bytes(self) -> [u8; 3] {
         let [_, red, green, blue] = self.0.to_be_bytes();
         [red, green, blue]
     }
 }
 
-/// The colours of one theme, named as in the style sheet.
+/// The colour palette of a theme. Fields are named after the style sheet's custom properties.
+#[doc(alias = "palette")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Theme {
-    /// The ground of a figure.
+    /// The chart's background.
     pub surface: Rgb,
-    /// The ground of bars and of empty cells.
+    /// The secondary background: behind bars, partitions and empty cells.
     pub chrome: Rgb,
-    /// Lanes and tracks.
+    /// The background of lanes and tracks.
     pub sunken: Rgb,
     /// Hairlines.
     pub line: Rgb,
-    /// Stronger hairlines, and marks that step back.
+    /// Stronger hairlines, and dimmed marks.
     pub line2: Rgb,
-    /// Outlines of what can be operated, neutral bars.
+    /// Outlines of interactive elements, and neutral bars.
     pub edge: Rgb,
-    /// Numbers, rails, the focus ring.
+    /// Primary text and marks: numbers, rails and the focus ring.
     pub ink: Rgb,
-    /// Second text.
+    /// Secondary text.
     pub ink2: Rgb,
-    /// Labels and units: the palest text.
+    /// The lowest-contrast text: labels and units.
     pub ink3: Rgb,
-    /// Does not line up, hot, refused.
+    /// The problem colour: mismatched keys, hot partitions and rejected commands.
     pub off: Rgb,
-    /// A pale ground of `off`.
+    /// A faint background tint of `off`.
     pub off_tint: Rgb,
-    /// A stronger ground of `off`.
+    /// A stronger background tint of `off`.
     pub off_mid: Rgb,
-    /// Text on `off`.
+    /// Text on an `off` background.
     pub text_on_off: Rgb,
-    /// Lines up, together.
+    /// The success colour: matching keys, and partitions that share a consumer.
     pub on: Rgb,
-    /// A pale ground of `on`.
+    /// A faint background tint of `on`.
     pub on_tint: Rgb,
-    /// A stronger ground of `on`.
+    /// A stronger background tint of `on`.
     pub on_mid: Rgb,
-    /// Text on `on`.
+    /// Text on an `on` background.
     pub text_on_on: Rgb,
-    /// The heaviest keys wherever load is stacked.
+    /// The colours of the five heaviest keys in stacked load bars.
     pub hues: [Rgb; 5],
-    /// Every other key there.
+    /// The colour of all other keys in stacked load bars.
     pub rest: Rgb,
-    /// Text on each of the hues.
+    /// Text on each of the `hues`.
     pub hue_text: [Rgb; 5],
-    /// Text on `rest`.
+    /// Text on a `rest` background.
     pub rest_text: Rgb,
 }
 
 const WHITE: Rgb = Rgb::new([0xff; 3]);
 
 impl Theme {
-    /// On a light ground.
+    /// The light theme.
     pub const LIGHT: Self = Self {
         surface: WHITE,
         chrome: Rgb::new([0xf4, 0xf5, 0xf6]),
@@ -100,7 +101,7 @@ impl Theme {
         rest_text: Rgb::new([0x14, 0x17, 0x1a]),
     };
 
-    /// On a dark ground.
+    /// The dark theme.
     pub const DARK: Self = Self {
         surface: Rgb::new([0x16, 0x19, 0x1d]),
         chrome: Rgb::new([0x10, 0x13, 0x16]),
@@ -140,7 +141,7 @@ impl Theme {
         }
     }
 
-    /// The reader's own colours, where the system forces them: what else tells marks apart must do alone.
+    /// The theme for forced-colours (high-contrast) mode. It has only the four system colours, so colour no longer distinguishes all marks.
     pub const fn forced(colors: &Forced) -> Self {
         let [canvas, text] = [Rgb::new(colors.canvas), Rgb::new(colors.text)];
         let [mark, gray] = [Rgb::new(colors.mark), Rgb::new(colors.gray)];
@@ -169,7 +170,7 @@ impl Theme {
         }
     }
 
-    /// Every token that the style sheet has too, by its name there without `--cp-`.
+    /// The colours that the style sheet also defines, as `(name, [red, green, blue])`. Names omit the `--cp-` prefix.
     pub const fn tokens(&self) -> [(&'static str, [u8; 3]); 23] {
         [
             ("surface", self.surface.bytes()),
