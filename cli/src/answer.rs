@@ -4,10 +4,11 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use copartition::report::{MAX_ROWS, Report, evidence::Found, report_listing};
-use copartition::say::{SaidFix, SaidLight, SaidTable, SaidVerdict, Sentence, Text, Voice, Words};
-use copartition::scenario::{Join, Panel, Scenario, TopicId};
+use copartition::say::{Block, SaidFix, SaidLight, SaidTable, SaidVerdict, Sentence, Text, Voice, Words};
+use copartition::scenario::{Join, Scenario, TopicId};
 
 use crate::asked::Asked;
+use crate::panel::{self, Subject};
 use crate::terminal::{self, BOLD, GREEN, PLAIN, RED, YELLOW, escape, styled};
 use crate::{Result, args, assumed, export, ignore_broken_pipe, load, observed, table};
 
@@ -28,7 +29,7 @@ pub fn respond(mut asked: Asked, args: &args::Answer) -> Result<ExitCode> {
     } else if report.is_single()
         && report.settings.example_keys
         && report.observed.is_none()
-        && report.panel() != Panel::Redis
+        && panel::subject(report.panel()) != Subject::Redis
         && asked.sets("a")
     {
         terminal::note(&asked.words.text("cli.assumedKeys"));
@@ -76,8 +77,7 @@ fn missing_for_check(report: &Report, asked: &Asked) -> Option<&'static str> {
 
 /// Makes a topic that differs one of the compared pair, so that the output includes its fix.
 fn compare_outlier(scenario: &mut Scenario, report: &mut Report) {
-    let is_about_pair =
-        matches!(report.panel(), Panel::Mapping | Panel::Alignment | Panel::Consumers) && !report.keys.counted;
+    let is_about_pair = panel::subject(report.panel()) == Subject::Pair && !report.keys.counted;
     let Some(pair) = report.outlier_pair().filter(|_| is_about_pair) else { return };
     let pair: Vec<_> = pair.iter().filter_map(|topic| TopicId::from_id(topic.id)).collect();
     let others = scenario.topics().map(|(id, _)| id).filter(|id| !pair.contains(id)).collect();
@@ -97,9 +97,8 @@ fn print(args: &args::Answer, scenario: &Scenario, report: &Report, asked: &Aske
     // The table has a report of its own, with as many rows as were asked for.
     let listed = report_listing(scenario, Vec::new(), args.rows);
     let tables = Voice::new(&listed, words).with_whole_names();
-    // The first rows of the sweep may not even reach the recommended count.
     let table =
-        if report.panel() == Panel::Plan { tables.table("plan-comparison") } else { tables.first_table(args.rows) };
+        panel::summary_table(report.panel()).map_or_else(|| tables.first_table(args.rows), |id| tables.table(id));
     // The example's keys have nothing to do with the user's Redis command.
     let is_unrelated = |table: &SaidTable| {
         table.id == "redis" && !report.redis.command.standard && report.settings.example_keys && !asked.has_scenario
@@ -174,14 +173,14 @@ fn text(voice: &Voice, table: Option<&SaidTable>, rows: usize, asked: &Asked) ->
         out += "\n";
         out += &table::text(&extracted);
     }
-    out += &crate::plan::details(voice);
+    out += &plan_details(voice);
     for SaidFix { title, command, not, .. } in verdict.ranked() {
         let lines: String = command.lines().map(|line| format!("  {line}\n")).collect();
         out += &format!("\n{}\n{}\n", styled(BOLD, title), escape(&(lines + not)));
     }
     // A finding about the example's consumer group says nothing about the user's.
     let has_group = asked.sources.is_empty() || asked.sets("members");
-    let others = next.iter().filter(|next| has_group || next.panel != Panel::Consumers.id()).map(|next| &next.text);
+    let others = next.iter().filter(|next| has_group || next.panel != "consumers").map(|next| &next.text);
     for line in advice.iter().chain(others) {
         out += &format!("\n{}\n", escape(line));
     }
@@ -202,4 +201,20 @@ fn rules(lights: &[SaidLight]) -> String {
         styled(style, sign) + &escape(&format!(" {label}  {value}  {}\n", light.reason))
     };
     lights.iter().map(line).collect()
+}
+
+/// The alternatives and assumptions of a plan; empty for any other report.
+fn plan_details(voice: &Voice) -> String {
+    let mut out = String::new();
+    if let Some(mut options) = voice.table("plan-options").filter(|table| !table.rows.is_empty()) {
+        // The last column holds the page's buttons.
+        options.columns.pop();
+        out += &format!("\n{}", table::text(&options));
+    }
+    for block in voice.notes().into_iter().filter(|note| note.id == "plan").flat_map(|note| note.body) {
+        if let Block::Paragraph { text } = block {
+            out += &format!("\n{}\n", escape(&text.plain()));
+        }
+    }
+    out
 }

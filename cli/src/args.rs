@@ -8,7 +8,11 @@ use clap_complete::Shell;
 
 use copartition::scenario::{Lang, MAX_PARTITIONS, consumers::MAX_MEMBERS};
 
-use crate::figure;
+pub mod figure;
+mod plan;
+
+pub use figure::{Order, Picture, Source};
+pub use plan::Plan;
 
 /// Printed for a key that has no fixed partition.
 pub const NULL: &str = r"\N";
@@ -64,10 +68,10 @@ pub enum Command {
     Slot(Keys),
     /// List the ids of clients, key formats, assignors or presets
     List(List),
-    Plan(crate::plan::Plan),
+    Plan(Plan),
     Partitions(Filter),
     Open(Open),
-    Figure(figure::Order),
+    Figure(Order),
     /// Print a shell completion script
     Completions {
         shell: Shell,
@@ -166,7 +170,7 @@ pub struct Answer {
     #[arg(long, value_name = "CHECK", help_heading = "Output")]
     pub expect: Option<Expected>,
     /// Exit with status 1 if the busiest partition exceeds this multiple of the mean
-    #[arg(long, value_name = "RATIO", value_parser = crate::observed::ratio, help_heading = "Output")]
+    #[arg(long, value_name = "RATIO", value_parser = ratio, help_heading = "Output")]
     pub max_skew: Option<f64>,
 }
 
@@ -269,4 +273,12 @@ fn count(max: u32) -> impl Fn(&str) -> Result<u32, String> + Clone {
         let count = text.parse().ok().filter(|count| (1..=max).contains(count));
         count.ok_or_else(|| format!("expected a whole number from 1 to {max}"))
     }
+}
+
+/// Parses the value of `--max-skew`.
+fn ratio(text: &str) -> Result<f64, &'static str> {
+    text.parse()
+        .ok()
+        .filter(|ratio: &f64| ratio.is_finite() && *ratio >= 1.0)
+        .ok_or("expected a number of at least 1, such as 1.5")
 }

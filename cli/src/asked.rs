@@ -8,6 +8,7 @@ use std::path::Path;
 use clap::CommandFactory;
 use copartition::key::encoded::base64;
 use copartition::partitioner::catalog::stock_format;
+use copartition::partitioner::catalog::{ROWS, Row, resolve};
 use copartition::report::label;
 use copartition::say::Words;
 use copartition::scenario::preset::ALL as PRESETS;
@@ -15,8 +16,9 @@ use copartition::scenario::{Issue, Lang, Scenario, TopicId, link};
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 use crate::input::Source;
+use crate::link::{is_version, link_in};
 use crate::nearest::{FIELDS, choices, nearest, plain};
-use crate::{Result, args, list, terminal};
+use crate::{Result, args, terminal};
 
 /// No link unpacks to more characters than these, see `docs/links.md`.
 const MOST_OF_A_LINK: usize = 1_000_000;
@@ -93,7 +95,7 @@ impl Asked {
         for part in fields.split('&').filter(|part| !part.is_empty()) {
             let (field, mut value) = part.split_once('=').unwrap_or((part, ""));
             if field.strip_suffix(".client").and_then(TopicId::from_id).is_some() {
-                value = list::client_id(value, &self.words)?;
+                value = client_id(value, &self.words)?;
             }
             let separator = if self.link == "v1:" { "" } else { "&" };
             self.link += &format!("{separator}{field}={value}");
@@ -214,21 +216,6 @@ fn fields_of(word: &str, words: &Words) -> Result<String> {
     Err(with_names(words, said, &similar).into())
 }
 
-/// A link of the page, alone or behind the `#` of an address; `None` where there is none.
-pub fn link_in(text: &str) -> Option<&str> {
-    let link = |text: &str| text.split_once(':').is_some_and(|(version, _)| is_version(version));
-    [Some(text.trim()), text.split_once('#').map(|(_, behind)| behind.trim())]
-        .into_iter()
-        .flatten()
-        .find(|text| link(text))
-}
-
-/// `v1`, or `v1z` where what follows is compressed.
-fn is_version(text: &str) -> bool {
-    let digits = text.strip_prefix('v').map(|rest| rest.strip_suffix('z').unwrap_or(rest));
-    digits.is_some_and(|digits| !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit()))
-}
-
 /// The fields of a compressed link, with those that stand readable behind it; `None` where any of it is missing or changed.
 fn unpacked(packed: &str) -> Option<String> {
     let (letters, more) = packed.find('&').map_or((packed, ""), |at| packed.split_at(at));
@@ -242,6 +229,20 @@ fn of_the_system() -> Lang {
     let set = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().filter_map(|name| env::var(name).ok());
     let id = set.filter(|value| !value.is_empty()).map(|value| value.chars().take(2).collect::<String>()).next();
     id.and_then(|id| Lang::from_id(&id)).unwrap_or(Lang::En)
+}
+
+/// Expands a bare library name to the id of its current default partitioner. Any other name is returned unchanged.
+fn client_id<'a>(name: &'a str, words: &Words) -> Result<&'a str> {
+    let library: Vec<&Row> = ROWS.iter().filter(|row| row.client.eq_ignore_ascii_case(name)).collect();
+    if name.is_empty() || library.is_empty() || resolve(name).is_some() {
+        return Ok(name);
+    }
+    let mut defaults = library.iter().filter(|row| row.default_in.is_some_and(|versions| !versions.starts_with('<')));
+    if let (Some(row), None) = (defaults.next(), defaults.next()) {
+        return Ok(row.id);
+    }
+    let ids: Vec<_> = library.iter().map(|row| row.id).collect();
+    Err(words.with("cli.whichPartitioner", &[("given", name), ("names", &ids.join(", "))], 1).into())
 }
 
 #[cfg(test)]

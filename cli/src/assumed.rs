@@ -1,9 +1,10 @@
 //! Example values that an answer about the user's keys depends on.
 
 use copartition::report::Report;
-use copartition::scenario::{Assumed, Panel, Scenario, TopicId, link};
+use copartition::scenario::{Assumed, Scenario, TopicId, link};
 
 use crate::asked::Asked;
+use crate::panel::{self, Subject};
 use crate::terminal;
 
 /// How many assumed values a note lists.
@@ -22,7 +23,8 @@ pub fn print(asked: &Asked, scenario: &Scenario, report: &Report) {
     }
     if values.iter().any(|(field, _)| field == "redis.a") {
         terminal::note(&asked.words.text("cli.assumedPatterns"));
-    } else if settings.view.panel != Panel::Redis && list(asked, scenario).contains(&Assumed::Topics) {
+    } else if panel::subject(settings.view.panel) != Subject::Redis && list(asked, scenario).contains(&Assumed::Topics)
+    {
         terminal::note(&asked.words.text("cli.assumedTopics"));
     }
     print_observed(asked, &settings, report);
@@ -44,9 +46,8 @@ pub fn list(asked: &Asked, scenario: &Scenario) -> Vec<Assumed> {
 fn used_values(settings: &Scenario, is_counted: bool) -> Vec<(String, String)> {
     let mut values = Vec::new();
     let mut add = |field: &str, value: &dyn ToString| values.push((field.to_owned(), value.to_string()));
-    let panel = settings.view.panel;
-    let is_plan = matches!(panel, Panel::Plan | Panel::Lag);
-    if panel == Panel::Redis {
+    let subject = panel::subject(settings.view.panel);
+    if subject == Subject::Redis {
         add("masters", &settings.redis.masters);
         if !settings.has_literal_keys() {
             add("redis.a", &format!("'{}'", settings.redis.pattern_a));
@@ -57,7 +58,7 @@ fn used_values(settings: &Scenario, is_counted: bool) -> Vec<(String, String)> {
     for (id, topic) in settings.topics() {
         let id = id.id();
         if !is_counted {
-            if !(is_plan && settings.plan.new_topic && id == settings.change.topic().id()) {
+            if !(subject == Subject::Plan && settings.plan.new_topic && id == settings.change.topic().id()) {
                 add(id, &topic.partitions.get());
             }
             add(&format!("{id}.client"), &topic.client.id());
@@ -69,11 +70,11 @@ fn used_values(settings: &Scenario, is_counted: bool) -> Vec<(String, String)> {
             add(&format!("{id}.name"), &topic.name);
         }
     }
-    if is_plan || matches!(panel, Panel::Consumers | Panel::Trace) || (panel == Panel::Mapping && !settings.is_single())
-    {
+    let (uses_members, uses_assignor) = panel::uses_group(settings);
+    if uses_members {
         add("members", &settings.consumers.members);
     }
-    if is_plan || panel == Panel::Consumers {
+    if uses_assignor {
         add("assignor", &settings.consumers.assignor.id());
     }
     values

@@ -2,29 +2,26 @@
 
 use copartition::report::{Report, report_listing};
 use copartition::say::Words;
-use copartition::scenario::{Panel, Scenario};
+use copartition::scenario::Scenario;
 
+use crate::panel::{self, Subject};
 use crate::{Result, terminal};
 
 /// Says how to select another group or topic.
 pub fn print_choices(report: &Report, words: &Words) {
     let Some(observed) = report.observations() else { return };
-    let topics: Vec<_> =
-        observed.topics.iter().map(|topic| topic.name.clone()).filter(|_| report.panel() == Panel::Load).collect();
+    let topics: Vec<_> = observed
+        .topics
+        .iter()
+        .map(|topic| topic.name.clone())
+        .filter(|_| panel::subject(report.panel()) == Subject::Load)
+        .collect();
     for (field, names) in [("observed.group", &observed.groups), ("observed.topic", &topics)] {
         if names.len() > 1 {
             let list = names[..names.len().min(20)].join(", ") + if names.len() > 20 { ", …" } else { "" };
             terminal::note(&words.with("cli.observed.choose", &[("field", field), ("list", &list)], 1));
         }
     }
-}
-
-/// Parses the value of `--max-skew`.
-pub fn ratio(text: &str) -> std::result::Result<f64, &'static str> {
-    text.parse()
-        .ok()
-        .filter(|ratio: &f64| ratio.is_finite() && *ratio >= 1.0)
-        .ok_or("expected a number of at least 1, such as 1.5")
 }
 
 /// The skew of each topic: observed in any selected group, or else computed from keys.
@@ -68,7 +65,7 @@ fn skews(scenario: &Scenario, report: &Report) -> Vec<(String, f64)> {
 /// The message if the skew exceeds the limit. Input without any load is an error, so that the check cannot pass by accident.
 #[expect(clippy::cast_precision_loss, reason = "observed counts are below 2^53")]
 pub fn check_skew(limit: f64, scenario: &Scenario, report: &Report, words: &Words) -> Result<Option<String>> {
-    let (id, worst) = if report.panel() == Panel::Redis {
+    let (id, worst) = if panel::subject(report.panel()) == Subject::Redis {
         let masters = report.observed.iter().flat_map(|observed| &observed.masters);
         let keys: Vec<_> = masters.filter_map(|master| Some(master.keys? as f64)).collect();
         let skew = |max| (String::new(), max * keys.len() as f64 / keys.iter().sum::<f64>().max(1.0));

@@ -1,10 +1,11 @@
 //! A figure with its pictures, as files.
 
-use clap::ValueEnum;
 use copartition::chart::{Chart, Look, svg};
 use copartition::report::{Pick, Report, report, report_listing};
 use copartition::say::{SaidIssue, Voice, Words, escape};
 use copartition::scenario::{Lang, Panel, Theme, link};
+
+use crate::{args::Picture, panel};
 
 /// Widths in CSS pixels: of a picture beside text, and of one on a phone.
 pub const WIDE: f64 = 692.0;
@@ -22,17 +23,6 @@ pub struct Asked {
     /// In CSS pixels.
     pub width: Option<f64>,
     pub picture: Picture,
-}
-
-/// How the picture comes into the HTML.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Picture {
-    /// An `<img>` that loads NAME.svg, or NAME-narrow.svg on a phone
-    File,
-    /// An inline `<svg>`, which makes the HTML larger
-    Inline,
-    /// No chart
-    None,
 }
 
 /// A file of a figure.
@@ -58,17 +48,7 @@ impl Figure {
         let (scenario, issues) = link::read(&format!("{}{panel}", asked.link), None);
         let lang = asked.lang.or(scenario.view.lang).unwrap_or(Lang::En);
         let asked = Asked { theme: Some(asked.theme.unwrap_or(scenario.view.theme)), ..asked };
-        let chart = match scenario.view.panel {
-            Panel::Mapping | Panel::Change => Some(Chart::Mapping),
-            Panel::Alignment => Some(Chart::Matrix),
-            Panel::Load => Some(Chart::Load),
-            Panel::Consumers => Some(Chart::Consumers),
-            Panel::Redis => Some(Chart::Slots),
-            Panel::Plan => Some(Chart::Plan),
-            Panel::Lag => scenario.plan.rate.and(scenario.plan.capacity).map(|_| Chart::Lag),
-            // What they show is text, and all in the table.
-            Panel::Trace | Panel::Producer => None,
-        };
+        let chart = panel::chart(&scenario);
         let whole = report_listing(&scenario, Vec::new(), u32::MAX as usize);
         Self { asked, report: report(&scenario, issues), whole, words: Words::of(lang), chart }
     }

@@ -9,8 +9,7 @@ use copartition::scenario::preset::ALL as PRESETS;
 use clap::{CommandFactory, Parser};
 
 use super::compose::{File, NARROW};
-use super::{Order, Picture, Source, source};
-use crate::args::{Args, Command};
+use crate::args::{Args, Command, Order, Picture, Source, figure::source};
 
 fn read(args: &[&str]) -> Result<Order, clap::Error> {
     let args = Args::try_parse_from(["copartition", "figure"].iter().chain(args))?;

@@ -1,0 +1,55 @@
+//! What the command line does differently for each panel.
+
+use copartition::chart::Chart;
+use copartition::scenario::{Panel, Scenario};
+
+/// What a panel's answer is about, which decides the settings that it depends on.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Subject {
+    /// The compared pair: where keys go, and whether they match.
+    Pair,
+    /// The load of each topic.
+    Load,
+    /// The partition count of one topic.
+    Plan,
+    Redis,
+    Other,
+}
+
+pub fn subject(panel: Panel) -> Subject {
+    match panel {
+        Panel::Mapping | Panel::Alignment | Panel::Consumers => Subject::Pair,
+        Panel::Load => Subject::Load,
+        Panel::Plan | Panel::Lag => Subject::Plan,
+        Panel::Redis => Subject::Redis,
+        _ => Subject::Other,
+    }
+}
+
+/// Whether the open panel depends on the number of consumers, and whether on their assignor.
+pub fn uses_group(scenario: &Scenario) -> (bool, bool) {
+    match scenario.view.panel {
+        Panel::Consumers | Panel::Plan | Panel::Lag => (true, true),
+        Panel::Mapping => (!scenario.is_single(), false),
+        panel => (panel == Panel::Trace, false),
+    }
+}
+
+/// The table to print instead of the panel's first. The first rows of the sweep may not even reach the recommended count.
+pub fn summary_table(panel: Panel) -> Option<&'static str> {
+    (panel == Panel::Plan).then_some("plan-comparison")
+}
+
+/// The chart of a static figure; `None` if the panel shows text only.
+pub fn chart(scenario: &Scenario) -> Option<Chart> {
+    match scenario.view.panel {
+        Panel::Mapping | Panel::Change => Some(Chart::Mapping),
+        Panel::Alignment => Some(Chart::Matrix),
+        Panel::Load => Some(Chart::Load),
+        Panel::Consumers => Some(Chart::Consumers),
+        Panel::Redis => Some(Chart::Slots),
+        Panel::Plan => Some(Chart::Plan),
+        Panel::Lag => scenario.plan.rate.and(scenario.plan.capacity).map(|_| Chart::Lag),
+        _ => None,
+    }
+}
