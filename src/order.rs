@@ -95,6 +95,7 @@ fn sorted(mut pairs: Vec<(u64, u32)>) -> Vec<u32> {
 
 /// A radix sort, byte by byte from the lowest; it keeps the order of equals. A million numbers are a few pictures' time, so it can
 /// be done step by step, which the standard library's sort cannot.
+#[derive(Default)]
 pub(crate) struct Sorting {
     pairs: Vec<(u64, u32)>,
     next: Vec<(u64, u32)>,

@@ -22,7 +22,6 @@ pub mod consumers;
 pub(crate) mod counted;
 pub(crate) mod hashed;
 pub mod issue;
-pub(crate) mod kept;
 pub mod keyed;
 pub(crate) mod layout;
 pub mod link;

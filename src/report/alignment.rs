@@ -3,9 +3,10 @@
 use alloc::vec::Vec;
 use serde::Serialize;
 
-use super::{Placed, Places, kept::Kept, share, weight};
+use super::{Placed, Places, share, weight};
 use crate::{
-    copartition::{Alignment, Cell, chance_between, gcd},
+    cache::{Job, Search, Sliced},
+    copartition::{Cell, chance_between, gcd},
     order::descending,
     partitioner::Rule,
     scenario::{Measure, Scenario, Topic, TopicId, Written, partitions},
@@ -112,22 +113,13 @@ impl AlignmentReport {
     }
 }
 
-pub(super) fn report(scenario: &Scenario, places: &Places, every_count: bool, listed: usize) -> AlignmentReport {
+/// The report without [`by_count`].
+pub(super) fn report(places: &Places, listed: usize) -> Sliced<AlignmentReport> {
+    let scenario = places.scenario;
     let (a, b) = (scenario.a.partitions.get(), scenario.b.partitions.get());
+    let chance = chance(places)?(b);
     let group = a.max(b).div_ceil(MAX_CELLS);
     let today = places.alignment();
-    let (topic_a, topic_b) = (&scenario.a, &scenario.b);
-    let is_counted = scenario.data.counted().is_some();
-    let two_keys = scenario.rows.columns().len() > 1 && !is_counted;
-    let same_bytes = topic_a.written() == topic_b.written() && !two_keys;
-    // Two formats may write the same bytes for some of the keys, and then neither chance is the whole truth.
-    let blurred = !same_bytes && (is_counted || is_blurred(places, [topic_a.written(), topic_b.written()]));
-    let chances = |count| {
-        let (a, b) = ((topic_a.partitioner(), topic_a.partitions), (topic_b.partitioner(), partitions(count)));
-        let same_ranges = topic_a.ranges(a.1).eq(topic_b.ranges(b.1));
-        chance_between(a, b, same_bytes).filter(|_| !blurred && same_ranges)
-    };
-    let by_count = if every_count { by_count(scenario, places, &today, chances) } else { Vec::new() };
     let mut report = AlignmentReport {
         keys: today.keys as u32,
         undecided: places.keys - places.left_out - today.keys as u32,
@@ -136,34 +128,26 @@ pub(super) fn report(scenario: &Scenario, places: &Places, every_count: bool, li
         keys_apart: (today.keys - today.keys_together) as u32,
         share_keys: today.share_keys(),
         share_weight: today.share_weight(),
-        chance: chances(b),
+        chance,
         chance_of: chance_of(a, b),
         rows: Vec::new(),
         more: 0,
         group,
-        all_line_up: by_count
-            .iter()
-            .filter(|row| row.keys > 0 && u64::from(row.keys) == today.keys)
-            .map(|row| row.count)
-            .collect(),
-        by_count,
+        all_line_up: Vec::new(),
+        by_count: Vec::new(),
         cells: grouped(places, [a, b], group),
         total: today.weight,
     };
-    report.rows = report
-        .widest(Measure::Traffic)
-        .into_iter()
-        .take(listed)
-        .map(|cell| CellRow {
-            a: cell.a,
-            b: cell.b,
-            keys: cell.keys as u32,
-            weight: weight(cell.weight),
-            share: share(cell.weight, report.total),
-        })
-        .collect();
+    let row = |&Cell { a, b, keys, weight: sum }| CellRow {
+        a,
+        b,
+        keys: keys as u32,
+        weight: weight(sum),
+        share: share(sum, today.weight),
+    };
+    report.rows = report.widest(Measure::Traffic).into_iter().take(listed).map(row).collect();
     report.more = (report.cells.len() - report.rows.len()) as u32;
-    report
+    Ok(report)
 }
 
 /// Of every least common multiple of hash values the smaller count of them leave the same rest.
@@ -210,17 +194,24 @@ fn grouped(places: &Places, [a, b]: [u32; 2], group: u32) -> Vec<Cell> {
     cells
 }
 
-/// Whether the formats of both topics write the same bytes for some of the keys.
-fn is_blurred(places: &Places, both: [Written; 2]) -> bool {
-    let kept = Kept::with(places.rows);
-    if let Some((_, is_blurred)) = kept.blurred.borrow().as_ref().filter(|kept| kept.0 == both) {
-        return *is_blurred;
-    }
-    let [a, b] = &both;
-    let alike = |key: Placed| !key.left_out && a.bytes(key.key) == b.bytes(key.key_b);
-    let is_blurred = (0..places.rows.len() as u32).any(|row| places.get(row).is_some_and(alike));
-    kept.blurred.replace(Some((both, is_blurred)));
-    is_blurred
+/// The share that lines up by chance, as a function of topic B's partition count.
+fn chance(places: &Places) -> Sliced<impl Fn(u32) -> Option<f64>> {
+    static COLLISION: Job<[Written; 2], Search> = Job::new(1);
+    let Places { scenario, budget, .. } = *places;
+    let (rows, is_counted) = (places.rows, scenario.data.counted().is_some());
+    let formats = [scenario.a.written(), scenario.b.written()];
+    let same_bytes = formats[0] == formats[1] && (rows.columns().len() < 2 || is_counted);
+    // Two formats may write the same bytes for some of the keys, and then neither chance applies.
+    let collides = |key: Placed| !key.left_out && formats[0].bytes(key.key) == formats[1].bytes(key.key_b);
+    let matches = |row| places.get(row as u32).is_some_and(collides);
+    let is_mixed = !same_bytes
+        && (is_counted || COLLISION.find((rows.cache(), formats.clone()), budget, rows.len(), &matches)?.is_some());
+    Ok(move |count| {
+        let (a, b, count) = (&scenario.a, &scenario.b, partitions(count));
+        let same_ranges = a.ranges(a.partitions).eq(b.ranges(count));
+        chance_between((a.partitioner(), a.partitions), (b.partitioner(), count), same_bytes)
+            .filter(|_| !is_mixed && same_ranges)
+    })
 }
 
 /// From 1 to the larger of 16 and twice the count of topic A, at most 128; and today's count.
@@ -231,21 +222,17 @@ pub(super) fn counts(scenario: &Scenario) -> Vec<u32> {
 }
 
 /// What each of them would give.
-fn by_count(
-    scenario: &Scenario,
-    places: &Places,
-    all: &Alignment,
-    chance: impl Fn(u32) -> Option<f64>,
-) -> Vec<CountRow> {
-    let sums = places.at_counts(TopicId::B, &counts(scenario), false);
-    (sums.counts.iter().copied())
-        .zip(&sums.sums)
-        .map(|(count, &(keys, together))| CountRow {
-            count,
-            keys,
-            share_keys: share(keys.into(), all.keys),
-            share_weight: share(together, all.weight),
-            chance: chance(count),
-        })
-        .collect()
+pub(super) fn by_count(places: &Places) -> Sliced<Vec<CountRow>> {
+    let scenario = places.scenario;
+    let (counts, chance) = (counts(scenario), chance(places)?);
+    let sums = places.at_counts(TopicId::B, &counts)?;
+    let all = places.alignment();
+    let row = |(count, (keys, together)): (u32, (u32, u64))| CountRow {
+        count,
+        keys,
+        share_keys: share(keys.into(), all.keys),
+        share_weight: share(together, all.weight),
+        chance: chance(count),
+    };
+    Ok(counts.into_iter().zip(sums).map(row).collect())
 }

@@ -9,13 +9,14 @@ use serde::Serialize;
 
 use super::{AlignmentReport, ConsumersReport, Verdict, label, verdict};
 use crate::{
+    cache::{Budget, Job, Sliced},
     key::Format,
     order::OrderBy,
     partitioner::PartitionCount,
-    scenario::{Client, Panel, Scenario, Seen, Topic, TopicId},
+    scenario::{Client, Scenario, Seen, Table, Topic, TopicId},
 };
 
-mod causes;
+pub(super) mod causes;
 mod chance;
 mod course;
 mod coverage;
@@ -34,7 +35,7 @@ pub use when::{Moment, PartitionOffset};
 
 use picture::{against, key_places, mark_alike};
 use rules::Tried;
-use work::{Asked, Fits, Kept, Pass};
+use work::{Fits, Pass};
 
 /// What was seen of both topics, and what it proves.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -156,75 +157,67 @@ const OTHERS: usize = 8;
 const SEVERAL: usize = 20_000;
 const MANY: usize = 200_000;
 
-/// What was seen and what it proves.
+/// What the observed records prove, without the Producer panel's [details](add_details).
 pub(super) fn report(
     scenario: &Scenario,
+    [mut a, mut b]: [Option<Found>; 2],
     alignment: &AlignmentReport,
     consumers: &ConsumersReport,
     listed: usize,
-) -> Evidence {
-    let [mut a, mut b] = TopicId::PAIR.map(|id| found(scenario, id, usize::MAX).map(|found| (*found).clone()));
+    budget: &Budget,
+) -> Sliced<Evidence> {
     let taken = taken(scenario, [a.as_ref(), b.as_ref()]);
-    let is_open = scenario.view.panel == Panel::Producer;
+    let written = taken.as_ref().unwrap_or(scenario);
     for (found, id) in [(&mut a, TopicId::A), (&mut b, TopicId::B)] {
-        if let Some(found) = found {
-            found.misfits.truncate(listed);
-            let written = taken.as_ref().unwrap_or(scenario);
-            found.together = together(written, id);
-            mark_alike(written, id, &mut found.candidates);
-            if is_open {
-                found.against = against(written, id, found);
-                found.places = key_places(scenario, id);
-            }
+        let Some(found) = found else { continue };
+        found.misfits.truncate(listed);
+        if let Some(other) = written.topic(id.other()).and_then(Tried::of) {
+            found.together = Some(Fits { seen: &scenario.seen[id.index()], budget }.pass(other)?.records);
         }
+        mark_alike(written, id, &mut found.candidates);
     }
+    let verdict = taken.filter(|_| !scenario.single).map(|taken| verdict::report(&taken, alignment, consumers, budget));
     let [seen_a, seen_b] = &scenario.seen;
-    Evidence {
-        join: join(seen_a, seen_b),
-        verdict: taken.filter(|_| !scenario.single).map(|taken| verdict::report(&taken, alignment, consumers)),
-        causes: if is_open && !scenario.single && a.is_none() && b.is_none() {
-            causes::report(scenario)
-        } else {
-            Vec::new()
-        },
-        a,
-        b,
+    Ok(Evidence { verdict: verdict.transpose()?, join: join(seen_a, seen_b), causes: Vec::new(), a, b })
+}
+
+/// Adds the charts of the records.
+pub(super) fn add_details(scenario: &Scenario, Evidence { a, b, .. }: &mut Evidence) {
+    let taken = taken(scenario, [a.as_ref(), b.as_ref()]);
+    for (found, id) in [(a, TopicId::A), (b, TopicId::B)] {
+        let Some(found) = found else { continue };
+        found.against = against(taken.as_ref().unwrap_or(scenario), id, found);
+        found.places = key_places(scenario, id);
     }
 }
 
-/// Does a part of the work, about so many rows of it; whether all is done.
-pub(super) fn prepare(scenario: &Scenario, rows: usize) -> bool {
-    TopicId::PAIR.into_iter().all(|id| scenario.seen[id.index()].is_empty() || found(scenario, id, rows).is_some())
+/// Identifies the producers of both topics; `None` without observed records.
+pub(super) fn identify(scenario: &Scenario, budget: &Budget) -> Sliced<[Option<Found>; 2]> {
+    Ok([found(scenario, TopicId::A, budget)?, found(scenario, TopicId::B, budget)?])
 }
 
-/// Who wrote a topic; `None` where nothing was seen, or where there is more work than was asked for.
-fn found(scenario: &Scenario, id: TopicId, rows: usize) -> Option<Rc<Found>> {
-    let seen = &scenario.seen[id.index()];
-    let topic = scenario.side(id);
+fn found(scenario: &Scenario, id: TopicId, budget: &Budget) -> Sliced<Option<Found>> {
+    static IDENTIFY: Job<(PartitionCount, u32, Client, Format, Rc<Table>), Found> = Job::new(1);
+    let (seen, topic) = (&scenario.seen[id.index()], scenario.side(id));
     if seen.is_empty() {
-        return None;
+        return Ok(None);
     }
-    let kept: Rc<Kept> = seen.table().kept.others();
-    let asked = Asked::of(topic, scenario);
-    if let Some(found) = kept.found(&asked) {
-        return Some(found);
-    }
-    let mut fits = Fits::new(seen, &kept, &asked, rows);
-    let found = work_out(&mut fits, scenario, topic)?;
-    Some(kept.keep(asked, found))
+    let key = (topic.partitions, topic.schema, topic.client.clone(), topic.format, Rc::clone(&scenario.data));
+    let identify = || work_out(&Fits { seen, budget }, scenario, topic);
+    Ok(Some(Found::clone(&*IDENTIFY.once((seen.table().cache(), key), budget, seen.len(), identify)?)))
 }
 
-fn work_out(fits: &mut Fits, scenario: &Scenario, topic: &Topic) -> Option<Found> {
+fn work_out(fits: &Fits, scenario: &Scenario, topic: &Topic) -> Sliced<Found> {
     let seen = fits.seen;
-    let counted = fits.counted();
+    let counted = fits.counted()?;
     let ([observed, no_key], rows) = (counted.records, &counted.rows);
     let mut found =
         Found { observed, no_key, keys: rows.len() as u32, coverage: counted.coverage.clone(), ..Found::default() };
     if rows.is_empty() {
-        return Some(found);
+        return Ok(found);
     }
     let writers = fits.writers(topic)?;
-    let first = fits.screen(rows, &[], topic);
+    let first = fits.screen(rows, &[], topic)?;
     found.tried = first.tried.iter().sum();
     found.fitting = first.fitting_all();
     let best = first.scores.first();
@@ -262,7 +255,7 @@ fn work_out(fits: &mut Fits, scenario: &Scenario, topic: &Topic) -> Option<Found
     if certain > 0 {
         found.candidates[certain..].order_by_key(|one| core::cmp::Reverse(one.explained));
     }
-    let passes: Vec<Rc<Pass>> = writers.iter().map(|writer| fits.pass(writer.tried)).collect::<Option<_>>()?;
+    let passes: Vec<Rc<Pass>> = writers.iter().map(|writer| fits.pass(writer.tried)).collect::<Result<_, _>>()?;
     if writers.is_empty() {
         found.unexplained = found.observed - found.candidates.first().map_or(0, |best| best.explained);
         found.more_keys = first.more_keys();
@@ -277,7 +270,7 @@ fn work_out(fits: &mut Fits, scenario: &Scenario, topic: &Topic) -> Option<Found
         found.writers().map(|writer| writer.partitions).max().filter(|count| *count >= found.coverage.least_count);
     found.coverage.count = rules::largest_count(seen, rows, topic.format, found.coverage.least_count).or(identified);
     found.telling = telling(&writers, &first, scenario, seen);
-    Some(found)
+    Ok(found)
 }
 
 /// Lists the records that none of the writers explains.
@@ -360,15 +353,6 @@ fn taken(scenario: &Scenario, found: [Option<&Found>; 2]) -> Option<Scenario> {
         topic.partitions = PartitionCount::new(now.partitions).unwrap_or(topic.partitions);
     }
     any.then_some(taken)
-}
-
-/// How many records of a topic stand where the other one has their key.
-fn together(scenario: &Scenario, id: TopicId) -> Option<u32> {
-    let other = scenario.topic(id.other())?;
-    let tried = Tried::of(other)?;
-    let seen = &scenario.seen[id.index()];
-    let kept: Rc<Kept> = seen.table().kept.others();
-    Fits::all(seen, &kept).pass(tried).map(|pass| pass.records)
 }
 
 /// What the keys have in common that were seen in both topics.

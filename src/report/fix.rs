@@ -9,17 +9,16 @@ use alloc::{
 };
 use serde::Serialize;
 
-use super::{MAX_ROWS, Report};
-use crate::scenario::{Panel, Scenario, TopicId};
+use crate::scenario::TopicId;
 
-pub(crate) mod count;
+#[cfg(feature = "say")]
+pub(crate) mod command;
+pub(super) mod count;
 pub(crate) mod group;
-mod load;
 pub(super) mod pair;
 mod verify;
 
-use verify::Trial;
-pub(super) use verify::is_lower;
+pub(super) use verify::{LIMIT, Trial, is_lower};
 pub use verify::{Metrics, Outcome};
 
 /// A change that fixes a problem.
@@ -31,9 +30,10 @@ pub struct Fix {
     /// - partitioner: `client`, `both-clients` where both producers change, or `ascii` where the result is right for ASCII keys only
     /// - key: `column` or `format`
     /// - consumer group: `assignor`
-    /// - only in [`Report::panel_fixes`]: `key`, `salt`, `rollout`, and for Redis `tags`, `split` and `bullmq`
+    /// - only in [`Report::panel_fixes`]: `key`, `salt` and `rollout`; for Redis `tags`, `split` and `bullmq`; for Plan and Lag
+    ///   `create-topic` and the [ids of its options](super::plan::PlanOption::id)
     pub id: &'static str,
-    /// The check that it fixes, or `load`, `change` or `slot`.
+    /// The check that it fixes, or `load`, `change`, `plan` or `slot`.
     #[serde(skip)]
     pub light: &'static str,
     /// `a` or `b`, the topic that changes; empty for the consumer group and Redis.
@@ -87,37 +87,24 @@ impl Fix {
         self.edits.push([field.into(), value.into()]);
     }
 
-    fn edit_topic(&mut self, topic: TopicId, suffix: &str, value: &dyn ToString) {
+    pub(super) fn edit_topic(&mut self, topic: TopicId, suffix: &str, value: &dyn ToString) {
         self.edits.push([format!("{}{suffix}", topic.id()), value.to_string()]);
+    }
+
+    /// Adds the risks of another key, or of a salt.
+    pub(super) fn add_key_risks(&mut self, salt: u32, is_joined: bool, pins_null_keys: bool) {
+        let is_salt = salt > 0;
+        let risks = [
+            ("key-order", !is_salt),
+            ("salt-order", is_salt),
+            ("salt-join", is_salt && is_joined),
+            ("null-keys", is_salt && pins_null_keys),
+        ];
+        self.risks.extend(risks.into_iter().filter_map(|(risk, applies)| applies.then_some(risk)));
     }
 
     /// The value that the fix gives to a link field.
     pub fn value(&self, field: &str) -> Option<&str> {
         self.edits.iter().find(|[name, _]| name == field).map(|[_, value]| value.as_str())
     }
-}
-
-/// Measures the verdict's fixes and adds those of the open panel.
-pub(super) fn complete(scenario: &Scenario, report: &mut Report, listed: usize) {
-    let is_full = matches!(listed, MAX_ROWS | usize::MAX);
-    let trial = Trial::new(scenario, report);
-    let mut fixes = match report.panel() {
-        Panel::Load => load::propose(scenario, report),
-        Panel::Change => count::rollout(scenario, report).into_iter().collect(),
-        Panel::Redis => super::redis::fixes(&report.redis),
-        Panel::Mapping
-        | Panel::Producer
-        | Panel::Alignment
-        | Panel::Consumers
-        | Panel::Trace
-        | Panel::Plan
-        | Panel::Lag => Vec::new(),
-    };
-    // Redis fixes are verified where commands are answered.
-    if report.panel() != Panel::Redis {
-        let is_full = is_full || !report.load.choices.is_empty();
-        fixes.retain_mut(|fix| verify::settings(scenario, fix) && trial.measure(fix, is_full));
-    }
-    report.panel_fixes = fixes;
-    report.verdict.fixes.retain_mut(|fix| trial.measure(fix, is_full));
 }

@@ -2,7 +2,7 @@
 
 use alloc::{boxed::Box, format, string::String, vec, vec::Vec};
 
-use super::{Answer, Report, label};
+use super::{Report, label};
 use crate::{
     observed::{
         Diagnosis,
@@ -10,7 +10,7 @@ use crate::{
     },
     partitioner::{PartitionCount, Placement, catalog::ROWS},
     redis,
-    scenario::{Panel, Scenario, Seen, Topic},
+    scenario::{Scenario, Seen, Topic},
 };
 
 /// Keys are not hashed a second time beyond this many.
@@ -23,19 +23,12 @@ impl Report {
     }
 }
 
-pub(super) fn answer(diagnosis: &Diagnosis, panel: Panel) -> Answer {
-    diagnosis
-        .lead(panel.id())
-        .map_or(Answer { id: "needs-keys", tone: "random" }, |&Finding { id, tone, .. }| Answer { id, tone })
-}
-
-pub(super) fn report(scenario: &Scenario) -> Option<Box<Diagnosis>> {
-    let last = scenario.observed.sources.last()?;
+/// `answers` tells whether a finding can take the place of what the open panel computes from keys.
+pub(super) fn report(scenario: &Scenario, answers: &dyn Fn(&Finding) -> bool) -> Option<Box<Diagnosis>> {
+    scenario.observed.sources.first()?;
     let panel = scenario.view.panel;
     let seen = &scenario.seen[0];
     let is_a = |topic: &ObservedTopic| topic.name.is_empty() || topic.name == scenario.a.name;
-    let is_one_partition = seen.at(0).is_some_and(|first| seen.iter().all(|one| one.partition == first.partition))
-        && scenario.a.partitions.get() > 1;
     let context = Context {
         panel: panel.id(),
         sample: &|topic, partition| {
@@ -53,15 +46,8 @@ pub(super) fn report(scenario: &Scenario) -> Option<Box<Diagnosis>> {
         ..scenario.observed_context()
     };
     let mut diagnosis = Box::new(Diagnosis::new(&scenario.observed, &context));
-    let has_command = panel == Panel::Redis && scenario.redis.command.is_some();
-    let can_compute = !scenario.rows.is_empty() || has_command;
-    let is_answered = diagnosis.lead(panel.id()).is_some_and(|finding| match panel {
-        Panel::Redis => {
-            finding.id != "layout" && !(has_command && (last.kind == "command" || finding.id == "crossslot"))
-        }
-        Panel::Producer => finding.id == "sampled-client" && is_one_partition,
-        _ => matches!(panel, Panel::Load | Panel::Consumers),
-    });
+    let can_compute = !scenario.rows.is_empty() || scenario.evaluates_command();
+    let is_answered = diagnosis.lead(panel.id()).is_some_and(answers);
     diagnosis.has_keys = !scenario.data.is_empty();
     diagnosis.switchable = can_compute && is_answered;
     diagnosis.shown = !can_compute || (is_answered && !scenario.observed.computed);

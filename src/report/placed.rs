@@ -2,21 +2,26 @@
 //!
 //! Hashes are kept with the rows, so that a place is a division and no list of places is needed.
 
-use alloc::{borrow::Cow, rc::Rc, vec, vec::Vec};
-use core::{cell::OnceCell, ops::Range};
+use alloc::{rc::Rc, vec, vec::Vec};
+use core::ops::Range;
 
-use super::kept::{AtCounts, Kept, Own};
+use super::residues;
 use crate::{
-    copartition::{Alignment, Cell, Pair},
-    key,
-    order::ascending,
-    partitioner::Placement,
-    scenario::{Issue, Scenario, Table, Topic, TopicId, hashed::Hashed, issue},
+    cache::{Budget, Job, Search, Sliced},
+    copartition::{Alignment, Cell},
+    order::OrderBy,
+    partitioner::{PartitionCount, Placement},
+    scenario::{
+        Issue, MAX_PARTITIONS, Scenario, Table, Topic, TopicId,
+        hashed::{Hashed, Hashing},
+        issue, partitions,
+    },
+    skew,
 };
 
 mod gather;
 
-pub(crate) use gather::{Gathered, Gathering, Spot};
+use gather::{Gathering, Spot};
 
 /// A key with its places.
 #[derive(Clone, Copy)]
@@ -52,13 +57,8 @@ impl Side {
 }
 
 impl Placed<'_> {
-    /// Both places, where it has both.
-    fn pair(&self) -> Option<Pair> {
-        Some(Pair { a: self.a.at?, b: self.b.at?, weight: self.weight })
-    }
-
     pub(crate) fn lines_up(&self) -> Option<bool> {
-        self.pair().map(|pair| pair.a == pair.b)
+        Some(self.a.at? == self.b.at?)
     }
 
     /// How it comes to its partition on one of its sides.
@@ -87,6 +87,8 @@ enum Look {
 
 /// Where every key goes.
 pub(crate) struct Places<'a> {
+    pub(crate) scenario: &'a Scenario,
+    pub(crate) budget: &'a Budget,
     pub(crate) rows: &'a Table,
     topics: [&'a Topic; 2],
     pub(crate) hashed: [Rc<Hashed>; 2],
@@ -102,86 +104,52 @@ pub(crate) struct Places<'a> {
     pub(crate) no_key: Option<usize>,
     /// What the keys weigh that are not left out, in thousandths.
     pub(crate) total: u64,
+    /// For each topic, the weight of the keys that its client spreads over the partitions instead of hashing them.
+    pub(crate) spread: [u64; 2],
     /// The row that is pinned.
     pub(crate) pin: Option<u32>,
 }
 
-/// Counts of a topic at which it is asked how much lines up.
-#[derive(Clone, Copy)]
-pub(super) struct Asked<'a> {
-    pub(super) counts: &'a [u32],
-    /// The topic whose counts they are.
-    pub(super) id: TopicId,
-    /// Whether Change asks, beside Alignment.
-    pub(super) for_change: bool,
-}
-
-/// Places every row, and holds so many of them against the counts that are asked about; whether all of that is done.
-pub(super) fn prepare(scenario: &Scenario, asked: Option<Asked>, most: usize) -> bool {
-    let rows = &*scenario.rows;
-    if rows.len() <= most {
-        return true;
-    }
-    let column = usize::from(rows.columns().len() > 1);
-    let mut places = Places::empty(
-        scenario,
-        [rows.hashed(&scenario.a, 0, TopicId::A), rows.hashed(&scenario.b, column, TopicId::B)],
-    );
-    let kept = Kept::with(rows);
-    if kept.gathered.iter().all(|last| last.get(&|gathered| gathered.is(&places)).is_none()) {
-        places.gather_on(most);
-        return false;
-    }
-    // A row is held against every count.
-    asked.is_none_or(|Asked { counts, id, for_change }| {
-        places.count_on(id, counts, for_change, (most / 8).max(1)).is_some()
-    })
-}
+/// The hashing and partition count of both topics, which decide every placement.
+pub(crate) type Routing = [(Hashing, PartitionCount); 2];
 
 impl<'a> Places<'a> {
-    /// Places every row with a key, and adds an issue for each kind of key that a format cannot take.
-    pub(super) fn new(scenario: &'a Scenario, issues: &mut Vec<Issue>) -> Self {
-        let topics = [&scenario.a, &scenario.b];
-        let rows = &*scenario.rows;
-        let two_keys = rows.columns().len() > 1;
-        let hashed = [rows.hashed(topics[0], 0, TopicId::A), rows.hashed(topics[1], usize::from(two_keys), TopicId::B)];
-        let same_bytes = topics[0].written() == topics[1].written() && !two_keys;
+    /// Places every row with a key.
+    pub(super) fn new(scenario: &'a Scenario, budget: &'a Budget) -> Sliced<Self> {
+        static GATHER: Job<Routing, Gathering> = Job::new(2);
+        static PIN: Job<Vec<u8>, Search> = Job::new(1);
+        let (rows, topics) = (&*scenario.rows, [&scenario.a, &scenario.b]);
+        let column_b = usize::from(rows.columns().len() > 1);
+        let hashed = [rows.hashed(topics[0], 0, budget)?, rows.hashed(topics[1], column_b, budget)?];
+        rows.sort(budget)?;
+        let mut pin = None;
+        if let Some(name) = &scenario.view.pin {
+            let is_pinned = |row| rows.name(row).is_some_and(|other| *other == **name);
+            pin = PIN.find((rows.cache(), name.clone()), budget, rows.len(), &is_pinned)?.map(|row| row as u32);
+        }
         let without = topics.map(|topic| topic.place(None));
-        let named = |pin: &Vec<u8>| (0..rows.len()).find(|&row| rows.name(row).is_some_and(|name| *name == **pin));
-        let pin = scenario.view.pin.as_ref().and_then(named).map(|row| row as u32);
-        let mut places = Self { without, pin, ..Self::empty(scenario, hashed) };
-        places.tell(same_bytes, issues);
-        places.gather();
-        places
+        let (spots, keys, left_out, no_key, total, spread) = Default::default();
+        let places =
+            Self { scenario, budget, rows, topics, hashed, without, spots, keys, left_out, no_key, total, spread, pin };
+        let start = || Gathering::new(&places);
+        let all = GATHER.run((rows.cache(), places.routing()), budget, start, |all| all.resume(&places))?;
+        let Gathering { keys, left_out, no_key, total, spread, .. } = *all;
+        Ok(Self { spots: Rc::clone(&all.spots), keys, left_out, no_key, total, spread, ..places })
     }
 
-    /// Places that were not looked at.
-    fn empty(scenario: &'a Scenario, hashed: [Rc<Hashed>; 2]) -> Self {
-        let (rows, topics) = (&*scenario.rows, [&scenario.a, &scenario.b]);
-        let without = [Placement::NotComputed; 2];
-        Self {
-            rows,
-            topics,
-            hashed,
-            without,
-            spots: Rc::default(),
-            keys: 0,
-            left_out: 0,
-            no_key: None,
-            total: 0,
-            pin: None,
-        }
+    pub(crate) fn routing(&self) -> Routing {
+        [0, 1].map(|side| (self.hashed[side].by.clone(), self.topics[side].partitions))
     }
 
     /// An issue for each kind of key that a format cannot take, in the order of the rows.
-    fn tell(&self, same_bytes: bool, issues: &mut Vec<Issue>) {
+    pub(super) fn tell(&self, issues: &mut Vec<Issue>) {
         let [a, b] = &self.hashed;
         let mut refused = a.refused.iter().map(|one| ("a.format", 0, one)).collect::<Vec<_>>();
-        if !same_bytes {
+        if self.topics[0].written() != self.topics[1].written() || self.rows.columns().len() > 1 {
             refused.extend(b.refused.iter().map(|one| ("b.format", 1, one)));
         }
-        for place in ascending(refused.iter().map(|(_, _, (row, _, _))| u64::from(*row))) {
-            let Some(&(field, column, &(row, error, count))) = refused.get(place as usize) else { continue };
+        refused.order_by_key(|(_, _, (row, _, _))| *row);
+        for (field, column, &(row, error, count)) in refused {
             let column = if self.rows.columns().len() > 1 { column } else { 0 };
             let key = self.rows.cell(row as usize, column).unwrap_or_default();
             issue::tell(issues, field, error.code(), &super::label(key), "");
@@ -189,35 +157,6 @@ impl<'a> Places<'a> {
                 issue.count = count;
             }
         }
-    }
-
-    /// Looks at each row once, unless that is kept.
-    fn gather(&mut self) {
-        while !self.gather_on(usize::MAX) {}
-    }
-
-    /// The same for so many rows; whether these were the last ones.
-    fn gather_on(&mut self, most: usize) -> bool {
-        let kept = Kept::with(self.rows);
-        let there = kept.gathered.iter().find_map(|last| last.get(&|gathered| gathered.is(self)));
-        let gathered = if let Some(there) = there {
-            there
-        } else {
-            let now = kept.gathering.take().filter(|now| now.gathered.is(self));
-            let mut now = now.unwrap_or_else(|| Gathering::new(self));
-            if !now.go_on(self, most) {
-                kept.gathering.set(Some(now));
-                return false;
-            }
-            // A topic whose change is asked about is held against itself beside the other one.
-            let place = kept.next_gathered.get();
-            kept.next_gathered.set(!place);
-            kept.gathered[usize::from(place)].keep(now.gathered)
-        };
-        self.spots = Rc::clone(&gathered.spots);
-        (self.keys, self.left_out, self.no_key) = (gathered.keys, gathered.left_out, gathered.no_key);
-        self.total = self.spots.iter().fold(0, |sum, spot| sum.saturating_add(spot.weight));
-        true
     }
 
     fn look(&self, row: usize) -> Look {
@@ -291,69 +230,61 @@ impl<'a> Places<'a> {
         self.spots.iter().filter_map(cell)
     }
 
-    /// How many keys, and how much weight, a topic would have where the other one has them, at each count: worked out once, whatever
-    /// its own count is. Change asks beside Alignment.
-    pub(crate) fn at_counts(&self, id: TopicId, counts: &[u32], change: bool) -> Rc<AtCounts> {
-        loop {
-            if let Some(sums) = self.count_on(id, counts, change, usize::MAX) {
-                return sums;
+    /// For each count that a topic could have, the keys and the weight that would be in the same partition as in the other topic.
+    pub(crate) fn at_counts(&self, id: TopicId, counts: &[u32]) -> Sliced<Vec<(u32, u64)>> {
+        type Key = (Hashing, Hashing, PartitionCount, Vec<u32>);
+        type Progress = (Range<usize>, Vec<(u32, u64)>);
+        static MATCHES: Job<Key, Progress> = Job::new(2);
+        let (hashed, other) = (&self.hashed[id.index()], id.other().index());
+        let key = (hashed.by.clone(), self.hashed[other].by.clone(), self.topics[other].partitions, counts.into());
+        let start = || Ok((0..self.rows.len(), vec![(0, 0); counts.len()]));
+        let found = MATCHES.run((self.rows.cache(), key), self.budget, start, |(rows, sums)| {
+            self.budget.scan(rows, 1 + counts.len() / 16, |rows| {
+                let rows = rows.filter_map(|row| match self.look(row) {
+                    Look::At(at) => Some((row, at[other], self.rows.weight(row).thousandths())),
+                    _ => None,
+                });
+                hashed.together(counts, rows, sums);
+            })
+        })?;
+        Ok(found.1.clone())
+    }
+
+    /// A topic's busiest load ÷ mean load at each of several ascending counts.
+    pub(crate) fn skews(&self, id: TopicId, counts: &[u32]) -> Sliced<Vec<Option<f64>>> {
+        type Progress = (Vec<u32>, Vec<Option<f64>>);
+        static SKEWS: Job<(Hashing, Vec<u32>), Progress> = Job::new(2);
+        let (rows, hashed) = (self.rows, &self.hashed[id.index()]);
+        let (key, start) = ((hashed.by.clone(), counts.into()), || Ok((counts.into(), vec![None; counts.len()])));
+        let found = SKEWS.run((rows.cache(), key), self.budget, start, |(waiting, skews)| {
+            while !waiting.is_empty() {
+                self.budget.spend(rows.len() / 4)?;
+                let limit = if hashed.is_modular() { MAX_PARTITIONS } else { 0 };
+                let (modulus, batch) = residues::next_batch(waiting, limit.min(rows.len() as u32));
+                let modulus = partitions(modulus);
+                let load = skew::load(
+                    modulus,
+                    (0..rows.len()).map(|row| (hashed.at(row, modulus), rows.weight(row).thousandths())),
+                );
+                for (skew, &count) in skews.iter_mut().zip(counts).filter(|(_, count)| batch.contains(count)) {
+                    let folded = (0_u32..).zip(&load.partitions).map(|(at, load)| (at % count, load.weight));
+                    *skew = skew::load(partitions(count), folded).max_over_mean();
+                }
             }
-        }
+            Ok(())
+        })?;
+        Ok(found.1.clone())
     }
+}
 
-    /// The same, where no more than so many rows were missing; else the next time some are there.
-    pub(crate) fn count_on(&self, id: TopicId, counts: &[u32], change: bool, most: usize) -> Option<Rc<AtCounts>> {
-        let (one, other) = (id.index(), id.other().index());
-        let [of, beside] = [&self.hashed[one], &self.hashed[other]];
-        let at = self.topics[other].partitions;
-        let kept = Kept::with(self.rows);
-        let same = |sums: &AtCounts| {
-            Rc::ptr_eq(&sums.of, of) && Rc::ptr_eq(&sums.beside, beside) && sums.at == at && sums.counts == counts
-        };
-        if let Some(there) = kept.sums[usize::from(change)].get(&same) {
-            return Some(there);
-        }
-        let mut sums = kept.counting.take().filter(same).unwrap_or_else(|| AtCounts {
-            of: Rc::clone(of),
-            beside: Rc::clone(beside),
-            at,
-            counts: counts.into(),
-            done: 0,
-            sums: vec![(0, 0); counts.len()],
-            loads: OnceCell::new(),
-        });
-        let end = sums.done.saturating_add(most).min(self.rows.len());
-        let rows = self.each_of(sums.done..end).map(|(row, places, weight)| (row, places[other], weight));
-        of.counts(counts.iter().copied()).together(rows, &mut sums.sums);
-        sums.done = end;
-        if end == self.rows.len() {
-            return Some(kept.sums[usize::from(change)].keep(sums));
-        }
-        kept.counting.set(Some(sums));
-        None
-    }
-
-    /// What the keys of a topic weigh whose client draws a partition for them, as some do for all keys and some for the empty one.
-    pub(crate) fn drawn(&self, side: usize) -> u64 {
-        let (hashed, count) = (&self.hashed[side], self.topics[side].partitions);
-        if !hashed.others.iter().any(|way| way.is_even()) {
-            return 0;
-        }
-        let is_drawn = |row| hashed.way(row, count).is_some_and(Placement::is_even);
-        self.each().filter(|(row, ..)| is_drawn(*row)).fold(0, |sum, (.., weight)| sum.saturating_add(weight))
-    }
-
-    /// Every row with a key that is not left out, with its partitions and its weight.
-    pub(crate) fn each(&self) -> impl Iterator<Item = (usize, [u32; 2], u64)> {
-        self.each_of(0..self.rows.len())
-    }
-
-    fn each_of(&self, rows: Range<usize>) -> impl Iterator<Item = (usize, [u32; 2], u64)> {
-        rows.filter_map(|row| match self.look(row) {
-            Look::At(at) => Some((row, at, self.rows.weight(row).thousandths())),
-            _ => None,
-        })
-    }
+/// The distinct keys of one topic, where rows have a key for each topic.
+pub(crate) struct Own {
+    /// The first row of each key, and the weight of all its rows in thousandths.
+    pub(crate) keys: Vec<(u32, u64)>,
+    /// The heaviest first.
+    pub(crate) order: Vec<u32>,
+    /// The weight of the rows without a key in this topic.
+    pub(crate) null: u64,
 }
 
 /// Keys, the heaviest first.
@@ -379,9 +310,4 @@ impl<'a> Ranked<'a, '_> {
             Some(Placed { weight, ..self.places.get(row)? })
         })
     }
-}
-
-/// The bytes of a key as they are in Redis, and as most clients send them.
-pub(crate) fn text(key: &[u8]) -> Cow<'_, [u8]> {
-    key::text(key)
 }

@@ -11,35 +11,33 @@
 //! # Ok::<(), &str>(())
 //! ```
 
-use alloc::{string::String, vec::Vec};
+use alloc::{rc::Rc, string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{kept::Kept, label, load::HOT, weight};
+pub use super::load::choices::CountChoice;
+use super::{label, load::HOT, residues, weight};
 use crate::{
+    cache::{Budget, Job, Sliced},
     partitioner::PartitionCount,
-    scenario::{Assumed, Change, Join, Keyed, MAX_PARTITIONS, Panel, Scenario, Topic, TopicId},
+    scenario::{Assumed, Change, Join, Keyed, MAX_PARTITIONS, Scenario, Topic, TopicId},
 };
 
 mod band;
-mod cache;
 mod group;
 pub mod lag;
 mod options;
 mod recommend;
-mod residues;
+mod source;
 mod sweep;
 mod traffic;
 
 pub use band::Band;
-pub(crate) use cache::Cache;
-use cache::Job;
 use group::Group;
 pub use lag::LagReport;
 pub use options::PlanOption;
 use options::Search;
 pub use sweep::PlanRow;
 use sweep::Sweep;
-use traffic::Traffic;
 
 /// The relative rounding error that is tolerated when a rate is compared with a capacity.
 pub(crate) const EPSILON: f64 = 1e-9;
@@ -143,19 +141,6 @@ impl PlanReport {
     pub fn row(&self, count: u32) -> Option<&PlanRow> {
         self.by_count.iter().find(|row| row.count == count)
     }
-
-    /// The [answer](super::Answer::id) of the `plan` or `lag` panel.
-    pub(super) fn answer(&self, panel: Panel) -> &'static str {
-        match &self.lag {
-            _ if panel == Panel::Plan && self.reason == "even-spread" => self.reason,
-            _ if panel == Panel::Plan => self.action,
-            None => "no-model",
-            Some(lag) if lag.growth > 0.0 => "lag-grows",
-            Some(LagReport { drain_seconds: None, .. }) => "lag-stays",
-            Some(LagReport { drain_seconds: Some(0.0), .. }) => "no-lag",
-            Some(_) => "lag-drains",
-        }
-    }
 }
 
 /// What the sweep depends on, besides the keys.
@@ -228,54 +213,34 @@ fn followers(scenario: &Scenario) -> impl Iterator<Item = (TopicId, &Topic)> {
     scenario.topics().filter(move |(id, _)| is_joined && *id != scenario.change.topic())
 }
 
-fn is_open(scenario: &Scenario) -> bool {
-    // Loads that were measured without keys would contradict an even spread, and say nothing about another count.
-    let is_observed = scenario.rows.is_empty() && !scenario.observed.sources.is_empty();
-    matches!(scenario.view.panel, Panel::Plan | Panel::Lag) && scenario.data.counted().is_none() && !is_observed
-}
-
-/// Does about as much work as hashing `budget` rows. Returns whether the plan is ready.
-pub(super) fn prepare(scenario: &Scenario, mut budget: usize) -> bool {
-    if !is_open(scenario) {
-        return true;
+/// The plan without the lag model; `None` if only measured loads are known, which say nothing about another count.
+pub(super) fn report(scenario: &Scenario, budget: &Budget) -> Sliced<Option<PlanReport>> {
+    static SWEEP: Job<(Topic, Question), Sweep> = Job::new(1);
+    static SEARCH: Job<(Topic, Keyed, Question, Goal), Search> = Job::new(1);
+    if scenario.data.counted().is_some() || (scenario.rows.is_empty() && !scenario.observed.sources.is_empty()) {
+        return Ok(None);
     }
-    let (cache, keyed) = (&Kept::with(&scenario.data).plan, &scenario.changed().0.keyed);
-    let (question, goal, mut job) = (Question::of(scenario), Goal::of(scenario), cache.job.borrow_mut());
-    job.take_if(|job| job.sweep.question != question || job.sweep.traffic.topic != cache::source(scenario, keyed));
-    let Job { sweep, search } =
-        job.get_or_insert_with(|| Job { sweep: Sweep::new(cache.traffic(scenario, keyed), question), search: None });
-    search.take_if(|search| search.goal != goal);
-    while budget > 0 {
-        let effort = sweep.step().or_else(|| {
-            search.get_or_insert_with(|| Search::new(scenario, sweep, goal)).step(cache, scenario, question)
-        });
-        let Some(effort) = effort else { return true };
-        budget = budget.saturating_sub(effort);
-    }
-    false
-}
-
-/// The plan, if its panel is open.
-pub(super) fn report(scenario: &Scenario) -> Option<PlanReport> {
-    while !prepare(scenario, usize::MAX) {}
-    let kept = is_open(scenario).then(|| Kept::with(&scenario.data))?;
-    let job = kept.plan.job.borrow();
-    let Job { sweep, search } = job.as_ref()?;
-    let (question, goal) = (sweep.question, Goal::of(scenario));
-    let outcome = |count, size| Outcome::new(&sweep.traffic, question, goal, count, size);
+    let (cache, keyed) = (scenario.data.cache(), &scenario.changed().0.keyed);
+    let (question, goal) = (Question::of(scenario), Goal::of(scenario));
+    let traffic = source::traffic(scenario, keyed, budget)?;
+    let start = || budget.spend(traffic.len() / 4).map(|()| Sweep::new(Rc::clone(&traffic), question));
+    let sweep = &*SWEEP.run((cache, (traffic.topic.clone(), question)), budget, start, |sweep| sweep.resume(budget))?;
+    let key = (traffic.topic.clone(), keyed.clone(), question, goal);
+    let start = || Ok(Search::new(scenario, sweep, goal));
+    let search = SEARCH.run((cache, key), budget, start, |search| search.resume(scenario, question, budget))?;
     let (choice, size) = (recommend::recommend(sweep, goal), question.group.size);
-    let recommended = outcome(choice.count, choice.consumers);
+    let outcome =
+        |count: Option<u32>| count.map(|count| Outcome::new(scenario, sweep, count, size, budget)).transpose();
+    let recommended = Outcome::new(scenario, sweep, choice.count, choice.consumers, budget)?;
     let stable = recommend::recommend(sweep, Goal { stable_keys: true, ..goal });
-    let if_stable = (stable.count != choice.count && stable.is_enough).then(|| outcome(stable.count, size));
-    let selected = scenario.change.count.map(PartitionCount::get);
-    let played = selected.or(question.current).unwrap_or(choice.count);
+    let if_stable = outcome((stable.count != choice.count && stable.is_enough).then_some(stable.count))?;
     let follower = |(id, topic): (TopicId, &Topic)| Follower {
         id: id.id(),
         name: topic.name.clone(),
         client: topic.client.id().into(),
         partitions: topic.partitions.get(),
     };
-    Some(PlanReport {
+    Ok(Some(PlanReport {
         of: scenario.change.topic().id(),
         rate: scenario.plan.rate.map(|rate| weight(rate.thousandths())),
         capacity: scenario.plan.capacity.map(|capacity| weight(capacity.thousandths())),
@@ -296,42 +261,37 @@ pub(super) fn report(scenario: &Scenario) -> Option<PlanReport> {
         },
         reason: choice.reason,
         recommended,
-        current: question.current.map(|count| outcome(count, size)),
-        selected: selected.map(|count| outcome(count, size)),
+        current: outcome(question.current)?,
+        selected: outcome(scenario.change.count.map(PartitionCount::get))?,
         if_stable: if_stable.filter(|stable| stable.share * recommend::TOLERANCE < recommended.share),
         followers: followers(scenario).map(follower).collect(),
-        options: search.as_ref()?.found.clone(),
-        lag: if scenario.view.panel == Panel::Lag { lag::report(&kept.plan, scenario, played) } else { None },
-    })
+        options: search.found.clone(),
+        lag: None,
+    }))
 }
 
-/// Twice the partitions, as one of the Load panel's options.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
-#[serde(rename_all = "camelCase")]
-pub struct CountChoice {
-    /// The partition count.
-    pub count: u32,
-    /// The busiest partition's share at that count.
-    pub busiest_share: f64,
-}
-
-pub(super) fn count_choice(scenario: &Scenario, id: TopicId) -> Option<CountChoice> {
+pub(super) fn count_choice(scenario: &Scenario, id: TopicId, budget: &Budget) -> Sliced<Option<CountChoice>> {
     let scenario = Scenario { change: Change { count: None, of_b: id == TopicId::B }, ..scenario.clone() };
     let (topic, count) = scenario.changed();
-    let traffic = Kept::with(&scenario.data).plan.traffic(&scenario, &topic.keyed);
-    let load = traffic.load(count.get(), hot_salt(&topic.keyed));
-    let busiest_share = super::share(*load.partitions.iter().max()?, load.placed)?;
-    (count > topic.partitions).then_some(CountChoice { count: count.get(), busiest_share })
+    let load = source::load(&scenario, &topic.keyed, count.get(), budget)?;
+    let busiest = load.partitions.iter().max().and_then(|weight| super::share(*weight, load.placed));
+    Ok(busiest
+        .filter(|_| count > topic.partitions)
+        .map(|busiest_share| CountChoice { count: count.get(), busiest_share }))
 }
 
 impl Outcome {
-    fn new(traffic: &Traffic, question: Question, goal: Goal, count: u32, consumers: u32) -> Self {
-        let load = traffic.load(count, question.salt);
+    fn new(scenario: &Scenario, sweep: &Sweep, count: u32, consumers: u32, budget: &Budget) -> Sliced<Self> {
+        static MOVED: Job<(Topic, [u32; 3]), (u32, u32)> = Job::new(4);
+        let (Sweep { traffic, question, .. }, goal) = (sweep, Goal::of(scenario));
+        let load = source::load(scenario, &scenario.changed().0.keyed, count, budget)?;
+        let from = question.current.unwrap_or(count);
+        let key = (traffic.topic.clone(), [from, count, question.salt]);
+        let moved = || Ok(traffic.moved(from, count, question.salt));
+        let (moved_keys, keys) = *MOVED.once((scenario.data.cache(), key), budget, traffic.len() / 4, moved)?;
         let busiest = |size| PlanRow::new(&load, Group { size, ..question.group }, None).total_consumer_share;
         let share = busiest(consumers);
-        let (moved_keys, keys) = traffic.moved(question.current.unwrap_or(count), count, question.salt);
-        Self {
+        Ok(Self {
             count,
             consumers,
             share,
@@ -340,6 +300,6 @@ impl Outcome {
             one_more_share: busiest(consumers + 1),
             moved_keys,
             keys,
-        }
+        })
     }
 }

@@ -4,22 +4,22 @@ use alloc::{string::String, vec::Vec};
 use core::ops::Range;
 use serde::Serialize;
 
-use super::{Placed, Places, label, placed::text};
+use super::{Placed, Places, label, load::HOT};
 use crate::{
-    redis::{Slot, hashed_range, slot},
+    cache::{Budget, Job, Search, Sliced},
+    key::text,
+    redis::{Slot, cluster::Cluster, hashed_range, slot},
     scenario::{Redis, Scenario},
 };
 
 mod command;
 mod difference;
-mod fix;
 mod load;
 mod tags;
 
 pub use command::{CommandReport, CommandRow, Word};
 pub use difference::DifferenceRow;
-pub(super) use fix::fixes;
-pub(crate) use load::Slots;
+use load::Slots;
 pub use load::{MasterRow, SlotRow, TagRow};
 pub use tags::HotTag;
 
@@ -123,16 +123,19 @@ impl super::Report {
     }
 }
 
-/// Finds the slots of so many rows; whether those of all are known.
-pub(super) fn prepare(scenario: &Scenario, rows: usize) -> bool {
-    Slots::work_on(&scenario.effective_redis(), &scenario.rows, rows).is_some()
-}
-
-pub(super) fn report(scenario: &Scenario, places: Option<&Places>, listed: Range<usize>) -> RedisReport {
+/// Without `places`, only the cluster and the typed commands are evaluated.
+pub(super) fn report(
+    scenario: &Scenario,
+    places: Option<&Places>,
+    listed: Range<usize>,
+    budget: &Budget,
+) -> Sliced<RedisReport> {
     let redis = &*scenario.effective_redis();
+    let slots = places.map(|places| Slots::of(redis, places.rows, budget)).transpose()?.unwrap_or_default();
     let cluster = redis.cluster();
     let owners = Owners(cluster.owners());
-    let slots = places.map_or_else(Default::default, |places| Slots::of(redis, places.rows));
+    let scanned = places.map(|places| scan(redis, &slots, (&cluster, &owners), places));
+    let (same_master_only, spoken) = scanned.transpose()?.unwrap_or_default();
     let some = |listed: Range<usize>| -> Vec<Placed> {
         places.map_or_else(Vec::new, |places| places.ranked().keys_from(listed.start).take(listed.len()).collect())
     };
@@ -144,14 +147,14 @@ pub(super) fn report(scenario: &Scenario, places: Option<&Places>, listed: Range
         together: now.load.together,
         together_plain: slots.plain.load.together,
         together_tagged: slots.tagged.load.together,
-        same_master_only: now.pairs().filter(|slots| !is_together(slots) && owners.is_one(slots)).count() as u32,
+        same_master_only,
         never: pairs > 0 && now.load.together == 0 && whole,
         xor: now.xor.filter(|&(_, same)| same && whole).map(|(xor, _)| xor),
         fix: fix(redis, &some(0..LOOKED_AT)),
         more: (pairs as usize).saturating_sub(listed.end) as u32,
         rows: some(listed).iter().map(|key| row(redis, &owners, key)).collect(),
         drawn: pairs.min(MAX_DRAWN as u32),
-        spoken: None,
+        spoken: spoken.as_ref().map(|key| row(redis, &owners, key)),
         differences: difference::report(redis, &cluster, &slots.lengths),
         masters: Vec::new(),
         slots: Vec::new(),
@@ -160,17 +163,65 @@ pub(super) fn report(scenario: &Scenario, places: Option<&Places>, listed: Range
         hot_tags: Vec::new(),
         command: CommandReport::default(),
     };
-    let all = report.together == report.pairs;
-    let decides = |key: &Placed| Pair::new(redis, key.key, key.key_b, redis.tags).together() == all;
-    let pinned = places.and_then(Places::pinned);
-    let spoken = pinned.or_else(|| places?.ranked().keys().find(decides));
-    report.spoken = spoken.as_ref().map(|key| row(redis, &owners, key));
     slots.tell(&mut report, redis.tags, &cluster, &owners, places);
-    let pair = spoken
-        .filter(|_| !scenario.has_literal_keys())
-        .map(|key| Pair::new(redis, key.key, key.key_b, redis.tags).keys);
-    report.command = command::report(redis, &cluster, &owners, pair);
-    report
+    let pair = |tags| spoken.filter(|_| !scenario.has_literal_keys()).map(|key| Pair::new(redis, &key, tags));
+    let is_split = pair(redis.tags).is_some_and(|pair| !pair.together());
+    report.command = command::report(redis, &cluster, &owners, pair(redis.tags).map(|pair| pair.keys));
+    // The patterns say which part of the default command's keys is the entity, so it need not look like an id.
+    if let Some(tagged) = pair(true).filter(|pair| is_split && pair.together() && report.command.standard) {
+        report.command.mended.get_or_insert_with(|| String::from_utf8_lossy(&command::mget(&tagged.keys)).into());
+    }
+    Ok(report)
+}
+
+/// Counts the pairs in different slots of one master, and finds the pair of [`RedisReport::spoken`].
+fn scan<'a>(
+    redis: &Redis,
+    slots: &Slots,
+    (cluster, owners): (&Cluster, &Owners),
+    places: &Places<'a>,
+) -> Sliced<(u32, Option<Placed<'a>>)> {
+    type Patterns = (Vec<String>, bool);
+    static SAME_MASTER: Job<(Patterns, Cluster), (Range<usize>, u32)> = Job::new(2);
+    static TYPICAL: Job<Patterns, Search> = Job::new(2);
+    let budget = places.budget;
+    let (rows, now) = (places.rows, slots.now(redis.tags));
+    let patterns: Patterns = (redis.patterns().map(String::from).collect(), redis.tags);
+    let key = (patterns.clone(), cluster.clone());
+    let same_master = SAME_MASTER.run(
+        (rows.cache(), key),
+        budget,
+        || Ok((0..rows.len(), 0)),
+        |(pairs, count)| {
+            let counts = |slots: &&[Slot]| !is_together(slots) && owners.is_one(slots);
+            budget.scan(pairs, 1, |pairs| *count += now.pairs(pairs).filter(counts).count() as u32)
+        },
+    )?;
+    let (order, all) = (rows.by_weight(), now.load.together == places.keys);
+    let decides = |key: Placed| Pair::new(redis, &key, redis.tags).together() == all;
+    let rank = TYPICAL
+        .find((rows.cache(), patterns), budget, order.len(), &|rank| places.get(order[rank]).is_some_and(decides))?;
+    Ok((same_master.1, places.pinned().or_else(|| places.get(order[rank?]))))
+}
+
+impl RedisReport {
+    /// The busiest master's share of the load without hash tags, and with each key as its tag.
+    pub(crate) fn busiest_master_by_tags(&self) -> [Option<f64>; 2] {
+        ["none", "key"].map(|id| self.tags.iter().find(|row| row.id == id)?.busiest_master)
+    }
+
+    /// Whether this share of the load would make a master hot.
+    pub(crate) fn is_hot(&self, share: Option<f64>) -> bool {
+        share.is_some_and(|share| share * self.masters.len() as f64 >= HOT)
+    }
+
+    /// The busiest master and its share, if that is at least twice its fair share. Tags always cause some imbalance.
+    pub(crate) fn overloaded_master(&self) -> Option<(u16, f64)> {
+        let shares = self.masters.iter().filter_map(|master| Some((master.master, master.share?)));
+        shares
+            .max_by(|one, other| one.1.total_cmp(&other.1))
+            .filter(|(_, share)| share * self.masters.len() as f64 >= 2.0)
+    }
 }
 
 /// The owner of each slot.
@@ -190,8 +241,8 @@ impl Owners {
 }
 
 fn row(redis: &Redis, owners: &Owners, key: &Placed) -> RedisRow {
-    let pair = Pair::new(redis, key.key, key.key_b, redis.tags);
-    let other = Pair::new(redis, key.key, key.key_b, !redis.tags);
+    let pair = Pair::new(redis, key, redis.tags);
+    let other = Pair::new(redis, key, !redis.tags);
     RedisRow {
         id: key.id,
         key: label(key.key),
@@ -228,23 +279,14 @@ const MAX_IN_FIX: usize = 40;
 
 /// `MGET` of a pair that tags bring together, quoted for a shell.
 fn fix(redis: &Redis, keys: &[Placed]) -> Option<String> {
-    let plain = |key: &[u8]| {
+    let is_plain = |key: &Vec<u8>| {
         key.len() <= MAX_IN_FIX && key.iter().all(|&byte| (byte.is_ascii_graphic() || byte == b' ') && byte != b'\'')
     };
-    for key in keys {
-        let now = Pair::new(redis, key.key, key.key_b, redis.tags);
-        let tagged = Pair::new(redis, key.key, key.key_b, true);
-        if !now.together() && tagged.together() && tagged.keys.iter().all(|key| plain(key)) {
-            let mut line = String::from("redis-cli -c -h localhost MGET");
-            for key in &tagged.keys {
-                line.push_str(" '");
-                line.push_str(&String::from_utf8_lossy(key));
-                line.push('\'');
-            }
-            return Some(line);
-        }
-    }
-    None
+    let mut pairs = keys.iter().map(|key| [redis.tags, true].map(|tags| Pair::new(redis, key, tags)));
+    let [_, tagged] =
+        pairs.find(|[now, tagged]| !now.together() && tagged.together() && tagged.keys.iter().all(is_plain))?;
+    let keys: Vec<_> = tagged.keys.iter().map(|key| String::from_utf8_lossy(key)).collect();
+    Some(alloc::format!("redis-cli -c -h localhost MGET '{}'", keys.join("' '")))
 }
 
 /// The Redis keys that go with a key, two as a rule.
@@ -254,7 +296,7 @@ struct Pair {
 }
 
 impl Pair {
-    fn new(redis: &Redis, key: &[u8], key_b: &[u8], tags: bool) -> Self {
+    fn new(redis: &Redis, &Placed { key, key_b, .. }: &Placed, tags: bool) -> Self {
         let fill = |(place, pattern)| Redis::fill(pattern, &text(if place == 1 { key_b } else { key }), tags);
         let keys: Vec<_> = redis.patterns().enumerate().map(fill).collect();
         Self { slots: keys.iter().map(|key| slot(key)).collect(), keys }

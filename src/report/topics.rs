@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::Report;
+use super::{Report, conditions::differences};
 use crate::{
     order::{by, descending},
     scenario::{Scenario, Topic, TopicId},
@@ -41,17 +41,6 @@ pub(super) fn ordered(scenario: &Scenario) -> Vec<(TopicId, &Topic)> {
         .into_iter()
         .map(|index| topics[index as usize])
         .collect()
-}
-
-/// The requirements of co-partitioning that two topics do not meet.
-pub(super) fn differences(scenario: &Scenario, a: &Topic, b: &Topic) -> Vec<&'static str> {
-    let same_count = a.partitions == b.partitions;
-    let checks = [
-        ("key", super::verdict::same_format(scenario, a, b) && scenario.have_same_key(a, b)),
-        ("count", same_count),
-        ("partitioner", a.partitioner().agrees(b.partitioner()) && (!same_count || a.divides_as(b))),
-    ];
-    checks.into_iter().filter(|(_, holds)| !holds).map(|(id, _)| id).collect()
 }
 
 pub(super) fn report(scenario: &Scenario) -> Vec<TopicRow> {

@@ -1,26 +1,22 @@
-//! What mends the answer of the open panel: a verb, the lines to copy, what they cost, and the fields that try it here.
+//! Words a verified fix: its title, its command, and its preconditions, risks and side effects.
 
 use alloc::{
-    borrow::ToOwned,
     format,
     string::{String, ToString},
     vec::Vec,
 };
 use serde::Serialize;
 
-use super::Voice;
+use super::{Text, Voice, names, shorten::cut, words::Value};
 use crate::{
+    partitioner::catalog::is_kafka,
     report::{
-        Fix, Report,
-        answer::{is_computed, refused},
-        load::ChoiceRow,
+        Fix, TopicSettings,
+        fix::{Outcome, group},
+        panel,
     },
-    scenario::{Join, Panel, TopicId},
+    scenario::TopicId,
 };
-
-mod assignor;
-mod caveat;
-mod wording;
 
 /// A change that mends something.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -43,148 +39,157 @@ pub struct SaidFix {
     pub rank: u32,
 }
 
-/// Sets fields of both topics.
-fn of_both(fields: &[(&str, String)]) -> Vec<[String; 2]> {
-    let of = |topic| fields.iter().map(move |(field, value)| [format!("{topic}.{field}"), value.clone()]);
-    of("a").chain(of("b")).collect()
-}
+/// How many of the topics that a fix breaks are named.
+const NAMED: usize = 3;
 
-/// The fields that key both topics as a row says.
-pub(super) fn keyed_as(row: &ChoiceRow) -> Vec<[String; 2]> {
-    of_both(&[("key", row.key.join("\n")), ("salt", row.salt.to_string()), ("salted", row.salted.to_owned())])
+/// The value that a fix gives to a field of its own topic.
+fn edit<'a>(fix: &'a Fix, field: &str) -> &'a str {
+    fix.value(&format!("{}.{field}", fix.side)).unwrap_or_default()
 }
 
 impl Voice<'_> {
-    /// What mends the answer that a panel gives, and what to do where nothing does.
-    pub(super) fn fixes(&self, panel: Panel, answer: &str) -> (Vec<SaidFix>, Option<String>) {
-        match (panel, answer) {
-            (_, "topics-differ" | "hot-tag") => (Vec::new(), Some(self.words.text(&format!("advice.{answer}")))),
-            (_, "uneven-masters") if self.report.settings.literal_keys => {
-                (Vec::new(), Some(self.words.text("advice.uneven-masters")))
-            }
-            (_, "identified" | "written-alike") => (Vec::new(), None),
-            (Panel::Redis, _) => self.fixes_for_redis(answer),
-            (Panel::Producer, "nothing-seen" | "few-records" | "no-keys") => (Vec::from([self.bring()]), None),
-            (Panel::Producer, "no-rule") => (Vec::new(), Some(self.words.text("noRule.body"))),
-            (Panel::Producer, _) => self.fixes_for_found(),
-            (Panel::Load, "hot-key" | "hot-partition" | "too-few-keys") => self.fixes_for_load(),
-            (Panel::Change, "keys-move") => (self.worded(&self.report.panel_fixes), None),
-            (Panel::Consumers, "idle-members" | "hot-member") if !self.is_joined() => self.fixes_for_members(answer),
-            (Panel::Consumers, "idle-members") => {
-                let idle = self.report.consumers.idle;
-                (Vec::new(), Some(self.some("fix.idle", idle).plain()))
-            }
-            // Such a join does not ask for both sides.
-            (Panel::Consumers, "pairs-parted") if self.report.settings.join != Join::Keyed.id() => {
-                (Vec::new(), Some(self.words.text(&format!("why.{}", self.report.settings.join))))
-            }
-            // Whatever else differs, a share group never gives one member both sides.
-            (Panel::Consumers, "pairs-shared") => (self.fixes_for_group(), None),
-            _ => self.fixes_for_topics(),
+    pub(super) fn offered_fixes(&self) -> Vec<SaidFix> {
+        panel::offered(self.report).into_iter().map(|fix| self.fix(fix)).collect()
+    }
+
+    /// A fix's preconditions, risks and side effects.
+    pub(super) fn caveats(&self, fix: &Fix) -> Text {
+        let values = self.fix_values(fix);
+        let say = |group: &str, id: &str| self.say(&format!("fix.{group}{id}"), &values);
+        let mut notes = Vec::new();
+        if fix.light == "load" {
+            let side = TopicId::named(fix.side);
+            notes.push(self.effect(fix, "fix.load", side.select("load-a", "load-b")));
         }
+        notes.extend(fix.requires.iter().map(|id| say("requires.", id)));
+        notes.extend(fix.risks.iter().map(|id| say("risk.", id)));
+        for id in &fix.worsens {
+            let message = format!("fix.worse.{}", if id.starts_with("load") { "load" } else { id });
+            notes.push(self.effect(fix, &message, id));
+        }
+        notes.extend((!fix.breaks.is_empty()).then(|| say("", "breaks")));
+        notes.extend((!fix.leaves.is_empty() && fix.light != "load").then(|| say("", "leaves")));
+        Text::join(notes)
     }
 
-    /// What has another assignor.
-    fn fixes_for_group(&self) -> Vec<SaidFix> {
-        self.report.verdict.fixes.iter().filter(|fix| fix.assignor.is_some()).map(|fix| self.fix(fix)).collect()
-    }
-
-    /// What gives every member its part, where that is all that is asked.
-    fn fixes_for_members(&self, answer: &str) -> (Vec<SaidFix>, Option<String>) {
-        let Report { settings, consumers, .. } = self.report;
-        let fixes = self.fixes_for_group();
-        let larger = if settings.b.partitions > settings.a.partitions { &settings.b } else { &settings.a };
-        let values = [("n", consumers.idle.into()), ("topic", self.name(larger).into())];
-        let advice = match answer {
-            // With many partitions the other assignors are tried later.
-            _ if !fixes.is_empty() || consumers.strip.is_empty() => None,
-            "idle-members" => Some(self.say_of("fix.idle.apart", &values, consumers.idle).plain()),
-            _ => Some(self.words.text("fix.hotMember")),
+    pub(super) fn fix(&self, fix: &Fix) -> SaidFix {
+        let (values, kind, command) = (self.fix_values(fix), self.fix_kind(fix), fix.lines(&self.report.settings));
+        let say = |group: &str, id: &str| self.say(&format!("fix.{group}{id}"), &values);
+        let how = match (fix.partitions, &fix.client) {
+            (Some(_), _) => "count",
+            (_, Some(_)) => "client",
+            _ => kind,
         };
-        (fixes, advice)
-    }
-
-    /// The way to more records with their partitions.
-    fn bring(&self) -> SaidFix {
         SaidFix {
-            id: "bring".to_owned(),
-            title: self.words.text("bring.title"),
-            command: self.kcat(),
-            is_line: true,
-            not: self.words.text("bring.body"),
-            set: Vec::new(),
-            rank: 0,
+            id: self.fix_id(fix),
+            title: say("", kind).plain(),
+            is_line: command.is_some(),
+            command: command.unwrap_or_else(|| say("how.", how).plain()),
+            not: self.caveats(fix).plain(),
+            set: fix.edits.clone(),
+            rank: fix.rank,
         }
     }
 
-    /// What has both topics agree once they are set as they were written.
-    fn fixes_for_found(&self) -> (Vec<SaidFix>, Option<String>) {
-        let Some(verdict) = &self.report.evidence.verdict else { return (Vec::new(), None) };
-        let mut report = Report { verdict: verdict.clone(), ..self.report.clone() };
-        let mut taken = Vec::new();
-        for (side, _, found) in self.seen() {
-            let Some(now) = found.now() else { continue };
-            let topic = TopicId::named(side).select(&mut report.settings.a, &mut report.settings.b);
-            (topic.client, topic.format, topic.partitions) = (now.client.clone(), now.format, now.partitions);
-            taken.extend([
-                [side.to_owned(), now.partitions.to_string()],
-                [format!("{side}.client"), now.client.clone()],
-                [format!("{side}.format"), now.format.to_owned()],
-            ]);
-        }
-        let (mut fixes, advice) = Voice { report: &report, ..self.clone() }.fixes_for_topics();
-        for fix in &mut fixes {
-            fix.set.splice(0..0, taken.iter().cloned());
-        }
-        (fixes, advice)
+    fn fix_topic(&self, id: TopicId) -> &TopicSettings {
+        id.select(&self.report.settings.a, &self.report.settings.b)
     }
 
-    /// What has both topics agree.
-    fn fixes_for_topics(&self) -> (Vec<SaidFix>, Option<String>) {
-        let Report { settings, verdict, .. } = self.report;
-        let off = self.report.verdict.lights.iter().filter(|light| light.needed && !light.on);
-        let is_computed = [&settings.a, &settings.b].iter().all(|topic| is_computed(&topic.client));
-        let fixes = self.worded(&verdict.fixes);
-        let advice = match verdict.id {
-            _ if off.clone().count() == 0 || !fixes.is_empty() => None,
-            _ if off.clone().all(|light| light.id == "consumers") => Some("fix.noAssignor"),
-            "key-differs" => Some("fix.sameKey"),
-            // Any other format can be followed.
-            "bytes-differ" => Some("fix.ownName"),
-            _ if self.has_other_ranges() => Some("fix.ranges"),
-            _ if !is_computed => Some("fix.custom"),
-            _ => Some("fix.byHand"),
+    /// The id, name, client and partition count of every topic.
+    fn all_settings(&self) -> impl Iterator<Item = (&str, &String, &String, u32)> {
+        let pair = self.shown_topics().map(|(id, topic, _)| (id, &topic.name, &topic.client, topic.partitions));
+        let rows = self.report.topics.iter().map(|topic| (topic.id, &topic.name, &topic.client, topic.partitions));
+        pair.filter(|_| self.report.topics.is_empty()).chain(rows)
+    }
+
+    /// The client and current partition count of the topics that a fix resizes.
+    fn resized(&self, fix: &Fix) -> Vec<(&String, u32)> {
+        let resized = self.all_settings().filter(|(id, ..)| fix.value(id).is_some());
+        resized.map(|(.., client, count)| (client, count)).collect()
+    }
+
+    /// The id of the title's message.
+    fn fix_kind(&self, fix: &Fix) -> &'static str {
+        let grows = |&(_, count): &(_, u32)| Some(count) < fix.partitions;
+        match fix.id {
+            "assignor" if self.is_shared() => "group",
+            "ascii" => "client",
+            "salt" if edit(fix, "salted") == "hot" => "salt.hot",
+            "rollout" if self.resized(fix).iter().all(grows) => "more-partitions",
+            "rollout" if fix.reversible => "new-topic",
+            id => id,
+        }
+    }
+
+    fn fix_id(&self, fix: &Fix) -> String {
+        match fix.id {
+            "assignor" if self.is_shared() => "group".into(),
+            "assignor" => {
+                let is_first = self.report.verdict.fixes.iter().find(|one| one.assignor == fix.assignor) == Some(fix);
+                format!("assignor-{}{}", fix.assignor.unwrap_or_default(), if is_first { "" } else { "-b" })
+            }
+            "key" | "salt" => {
+                format!("key-{}-{}-{}", edit(fix, "key").replace('\n', "+"), edit(fix, "salt"), edit(fix, "salted"))
+            }
+            "rollout" => "raise-both".into(),
+            id if fix.side.is_empty() => id.into(),
+            id => format!("{id}-{}", fix.side),
+        }
+    }
+
+    /// The placeholders of a fix's messages.
+    fn fix_values(&self, fix: &Fix) -> Vec<(&'static str, Value)> {
+        let id = TopicId::named(fix.side);
+        let (topic, other, resized) = (self.fix_topic(id), self.fix_topic(id.other()), self.resized(fix));
+        let not_kafka = resized.iter().map(|(client, _)| *client).find(|client| !is_kafka(client));
+        let client = fix.client.as_ref().or(fix.library.as_ref()).or(not_kafka).unwrap_or(&topic.client);
+        let row = names::row_of(client);
+        let or = |text: String, fallback: String| if text.is_empty() { fallback } else { text };
+        let assignor = group::settings(fix, self.report.settings.assignor).map(|(new, _)| new.name);
+        let left: Vec<_> = fix.leaves.iter().map(|id| self.words.text(&format!("rule.{id}"))).collect();
+        let mut broken: Vec<_> = fix.breaks.iter().take(NAMED).cloned().collect();
+        broken.extend((fix.breaks.len() > NAMED).then(|| format!("+{}", fix.breaks.len() - NAMED)));
+        let rows = self.report.topics.iter().filter(|topic| fix.value(topic.id).is_some());
+        let changed = match resized.len() {
+            0 | 1 => self.name(topic),
+            2 if fix.value("a").and(fix.value("b")).is_some() => self.words.text("fix.bothTopics"),
+            _ => self.topic_names(&rows.collect::<Vec<_>>()),
         };
-        (fixes, advice.map(|id| self.words.text(id)))
+        let largest = self.all_settings().find(|(.., count)| Some(*count) == fix.partitions);
+        let largest = largest.filter(|_| fix.requires.contains(&"joined-count"));
+        let texts = [
+            ("topic", changed),
+            ("other", cut(largest.map_or(&other.name, |(_, name, ..)| name), self.most_of_a_name)),
+            ("n", fix.partitions.map_or_else(|| edit(fix, "salt").into(), |count| self.words.count(count))),
+            ("client", names::client(client, &self.words)),
+            ("partitioner", or(names::partitioner(client), names::client(client, &self.words))),
+            ("library", row.map_or("", |row| names::maker(row.client)).into()),
+            ("version", row.map_or("", |row| row.versions.trim_start_matches(">= ")).into()),
+            ("format", names::format(other, &self.words)),
+            ("order", if matches!(fix.format, Some("integer" | "long")) { ", big-endian" } else { "" }.into()),
+            ("key", or(edit(fix, "key").replace('\n', " + "), self.words.text("choices.plain"))),
+            ("name", assignor.unwrap_or_default().to_string()),
+            ("left", left.join(", ")),
+            ("topics", broken.join(", ")),
+        ];
+        texts.into_iter().map(|(name, text)| (name, text.into())).collect()
     }
 
-    fn worded(&self, fixes: &[Fix]) -> Vec<SaidFix> {
-        fixes.iter().map(|fix| self.fix(fix)).collect()
-    }
-
-    fn fixes_for_load(&self) -> (Vec<SaidFix>, Option<String>) {
-        let Report { load, panel_fixes, .. } = self.report;
-        let hotter = TopicId::named(load.hotter.unwrap_or_default()).select(&load.a, &load.b);
-        let id = if hotter.no_key.partition == hotter.busiest { "fix.load.null" } else { "fix.load.none" };
-        // With much data, the choices are computed later.
-        let advice = (panel_fixes.is_empty() && !load.choices.is_empty()).then(|| self.words.text(id));
-        (self.worded(panel_fixes), advice)
-    }
-
-    fn fixes_for_redis(&self, answer: &str) -> (Vec<SaidFix>, Option<String>) {
-        let Report { redis, settings, panel_fixes, .. } = self.report;
-        let typed = refused(&redis.command).filter(|_| !redis.command.standard);
-        let spans_slots = redis.command.keys.windows(2).any(|pair| pair[0].slot != pair[1].slot);
-        let advice = match (answer, typed) {
-            ("uneven-masters", _) => "fix.masters",
-            (_, Some(_)) if !spans_slots => "fix.refused",
-            _ if !panel_fixes.is_empty() => return (self.worded(panel_fixes), None),
-            (_, Some(row)) if row.script => "fix.script",
-            (_, Some(row)) if row.outcome == "split" => "fix.clientSplits",
-            (_, Some(_)) => "fix.noEntity",
-            _ if settings.more_patterns.is_empty() => "fix.patterns",
-            _ => "fix.patterns.many",
+    /// A message with a metric before and after the fix. Without a measurement it promises nothing.
+    fn effect(&self, fix: &Fix, message: &str, metric: &str) -> Text {
+        let side = if metric == "load-b" { TopicId::B } else { TopicId::A };
+        let [before, after] = match (metric, fix.outcome) {
+            ("key" | "consumers", _) => return self.say(message, &[]),
+            ("master", _) => self.report.redis.busiest_master_by_tags().map(|share| self.share(share)),
+            (_, None) => return Text::default(),
+            (_, Some(Outcome { before, after })) => [before, after].map(|metrics| match metric {
+                "matches" => self.share(metrics.matches.or(Some(0.0))),
+                "skipped" => self.share(metrics.skipped.or(Some(0.0))),
+                "idle" => metrics.idle.into(),
+                "consumer-load" => self.share(metrics.busiest_consumer),
+                _ => self.share(metrics.busiest[side.index()]),
+            }),
         };
-        (Vec::new(), Some(self.words.text(advice)))
+        self.say(message, &[("before", before), ("after", after), ("topic", self.name(self.fix_topic(side)).into())])
     }
 }

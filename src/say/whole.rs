@@ -3,11 +3,11 @@
 use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{LegendEntry, Note, SaidMeasure, SaidVerdict, Sentence, Text, Voice, names, number::cut};
+use super::{LegendEntry, Note, SaidChart, SaidMeasure, SaidVerdict, Sentence, Text, Voice, names, number::cut};
 use crate::{
     partitioner::Rule,
     report::{Report, TopicSettings},
-    scenario::{Issue, Panel, link},
+    scenario::{Issue, TopicId, link},
 };
 
 /// So much is shown of what could not be taken.
@@ -72,67 +72,8 @@ pub struct SaidTopic {
     pub line: String,
 }
 
-/// A picture in words.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
-#[serde(rename_all = "camelCase")]
-pub struct SaidChart {
-    /// An id of [`Chart`](crate::chart::Chart).
-    pub id: &'static str,
-    /// Its head; `null` where the sentence above it is enough.
-    pub title: Option<String>,
-    /// What is drawn and what it shows, for those who do not see it.
-    pub label: String,
-}
-
-/// The pictures of each panel. Trace and Producer have none: what they show is text.
-fn charts(report: &Report) -> &'static [&'static str] {
-    match report.panel() {
-        Panel::Alignment if report.is_single() => &[],
-        Panel::Alignment if report.keys.counted => &["matrix"],
-        Panel::Alignment => &["matrix", "by-count"],
-        Panel::Load => &["load"],
-        Panel::Consumers => &["consumers"],
-        Panel::Change => &["mapping", "by-count"],
-        Panel::Redis => &["slots"],
-        Panel::Plan if report.plan.is_some() => &["plan"],
-        Panel::Lag if report.plan.as_ref().is_some_and(|plan| plan.lag.is_some()) => &["flow", "lag"],
-        Panel::Mapping => &["mapping"],
-        Panel::Trace | Panel::Producer | Panel::Plan | Panel::Lag => &[],
-    }
-}
-
 impl Voice<'_> {
-    /// All that is said of the open panel, but its tables.
-    ///
-    /// ```
-    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
-    ///
-    /// let (scenario, issues) = link::read("v1:a=0", None);
-    /// let report = report(&scenario, issues);
-    /// let said = Voice::new(&report, &Words::of(Lang::En)).all();
-    /// assert_eq!(said.verdict.id, "count-differs");
-    /// assert_eq!(said.issues[0].text, "0 is below the minimum. Using 1.");
-    /// assert_eq!(said.tables, ["mapping"]);
-    /// ```
-    pub fn all(&self) -> Said {
-        let has_topics = self.report.panel() != Panel::Redis || !self.report.settings.literal_keys;
-        Said {
-            sentence: self.sentence(),
-            assumed: self.assumptions(),
-            assumed_fields: self.assumed_fields(),
-            verdict: self.verdict(),
-            issues: self.report.issues.iter().map(|issue| self.issue(issue)).collect(),
-            topics: self.shown_topics().filter(|_| has_topics).map(|(_, topic, _)| self.written_by(topic)).collect(),
-            charts: self.charts(),
-            legend: self.legend(),
-            measures: self.measures(),
-            tables: self.tables(),
-            notes: self.notes(),
-        }
-    }
-
-    fn issue(&self, issue: &Issue) -> SaidIssue {
+    pub(super) fn issue(&self, issue: &Issue) -> SaidIssue {
         let named = issue.lines.iter().map(|line| self.words.count(*line)).collect::<Vec<_>>().join(", ");
         let lines = if issue.count as usize > issue.lines.len() {
             self.say("issue.linesMore", &[("lines", named.into())])
@@ -159,8 +100,11 @@ impl Voice<'_> {
     pub(super) fn written_by(&self, topic: &TopicSettings) -> SaidTopic {
         let row = names::row_of(&topic.client);
         // A topic that is yet to be created has the recommended count.
-        let new = self.plan().filter(|voice| voice.plan.current.is_none() && voice.topic == topic);
-        let count = new.map_or(topic.partitions, |voice| voice.plan.recommended.count);
+        let Report { plan, settings, .. } = self.report;
+        let new = plan
+            .as_ref()
+            .filter(|plan| plan.current.is_none() && TopicId::named(plan.of).select(&settings.a, &settings.b) == topic);
+        let count = new.map_or(topic.partitions, |plan| plan.recommended.count);
         let values = [
             ("topic", topic.name.clone().into()),
             ("partitions", self.some("say.partitions", count).into()),
@@ -178,24 +122,5 @@ impl Voice<'_> {
             },
             format: names::format(topic, &self.words),
         }
-    }
-
-    fn charts(&self) -> Vec<SaidChart> {
-        if let Some(observations) = self.observations() {
-            return observations.charts();
-        }
-        let Report { settings, change, .. } = self.report;
-        let chart = |&id: &&'static str| {
-            let name = if change.is_some() { format!("chartTitle.change.{id}") } else { format!("chartTitle.{id}") };
-            let by_measure = format!("{name}.{}", settings.by);
-            let title = if self.words.has(&by_measure) { by_measure } else { name };
-            let values = [("b", self.name(&settings.b).into())];
-            SaidChart {
-                id,
-                title: self.words.has(&format!("chartTitle.{id}")).then(|| self.say(&title, &values).plain()),
-                label: self.chart_label(id),
-            }
-        };
-        charts(self.report).iter().map(chart).collect()
     }
 }

@@ -1,24 +1,30 @@
 //! What a client makes of every key before a count divides it: kept with the rows, so that another count hashes nothing again.
 
-use alloc::vec::Vec;
+use alloc::{rc::Rc, vec::Vec};
+use core::ops::Range;
 
 use super::{Client, Shards, Table, Topic, Written, partitions};
 use crate::{
-    copartition::gcd,
+    cache::{Budget, Job, Sliced},
     hash::Digest,
     key::{Format, KeyError},
     partitioner::{PartitionCount, Placement, java},
-    skew,
 };
 
-/// The keys of one column as a client hashes them.
-pub(crate) struct Hashed {
+/// The settings that decide the hashes of a table's keys.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Hashing {
     column: usize,
     client: Client,
     shards: Shards,
     written: Written,
     /// The count, where rows have partitions in place of keys.
     counted: Option<PartitionCount>,
+}
+
+/// The keys of one column as a client hashes them.
+pub(crate) struct Hashed {
+    pub(crate) by: Hashing,
     /// Row by row [`HASHED`], [`NO_KEY`], [`LEFT_OUT`], or from [`OTHER`] on the place in `others`.
     ways: Vec<u8>,
     /// What any count is divided into, where it is as simple as that for this client; else 0.
@@ -38,47 +44,39 @@ const OTHER: u8 = 3;
 /// No partition has this number.
 pub(crate) const NOWHERE: u32 = u32::MAX;
 
+impl Table {
+    /// The keys of a column as a topic's client hashes them.
+    pub(crate) fn hashed(&self, topic: &Topic, column: usize, budget: &Budget) -> Sliced<Rc<Hashed>> {
+        static HASH: Job<Hashing, Hashed> = Job::new(3);
+        let (client, shards, counted) =
+            (topic.client.clone(), topic.shards.clone(), self.counted().map(|_| topic.partitions));
+        let by = Hashing { column, client, shards, written: topic.written(), counted };
+        let (ways, dividends, digests, others, refused) = Default::default();
+        let start = Hashed { by: by.clone(), ways, dividends, digests, others, refused };
+        let resume =
+            |all: &mut Hashed| budget.scan(&mut (all.ways.len()..self.len()), 1, |rows| all.extend(self, rows));
+        HASH.run((self.cache(), by), budget, || Ok(start), resume)
+    }
+}
+
 impl Hashed {
-    pub(super) fn new(rows: &Table, topic: &Topic, column: usize) -> Self {
-        Self {
-            column,
-            counted: rows.counted().map(|_| topic.partitions),
-            client: topic.client.clone(),
-            shards: topic.shards.clone(),
-            written: topic.written(),
-            ways: Vec::new(),
-            dividends: Vec::new(),
-            digests: Vec::new(),
-            others: Vec::new(),
-            refused: Vec::new(),
-        }
-    }
-
-    pub(super) fn is(&self, topic: &Topic, column: usize) -> bool {
-        self.column == column
-            && self.written == topic.written()
-            && self.client.id() == topic.client.id()
-            && self.shards == topic.shards
-    }
-
-    /// Hashes so many more rows; whether these were the last ones.
-    pub(super) fn go_on(&mut self, rows: &Table, most: usize) -> bool {
-        let done = self.ways.len();
+    fn extend(&mut self, table: &Table, rows: Range<usize>) {
         // By far the most common rule has a way of its own, on which nothing is looked up for each key.
-        let is_java =
-            self.counted.is_none() && self.written.format == Format::Text && self.client.partitioner().is_java();
-        for row in (done..rows.len()).take(most) {
-            let cell = rows.cell(row, self.column);
+        let is_java = self.by.counted.is_none()
+            && self.by.written.format == Format::Text
+            && self.by.client.partitioner().is_java();
+        for row in rows {
+            let cell = table.cell(row, self.by.column);
             // ASCII is the same bytes in UTF-8.
             if let Some(key) = cell.filter(|key| is_java && key.is_ascii()) {
                 self.ways.push(HASHED);
                 self.dividends.push(java(key));
                 continue;
             }
-            let dividend = match self.counted {
+            let dividend = match self.by.counted {
                 Some(count) => self.partition(row, cell, count),
                 None => self.hash(row, cell).map(|digest| {
-                    let dividend = self.client.partitioner().dividend(digest);
+                    let dividend = self.by.client.partitioner().dividend(digest);
                     if dividend.is_none() {
                         self.digests.resize(row, digest);
                         self.digests.push(digest);
@@ -89,13 +87,12 @@ impl Hashed {
             self.ways.push(dividend.err().unwrap_or(HASHED));
             self.dividends.push(dividend.unwrap_or(0));
         }
-        rows.len() - done <= most
     }
 
     /// The hash of a row's key, or how it goes without one.
     fn hash(&mut self, row: usize, key: Option<&[u8]>) -> Result<Digest, u8> {
-        let bytes = self.written.bytes(key.ok_or(NO_KEY)?).map_err(|error| self.refuse(row, error))?;
-        self.client.partitioner().digest(Some(&bytes)).map_err(|way| {
+        let bytes = self.by.written.bytes(key.ok_or(NO_KEY)?).map_err(|error| self.refuse(row, error))?;
+        self.by.client.partitioner().digest(Some(&bytes)).map_err(|way| {
             let place = self.others.iter().position(|other| *other == way).unwrap_or_else(|| {
                 self.others.push(way);
                 self.others.len() - 1
@@ -147,7 +144,7 @@ impl Hashed {
         match *self.ways.get(row)? {
             HASHED => Some(Placement::At(match self.dividend(row) {
                 Some(dividend) => count.rest(dividend),
-                None => self.shards.reduce(self.client.partitioner(), *self.digests.get(row)?, count),
+                None => self.by.shards.reduce(self.by.client.partitioner(), *self.digests.get(row)?, count),
             })),
             way => self.others.get(way.checked_sub(OTHER)? as usize).copied(),
         }
@@ -165,9 +162,37 @@ impl Hashed {
         self.ways.get(row) != Some(&NO_KEY)
     }
 
-    /// The same keys at several counts.
-    pub(crate) fn counts(&self, counts: impl Iterator<Item = u32>) -> Counts<'_> {
-        Counts { hashed: self, all: counts.map(Count::new).collect() }
+    /// Adds how many keys, and how much weight, are in the partition that comes with each row, before its weight, at each count.
+    pub(crate) fn together(
+        &self,
+        counts: &[u32],
+        rows: impl Iterator<Item = (usize, u32, u64)>,
+        sums: &mut [(u32, u64)],
+    ) {
+        let counts: Vec<_> = counts.iter().copied().map(Count::new).collect();
+        for (row, at, weight) in rows {
+            let dividend = self.dividend(row);
+            if dividend.is_some_and(|dividend| dividend < at) {
+                continue;
+            }
+            let less = dividend.map(|dividend| dividend - at);
+            for (one, (keys, together)) in counts.iter().zip(&mut *sums) {
+                let is_there = match less {
+                    Some(less) => one.divides(less),
+                    None => self.otherwise(row, one.count) == at,
+                };
+                // A lower count has no such partition.
+                if is_there && one.count.get() > at {
+                    *keys += 1;
+                    *together = together.saturating_add(weight);
+                }
+            }
+        }
+    }
+
+    /// Whether every partition is a remainder, so that it follows from the partition at a multiple of the count.
+    pub(crate) fn is_modular(&self) -> bool {
+        self.digests.is_empty()
     }
 }
 
@@ -189,71 +214,5 @@ impl Count {
     #[inline(always)]
     fn divides(&self, number: u32) -> bool {
         u64::from(number).wrapping_mul(self.inverse) <= self.inverse.wrapping_sub(1)
-    }
-}
-
-/// Keys at several counts.
-pub(crate) struct Counts<'a> {
-    hashed: &'a Hashed,
-    all: Vec<Count>,
-}
-
-/// A load is worked out for so many partitions at most in place of those counts that divide them.
-const MOST_AT_ONCE: u32 = 8_192;
-
-impl Counts<'_> {
-    /// Adds how many keys, and how much weight, are in the partition that comes with each row, before its weight, at each count.
-    pub(crate) fn together(&self, rows: impl Iterator<Item = (usize, u32, u64)>, sums: &mut [(u32, u64)]) {
-        for (row, at, weight) in rows {
-            let dividend = self.hashed.dividend(row);
-            if dividend.is_some_and(|dividend| dividend < at) {
-                continue;
-            }
-            let less = dividend.map(|dividend| dividend - at);
-            for (one, (keys, together)) in self.all.iter().zip(&mut *sums) {
-                let is_there = match less {
-                    Some(less) => one.divides(less),
-                    None => self.hashed.otherwise(row, one.count) == at,
-                };
-                // A lower count has no such partition.
-                if is_there && one.count.get() > at {
-                    *keys += 1;
-                    *together = together.saturating_add(weight);
-                }
-            }
-        }
-    }
-
-    /// The load of the busiest partition ÷ the mean load, at each count, of rows with their weights.
-    pub(crate) fn loads(&self, rows: impl Iterator<Item = (usize, u64)>) -> Vec<Option<f64>> {
-        // What is left of a division by a multiple says what is left of one by the count.
-        let mut multiples: Vec<u32> = Vec::new();
-        let most = if self.hashed.digests.is_empty() { MOST_AT_ONCE } else { 0 };
-        for one in self.all.iter().rev().map(|one| one.count.get()) {
-            let lcm = |other: u32| one.checked_div(gcd(one, other)).unwrap_or(1).saturating_mul(other);
-            match multiples.iter_mut().find(|other| lcm(**other) <= most) {
-                Some(other) => *other = lcm(*other),
-                None => multiples.push(one),
-            }
-        }
-        let mut loads: Vec<_> = multiples.iter().map(|count| skew::load(partitions(*count), [])).collect();
-        for (row, weight) in rows {
-            for load in &mut loads {
-                let at = self.hashed.at(row, partitions(load.partitions.len() as u32));
-                if let Some(load) = load.partitions.get_mut(at as usize) {
-                    load.weight = load.weight.saturating_add(weight);
-                }
-            }
-        }
-        let of_count = |one: &Count| {
-            let count = one.count.get() as usize;
-            let multiple = loads.iter().find(|load| {
-                load.partitions.len().is_multiple_of(count) && (most > 0 || load.partitions.len() == count)
-            })?;
-            let parts = multiple.partitions.iter().enumerate();
-            let parts = parts.map(|(at, load)| ((at % count) as u32, load.weight));
-            skew::load(one.count, parts).max_over_mean()
-        };
-        self.all.iter().map(of_count).collect()
     }
 }

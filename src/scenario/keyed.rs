@@ -9,7 +9,10 @@ use alloc::{
 };
 
 use super::{Issue, Scenario, Table, Topic, TopicId, Weight, issue};
-use crate::partitioner::PartitionCount;
+use crate::{
+    cache::{Budget, Job, Sliced},
+    partitioner::PartitionCount,
+};
 
 /// What a topic's records are keyed by.
 ///
@@ -28,6 +31,10 @@ pub struct Keyed {
 }
 
 impl Keyed {
+    pub(crate) fn unsalted(&self) -> Self {
+        Self { columns: self.columns.clone(), ..Self::default() }
+    }
+
     /// Whether the data has few enough rows for this salt.
     pub(crate) fn fits(&self, data: &Table) -> bool {
         self.salt < 2 || data.len() * self.salt as usize <= MAX_ROWS
@@ -46,8 +53,8 @@ pub const BETWEEN: u8 = b'|';
 /// So many rows with different keys are made of the data at most, where salts multiply them.
 const MAX_ROWS: usize = 1_000_000;
 
-/// So many keys of columns that are compared are kept until other data comes, about 20 bytes each beside the key.
-const MAX_KEPT: usize = 2_000_000;
+/// The work of building a row's key, relative to hashing it.
+pub(crate) const REKEY_COST: usize = 5;
 
 /// One topic's key of a row.
 struct Side {
@@ -183,18 +190,21 @@ impl Scenario {
 }
 
 impl Table {
-    /// Each key once that these columns give.
-    pub(crate) fn plain(&self, columns: &[String]) -> Rc<Self> {
-        let keyed = Keyed { columns: columns.into(), ..Keyed::default() };
-        let mut kept = self.kept.plain.borrow_mut();
-        let there = kept.iter().find(|(names, _)| names == columns).map(|(_, plain)| Rc::clone(plain));
-        there.unwrap_or_else(|| {
-            let plain = Rc::new(rows(self, &side(self, &keyed, PartitionCount::ONE), None));
-            if kept.iter().map(|(_, plain)| plain.len()).sum::<usize>() + plain.len() <= MAX_KEPT {
-                kept.push((columns.into(), Rc::clone(&plain)));
-            }
-            plain
-        })
+    /// The distinct keys of a topic with this key and partition count.
+    pub(crate) fn keyed(self: &Rc<Self>, keyed: &Keyed, count: PartitionCount, budget: &Budget) -> Sliced<Rc<Self>> {
+        let is_unchanged = self.columns().len() < 2 && keyed.salt < 2;
+        if is_unchanged { Ok(Rc::clone(self)) } else { self.rekeyed(keyed, count, budget) }
+    }
+
+    /// The same without the salt.
+    pub(crate) fn unsalted(self: &Rc<Self>, keyed: &Keyed, budget: &Budget) -> Sliced<Rc<Self>> {
+        self.keyed(&keyed.unsalted(), PartitionCount::ONE, budget)
+    }
+
+    fn rekeyed(&self, keyed: &Keyed, partitions: PartitionCount, budget: &Budget) -> Sliced<Rc<Self>> {
+        static REKEY: Job<(Keyed, Option<PartitionCount>), Table> = Job::new(4);
+        let key = (keyed.clone(), keyed.hot_only.then_some(partitions));
+        REKEY.once((self.cache(), key), budget, self.len() * REKEY_COST, || Ok(keyed_as(self, keyed, partitions)))
     }
 }
 
@@ -216,15 +226,12 @@ fn side(data: &Table, keyed: &Keyed, partitions: PartitionCount) -> Side {
             let keys = if data.columns().len() == 1 {
                 data
             } else {
-                plain = data.plain(&keyed.columns);
+                plain = Budget::unlimited(|budget| data.rekeyed(&keyed.unsalted(), partitions, budget));
                 &*plain
             };
-            let weight = |row: &u32| keys.weight(*row as usize).thousandths();
-            let is_key = |row: &&u32| keys.cell(**row as usize, 0).is_some();
-            let by_weight = keys.by_weight();
-            let all: u64 = by_weight.iter().filter(is_key).map(weight).sum();
+            let all: u64 = keys.rows().filter_map(|(key, weight)| key.and(Some(weight.thousandths()))).sum();
             let is_hot = |row: &&u32| is_hot(keys.weight(**row as usize), all, partitions);
-            let hot = by_weight.iter().take_while(is_hot).filter_map(|row| keys.cell(*row as usize, 0));
+            let hot = keys.by_weight().iter().take_while(is_hot).filter_map(|row| keys.cell(*row as usize, 0));
             side.hot = Some(hot.map(<[u8]>::to_vec).collect());
         }
         side.salt = keyed.salt;

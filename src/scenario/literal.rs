@@ -3,7 +3,7 @@
 use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
 
 use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
-use crate::redis::lookup;
+use crate::{cache::Budget, redis::lookup};
 
 impl Scenario {
     /// Whether Redis keys are hashed as typed. That is the default with one topic.
@@ -25,7 +25,12 @@ impl Scenario {
         self.view.panel == Panel::Redis && self.has_literal_keys()
     }
 
-    /// The rows of that panel. Without keys of the user's own, they are the keys of the user's commands.
+    /// Whether the open panel evaluates a Redis command that the user typed.
+    pub(crate) fn evaluates_command(&self) -> bool {
+        self.view.panel == Panel::Redis && self.redis.command.is_some()
+    }
+
+    /// The rows of a panel with literal keys. Without keys of the user's own, they are the keys of the user's commands.
     pub(super) fn literal_rows(&self, before: Option<&Self>) -> Rc<Table> {
         if let Some(commands) = self
             .redis
@@ -44,7 +49,7 @@ impl Scenario {
         match before.filter(is_same) {
             _ if self.data.columns().len() == 1 => Rc::clone(&self.data),
             Some(before) => Rc::clone(&before.rows),
-            None => self.data.plain(&self.a.keyed.columns),
+            None => Budget::unlimited(|budget| self.data.unsalted(&self.a.keyed, budget)),
         }
     }
 

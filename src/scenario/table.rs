@@ -6,9 +6,11 @@ use alloc::{
     vec,
     vec::Vec,
 };
+use core::cell::OnceCell;
 
-use super::{Weight, kept::Kept, keyed::BETWEEN};
+use super::{Weight, keyed::BETWEEN};
 use crate::{
+    cache::{Budget, Cache, Job, Sliced},
     hash::murmur2,
     order::{Sorting, ascending},
 };
@@ -31,8 +33,36 @@ pub struct Table {
     /// Where each cell ends; those that are null have [`NULL`] set.
     ends: Vec<u32>,
     weights: Vec<Weight>,
-    pub(crate) kept: Kept,
+    derived: Derived,
 }
+
+/// Results that follow from the rows. They are no part of the table's value, and a copy starts without them.
+#[derive(Default)]
+struct Derived {
+    cache: Cache,
+    /// Outside the cache, because [`Table::by_weight`] lends it.
+    by_weight: OnceCell<Vec<u32>>,
+}
+
+impl Clone for Derived {
+    fn clone(&self) -> Self {
+        Self::default()
+    }
+}
+
+impl core::fmt::Debug for Derived {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str("..")
+    }
+}
+
+impl PartialEq for Derived {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Derived {}
 
 /// A key and its weight.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,7 +107,7 @@ impl Table {
 
     fn end_row(&mut self, weight: Weight) {
         self.weights.push(weight);
-        self.kept = Kept::default();
+        self.derived = Derived::default();
     }
 
     /// How many rows there are.
@@ -110,15 +140,29 @@ impl Table {
 
     /// The rows by their weight, the heaviest first; among equals the one given first. Sorted once, however often it is asked for.
     pub fn by_weight(&self) -> &[u32] {
-        self.kept.by_weight.get_or_init(|| {
-            let mut sorting = self.kept.sorting.take().unwrap_or_else(|| self.sorting());
-            while !sorting.go_on() {}
-            sorting.order()
-        })
+        Budget::unlimited(|budget| self.sort(budget))
     }
 
-    pub(super) fn sorting(&self) -> Sorting {
-        Sorting::descending(self.weights.iter().map(|weight| weight.thousandths()))
+    /// [`Self::by_weight`] within a budget.
+    pub(crate) fn sort(&self, budget: &Budget) -> Sliced<&[u32]> {
+        static SORT: Job<(), Sorting> = Job::new(1);
+        let order = &self.derived.by_weight;
+        if order.get().is_none() {
+            let start = || {
+                budget.spend(self.len())?;
+                Ok(Sorting::descending(self.weights.iter().map(|weight| weight.thousandths())))
+            };
+            SORT.run((self.cache(), ()), budget, start, |sorting| {
+                budget.repeat(self.len(), || sorting.go_on())?;
+                order.get_or_init(|| core::mem::take(sorting).order());
+                Ok(())
+            })?;
+        }
+        Ok(order.get().map_or(&[], |order| order))
+    }
+
+    pub(crate) const fn cache(&self) -> &Cache {
+        &self.derived.cache
     }
 
     /// The first cell of each row, and its weight.
@@ -238,7 +282,7 @@ impl Table {
         }
         let ordered = ends.windows(2).all(|ends| ends[0] & !NULL <= ends[1] & !NULL);
         let whole = ends.last().is_none_or(|end| (end & !NULL) as usize == cells.len());
-        (ordered && whole).then(|| Self { columns, cells: cells.into(), ends, weights, kept: Kept::default() })
+        (ordered && whole).then(|| Self { columns, cells: cells.into(), ends, weights, derived: Derived::default() })
     }
 }
 

@@ -35,7 +35,8 @@ export interface Fix {
      * - partitioner: `client`, `both-clients` where both producers change, or `ascii` where the result is right for ASCII keys only
      * - key: `column` or `format`
      * - consumer group: `assignor`
-     * - only in [`Report::panel_fixes`]: `key`, `salt`, `rollout`, and for Redis `tags`, `split` and `bullmq`
+     * - only in [`Report::panel_fixes`]: `key`, `salt` and `rollout`; for Redis `tags`, `split` and `bullmq`; for Plan and Lag
+     *   `create-topic` and the [ids of its options](super::plan::PlanOption::id)
      */
     id: string;
     /**
@@ -3049,7 +3050,7 @@ export interface Report {
      */
     verdict: Verdict;
     /**
-     * The verified fixes of Load, Change or Redis, whichever is open.
+     * The verified fixes of Load, Change, Redis, Plan or Lag, whichever is open.
      */
     panelFixes: Fix[];
     /**

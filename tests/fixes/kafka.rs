@@ -172,7 +172,6 @@ fn a_fix_that_breaks_a_third_topic_says_so_and_comes_last() {
     let three = case("t3=6&t3.name=audit");
     assert_eq!(three.ranked()[..2], ["repartition-b", "new-topic-b"]);
     mentions(&three.fix("more-partitions-a").not, &["breaks co-partitioning with audit"]);
-    mentions(&case("b=6&t3=6&t3.name=audit&panel=change").first().not, &["audit"]);
 }
 
 #[test]
@@ -204,4 +203,16 @@ fn many_keys_are_measured_later_or_not_at_all() {
         [fix(3_000, 48), fix(3_000, MAX_ROWS), fix(100_001, MAX_ROWS)],
         [(false, false), (true, false), (false, true)]
     );
+}
+
+#[test]
+fn plan_and_change_roll_out_an_increase_alike() {
+    let [plan, change] = ["plan", "change"].map(|panel| case(&format!("b=6&t3=6&change=12&panel={panel}")));
+    let [planned, changed] = [&plan, &change].map(|case| &case.report.panel_fixes[0]);
+    assert_eq!((&planned.command, &planned.risks), (&changed.command, &changed.risks));
+    assert_eq!(changed.command.matches("--alter").count(), 3);
+    assert!(changed.breaks.is_empty() && plan.first().not.ends_with(&change.first().not));
+    mentions(&plan.first().not, &["compacted"]);
+    assert_eq!(change.first().title, "Increase market-updates, notifications, topic-3 to 12 partitions");
+    mentions(&case("b=6&t3=16&change=12&panel=change").first().not, &["needs 16, because topic-3 cannot shrink"]);
 }

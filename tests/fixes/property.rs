@@ -50,6 +50,12 @@ impl Random {
         let assignors = [self.pick(&Assignor::ALL).id(), self.pick(&["roundrobin", "sticky", "share"]), "range"];
         let join = self.pick(&["keyed", "keyed", "keyed", "keyed", "none", "global", "foreign-key"]);
         let panel = self.pick(&["mapping", "mapping", "alignment", "load", "consumers", "change"]);
+        let panel = if self.below(4) == 0 { self.pick(&["plan", "plan", "lag"]) } else { panel };
+        if matches!(panel, "plan" | "lag") {
+            for field in ["change=", "change=", "rate=100&capacity=30", "plan.keys=stable", "plan.topic=new"] {
+                write!(link, "&{}", self.pick(&[field, "", ""])).unwrap();
+            }
+        }
         write!(link, "&assignor={}&join={join}&panel={panel}&columns=x+y&rows=", self.pick(&assignors)).unwrap();
         let prefix = self.pick(&["", "", "", "k", "é"]);
         for _ in 0..=self.below(14) {
@@ -64,11 +70,36 @@ fn failing(report: &Report) -> Vec<&'static str> {
     checks.map(|check| check.id).collect()
 }
 
+/// Checks that the planned topic gets the promised count, group and share. Returns whether there is a state before the fix to compare with.
+fn meets_the_plan(now: &Case, fix: &Fix) -> bool {
+    let (context, plan) = (format!("{}\n{fix:?}", now.report.link), now.report.plan.as_ref().unwrap());
+    if fix.id == "dedicated" {
+        assert!(fix.edits.is_empty() && fix.outcome.is_none(), "{context}");
+        return false;
+    }
+    let after = now.with(&fix.edits).report.plan.unwrap().current.unwrap();
+    let is_applied = |key: &[String]| fix.value("a.key").is_none_or(|value| value == key.join("\n"));
+    let options = plan.options.iter().filter(|option| option.id == fix.id && is_applied(&option.key));
+    let counts =
+        plan.selected.into_iter().chain([plan.recommended]).filter(|_| matches!(fix.id, "rollout" | "create-topic"));
+    let mut promised = (options.map(|option| (option.count, option.consumers, option.share)))
+        .chain(counts.map(|outcome| (outcome.count, outcome.consumers, outcome.share)));
+    let is_met = |(count, consumers, share): (u32, u32, f64)| {
+        (count, consumers) == (after.count, after.consumers) && (share - after.share).abs() < 1e-9
+    };
+    assert!(promised.any(is_met), "{after:?}: {context}");
+    // A report with short lists does not measure large groups.
+    plan.current.is_some() && (fix.outcome.is_some() || after.count < 32)
+}
+
 fn keeps_its_promises(now: &Case, fix: &Fix) {
     let context = format!("{}\n{fix:?}", now.report.link);
     // Mapping is the cheapest panel, and every panel has the same metrics.
     let fixed = now.with(&[&fix.edits[..], &[["panel".into(), "mapping".into()]]].concat()).report;
     let (before, after) = (Metrics::of(&now.report), Metrics::of(&fixed));
+    if fix.light == "plan" && !meets_the_plan(now, fix) {
+        return;
+    }
     assert_eq!(fix.outcome.map(|outcome| (outcome.before, outcome.after)), Some((before, after)), "{context}");
 
     let side = usize::from(fix.side == "b");
@@ -77,7 +108,10 @@ fn keeps_its_promises(now: &Case, fix: &Fix) {
         "load" => after.busiest[side] < before.busiest[side],
         "consumers" if is_keyed => now.report.settings.assignor == "share" || after.split < before.split,
         "consumers" => after.idle < before.idle || after.busiest_consumer < before.busiest_consumer,
-        "change" => !is_keyed || fixed.settings.a.partitions == fixed.settings.b.partitions,
+        "change" | "plan" => {
+            let mut counts = fixed.topics.iter().map(|topic| topic.partitions).chain([fixed.settings.b.partitions]);
+            !is_keyed || counts.all(|count| count == fixed.settings.a.partitions)
+        }
         _ if fix.id == "ascii" => !is_keyed || !fix.leaves.is_empty() || after.matches > before.matches,
         _ if fix.id == "column" => fixed.settings.a.key == fixed.settings.b.key,
         check => fixed.verdict.id == "topics-differ" || !failing(&fixed).contains(&check),
@@ -120,7 +154,8 @@ fn is_consistent(Case { report, headline, verdict }: &Case) {
         assert!(verdict.lights.iter().any(|check| check.state == "off"), "{context}");
     }
     match verdict.tone {
-        "on" => assert!(verdict.fixes.is_empty(), "{context}"),
+        // A plan has a command for a new topic, and for a selected count.
+        "on" => assert!(verdict.fixes.is_empty() || report.plan.is_some(), "{context}"),
         "off" => assert!(!verdict.fixes.is_empty() || verdict.advice.is_some(), "{context}"),
         _ => {}
     }
@@ -168,8 +203,8 @@ fn kafka_fixes_deliver_what_they_promise() {
             kinds.insert(fix.id);
         }
     }
-    let expected =
-        "ascii assignor both-clients client column format key more-partitions new-topic repartition rollout salt";
+    let expected = "ascii assignor both-clients client column consumers create-topic dedicated format key more-partitions \
+        new-topic repartition rollout salt salt-all";
     assert_eq!(kinds, expected.split(' ').collect());
 }
 

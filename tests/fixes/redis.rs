@@ -89,3 +89,10 @@ fn newer_commands_name_their_server() {
     let claim = |server| command("XREADGROUP GROUP g c CLAIM 10 STREAMS a b > >", server).verdict.id;
     assert_eq!(["redis.server=redis-8.2", "redis.server=redis-8.8"].map(claim), ["refused", "crossslot"]);
 }
+
+#[test]
+fn the_default_command_is_tagged_whatever_the_key_looks_like() {
+    let mended = |link| case(link).report.redis.command.mended;
+    assert_eq!(mended("rows=abc").as_deref(), Some("MGET market:{abc} notif:{abc}"));
+    assert_eq!(mended("rows=abc&tags=on"), None);
+}

@@ -1,6 +1,7 @@
 //! Integration tests in one binary, which compiles their shared generic code once and runs them in parallel.
 
 mod answers;
+mod cache;
 mod charts;
 mod client_reference;
 mod consumers;
@@ -12,7 +13,6 @@ mod files;
 #[cfg(feature = "say")]
 mod golden;
 mod input;
-mod kept;
 mod load;
 mod observed;
 mod page;

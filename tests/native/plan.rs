@@ -167,7 +167,7 @@ fn joined_topics_follow_and_no_command_shrinks_a_topic() {
     let joined = fix("topics=2&plan.keys=stable");
     assert!(joined.command.contains("market-updates --partitions 23"), "{joined:?}");
     assert!(joined.command.contains("notifications --partitions 23"), "{joined:?}");
-    assert!(!fix("change=4").is_line);
+    assert!(fix("change=4").command.ends_with("--create --topic my-topic-4 --partitions 4"));
     assert!(
         fix("change=16&rate=10&capacity=3").not.contains("the busiest consumer gets 44%. That exceeds its capacity.")
     );

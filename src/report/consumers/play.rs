@@ -7,16 +7,15 @@ use crate::{
         Assignment, Assignor, Group, Member,
         measure::{Move, cooperative_with},
     },
-    report::{kept::Kept, topics::ordered},
+    cache::{Budget, Job, Sliced},
+    report::topics::ordered,
     scenario::{Consumers, Scenario, TopicId, consumers::Step},
 };
 
 /// What came of the steps, as far as they are played.
-pub(crate) struct Played {
-    /// What it hangs on.
+pub(super) struct Played {
     consumers: Consumers,
     share_group: bool,
-    topics: Topics,
     /// Those who are still to join.
     coming: vec::IntoIter<Member>,
     /// How many rebalances there were; the first is that of the group as it came.
@@ -49,58 +48,25 @@ pub(super) fn group(topics: &Topics, members: u32) -> Group {
     Group::even(&topics.iter().map(|(name, partitions)| (name.as_str(), *partitions)).collect::<Vec<_>>(), members)
 }
 
-/// All steps, from what is kept as far as they were played.
-pub(super) fn play(scenario: &Scenario) -> Rc<Played> {
-    let kept = Kept::with(&scenario.rows);
-    let played = || {
-        let mut playing = Played::unfinished(scenario, &kept);
-        while !playing.go_on() {}
-        Rc::new(playing)
-    };
-    kept.played.get(&|played| played.is(scenario)).unwrap_or_else(played)
-}
-
-/// Plays on, so many partitions being dealt or one step; whether that was all.
-pub(super) fn prepare(scenario: &Scenario, most: usize) -> bool {
-    let kept = Kept::with(&scenario.rows);
-    if kept.played.get(&|played| played.is(scenario)).is_some() {
-        return true;
-    }
-    let mut playing = Played::unfinished(scenario, &kept);
-    let each = playing.topics.iter().map(|(_, partitions)| *partitions as usize).sum();
-    if at_least_once(most, each, || playing.go_on()) {
-        kept.played.keep(playing);
-        return true;
-    }
-    kept.playing.set(Some(playing));
-    false
-}
-
-/// Does it as often as so much work allows, each time as much; whether it said that this was the last time.
-pub(super) fn at_least_once(most: usize, each: usize, mut go_on: impl FnMut() -> bool) -> bool {
-    (0..(most / each.max(1)).max(1)).any(|_| go_on())
+/// Replays the steps of a group that consumes the scenario's topics.
+pub(super) fn play(scenario: &Scenario, consumers: &Consumers, budget: &Budget) -> Sliced<Rc<Played>> {
+    static PLAY: Job<(Consumers, bool, Topics), Played> = Job::new(2);
+    let (topics, is_shared) = (topics(scenario), scenario.share_group);
+    let cost = topics.iter().map(|(_, partitions)| *partitions as usize).sum();
+    let start = || Ok(Played::new(consumers.clone(), is_shared, &topics));
+    let key = (consumers.clone(), is_shared, topics.clone());
+    PLAY.run((scenario.rows.cache(), key), budget, start, |played| budget.repeat(cost, || played.go_on()))
 }
 
 impl Played {
-    /// A group before its first rebalance, or the one that was left off.
-    fn unfinished(scenario: &Scenario, kept: &Kept) -> Self {
-        kept.playing.take().filter(|playing| playing.is(scenario)).unwrap_or_else(|| Self::new(scenario))
-    }
-
-    fn new(scenario: &Scenario) -> Self {
-        let (consumers, share_group, topics) = (scenario.consumers.clone(), scenario.share_group, topics(scenario));
+    fn new(consumers: Consumers, share_group: bool, topics: &Topics) -> Self {
         let joins = consumers.steps.iter().take(consumers.step).filter(|step| **step == Step::Join).count() as u32;
         // Ids of everyone who ever comes, so that their order is that of the numbers.
-        let mut group = group(&topics, consumers.members + joins);
+        let mut group = group(topics, consumers.members + joins);
         let coming = group.members.split_off(consumers.members as usize).into_iter();
         let present = consumers.present(0);
         let (assigned, moves, revoked) = (Assignment::default(), Vec::new(), 0);
-        Self { consumers, share_group, topics, coming, rebalances: 0, group, present, assigned, moves, revoked }
-    }
-
-    fn is(&self, scenario: &Scenario) -> bool {
-        (&self.consumers, self.share_group) == (&scenario.consumers, scenario.share_group)
-            && self.topics == topics(scenario)
+        Self { consumers, share_group, coming, rebalances: 0, group, present, assigned, moves, revoked }
     }
 
     /// One more rebalance; whether it was the last one.

@@ -3,15 +3,12 @@
 use alloc::{rc::Rc, vec::Vec};
 use serde::Serialize;
 
-use super::{
-    Cell, Places, Weights,
-    play::{self, Topics},
-    reach,
-};
+use super::{Cell, Places, Weights, play, reach};
 use crate::{
     assignor::{Assignment, Assignor, Group, catalog},
+    cache::{Job, Sliced},
     copartition::Alignment,
-    report::{kept::Kept, load, share},
+    report::{load, share},
     scenario::{Consumers, Scenario, Topic},
 };
 
@@ -78,91 +75,44 @@ fn together(group: &Group, assigned: &Assignment, pair: [u32; 2], cells: &[Cell]
     reach(cells, &pair.map(|topic| assigned.owners(group, topic)))
 }
 
-/// What every assignor keeps together in groups that come anew, as far as it is worked out.
-pub(crate) struct Tried {
-    /// What it hangs on, beside the rows.
-    by: Vec<Topic>,
-    pair: [u32; 2],
-    topics: Topics,
+/// The result of every assignor for new groups of every size.
+pub(in crate::report) struct Comparison {
     cells: Vec<Cell>,
     weights: Weights,
     /// For the first assignor every size, then for the next one.
     found: Vec<(Alignment, Burden)>,
 }
 
-impl Tried {
-    /// One that is begun, or that was left off.
-    fn unfinished(scenario: &Scenario, kept: &Kept, of: impl FnOnce() -> (Vec<Cell>, Weights)) -> Self {
-        kept.trying.take().filter(|tried| tried.is(scenario)).unwrap_or_else(|| {
-            let (cells, weights) = of();
-            Self {
-                by: scenario.topics().map(|(_, topic)| topic.clone()).collect(),
-                pair: play::pair(scenario),
-                topics: play::topics(scenario),
-                cells,
-                weights,
-                found: Vec::new(),
+impl Comparison {
+    pub(in crate::report) fn new(places: &Places) -> Sliced<Rc<Self>> {
+        static COMPARE: Job<Vec<Topic>, Comparison> = Job::new(1);
+        let Places { scenario, budget, .. } = *places;
+        let (topics, pair) = (play::topics(scenario), play::pair(scenario));
+        let start = || {
+            let weights = Weights::new(places, &load::report(places, None)?)?;
+            Ok(Self { cells: places.cells().collect(), weights, found: Vec::new() })
+        };
+        let key = scenario.topics().map(|(_, topic)| topic.clone()).collect();
+        COMPARE.run((places.rows.cache(), key), budget, start, |Self { cells, weights, found }| {
+            let groups = Assignor::ALL.into_iter().flat_map(|assignor| (1..=SIZES).map(move |size| (assignor, size)));
+            for (assignor, size) in groups.skip(found.len()) {
+                budget.spend(cells.len() + super::all_partitions(scenario) as usize)?;
+                let group = play::group(&topics, size);
+                let assigned = assignor.assign(&group).unwrap_or_default();
+                let burden = Burden::of(&group, &assigned, &weights.loads(&group, &assigned));
+                found.push((together(&group, &assigned, pair, cells).0, burden));
             }
+            *cells = Vec::new();
+            Ok(())
         })
     }
-
-    fn is(&self, scenario: &Scenario) -> bool {
-        self.by.iter().eq(scenario.topics().map(|(_, topic)| topic))
-    }
-
-    /// One more group; whether it was the last one.
-    fn go_on(&mut self) -> bool {
-        let mut groups = Assignor::ALL.into_iter().flat_map(|assignor| (1..=SIZES).map(move |size| (assignor, size)));
-        let Some((assignor, size)) = groups.nth(self.found.len()) else { return true };
-        let group = play::group(&self.topics, size);
-        let assigned = assignor.assign(&group).unwrap_or_default();
-        let together = together(&group, &assigned, self.pair, &self.cells).0;
-        self.found.push((together, Burden::of(&group, &assigned, &self.weights.loads(&group, &assigned))));
-        groups.next().is_none()
-    }
 }
 
-/// Tries more groups, for so many partitions and pairs of them or one; whether that was all.
-pub(super) fn prepare(scenario: &Scenario, most: usize) -> bool {
-    let kept = Kept::with(&scenario.rows);
-    if kept.tried.get(&|tried| tried.is(scenario)).is_some() {
-        return true;
-    }
-    let mut tried = Tried::unfinished(scenario, &kept, || {
-        let places = Places::new(scenario, &mut Vec::new());
-        let load = load::totals(scenario, &places);
-        (places.cells().collect(), Weights::new(scenario, &places, &load))
-    });
-    let each = tried.cells.len() + tried.topics.iter().map(|(_, partitions)| *partitions as usize).sum::<usize>();
-    if play::at_least_once(most, each, || tried.go_on()) {
-        (tried.cells, tried.weights) = Default::default();
-        kept.tried.keep(tried);
-        return true;
-    }
-    kept.trying.set(Some(tried));
-    false
-}
-
-/// What the steps made of today's group stands in the place of one that comes anew.
-pub(super) fn report(
-    scenario: &Scenario,
-    today: &(Alignment, Burden),
-    members: u32,
-    cells: &[Cell],
-    weights: &Weights,
-) -> Vec<StripRow> {
-    let kept = Kept::with(&scenario.rows);
-    let tried = kept.tried.get(&|tried| tried.is(scenario)).unwrap_or_else(|| {
-        let mut tried = Tried::unfinished(scenario, &kept, || (cells.into(), weights.clone()));
-        while !tried.go_on() {}
-        Rc::new(tried)
-    });
-    let total = weights.total();
+/// The current group, with its history, stands in for a new one of the same size and assignor.
+pub(super) fn report(today: &(Alignment, Burden), group: (u32, &str), tried: &Comparison) -> Vec<StripRow> {
+    let total = tried.weights.total();
     let row = |(assignor, found): (Assignor, &[(Alignment, Burden)])| {
-        let found = (1..).zip(found).map(|(size, found)| {
-            let is_today = size == members && assignor.id() == scenario.assignor_id();
-            if is_today { today } else { found }
-        });
+        let found = (1..).zip(found).map(|(size, found)| if (size, assignor.id()) == group { today } else { found });
         StripRow {
             assignor: assignor.id(),
             keys: found.clone().map(|(together, _)| together.share_keys()).collect(),
@@ -188,26 +138,28 @@ const WITH_BROKER: [&str; 2] = ["Java", "librdkafka"];
 
 /// The assignor that deals the group most evenly, with the steps that it took, where that is worth a change: one of the same client,
 /// else the broker's.
-pub(super) fn evens(scenario: &Scenario, now: Burden, weights: &Weights) -> Option<&'static str> {
-    let client = catalog::row(scenario.consumers.assignor)?.users.first()?.client;
-    let of_broker = WITH_BROKER.contains(&client).then_some("broker");
-    [Some(client), of_broker].into_iter().flatten().find_map(|client| evens_of(client, scenario, now, weights))
-}
-
-fn evens_of(client: &str, scenario: &Scenario, now: Burden, weights: &Weights) -> Option<&'static str> {
-    // Which of two versions a client has is no choice of an assignor.
-    let is_offered = |row: &&catalog::Row| {
-        row.users.iter().any(|user| user.client == client && !user.versions.starts_with('<'))
-            && row.assignor != scenario.consumers.assignor
-    };
-    let burden = |assignor| {
-        let consumers = Consumers { assignor, ..scenario.consumers.clone() };
-        let played = play::play(&Scenario { consumers, ..scenario.clone() });
-        Burden::of(&played.group, &played.assigned, &weights.loads(&played.group, &played.assigned))
-    };
-    let found = catalog::ROWS.iter().filter(is_offered).map(|row| (burden(row.assignor), row.assignor.id()));
-    let (best, id) = found.min_by_key(|(burden, _)| *burden)?;
-    let is_better =
-        if now.idle > 0 { best.idle < now.idle } else { best.idle == 0 && best.busiest < now.busiest / 10 * 9 };
-    is_better.then_some(id)
+pub(super) fn evens(places: &Places, now: Burden, weights: &Weights) -> Sliced<Option<&'static str>> {
+    let Places { scenario, budget, .. } = *places;
+    let current = scenario.consumers.assignor;
+    let own = catalog::row(current).and_then(|row| row.users.first()).map(|user| user.client);
+    for client in own.into_iter().chain(own.filter(|own| WITH_BROKER.contains(own)).map(|_| "broker")) {
+        // Which of two versions a client has is no choice of an assignor.
+        let is_offered = |row: &&catalog::Row| {
+            row.assignor != current
+                && row.users.iter().any(|user| user.client == client && !user.versions.starts_with('<'))
+        };
+        let mut found = Vec::new();
+        for &catalog::Row { assignor, .. } in catalog::ROWS.iter().filter(is_offered) {
+            let played = play::play(scenario, &Consumers { assignor, ..scenario.consumers.clone() }, budget)?;
+            let loads = weights.loads(&played.group, &played.assigned);
+            found.push((Burden::of(&played.group, &played.assigned, &loads), assignor.id()));
+        }
+        let is_better = |(best, _): &(Burden, _)| {
+            if now.idle > 0 { best.idle < now.idle } else { best.idle == 0 && best.busiest < now.busiest / 10 * 9 }
+        };
+        if let Some((_, id)) = found.into_iter().min_by_key(|(burden, _)| *burden).filter(is_better) {
+            return Ok(Some(id));
+        }
+    }
+    Ok(None)
 }

@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use super::rules::Tried;
 use crate::{
+    cache::{Budget, Job, Sliced},
     key::Format,
     order::OrderBy,
     partitioner::{
@@ -37,9 +38,10 @@ pub struct Cause {
 const KEYS: u32 = 1_200;
 
 /// What topic B may have other than topic A, at topic A's count: the smallest loss first.
-pub(super) fn report(scenario: &Scenario) -> Vec<Cause> {
+pub(in crate::report) fn report(scenario: &Scenario, budget: &Budget) -> Sliced<Vec<Cause>> {
+    static LOSS: Job<[Tried; 2], [f64; 2]> = Job::new(64);
     let a = &scenario.a;
-    let Some(own) = Tried::of(a) else { return Vec::new() };
+    let Some(own) = Tried::of(a) else { return Ok(Vec::new()) };
     let is_number = own.place(b"user-1").is_none();
     let plain: Vec<String> =
         (1..=KEYS).map(|number| if is_number { format!("{number}") } else { format!("user-{number}") }).collect();
@@ -55,21 +57,19 @@ pub(super) fn report(scenario: &Scenario) -> Vec<Cause> {
     };
     let mut causes: Vec<Cause> = Vec::new();
     let mut add = |kind, value: String, tried: &Tried| {
-        let (share, beyond) = (missing(tried, &plain), missing(tried, &beyond));
+        let measure = || Ok([missing(tried, &plain), missing(tried, &beyond)]);
+        let [share, beyond] = *LOSS.once((scenario.data.cache(), [own, *tried]), budget, 6 * KEYS as usize, measure)?;
         let missing = name(share, beyond, a.partitions);
+        let share = share.max(if missing == "beyond-ascii" { beyond } else { 0.0 });
         match causes.iter_mut().find(|cause| (cause.kind, cause.missing) == (kind, missing)) {
             Some(cause) => cause.values.push(value),
-            None => causes.push(Cause {
-                missing,
-                share: share.max(if missing == "beyond-ascii" { beyond } else { 0.0 }),
-                kind,
-                values: Vec::from([value]),
-            }),
+            None => causes.push(Cause { missing, share, kind, values: Vec::from([value]) }),
         }
+        Ok(())
     };
     for row in KAFKA.iter().filter(|row| matches!(row.rule, Rule::Hash(..)) && is_usual(row)) {
         if let Some(tried) = Tried::new(row, a.format, a.partitions) {
-            add("client", row.id.to_owned(), &tried);
+            add("client", row.id.to_owned(), &tried)?;
         }
     }
     for format in Format::ALL.iter().filter_map(|format| Format::from_id(format.id(), a.schema)) {
@@ -77,14 +77,14 @@ pub(super) fn report(scenario: &Scenario) -> Vec<Cause> {
         if ![a.format, Format::Pattern].contains(&format)
             && plain.first().is_some_and(|key| format.bytes(key.as_bytes()).is_ok())
         {
-            add("format", format.id().to_owned(), &Tried { format, ..own });
+            add("format", format.id().to_owned(), &Tried { format, ..own })?;
         }
     }
     for count in counts(a.partitions) {
-        add("count", format!("{count}"), &Tried { count: partitions(count), ..own });
+        add("count", format!("{count}"), &Tried { count: partitions(count), ..own })?;
     }
     causes.order_by(|one, other| one.share.total_cmp(&other.share));
-    causes
+    Ok(causes)
 }
 
 /// What people set by themselves or have without setting it, and not what a client once offered as well.

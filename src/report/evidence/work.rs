@@ -1,17 +1,17 @@
-//! The work on what was seen, piece by piece: of a million keys each piece is kept, and the next call goes on behind it.
+//! Tests partitioners against the observed records: all of them on a sample, and the best ones on every key.
 
 use alloc::{rc::Rc, vec::Vec};
-use core::cell::RefCell;
 
 use super::{
-    Coverage, Found,
+    Coverage,
     chance::{enough, keys_needed},
     rules::{self, Score, Screen, Tried},
 };
 use crate::{
+    cache::{Budget, Job, Sliced},
     order::OrderBy,
     partitioner::PartitionCount,
-    scenario::{Scenario, Seen, Table, Topic},
+    scenario::{Seen, Topic},
 };
 
 /// All rules are held against so many keys, spread evenly; the best of them then against all.
@@ -21,45 +21,6 @@ const WRITERS: usize = 3;
 /// A client must explain so much more of what is left than chance does: any two rules have something in common, and of very many
 /// records even that is no chance.
 const LEAST: f64 = 0.05;
-/// So many results over all keys are kept.
-const PASSES: usize = 24;
-
-/// What an answer hangs on beside what was seen.
-#[derive(Clone)]
-pub(super) struct Asked {
-    count: PartitionCount,
-    schema: u32,
-    client: alloc::string::String,
-    format: crate::key::Format,
-    data: Rc<Table>,
-}
-
-impl Asked {
-    pub(super) fn of(topic: &Topic, scenario: &Scenario) -> Self {
-        Self {
-            count: topic.partitions,
-            schema: topic.schema,
-            client: topic.client.id().into(),
-            format: topic.format,
-            data: Rc::clone(&scenario.data),
-        }
-    }
-
-    /// Whether all rules were held against the keys for the same count and schema.
-    fn screens_alike(&self, other: &Self) -> bool {
-        (self.count, self.schema) == (other.count, other.schema)
-    }
-
-    fn is(&self, other: &Self) -> bool {
-        self.screens_alike(other)
-            && (&self.client, self.format) == (&other.client, other.format)
-            && Rc::ptr_eq(&self.data, &other.data)
-    }
-}
-
-/// What is kept with what was seen.
-#[derive(Default)]
-pub(super) struct Kept(RefCell<Pieces>);
 
 /// What was seen, counted once.
 pub(super) struct Counted {
@@ -88,33 +49,9 @@ impl Counted {
     }
 }
 
-#[derive(Default)]
-struct Pieces {
-    counted: Option<Rc<Counted>>,
-    found: Option<(Asked, Rc<Found>)>,
-    screened_for: Option<Asked>,
-    /// By the rules that were known before.
-    screens: Vec<(Vec<Tried>, Rc<Screened>)>,
-    passes: Vec<Rc<Pass>>,
-    unfinished: Option<Pass>,
-}
-
-impl Kept {
-    pub(super) fn found(&self, asked: &Asked) -> Option<Rc<Found>> {
-        let pieces = self.0.borrow();
-        pieces.found.as_ref().filter(|(other, _)| other.is(asked)).map(|(_, found)| Rc::clone(found))
-    }
-
-    pub(super) fn keep(&self, asked: Asked, found: Found) -> Rc<Found> {
-        let found = Rc::new(found);
-        self.0.borrow_mut().found = Some((asked, Rc::clone(&found)));
-        found
-    }
-}
-
 /// Which of the keys a rule fits.
+#[derive(Default)]
 pub(super) struct Pass {
-    tried: Tried,
     fits: Vec<bool>,
     /// How many records they have.
     pub(super) records: u32,
@@ -229,99 +166,67 @@ impl Screened {
     }
 }
 
-/// Holds rules against all that was seen.
+/// Tests rules against one topic's observed records.
 pub(super) struct Fits<'a> {
     pub(super) seen: &'a Seen,
-    kept: &'a Kept,
-    /// How many rows may still be looked at now.
-    left: usize,
+    pub(super) budget: &'a Budget,
 }
 
-impl<'a> Fits<'a> {
-    pub(super) fn new(seen: &'a Seen, kept: &'a Kept, asked: &Asked, left: usize) -> Self {
-        let pieces = &mut *kept.0.borrow_mut();
-        if !pieces.screened_for.as_ref().is_some_and(|other| other.screens_alike(asked)) {
-            pieces.screened_for = Some(asked.clone());
-            pieces.screens.clear();
-        }
-        Self { seen, kept, left }
+impl Fits<'_> {
+    pub(super) fn counted(&self) -> Sliced<Rc<Counted>> {
+        static COUNT: Job<(), Counted> = Job::new(1);
+        COUNT.once((self.seen.table().cache(), ()), self.budget, self.seen.len(), || Ok(Counted::of(self.seen)))
     }
 
-    /// Without an end, for a rule that is known.
-    pub(super) fn all(seen: &'a Seen, kept: &'a Kept) -> Self {
-        Self { seen, kept, left: usize::MAX }
+    /// Tests all rules on a sample of `rows`, which the `known` rules do not fit.
+    pub(super) fn screen(&self, rows: &[u32], known: &[Tried], topic: &Topic) -> Sliced<Rc<Screened>> {
+        static SCREEN: Job<(PartitionCount, u32, Vec<Tried>), Screened> = Job::new(WRITERS);
+        let key = (topic.partitions, topic.schema, known.into());
+        SCREEN.once((self.seen.table().cache(), key), self.budget, rows.len().min(SAMPLE) * 64, || {
+            let spread = |rows: &[u32]| -> Vec<u32> {
+                let all = rows.len().min(SAMPLE);
+                (0..all).filter_map(|at| rows.get(at * rows.len() / all).copied()).collect()
+            };
+            let counted = self.counted()?;
+            let counts = rules::counts(topic.partitions, counted.highest);
+            let count = counts.first().copied().unwrap_or(topic.partitions);
+            let shares = rules::shares(self.seen, &spread(&counted.rows), count.get());
+            Ok(Screened(rules::screen(self.seen, &spread(rows), &shares, known, &counts, topic.schema), count))
+        })
     }
 
-    /// How many there are of what was seen.
-    pub(super) fn counted(&self) -> Rc<Counted> {
-        let counted = &mut self.kept.0.borrow_mut().counted;
-        Rc::clone(counted.get_or_insert_with(|| Rc::new(Counted::of(self.seen))))
-    }
-
-    /// All rules held against rows that the known ones do not fit.
-    pub(super) fn screen(&self, rows: &[u32], known: &[Tried], topic: &Topic) -> Rc<Screened> {
-        let there = |pieces: &Pieces| {
-            let found = pieces.screens.iter().find(|(other, _)| other == known);
-            found.map(|(_, screen)| Rc::clone(screen))
-        };
-        if let Some(screen) = there(&self.kept.0.borrow()) {
-            return screen;
-        }
-        let spread = |rows: &[u32]| -> Vec<u32> {
-            let all = rows.len().min(SAMPLE);
-            (0..all).filter_map(|at| rows.get(at * rows.len() / all).copied()).collect()
-        };
-        let counted = self.counted();
-        let counts = rules::counts(topic.partitions, counted.highest);
-        let count = counts.first().copied().unwrap_or(topic.partitions);
-        let shares = rules::shares(self.seen, &spread(&counted.rows), count.get());
-        let screen = rules::screen(self.seen, &spread(rows), &shares, known, &counts, topic.schema);
-        let screen = Rc::new(Screened(screen, count));
-        self.kept.0.borrow_mut().screens.push((known.to_vec(), Rc::clone(&screen)));
-        screen
-    }
-
-    /// Those who are certain to have written records, each by what the ones before it leave; `None` where there is more work than was asked for.
-    pub(super) fn writers(&mut self, topic: &Topic) -> Option<Vec<Writer>> {
+    /// The rules that certainly wrote records, each judged by what the ones before it leave.
+    pub(super) fn writers(&self, topic: &Topic) -> Sliced<Vec<Writer>> {
         let (mut writers, mut known) = (Vec::<Writer>::new(), Vec::new());
-        let mut rows = self.counted().rows.clone();
+        let mut rows = self.counted()?.rows.clone();
         while writers.len() < WRITERS && !rows.is_empty() {
-            let Some(writer) = self.screen(&rows, &known, topic).certain() else { break };
+            let Some(writer) = self.screen(&rows, &known, topic)?.certain() else { break };
             let pass = self.pass(writer.tried)?;
             rows.retain(|row| !pass.fits(*row as usize));
             known.push(writer.tried);
             writers.push(writer);
         }
-        Some(writers)
+        Ok(writers)
     }
 
-    /// Which of all keys a rule fits; `None` where there is more work than was asked for.
-    pub(super) fn pass(&mut self, tried: Tried) -> Option<Rc<Pass>> {
-        let pieces = &mut *self.kept.0.borrow_mut();
-        if let Some(pass) = pieces.passes.iter().find(|pass| pass.tried == tried) {
-            return Some(Rc::clone(pass));
-        }
-        let unfinished = pieces.unfinished.take().filter(|pass| pass.tried == tried);
-        let mut pass = unfinished.unwrap_or(Pass { tried, fits: Vec::new(), records: 0 });
-        let begin = pass.fits.len();
-        for row in (begin..self.seen.len()).take(self.left) {
-            let place = self.seen.place(row).filter(|(key, _)| !key.is_empty());
-            let fits = place.is_some_and(|(key, partition)| tried.place(key) == Some(partition));
-            pass.fits.push(fits);
-            if fits {
-                pass.records = pass.records.saturating_add(self.seen.records(row));
-            }
-        }
-        self.left -= (pass.fits.len() - begin).min(self.left);
-        if pass.fits.len() < self.seen.len() {
-            pieces.unfinished = Some(pass);
-            return None;
-        }
-        let pass = Rc::new(pass);
-        if pieces.passes.len() == PASSES {
-            pieces.passes.remove(0);
-        }
-        pieces.passes.push(Rc::clone(&pass));
-        Some(pass)
+    /// Tests one rule on every key.
+    pub(super) fn pass(&self, tried: Tried) -> Sliced<Rc<Pass>> {
+        static PASS: Job<Tried, Pass> = Job::new(24);
+        let Self { seen, budget } = *self;
+        PASS.run(
+            (seen.table().cache(), tried),
+            budget,
+            || Ok(Pass::default()),
+            |pass| {
+                budget.scan(&mut (pass.fits.len()..seen.len()), 1, |rows| {
+                    for row in rows {
+                        let place = seen.place(row).filter(|(key, _)| !key.is_empty());
+                        let fits = place.is_some_and(|(key, partition)| tried.place(key) == Some(partition));
+                        pass.fits.push(fits);
+                        pass.records = pass.records.saturating_add(if fits { seen.records(row) } else { 0 });
+                    }
+                })
+            },
+        )
     }
 }

@@ -9,7 +9,7 @@ use crate::{
         JAVA, Partitioner, Rule,
         catalog::{self, ALTERNATIVES, Flaw, is_kafka},
     },
-    report::verdict::Conditions,
+    report::conditions::Conditions,
     scenario::{Join, Scenario, Topic, TopicId},
 };
 

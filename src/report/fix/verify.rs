@@ -1,16 +1,18 @@
 //! Applies a fix and evaluates the result: always the settings, which hold for any keys, and the keys themselves within a work limit.
 
-use alloc::{rc::Rc, vec::Vec};
+use alloc::vec::Vec;
 
 use serde::Serialize;
 
 use super::{BREAKING, Fix};
 use crate::{
+    cache::{Budget, Job, Sliced},
     report::{
-        AlignmentReport, ConsumersReport, LoadReport, Places, Report, alignment, consumers, kept::Kept, load, share,
-        topics::differences, verdict::Conditions,
+        AlignmentReport, ConsumersReport, LoadReport, Places, Report, alignment,
+        conditions::{Conditions, differences},
+        consumers, load, share,
     },
-    scenario::{Join, Panel, Scenario, Table, TopicId, link},
+    scenario::{Consumers, Join, Scenario, Topic, TopicId, View, keyed::REKEY_COST, link},
 };
 
 /// The numbers by which a fix is judged.
@@ -81,11 +83,13 @@ pub(super) fn settings(scenario: &Scenario, fix: &mut Fix) -> bool {
     }
     fix.leaves.dedup();
     if scenario.join == Join::Keyed {
-        let broken = scenario.others.iter().map(|other| &other.topic).filter(|other| {
-            let matches = |of: &Scenario, id| differences(of, of.side(id), other).is_empty();
-            TopicId::PAIR.into_iter().any(|id| matches(scenario, id) && !matches(&fixed, id))
+        let matches = |of: &Scenario, id, other| differences(of, of.side(id), other).is_empty();
+        let broken = scenario.others.iter().zip(&fixed.others).filter(|(before, after)| {
+            TopicId::PAIR
+                .into_iter()
+                .any(|id| matches(scenario, id, &before.topic) && !matches(&fixed, id, &after.topic))
         });
-        fix.breaks = broken.map(|topic| topic.name.clone()).collect();
+        fix.breaks = broken.map(|(other, _)| other.topic.name.clone()).collect();
         fix.rank += if fix.breaks.is_empty() { 0 } else { BREAKING };
     }
     match fix.light {
@@ -98,34 +102,46 @@ pub(super) fn settings(scenario: &Scenario, fix: &mut Fix) -> bool {
 /// The work, in rows, that one fix may take while the user is still changing settings.
 const QUICK: usize = 500;
 /// The same in a full report.
-pub(super) const LIMIT: usize = 100_000;
-/// The work of building a row's key again, relative to placing it.
-const REKEY: usize = 5;
+pub(in crate::report) const LIMIT: usize = 100_000;
 
 /// Evaluates variants of one scenario.
-pub(super) struct Trial<'a> {
-    scenario: &'a Scenario,
-    before: Metrics,
+pub(in crate::report) struct Trial<'a> {
+    pub scenario: &'a Scenario,
+    pub before: Metrics,
+    /// Whether [`LIMIT`] applies, rather than [`QUICK`].
+    pub is_full: bool,
+    pub budget: &'a Budget,
 }
 
-impl<'a> Trial<'a> {
-    pub(super) fn new(scenario: &'a Scenario, report: &Report) -> Self {
-        Self { scenario, before: Metrics::of(report) }
+impl Trial<'_> {
+    /// The proposals that hold, by their settings and by measurement.
+    pub fn verify(&self, mut fixes: Vec<Fix>) -> Sliced<Vec<Fix>> {
+        fixes.retain_mut(|fix| settings(self.scenario, fix));
+        self.measure_all(fixes)
+    }
+
+    /// The same for fixes whose settings are already verified.
+    pub fn measure_all(&self, fixes: Vec<Fix>) -> Sliced<Vec<Fix>> {
+        let measured = fixes.into_iter().map(|mut fix| Ok(self.measure(&mut fix)?.then_some(fix)));
+        measured.filter_map(Result::transpose).collect()
     }
 
     /// Records the outcome of a fix and what gets worse, if the work limit allows. Returns whether to offer it.
-    pub(super) fn measure(&self, fix: &mut Fix, is_full: bool) -> bool {
-        let Self { scenario, before, .. } = *self;
+    fn measure(&self, fix: &mut Fix) -> Sliced<bool> {
+        static MEASURE: Job<(Vec<Topic>, Consumers, bool), Metrics> = Job::new(8);
+        let Self { scenario, before, is_full, budget } = *self;
         if scenario.data.counted().is_some() {
-            return true;
+            return Ok(true);
         }
-        let Some(fixed) = link::edited(scenario, &fix.edits) else { return false };
+        let Some(fixed) = link::edited(scenario, &fix.edits) else { return Ok(false) };
         let work = self.work(&fixed);
         if work > if is_full { LIMIT } else { QUICK } {
             fix.risks.extend((work > LIMIT).then_some("not-measured"));
-            return true;
+            return Ok(true);
         }
-        let after = self.evaluate(fixed);
+        let key =
+            (fixed.topics().map(|(_, topic)| topic.clone()).collect(), fixed.consumers.clone(), fixed.share_group);
+        let after = *MEASURE.once((scenario.data.cache(), key), budget, work, || Ok(self.evaluate(fixed)))?;
         fix.outcome = Some(Outcome { before, after });
         let is_keyed = scenario.join == Join::Keyed;
         let [load_a, load_b] = [0, 1].map(|side| is_lower(before.busiest[side], after.busiest[side]));
@@ -141,19 +157,19 @@ impl<'a> Trial<'a> {
         ];
         fix.worsens.extend(worse.into_iter().filter_map(|(id, is_worse)| is_worse.then_some(id)));
         let side = TopicId::named(fix.side).index();
-        match fix.light {
+        Ok(match fix.light {
             "load" => is_lower(after.busiest[side], before.busiest[side]),
             "consumers" if is_keyed => scenario.share_group || after.split < before.split,
             "consumers" => after.idle < before.idle || after.busiest_consumer < before.busiest_consumer,
             _ if fix.id == "ascii" && is_keyed && fix.leaves.is_empty() => after.matches > before.matches,
             _ => true,
-        }
+        })
     }
 
     fn work(&self, fixed: &Scenario) -> usize {
         let is_rekeyed = |id| fixed.side(id).keyed != self.scenario.side(id).keyed || fixed.side(id).keyed.hot_only;
         let rows = if TopicId::PAIR.into_iter().any(is_rekeyed) {
-            fixed.data.len().max(fixed.rows.len()) * REKEY
+            fixed.data.len().max(fixed.rows.len()) * REKEY_COST
         } else {
             fixed.rows.len()
         };
@@ -164,18 +180,14 @@ impl<'a> Trial<'a> {
 
     /// Computes only the parts of the second report that [`Metrics`] reads.
     fn evaluate(&self, mut fixed: Scenario) -> Metrics {
-        fixed.view.panel = Panel::Mapping;
-        fixed.view.pin = None;
-        fixed.drawn = None;
+        (fixed.view, fixed.drawn) = (View::default(), None);
         fixed.choose(Some(self.scenario), &mut Vec::new());
-        if Rc::ptr_eq(&fixed.rows, &self.scenario.rows) {
-            fixed.rows =
-                Rc::clone(Kept::with(&self.scenario.rows).trial.get_or_init(|| Rc::new(Table::clone(&fixed.rows))));
-        }
-        let places = Places::new(&fixed, &mut Vec::new());
-        let alignment = alignment::report(&fixed, &places, false, 0);
-        let load = load::totals(&fixed, &places);
-        let consumers = consumers::report(&fixed, &places, &[], &alignment, &load, 0);
-        Metrics::new(&alignment, &load, &consumers, places.left_out)
+        Budget::unlimited(|budget| {
+            let places = Places::new(&fixed, budget)?;
+            let alignment = alignment::report(&places, 0)?;
+            let load = load::report(&places, None)?;
+            let consumers = consumers::report(&places, &[], &alignment, &load, (0, None))?;
+            Ok(Metrics::new(&alignment, &load, &consumers, places.left_out))
+        })
     }
 }

@@ -1,11 +1,12 @@
 //! What else the records could be keyed by, and what each would do to the load of both topics.
 
-use alloc::{rc::Rc, string::String, vec::Vec};
+use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    report::placed::at,
-    scenario::{Keyed, Scenario, Table, Topic, TopicId, hashed::Hashed, keyed::salted},
+    cache::{Budget, Sliced},
+    report::routed::Routed,
+    scenario::{Keyed, Scenario, Topic},
     skew,
 };
 
@@ -54,13 +55,24 @@ impl Skew {
     }
 }
 
+/// Twice the partitions, as one of the Load panel's options.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+pub struct CountChoice {
+    /// The partition count.
+    pub count: u32,
+    /// The busiest partition's share at that count.
+    pub busiest_share: f64,
+}
+
 /// Salts that are tried on the keys of today.
 const SALTS: [(u32, bool); 3] = [(4, true), (16, true), (4, false)];
 
 /// Up to so many rows two columns are put together, and up to a fifth of that all keys are salted: more would hold the page up.
 const MANY: usize = 100_000;
 
-pub(super) fn report(scenario: &Scenario) -> Vec<ChoiceRow> {
+pub(in crate::report) fn report(scenario: &Scenario, budget: &Budget) -> Sliced<Vec<ChoiceRow>> {
     let names = scenario.data.columns();
     let (many, far) = (scenario.data.len() > MANY, scenario.data.len() > MANY / 5);
     let [a, b] = [&scenario.a, &scenario.b].map(|topic| Keyed { columns: scenario.columns_of(topic), ..topic.keyed });
@@ -84,77 +96,21 @@ pub(super) fn report(scenario: &Scenario) -> Vec<ChoiceRow> {
     for (salt, hot_only) in SALTS.into_iter().filter(|(_, hot_only)| *hot_only || !far) {
         add(&a.columns, salt, hot_only);
     }
-    // Salts differ in nothing that is to be gathered.
-    let mut plain: Vec<Plain> = Vec::new();
-    all.into_iter()
-        .map(|keyed| {
-            let there = plain.iter().position(|plain| plain.columns == keyed.columns).unwrap_or_else(|| {
-                plain.push(Plain::new(scenario, &keyed.columns));
-                plain.len() - 1
-            });
-            row(scenario, &plain[there], keyed, [&a, &b])
-        })
-        .collect()
+    all.into_iter().map(|keyed| row(scenario, keyed, [&a, &b], budget)).collect()
 }
 
-/// The keys of some columns without a salt.
-struct Plain {
-    columns: Vec<String>,
-    table: Rc<Table>,
-    keys: i64,
-    /// In each topic how its client hashes them, the load that they give, and the weight of the null keys.
-    sides: [(Rc<Hashed>, skew::Load, u64); 2],
-}
-
-impl Plain {
-    fn new(scenario: &Scenario, columns: &[String]) -> Self {
-        let one = scenario.data.columns().len() < 2;
-        let table = if one { Rc::clone(&scenario.data) } else { scenario.data.plain(columns) };
-        let sides = [(&scenario.a, TopicId::A), (&scenario.b, TopicId::B)].map(|(topic, id)| {
-            let hashed = table.hashed(topic, 0, id);
-            let places =
-                (0..table.len()).map(|row| (hashed.at(row, topic.partitions), table.weight(row).thousandths()));
-            let (mut keyed, mut null) = (0_u64, 0_u64);
-            for row in (0..table.len()).filter(|row| !hashed.is_left_out(*row)) {
-                let sum = if hashed.has_key(row) { &mut keyed } else { &mut null };
-                *sum = sum.saturating_add(table.weight(row).thousandths());
-            }
-            (Rc::clone(&hashed), skew::load(topic.partitions, places), null.saturating_add(topic.null_weight(keyed)))
-        });
-        let keys = (0..table.len()).filter(|row| table.cell(*row, 0).is_some()).count() as i64;
-        Self { columns: columns.into(), table, keys, sides }
-    }
-}
-
-fn row(scenario: &Scenario, plain: &Plain, keyed: Keyed, now: [&Keyed; 2]) -> ChoiceRow {
+fn row(scenario: &Scenario, keyed: Keyed, now: [&Keyed; 2], budget: &Budget) -> Sliced<ChoiceRow> {
     let unsalted = keyed.salt < 2;
     let is_now = now.map(|one| {
         let salted_alike = one.salt.max(1) == keyed.salt.max(1) && (unsalted || one.hot_only == keyed.hot_only);
         one.columns == keyed.columns && salted_alike
     });
-    let load = |topic: &Topic, (hashed, load, null): &(Rc<Hashed>, skew::Load, u64)| {
-        let (count, mut load) = (topic.partitions, load.clone());
-        let written = topic.written();
-        let place = |key: &[u8]| Some(topic.place(Some(&written.bytes(key).ok()?)));
-        let more = salted(&plain.table, &keyed, count, |row, bucket, weight| {
-            let way = bucket.map_or_else(|| hashed.way(row, count), place);
-            let Some(part) = way.and_then(at).and_then(|at| load.partitions.get_mut(at as usize)) else { return };
-            // Sums of weights fit.
-            part.weight = match bucket {
-                Some(_) => part.weight + weight.thousandths(),
-                None => part.weight - weight.thousandths(),
-            };
-        });
-        let keyed = Skew::of(&load);
-        // Some clients send every null key to one partition, and no salt moves those.
-        if let Some(part) = at(topic.place(None)).and_then(|at| load.partitions.get_mut(at as usize)) {
-            part.weight = part.weight.saturating_add(*null);
-        }
-        ((plain.keys + more) as u32, keyed, Skew::of(&load))
+    let load = |topic: &Topic| {
+        let routed = Routed::new(&scenario.data, &Topic { keyed: keyed.clone(), ..topic.clone() }, budget)?;
+        Ok((routed.keys as u32, Skew::of(&routed.load), Skew::of(&routed.with_null_keys(topic))))
     };
-    let a = load(&scenario.a, &plain.sides[0]);
-    let b = load(&scenario.b, &plain.sides[1]);
-    ChoiceRow {
+    let (a, b) = (load(&scenario.a)?, load(&scenario.b)?);
+    Ok(ChoiceRow {
         key: keyed.columns,
         salt: keyed.salt,
         salted: if keyed.hot_only { "hot" } else { "all" },
@@ -171,5 +127,5 @@ fn row(scenario: &Scenario, plain: &Plain, keyed: Keyed, now: [&Keyed; 2]) -> Ch
         busiest_b: b.1.busiest,
         a: a.2,
         b: b.2,
-    }
+    })
 }

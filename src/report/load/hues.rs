@@ -3,6 +3,7 @@
 use alloc::rc::Rc;
 
 use crate::{
+    cache::{Budget, Sliced},
     report::HUES,
     scenario::{Scenario, Table, Topic},
 };
@@ -11,10 +12,13 @@ use crate::{
 pub(in crate::report) struct Hues(Option<Rc<Table>>);
 
 impl Hues {
-    pub(in crate::report) fn of(scenario: &Scenario, topic: &Topic) -> Self {
-        let data = &scenario.data;
-        let plain = || if data.columns().len() < 2 { Rc::clone(data) } else { data.plain(&topic.keyed.columns) };
-        Self((topic.keyed.salt > 1 && data.counted().is_none()).then(plain))
+    pub(in crate::report) fn of(scenario: &Scenario, topic: &Topic, budget: &Budget) -> Sliced<Self> {
+        if topic.keyed.salt < 2 || scenario.data.counted().is_some() {
+            return Ok(Self(None));
+        }
+        let keys = scenario.data.unsalted(&topic.keyed, budget)?;
+        keys.sort(budget)?;
+        Ok(Self(Some(keys)))
     }
 
     /// The colour of a key that has this rank by weight.

@@ -1,10 +1,10 @@
 //! Which keys have the same pair of partitions: each row is looked at once, so many at a time.
 
 use alloc::{rc::Rc, vec::Vec};
-use core::mem::take;
+use core::{mem::take, ops::Range};
 
 use super::{Look, Places};
-use crate::{order::Sorting, partitioner::PartitionCount, scenario::hashed::Hashed};
+use crate::{cache::Sliced, order::Sorting, partitioner::Placement};
 
 /// Up to so many pairs of partitions have a place each, however few keys there are.
 const FEW: usize = 4_096;
@@ -40,107 +40,90 @@ impl Spot {
     }
 }
 
-/// What came of looking at each row.
-pub(crate) struct Gathered {
-    /// What it hangs on.
-    hashed: [Rc<Hashed>; 2],
-    counts: [PartitionCount; 2],
-    pub(super) spots: Rc<Vec<Spot>>,
-    pub(super) keys: u32,
-    pub(super) left_out: u32,
-    pub(super) no_key: Option<usize>,
-}
-
-impl Gathered {
-    pub(super) fn is(&self, places: &Places) -> bool {
-        let [a, b] = &self.hashed;
-        Rc::ptr_eq(a, &places.hashed[0])
-            && Rc::ptr_eq(b, &places.hashed[1])
-            && self.counts == places.topics.map(|topic| topic.partitions)
-    }
-}
-
-/// Rows that are being looked at.
-pub(crate) struct Gathering {
-    pub(super) gathered: Gathered,
-    spots: Vec<Spot>,
-    /// Where pairs of partitions are too many for a place each, the rows are put in their order first.
+/// Groups the rows by their pair of partitions. The public fields are those of [`Places`].
+#[derive(Default)]
+pub(super) struct Gathering {
+    pub spots: Rc<Vec<Spot>>,
+    pub keys: u32,
+    pub left_out: u32,
+    pub no_key: Option<usize>,
+    pub total: u64,
+    pub spread: [u64; 2],
+    unfinished: Vec<Spot>,
+    /// With too many pairs for a dense table, the rows are sorted by pair first.
     sorting: Option<Sorting>,
     order: Option<Vec<u32>>,
-    /// So many rows are in it, and where the last one lies.
-    done: usize,
+    /// The pair of the previous row in that order.
     last: Option<[u32; 2]>,
+    remaining: Range<usize>,
 }
 
 impl Gathering {
-    pub(super) fn new(places: &Places) -> Self {
-        let counts = places.topics.map(|topic| topic.partitions);
-        let [a, b] = counts.map(PartitionCount::get);
-        let wide = b as usize + 1;
+    pub fn new(places: &Places) -> Sliced<Self> {
+        let [a, b] = places.topics.map(|topic| topic.partitions.get());
+        let (wide, remaining) = (b as usize + 1, 0..places.rows.len());
         let pairs = (a as usize + 1) * wide;
-        let are_few = pairs <= places.rows.len().max(FEW);
-        let spot = |place: usize| Spot::new([(place / wide) as u32, (place % wide) as u32], [a, b]);
+        if pairs <= remaining.len().max(FEW) {
+            let spot = |place: usize| Spot::new([(place / wide) as u32, (place % wide) as u32], [a, b]);
+            return Ok(Self { unfinished: (0..pairs).map(spot).collect(), remaining, ..Self::default() });
+        }
+        places.budget.spend(remaining.len())?;
         let pair = |row| match places.look(row) {
             Look::At([a, b]) => u64::from(a) << 32 | u64::from(b),
             _ => u64::MAX,
         };
-        let hashed = places.hashed.clone();
-        Self {
-            gathered: Gathered { hashed, counts, spots: Rc::default(), keys: 0, left_out: 0, no_key: None },
-            spots: if are_few { (0..pairs).map(spot).collect() } else { Vec::new() },
-            sorting: (!are_few).then(|| Sorting::ascending((0..places.rows.len()).map(pair))),
-            order: None,
-            done: 0,
-            last: None,
-        }
+        Ok(Self { sorting: Some(Sorting::ascending(remaining.clone().map(pair))), remaining, ..Self::default() })
     }
 
-    /// Looks at so many rows, or does a step of putting them in order; whether all is done.
-    pub(super) fn go_on(&mut self, places: &Places, most: usize) -> bool {
-        if let Some(mut sorting) = self.sorting.take() {
-            if sorting.go_on() {
-                self.order = Some(sorting.order());
-            } else {
-                self.sorting = Some(sorting);
-            }
-            return false;
+    pub fn resume(&mut self, places: &Places) -> Sliced<()> {
+        if let Some(sorting) = &mut self.sorting {
+            places.budget.repeat(places.rows.len(), || sorting.go_on())?;
+            self.order = self.sorting.take().map(Sorting::order);
         }
-        let counts = self.gathered.counts.map(PartitionCount::get);
+        places.budget.scan(&mut self.remaining.clone(), 1, |rows| self.add(places, rows))?;
+        self.unfinished.retain(|spot| spot.keys > 0);
+        self.total = self.unfinished.iter().fold(0, |sum, spot| sum.saturating_add(spot.weight));
+        (self.spots, self.order) = (Rc::new(take(&mut self.unfinished)), None);
+        Ok(())
+    }
+
+    fn add(&mut self, places: &Places, rows: Range<usize>) {
+        let counts = places.topics.map(|topic| topic.partitions.get());
         let wide = counts[1] as usize + 1;
-        let end = self.done.saturating_add(most).min(places.rows.len());
-        for place in self.done..end {
+        self.remaining.start = rows.end;
+        for place in rows {
             let row = self.order.as_ref().and_then(|order| order.get(place)).map_or(place, |row| *row as usize);
             let look = places.look(row);
-            self.gathered.keys += u32::from(look != Look::NoKey);
+            self.keys += u32::from(look != Look::NoKey);
             let [a, b] = match look {
                 Look::At([a, b]) => [a.min(counts[0]), b.min(counts[1])],
                 Look::LeftOut => {
-                    self.gathered.left_out += 1;
+                    self.left_out += 1;
                     continue;
                 }
                 Look::NoKey => {
-                    self.gathered.no_key = Some(self.gathered.no_key.map_or(row, |first| first.min(row)));
+                    self.no_key = Some(self.no_key.map_or(row, |first| first.min(row)));
                     continue;
                 }
             };
+            let weight = places.rows.weight(row).thousandths();
+            if a == counts[0] || b == counts[1] {
+                for (spread, (hashed, topic)) in self.spread.iter_mut().zip(places.hashed.iter().zip(places.topics)) {
+                    if hashed.way(row, topic.partitions).is_some_and(Placement::is_even) {
+                        *spread = spread.saturating_add(weight);
+                    }
+                }
+            }
             let mut at = a as usize * wide + b as usize;
             if self.order.is_some() {
-                if self.last != Some([a, b]) {
-                    self.last = Some([a, b]);
-                    self.spots.push(Spot::new([a, b], counts));
+                if self.last.replace([a, b]) != Some([a, b]) {
+                    self.unfinished.push(Spot::new([a, b], counts));
                 }
-                at = self.spots.len() - 1;
+                at = self.unfinished.len() - 1;
             }
-            if let Some(spot) = self.spots.get_mut(at) {
-                spot.add(row, places.rows.weight(row).thousandths());
+            if let Some(spot) = self.unfinished.get_mut(at) {
+                spot.add(row, weight);
             }
         }
-        self.done = end;
-        if end < places.rows.len() {
-            return false;
-        }
-        self.spots.retain(|spot| spot.keys > 0);
-        self.gathered.spots = Rc::new(take(&mut self.spots));
-        true
     }
 }

@@ -6,8 +6,9 @@
 use alloc::{string::String, vec, vec::Vec};
 use serde::Serialize;
 
-use super::{Cache, EPSILON, group::Group, hot_salt};
+use super::{EPSILON, group::Group, source};
 use crate::{
+    cache::{Budget, Sliced},
     order::descending,
     report::weight,
     scenario::{
@@ -73,10 +74,10 @@ pub(crate) fn sum(values: &[f64], partitions: &[u32]) -> f64 {
 }
 
 impl LagPhase {
-    fn new(cache: &Cache, scenario: &Scenario, until: u32, phase: &Phase) -> Self {
+    fn new(scenario: &Scenario, until: u32, phase: &Phase, budget: &Budget) -> Sliced<Self> {
         let names = phase.columns.iter().filter_map(|column| scenario.data.columns().get(*column as usize));
         let keyed = Keyed { columns: names.cloned().collect(), salt: phase.salt, hot_only: phase.hot_only };
-        let load = cache.traffic(scenario, &keyed).load(phase.partitions, hot_salt(&keyed));
+        let load = source::load(scenario, &keyed, phase.partitions, budget)?;
         let rate = weight(phase.rate.thousandths());
         let mut consumers = vec![Vec::new(); phase.consumers as usize];
         let owners = Group { size: phase.consumers, ..Group::of(scenario) }.owners(phase.partitions);
@@ -84,7 +85,7 @@ impl LagPhase {
             consumers[owner as usize].push(partition);
         }
         let rates = load.partitions.iter().map(|weight| rate * load.share(*weight, 1)).collect();
-        Self { until, settings: phase.text(), capacity: weight(phase.capacity.thousandths()), rates, consumers }
+        Ok(Self { until, settings: phase.text(), capacity: weight(phase.capacity.thousandths()), rates, consumers })
     }
 
     /// Whether a consumer cannot keep up with this rate.
@@ -116,15 +117,17 @@ impl LagPhase {
 }
 
 /// Runs the model at a partition count. `None` without rate and capacity, and for a share group.
-pub(super) fn report(cache: &Cache, scenario: &Scenario, partitions: u32) -> Option<LagReport> {
+pub(in crate::report) fn report(scenario: &Scenario, partitions: u32, budget: &Budget) -> Sliced<Option<LagReport>> {
     let (topic, group) = (scenario.changed().0, Group::of(scenario));
-    group.assignor?;
+    let (Some(_), Some(rate), Some(capacity)) = (group.assignor, scenario.plan.rate, scenario.plan.capacity) else {
+        return Ok(None);
+    };
     let position = |name: &String| scenario.data.columns().iter().position(|column| column == name);
     let current = Phase {
         partitions,
         consumers: group.size,
-        rate: scenario.plan.rate?,
-        capacity: scenario.plan.capacity?,
+        rate,
+        capacity,
         salt: topic.keyed.salt,
         hot_only: topic.keyed.hot_only,
         columns: topic.keyed.columns.iter().filter_map(position).map(|column| column as u32).collect(),
@@ -135,9 +138,9 @@ pub(super) fn report(cache: &Cache, scenario: &Scenario, partitions: u32) -> Opt
         history = &[];
     }
     let changed = history.last().map_or(0, |(until, _)| *until);
-    let mut phases: Vec<_> =
-        history.iter().map(|(until, phase)| LagPhase::new(cache, scenario, *until, phase)).collect();
-    phases.push(LagPhase::new(cache, scenario, changed + HORIZON, &current));
+    let phases = history.iter().map(|(until, phase)| (*until, phase)).chain([(changed + HORIZON, &current)]);
+    let phases =
+        phases.map(|(until, phase)| LagPhase::new(scenario, until, phase, budget)).collect::<Result<Vec<_>, _>>()?;
 
     let peak = |partition| phases.iter().map(|phase| sum(&phase.rates, &[partition]).to_bits()).max().unwrap_or(0);
     let mut report = LagReport { drawn: descending((0..partitions).map(peak)), ..LagReport::default() };
@@ -152,7 +155,7 @@ pub(super) fn report(cache: &Cache, scenario: &Scenario, partitions: u32) -> Opt
         }
     }
     let last_change = if history.len() < MAX_CHANGES { LAST_CHANGE } else { 0 };
-    Some(LagReport { phases, by_partition: lag, last_change, ..report })
+    Ok(Some(LagReport { phases, by_partition: lag, last_change, ..report }))
 }
 
 impl LagReport {

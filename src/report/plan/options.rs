@@ -3,8 +3,12 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{Cache, EPSILON, Goal, PlanRow, Question, Sweep, group::Group, hot_salt, recommend::recommend, sweep};
+use super::{
+    EPSILON, Goal, PlanRow, Question, Sweep, group::Group, hot_salt, recommend::recommend, source, sweep,
+    traffic::Traffic,
+};
 use crate::{
+    cache::{Budget, Sliced},
     partitioner::Placement,
     scenario::{Keyed, Scenario, consumers::MAX_MEMBERS, keyed::MAX_SALT},
 };
@@ -44,7 +48,7 @@ enum Candidate {
 
 /// Evaluates one candidate per step. Of the salts and group sizes it keeps the first that is enough, or else the best.
 pub(super) struct Search {
-    pub goal: Goal,
+    goal: Goal,
     stack: Vec<Candidate>,
     pub found: Vec<PlanOption>,
 }
@@ -62,11 +66,23 @@ impl Search {
         Self { goal, stack, found: Vec::new() }
     }
 
-    /// Returns the effort in rows hashed, or `None` when the search is over.
-    pub fn step(&mut self, cache: &Cache, scenario: &Scenario, question: Question) -> Option<usize> {
-        let candidate = self.stack.pop()?;
-        let Some(option) = self.evaluate(candidate, cache, scenario, question) else { return Some(0) };
-        let effort = scenario.data.len() + 5_000 + 200 * option.consumers as usize;
+    pub fn resume(&mut self, scenario: &Scenario, question: Question, budget: &Budget) -> Sliced<()> {
+        while let Some(&candidate) = self.stack.last() {
+            let mut option = None;
+            if let Some((id, keyed, size)) = self.settings(candidate, scenario, question) {
+                let traffic = source::traffic(scenario, &keyed, budget)?;
+                budget.spend(traffic.len() + 5_000 + 200 * size as usize)?;
+                option = self.evaluate(candidate, (id, keyed, size), &traffic, question);
+            }
+            self.stack.pop();
+            if let Some(option) = option {
+                self.record(candidate, option);
+            }
+        }
+        Ok(())
+    }
+
+    fn record(&mut self, candidate: Candidate, option: PlanOption) {
         match candidate {
             _ if option.enough => {}
             Candidate::Salt(salt, hot_only) => self.stack.push(Candidate::Salt(salt + 1, hot_only)),
@@ -78,16 +94,15 @@ impl Search {
             Some(_) => {}
             None => self.found.push(option),
         }
-        Some(effort)
     }
 
-    fn evaluate(
+    /// The id, key and group size of a candidate; `None` if it does not apply.
+    fn settings(
         &self,
         candidate: Candidate,
-        cache: &Cache,
         scenario: &Scenario,
         question: Question,
-    ) -> Option<PlanOption> {
+    ) -> Option<(&'static str, Keyed, u32)> {
         let topic = scenario.changed().0;
         let mut keyed = Keyed { columns: scenario.columns_of(topic), ..Keyed::default() };
         // Too small a group fails with any key.
@@ -114,11 +129,17 @@ impl Search {
                 "consumers"
             }
         };
-        if size > MAX_MEMBERS || keyed.salt > MAX_SALT || !keyed.fits(&scenario.data) {
-            return None;
-        }
+        (size <= MAX_MEMBERS && keyed.salt <= MAX_SALT && keyed.fits(&scenario.data)).then_some((id, keyed, size))
+    }
+
+    fn evaluate(
+        &self,
+        candidate: Candidate,
+        (id, keyed, size): (&'static str, Keyed, u32),
+        traffic: &Traffic,
+        question: Question,
+    ) -> Option<PlanOption> {
         let count = question.group.assignor.map_or(question.min, |_| question.balanced_count(size));
-        let traffic = cache.traffic(scenario, &keyed);
         let mut load = traffic.load(count, hot_salt(&keyed));
         let is_void = match candidate {
             Candidate::Column(_) | Candidate::Salt(_, false) => traffic.len() == 0 || traffic.rejects_keys(),
@@ -139,8 +160,7 @@ impl Search {
         let share = PlanRow::new(&load, group, None).total_consumer_share.max(isolated);
         // Only a key that is known in advance can be given its own partition.
         let holds = || {
-            extra == 0
-                && PlanRow::new(&load, group, sweep::trials(&traffic, &load, group).as_ref()).peak(false) <= limit
+            extra == 0 && PlanRow::new(&load, group, sweep::trials(traffic, &load, group).as_ref()).peak(false) <= limit
         };
         let enough = share <= limit && (self.goal.stable_keys || holds());
         let Keyed { columns: key, salt, .. } = keyed;

@@ -10,7 +10,11 @@ use super::{
     residues,
     traffic::{Load, Traffic},
 };
-use crate::{partitioner::Rule, report::share};
+use crate::{
+    cache::{Budget, Sliced},
+    partitioner::Rule,
+    report::share,
+};
 
 /// The load at one partition count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
@@ -90,16 +94,21 @@ impl Sweep {
         self.question.group.assignor.map_or(0.0, |_| self.finest.share(self.traffic.heaviest(&self.finest).2, 0))
     }
 
-    /// Computes one more count. Returns the effort in rows hashed, or `None` when all are done.
-    pub fn step(&mut self) -> Option<usize> {
-        if self.batch.is_empty() && !self.waiting.is_empty() {
-            let (modulus, batch) = residues::next_batch(&mut self.waiting, self.traffic.len());
-            (self.histogram, self.batch) = (self.traffic.histogram(modulus), batch);
-        }
+    pub fn resume(&mut self, budget: &Budget) -> Sliced<()> {
         let Question { first, group, salt, .. } = self.question;
-        let count = self.batch.pop()?;
-        let load = self.traffic.complete(residues::fold(&self.histogram, count), salt);
-        self.rows[(count - first) as usize] = PlanRow::new(&load, group, self.trials.as_ref());
-        Some(self.traffic.len() / 32 + (count + 4 * group.size) as usize)
+        while !self.batch.is_empty() || !self.waiting.is_empty() {
+            if self.batch.is_empty() {
+                budget.spend(self.traffic.len() / 8)?;
+                let (modulus, batch) = residues::next_batch(&mut self.waiting, (self.traffic.len() / 4) as u32);
+                (self.histogram, self.batch) = (self.traffic.histogram(modulus), batch);
+            }
+            while let Some(&count) = self.batch.last() {
+                budget.spend((count + 4 * group.size) as usize + self.traffic.irregular_len())?;
+                let load = self.traffic.complete(residues::fold(&self.histogram, count), salt);
+                self.rows[(count - first) as usize] = PlanRow::new(&load, group, self.trials.as_ref());
+                self.batch.pop();
+            }
+        }
+        Ok(())
     }
 }

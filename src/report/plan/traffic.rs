@@ -1,9 +1,11 @@
 //! A topic's keys, hashed once, and the load that they put on any number of partitions.
 
 use alloc::{rc::Rc, vec::Vec};
+use core::ops::Range;
 
 use super::residues;
 use crate::{
+    cache::{Budget, Sliced},
     partitioner::Placement,
     scenario::{
         Table, Topic, Weight,
@@ -29,6 +31,14 @@ pub(super) struct Traffic {
     /// The heaviest keys in descending order, with their rows in the source table.
     heavy: Table,
     heavy_rows: Vec<u32>,
+    sum: Sums,
+    /// Weights are shifted right by this, which keeps every sum within 64 bits even with 99% null keys on top.
+    shift: u32,
+    remaining: Range<usize>,
+}
+
+#[derive(Default)]
+struct Sums {
     /// The weight of all keys, including those that the key format rejects.
     keyed: u64,
     /// The weight of the keys that the key format accepts.
@@ -67,36 +77,43 @@ impl Load {
 
 impl Traffic {
     pub fn new(keys: &Table, topic: Topic, hashed: Rc<Hashed>) -> Self {
-        let (mut modular, mut irregular) = (Vec::with_capacity(keys.len()), Vec::new());
-        let (mut keyed, mut accepted, mut spread, mut null, mut squares) = (0, 0, 0, 0, 0.0);
-        // Keeps every sum within 64 bits, even with 99% null keys on top.
-        let sum: f64 = (0..keys.len()).map(|row| keys.weight(row).thousandths() as f64).sum();
-        let shift = u64::BITS - ((sum / 1e17) as u64).leading_zeros();
-        let weight_of = |row| keys.weight(row).thousandths() >> shift;
-        for row in 0..keys.len() {
-            let weight = weight_of(row);
-            if !hashed.has_key(row) {
-                null += weight;
-                continue;
-            }
-            keyed += weight;
-            accepted += if hashed.is_left_out(row) { 0 } else { weight };
-            match hashed.dividend(row).ok_or_else(|| hashed.way(row, topic.partitions)) {
-                Ok(hash) => modular.push((hash, weight)),
-                Err(Some(Placement::At(_))) => irregular.push((row as u32, weight)),
-                Err(way) => {
-                    spread += if way.is_some_and(Placement::is_even) { weight } else { 0 };
-                    continue;
-                }
-            }
-            squares += weight as f64 * weight as f64;
+        let total: f64 = (0..keys.len()).map(|row| keys.weight(row).thousandths() as f64).sum();
+        let shift = u64::BITS - ((total / 1e17) as u64).leading_zeros();
+        let (modular, heavy, remaining) = (Vec::with_capacity(keys.len()), Table::new([""]), 0..keys.len());
+        let (irregular, heavy_rows, sum) = Default::default();
+        Self { topic, hashed, modular, irregular, heavy, heavy_rows, sum, shift, remaining }
+    }
+
+    pub fn resume(&mut self, keys: &Table, budget: &Budget) -> Sliced<()> {
+        let order = keys.sort(budget)?;
+        budget.scan(&mut self.remaining.clone(), 1, |rows| {
+            self.remaining.start = rows.end;
+            rows.for_each(|row| self.add(row, keys.weight(row).thousandths() >> self.shift));
+        })?;
+        for &row in order.iter().filter(|row| self.hashed.has_key(**row as usize)).take(MAX_HEAVY) {
+            self.heavy
+                .push([keys.cell(row as usize, 0)], Weight::of(keys.weight(row as usize).thousandths() >> self.shift));
+            self.heavy_rows.push(row);
         }
-        let (mut heavy, mut heavy_rows) = (Table::new([""]), Vec::new());
-        for &row in keys.by_weight().iter().filter(|row| hashed.has_key(**row as usize)).take(MAX_HEAVY) {
-            heavy.push([keys.cell(row as usize, 0)], Weight::of(weight_of(row as usize)));
-            heavy_rows.push(row);
+        Ok(())
+    }
+
+    fn add(&mut self, row: usize, weight: u64) {
+        if !self.hashed.has_key(row) {
+            self.sum.null += weight;
+            return;
         }
-        Self { topic, hashed, modular, irregular, heavy, heavy_rows, keyed, accepted, spread, null, squares }
+        self.sum.keyed += weight;
+        self.sum.accepted += if self.hashed.is_left_out(row) { 0 } else { weight };
+        match self.hashed.dividend(row).ok_or_else(|| self.hashed.way(row, self.topic.partitions)) {
+            Ok(hash) => self.modular.push((hash, weight)),
+            Err(Some(Placement::At(_))) => self.irregular.push((row as u32, weight)),
+            Err(way) => {
+                self.sum.spread += if way.is_some_and(Placement::is_even) { weight } else { 0 };
+                return;
+            }
+        }
+        self.sum.squares += weight as f64 * weight as f64;
     }
 
     /// The number of keys that have a partition.
@@ -104,9 +121,14 @@ impl Traffic {
         self.modular.len() + self.irregular.len()
     }
 
+    /// The number of keys that have to be placed again at every count.
+    pub fn irregular_len(&self) -> usize {
+        self.irregular.len()
+    }
+
     /// Whether the key format rejects some of the keys.
     pub fn rejects_keys(&self) -> bool {
-        self.accepted < self.keyed
+        self.sum.accepted < self.sum.keyed
     }
 
     pub fn histogram(&self, modulus: u32) -> Vec<u64> {
@@ -121,7 +143,7 @@ impl Traffic {
     /// Adds to a histogram everything that is not a plain remainder.
     pub fn complete(&self, mut weights: Vec<u64>, salt: u32) -> Load {
         let count = partitions(weights.len() as u32);
-        let (mut accepted, mut spread) = (self.accepted, self.spread);
+        let (mut accepted, mut spread) = (self.sum.accepted, self.sum.spread);
         let mut add = |way, weight: i64| {
             let sum = match way {
                 Some(Placement::At(partition)) => weights.get_mut(partition as usize),
@@ -149,7 +171,7 @@ impl Traffic {
                 }
             }
         }
-        let null = self.null + self.topic.null_weight(accepted);
+        let null = self.sum.null + self.topic.null_weight(accepted);
         let null_way = self.place(None, count.get());
         add(Some(null_way), null as i64);
         let placed = weights.iter().sum();
@@ -175,7 +197,10 @@ impl Traffic {
 
     /// The number of heavy keys that are salted at a count.
     fn salted(&self, count: u32, salt: u32) -> usize {
-        self.heavy.rows().take_while(|(_, weight)| salt > 1 && is_hot(*weight, self.keyed, partitions(count))).count()
+        self.heavy
+            .rows()
+            .take_while(|(_, weight)| salt > 1 && is_hot(*weight, self.sum.keyed, partitions(count)))
+            .count()
     }
 
     fn buckets(&self, rank: usize, count: u32, salt: u32) -> Vec<(Option<Placement>, u64)> {
@@ -190,7 +215,7 @@ impl Traffic {
     /// The weights of the indivisible streams of a load, with at most `limit` unsalted keys, and the sum of the squared weights
     /// of the remaining keys.
     pub fn streams(&self, load: &Load, limit: usize) -> (Vec<u64>, f64) {
-        let (mut streams, mut squares) = (load.buckets.clone(), self.squares);
+        let (mut streams, mut squares) = (load.buckets.clone(), self.sum.squares);
         for rank in 0..self.heavy.len().min(load.salted + limit) {
             if let Some(Placement::At(_)) = self.way(rank, 1) {
                 let weight = self.heavy.weight(rank).thousandths();

@@ -280,6 +280,22 @@ fn words(commands: &[Sent]) -> Vec<&[Vec<u8>]> {
     commands.iter().map(|sent| &*sent.words).collect()
 }
 
+impl CommandReport {
+    /// Whether the user typed commands.
+    pub(crate) fn is_typed(&self) -> bool {
+        !self.standard && !self.rows.is_empty()
+    }
+
+    pub(crate) fn spans_slots(&self) -> bool {
+        self.keys.windows(2).any(|pair| pair[0].slot != pair[1].slot)
+    }
+
+    /// The first command that does not run.
+    pub(crate) fn refused(&self) -> Option<&CommandRow> {
+        self.rows.iter().find(|row| !row.is_accepted())
+    }
+}
+
 impl CommandRow {
     /// Whether the server runs or queues it.
     pub(crate) fn is_accepted(&self) -> bool {
@@ -364,7 +380,7 @@ impl Sent {
 }
 
 /// `MGET` of the keys of a pair, quoted for redis-cli where they need it.
-fn mget(keys: &[Vec<u8>]) -> Vec<u8> {
+pub(super) fn mget(keys: &[Vec<u8>]) -> Vec<u8> {
     let mut out = Vec::from(b"MGET");
     for key in keys {
         out.push(b' ');

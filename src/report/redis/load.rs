@@ -1,14 +1,16 @@
 //! How the keys fall on slots and masters, as the tags are and as they could be.
 
 use alloc::{borrow::Cow, rc::Rc, string::String, vec, vec::Vec};
+use core::ops::Range;
 use serde::Serialize;
 
 use super::{Owners, Places, RedisReport, is_together, label, tags::Tags, text};
 use crate::{
     bulk,
+    cache::{Budget, Job, Sliced},
     order::descending,
     redis::{SLOTS, Slot, cluster::Cluster, slot},
-    report::{kept::Kept, share, weight},
+    report::{share, weight},
     scenario::{Redis, Table},
 };
 
@@ -188,15 +190,17 @@ impl Tagging {
         &self.slots[known..]
     }
 
-    pub(super) fn pairs(&self) -> impl Iterator<Item = &[Slot]> {
-        self.slots.chunks_exact(self.width)
+    /// The slots of some of the pairs.
+    pub(super) fn pairs(&self, pairs: Range<usize>) -> impl Iterator<Item = &[Slot]> {
+        self.slots.chunks_exact(self.width).skip(pairs.start).take(pairs.len())
     }
 }
 
 /// The slots of all keys under every kind of tag: these hang on the patterns, and not on the cluster.
 #[derive(Default)]
-pub(crate) struct Slots {
-    patterns: Vec<String>,
+pub(super) struct Slots {
+    /// Whether each row is one Redis key, so that there are no pairs to tag.
+    is_literal: bool,
     /// So many rows are in it.
     done: usize,
     pub(super) plain: Tagging,
@@ -209,33 +213,18 @@ pub(crate) struct Slots {
 }
 
 impl Slots {
-    /// Those of a table's rows, worked out once.
-    pub(super) fn of(redis: &Redis, rows: &Table) -> Rc<Self> {
-        Self::work_on(redis, rows, usize::MAX).unwrap_or_default()
-    }
-
-    /// The same, where no more than so many rows were missing; else the next time some are there.
-    pub(super) fn work_on(redis: &Redis, rows: &Table, most: usize) -> Option<Rc<Self>> {
-        let is = |kept: &Self| kept.patterns.iter().map(String::as_str).eq(redis.patterns());
-        let kept = Kept::with(rows);
-        if let Some(there) = kept.slots.get(&is) {
-            return Some(there);
-        }
-        let mut slots = kept
-            .slotting
-            .take()
-            .filter(is)
-            .unwrap_or_else(|| Self { patterns: redis.patterns().map(String::from).collect(), ..Self::default() });
-        if slots.go_on(redis, rows, most) {
+    pub(super) fn of(redis: &Redis, rows: &Table, budget: &Budget) -> Sliced<Rc<Self>> {
+        static SLOTS: Job<Vec<String>, Slots> = Job::new(1);
+        let start = || Ok(Self { is_literal: redis.patterns().count() == 1, ..Self::default() });
+        SLOTS.run((rows.cache(), redis.patterns().map(String::from).collect()), budget, start, |slots| {
+            let cost = redis.patterns().count() + 1;
+            budget.scan(&mut (slots.done..rows.len()), cost, |range| slots.extend(redis, rows, range))?;
             slots.tags.finish();
-            return Some(kept.slots.keep(slots));
-        }
-        kept.slotting.set(Some(slots));
-        None
+            Ok(())
+        })
     }
 
-    /// So many more rows; whether these were the last ones.
-    fn go_on(&mut self, redis: &Redis, rows: &Table, most: usize) -> bool {
+    fn extend(&mut self, redis: &Redis, rows: &Table, Range { start, end }: Range<usize>) {
         let two_keys = rows.columns().len() > 1;
         let keys_of = |row: usize| {
             let b = if two_keys { rows.cell(row, 1) } else { None };
@@ -247,16 +236,14 @@ impl Slots {
                 weight: rows.weight(row).thousandths(),
             })
         };
-        let end = self.done.saturating_add(most).min(rows.len());
-        for first in (self.done..end).step_by(TOGETHER) {
+        for first in (start..end).step_by(TOGETHER) {
             self.add(redis, &(first..end).take(TOGETHER).filter_map(keys_of).collect::<Vec<_>>());
         }
         self.done = end;
-        end == rows.len()
     }
 
     fn add(&mut self, redis: &Redis, keys: &[Keys]) {
-        if self.is_literal() {
+        if self.is_literal {
             self.plain.add(redis, keys, false);
             for key in keys {
                 self.tags.add(&key.a, key.weight);
@@ -281,11 +268,6 @@ impl Slots {
                 None => self.lengths.push((bytes, 1)),
             }
         }
-    }
-
-    /// Whether each row is one Redis key, so that there are no pairs to tag.
-    fn is_literal(&self) -> bool {
-        self.patterns.len() == 1
     }
 
     /// The pairs as they are with tags, or without.
@@ -334,7 +316,7 @@ impl Slots {
             }
         }
         report.slots_used = now.slots.iter().filter(|sum| sum.keys > 0).count() as u32;
-        if self.is_literal() {
+        if self.is_literal {
             report.hot_tags = self.tags.rows(owners, now.total);
             return;
         }

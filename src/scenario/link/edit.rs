@@ -9,7 +9,13 @@ use crate::scenario::Scenario;
 pub(crate) fn edited(scenario: &Scenario, edits: &[[String; 2]]) -> Option<Scenario> {
     let (mut scenario, mut issues) = (scenario.clone(), Vec::new());
     for [field, text] in edits {
-        let parts = text.split(|character| character == '\n' && field.get(1..) == Some(".key"));
+        if field == "steps" {
+            scenario.consumers.read_steps(text, &mut issues);
+            scenario.consumers.step = scenario.consumers.steps.len();
+            continue;
+        }
+        let is_key = field.split_once('.').is_some_and(|(_, setting)| setting == "key");
+        let parts = text.split(|character| character == '\n' && is_key);
         let value = parts.map(|part| encode(part.as_bytes(), PLAIN)).collect::<Vec<_>>().join("+");
         if !Parser::default().field(&mut scenario, field, &value, &mut issues) {
             read_field(&mut scenario, field, &value, &mut issues);

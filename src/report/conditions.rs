@@ -1,0 +1,79 @@
+//! The conditions of co-partitioning, judged from the topics' settings.
+
+use alloc::{string::String, vec::Vec};
+
+use crate::{
+    cache::{Budget, Job, Search, Sliced},
+    key::Format,
+    partitioner::JAVA,
+    scenario::{Join, Scenario, Table, Topic, Written},
+};
+
+pub(super) fn is_needed(check: &str, join: Join) -> bool {
+    match join {
+        Join::Keyed => true,
+        // A lookup needs the bytes of the table's key, wherever that is stored.
+        Join::Global => check == "key",
+        Join::ForeignKey => check == "partitioner",
+        Join::None => false,
+    }
+}
+
+/// Whether the topics agree in key columns, key bytes, partition count and partitioner.
+pub(super) struct Conditions(pub [bool; 4]);
+
+impl Conditions {
+    pub(super) fn of(scenario: &Scenario) -> Self {
+        let (a, b) = (&scenario.a, &scenario.b);
+        let like = if scenario.join == Join::ForeignKey { &JAVA } else { a.partitioner() };
+        // Kinesis streams with equal shard counts can still have different hash ranges.
+        let other_ranges = b.partitioner().agrees(a.partitioner()) && a.partitions == b.partitions && !a.divides_as(b);
+        Self([
+            scenario.keyed_alike(),
+            same_format(scenario, a, b),
+            a.partitions == b.partitions,
+            b.partitioner().agrees(like) && !other_ranges,
+        ])
+    }
+
+    /// For each condition that the join needs and that does not hold, the id of its check.
+    pub(super) fn failing(&self, join: Join) -> [Option<&'static str>; 4] {
+        let checks = ["key", "key", "count", "partitioner"];
+        core::array::from_fn(|index| Some(checks[index]).filter(|check| !self.0[index] && is_needed(check, join)))
+    }
+}
+
+/// The requirements of co-partitioning that two topics do not meet.
+pub(super) fn differences(scenario: &Scenario, a: &Topic, b: &Topic) -> Vec<&'static str> {
+    let same_count = a.partitions == b.partitions;
+    let checks = [
+        ("key", same_format(scenario, a, b) && scenario.have_same_key(a, b)),
+        ("count", same_count),
+        ("partitioner", a.partitioner().agrees(b.partitioner()) && (!same_count || a.divides_as(b))),
+    ];
+    checks.into_iter().filter(|(_, holds)| !holds).map(|(id, _)| id).collect()
+}
+
+/// Whether two topics serialize keys alike.
+pub(super) fn same_format(scenario: &Scenario, a: &Topic, b: &Topic) -> bool {
+    // Java's UUID serializer writes the lower-case text. Other formats that agree on the given keys differ on other valid ones.
+    let is_uuid_text = matches!((a.format, b.format), (Format::Uuid, Format::Text) | (Format::Text, Format::Uuid));
+    a.written() == b.written() || is_uuid_text && Budget::unlimited(|budget| has_lower_case_uuids(scenario, budget))
+}
+
+/// Whether a topic uses the UUID serializer, and every key is a UUID in lower case.
+pub(super) fn has_lower_case_uuids(scenario: &Scenario, budget: &Budget) -> Sliced<bool> {
+    let formats = [Format::Uuid, Format::Text].map(|format| Written { format, pattern: String::new() });
+    Ok(scenario.topics().any(|(_, topic)| topic.format == Format::Uuid)
+        && write_alike(&scenario.rows, &formats, budget)?)
+}
+
+/// Whether there are keys, and two formats write identical bytes for all of them.
+pub(super) fn write_alike(rows: &Table, formats: &[Written; 2], budget: &Budget) -> Sliced<bool> {
+    static DIFFERENCE: Job<[Written; 2], Search> = Job::new(2);
+    let is_same = |key| matches!((formats[0].bytes(key), formats[1].bytes(key)), (Ok(a), Ok(b)) if a == b);
+    let differs = |row| !rows.cell(row, 0).is_none_or(is_same);
+    Ok(rows.columns().len() == 1
+        && rows.rows().any(|(key, _)| key.is_some())
+        && DIFFERENCE.find((rows.cache(), formats.clone()), budget, rows.len(), &differs)?.is_none())
+}

@@ -1,0 +1,131 @@
+//! The commands and settings that carry out a fix, in the syntax of the user's client.
+
+use alloc::{borrow::ToOwned, format, string::String};
+
+use super::{Fix, group};
+use crate::{
+    assignor::catalog::User,
+    key::Format,
+    partitioner::catalog::{ALIASES, Alias, Offer, row},
+    report::Settings,
+    scenario::TopicId,
+};
+
+impl Fix {
+    /// The lines to copy; `None` where the change can only be described.
+    pub(crate) fn lines(&self, Settings { a, b, assignor, .. }: &Settings) -> Option<String> {
+        let lines = match (self.assignor, &self.client, self.format) {
+            (Some(_), ..) => {
+                group::settings(self, assignor).map(|(new, old)| setting(new, old, self.library.as_deref()))
+            }
+            (_, Some(client), _) => config(client),
+            // Programs built on the Java client have their own names for its settings.
+            (.., Some(format)) => line(format).filter(|_| is_java(&TopicId::named(self.side).select(a, b).client)),
+            _ => Some(self.command.clone()),
+        };
+        lines.filter(|lines| !lines.is_empty())
+    }
+}
+
+/// Prints the key, partition, offset and timestamp of a topic's last records, in every partition or in one.
+pub(crate) fn sample(topic: &str, partition: Option<&str>) -> String {
+    let partition = partition.map(|partition| format!(" -p {partition}")).unwrap_or_default();
+    format!(
+        r"kcat -b localhost:9092 -C -t {topic}{partition} -o -1000 -X auto.offset.reset=earliest -e -f '%K\t%k\t%p\t%o\t%T\n'"
+    )
+}
+
+/// Asks the Schema Registry for a topic's key schema.
+pub(crate) fn key_schema(topic: &str) -> String {
+    format!("curl http://localhost:8081/subjects/{topic}-key/versions/latest")
+}
+
+/// The program that a name of the catalog stands for, and which of its partitioners, where it is built on another client.
+pub(crate) fn offer(id: &str) -> Option<(&'static Alias, &'static Offer)> {
+    let (name, wanted) = id.split_once('/').unwrap_or((id, ""));
+    let alias = ALIASES.iter().find(|alias| alias.id == name)?;
+    let offer = alias.offers.iter().find(|offer| wanted.is_empty() || offer.row == wanted)?;
+    Some((alias, offer))
+}
+
+/// Whether this is the Java client itself, and not a program that is built on it.
+pub fn is_java(id: &str) -> bool {
+    offer(id).is_none() && row(id).is_some_and(|row| row.client == "Java")
+}
+
+/// The line of configuration or code that chooses a partitioner; `None` where there is no such line.
+pub fn config(id: &str) -> Option<String> {
+    match offer(id) {
+        Some((alias, offer)) => alias.config(offer),
+        None => row(id)?.config.map(ToOwned::to_owned),
+    }
+}
+
+/// The lines of the Java client that choose a key format, by its id; `None` where there are no such lines.
+pub fn line(format: &str) -> Option<String> {
+    Format::from_id(format, 1)?.line()
+}
+
+/// The lines of configuration or code that choose an assignor.
+pub fn assignor_config(user: &User) -> String {
+    user.config.replace(", ", "\n")
+}
+
+const STRATEGY: &str = "partition.assignment.strategy";
+
+/// The setting for `new`, followed by `old` where a rolling restart needs both.
+fn setting(new: &User, old: Option<&User>, client: Option<&str>) -> String {
+    let line = old.and_then(|old| with_both(new.config, old.config)).unwrap_or_else(|| assignor_config(new));
+    let (Some(client), Some((STRATEGY, value))) = (client, line.split_once('=')) else { return line };
+    match client {
+        "confluent-kafka-dotnet" => {
+            let name = match value {
+                "range" => "Range",
+                "roundrobin" => "RoundRobin",
+                _ => "CooperativeSticky",
+            };
+            format!("PartitionAssignmentStrategy = PartitionAssignmentStrategy.{name}")
+        }
+        "rust-rdkafka" => format!(".set(\"{STRATEGY}\", \"{value}\")"),
+        "php-rdkafka" => format!("$conf->set('{STRATEGY}', '{value}');"),
+        _ if client.starts_with("librdkafka") => line,
+        _ => format!("\"{STRATEGY}\": \"{value}\""),
+    }
+}
+
+/// One setting with the values of two: a group that runs takes a new assignor only where each member offers the old one as well.
+fn with_both(new: &str, old: &str) -> Option<String> {
+    // Several settings: the broker assigns, and asks no member what it offers.
+    if new.contains(", ") {
+        return None;
+    }
+    let (open, close) = match () {
+        () if new.contains('{') => ('{', "}"),
+        () if new.contains('[') => ('[', "]"),
+        () if new.ends_with("())") => ('(', ")"),
+        () => ('=', ""),
+    };
+    let (name, new) = new.split_once(open)?;
+    let (of, old) = old.split_once(open)?;
+    (name == of).then(|| format!("{name}{open}{},{old}", new.strip_suffix(close).unwrap_or(new)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::with_both;
+
+    #[test]
+    fn an_assignor_is_listed_beside_the_one_that_the_group_has() {
+        let class = |name| alloc::format!("partition.assignment.strategy=org.apache.kafka.clients.consumer.{name}");
+        let both = "partition.assignment.strategy=org.apache.kafka.clients.consumer.RangeAssignor,org.apache.kafka.clients.consumer.StickyAssignor";
+        assert_eq!(with_both(&class("RangeAssignor"), &class("StickyAssignor")).as_deref(), Some(both));
+        let balancers = ["Range", "RoundRobin"]
+            .map(|name| alloc::format!("GroupBalancers: []kafka.GroupBalancer{{kafka.{name}GroupBalancer{{}}}}"));
+        assert_eq!(
+            with_both(&balancers[0], &balancers[1]).as_deref(),
+            Some("GroupBalancers: []kafka.GroupBalancer{kafka.RangeGroupBalancer{},kafka.RoundRobinGroupBalancer{}}")
+        );
+        let of_broker = |name| alloc::format!("group.protocol=consumer, group.remote.assignor={name}");
+        assert_eq!(with_both(&of_broker("range"), &of_broker("uniform")), None);
+    }
+}

@@ -1,0 +1,98 @@
+//! Load: whether a partition is hot, and whether another key, a salt or another partition count would help.
+
+use alloc::{boxed::Box, vec::Vec};
+
+use super::{Answer, Context, Fix, PanelModel, Report, Scenario, Section, Sliced, Trial};
+use crate::{
+    report::{
+        MANY, Places, TopicLoad,
+        context::Detail,
+        fix::{LIMIT, count::resize, is_lower},
+        load::{self, ChoiceRow},
+        plan,
+    },
+    scenario::{Join, MAX_PARTITIONS, TopicId},
+};
+
+/// How many higher partition counts are tried.
+const COUNTS: u32 = 12;
+
+pub(super) const MODEL: PanelModel =
+    PanelModel { analyze, answer, fixes, is_answered_by: |_, _| true, ..super::DEFAULT };
+
+fn analyze<'a>(context: &'a Context) -> Sliced<Option<Section<'a>>> {
+    let Context { scenario, places, options, budget, .. } = context;
+    let is_small = scenario.data.len().max(scenario.rows.len()) <= MANY;
+    if !context.has_keys() || (options.detail == Detail::Preview && !is_small) {
+        return Ok(None);
+    }
+    let choices = load::choices::report(scenario, budget)?;
+    let drawn = TopicId::named(load::report(places, None)?.of);
+    let count = plan::count_choice(scenario, drawn, budget)?;
+    Ok(Some(Box::new(move |Report { load, .. }| (load.choices, load.count_choice) = (choices, count))))
+}
+
+fn answer(report: &Report) -> Answer {
+    let load = &report.load;
+    match load.hotter.and_then(|id| TopicId::named(id).select(&load.a, &load.b).verdict) {
+        _ if report.is_empty() => Answer::NO_KEYS,
+        _ if report.biased_sample().is_some() => Answer::unknown("partial-sample"),
+        Some("even") => Answer::good("even-load"),
+        Some(verdict) => Answer::problem(verdict),
+        None if load.a.random_weight + load.b.random_weight > 0.0 => Answer::good("drawn-load"),
+        None => Answer::NO_KEYS,
+    }
+}
+
+fn fixes(trial: &Trial, report: &Report) -> Sliced<Vec<Fix>> {
+    let scenario = trial.scenario;
+    let Some(id) = report.load.hotter.filter(|_| report.answer.is_problem()).map(TopicId::named) else {
+        return Ok(Vec::new());
+    };
+    let [load, other] = [id, id.other()].map(|id| id.select(&report.load.a, &report.load.b));
+    let increase =
+        |topics: &[TopicId], count| resize(scenario, Fix::new("more-partitions", "load", id.id(), &[]), topics, count);
+    let mut fixes = Vec::new();
+    let aligning = report.verdict.fixes.iter().find(|fix| fix.id == "more-partitions");
+    if let Some(fix) = aligning
+        && fix.side == id.id()
+        && fix.leaves.is_empty()
+        && is_lower(other.busiest_share, load.busiest_share)
+    {
+        fixes.extend(fix.partitions.map(|count| increase(&[id], count)));
+    }
+    fixes.extend(rekey(scenario, &report.load.choices, id, load));
+    if aligning.is_none() && !report.load.choices.is_empty() {
+        let topics = if scenario.join == Join::Keyed { &TopicId::PAIR[..] } else { &[id] };
+        fixes.extend(evenest_count(trial, id, load)?.map(|count| increase(topics, count)));
+    }
+    Trial { is_full: trial.is_full || !report.load.choices.is_empty(), ..*trial }.verify(fixes)
+}
+
+/// The key or salt with the least skew, if that is less than now.
+fn rekey(scenario: &Scenario, choices: &[ChoiceRow], id: TopicId, load: &TopicLoad) -> Option<Fix> {
+    let skew = |row: &ChoiceRow| row.a.ratio.unwrap_or(0.0).max(row.b.ratio.unwrap_or(0.0));
+    let is_better = |row: &&ChoiceRow| skew(row) > 0.0 && is_lower(Some(skew(row)), load.max_over_mean);
+    let better = choices.iter().filter(|row| row.now.is_empty()).filter(is_better);
+    let row = better.min_by(|one, other| skew(one).total_cmp(&skew(other)))?;
+    let mut fix = Fix::new(if row.salt == 0 { "key" } else { "salt" }, "load", id.id(), &[]);
+    fix.add_key_risks(row.salt, scenario.join != Join::None, load.no_key.partition.is_some());
+    for topic in TopicId::PAIR.into_iter().take(scenario.topic_count()) {
+        fix.edit_topic(topic, ".key", &row.key.join("\n"));
+        fix.edit_topic(topic, ".salt", &row.salt);
+        fix.edit_topic(topic, ".salted", &row.salted);
+    }
+    Some(fix)
+}
+
+/// The partition count, up to twice the current one, with the least skew, if that is less than now.
+fn evenest_count(&Trial { scenario, budget, .. }: &Trial, id: TopicId, load: &TopicLoad) -> Sliced<Option<u32>> {
+    if scenario.rows.len() > LIMIT {
+        return Ok(None);
+    }
+    let now = scenario.side(id).partitions.get();
+    let counts: Vec<u32> = (now + 1..=(now + now.min(COUNTS)).min(MAX_PARTITIONS)).collect();
+    let skews = Places::new(scenario, budget)?.skews(id, &counts)?;
+    let better = counts.into_iter().zip(skews).filter(|(_, skew)| is_lower(*skew, load.max_over_mean));
+    Ok(better.reduce(|best, next| if next.1 < best.1 { next } else { best }).map(|(count, _)| count))
+}

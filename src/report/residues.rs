@@ -1,0 +1,70 @@
+//! The inner loops that evaluate many partition counts: weights summed by `hash % modulus`.
+//!
+//! `hash % n` follows from `hash % m` whenever `n` divides `m`, so one pass over the keys serves every partition count that
+//! divides its modulus.
+
+use alloc::{vec, vec::Vec};
+
+use crate::copartition::gcd;
+
+/// A larger histogram falls out of the CPU cache and takes longer to fold than another pass.
+const MAX_MODULUS: u32 = 16_384;
+
+/// Removes the last of the ascending `counts` and all that can share its pass over the keys. Returns the modulus, which
+/// exceeds `limit` only for a single count, and those counts.
+pub(super) fn next_batch(counts: &mut Vec<u32>, limit: u32) -> (u32, Vec<u32>) {
+    let limit = limit.min(MAX_MODULUS);
+    let mut batch = Vec::from_iter(counts.pop());
+    let mut modulus = batch.first().copied().unwrap_or(1);
+    if modulus * 2 <= limit {
+        for index in (0..counts.len()).rev() {
+            let multiple = counts[index] / gcd(counts[index], modulus) * modulus;
+            if multiple <= limit {
+                modulus = multiple;
+                batch.push(counts.remove(index));
+            }
+        }
+    }
+    (modulus, batch)
+}
+
+/// Sums the weights by `hash % modulus`. Their total must fit into 64 bits.
+///
+/// Two multiplications replace the division: Lemire, Kaser, Kurz, "Faster remainder by direct computation", 2019. Rounding the
+/// fraction up to 32 bits avoids a 128-bit product, which WebAssembly lacks.
+pub(super) fn histogram(keys: &[(u32, u64)], modulus: u32) -> Vec<u64> {
+    #[expect(clippy::inline_always, reason = "a call takes as long as the work")]
+    #[inline(always)]
+    fn add(sums: &mut [u64], inverse: u64, (hash, weight): (u32, u64)) {
+        let fraction = (inverse.wrapping_mul(hash.into()) >> 32) + 1;
+        if let Some(sum) = sums.get_mut(((fraction * sums.len() as u64) >> 32) as usize) {
+            *sum += weight;
+        }
+    }
+
+    let mut histogram = vec![0_u64; modulus as usize];
+    let (sums, inverse) = (histogram.as_mut_slice(), (u64::MAX / u64::from(modulus)).wrapping_add(1));
+    // The engine is optimised for size, so the compiler neither inlines nor unrolls this on its own.
+    let (blocks, rest) = keys.as_chunks();
+    for [a, b, c, d] in blocks {
+        add(sums, inverse, *a);
+        add(sums, inverse, *b);
+        add(sums, inverse, *c);
+        add(sums, inverse, *d);
+    }
+    for key in rest {
+        add(sums, inverse, *key);
+    }
+    histogram
+}
+
+/// Reduces a histogram to a count that divides its length.
+pub(super) fn fold(histogram: &[u64], count: u32) -> Vec<u64> {
+    let mut sums = vec![0; count as usize];
+    for block in histogram.chunks_exact(count as usize) {
+        for (sum, weight) in sums.iter_mut().zip(block) {
+            *sum += weight;
+        }
+    }
+    sums
+}

@@ -1,0 +1,307 @@
+//! One module per panel: its headline, checks, tables, legend and notes.
+
+use alloc::{string::String, vec::Vec};
+use core::{cell::Cell, ops::Range};
+
+use super::{
+    LegendEntry, Note, Said, SaidChart, SaidFix, SaidLight, SaidMeasure, SaidNext, SaidTable, SaidVerdict, Sentence,
+    Text, Voice,
+    assumed::Named,
+    table::{Make, Maker},
+};
+use crate::{
+    report::{Answer, Pick, Report, panel},
+    scenario::Panel,
+};
+
+mod alignment;
+mod change;
+mod cluster_output;
+mod consumers;
+mod lag;
+mod load;
+mod mapping;
+mod plan;
+mod producer;
+mod redis;
+mod trace;
+
+struct PanelText {
+    headline: fn(&Voice) -> Sentence,
+    checks: fn(&Voice) -> Vec<SaidLight>,
+    fixes: fn(&Voice) -> Vec<SaidFix>,
+    /// What to do if it has no fix.
+    advice: fn(&Voice) -> Option<String>,
+    /// The problems in other panels that it points to.
+    next: fn(&Voice) -> Vec<SaidNext>,
+    charts: fn(&Voice) -> Vec<SaidChart>,
+    chart_label: fn(&Voice, &str) -> String,
+    /// The ids of the tables that it shows, that of the chart first.
+    tables: fn(&Voice) -> &'static [&'static str],
+    /// Every table that it defines.
+    builders: &'static [(&'static str, Make)],
+    /// Entries that do not apply are `None`.
+    legend: fn(&Voice) -> Vec<Option<LegendEntry>>,
+    measures: fn(&Voice) -> Vec<SaidMeasure>,
+    notes: fn(&Voice) -> Vec<Note>,
+    subject: fn(&Voice) -> String,
+    mark: fn(&Voice, &Pick) -> Option<Text>,
+    /// The example values that its answer depends on.
+    assumed: fn(&Voice) -> Vec<Named>,
+}
+
+const DEFAULT: PanelText = PanelText {
+    headline: |voice| voice.nothing(),
+    checks: |_| Vec::new(),
+    fixes: |voice| voice.offered_fixes(),
+    advice: |_| None,
+    next: |voice| voice.other_problems(),
+    charts: |_| Vec::new(),
+    chart_label: |voice, chart| voice.label_of(chart),
+    tables: |_| &[],
+    builders: &[],
+    legend: |_| Vec::new(),
+    measures: |_| Vec::new(),
+    notes: |_| Vec::new(),
+    subject: |voice| voice.topic_subjects(),
+    mark: |voice, pick| voice.mark_of_topics(pick),
+    assumed: |voice| voice.assumed_topics(),
+};
+
+fn text(panel: Panel) -> &'static PanelText {
+    match panel {
+        Panel::Mapping => &mapping::TEXT,
+        Panel::Producer => &producer::TEXT,
+        Panel::Alignment => &alignment::TEXT,
+        Panel::Load => &load::TEXT,
+        Panel::Consumers => &consumers::TEXT,
+        Panel::Change => &change::TEXT,
+        Panel::Trace => &trace::TEXT,
+        Panel::Redis => &redis::TEXT,
+        Panel::Plan => &plan::TEXT,
+        Panel::Lag => &lag::TEXT,
+    }
+}
+
+impl Voice<'_> {
+    /// The sentence of the open panel.
+    pub fn sentence(&self) -> Sentence {
+        (self.text().headline)(self)
+    }
+
+    /// The sentence that another panel has for the same report, by its id.
+    pub fn sentence_of(&self, panel: &str) -> Sentence {
+        Self { panel: Panel::from_id(panel).unwrap_or_default(), ..self.clone() }.sentence()
+    }
+
+    fn text(&self) -> &'static PanelText {
+        if self.report.observations().is_some() { &cluster_output::TEXT } else { text(self.panel) }
+    }
+
+    /// What the open panel answers.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
+    ///
+    /// let report = report(&Scenario::default(), Vec::new());
+    /// let verdict = Voice::new(&report, &Words::of(Lang::En)).verdict();
+    /// assert_eq!((verdict.id, verdict.tone), ("count-differs", "off"));
+    /// assert_eq!(verdict.fixes.first().map(|fix| &*fix.title), Some("Increase market-updates to 8 partitions"));
+    /// ```
+    pub fn verdict(&self) -> SaidVerdict {
+        let (text, Answer { id, tone }) = (self.text(), panel::answer(self.report, self.panel));
+        let mut fixes = (text.fixes)(self);
+        let mut advice = if fixes.is_empty() { (text.advice)(self) } else { None };
+        if self.report.keys.counted && self.report.observations().is_none() {
+            advice = (id == "needs-keys").then(|| self.words.text("fix.needsKeys")).or(advice);
+            // Only their keys could tell where the records would be after a fix.
+            for fix in &mut fixes {
+                fix.set.clear();
+            }
+        }
+        SaidVerdict { id, tone, lights: (text.checks)(self), fixes, advice, next: (text.next)(self) }
+    }
+
+    /// If all is well in the open panel, the problems that others have found.
+    fn other_problems(&self) -> Vec<SaidNext> {
+        if self.report.answer.tone != "on" {
+            return Vec::new();
+        }
+        // One key always has all the load, and an example's group size says nothing about the user's group.
+        let Report { keys, settings, .. } = self.report;
+        let is_lookup = keys.distinct == 1 && keys.weight <= 1.0;
+        let has_group = !self.report.is_single() && !settings.assumed.iter().any(|field| field == "members");
+        let others = [Panel::Mapping, Panel::Load, Panel::Consumers]
+            .into_iter()
+            .filter(|other| *other != self.panel && !is_lookup && (has_group || *other != Panel::Consumers));
+        let troubled = others.filter(|other| panel::answer(self.report, *other).is_problem());
+        let mut next: Vec<_> = troubled
+            .map(|panel| SaidNext { panel: panel.id(), text: self.sentence_of(panel.id()).lead.plain() })
+            .collect();
+        // Consumers repeats Mapping's answer when no key has a partition.
+        next.dedup_by(|one, other| one.text == other.text);
+        next
+    }
+
+    /// The notes of the open panel. A page adds to them what the fix that it shows does not mend, and to `ours` the way to that file.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
+    ///
+    /// let report = report(&link::read("v1:b=6", None).0, Vec::new());
+    /// let notes = Voice::new(&report, &Words::of(Lang::En)).notes();
+    /// let titles: Vec<_> = notes.iter().map(|note| (note.id, note.title.as_str())).collect();
+    /// assert_eq!(titles, [("lines", "Same partition"), ("why", "Why"), ("streams", "What Kafka Streams does")]);
+    /// ```
+    pub fn notes(&self) -> Vec<Note> {
+        let reported = self.reported().filter(|_| self.report.observations().is_none());
+        reported.into_iter().chain((self.text().notes)(self)).collect()
+    }
+
+    /// The numbers under the charts of the open panel, where it has any.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
+    ///
+    /// let report = report(&link::read("v1:panel=load", None).0, Vec::new());
+    /// let measures = Voice::new(&report, &Words::of(Lang::En)).measures();
+    /// let idle = measures.iter().find(|measure| measure.id == "idle").ok_or("a measure")?;
+    /// assert_eq!((idle.label.as_str(), &*idle.values), ("empty partitions", &["0 of 6".to_string(), "2 of 8".to_string()][..]));
+    /// # Ok::<(), &str>(())
+    /// ```
+    pub fn measures(&self) -> Vec<SaidMeasure> {
+        let mut measures = (self.text().measures)(self);
+        measures.retain(|measure| !self.report.keys.counted || !matches!(measure.id, "keys" | "chance"));
+        measures
+    }
+
+    /// What the strokes and tints of the open panel's charts mean.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
+    ///
+    /// let report = report(&Scenario::default(), Vec::new());
+    /// let legend = Voice::new(&report, &Words::of(Lang::En)).legend();
+    /// assert_eq!((legend[0].swatch, legend[0].text.as_str()), ("level", "same partition"));
+    /// ```
+    pub fn legend(&self) -> Vec<LegendEntry> {
+        (self.text().legend)(self).into_iter().flatten().collect()
+    }
+
+    /// The names of the open panel's tables, that of the chart first. Beside them there are `topics`, `load-choices` and `redis-command`.
+    pub fn tables(&self) -> &'static [&'static str] {
+        (self.text().tables)(self)
+    }
+
+    /// A table of any panel by its name; `None` where there is none of that name.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
+    ///
+    /// let report = report(&Scenario::default(), Vec::new());
+    /// let table = Voice::new(&report, &Words::of(Lang::En)).table("mapping").ok_or("a table")?;
+    /// let row: Vec<_> = table.rows[0].cells.iter().map(|cell| cell.plain()).collect();
+    /// assert_eq!(row, ["BBCA", "0", "2", "no", "24"]);
+    /// # Ok::<(), &str>(())
+    /// ```
+    pub fn table(&self, id: &str) -> Option<SaidTable> {
+        self.part_of_table(id, 0..usize::MAX)
+    }
+
+    /// The same with some of its rows only: a table of a million keys is written piece by piece.
+    pub fn part_of_table(&self, id: &str, rows: Range<usize>) -> Option<SaidTable> {
+        Some(self.build(id, rows)?.0)
+    }
+
+    /// Whether a table has a row for each key, of which there may be a million: see [`report_part`](crate::report::report_part).
+    pub fn lists_keys(id: &str) -> bool {
+        matches!(id, "mapping" | "change" | "redis" | "redis-keys")
+    }
+
+    /// The first table of the open panel with so many rows at most, and how many more there are.
+    pub fn first_table(&self, rows: usize) -> Option<SaidTable> {
+        let (table, more) = self.build(self.tables().first()?, 0..rows)?;
+        Some(SaidTable { more: self.some("table.more", more).plain(), ..table })
+    }
+
+    /// A table, and the number of rows after those that were asked for.
+    fn build(&self, id: &str, part: Range<usize>) -> Option<(SaidTable, u32)> {
+        let maker = |id| Maker { voice: self, id, part, more: Cell::new(0) };
+        if let Some(output) = self.observations() {
+            let maker = maker(self.tables().iter().find(|known| **known == id)?);
+            return Some((output.table(&maker)?, maker.more.get()));
+        }
+        let (id, make) = Panel::ALL.iter().flat_map(|panel| text(*panel).builders).find(|(known, _)| *known == id)?;
+        let maker = maker(id);
+        Some((make(&maker), maker.more.get()))
+    }
+
+    /// What is drawn, for those who do not see it: the sentence says the rest.
+    pub fn chart_label(&self, chart: &str) -> String {
+        (self.text().chart_label)(self, chart)
+    }
+
+    /// What the numbers are of: the topics with what is set for them, or the patterns of the Redis keys.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
+    ///
+    /// let report = report(&Scenario::default(), Vec::new());
+    /// let subject = Voice::new(&report, &Words::of(Lang::En)).subject();
+    /// assert_eq!(subject, "market-updates, 6 partitions, Java; notifications, 8 partitions, Java");
+    /// ```
+    pub fn subject(&self) -> String {
+        (self.text().subject)(self)
+    }
+
+    /// What a mark means; empty where the report has nothing of the kind.
+    ///
+    /// ```
+    /// use copartition::{report::{Pick, report}, say::{Voice, Words}, scenario::{Lang, Scenario}};
+    ///
+    /// let report = report(&Scenario::default(), Vec::new());
+    /// let words = Words::of(Lang::En);
+    /// let mark = Voice::new(&report, &words).mark(&Pick::Pair { a: 3, b: 3 });
+    /// assert_eq!(mark.plain(), "market-updates 3, notifications 3: 1 key");
+    /// ```
+    pub fn mark(&self, pick: &Pick) -> Text {
+        (self.text().mark)(self, pick).unwrap_or_default()
+    }
+
+    /// A sentence that lists the open panel's assumed values; empty if there are none.
+    pub fn assumptions(&self) -> Text {
+        let parts: Vec<_> = (self.text().assumed)(self).iter().map(|(text, _)| text.plain()).collect();
+        let list = (!parts.is_empty()).then(|| self.say("assumed.list", &[("list", parts.join("; ").into())]));
+        Text::join([self.observed_caveats(), self.sample_caveats(), list.unwrap_or_default()])
+    }
+
+    /// All that is said of the open panel, but its tables.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
+    ///
+    /// let (scenario, issues) = link::read("v1:a=0", None);
+    /// let report = report(&scenario, issues);
+    /// let said = Voice::new(&report, &Words::of(Lang::En)).all();
+    /// assert_eq!(said.verdict.id, "count-differs");
+    /// assert_eq!(said.issues[0].text, "0 is below the minimum. Using 1.");
+    /// assert_eq!(said.tables, ["mapping"]);
+    /// ```
+    pub fn all(&self) -> Said {
+        let text = self.text();
+        let has_topics = self.panel != Panel::Redis || !self.report.settings.literal_keys;
+        Said {
+            sentence: self.sentence(),
+            assumed: self.assumptions(),
+            assumed_fields: (text.assumed)(self).into_iter().flat_map(|(_, fields)| fields).collect(),
+            verdict: self.verdict(),
+            issues: self.report.issues.iter().map(|issue| self.issue(issue)).collect(),
+            topics: self.shown_topics().filter(|_| has_topics).map(|(_, topic, _)| self.written_by(topic)).collect(),
+            charts: (text.charts)(self),
+            legend: self.legend(),
+            measures: self.measures(),
+            tables: self.tables(),
+            notes: self.notes(),
+        }
+    }
+}
