@@ -8,6 +8,7 @@ import { chromium } from 'playwright-core';
 import { fileTimes } from './files.mjs';
 import { firstPaints } from './paint.mjs';
 import { plan } from './plan.mjs';
+import { tasks } from './tasks.mjs';
 
 const ORIGIN = 'http://localhost';
 const ROOT = new URL('../../', import.meta.url);
@@ -40,6 +41,7 @@ export async function browser() {
     paints: (rounds) => firstPaints(chrome, rounds),
     files: (rounds) => fileTimes(chrome, rounds),
     plan: () => plan(chrome),
+    tasks: () => tasks(chrome),
     close: () => chrome.close(),
   };
 }

@@ -49,9 +49,12 @@ const described = [];
 const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [], topics: [] }, {}, {}];
 const planner = {};
+const panels = [];
 try {
   console.log('The planner ...');
   Object.assign(planner, await page.plan());
+  console.log('The panels ...');
+  panels.push(...(await page.tasks()));
   console.log('First paints ...');
   Object.assign(paints, await page.paints(15));
   console.log('Files ...');
@@ -280,6 +283,12 @@ The sweep evaluates 256 partition counts for 100,000 weighted keys; both sides h
 Play is timed for five seconds with 64 partitions.
 
 ${table(['ours, ms', 'plain JavaScript, ms', 'longest step, ms', 'Play, frames/s'], [[planner.engine, planner.javascript, planner.longestStep, planner.framesPerSecond].map(number)])}
+
+## Longest task
+
+Each panel is opened on 1 million weighted keys that are already parsed, with 48 and 64 partitions, and computed in slices as on the page. The limit for one slice is 50 ms.
+
+${table(['panel', 'longest slice, ms', 'all slices, ms'], panels.map(([panel, ...taken]) => [panel, ...taken.map(number)]))}
 
 ## Full updates
 
