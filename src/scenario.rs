@@ -1,7 +1,8 @@
-//! Everything that a reader has set, with a default for every field.
+//! The input of a report: topics, keys, a consumer group and a Redis Cluster, with a default for every setting.
 //!
-//! A [`Scenario`] comes out of link text ([`link`]) or out of typed rows ([`rows`]); both always give one,
-//! with a list of [`Issue`]s for what could not be taken as it stood.
+//! Parse a [`Scenario`] from a [`link`], optionally with keys as [`rows`] of text, or change the fields of [`Scenario::default`]. Parsing
+//! never fails: it returns the closest valid scenario, and an [`Issue`] for each value that it corrected or skipped. Pass both to
+//! [`report`](crate::report::report()).
 
 use alloc::{
     rc::Rc,
@@ -52,7 +53,10 @@ pub use topics::{Assumed, OtherTopic};
 pub use weight::Weight;
 pub use written::Written;
 
-/// What a reader has set.
+/// All inputs of a report: topics, keys, a consumer group, a Redis Cluster and display settings.
+///
+/// The default has ten weighted keys and two topics, of 6 and 8 partitions, both written by the Java client. After changing
+/// [`data`](Self::data) or a topic's [`keyed`](Topic::keyed), call [`choose`](Self::choose).
 ///
 /// ```
 /// use copartition::scenario::Scenario;
@@ -60,14 +64,18 @@ pub use written::Written;
 /// assert_eq!((scenario.a.partitions.get(), scenario.b.partitions.get()), (6, 8));
 /// assert_eq!(scenario.rows.len(), 10);
 /// ```
+#[doc(alias = "configuration")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// The data with all of its columns, as it was given or drawn.
+    /// The input table with all of its columns, as given or generated.
     pub data: Rc<Table>,
-    /// How the data was drawn, where it was not given.
+    /// The parameters that generated `data`; `None` if the data was given.
+    #[doc(alias = "generated")]
     pub drawn: Option<Drawn>,
-    /// The keys with their weights, each key once, in the order in which they came first: what [`Scenario::choose`] makes of the
-    /// data. Where the topics are keyed in different ways a row has two keys, topic A's and topic B's.
+    /// The distinct keys and their weights, in order of first occurrence. [`Scenario::choose`] derives them from `data`.
+    ///
+    /// If topics A and B are keyed differently, each row has two keys: topic A's, then topic B's.
+    #[doc(alias = "keys")]
     pub rows: Rc<Table>,
     /// The first topic.
     pub a: Topic,
@@ -81,64 +89,66 @@ pub struct Scenario {
     pub assumed: Vec<Assumed>,
     /// Whether Redis keys are hashed as typed; `None` for the default, see [`Scenario::has_literal_keys`].
     pub literal_keys: Option<bool>,
-    /// Where records of topic A and of topic B were really seen.
+    /// The partitions in which records of topic A and of topic B were observed.
     pub seen: [Rc<Seen>; 2],
-    /// How the two topics are joined.
+    /// The kind of join, which decides whether the topics must be co-partitioned.
     pub join: Join,
-    /// A new partition count for one of the topics.
+    /// A proposed partition count for topic A or B.
     pub change: Change,
     /// Inputs of the partition planner.
     pub plan: plan::Plan,
-    /// Where the load of one topic is drawn: whether it is that of B. `None` is the topic with the hotter partition.
+    /// The topic to chart when only one topic's load is shown: `Some(true)` for B, `Some(false)` for A, `None` for the one with the hotter
+    /// partition.
     pub load_of_b: Option<bool>,
-    /// The consumer group that reads both topics.
+    /// The consumer group that subscribes to all topics.
     pub consumers: Consumers,
-    /// Whether it is a share group instead: several members then read one partition at once, and no assignor deals them out.
+    /// Whether the group is a share group, in which several consumers read one partition at once. The assignor is then ignored.
     pub share_group: bool,
-    /// The Redis Cluster beside the two topics.
+    /// The Redis Cluster, its key patterns and its commands.
     pub redis: Redis,
-    /// How the reader looks at it.
+    /// The selected panel and the display settings.
     pub view: View,
     /// Pasted output of Kafka and Redis tools.
     pub observed: Rc<crate::observed::Observed>,
 }
 
-/// A topic: how many partitions it has, and who writes which keys to it.
+/// A topic and its producer: name, partition count, client, key format and key columns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Topic {
     /// A legal topic name, see [`is_topic_name`].
     pub name: String,
-    /// 1 to [`MAX_PARTITIONS`] partitions.
+    /// The partition count, 1 to [`MAX_PARTITIONS`].
     pub partitions: PartitionCount,
-    /// The shards that they are, where it is a Kinesis stream whose ranges are not equal.
+    /// The shards of a Kinesis stream whose hash ranges are unequal; otherwise the default.
     pub shards: Shards,
-    /// The client that writes it, and so its partitioner.
+    /// The producer's client, which determines the partitioner.
     pub client: Client,
-    /// How the text of a key becomes bytes; the one with a schema id has [`Topic::schema`].
+    /// The key format (serializer), which turns a key's text into bytes. A Schema Registry format has the id in [`Topic::schema`].
     pub format: Format,
-    /// The schema id that keys have in front of them where the format frames them, 1 to [`MAX_SCHEMA`].
+    /// The schema id that Schema Registry formats put before the key, 1 to [`MAX_SCHEMA`].
     pub schema: u32,
-    /// What stands around the key in [`Format::Pattern`]: [`PLACEHOLDER`] for the key, and [`OWN_NAME`] for the name of the topic.
+    /// The key template of [`Format::Pattern`]. [`PLACEHOLDER`] is replaced with the key, and [`OWN_NAME`] with the topic name.
     pub pattern: String,
-    /// How many of every hundred records have no key, 0 to [`MAX_NULL_SHARE`]; beside those of the rows.
+    /// The percentage of records with a null key, 0 to [`MAX_NULL_SHARE`]. These are in addition to any null keys in the rows.
     pub null_share: u8,
-    /// What its records are keyed by.
+    /// The columns and the salt that form the record key.
     pub keyed: Keyed,
 }
 
-/// How data is drawn: the same from the same numbers, wherever it is.
+/// The parameters of a generated workload. The same parameters generate the same data on every platform.
+#[doc(alias = "generated", alias = "synthetic")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Drawn {
-    /// What kind of events there are.
+    /// The kind of events.
     pub workload: Workload,
-    /// How many, 1 to [`MAX_EVENTS`].
+    /// The number of events, 1 to [`MAX_EVENTS`].
     pub events: u32,
-    /// What the draws begin from.
+    /// The seed of the random number generator.
     pub seed: u32,
 }
 
 impl Drawn {
-    /// The events, those that are alike as one row.
+    /// Generates the events as a table. Identical events become one row, whose weight is their number.
     ///
     /// ```
     /// use copartition::{scenario::Drawn, simulate::Workload};
@@ -154,12 +164,13 @@ impl Drawn {
     }
 }
 
-/// A new partition count for one of the topics.
+/// A proposed partition count for topic A or B.
+#[doc(alias = "resize")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Change {
-    /// The new count; where none is set, twice the count of today.
+    /// The new partition count; `None` for twice the current count, up to [`MAX_PARTITIONS`].
     pub count: Option<PartitionCount>,
-    /// Whether topic B changes, and not topic A.
+    /// Whether topic B changes rather than topic A.
     pub of_b: bool,
 }
 
@@ -177,18 +188,21 @@ impl Topic {
         keyed.saturating_mul(percent) / 100_u64.saturating_sub(percent).max(1)
     }
 
-    /// What its client computes.
+    /// The partitioner of the topic's client.
     pub fn partitioner(&self) -> &Partitioner {
         self.client.partitioner()
     }
 
-    /// Where a record with this key goes, once the key is bytes.
+    /// The partition of a record with this serialized key; pass `None` for a null key.
+    ///
+    /// The key format is not applied here. Use [`written`](Self::written) to serialize a key first.
     ///
     /// ```
     /// use copartition::{partitioner::Placement, scenario::Scenario};
     ///
     /// assert_eq!(Scenario::default().a.place(Some(b"BBCA")), Placement::At(0));
     /// ```
+    #[doc(alias = "partition")]
     pub fn place(&self, key: Option<&[u8]>) -> Placement {
         self.shards.place(self.partitioner(), key, self.partitions)
     }
@@ -203,7 +217,7 @@ impl Topic {
         self.shards.ends(self.partitioner(), count)
     }
 
-    /// How the text of its keys becomes bytes, with all that goes into them.
+    /// The topic's key serializer: its format and, for [`Format::Pattern`], its pattern with the topic name filled in.
     ///
     /// ```
     /// use copartition::{key::Format, scenario::Scenario};
@@ -213,6 +227,7 @@ impl Topic {
     /// topic.pattern = "<topic>/<key>".into();
     /// assert_eq!(topic.written().bytes(b"BBCA").as_deref(), Ok(&b"market-updates/BBCA"[..]));
     /// ```
+    #[doc(alias = "serializer")]
     pub fn written(&self) -> Written {
         let is_pattern = self.format == Format::Pattern;
         let pattern = if is_pattern { self.pattern.replace(OWN_NAME, &self.name) } else { String::new() };
@@ -220,73 +235,77 @@ impl Topic {
     }
 }
 
-/// A Redis Cluster, how its keys are formed, and what is asked of it.
+/// The Redis Cluster of a scenario: its masters, its key patterns and the commands to evaluate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Redis {
-    /// 1 to [`MAX_MASTERS`] masters, with the slots that redis-cli gives them.
+    /// The number of masters, 1 to [`MAX_MASTERS`]. Slots are assigned as by `redis-cli --cluster create`.
     pub masters: u16,
-    /// In place of those masters: a cluster that was pasted.
+    /// An explicit cluster topology, which overrides `masters`.
+    #[doc(alias = "topology")]
     pub layout: Option<Cluster>,
-    /// Whether the key stands in braces, so that only its bytes are hashed.
+    /// Whether to wrap the key in braces as a hash tag, so that the rest of a pattern is not hashed.
+    #[doc(alias = "hash tags")]
     pub tags: bool,
-    /// The pattern of the keys that go with topic A; [`PLACEHOLDER`] stands for the key.
+    /// The pattern of the Redis keys for topic A's keys, such as `market:<key>`. [`PLACEHOLDER`] is replaced with the key.
     pub pattern_a: String,
-    /// The pattern of the keys that go with topic B.
+    /// The pattern of the Redis keys for topic B's keys.
     pub pattern_b: String,
-    /// Patterns of further keys that the same command is to have, [`MAX_MORE_PATTERNS`] at most.
+    /// The patterns of further keys of the same multi-key command, at most [`MAX_MORE_PATTERNS`].
     pub more_patterns: Vec<String>,
-    /// Commands as they are typed into redis-cli; where none are set, MGET of the pair that is spoken of.
+    /// The commands to evaluate, in redis-cli syntax. `None` means `MGET` of the [example pair](crate::report::RedisReport::spoken).
     pub command: Option<Vec<u8>>,
-    /// The master that is asked, from 0; where none is set, the one that owns the first key, as a cluster client finds it.
+    /// The zero-based index of the master that receives the commands. `None` means the owner of the first key, as in a cluster client.
     pub node: Option<u16>,
-    /// The library that sends the commands; redis-cli where none is set.
+    /// The client library that sends the commands; `None` for redis-cli.
     pub client: Option<&'static redis::client::Client>,
-    /// The server that answers.
+    /// The server product and version that replies.
     pub server: redis::server::Server,
 }
 
-/// How the reader looks at it; changes no number.
+/// The selected panel and the display settings. They decide what a report includes and shows, not where keys go.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// The open panel.
+    /// The selected ("open") panel: the question that the report answers.
     pub panel: Panel,
-    /// What widths, tints and bars stand for, or what the panel is about where none is set, see [`View::by`].
+    /// Whether charts measure traffic or keys; `None` for the panel's default. See [`View::by`].
     pub measure: Option<Measure>,
-    /// The first and the last Redis slot that are shown, [`MIN_SLOTS`] of them at least; all where none are set.
+    /// The first and last Redis slot to show, spanning at least [`MIN_SLOTS`]; `None` for all slots.
     pub slots: Option<[u16; 2]>,
-    /// The pinned key's bytes.
+    /// The pinned (selected) key, which is highlighted and traced. See [`Table::name`].
     pub pin: Option<Vec<u8>>,
-    /// The language, or the reader's own where none is set.
+    /// The language; `None` for the user's preferred language.
     pub lang: Option<Lang>,
-    /// The theme.
+    /// The colour theme.
     pub theme: Theme,
 }
 
-/// The most partitions that a topic may have here.
+/// The maximum partition count of a topic in a scenario.
 pub const MAX_PARTITIONS: u32 = 10_000;
-/// The largest schema id that a Schema Registry gives.
+/// The largest Schema Registry schema id.
 pub const MAX_SCHEMA: u32 = i32::MAX as u32;
-/// The most records of a hundred that may have no key; with all of them there were no keys to look at.
+/// The maximum percentage of records with a null key. At 100% there would be no keys to analyze.
 pub const MAX_NULL_SHARE: u8 = 99;
-/// The most masters that a cluster may have here.
+/// The maximum number of Redis masters in a scenario.
 pub const MAX_MASTERS: u16 = 1_000;
-/// The most events that are drawn.
+/// The maximum number of generated events.
 pub const MAX_EVENTS: u32 = 100_000;
-/// Zipf's exponent goes up to so many hundredths.
+/// The maximum Zipf exponent, in hundredths: 300 means 3.0.
 pub const MAX_ZIPF: u16 = 300;
-/// The most keys that an even workload has.
+/// The maximum number of distinct keys in the uniform workload.
 pub const MAX_KEYS: u32 = 10_000;
-/// Stands for the key in a pattern.
+/// The placeholder for the key in a Kafka or Redis key pattern.
 pub const PLACEHOLDER: &str = "<key>";
-/// Stands for the name of the topic in the pattern of its keys.
+/// The placeholder for the topic name in [`Topic::pattern`].
+#[doc(alias = "topic placeholder")]
 pub const OWN_NAME: &str = "<topic>";
-/// The key that Debezium writes for a table whose primary key is an integer `id`, where its JSON has schemas. Debezium names a topic as the
-/// schema, without `.Key`.
+/// The default key pattern: Debezium's JSON key, with schemas enabled, for a table whose primary key is an integer `id`.
+///
+/// Debezium names the key schema after the topic, followed by `.Key`.
 pub const DEBEZIUM: &str = "{\"schema\":{\"type\":\"struct\",\"fields\":[{\"type\":\"int32\",\"optional\":false,\"field\":\"id\"}],\
     \"optional\":false,\"name\":\"<topic>.Key\"},\"payload\":{\"id\":<key>}}";
-/// So many slots are shown at least.
+/// The minimum number of slots in [`View::slots`].
 pub const MIN_SLOTS: u16 = 16;
-/// So many patterns besides the two of the topics.
+/// The maximum number of Redis key patterns in addition to those of topics A and B.
 pub const MAX_MORE_PATTERNS: usize = 6;
 
 /// One choice out of a few, each with the id that stands in links for ever.
@@ -297,24 +316,24 @@ macro_rules! choice {
         pub enum $name { $($(#[$vdoc])* $variant),+ }
 
         impl Default for $name {
-            /// The first of them.
+            /// The first variant.
             fn default() -> Self {
                 Self::ALL[0]
             }
         }
 
         impl $name {
-            /// Every choice, in the order in which a page offers them.
+            /// Every variant, in display order.
             pub const ALL: &[Self] = &[$(Self::$variant),+];
 
             const IDS: &[&str] = &[$($id),+];
 
-            /// The id that stands in links and attributes.
+            /// The stable id used in links and HTML attributes.
             pub const fn id(self) -> &'static str {
                 Self::IDS[self as usize]
             }
 
-            /// The choice with this id, if there is one.
+            /// The variant with this [id](Self::id), or `None` if there is none.
             pub fn from_id(id: &str) -> Option<Self> {
                 place_of(id, Self::IDS).and_then(|place| Self::ALL.get(place).copied())
             }
@@ -327,23 +346,24 @@ fn place_of(id: &str, ids: &[&str]) -> Option<usize> {
 }
 
 choice! {
-    /// A panel: one question each.
+    /// The question that a report answers. Each is one panel of the web page.
+    #[doc(alias = "question")]
     Panel {
-        /// Where does each key go in both topics?
+        /// Which partition does each key go to in each topic?
         Mapping = "mapping",
-        /// Who wrote the records that were seen?
+        /// Which client produced the observed records?
         Producer = "producer",
-        /// How much lines up, and is that luck?
+        /// How many keys have matching partitions, and is that by chance?
         Alignment = "alignment",
-        /// Is one partition hot, and is it the key's fault?
+        /// Is a partition hot, and is a hot key the cause?
         Load = "load",
-        /// Does one process get both sides?
+        /// Does one consumer read a key's partitions in both topics?
         Consumers = "consumers",
-        /// What happens when partitions are added?
+        /// Which keys move when the partition count changes?
         Change = "change",
-        /// Why exactly does a key go there, and where would other clients send it?
+        /// How is one key's partition computed, and where would other clients send it?
         Trace = "trace",
-        /// May these keys go into one command?
+        /// Are these Redis keys in one slot, so that one command can use them?
         Redis = "redis",
         /// How many partitions does the topic need?
         Plan = "plan",
@@ -353,31 +373,32 @@ choice! {
 }
 
 choice! {
-    /// How two topics are joined, as far as it decides whether they must be co-partitioned.
+    /// The kind of join between the topics, which decides the conditions of co-partitioning that apply.
     Join {
-        /// Partition by partition: streams or tables of the two topics, joined by their keys.
+        /// A join of streams or tables by record key. It needs co-partitioned topics.
         Keyed = "keyed",
-        /// With a `GlobalKTable` of topic B: every process has all of it.
+        /// A join with a `GlobalKTable` of topic B. Every instance has the whole table, so only the key bytes must match.
         Global = "global",
-        /// Two tables by a foreign key into topic B: a record of A asks the partition of B that the Java client would choose.
+        /// A foreign-key table join into topic B. Lookups go to the partition that Java's default partitioner selects, so topic B's
+        /// partitioner must agree with it.
         ForeignKey = "foreign-key",
-        /// Not at all: nothing has to line up.
+        /// No join: the topics need not be co-partitioned.
         None = "none",
     }
 }
 
 choice! {
-    /// What is counted where keys or their traffic can be.
+    /// What a chart measures: traffic or distinct keys.
     Measure {
-        /// The weight of the keys.
+        /// The total weight of the keys.
         Traffic = "traffic",
-        /// The number of keys.
+        /// The number of distinct keys.
         Keys = "keys",
     }
 }
 
 choice! {
-    /// A language of the page.
+    /// The language of messages and chart labels.
     Lang {
         /// English.
         En = "en",
@@ -387,9 +408,9 @@ choice! {
 }
 
 choice! {
-    /// A theme of the page.
+    /// The colour theme of the web page.
     Theme {
-        /// As the page around it or the system says.
+        /// Follows the embedding page or the system setting.
         Auto = "auto",
         /// Light.
         Light = "light",
@@ -418,7 +439,7 @@ pub(crate) fn partitions(count: u32) -> PartitionCount {
 }
 
 impl Default for Scenario {
-    /// The six-against-eight problem.
+    /// Ten weighted keys, and two topics of 6 and 8 partitions.
     fn default() -> Self {
         let mut symbols = Table::of(Vec::from([String::new()]));
         for (key, weight) in SYMBOLS {
@@ -461,7 +482,8 @@ impl Default for Scenario {
 }
 
 impl View {
-    /// What widths, tints and bars stand for: as set, else keys where the question is how many line up, and traffic.
+    /// The measure in effect: [`measure`](Self::measure) if set, otherwise keys in the Alignment and Consumers panels and traffic in the
+    /// others.
     pub fn by(&self) -> Measure {
         let counts_keys = matches!(self.panel, Panel::Alignment | Panel::Consumers);
         let usual = if counts_keys { Measure::Keys } else { Measure::Traffic };
@@ -480,7 +502,7 @@ impl Scenario {
         if self.share_group { consumers::SHARE_GROUP } else { self.consumers.assignor.id() }
     }
 
-    /// The topic that changes, and its new count.
+    /// The topic that [`change`](Self::change) applies to, and its new partition count.
     pub fn changed(&self) -> (&Topic, PartitionCount) {
         let topic = self.side(self.change.topic());
         (topic, self.change.count.unwrap_or_else(|| partitions(topic.partitions.get().saturating_mul(2))))
@@ -488,12 +510,12 @@ impl Scenario {
 }
 
 impl Redis {
-    /// The cluster: the one that was pasted, or the one that redis-cli makes.
+    /// The cluster in effect: [`layout`](Self::layout) if set, otherwise the one that redis-cli creates with [`masters`](Self::masters).
     pub fn cluster(&self) -> Cluster {
         self.layout.clone().unwrap_or_else(|| Cluster::created(self.masters))
     }
 
-    /// All patterns, those of topics A and B first.
+    /// All non-empty key patterns, those of topics A and B first.
     pub fn patterns(&self) -> impl Iterator<Item = &str> {
         [&self.pattern_a, &self.pattern_b]
             .into_iter()
@@ -502,9 +524,9 @@ impl Redis {
             .filter(|pattern| !pattern.is_empty())
     }
 
-    /// The Redis key that a pattern makes of a key: every placeholder replaced, in braces where tags are on.
+    /// Builds a Redis key by replacing every [`PLACEHOLDER`] in `pattern` with `key`, wrapped in braces if `tags` is true.
     ///
-    /// Braces of the pattern and of the key stay as they are.
+    /// Braces in the pattern or the key are left unchanged.
     ///
     /// ```
     /// use copartition::scenario::Redis;
@@ -535,7 +557,7 @@ impl Redis {
     }
 }
 
-/// Whether Kafka takes this as the name of a topic: 1 to 249 of `a-z A-Z 0-9 . _ -`, and not `.` or `..`.
+/// Whether this is a legal Kafka topic name: 1 to 249 of `a-z A-Z 0-9 . _ -`, and not `.` or `..`.
 ///
 /// Source: `apache/kafka`, `clients/…/common/internals/Topic.java`.
 ///

@@ -13,83 +13,84 @@ use crate::{
     simulate::Workload,
 };
 
-/// The ids of what a link can hold, in the order in which they are offered, and the limits of numbers.
+/// The valid ids and numeric limits of link fields, for building a user interface. Lists are in display order.
+#[doc(alias = "limits")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Choices {
-    /// Panels.
+    /// The ids of [`Panel`].
     pub panels: Vec<&'static str>,
-    /// Languages.
+    /// The ids of [`Lang`].
     pub langs: Vec<&'static str>,
-    /// Themes.
+    /// The ids of [`Theme`].
     pub themes: Vec<&'static str>,
-    /// What widths and tints can stand for.
+    /// The ids of [`Measure`].
     pub measures: Vec<&'static str>,
-    /// Ways to join two topics.
+    /// The ids of [`Join`].
     pub joins: Vec<&'static str>,
-    /// Key formats.
+    /// The ids of the key formats.
     pub formats: Vec<&'static str>,
-    /// Those of them that have the id of a schema in the key.
+    /// The ids of the key formats that put a schema id in the key.
     pub schema_formats: Vec<&'static str>,
-    /// Kinds of drawn events.
+    /// The ids of the generated workloads.
     pub workloads: Vec<&'static str>,
-    /// Libraries that send commands to Redis.
+    /// The Redis client libraries.
     pub redis_clients: Vec<Named>,
-    /// Servers that answer, the newest of each last.
+    /// The Redis server versions, oldest first for each product.
     pub redis_servers: Vec<Named>,
-    /// The id of the one that is asked unless somebody chooses another.
+    /// The id of the default Redis server.
     pub newest_redis: &'static str,
-    /// Scenarios that are ready to look at.
+    /// The example scenarios.
     pub presets: Vec<PresetChoice>,
-    /// Partitions of a topic at most.
+    /// The maximum partition count of a topic.
     pub max_partitions: u32,
     /// The maximum number of topics.
     pub max_topics: u32,
-    /// Masters of a cluster at most.
+    /// The maximum number of Redis masters.
     pub max_masters: u16,
-    /// Members of a group at most.
+    /// The maximum number of consumers in a group.
     pub max_members: u32,
-    /// Steps of a group at most.
+    /// The maximum number of group membership changes.
     pub max_steps: u32,
-    /// Patterns of further Redis keys at most.
+    /// The maximum number of additional Redis key patterns.
     pub max_more_patterns: u32,
-    /// Slots that are shown at least.
+    /// The minimum number of slots shown.
     pub min_slots: u16,
-    /// Buckets of a salt at most.
+    /// The maximum number of salt buckets.
     pub max_salt: u32,
-    /// Characters of rows that a link holds.
+    /// The maximum length of a link's rows, in characters.
     pub max_link_rows: u32,
-    /// Characters of commands that it holds, and of a layout.
+    /// The maximum length of a link's Redis commands, and of its cluster topology, in characters.
     pub max_link_text: u32,
 }
 
-/// A choice with a name that is the same in every language.
+/// An option's id and its display name, which is not translated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Named {
-    /// Its id in a link.
+    /// The id used in links.
     pub id: &'static str,
-    /// What it is called.
+    /// The display name.
     pub name: &'static str,
 }
 
-/// A scenario by its name.
+/// An example scenario: the serializable form of a [`Preset`](preset::Preset).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct PresetChoice {
-    /// Its id.
+    /// The preset's id.
     pub id: &'static str,
-    /// Its link.
+    /// The link that defines the scenario.
     pub link: &'static str,
-    /// The public report that it is from, as `project#number`; `null` for our own.
+    /// The GitHub issue that it reproduces, as `owner/repository#number`; `None` for this project's own examples.
     pub source: Option<&'static str>,
 }
 
 impl Choices {
-    /// All of them.
+    /// Lists every id and limit.
     ///
     /// ```
     /// use copartition::scenario::Choices;

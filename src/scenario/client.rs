@@ -1,4 +1,4 @@
-//! The client that writes a topic.
+//! The producer client of a topic.
 
 use alloc::string::{String, ToString};
 
@@ -7,7 +7,7 @@ use crate::{
     partitioner::{JAVA, Partitioner, catalog},
 };
 
-/// A client of the catalog, by the name under which it was chosen, and what it computes.
+/// A producer client from the [`catalog`]: the id that selected it, and its partitioner.
 ///
 /// ```
 /// use copartition::scenario::Client;
@@ -17,6 +17,7 @@ use crate::{
 /// assert_eq!(Client::default().id(), "java");
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "producer")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
     id: String,
@@ -24,7 +25,7 @@ pub struct Client {
 }
 
 impl Client {
-    /// The client with this name, see [`catalog::resolve`]; `None` where the catalog has no such name.
+    /// Looks up a client by its case-sensitive id, as [`catalog::resolve`] does; `None` if the id is unknown.
     ///
     /// ```
     /// use copartition::scenario::Client;
@@ -36,18 +37,19 @@ impl Client {
         catalog::resolve(id).map(|partitioner| Self { id: id.to_string(), partitioner })
     }
 
-    /// The name under which it was chosen: a row, an alias, or an alias with one of its rows.
+    /// The id that selected the client: a partitioner (`java`), a product (`kcat`), or both (`kcat/librdkafka-murmur2`).
     pub fn id(&self) -> &str {
         &self.id
     }
 
-    /// How it writes the text of a key if nobody says.
+    /// The client's default key format.
     ///
     /// ```
     /// use copartition::{key::Format, scenario::Client};
     ///
     /// assert_eq!(Client::from_id("rest-proxy").map(|client| client.writes()), Some(Format::JsonJava));
     /// ```
+    #[doc(alias = "default serializer")]
     pub fn writes(&self) -> Format {
         catalog::writes(&self.id)
     }
@@ -60,7 +62,7 @@ impl Client {
         (is_default && old.or(new).is_some()).then(|| new.unwrap_or_else(|| catalog::writes(picked)))
     }
 
-    /// What it computes.
+    /// The client's partitioner.
     pub const fn partitioner(&self) -> &Partitioner {
         &self.partitioner
     }

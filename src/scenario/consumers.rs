@@ -1,4 +1,4 @@
-//! The consumer group that reads both topics: how many members, which assignor, and who joined and left since.
+//! The consumer group of a scenario: its size, its assignor and its membership changes.
 
 use alloc::{
     string::{String, ToString},
@@ -8,13 +8,12 @@ use alloc::{
 use super::{Issue, issue};
 use crate::assignor::Assignor;
 
-/// The most members that a group may have here.
+/// The maximum number of consumers in a group.
 pub const MAX_MEMBERS: u32 = 1_000;
-/// The most steps that are played.
+/// The maximum number of membership changes.
 pub const MAX_STEPS: usize = 40;
 
-/// What a link has in the place of an assignor where the members are a share group, see
-/// [`Scenario::share_group`](super::Scenario::share_group).
+/// The value of the link field `assignor` that selects a [share group](super::Scenario::share_group).
 ///
 /// ```
 /// use copartition::scenario::link;
@@ -23,27 +22,29 @@ pub const MAX_STEPS: usize = 40;
 /// ```
 pub const SHARE_GROUP: &str = "share";
 
-/// A consumer group.
+/// A consumer group: its initial size, its assignor and its membership changes. The default is three consumers with the range assignor.
+#[doc(alias = "consumer group")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Consumers {
-    /// 1 to [`MAX_MEMBERS`] members in the beginning, numbered from 0.
+    /// The initial number of consumers, 1 to [`MAX_MEMBERS`]. They are numbered from 0.
     pub members: u32,
-    /// How partitions are handed out.
+    /// The partition assignment strategy.
     pub assignor: Assignor,
-    /// What happened since, one rebalance after the other; [`MAX_STEPS`] at most.
+    /// The membership changes in order, at most [`MAX_STEPS`]. Each causes a rebalance.
     pub steps: Vec<Step>,
-    /// How many of the steps are played.
+    /// The number of `steps` to apply; 0 for the initial assignment.
     pub step: usize,
 }
 
-/// What happens to a group.
+/// A change of group membership, which causes a rebalance.
+#[doc(alias = "rebalance")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// A new member comes, with the next number that nobody had.
+    /// A new consumer joins and gets the next unused number.
     Join,
-    /// The member with this number goes.
+    /// The consumer with this number leaves. The last consumer cannot leave.
     Leave(u32),
-    /// The member with this number goes and is back before the rebalance, owning nothing.
+    /// The consumer with this number leaves and rejoins before the rebalance, owning no partitions.
     Restart(u32),
 }
 
@@ -82,7 +83,7 @@ impl Step {
 }
 
 impl Consumers {
-    /// Who is there after so many steps, by number.
+    /// The numbers of the consumers in the group after the first `steps` changes, in ascending order. Impossible changes are skipped.
     ///
     /// ```
     /// use copartition::scenario::{Consumers, consumers::Step};
@@ -113,7 +114,7 @@ impl Consumers {
         }
     }
 
-    /// The steps as a link has them.
+    /// The steps in link syntax, such as `join;leave:1;restart:0`.
     pub fn steps_text(&self) -> String {
         let mut text = String::new();
         for step in &self.steps {

@@ -18,7 +18,10 @@ pub(crate) fn is_counted(first: &str) -> bool {
 }
 
 impl Table {
-    /// The link with which the partitions were worked out, where they stand in place of keys.
+    /// If the table has record counts by partition instead of keys, the link of the topics for which the partitions were computed.
+    ///
+    /// Such a table has that link as the name of its first column. Its columns are the partition in topic A, the partition in topic B and
+    /// optionally a key. Returns `None` for any other table.
     ///
     /// ```
     /// use copartition::scenario::Table;

@@ -1,30 +1,32 @@
-//! What was wrong with an input, beside the field it was typed into.
+//! Diagnostics for invalid input, by link field.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-/// Something that could not be taken as it stood, and what was kept instead.
+/// An invalid input value, and the value that was used instead.
 ///
-/// The words are the page's, found by `code`; here stand only the facts that go into them.
+/// It has no message text; [`code`](Self::code) selects the message in `say`.
+#[doc(alias = "diagnostic", alias = "error")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Issue {
-    /// The field's id as in a link, such as `a` or `rows`; `link` for the link as a whole.
+    /// The link field, such as `a` or `rows`; `link` for the link as a whole.
     pub field: String,
-    /// Which kind of issue: one of [`CODES`].
+    /// The kind of issue: one of [`CODES`].
     pub code: &'static str,
-    /// What was given, cut to a length that can be shown.
+    /// The invalid value, truncated after 40 characters.
     pub given: String,
-    /// What stands instead, as text; empty where nothing does.
+    /// The value used instead, as text; empty if there is none.
+    #[doc(alias = "fallback")]
     pub kept: String,
-    /// How many lines, parts or values this is about.
+    /// The number of lines, parts or values affected.
     pub count: u32,
-    /// The first few line numbers, from 1; empty where there are no lines.
+    /// Up to five of the affected line numbers, from 1; empty if the issue is not about lines.
     pub lines: Vec<u32>,
 }
 
-/// Every kind of issue. The language files have words for each of them; a test says so.
+/// Every value of [`Issue::code`]. Each has a message in every language.
 pub const CODES: &[&str] = &[
     "counted",
     "not-a-number",
@@ -84,18 +86,18 @@ const ALIKE_NAMED: usize = 8;
 const GIVEN_SHOWN: usize = 40;
 
 impl Issue {
-    /// An issue about one value of a field.
+    /// Creates an issue about one value of a field.
     pub fn new(field: &str, code: &'static str, given: &str, kept: impl Into<String>) -> Self {
         Self { field: field.into(), code, given: shorten(given), kept: kept.into(), count: 1, lines: Vec::new() }
     }
 
-    /// An issue about lines: the first of them.
+    /// Creates an issue about one line of a field. Lines are numbered from 1.
     pub fn line(field: &str, code: &'static str, given: &str, kept: impl Into<String>, line: u32) -> Self {
         Self { lines: [line].into(), ..Self::new(field, code, given, kept) }
     }
 }
 
-/// Adds an issue, or counts it where one of the same kind about the same field's lines stands already.
+/// Adds an issue to a list. An issue about lines is merged into an existing one with the same field and code.
 pub fn add(issues: &mut Vec<Issue>, issue: Issue) {
     let same = |old: &&mut Issue| old.field == issue.field && old.code == issue.code && !issue.lines.is_empty();
     match issues.iter_mut().find(same) {

@@ -1,6 +1,6 @@
-//! What a topic is keyed by: columns of the data, and a salt behind them.
+//! The record key of a topic: columns of the data, optionally followed by a salt.
 //!
-//! The records of both topics come from the same rows, so a row has two keys where the topics are keyed in different ways.
+//! All topics' records come from the same rows, so a row has two keys if topics A and B are keyed differently.
 
 use alloc::{
     rc::Rc,
@@ -14,19 +14,22 @@ use crate::{
     partitioner::PartitionCount,
 };
 
-/// What a topic's records are keyed by.
+/// The columns and the salt that form a topic's record key. The default is the first column, unsalted.
 ///
 /// ```
 /// use copartition::scenario::Keyed;
 /// assert_eq!(Keyed::default().columns, [""; 0]);
 /// ```
+#[doc(alias = "key columns", alias = "salting")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keyed {
-    /// The columns of the key in their order, [`BETWEEN`] between them; none stand for the first column of the data.
+    /// The names of the key columns, whose values are joined with [`BETWEEN`]. Empty means the first column of the data.
     pub columns: Vec<String>,
-    /// So many buckets, 2 to [`MAX_SALT`], each with as many of a key's records: `-0`, `-1` … is added to the key. 0 is no salt.
+    /// The number of salt buckets, 2 to [`MAX_SALT`]; 0 for no salt.
+    ///
+    /// Salting appends `-0`, `-1` and so on to a key, and divides its weight evenly among the buckets.
     pub salt: u32,
-    /// Whether only hot keys are salted: those with more than the fair share of a partition.
+    /// Whether to salt only hot keys: those whose weight exceeds the mean load of a partition.
     pub hot_only: bool,
 }
 
@@ -46,9 +49,10 @@ pub(crate) fn is_hot(weight: Weight, total: u64, partitions: PartitionCount) -> 
     weight.thousandths().saturating_mul(partitions.get().into()) > total
 }
 
-/// The most buckets of a salt.
+/// The maximum number of salt buckets.
 pub const MAX_SALT: u32 = 64;
-/// Stands between the columns of a key.
+/// The separator between the columns of a composite key.
+#[doc(alias = "separator")]
 pub const BETWEEN: u8 = b'|';
 /// So many rows with different keys are made of the data at most, where salts multiply them.
 const MAX_ROWS: usize = 1_000_000;
@@ -106,7 +110,8 @@ fn salt(key: &mut Vec<u8>, buckets: u32, bucket: u32) {
 }
 
 impl Scenario {
-    /// Whether both topics have the same key in every record, as far as their columns and salts say.
+    /// Whether topics A and B give every record the same key, judging by their key columns and salts. Key formats are not compared.
+    #[doc(alias = "same key")]
     pub fn keyed_alike(&self) -> bool {
         self.have_same_key(&self.a, &self.b)
     }
@@ -120,7 +125,8 @@ impl Scenario {
         columns && a.salt.max(1) == b.salt.max(1) && spread && hot
     }
 
-    /// The names of the columns that a topic's key has.
+    /// The names of a topic's key columns, with the default resolved. Empty if the data has [record counts](Table::counted) instead of
+    /// keys.
     pub fn columns_of(&self, topic: &Topic) -> Vec<String> {
         match &topic.keyed.columns[..] {
             [] if self.data.counted().is_some() => Vec::new(),
@@ -129,10 +135,11 @@ impl Scenario {
         }
     }
 
-    /// Makes the rows anew from the data and what both topics are keyed by; columns that the data does not have are left out, with
-    /// an issue beside the field.
+    /// Rebuilds [`rows`](Self::rows) from [`data`](Self::data) and the topics' key columns and salts. Call it after changing any of those.
     ///
-    /// A scenario with the same data that is keyed alike has the rows already.
+    /// Unknown key columns are removed, with an issue unless the data has only one column. Salts that would give more than a million rows
+    /// are removed, with an issue. If `before` has the same data and keys, its rows are reused.
+    #[doc(alias = "rekey")]
     pub fn choose(&mut self, before: Option<&Self>, issues: &mut Vec<Issue>) {
         if self.data.counted().is_some() {
             self.keep_as_counted(before, issues);

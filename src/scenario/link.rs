@@ -1,12 +1,23 @@
-//! The link form of a scenario, version 1: readable, and any text gives a scenario. What readers of links may rely on, and every
-//! field, stands in `docs/links.md`; also the compressed form `v1z:`, which a page makes of the same text where that is long.
+//! Parses and writes links, the text form of a scenario. Any text parses to a scenario.
 //!
 //! ```text
 //! v1:a=6&b=12&rows=BBCA,24;BBRI,18&panel=alignment
 //! ```
 //!
-//! Fields that have their default are left out, so the default scenario is `v1:`. The order of fields does not matter;
-//! where a field stands twice the later one holds, unless it cannot be read: then what stood before is kept.
+//! A link is `v1:` followed by `field=value` pairs, separated by `&`. The main fields are:
+//!
+//! - `a`, `b`: the partition counts of topics A and B
+//! - `a.name`, `a.client`, `a.format`: a topic's name, [client id](crate::partitioner::catalog) and [key format](crate::key::Format::id),
+//!   and likewise for `b`
+//! - `rows`: the keys, as `key` or `key,weight`, separated by `;` and percent-encoded
+//! - `members`, `assignor`: the size and the assignor of the consumer group
+//! - `panel`: the [question](super::Panel) to answer
+//!
+//! Fields with their default value are omitted, so the default scenario is `v1:`. Fields may be in any order. If one is repeated, the last
+//! valid value wins. The id of a [`preset`] can replace `v1:`.
+//!
+//! `docs/links.md` in the repository lists every field and the compatibility guarantees. It also describes `v1z:`, the compressed form
+//! that the web page uses for long links.
 
 use alloc::{
     format,
@@ -37,10 +48,12 @@ pub use write::{write, write_whole};
 
 /// How a link begins.
 pub(super) const VERSION: &str = "v1:";
-/// How long the rows of a link may be, in characters; more rows than that stay out of it. A thousand UUIDs fit; as a page
-/// compresses a long link, a thousand keys of most kinds make one of 3,000 to 8,000 characters, and UUIDs one of 27,000.
+/// The maximum length of a link's rows, in characters. Longer rows are omitted from the link.
+///
+/// A thousand UUIDs fit. Compressed by the web page, a link with a thousand keys has 3,000 to 8,000 characters for most kinds of key, and
+/// 27,000 for UUIDs.
 pub const MAX_ROWS: usize = 40_000;
-/// How long the commands of a link may be, and a layout, in characters; longer ones stay out of it.
+/// The maximum length of a link's Redis commands, and of its cluster topology, in characters. Longer ones are omitted from the link.
 pub const MAX_TEXT: usize = 8_000;
 /// The maximum length of a topic's key pattern, in bytes; it may contain a schema.
 const MAX_KEY_PATTERN: usize = 2_000;
@@ -54,7 +67,9 @@ const PATTERN: &[u8] = b"-._~:/@<>{}";
 /// And for layouts, which have these signs between their parts.
 const LAYOUT: &[u8] = b"-._~:/@,>";
 
-/// Reads a link; the rows, where some are given, replace those of the link.
+/// Parses a link into a scenario, with an [`Issue`] for each value that was corrected or skipped.
+///
+/// `lines`, if given, are keys in the format of [`rows::read`], and replace the link's own rows.
 ///
 /// ```
 /// use copartition::scenario::{Scenario, link};
@@ -64,12 +79,14 @@ const LAYOUT: &[u8] = b"-._~:/@,>";
 /// assert_eq!(link::read("", None), (Scenario::default(), vec![]));
 /// assert_eq!(link::read("hot-region&lang=id", None).0.a.name, "orders");
 /// ```
+#[doc(alias = "parse")]
 pub fn read(link: &str, lines: Option<&[u8]>) -> (Scenario, Vec<Issue>) {
     read_with(link, lines.map(rows::read).map(|(table, issues)| (Rc::new(table), issues)), None)
 }
 
-/// The same, where the data was read before, with the issues that it had; what a scenario before has made of the same data is
-/// taken from there, and need not be made again.
+/// Like [`read`], with a table that is already parsed and the issues from parsing it.
+///
+/// `before` is the previous scenario, if any. Results derived from the same data are reused from it.
 pub fn read_with(
     link: &str,
     given: Option<(Rc<Table>, Vec<Issue>)>,
@@ -78,12 +95,12 @@ pub fn read_with(
     read_beside(link, &Given { rows: given, ..Given::default() }, before)
 }
 
-/// The same with all that a link may be too short for.
+/// Like [`read_with`], with all data that may be too long for a link: the rows, and the observed records of topics A and B.
 pub fn read_beside(link: &str, given: &Given, before: Option<&Scenario>) -> (Scenario, Vec<Issue>) {
     read_all(link, given, &[], before)
 }
 
-/// The same with the observed records of the third and later topics, for fields such as `t3.seen=*`.
+/// Like [`read_beside`], with the observed records of the third and later topics, for fields such as `t3.seen=*`.
 pub fn read_all(
     link: &str,
     given: &Given,
@@ -178,12 +195,14 @@ pub fn read_all(
     (scenario, issues)
 }
 
-/// The field that pins a key, or that pins none.
+/// The link field that pins (selects) a key; `None` clears the pin.
 pub fn pin(key: Option<&[u8]>) -> String {
     format!("pin={}", encode(key.unwrap_or_default(), PLAIN))
 }
 
-/// The field of a topic's letter that says in which partition a key was seen, beside all others that were.
+/// The link field `TOPIC.seen` with the observations of `seen`, and with `key` observed in `partition` only.
+///
+/// `topic` is a [topic id](super::TopicId::id), such as `a`. An empty `partition` removes the key's observations.
 ///
 /// ```
 /// use copartition::scenario::{Seen, link};

@@ -1,13 +1,14 @@
-//! Scenarios with a name: each a link, so that a preset is nothing that a reader could not set.
+//! Example scenarios. Each is an ordinary link, so it has only settings that a user can make.
 
-/// A named scenario.
+/// A named example scenario.
+#[doc(alias = "example")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Preset {
-    /// The id that stands in attributes; its words are the page's.
+    /// The preset's id, which [`link::read`](super::link::read) accepts in place of a link. It also selects the localized title.
     pub id: &'static str,
-    /// Its link.
+    /// The link that defines the scenario.
     pub link: &'static str,
-    /// The public report that it shows, as project, `#` and number; what its reporter saw is in the page's words.
+    /// The GitHub issue that it reproduces, as `owner/repository#number`; `None` for this project's own examples.
     pub source: Option<&'static str>,
 }
 
@@ -39,7 +40,7 @@ const fn reported(id: &'static str, source: &'static str, link: &'static str) ->
     Preset { id, link, source: Some(source) }
 }
 
-/// Every preset, in the order in which a page offers them; the first is the default scenario.
+/// Every preset, in display order. The first is the default scenario.
 pub const ALL: &[Preset] = &[
     own("six-against-eight", "v1:"),
     own("aligned", "v1:b=6"),

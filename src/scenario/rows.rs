@@ -1,8 +1,7 @@
-//! Typed or pasted lines: one key a line, or `key,weight`, or a spreadsheet's `key` TAB `weight`.
+//! Parses and writes lists of keys, one per line: `key`, `key,weight`, or `key` and `weight` separated by a tab.
 //!
-//! A key that begins with a quote ends with one, as in CSV, and may then hold commas and line ends.
-//! Nothing before the comma is a record without a key; `""` is the empty key. That difference is why
-//! no CSV crate reads these lines: they all drop it.
+//! A key can be quoted as in CSV, and may then contain commas and line breaks. An empty field is a null key, and `""` is the empty key.
+//! CSV crates drop that distinction, which is why this module has its own parser.
 
 use alloc::{
     borrow::Cow,
@@ -15,10 +14,10 @@ use crate::key::has_lone_surrogate;
 
 const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
-/// Reads lines; each key once, the weights of the same key added up.
+/// Parses lines into a table of distinct keys, summing the weights of repeated keys. The default weight is 1.
 ///
-/// Blank lines are skipped, and those of spaces. What could not be read as it stood is an issue of the field `rows` with its
-/// line number, and the nearest reading is used.
+/// Blank lines are skipped. An invalid line is read as the closest valid one, and gives an issue for the field `rows` with its line
+/// number.
 ///
 /// ```
 /// use copartition::scenario::rows;
@@ -29,6 +28,7 @@ const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 /// assert_eq!(rows.cell(3, 0), None);
 /// assert!(issues.is_empty());
 /// ```
+#[doc(alias = "parse")]
 pub fn read(text: &[u8]) -> (Table, Vec<Issue>) {
     let mut rest = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
     let mut table = Table::of(Vec::from([String::new()]));
@@ -87,7 +87,7 @@ pub fn read(text: &[u8]) -> (Table, Vec<Issue>) {
     (table.distinct(), issues)
 }
 
-/// The lines that give these rows back; for a table with named columns they are CSV, with a header.
+/// Writes a table as lines that [`read`] parses back. A table with named columns is written as CSV with a header instead.
 pub fn write(rows: &Table) -> Vec<u8> {
     let mut out = Vec::new();
     let columns = rows.columns();

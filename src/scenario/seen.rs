@@ -1,7 +1,6 @@
-//! Where records really stand: what people saw in a topic, apart from the columns of the data.
+//! Observed records: the partitions in which keys were actually found in a topic.
 //!
-//! Each key stands once with each partition in which it was seen, with how many records, and with the first and the last of their
-//! offsets and times where those are known.
+//! Each pair of key and partition is stored once, with its number of records and, if known, their first and last offset and timestamp.
 
 use alloc::{rc::Rc, string::ToString, vec::Vec};
 
@@ -14,7 +13,7 @@ const LAST_TIME: u64 = 253_402_300_799_999;
 /// How bytes begin that have more than rows.
 const MAGIC: &[u8] = b"CPG1";
 
-/// What was seen in a topic.
+/// The observed records of a topic, aggregated by key and partition. They are used to identify the producer's partitioner.
 ///
 /// ```
 /// use copartition::scenario::Seen;
@@ -23,27 +22,31 @@ const MAGIC: &[u8] = b"CPG1";
 /// let all: Vec<_> = seen.iter().map(|one| (one.key, one.partition, one.records)).collect();
 /// assert_eq!(all, [(Some(&b"BBCA"[..]), 3, 2), (Some(b"BBRI"), 0, 1)]);
 /// ```
+#[doc(alias = "observed records")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seen(Table);
 
-/// The records of a key that stand in one partition.
+/// The observed records of one key in one partition.
+#[doc(alias = "observation")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sighting<'a> {
-    /// The key; `None` for records without one.
+    /// The key; `None` for a null key.
     pub key: Option<&'a [u8]>,
     /// The partition, below [`MAX_PARTITIONS`].
     pub partition: u32,
-    /// How many records, one at least.
+    /// The number of records, at least 1.
     pub records: u32,
-    /// The first and the last of their offsets, where they are known.
+    /// The first and last offset, if known.
     pub offsets: Option<[u64; 2]>,
-    /// The first and the last of their times, in milliseconds since 1970, where they are known.
+    /// The first and last timestamp, in milliseconds since the Unix epoch, if known.
     pub times: Option<[u64; 2]>,
 }
 
 impl Seen {
-    /// What a table has whose columns are the key, the partition, and the first and the last offset and time as far as they are
-    /// known; its weights are numbers of records. Rows without a partition are left out, with an issue.
+    /// Builds the observations from a table whose weights are record counts.
+    ///
+    /// The columns are key and partition, optionally followed by first and last offset, and then by first and last timestamp. A row
+    /// without a valid partition is skipped, with an issue for the link field `field`.
     pub fn new(table: Table, field: &str, issues: &mut Vec<Issue>) -> Self {
         let width = table.columns().len();
         let text = |row, column| table.cell(row, column).map(<[u8]>::to_vec).unwrap_or_default();
@@ -86,22 +89,22 @@ impl Seen {
         Self::of(sums.into_iter().flatten())
     }
 
-    /// How many different pairs of key and partition there are.
+    /// The number of distinct pairs of key and partition.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether nothing was seen.
+    /// Whether no records were observed.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// All of it, in the order in which it was given.
+    /// Iterates over the observations in input order.
     pub fn iter(&self) -> impl Iterator<Item = Sighting<'_>> {
         (0..self.len()).filter_map(|row| self.at(row))
     }
 
-    /// One of them, by its place.
+    /// The observation at this zero-based index; `None` if it is out of range.
     pub fn at(&self, row: usize) -> Option<Sighting<'_>> {
         let table = &self.0;
         let pair = |column| Some([digits(table.cell(row, column)?)?, digits(table.cell(row, column + 1)?)?]);
@@ -156,7 +159,7 @@ impl Seen {
 }
 
 impl Seen {
-    /// What these say together.
+    /// Collects observations, merging those with the same key and partition.
     pub fn of<'a>(all: impl IntoIterator<Item = Sighting<'a>>) -> Self {
         let all: Vec<_> = all.into_iter().collect();
         let width = match () {
@@ -186,7 +189,7 @@ impl Seen {
 }
 
 impl<'a> FromIterator<(&'a [u8], u32)> for Seen {
-    /// Keys with the partition of each record.
+    /// Collects one pair of key and partition per record.
     fn from_iter<I: IntoIterator<Item = (&'a [u8], u32)>>(records: I) -> Self {
         let mut table = Table::new(COLUMNS.into_iter().take(2));
         for (key, partition) in records {
@@ -221,12 +224,13 @@ fn digits(text: &[u8]) -> Option<u64> {
     text.iter().try_fold(0_u64, |sum, byte| byte.is_ascii_digit().then(|| sum * 10 + u64::from(byte - b'0')))
 }
 
-/// What comes beside a link: data that takes the place of its rows, and what was seen and is too long for it.
+/// Data that is passed alongside a link because it may be too long for one: rows and observed records.
+#[doc(alias = "attachment")]
 #[derive(Clone, Debug, Default)]
 pub struct Given {
-    /// The data, with the issues that it had.
+    /// The table that replaces the link's rows, with the issues from parsing it.
     pub rows: Option<(Rc<Table>, Vec<Issue>)>,
-    /// What was seen in topic A and in topic B.
+    /// The observed records of topic A and of topic B.
     pub seen: [Option<Rc<Seen>>; 2],
 }
 
@@ -249,9 +253,11 @@ impl Given {
         records
     }
 
-    /// From bytes: `CPG1`, three lengths in 32 bits with their low byte first, and as many bytes as each says. They are what was seen
-    /// in topic A and in topic B as [tables](Table::from_bytes), and the rows, as a table or as typed lines. A length of 2^32 - 1 has
-    /// no bytes, and stands for none. Bytes that begin otherwise are rows.
+    /// Decodes rows and observed records from bytes.
+    ///
+    /// The format is `CPG1`, three little-endian 32-bit lengths, and three parts of those lengths: the observed records of topic A and of
+    /// topic B as [tables](Table::from_bytes), then the rows as a table or as [lines](super::rows). A length of 2^32 - 1 marks an absent
+    /// part. Input that does not start with `CPG1` is read as rows.
     ///
     /// ```
     /// use copartition::scenario::Given;

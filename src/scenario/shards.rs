@@ -9,10 +9,10 @@ use crate::{
     partitioner::{PartitionCount, Partitioner, Placement, Reduction, Rule},
 };
 
-/// The open shards of a stream in the order of their ranges; none where ranges are equal.
+/// The open shards of a Kinesis stream with unequal hash ranges, in range order. The default has none, and means equal ranges.
 ///
-/// A partition's number is a place in that order. They count only where the topic has as many partitions as there are shards, and a client of
-/// Kinesis; any other count is of equal ranges, as `UpdateShardCount` makes them.
+/// A partition number is an index in that order. The shards apply only with a Kinesis partitioner and a partition count equal to their
+/// number. Any other count has equal ranges, as after `UpdateShardCount`.
 ///
 /// ```
 /// use copartition::{partitioner::Placement, scenario::link};
@@ -39,7 +39,7 @@ struct Shard {
 pub(super) type Wrong = (&'static str, String);
 
 impl Shards {
-    /// Where a record with this key goes.
+    /// The partition of a record with this serialized key, under the partitioner `row`. Uses the shards' ranges if they apply.
     pub fn place(&self, row: &Partitioner, key: Option<&[u8]>, count: PartitionCount) -> Placement {
         match row.digest(key) {
             Ok(digest) => Placement::At(self.reduce(row, digest, count)),
@@ -47,7 +47,7 @@ impl Shards {
         }
     }
 
-    /// The partition for a hash, `0..count`.
+    /// The partition for a key's hash, in `0..count`. Uses the shards' ranges if they apply.
     pub fn reduce(&self, row: &Partitioner, digest: Digest, count: PartitionCount) -> u32 {
         match self.of(row, count) {
             [] => row.reduce(digest, count),

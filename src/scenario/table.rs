@@ -1,4 +1,4 @@
-//! Rows with named columns and a weight, end to end in memory, so that a million of them are a few large pieces.
+//! Tables of keys: rows with named columns and a weight, stored contiguously so that a million rows need few allocations.
 
 use alloc::{
     borrow::Cow,
@@ -15,7 +15,7 @@ use crate::{
     order::{Sorting, ascending},
 };
 
-/// Rows with named columns and a weight.
+/// A table of weighted rows, whose columns can serve as record keys. Each cell is a byte string or null.
 ///
 /// ```
 /// use copartition::scenario::{Table, Weight};
@@ -67,11 +67,11 @@ impl Eq for Derived {}
 /// A key and its weight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The key's text as bytes; `None` for records without a key.
+    /// The key's text as bytes; `None` for a null key.
     ///
-    /// UTF-8, except where a browser's text had a lone surrogate: that stands as its three bytes.
+    /// Text from a browser is UTF-8, except that a lone surrogate is encoded as three bytes (WTF-8).
     pub key: Option<Vec<u8>>,
-    /// Its weight.
+    /// The key's traffic, such as its number of records.
     pub weight: Weight,
 }
 
@@ -79,11 +79,11 @@ pub struct Row {
 const NULL: u32 = 1 << 31;
 /// How a table begins that comes as bytes.
 const MAGIC: &[u8] = b"CPT1";
-/// So many columns are kept at most.
+/// The maximum number of columns in a parsed table.
 pub const MAX_COLUMNS: usize = 8;
 
 impl Table {
-    /// A table of these columns without rows.
+    /// Creates an empty table with these column names.
     pub fn new<'a>(columns: impl IntoIterator<Item = &'a str>) -> Self {
         Self::of(columns.into_iter().map(String::from).collect())
     }
@@ -92,7 +92,7 @@ impl Table {
         Self { columns, ..Self::default() }
     }
 
-    /// Adds a row; it must have a cell for each column.
+    /// Appends a row. It must have one cell per column; `None` is null.
     pub fn push<'a>(&mut self, cells: impl IntoIterator<Item = Option<&'a [u8]>>, weight: Weight) {
         for cell in cells {
             self.push_cell(cell);
@@ -110,22 +110,24 @@ impl Table {
         self.derived = Derived::default();
     }
 
-    /// How many rows there are.
+    /// The number of rows.
     pub fn len(&self) -> usize {
         self.weights.len()
     }
 
-    /// Whether there is no row.
+    /// Whether the table has no rows.
     pub fn is_empty(&self) -> bool {
         self.weights.is_empty()
     }
 
-    /// The names of the columns; the one of plain lines has none.
+    /// The column names. A plain list of keys has one column, whose name is empty.
     pub fn columns(&self) -> &[String] {
         &self.columns
     }
 
-    /// A cell; `None` where it is null, or not there.
+    /// The cell at a zero-based row and column; `None` if it is null or the row is out of range.
+    ///
+    /// `column` must be less than the number of columns.
     pub fn cell(&self, row: usize, column: usize) -> Option<&[u8]> {
         let at = row * self.columns.len() + column;
         let end = self.ends.get(at).copied().filter(|end| end & NULL == 0)?;
@@ -133,12 +135,12 @@ impl Table {
         self.cells.get(begin as usize..end as usize)
     }
 
-    /// The weight of a row; 0 where there is none.
+    /// The weight of a row; 0 if the row is out of range.
     pub fn weight(&self, row: usize) -> Weight {
         self.weights.get(row).copied().unwrap_or_default()
     }
 
-    /// The rows by their weight, the heaviest first; among equals the one given first. Sorted once, however often it is asked for.
+    /// The row indexes, heaviest first, with ties in input order. The order is computed once and cached.
     pub fn by_weight(&self) -> &[u32] {
         Budget::unlimited(|budget| self.sort(budget))
     }
@@ -165,12 +167,12 @@ impl Table {
         &self.derived.cache
     }
 
-    /// The first cell of each row, and its weight.
+    /// Iterates over the first cell and the weight of each row.
     pub fn rows(&self) -> impl Iterator<Item = (Option<&[u8]>, Weight)> {
         (0..self.len()).map(|row| (self.cell(row, 0), self.weight(row)))
     }
 
-    /// What a row is pinned by: its key, or both keys with [`BETWEEN`] where it has two; `None` without any.
+    /// The bytes that identify a row when it is pinned: its key, or its two keys joined with [`BETWEEN`]. `None` if it has only null keys.
     pub fn name(&self, row: usize) -> Option<Cow<'_, [u8]>> {
         let first = self.cell(row, 0);
         if self.columns.len() < 2 {
@@ -181,7 +183,8 @@ impl Table {
         Some(Cow::Owned([first.unwrap_or_default(), &[BETWEEN], second.unwrap_or_default()].concat()))
     }
 
-    /// Each row once, where it was given first, the weights of the same rows added up.
+    /// Merges identical rows and sums their weights, keeping the order of first occurrence.
+    #[doc(alias = "deduplicate")]
     #[must_use]
     pub fn distinct(self) -> Self {
         self.distinct_with_firsts().1
@@ -242,11 +245,15 @@ impl Table {
         (first_of, kept)
     }
 
-    /// A table from bytes, as the reader of files writes them; `None` where they are none.
+    /// Decodes the output of `data::Table::to_bytes`; `None` if the bytes are invalid or have more than [`MAX_COLUMNS`] columns.
     ///
-    /// All numbers are little endian: `CPT1`, the number of columns and of rows in 32 bits; for each column the length of its name
-    /// in 32 bits and the name; the weights in thousandths, 64 bits each; row by row the end of each cell in 32 bits, the highest one
-    /// set where the cell is null; the cells.
+    /// All numbers are little-endian. The parts are:
+    ///
+    /// - `CPT1`, then the number of columns and the number of rows (32 bits each)
+    /// - for each column, the length of its name (32 bits) and the name
+    /// - the weights in thousandths (64 bits each)
+    /// - row by row, the end offset of each cell (32 bits, with the highest bit set for null)
+    /// - the bytes of the cells
     ///
     /// ```
     /// use copartition::scenario::Table;
@@ -287,7 +294,7 @@ impl Table {
 }
 
 impl FromIterator<Row> for Table {
-    /// A table of one column without a name; rows stay as they are, also where a key comes twice.
+    /// Collects rows into a table with one unnamed column. Repeated keys are not merged.
     fn from_iter<I: IntoIterator<Item = Row>>(rows: I) -> Self {
         let mut table = Self::of(vec![String::new()]);
         for row in rows {

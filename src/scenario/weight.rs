@@ -2,9 +2,10 @@
 
 use alloc::vec::Vec;
 
-/// The weight of a key: how many records, or any other measure of its traffic, to a thousandth.
+/// The traffic of a key, in records or any other unit, as a fixed-point number with three decimals.
 ///
-/// 0 to [`Weight::MAX`]. Sums of up to a million such weights fit 64 bits.
+/// One input row weighs 0 to [`Weight::MAX`]. The sum of up to a million such weights fits in 64 bits.
+#[doc(alias = "traffic")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Weight(u64);
 
@@ -19,12 +20,12 @@ pub(crate) enum Wrong {
 }
 
 impl Weight {
-    /// The most that one row may weigh: a thousand million.
+    /// The maximum weight of one input row: one billion.
     pub const MAX: Self = Self(1_000_000_000_000);
-    /// What a row weighs that says nothing about it.
+    /// A weight of 1, the default for a row without a weight.
     pub const ONE: Self = Self(1_000);
 
-    /// A whole weight; more than the most is the most.
+    /// Creates a weight from a whole number, capped at [`Weight::MAX`].
     pub const fn whole(weight: u64) -> Self {
         let thousandths = weight.saturating_mul(1_000);
         if thousandths > Self::MAX.0 { Self::MAX } else { Self(thousandths) }
@@ -40,7 +41,7 @@ impl Weight {
         self.0
     }
 
-    /// Both together, as when a key is given twice; the sum of many may be more than [`Weight::MAX`].
+    /// The saturating sum of two weights, which may exceed [`Weight::MAX`].
     #[must_use]
     pub const fn plus(self, other: Self) -> Self {
         Self(self.0.saturating_add(other.0))
@@ -96,7 +97,7 @@ impl Weight {
 }
 
 impl core::fmt::Display for Weight {
-    /// With as many decimals as it has, so that reading it gives it back.
+    /// Writes up to three decimals, without trailing zeros or loss of precision.
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         let (whole, rest) = (self.0 / 1_000, self.0 % 1_000);
         match rest {

@@ -5,7 +5,7 @@ use alloc::{borrow::Cow, string::String};
 use super::Redis;
 use crate::key::{Format, KeyError, text};
 
-/// A key format with all that goes into the bytes.
+/// A key serializer: a key format and, if it has one, its pattern.
 ///
 /// ```
 /// use copartition::scenario::Scenario;
@@ -13,16 +13,17 @@ use crate::key::{Format, KeyError, text};
 /// let topic = Scenario::default().a;
 /// assert_eq!(topic.written().bytes(b"BBCA").as_deref(), Ok(&b"BBCA"[..]));
 /// ```
+#[doc(alias = "serializer")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {
-    /// The format.
+    /// The key format.
     pub format: Format,
-    /// The pattern of [`Format::Pattern`], empty for others.
+    /// The pattern of [`Format::Pattern`]; empty for other formats.
     pub pattern: String,
 }
 
 impl Written {
-    /// The bytes of a key, or why its text cannot be one, as for [`Format::bytes`].
+    /// Serializes a key's text. Fails if the format rejects it, as [`Format::bytes`] does.
     pub fn bytes<'a>(&self, key: &'a [u8]) -> Result<Cow<'a, [u8]>, KeyError> {
         if self.format == Format::Pattern {
             return Ok(Redis::fill(&self.pattern, &text(key), false).into());

@@ -19,7 +19,7 @@ use crate::{
     scenario::{Lang, Measure, Panel, Scenario, Theme, layout, plan},
 };
 
-/// The shortest link that gives this scenario back, and whether its rows are in it.
+/// Writes a scenario as its shortest link. The flag is false if rows or observed records were omitted for exceeding [`MAX_ROWS`].
 ///
 /// ```
 /// use copartition::scenario::{Scenario, link};
@@ -28,11 +28,12 @@ use crate::{
 /// scenario.redis.tags = true;
 /// assert_eq!(link::write(&scenario).0, "v1:tags=on");
 /// ```
+#[doc(alias = "serialize")]
 pub fn write(scenario: &Scenario) -> (String, bool) {
     write_up_to(MAX_ROWS, scenario)
 }
 
-/// The same with all of its rows, however long that is: for a file that is made of it, and no address.
+/// Like [`write()`], but includes all rows regardless of length. Use it for a file rather than a URL.
 ///
 /// ```
 /// use copartition::scenario::link;
