@@ -1,4 +1,4 @@
-//! Where any two clients agree: for the keys at hand, at the counts of both topics.
+//! Pairwise comparison of partitioners on a scenario's keys.
 
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -9,23 +9,26 @@ use crate::{
     scenario::{Scenario, Topic, TopicId},
 };
 
-/// How many of the keys two clients send to different partitions.
+/// A matrix of the share of keys that two partitioners send to different partitions.
 ///
-/// Clients that agree for every key there is are one class. `elsewhere` has a share for each pair of classes, row by row:
-/// below the diagonal with the bytes and the count of topic A, above it with those of topic B; on it 0.
+/// Partitioners that agree on every possible key form one class. Only Kafka partitioners that hash the key are included.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Agreement {
-    /// The keys that are compared: the heaviest, [`MAX_KEYS`] at most.
+    /// The number of keys compared: the heaviest, at most [`MAX_KEYS`].
     pub keys: u32,
-    /// The classes, each as the ids of its rows in the catalog: that of the Java client first, then in the order of the catalog.
+    /// The catalog ids of the partitioners in each class. The Java client's class is first, and the others are in catalog order.
     pub classes: Vec<Vec<&'static str>>,
-    /// The share of the keys that lands elsewhere, 0 to 1; `null` where there are none that both clients take.
+    /// For each pair of classes, the share of keys on which they disagree; `None` if there is no key that both hash.
+    ///
+    /// The matrix is square and in row-major order. Entries below the diagonal use topic A's key format and partition count, and those
+    /// above it use topic B's. The diagonal is 0.
+    #[doc(alias = "disagreement")]
     pub elsewhere: Vec<Option<f64>>,
 }
 
-/// So many of the keys are compared at most.
+/// The maximum number of keys compared.
 pub const MAX_KEYS: usize = 1_000;
 
 pub(super) fn report(scenario: &Scenario, places: &Places) -> Agreement {

@@ -1,4 +1,4 @@
-//! How much lines up, for today's counts and for every count that topic B could have.
+//! How many keys have matching partitions, at the current partition counts and at other counts of topic B.
 
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -12,89 +12,94 @@ use crate::{
     scenario::{Measure, Scenario, Topic, TopicId, Written, partitions},
 };
 
-/// How many keys, and how much weight, have the same partition in both topics.
+/// The keys and the traffic that match: those with the same partition number in topics A and B.
+#[doc(alias = "matching keys")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct AlignmentReport {
-    /// Distinct keys with a place of their own in both topics.
+    /// The number of distinct keys with a fixed partition in both topics.
     pub keys: u32,
-    /// Keys without one in one topic at least, because its client does not hash them.
+    /// The number of keys without a fixed partition in at least one topic, because its client does not hash them.
     pub undecided: u32,
-    /// The share of the weight of those that would line up on average; `null` where nobody draws evenly.
+    /// The share of traffic expected to match if a client ignores keys and spreads records evenly; `None` if neither client does.
     pub expected: Option<f64>,
-    /// Those of the keys that line up.
+    /// The number of matching keys.
     pub keys_together: u32,
-    /// Those of them that do not.
+    /// The number of `keys` that do not match.
+    #[doc(alias = "mismatched")]
     pub keys_apart: u32,
-    /// The share of the keys that line up.
+    /// The share of `keys` that match.
     pub share_keys: Option<f64>,
-    /// Their share of the weight.
+    /// The matching keys' share of the weight.
     pub share_weight: Option<f64>,
-    /// The share that lines up by chance, see [`chance_between`]; `null` where there is no such share.
+    /// The share of arbitrary keys expected to match; `None` if it is undefined. See [`chance_between`].
     pub chance: Option<f64>,
-    /// For one hash and two counts the same as two whole numbers: so many of every so many hash values.
+    /// The expected share if both topics use the same hash, as `[numerator, denominator]`: the smaller partition count, and the least
+    /// common multiple of both.
     pub chance_of: [u32; 2],
-    /// The pairs of partitions that have keys, the heaviest first, [`MAX_ROWS`](super::MAX_ROWS) at most.
+    /// The pairs of partitions that have keys, heaviest first. [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
     pub rows: Vec<CellRow>,
-    /// How many more pairs there are.
+    /// The number of pairs not listed in `rows`.
     pub more: u32,
-    /// How many neighbouring partitions a row, a column and a number in `rows` stand for: 1 up to 256 partitions.
+    /// The number of adjacent partitions merged into each row and column of the matrix: 1 for up to [`MAX_CELLS`] partitions.
     pub group: u32,
-    /// The share that lines up for every count that topic B could have, and for today's.
+    /// The matches at other partition counts of topic B, and at its current count. Empty with one topic.
+    ///
+    /// The counts run from 1 to twice topic A's count, but at least to 16 and at most to 128.
     pub by_count: Vec<CountRow>,
-    /// Those of the counts for which every key lines up.
+    /// The partition counts in `by_count` at which every key matches.
     pub all_line_up: Vec<u32>,
-    /// Every pair that has keys, by A, then B; weights in thousandths.
+    /// Every pair of partitions that has keys, sorted by topic A's partition, then B's. Weights are in thousandths.
     #[serde(skip)]
     pub cells: Vec<Cell>,
-    /// The weight of all keys in thousandths.
+    /// The total weight of `keys`, in thousandths.
     #[serde(skip)]
     pub total: u64,
 }
 
-/// A pair of partitions and the keys that have it.
+/// One cell of the partition matrix: the keys in partition `a` of topic A and partition `b` of topic B.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CellRow {
-    /// The partition in topic A, the first one of its group.
+    /// The partition in topic A; the first of them if partitions are [merged](AlignmentReport::group).
     pub a: u32,
-    /// The partition in topic B, the first one of its group.
+    /// The partition in topic B; the first of them if partitions are merged.
     pub b: u32,
-    /// Keys.
+    /// The number of keys.
     pub keys: u32,
-    /// Their weight.
+    /// The total weight of those keys.
     pub weight: f64,
-    /// Their share of the weight.
+    /// Their share of the weight of all cells.
     pub share: Option<f64>,
 }
 
-/// What a count of topic B would give.
+/// The keys that would match if topic B had a given partition count.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CountRow {
-    /// The count.
+    /// The partition count of topic B.
     pub count: u32,
-    /// Keys that would line up.
+    /// The number of keys that would match.
     pub keys: u32,
-    /// Their share of the keys.
+    /// The share of keys that would match.
     pub share_keys: Option<f64>,
-    /// Their share of the weight.
+    /// Those keys' share of the weight.
     pub share_weight: Option<f64>,
-    /// The share by chance.
+    /// The share of arbitrary keys expected to match; see [`AlignmentReport::chance`].
     pub chance: Option<f64>,
 }
 
-/// Past so many partitions rows and columns stand for equal groups.
+/// The maximum number of rows or columns in the partition matrix. With more partitions, adjacent ones are merged.
 pub const MAX_CELLS: u32 = 256;
 /// "Every count" goes at least so far, and at most to [`MAX_COUNTS`].
 const MIN_COUNTS: u32 = 16;
 const MAX_COUNTS: u32 = 128;
 
 impl AlignmentReport {
-    /// The share of the traffic, or of the keys, that a pair has; 0 where there is nothing to share.
+    /// A cell's share of the traffic or of the keys; 0 if the total is 0.
     pub fn share_of(&self, cell: &Cell, measure: Measure) -> f64 {
         match measure {
             Measure::Traffic => share(cell.weight, self.total),
@@ -103,7 +108,7 @@ impl AlignmentReport {
         .unwrap_or(0.0)
     }
 
-    /// The pairs by what they have, most first; among equals by A, then B.
+    /// The cells sorted by traffic or by number of keys, largest first. Ties are sorted by topic A's partition, then B's.
     pub fn widest(&self, measure: Measure) -> Vec<&Cell> {
         let order = descending(self.cells.iter().map(|cell| match measure {
             Measure::Traffic => cell.weight,

@@ -1,39 +1,43 @@
-//! What another partition count does to a topic: it is held against itself with the new count, as two topics are.
+//! The effect of changing a topic's partition count, computed by comparing the topic before and after.
 
 use alloc::{boxed::Box, vec::Vec};
 use serde::Serialize;
 
 use super::Report;
 
-/// What another partition count does to a topic.
+/// The effect of changing a topic's partition count: which keys move, and the resulting load.
+#[doc(alias = "resize")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ChangeReport {
-    /// `a` or `b`, the topic that changes.
+    /// The topic that changes: `a` or `b`.
     pub of: &'static str,
-    /// Whether the new count is a whole number of old ones: a key's new number then still says what the old one was.
+    /// Whether the new partition count is a multiple of the old one. With `hash % count`, a key's new partition then determines its old
+    /// one.
     pub keeps_remainders: bool,
-    /// The topic before, as topic A, against the same topic after, as topic B: what lines up is what stays. It has no change of
-    /// its own; its group and its Redis say nothing.
+    /// A report that compares the topic before the change, as topic A, with the topic after it, as topic B. Matching keys do not move.
+    ///
+    /// Its own `change` is `None`, and its consumer and Redis sections are not meaningful.
+    #[doc(alias = "before and after")]
     pub held: Box<Report>,
-    /// Every count that the topic could have, and the new one.
+    /// The effect of each candidate partition count, including the new one.
     pub curve: Vec<CurveRow>,
 }
 
-/// What a count would give.
+/// The effect of changing a topic to one partition count.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CurveRow {
-    /// The count.
+    /// The new partition count.
     pub count: u32,
-    /// The share of the keys that would move; `null` without keys.
+    /// The share of keys that would move to another partition; `None` without keys.
     pub moved_keys: Option<f64>,
-    /// Their share of the weight.
+    /// Those keys' share of the weight.
     pub moved_weight: Option<f64>,
-    /// The load of the busiest partition ÷ the mean load.
+    /// The skew: the busiest partition's load divided by the mean load.
     pub max_over_mean: Option<f64>,
-    /// The share of the keys, or of the rows, that would have the same partition in both topics.
+    /// The share of keys, or of [rows](super::Keys::by_row), that would match between topics A and B; `None` with one topic.
     pub together: Option<f64>,
 }

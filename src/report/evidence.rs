@@ -1,7 +1,7 @@
-//! Which client wrote the records that were seen: every rule of the catalog is held against where they really stand.
+//! Identifies a topic's producer by testing the catalog's partitioners against the partitions of observed records.
 //!
-//! A key counts once for each partition in which it was seen, however many records it has there: a hundred records of one key say no
-//! more than one of them. Records without a key, or with an empty one, say nothing about a rule and are counted apart.
+//! A candidate *explains* a record if it computes the partition in which the record was observed. As evidence, a key counts once per
+//! partition, however many records it has there. Records with a null or empty key are counted separately.
 
 use alloc::{borrow::ToOwned, collections::BTreeMap, rc::Rc, string::String, vec::Vec};
 
@@ -37,117 +37,125 @@ use picture::{against, key_places, mark_alike};
 use rules::Tried;
 use work::{Fits, Pass};
 
-/// What was seen of both topics, and what it proves.
+/// The producers identified from the observed records of topics A and B.
+#[doc(alias = "producer identification")]
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Evidence {
-    /// Who wrote topic A; `null` where none of its records was seen.
+    /// The result for topic A; `None` if it has no observed records.
     pub a: Option<Found>,
-    /// Who wrote topic B.
+    /// The result for topic B; `None` if it has no observed records.
     pub b: Option<Found>,
-    /// What a join finds today, where records of both topics were seen.
+    /// How the keys observed in both topics would join; `None` unless both have observed records, or above 200,000 observations in one.
     pub join: Option<JoinSeen>,
-    /// What the verdict is once the topics are set to what was found; `null` where nobody was named.
+    /// The co-partitioning verdict with the identified clients, key formats and partition counts; `None` with one topic, or if no producer
+    /// was identified.
     pub verdict: Option<Verdict>,
-    /// What may be the cause where keys are missing in a join; empty unless the panel is open and nothing was seen.
+    /// Possible causes of missing join results; empty unless the Producer panel is open and there are no observed records.
     pub causes: Vec<Cause>,
 }
 
-/// Who wrote a topic.
+/// The result of identifying one topic's producers from its observed records.
+#[doc(alias = "identification")]
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Found {
-    /// How many records with a key were seen.
+    /// The number of observed records with a non-empty key.
     pub observed: u32,
-    /// How many different pairs of key and partition they make.
+    /// The number of distinct pairs of key and partition among them.
     pub keys: u32,
-    /// How many records without a key, or with an empty one, were seen beside them.
+    /// The number of observed records with a null or empty key.
     pub no_key: u32,
-    /// What wrote them, best first: first those that are [certain](Candidate::certain), by how many records they explain of what is left;
-    /// then others, to compare with.
+    /// The possible producers, best first.
+    ///
+    /// [Certain](Candidate::certain) ones come first, ordered by how many of the remaining records each explains. Others follow for
+    /// comparison.
     pub candidates: Vec<Candidate>,
-    /// How many records none of the certain ones explains; where none is, how many the first candidate does not.
+    /// The number of records that no certain candidate explains. If none is certain, those that the first candidate does not explain.
     pub unexplained: u32,
-    /// Those records, [`MAX_ROWS`](super::MAX_ROWS) pairs of key and partition at most; empty where no candidate is certain.
+    /// The unexplained records, as at most [`MAX_ROWS`](super::MAX_ROWS) pairs of key and partition; empty if no candidate is certain.
     pub misfits: Vec<Misfit>,
-    /// How many of the rules that were tried fit every record, those that the seen keys do not tell apart counted once.
+    /// The number of tested combinations that explain every record. Those that the observed keys cannot distinguish count once.
     pub fitting: u32,
-    /// Where the heaviest keys were seen, for the list beside the picture; empty unless the panel is open.
+    /// The observed partitions of the heaviest keys; empty unless the Producer panel is open.
     pub places: Vec<KeySeen>,
-    /// How many rules were tried: hashes with their sign steps × key formats × partition counts.
+    /// The number of combinations tested: partitioners × key formats × partition counts.
     pub tried: u32,
-    /// How many records a wrong rule explains on average.
+    /// The number of records that a wrong partitioner explains on average.
     pub by_chance: f64,
-    /// How many more different keys could make a client certain; 0 where one is, or where more would not help.
+    /// The number of additional distinct keys that could make a candidate certain; 0 if one already is, or if more would not help.
     pub more_keys: u32,
-    /// How many records stand in the partition where the other topic has their key, as it is set or was found; `null` where that
-    /// cannot be worked out.
+    /// The number of records whose partition matches the one computed for their key in the other topic; `None` if that cannot be computed.
+    ///
+    /// The other topic's identified producer is used if there is one, otherwise its settings.
     pub together: Option<u32>,
-    /// The picture of it: where the first candidate, and then the other topic, has the keys that were seen; empty unless the panel is open,
-    /// and with too many partitions or records to draw.
+    /// Chart data that compares the observed partitions with those of the first candidate, and then of the other topic.
+    ///
+    /// Empty unless the Producer panel is open, and with too many partitions or records to chart.
     pub against: Vec<Against>,
-    /// How much each of the certain candidates explains in the course of time; `null` unless there are several, and times are known.
+    /// The records that each certain candidate explains over time; `None` unless several are certain and timestamps are known.
     pub course: Option<Course>,
-    /// A key that tells apart what the seen ones cannot; `null` where there is nothing to tell apart, or no such key was found.
+    /// A key that would distinguish the remaining candidates; `None` if none is needed or none was found.
     pub telling: Option<Telling>,
     /// The partitions that the records come from.
     pub coverage: Coverage,
 }
 
-/// A client that may have written records.
+/// A possible producer of observed records: a client, a key format and a partition count.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Candidate {
-    /// Its id; the one that the topic is set to, where that fits as well.
+    /// The client id. The topic's configured client is preferred if it fits equally well.
     pub client: String,
     /// The id of the key format.
     pub format: &'static str,
-    /// How many partitions the topic had for it.
+    /// The partition count with which it produced the records.
     pub partitions: u32,
-    /// How many records are where it puts them.
+    /// The number of records in the partition that this candidate computes.
     pub explained: u32,
-    /// Its part of the records, 0 to 1, where several are certain: what it explains by chance is taken out.
+    /// Its share of the records that exactly one certain candidate explains; `None` unless it is one of several certain candidates.
     pub share: Option<f64>,
-    /// Whether chance, over all that was tried, brings such a fit less than once in 1,000 times.
+    /// Whether the probability of such a fit by chance, over all tested combinations, is below 1 in 1,000.
     pub certain: bool,
-    /// Whether the other topic has each key in the partition where this one puts it.
+    /// Whether its partitioner, key format and partition count agree with those of the other topic.
     pub as_other: bool,
-    /// The rows of the catalog that the seen keys do not tell from it, itself among them.
+    /// The catalog ids of the partitioners that the observed keys cannot distinguish from this one, including its own.
     pub alike: Vec<&'static str>,
-    /// Where its records begin; `null` unless another one wrote before it.
+    /// Its first record after it replaced another producer; `None` if it replaced none.
     pub from: Option<Moment>,
-    /// Where its records end; `null` unless another one took its place.
+    /// Its last record before another producer replaced it; `None` if none did.
     pub to: Option<Moment>,
 }
 
-/// Records that nobody who was found can have written.
+/// The observed records of one key and partition that no identified producer explains.
+#[doc(alias = "unexplained")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Misfit {
-    /// The key so that it can be shown, see [`label()`].
+    /// The key's [`label()`].
     pub key: String,
-    /// Where it was seen.
+    /// The observed partition.
     pub partition: u32,
-    /// How many records it has there.
+    /// The number of records of this key in that partition.
     pub records: u32,
-    /// Their first time in milliseconds since 1970; `null` where it is not known.
+    /// Their first timestamp, in milliseconds since the Unix epoch; `None` if unknown.
     pub time: Option<f64>,
-    /// Where each of the certain candidates puts it.
+    /// The partition that each certain candidate computes for the key; `None` if it computes none.
     pub expected: Vec<Option<u32>>,
 }
 
-/// What a join of two topics finds of the keys that were seen in both.
+/// How many of the keys observed in both topics a join would miss.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct JoinSeen {
-    /// Keys that were seen in both topics.
+    /// The number of keys observed in both topics.
     pub keys: u32,
-    /// Those of them that were never seen in the same partition.
+    /// The number of those keys that were never observed under the same partition number in both.
     pub apart: u32,
 }
 

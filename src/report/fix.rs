@@ -21,22 +21,25 @@ mod verify;
 pub(super) use verify::{LIMIT, Trial, is_lower};
 pub use verify::{Metrics, Outcome};
 
-/// A change that fixes a problem.
+/// A verified change that fixes a problem: the settings to edit, with its preconditions, risks and measured effect.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Fix {
+    /// The kind of fix:
+    ///
     /// - partition count: `more-partitions`, `new-topic`, or `repartition` in Kafka Streams
-    /// - partitioner: `client`, `both-clients` where both producers change, or `ascii` where the result is right for ASCII keys only
+    /// - partitioner: `client`, `both-clients` if both producers change, or `ascii` if the result is right for ASCII keys only
     /// - key: `column` or `format`
     /// - consumer group: `assignor`
-    /// - only in [`Report::panel_fixes`]: `key`, `salt` and `rollout`; for Redis `tags`, `split` and `bullmq`; for Plan and Lag
-    ///   `create-topic` and the [ids of its options](super::plan::PlanOption::id)
+    /// - only in [`Report::panel_fixes`](super::Report::panel_fixes): `key`, `salt` and `rollout`; for Redis `tags`, `split` and `bullmq`;
+    ///   for Plan and Lag `create-topic` and the [ids of their options](super::plan::PlanOption::id)
     pub id: &'static str,
-    /// The check that it fixes, or `load`, `change`, `plan` or `slot`.
+    /// The [id of the check](super::Light::id) that it fixes, or `load`, `change`, `plan` or `slot`.
+    #[doc(alias = "check")]
     #[serde(skip)]
     pub light: &'static str,
-    /// `a` or `b`, the topic that changes; empty for the consumer group and Redis.
+    /// The topic that changes, `a` or `b`; empty for a fix of the consumer group or of Redis.
     pub side: &'static str,
     /// The new partition count, if it changes.
     pub partitions: Option<u32>,
@@ -50,7 +53,7 @@ pub struct Fix {
     pub library: Option<String>,
     /// The command to run; empty where the catalog has the setting or there is none.
     pub command: String,
-    /// The checks that still fail afterwards.
+    /// The ids of the checks that still fail after the fix.
     pub leaves: Vec<&'static str>,
     /// Display order: lower is safer. Ranks need not be consecutive or distinct.
     pub rank: u32,
@@ -62,11 +65,11 @@ pub struct Fix {
     pub risks: Vec<&'static str>,
     /// Whether it can be undone.
     pub reversible: bool,
-    /// What gets worse: `key`, `matches`, `skipped`, `load-a`, `load-b`, `consumers`, `idle`, `consumer-load` or `master`.
+    /// The metrics that get worse: `key`, `matches`, `skipped`, `load-a`, `load-b`, `consumers`, `idle`, `consumer-load` or `master`.
     pub worsens: Vec<&'static str>,
-    /// Topics outside the compared pair that are co-partitioned with a changed topic now, and not afterwards.
+    /// The names of the topics, other than A and B, that are co-partitioned with a changed topic before the fix but not after it.
     pub breaks: Vec<String>,
-    /// The measured effect. `null` for Redis, for very large scenarios, and for large ones in a report with short lists.
+    /// The measured effect. `None` for Redis, for very large scenarios, and for large ones in a report with short lists.
     pub outcome: Option<Outcome>,
 }
 

@@ -7,93 +7,108 @@ use serde::Serialize;
 use super::{AlignmentReport, consumers, context::Context, label, load, placed, share, weight};
 use crate::{cache::Sliced, scenario::Scenario};
 
-/// The keys.
+/// The heaviest keys with their partitions, and totals for all keys.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Keys {
-    /// The heaviest keys, heaviest first, [`MAX_ROWS`] at most; among equals the one given first.
+    /// The heaviest keys, heaviest first, with ties in input order. The row of the null key, if any, is last.
+    ///
+    /// [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
     pub rows: Vec<KeyRow>,
-    /// How many more rows there are.
+    /// The number of rows not listed in `rows`.
     pub more: u32,
-    /// Whether a row has a key for each topic, because they are keyed in different ways: then it is rows that are counted.
+    /// Whether the report counts rows rather than keys, because the topics are keyed differently or the data is
+    /// [`counted`](Self::counted).
     pub by_row: bool,
-    /// Distinct keys; records without a key are not among them, nor keys that are left out.
+    /// The number of distinct keys, excluding the null key and skipped keys.
     pub distinct: u32,
-    /// Keys that are left out, because the format of a topic cannot take them.
+    /// The number of keys skipped because the key format of topic A or B rejects them.
+    #[doc(alias = "skipped")]
     pub left_out: u32,
-    /// The weight of all records with a key that is not left out.
+    /// The total weight of all keys, excluding the null key and skipped keys.
     pub weight: f64,
-    /// The weight of the rows without a key.
+    /// The total weight of the rows with a null key.
+    #[doc(alias = "null keys")]
     pub no_key_weight: f64,
-    /// Whether rows are numbers of records by partition, of whose keys nothing is known, see [`Table::counted`](crate::scenario::Table::counted).
+    /// Whether the rows are record counts by partition instead of keys; see [`Table::counted`](crate::scenario::Table::counted).
     pub counted: bool,
 }
 
-/// A key and where it goes.
+/// A key with its weight, and its partition and consumer in topics A and B.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct KeyRow {
-    /// Stands for the key in picks: its place among the rows as they were given, from 0.
+    /// The key's id, as used by [`Pick`](super::Pick): its zero-based index in [`Scenario::rows`].
     pub id: u32,
-    /// The key so that it can be shown, see [`label()`]; `null` for records without a key.
+    /// The key's [`label()`]; `None` for the null key.
     pub key: Option<String>,
-    /// The key in topic B, where the topics are keyed in different ways and it has one.
+    /// The label of the row's key in topic B, if the topics are keyed differently and that key is not null.
     pub key_b: Option<String>,
-    /// Its weight.
+    /// The key's weight.
     pub weight: f64,
-    /// Its share of the weight of all records with a key; `null` without a key.
+    /// Its share of [`Keys::weight`]; `None` for the null key and skipped keys.
     pub share: Option<f64>,
-    /// Its partition in topic A; `null` where it has none of its own.
+    /// Its partition in topic A; `None` if it has no fixed partition.
     pub a: Option<u32>,
-    /// Its partition in topic B.
+    /// Its partition in topic B; `None` if it has no fixed partition.
     pub b: Option<u32>,
-    /// How it comes to its partition in topic A: `at` by its hash, or by what the client does with every key; else
-    /// `random`, `sticky`, `round-robin`, `refused`, `not-text`, `not-computed`, or `left-out`.
+    /// How topic A's client places the key, as the id of a [`Placement`](crate::partitioner::Placement).
+    ///
+    /// `at` means a fixed partition. The others are `random`, `sticky`, `round-robin`, `refused`, `not-text`, `not-computed`, and
+    /// `left-out` for a skipped key.
+    #[doc(alias = "placement")]
     pub way_a: &'static str,
-    /// The same for topic B.
+    /// How topic B's client places the key; see [`way_a`](Self::way_a).
     pub way_b: &'static str,
-    /// The member that has its partition of topic A; `null` where it has none of its own.
+    /// The number of the consumer that reads the key in topic A; `None` without a fixed partition or consumer, and for the null key.
     pub member_a: Option<u32>,
-    /// The same for topic B.
+    /// The number of the consumer that reads the key in topic B; see [`member_a`](Self::member_a).
     pub member_b: Option<u32>,
-    /// Whether both numbers are the same; `null` where one of them is missing.
+    /// Whether the key's partitions match; `None` with one topic, for the null key, or if either partition is not fixed.
+    #[doc(alias = "matches")]
     pub lines_up: Option<bool>,
-    /// 0 to 4 for the heaviest keys: the hue it has wherever load is stacked.
+    /// The index of the key's colour in stacked load bars, 0 to 4; `None` unless it is one of the heaviest keys.
+    #[doc(alias = "colour")]
     pub hue: Option<u8>,
-    /// What it is pinned by, see [`Table::name`](crate::scenario::Table::name), where keys are drawn as lines: two of them can
-    /// look alike. It is not handed on.
+    /// The exact [bytes that pin the row](crate::scenario::Table::name), since two labels can look alike. Set only if the mapping chart
+    /// has one line per key, and never serialized.
     #[serde(skip)]
     pub name: Option<Vec<u8>>,
 }
 
-/// How the mapping is drawn: lines, bands or the matrix, by how much there is of it.
+/// The layout of the mapping chart, which depends on the number of keys and partitions.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Mapping {
-    /// `lines` up to 40 keys, `bands` past that, `widest` with more than 24 partitions as well,
-    /// `matrix` with more than 64; `partitions` with one topic.
+    /// The kind of layout. The first that applies is used:
+    ///
+    /// - `partitions`: one topic
+    /// - `matrix`: more than [`MAX_LANES`] partitions
+    /// - `lines`: one line per key, for up to [`MAX_LINES`] keys
+    /// - `bands`: one band per pair of partitions, for up to 24 partitions
+    /// - `widest`: the [`MAX_BANDS`] largest bands
     pub form: &'static str,
-    /// How many bands are drawn.
+    /// The number of bands rendered.
     pub bands: u32,
-    /// How many pairs of partitions have keys.
+    /// The number of pairs of partitions that have keys.
     pub pairs: u32,
-    /// The share of the traffic, or of the keys, that the drawn bands cover.
+    /// The share of the traffic, or of the keys, that the rendered bands cover.
     pub covers: f64,
 }
 
-/// Past so many keys lines become bands.
+/// The maximum number of keys for which the mapping chart has one line per key.
 pub const MAX_LINES: u32 = 40;
 
 /// Past so many partitions only the widest bands are drawn.
 const MAX_LANES_WITH_ALL_BANDS: u32 = 24;
 
-/// So many of them.
+/// The maximum number of bands in the mapping chart with more than 24 partitions.
 pub const MAX_BANDS: usize = 40;
 
-/// Past so many partitions the matrix is drawn instead.
+/// The partition count above which the mapping chart is a matrix.
 pub const MAX_LANES: u32 = 64;
 
 pub(super) fn report(context: &Context, owners: &[Vec<Option<u32>>; 2], named: bool) -> Sliced<Keys> {

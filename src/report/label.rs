@@ -1,4 +1,4 @@
-//! A key so that it can be shown: one line, nothing invisible, nothing that turns the text around it.
+//! Formats keys for display: on one line, without invisible or bidirectional control characters.
 
 use alloc::string::String;
 
@@ -7,10 +7,10 @@ use crate::hash::hex;
 /// How many characters of a key are shown.
 const SHOWN: usize = 120;
 
-/// The key as text in which every byte can be seen.
+/// Formats a key for display, so that every byte is visible.
 ///
-/// Control characters become their pictures (`␀`), characters that cannot be seen and bytes that
-/// are no UTF-8 become escapes (`\u{202e}`, `\xff`), spaces at the ends a middle dot. Past 120 characters it ends in `…`.
+/// Control characters become Unicode control pictures (`␀`). Invisible characters and invalid UTF-8 are escaped (`\u{202e}`, `\xff`).
+/// Leading and trailing spaces become `·`. A key of more than 120 characters is truncated and ends in `…`.
 ///
 /// ```
 /// use copartition::report::label;

@@ -1,4 +1,7 @@
-//! The same keys in a Redis Cluster: each pair's slots and masters, with hash tags and without.
+//! The slots and masters of a scenario's keys in a Redis Cluster, with and without hash tags.
+//!
+//! A *pair* is the Redis keys built from one key, one per key pattern; there are usually two. A multi-key command on a pair fails with
+//! `CROSSSLOT` unless all of its keys are in one slot.
 
 use alloc::{string::String, vec::Vec};
 use core::ops::Range;
@@ -23,89 +26,95 @@ use load::Slots;
 pub use load::{MasterRow, SlotRow, TagRow};
 pub use tags::HotTag;
 
-/// What a cluster makes of the pairs.
+/// The slots, masters and load of the Redis keys, and the replies to commands.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct RedisReport {
-    /// Pairs: one for each distinct key, with as many Redis keys as there are patterns.
+    /// The number of pairs: one per distinct key, each with one Redis key per pattern.
     pub pairs: u32,
-    /// Pairs in one slot, as tags are set.
+    /// The number of pairs whose keys are in one slot, with the current hash tag setting.
+    #[doc(alias = "same slot")]
     pub together: u32,
-    /// Pairs in one slot if tags were off.
+    /// The number of pairs in one slot without hash tags.
     pub together_plain: u32,
-    /// Pairs in one slot if tags were on.
+    /// The number of pairs in one slot with each key as its hash tag.
     pub together_tagged: u32,
-    /// Pairs in two slots of one master, as tags are set: still CROSSSLOT.
+    /// The number of pairs whose keys are on one master but in different slots. These still fail with `CROSSSLOT`.
     pub same_master_only: u32,
-    /// Whether no pair is together and none of these lengths could be: CRC16 is linear, so the xor of the two slots
-    /// depends on the prefixes and on the key's length alone, as long as no brace chooses what is hashed.
+    /// Whether no pair is in one slot, and no other keys of the same lengths could be.
+    ///
+    /// CRC16 is linear, so without hash tags the XOR of a pair's slots depends only on the prefixes and the key's length.
     pub never: bool,
-    /// That xor where it is one and the same for every pair.
+    /// The XOR of a pair's two slots, if it is the same for every pair and no key has a hash tag.
     pub xor: Option<u16>,
-    /// A command that tags the heaviest pair that can be typed plainly; `null` where tags are on or mend nothing.
+    /// An example redis-cli `MGET` with hash tags, for the heaviest pair that needs no escaping; `None` if tags are on or do not help.
     pub fix: Option<String>,
-    /// The heaviest pairs, in the order of the keys.
+    /// The heaviest pairs, heaviest first.
     pub rows: Vec<RedisRow>,
-    /// How many more pairs there are.
+    /// The number of pairs after those in `rows`.
     pub more: u32,
-    /// How many of the heaviest pairs a picture shows: [`MAX_DRAWN`] at most.
+    /// The number of pairs in the chart, at most [`MAX_DRAWN`].
     pub drawn: u32,
-    /// The pair that is spoken of: the pinned one, else the heaviest of those that decide; `null` without a pair.
+    /// The example pair of the headline and the default command; `None` without pairs.
+    ///
+    /// It is the pinned pair, otherwise the heaviest that spans slots, otherwise the heaviest.
+    #[doc(alias = "example")]
     pub spoken: Option<RedisRow>,
-    /// Why two prefixes meet or never do, for the commonest lengths of keys; empty where braces or endings decide.
+    /// The XOR of a pair's slots for the five most common key lengths; empty with hash tags, different suffixes or more than two patterns.
     pub differences: Vec<DifferenceRow>,
-    /// The masters with the load that they get.
+    /// The masters, with their slots and load.
     pub masters: Vec<MasterRow>,
-    /// The busiest slots, the busiest first; none of them can be split.
+    /// Up to five of the busiest slots, busiest first. A slot cannot be split across masters.
     pub slots: Vec<SlotRow>,
-    /// What other tags would do.
+    /// The effect of each hash tag strategy; empty for literal keys.
     pub tags: Vec<TagRow>,
     /// The number of slots that have keys.
     pub slots_used: u32,
     /// The heaviest hash tags of literal keys.
     pub hot_tags: Vec<HotTag>,
-    /// What the nodes answer to the commands.
+    /// The replies to the scenario's commands.
     pub command: CommandReport,
 }
 
-/// A pair: the Redis keys that go with a key.
+/// A pair: the Redis keys built from one key, with their slots and masters.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct RedisRow {
-    /// The key's id.
+    /// The key's [id](super::KeyRow::id).
     pub id: u32,
-    /// The key so that it can be shown.
+    /// The key's [`label()`].
     pub key: String,
-    /// The Redis keys: those that go with topics A and B, and then the further ones.
+    /// The Redis keys, one per pattern: those of topics A and B, then any others.
     pub keys: Vec<RedisKey>,
-    /// The slot of each if tags were the other way: where they would go.
+    /// The slot of each Redis key with the opposite hash tag setting.
     pub other_slots: Vec<u16>,
-    /// The keys as they would be then.
+    /// The label of each Redis key with the opposite hash tag setting.
     pub other_keys: Vec<String>,
-    /// The master of the first of those slots, from 0; `null` where nobody owns the slot.
+    /// The zero-based master of the first of `other_slots`; `None` if the slot is unassigned.
     pub other_master: Option<u16>,
-    /// Whether all are in one slot, so that one command may have them.
+    /// Whether all keys are in one slot, so that one command can use them.
+    #[doc(alias = "same slot")]
     pub together: bool,
-    /// Whether all are on one master, in one slot or in several.
+    /// Whether all keys are on one master, regardless of their slots.
     pub one_master: bool,
 }
 
-/// A Redis key in three parts, of which the middle one is hashed, and where that puts it.
+/// A Redis key, split around the part that is hashed, with its slot and master. Each part is a [`label()`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct RedisKey {
-    /// What stands before the hashed part.
+    /// The text before the hashed part.
     pub before: String,
-    /// The part that is hashed.
+    /// The hashed part: the content of the hash tag, or else the whole key.
     pub hashed: String,
-    /// What stands after it.
+    /// The text after the hashed part.
     pub after: String,
-    /// Its slot, 0 to 16383.
+    /// The hash slot, 0 to 16383.
     pub slot: u16,
-    /// Its master, from 0; `null` where nobody owns the slot.
+    /// The zero-based index of the slot's master; `None` if the slot is unassigned.
     pub master: Option<u16>,
 }
 
@@ -270,7 +279,7 @@ impl RedisKey {
     }
 }
 
-/// A picture shows so many pairs at most.
+/// The maximum number of pairs in the slot chart.
 pub const MAX_DRAWN: usize = 14;
 /// A line to copy is looked for among so many of the heaviest keys.
 const LOOKED_AT: usize = 100;

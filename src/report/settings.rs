@@ -8,7 +8,7 @@ use crate::{
     scenario::{Scenario, Topic, layout, link, preset},
 };
 
-/// What is set, as the controls show it.
+/// A scenario's settings as plain, serializable values.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
@@ -25,78 +25,78 @@ pub struct Settings {
     pub example_keys: bool,
     /// Whether Redis keys are hashed as typed.
     pub literal_keys: bool,
-    /// The names of the data's columns; the one of plain lines has none.
+    /// The names of the data's columns. A plain list of keys has one column, whose name is empty.
     pub columns: Vec<String>,
-    /// How data is drawn: `orders`, `ticks` or `uniform`; empty where it is given.
+    /// The generated workload: `orders`, `ticks` or `uniform`; empty if the data was given.
     pub workload: &'static str,
-    /// How many events are drawn.
+    /// The number of events to generate.
     pub events: u32,
-    /// What the draws begin from.
+    /// The seed of the generated workload.
     pub seed: u32,
-    /// The exponent of Zipf's law.
+    /// The Zipf exponent of the `ticks` workload.
     pub zipf: f64,
-    /// How many keys the uniform workload has.
+    /// The number of distinct keys in the `uniform` workload.
     pub uniform_keys: u32,
-    /// How the topics are joined: `keyed`, `global`, `foreign-key`, or `none`.
+    /// The kind of [`Join`](crate::scenario::Join): `keyed`, `global`, `foreign-key` or `none`.
     pub join: &'static str,
-    /// The id of the group's assignor; `share` where it is a share group, which has none.
+    /// The id of the group's assignor; `share` for a share group.
     pub assignor: &'static str,
-    /// What happened to the group, as in a link.
+    /// The group's membership changes in link syntax, such as `join;leave:1`.
     pub steps: String,
-    /// How many of the steps are played.
+    /// The number of `steps` applied.
     pub step: u32,
-    /// Masters of the Redis Cluster.
+    /// The number of Redis masters, unless `layout` overrides it.
     pub masters: u16,
-    /// A cluster in place of those, as a link holds it; empty where there is none.
+    /// The explicit cluster topology in link syntax; empty if there is none.
     pub layout: String,
     /// Whether hash tags are on.
     pub tags: bool,
-    /// The pattern of the Redis keys that go with topic A.
+    /// The pattern of the Redis keys for topic A's keys.
     pub pattern_a: String,
-    /// The pattern of the Redis keys that go with topic B.
+    /// The pattern of the Redis keys for topic B's keys; empty for literal keys.
     pub pattern_b: String,
-    /// The first and the last slot that are shown.
+    /// The first and last Redis slot shown.
     pub slots: [u16; 2],
-    /// The patterns of further keys, joined by `;`.
+    /// The additional Redis key patterns, joined with `;`.
     pub more_patterns: String,
     /// The open panel's id.
     pub panel: &'static str,
-    /// What widths, tints and bars stand for: `traffic` or `keys`.
+    /// What charts measure: `traffic` or `keys`.
     pub by: &'static str,
-    /// The language's id, `null` for the reader's own.
+    /// The language's id; `None` for the user's preferred language.
     pub lang: Option<&'static str>,
     /// The theme's id.
     pub theme: &'static str,
-    /// The pinned key's id, `null` where none of the keys is pinned.
+    /// The pinned key's [id](super::KeyRow::id); `None` if no key is pinned.
     pub pin: Option<u32>,
 }
 
-/// A topic as its controls show it.
+/// A topic's settings as plain, serializable values.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TopicSettings {
-    /// Its name.
+    /// The topic name.
     pub name: String,
-    /// How many partitions it has.
+    /// The partition count.
     pub partitions: u32,
-    /// The open shards that they are, as links have them; empty where ranges are equal, and where the client knows none.
+    /// The open Kinesis shards in link syntax; empty if their hash ranges are equal or the client does not use ranges.
     pub shards: String,
-    /// The client that writes it, by the name under which it was chosen: the catalog has its hash and all else about it.
+    /// The producer's client id, which [`resolve`] maps to its partitioner.
     pub client: String,
     /// The id of the key format.
     pub format: &'static str,
-    /// The schema id, which one of the formats writes.
+    /// The schema id, used only by Schema Registry formats.
     pub schema: u32,
-    /// What stands around the key in the format `pattern`.
+    /// The key template, used only by the format `pattern`.
     pub pattern: String,
-    /// Records without a key of every hundred, beside those of the rows.
+    /// The percentage of records with a null key, in addition to any in the rows.
     pub null_share: u8,
-    /// The columns that its key has.
+    /// The names of the key columns.
     pub key: Vec<String>,
-    /// Buckets of the salt; 0 is none.
+    /// The number of salt buckets; 0 for no salt.
     pub salt: u32,
-    /// `all` or `hot`: which keys are salted.
+    /// Which keys are salted: `all` or `hot`.
     pub salted: &'static str,
 }
 

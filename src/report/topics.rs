@@ -9,7 +9,7 @@ use crate::{
     scenario::{Scenario, Topic, TopicId},
 };
 
-/// A topic in the overview.
+/// One of three or more topics, with its class of co-partitioned topics.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]

@@ -1,4 +1,4 @@
-//! One key, step by step, in both topics; and where every client of the catalog would send it.
+//! Traces one key from its bytes to its partition in both topics, and lists its partition under every partitioner.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
@@ -10,72 +10,76 @@ use crate::{
     scenario::{Scenario, Topic},
 };
 
-/// One key, step by step.
+/// The computation of one key's partition, step by step, in topics A and B.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TraceReport {
-    /// The key's id: the pinned key, or else the heaviest one.
+    /// The [id](super::KeyRow::id) of the traced key: the pinned key, or else the heaviest.
     pub id: u32,
-    /// The key so that it can be shown.
+    /// The key's [`label()`].
     pub key: String,
-    /// The key in topic B, where the topics are keyed in different ways.
+    /// The label of the row's key in topic B, if the topics are keyed differently.
     pub key_b: Option<String>,
-    /// The key in topic A.
+    /// The steps in topic A.
     pub a: TraceSide,
-    /// The key in topic B.
+    /// The steps in topic B.
     pub b: TraceSide,
-    /// The first step that differs: `bytes`, `hash`, `sign`, `divisor` (also where only the counts do) or `member`; `null` where none does.
+    /// The first step at which the topics differ; `None` if there is none.
+    ///
+    /// The steps are `bytes`, `hash`, `sign`, `divisor` (the partition count or hash ranges) and `member` (the consumer).
+    #[doc(alias = "diverges")]
     pub parts_at: Option<&'static str>,
-    /// Where the clients of the catalog would send it, in the catalog's order.
+    /// The key's partitions under every partitioner, in catalog order; empty if a key format rejects the key.
     pub clients: Vec<ClientRow>,
 }
 
-/// A key in one topic. What there is no value for is empty, or `null`: a client that does not hash this key has no hash.
+/// The steps from a key to its partition in one topic. A step that does not apply, such as the hash of an unhashed key, is empty or
+/// `None`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TraceSide {
-    /// The bytes as hex digits, the first [`MAX_BYTES`] of them; `null` where the format cannot take the key.
+    /// The first [`MAX_BYTES`] bytes of the serialized key, in hex; `None` if the key format rejects the key.
     pub bytes: Option<String>,
-    /// How many bytes there are.
+    /// The length of the serialized key, in bytes.
     pub length: u32,
-    /// The hash in hex digits.
+    /// The hash, in hex.
     pub hex: String,
-    /// The hash as an unsigned number, where it has 32 bits.
+    /// The hash as an unsigned integer, if it has 32 bits.
     pub unsigned: Option<u32>,
-    /// The same as a signed number.
+    /// The hash as a signed integer, if it has 32 bits.
     pub signed: Option<i32>,
-    /// What is divided, the number after the sign step; `null` where it is the whole hash, which has more bits than a number here.
+    /// The hash after sign handling, which is then divided; `None` if the whole of a wider hash is divided.
     pub dividend: Option<f64>,
-    /// What it is divided by; `null` where that is the width of one of as many ranges as there are partitions, or ranges are not equal.
+    /// The divisor, usually the partition count; `None` if the partitioner uses hash ranges.
     pub divisor: Option<f64>,
-    /// What the division leaves, with its sign; or the whole part of it, where that is what counts. `null` where ranges are not equal.
+    /// The signed remainder, or the quotient for a partitioner that uses it; `None` for unequal hash ranges.
     pub remainder: Option<i32>,
-    /// The partition, where the key has one of its own.
+    /// The partition; `None` if the key has no fixed partition.
     pub partition: Option<u32>,
-    /// How it comes to it, see [`KeyRow::way_a`](super::KeyRow::way_a).
+    /// How the client places the key; see [`KeyRow::way_a`](super::KeyRow::way_a).
     pub way: &'static str,
-    /// The member that reads it there.
+    /// The number of the consumer that reads the partition.
     pub member: Option<u32>,
 }
 
-/// Where a client of the catalog sends a key.
+/// The partitions to which one partitioner sends the traced key.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ClientRow {
-    /// The id of its row.
+    /// The partitioner's catalog id.
     pub row: &'static str,
-    /// The partition of topic A's bytes at topic A's count, where it is certain.
+    /// The partition with topic A's key format and partition count; `None` if it is not fixed.
     pub a: Option<u32>,
-    /// The partition of topic B's bytes at topic B's count.
+    /// The partition with topic B's key format and partition count; `None` if it is not fixed.
     pub b: Option<u32>,
-    /// How it comes to them, see [`KeyRow::way_a`](super::KeyRow::way_a).
+    /// How the partitioner places the key in topic A; see [`KeyRow::way_a`](super::KeyRow::way_a).
     pub way: &'static str,
 }
 
-/// So many bytes are shown of a key.
+/// The maximum number of key bytes in [`TraceSide::bytes`].
 pub const MAX_BYTES: usize = 64;
 
 pub(super) fn report(scenario: &Scenario, places: &Places, owners: &[Vec<Option<u32>>; 2]) -> Option<TraceReport> {

@@ -1,4 +1,4 @@
-//! The verdict: the first rule that decides, the lights that hold, and the lines that mend it.
+//! The co-partitioning verdict, its checks and its fixes.
 
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -14,14 +14,26 @@ use crate::{
     scenario::{Join, Scenario},
 };
 
-/// What it comes to.
+/// Whether the topics are co-partitioned, and the first condition that fails. With one topic, the result is `not-needed`.
+#[doc(alias = "co-partitioned")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Verdict {
-    /// `not-needed`, `aligned-by-luck`, `key-differs`, `count-differs`, `bytes-differ`, `hash-differs`, `parted-consumers` or `aligned`.
+    /// The result:
+    ///
+    /// - `aligned`: the topics are co-partitioned, and matching partitions share a consumer
+    /// - `parted-consumers`: they are co-partitioned, but matching partitions are on different consumers
+    /// - `aligned-by-luck`: they are not co-partitioned, although every given key matches
+    /// - `key-differs`: the key columns or salts differ
+    /// - `count-differs`: the partition counts differ
+    /// - `bytes-differ`: the key formats differ
+    /// - `hash-differs`: the partitioners differ
+    /// - `topics-differ`: topics A and B are co-partitioned, but another topic is not
+    /// - `not-needed`: the [kind of join](Join) does not need co-partitioning, and its own conditions hold
     pub id: &'static str,
-    /// One light a rule, in the order in which they are read.
+    /// The checks, in the order `key`, `count`, `partitioner`, `consumers`.
+    #[doc(alias = "checks")]
     pub lights: Vec<Light>,
     /// The verified fixes, in a stable order. Show them by [`Fix::rank`].
     pub fixes: Vec<Fix>,
@@ -30,16 +42,23 @@ pub struct Verdict {
     pub same_bytes: bool,
 }
 
-/// A rule of co-partitioning, and whether both topics agree on it.
+/// One check of co-partitioning, and whether it passes.
+#[doc(alias = "check", alias = "condition")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Light {
-    /// `key`, `count`, `partitioner` or `consumers`.
+    /// The check:
+    ///
+    /// - `key`: the key columns, salts and key formats are the same
+    /// - `count`: the partition counts are equal
+    /// - `partitioner`: the partitioners agree; for a foreign-key join, topic B's agrees with Java's default
+    /// - `consumers`: one consumer reads each matching key in both topics, which a share group never ensures
     pub id: &'static str,
-    /// Whether both topics agree, or every key that lines up reaches one member; of a join by foreign key, whether topic B's client is as the Java client.
+    /// Whether the check passes.
+    #[doc(alias = "passed")]
     pub on: bool,
-    /// Whether the kind of join asks for it.
+    /// Whether the kind of join requires this check.
     pub needed: bool,
 }
 

@@ -12,25 +12,27 @@ use crate::{
     scenario::{Consumers, Scenario, Topic},
 };
 
-/// An assignor and the share that it keeps together.
+/// The results of one assignor for groups of 1 to [`SIZES`] consumers. Each list is indexed by the group size minus 1.
+///
+/// Each entry is for a new group, except that the scenario's own assignor and group size include its membership changes.
+#[doc(alias = "assignor comparison")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct StripRow {
-    /// Its id in the catalog of assignors.
+    /// The assignor's [id](Assignor::id).
     pub assignor: &'static str,
-    /// The share of the keys that reach one member, for groups of 1 to [`SIZES`] members that come anew; what the steps
-    /// made of today's group stands in its place.
+    /// The share of keys that one consumer reads in both topics.
     pub keys: Vec<Option<f64>>,
-    /// The same by weight.
+    /// Those keys' share of the weight.
     pub traffic: Vec<Option<f64>>,
-    /// The share of the load that the busiest member has, for the same groups.
+    /// The busiest consumer's share of the load.
     pub busiest: Vec<Option<f64>>,
-    /// How many members have no partition.
+    /// The number of consumers without a partition.
     pub idle: Vec<u32>,
 }
 
-/// The largest group of the strip.
+/// The largest group size for which assignors are compared.
 pub const SIZES: u32 = 12;
 
 /// The assignor of the same client that deals every topic in the same way, so that equal counts stay together whatever the

@@ -18,19 +18,23 @@ use crate::{
     scenario::{Scenario, partitions},
 };
 
-/// One thing that topic B may have other than topic A, and how much a join then misses.
+/// A possible cause of missing join results: one setting in which topic B could differ from topic A, and the share of keys then missed.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Cause {
-    /// `none`; `beyond-ascii`, which is no key but some of those with letters beyond ASCII; `some`, which is less than half; `third`, `half`,
-    /// `two-thirds`; `chance`, which is all but what meets by chance; `most`, or `all`.
+    /// How many keys the join misses, as a category:
+    ///
+    /// - `none`, `third`, `half`, `two-thirds` or `all`
+    /// - `some` or `most`: another share below or above half
+    /// - `chance`: all but those that match by chance
+    /// - `beyond-ascii`: only keys with non-ASCII characters
     pub missing: &'static str,
-    /// The share of the keys that is missing, 0 to 1; for `beyond-ascii` of those keys alone.
+    /// The share of keys missed, 0 to 1. For `beyond-ascii`, it is a share of the non-ASCII keys.
     pub share: f64,
-    /// `client`, `format` or `count`.
+    /// The setting that differs: `client`, `format` or `count` (the partition count).
     pub kind: &'static str,
-    /// The clients of which any may be the one, or the ids of key formats, or partition counts.
+    /// The values of that setting with this effect: client ids, key format ids or partition counts.
     pub values: Vec<String>,
 }
 

@@ -7,27 +7,30 @@ use serde::Serialize;
 use super::work::Pass;
 use crate::scenario::Seen;
 
-/// The time in which records were seen, cut into slices of the same length.
+/// A histogram of observed records over time, in at most 60 intervals of equal length.
+#[doc(alias = "timeline")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Course {
-    /// Where the first slice begins, in milliseconds since 1970.
+    /// The start of the first interval, in milliseconds since the Unix epoch.
     pub from: f64,
-    /// How long each of them is, in milliseconds.
+    /// The length of each interval, in milliseconds.
     pub step: f64,
-    /// One after the other.
+    /// The intervals, in chronological order.
     pub slices: Vec<Slice>,
 }
 
-/// A part of the time.
+/// One time interval of a [`Course`].
+#[doc(alias = "interval")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Slice {
-    /// How many records are counted in it: of each key the first and the last in a partition, whose times are known.
+    /// The number of records in the interval. Only the first and last record of each key and partition count, since only their timestamps
+    /// are known.
     pub records: u32,
-    /// How many of them each of the certain candidates explains.
+    /// How many of those records each certain candidate explains.
     pub explained: Vec<u32>,
 }
 

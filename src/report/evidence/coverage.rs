@@ -18,13 +18,13 @@ pub struct Coverage {
     pub partitions: u32,
     /// The highest observed partition plus one: the topic has at least this many.
     pub least_count: u32,
-    /// The partition count that the keys prove; `null` if they prove none.
+    /// The partition count that the keys prove; `None` if they prove none.
     pub count: Option<u32>,
-    /// The number of records at which most partitions were cut off, as by `kcat -o -1000`; `null` if they were not.
+    /// The number of records per partition at which the sample was cut off, as by `kcat -o -1000`; `None` if it was not.
     pub cap: Option<u32>,
-    /// The key with the most records in one partition, as [`label()`] shows it; `null` for the null key.
+    /// The key with the most records in one partition, as [`label()`] shows it; `None` for the null key.
     pub top_key: Option<String>,
-    /// That partition.
+    /// The partition with those records of `top_key`.
     pub top_partition: u32,
     /// The key's share of the records of that partition, from 0 to 1.
     pub top_share: f64,
@@ -58,7 +58,8 @@ impl Coverage {
         }
     }
 
-    /// Whether some of a topic's partitions have no record.
+    /// Whether fewer than `partitions` partitions have a record. Always false below 20 records, where a partition is often empty by
+    /// chance.
     pub fn is_partial(&self, partitions: u32) -> bool {
         self.partitions < partitions && u64::from(self.records) >= MIN_RECORDS
     }

@@ -10,42 +10,43 @@ use crate::{
     scenario::{Client, Scenario, TopicId, partitions},
 };
 
-/// Where records stand, held against where a rule puts their keys.
+/// Chart data that compares the observed partitions of records with those that one client computes.
+#[doc(alias = "comparison")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Against {
-    /// The client whose rule it is.
+    /// The client id.
     pub client: String,
-    /// How many records are where it puts them.
+    /// The number of records in the partition that the client computes.
     pub explained: u32,
-    /// How many partitions there are to draw on both sides.
+    /// The number of partitions on each side of the chart, at most 24.
     pub lanes: u32,
-    /// The records by where they were seen and where the rule puts them.
+    /// The records, grouped by observed and computed partition.
     pub flows: Vec<Flow>,
 }
 
-/// Records that were seen in one partition and belong into one, by some rule.
+/// The records with one combination of observed and computed partition.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Flow {
-    /// Where they were seen.
+    /// The observed partition.
     pub seen: u32,
-    /// Where the rule puts them.
+    /// The partition that the client computes.
     pub computed: u32,
-    /// How many they are.
+    /// The number of records.
     pub records: u32,
 }
 
-/// Where a key was seen.
+/// The observed partition of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct KeySeen {
-    /// The key, as in [`KeyRow::id`](crate::report::KeyRow::id).
+    /// The key's [id](crate::report::KeyRow::id).
     pub id: u32,
-    /// The partition in which most of its records were seen.
+    /// The partition in which most of its records were observed.
     pub partition: u32,
 }
 

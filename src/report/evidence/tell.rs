@@ -7,27 +7,28 @@ use serde::Serialize;
 use super::{super::label, rules::Tried};
 use crate::scenario::Scenario;
 
-/// A key, and where each rule that still fits would have put it.
+/// A key whose partition would distinguish the remaining candidate producers.
+#[doc(alias = "distinguishing key")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Telling {
-    /// The key so that it can be shown, see [`label()`].
+    /// The key's [`label()`].
     pub key: String,
-    /// Whether it is one of the keys at hand, whose record can be looked up; else one must be written.
+    /// Whether the key is in the scenario's data, so that its record can be looked up. If false, a test record must be produced.
     pub is_there: bool,
-    /// The partitions that it may be in, each with the clients that put it there, by their ids.
+    /// The key's possible partitions, each with the clients that compute it.
     pub places: Vec<TellingPlace>,
 }
 
-/// A partition, and who puts a key there.
+/// A possible partition of a [`Telling`] key, and the clients that compute it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TellingPlace {
     /// The partition.
     pub partition: u32,
-    /// The clients.
+    /// The client ids.
     pub clients: Vec<&'static str>,
 }
 

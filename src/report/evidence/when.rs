@@ -6,14 +6,16 @@ use serde::Serialize;
 
 use crate::order::OrderBy;
 
-/// Where one writer's records end, or another's begin.
+/// The position in a topic at which one producer's records end or another's begin.
+#[doc(alias = "switchover")]
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Moment {
-    /// The time of that record in milliseconds since 1970; `null` where times are not known.
+    /// The timestamp of the boundary record, in milliseconds since the Unix epoch; `None` if timestamps are unknown or show no clear
+    /// boundary.
     pub time: Option<f64>,
-    /// Its offset in each partition where it can be told.
+    /// The offset of the boundary in each partition in which it can be determined.
     pub offsets: Vec<PartitionOffset>,
 }
 

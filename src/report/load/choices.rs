@@ -1,4 +1,4 @@
-//! What else the records could be keyed by, and what each would do to the load of both topics.
+//! Alternative keys, and the load that each would put on topics A and B.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
@@ -10,40 +10,40 @@ use crate::{
     skew,
 };
 
-/// A way to key both topics, and the load that it gives.
+/// An alternative choice of key columns and salt, and the resulting skew of topics A and B.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ChoiceRow {
-    /// The columns of the key.
+    /// The names of the key columns.
     pub key: Vec<String>,
-    /// Buckets of the salt; 0 is none.
+    /// The number of salt buckets; 0 for no salt.
     pub salt: u32,
-    /// `all` or `hot`: which keys are salted.
+    /// Which keys are salted: `all` or `hot`.
     pub salted: &'static str,
-    /// Whether `a`, `b` or `both` are keyed so now; empty where neither is.
+    /// The topics that currently use this key: `a`, `b`, `both`, or empty for neither.
     pub now: &'static str,
-    /// Different keys in topic A.
+    /// The number of distinct keys in topic A.
     pub keys: u32,
-    /// The load of topic A's busiest partition ÷ the mean load, without null keys; `null` where no load is certain.
+    /// The load of topic A's busiest partition divided by the mean load, without null keys; `None` if no load has a fixed partition.
     pub ratio_a: Option<f64>,
-    /// The same of topic B.
+    /// Like [`ratio_a`](Self::ratio_a), for topic B.
     pub ratio_b: Option<f64>,
     /// The busiest partition's share of topic A's load, without null keys.
     pub busiest_a: Option<f64>,
-    /// The same of topic B.
+    /// Like [`busiest_a`](Self::busiest_a), for topic B.
     pub busiest_b: Option<f64>,
     /// The skew of topic A as the Load panel would show it, including null keys that go to one partition.
     pub a: Skew,
-    /// The same of topic B.
+    /// Like [`a`](Self::a), for topic B.
     pub b: Skew,
 }
 
-/// How uneven a topic's load is; `null` where no load is certain.
+/// How uneven a topic's load is. Both fields are `None` if no load has a fixed partition.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct Skew {
-    /// The load of the busiest partition ÷ the mean load.
+    /// The busiest partition's load divided by the mean load; 1 is even.
     pub ratio: Option<f64>,
     /// The busiest partition's share of the load.
     pub busiest: Option<f64>,
@@ -55,7 +55,7 @@ impl Skew {
     }
 }
 
-/// Twice the partitions, as one of the Load panel's options.
+/// The load with twice the partition count, as one of the Load panel's options.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]

@@ -1,4 +1,4 @@
-//! What is to be expected of events that are drawn: on each partition, and of each key.
+//! The expected load of a generated workload, per partition and per key.
 
 use alloc::{vec, vec::Vec};
 
@@ -12,7 +12,7 @@ const WHOLE: f64 = 1e9;
 /// For more different keys than this nothing is worked out: it would take longer than the draw.
 const MOST: usize = 20_000;
 
-/// How many records each key has on average.
+/// The expected number of records of each key in a generated workload.
 pub struct Expected {
     /// The keys; none where each of them is the only one of its kind.
     keys: Vec<(Vec<u8>, f64)>,

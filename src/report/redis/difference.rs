@@ -13,18 +13,18 @@ use crate::{
     scenario::{PLACEHOLDER, Redis},
 };
 
-/// What holds for every key of one length, whichever it is, as long as it has no braces.
+/// The XOR of a pair's two slots, which is the same for all keys of one length that have no braces.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct DifferenceRow {
-    /// The length in bytes.
+    /// The key length in bytes, without the pattern.
     pub bytes: u32,
-    /// How many of the keys have it.
+    /// The number of keys with this length.
     pub keys: u32,
-    /// The xor of the two slots of a pair; 0: always one slot.
+    /// The XOR of the two slots; 0 means that they are always equal.
     pub xor: u16,
-    /// The share of the pairs whose two slots have one master, were keys of this length to fall evenly on all slots.
+    /// The share of pairs that would be on one master if keys of this length were spread evenly over all slots.
     pub kept: f64,
 }
 

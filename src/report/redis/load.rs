@@ -14,60 +14,65 @@ use crate::{
     scenario::{Redis, Table},
 };
 
-/// A master, its ranges of slots, and its load.
+/// A Redis master, with its slot ranges and its load.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct MasterRow {
-    /// Its number, from 0.
+    /// The master's zero-based index.
     pub master: u16,
-    /// Host and port, as a redirection names them.
+    /// Its `host:port`, as in a `MOVED` reply.
     pub address: String,
-    /// Its ranges of slots, first and last of each, in the order in which they were told.
+    /// Its slot ranges as inclusive `[first, last]`, in the order of the topology.
     pub ranges: Vec<[u16; 2]>,
-    /// How many slots it owns.
+    /// The number of slots that it owns.
     pub slots: u32,
-    /// Redis keys on it; each key has one of every pattern.
+    /// The number of Redis keys on it. Each key of the scenario gives one Redis key per pattern.
     pub keys: u32,
-    /// Their share of the weight, all keys of a pair weighing the same.
+    /// Its share of the load. Every Redis key of a pair has the weight of the pair's key.
     pub share: Option<f64>,
-    /// Their weight.
+    /// Its load: the total weight of its Redis keys.
     pub weight: f64,
 }
 
-/// A slot and its load.
+/// A hash slot and its load.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SlotRow {
-    /// The slot.
+    /// The slot, 0 to 16383.
     pub slot: u16,
-    /// Its master, from 0; `null` where nobody owns it.
+    /// The zero-based index of its master; `None` if the slot is unassigned.
     pub master: Option<u16>,
-    /// Redis keys in it.
+    /// The number of Redis keys in the slot.
     pub keys: u32,
-    /// Their share of the weight.
+    /// The slot's share of the load.
     pub share: Option<f64>,
-    /// The heaviest of the rows' keys in it, so that it can be shown.
+    /// The [`label()`] of the heaviest key that has a Redis key in the slot.
     pub key: String,
 }
 
-/// What a tag would do: how finely it cuts the keys into slots.
+/// The effect of one hash tag strategy on pairs, slots and load.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TagRow {
-    /// `none`; `key`, the whole key; `part`, what stands before the key's first `:` `-` `.` `_` `/` or `|`; `one`, the same for all.
+    /// The strategy:
+    ///
+    /// - `none`: no hash tag
+    /// - `key`: the whole key
+    /// - `part`: the key up to its first `:`, `-`, `.`, `_`, `/` or `|`
+    /// - `one`: the same tag for all keys
     pub id: &'static str,
-    /// A tag of this kind; empty where it is of no kind, or no key has such a part.
+    /// An example tag; empty for `none`, and for `part` if no key has a separator.
     pub example: String,
-    /// Pairs that it brings into one slot.
+    /// The number of pairs whose keys are in one slot.
     pub together: u32,
-    /// Slots that get keys.
+    /// The number of slots that have keys.
     pub slots: u32,
-    /// The share of the weight in the busiest slot.
+    /// The busiest slot's share of the load.
     pub busiest_slot: Option<f64>,
-    /// The share of the weight on the busiest master.
+    /// The busiest master's share of the load.
     pub busiest_master: Option<f64>,
 }
 

@@ -19,11 +19,11 @@ pub struct HotTag {
     pub tag: String,
     /// Its slot.
     pub slot: u16,
-    /// The master of that slot; `null` if the slot is unassigned.
+    /// The zero-based index of the slot's master; `None` if the slot is unassigned.
     pub master: Option<u16>,
-    /// The number of keys that have it.
+    /// The number of keys with this tag.
     pub keys: u32,
-    /// Their share of the weight.
+    /// Those keys' share of the load.
     pub share: Option<f64>,
 }
 
