@@ -50,7 +50,7 @@ pub(crate) fn to_utf8(input: &[u8]) -> alloc::borrow::Cow<'_, [u8]> {
     text::decode::Decoder::new(Encoding::of(input)).feed(input)
 }
 
-/// Reads a whole text by what is most likely meant, and says what was read.
+/// Parses a whole input with the detected format and columns. Returns its distinct keys and a summary of how it was read.
 ///
 /// ```
 /// use copartition::data::read;
@@ -60,6 +60,7 @@ pub(crate) fn to_utf8(input: &[u8]) -> alloc::borrow::Cow<'_, [u8]> {
 /// assert_eq!(rows, [(Some(&b"order-1"[..]), "954".into()), (Some(&b"order-2"[..]), "31".into())]);
 /// assert_eq!(reading.form, "uniq");
 /// ```
+#[doc(alias = "parse")]
 pub fn read(text: &[u8]) -> (Table, Reading) {
     let shape = look(text);
     let choice = shape.proposal();

@@ -23,7 +23,7 @@ use key::KeyDecoder;
 use observed::Sighted;
 pub use warnings::warnings;
 
-/// Reads a file in chunks, cut anywhere, and adds up the weights of each combination of values.
+/// A streaming parser that aggregates an input into distinct rows and sums their weights. Chunks may be split at any byte.
 ///
 /// ```
 /// use copartition::data::{Choice, Gatherer, look};
@@ -37,6 +37,7 @@ pub use warnings::warnings;
 /// assert_eq!(rows[0], (vec![Some(&b"7"[..]), Some(b"medan")], 1_000));
 /// assert_eq!(rows[1], (vec![Some(&b"7"[..]), None], 2_000));
 /// ```
+#[doc(alias = "aggregator", alias = "parser")]
 pub struct Gatherer {
     decoder: Decoder,
     reader: Reader,
@@ -48,12 +49,12 @@ pub struct Gatherer {
 }
 
 impl Gatherer {
-    /// Begins a file of this shape. A column that the shape does not have is missing from every row.
+    /// Creates a parser for an input with this schema and column selection. A column that the schema lacks is missing from every row.
     pub fn new(shape: &Shape, choice: &Choice) -> Self {
         Self::seeing(shape, choice, None)
     }
 
-    /// The same, and gathers where the records stand, see [`Gatherer::finish_seeing`].
+    /// Like [`new`](Self::new), and also collects each record's partition from the columns in `sight`. See [`Gatherer::finish_seeing`].
     ///
     /// ```
     /// use copartition::{data::{Gatherer, look}, scenario::{Seen, Table}};
@@ -137,16 +138,19 @@ impl Gatherer {
         Self { decoder: Decoder::new(shape.encoding), reader, picker, decodes_longs: false, size: None, fed: 0 }
     }
 
-    /// The same with a seed of the caller's own for telling rows apart: then nobody can make a file whose keys collide and
-    /// take for ever. The result is the same with any seed. It counts before the first row.
+    /// Seeds the hash table that finds duplicate rows. Call it before the first [`feed`](Self::feed).
+    ///
+    /// A random seed protects against input crafted to cause hash collisions. The result is the same with any seed.
     #[must_use]
     pub fn with_seed(mut self, seed: u64) -> Self {
         self.picker.table.seed(seed);
         self
     }
 
-    /// For a file of so many bytes, or of 0 where nobody knows: more than some hundred thousand different rows are told apart only at the
-    /// end, which takes a third of the time. Until then [`Gatherer::so_far`] may have rows more than once. It counts before the first row.
+    /// Optimizes for a large input of `bytes` bytes, or 0 if the size is unknown. Call it before the first [`feed`](Self::feed).
+    ///
+    /// Beyond a few hundred thousand distinct rows, duplicates are then merged only at the end, which takes a third of the time. Until
+    /// then, [`Gatherer::so_far`] may have duplicate rows.
     ///
     /// ```
     /// use copartition::data::{Gatherer, look};
@@ -164,7 +168,7 @@ impl Gatherer {
         self
     }
 
-    /// Reads on.
+    /// Parses the next chunk of the input.
     pub fn feed(&mut self, chunk: &[u8]) {
         self.reader.feed(&self.decoder.feed(chunk), &mut self.picker);
         if let Some(size) = self.size {
@@ -173,17 +177,19 @@ impl Gatherer {
         }
     }
 
-    /// The table so far, for showing how far it is; rows that are not complete are not in it.
+    /// The table of the complete rows read so far, for showing progress.
     pub const fn so_far(&self) -> &Table {
         &self.picker.table
     }
 
-    /// Reads what is left, and gives the table.
+    /// Parses any buffered input and returns the table.
     pub fn finish(self) -> Table {
         self.finish_seeing().0
     }
 
-    /// The same, and where the records stand: a table in the form that [`Seen`](crate::scenario::Seen) takes; `None` where no record says it.
+    /// Like [`finish`](Self::finish), and also returns the observed records, or `None` if no record has a partition.
+    ///
+    /// The second table has the columns that [`Seen::new`](crate::scenario::Seen::new) expects.
     pub fn finish_seeing(mut self) -> (Table, Option<Table>) {
         let (rest, cut) = self.decoder.finish();
         self.reader.feed(&rest, &mut self.picker);

@@ -22,8 +22,8 @@ pub const HEAD: usize = 1 << 18;
 /// The most bytes that sniffing reads. It goes past [`HEAD`] only when the first row does.
 pub const SNIFF_LIMIT: usize = ROW_LIMIT + HEAD;
 
-/// The most bytes that a row may have: Kafka takes no larger message unless it is told to.
+/// The maximum size of a row in bytes: 1 MiB, about Kafka's default message size limit.
 pub const ROW_LIMIT: usize = 1 << 20;
 
-/// The most bytes in which a row with quotes may go over more than one line; beyond it, one of them never closed.
+/// The maximum size in bytes of a quoted row that spans several lines. Beyond it, a quote is treated as unclosed.
 pub const SPAN_LIMIT: usize = 1 << 16;

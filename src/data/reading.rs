@@ -10,16 +10,16 @@ use super::{
     table::Table,
 };
 
-/// A column that was used.
+/// A column that was read, by index and name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ReadColumn {
-    /// Its place, from 0.
+    /// The zero-based index of the column.
     pub place: u32,
-    /// Its name; empty where the file has none.
+    /// The column's name; empty if the input has none.
     pub name: String,
 }
 
-/// What was read of a file or a pasted text.
+/// A summary of how an input was read: its format, the selected columns and the row counts.
 ///
 /// ```
 /// use copartition::data::read;
@@ -29,33 +29,37 @@ pub struct ReadColumn {
 /// assert_eq!(reading.weight.map(|weight| weight.name).as_deref(), Some("count"));
 /// assert_eq!((reading.rows, reading.passed), (2, 1));
 /// ```
+#[doc(alias = "summary")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Reading {
-    /// What printed it, such as `psql` or `kcat`, or else the name of its form, such as `comma`.
+    /// The tool that printed the input, such as `psql` or `kcat`, or else the id of its format, such as `comma`.
     pub form: String,
-    /// The columns of the key.
+    /// The key columns.
     pub key: Vec<ReadColumn>,
-    /// The column of the weight; `None` where each row counts once.
+    /// The weight column; `None` if each row counts once.
     pub weight: Option<ReadColumn>,
-    /// The column that says in which partition each record stands; `None` where none does.
+    /// The column with each record's partition, if any.
     pub partition: Option<ReadColumn>,
-    /// How many columns there are to choose from.
+    /// The number of columns in the input.
     pub columns: u32,
-    /// How many rows were read.
+    /// The number of rows read.
     pub rows: u32,
-    /// How many lines were passed over: what a tool says around its data.
+    /// The number of banner lines skipped, such as a tool's titles and row counts.
+    #[doc(alias = "skipped")]
     pub passed: u32,
-    /// How many rows could not be read.
+    /// The number of rows rejected.
+    #[doc(alias = "rejected")]
     pub unread: u32,
-    /// How many rows have a key that the printing tool had cut, so that its partition is wrong.
+    /// The number of rows whose key the printing tool truncated, so that the computed partition is unreliable.
+    #[doc(alias = "truncated")]
     pub cut: u32,
-    /// What the weight could be as well: then one question decides.
+    /// Set if the weight column may hold partition numbers instead. Only the user can tell.
     pub doubt: Option<Doubt>,
 }
 
 impl Reading {
-    /// What was read of a file of this shape by this choice.
+    /// Summarizes a table that was read with this schema and column selection.
     pub fn of(shape: &Shape, choice: &Choice, table: &Table) -> Self {
         let column = |&place: &u32| {
             let name = shape.columns.get(place as usize).map(|column| column.name.clone()).unwrap_or_default();
@@ -76,7 +80,7 @@ impl Reading {
         }
     }
 
-    /// A reading from what [`Reading::to_json`] gives; `None` where it is none.
+    /// Parses the output of [`Reading::to_json`]; `None` if it is invalid.
     pub fn from_json(json: &str) -> Option<Self> {
         let mut lexer = SliceLexer::new(json.as_bytes());
         let value = lexer.exactly_one(SliceLexer::ws_peek, |next, lexer| value::parse_bounded(4, next, lexer)).ok()?;

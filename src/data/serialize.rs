@@ -9,7 +9,7 @@ use super::{
 };
 
 impl Shape {
-    /// The shape and its proposal as JSON.
+    /// The schema and its [proposed columns](Shape::proposal) as JSON.
     ///
     /// ```
     /// let shape = copartition::data::look(b"BBCA\n");
@@ -58,7 +58,7 @@ impl Shape {
 }
 
 impl Table {
-    /// How many rows it has and what was not as it should be, as JSON; the rows are in [`Table::to_bytes`].
+    /// The row counts and diagnostics as JSON. The rows themselves are in [`Table::to_bytes`].
     ///
     /// ```
     /// use copartition::data::{Gatherer, look};
@@ -88,7 +88,7 @@ impl Table {
 }
 
 impl Reading {
-    /// The same as JSON, in the form that serde gives it.
+    /// The summary as JSON, in the same form as its `Serialize` implementation.
     pub fn to_json(&self) -> String {
         let mut out = Out::default();
         let column = |out: &mut Out, column: &ReadColumn| {

@@ -54,7 +54,7 @@ pub fn sniff(head: &[u8], options: &Options) -> Result<Shape, UnknownColumn> {
     Ok(sniffer.finish(options, chosen))
 }
 
-/// [`sniff()`] without options.
+/// Detects the format and the column roles from the start of an input: [`sniff()`] without options.
 ///
 /// ```
 /// use copartition::data::{Form, look};
@@ -63,11 +63,12 @@ pub fn sniff(head: &[u8], options: &Options) -> Result<Shape, UnknownColumn> {
 /// assert_eq!((shape.form, shape.header), (Form::Delimited(b';'), true));
 /// assert_eq!((shape.columns[1].name.as_str(), shape.columns[1].is_weight), ("count", true));
 /// ```
+#[doc(alias = "detect")]
 pub fn look(head: &[u8]) -> Shape {
     look_as(head, None, None)
 }
 
-/// The same, where somebody knows better what the form is, or whether the first row is a header, or both.
+/// Like [`look`], with the format or the presence of a header specified. `None` means "detect".
 ///
 /// ```
 /// use copartition::data::{Form, look, look_as};

@@ -14,7 +14,7 @@ use hash::{Hasher, same};
 use late::Late;
 use places::Places;
 
-/// The most bytes that [`Table::to_bytes`] gives: rows that would make it more are left out.
+/// The maximum size of [`Table::to_bytes`], in bytes. Rows that would exceed it are rejected.
 pub const TABLE_LIMIT: usize = 1 << 28;
 
 /// So many numbers are written at once.
@@ -23,20 +23,23 @@ const PIECE: usize = 1 << 13;
 /// Marks the end of a null.
 pub(super) const NULL: u32 = 1 << 31;
 
-/// What a file has: each combination of values once, and what was not as it should be.
+/// The result of parsing an input: its distinct rows with their summed weights, and diagnostics.
 ///
-/// See [the module's example](super).
+/// See [the module's example](super). To use the rows in a scenario, pass [`to_bytes`](Self::to_bytes) to
+/// [`scenario::Table::from_bytes`](crate::scenario::Table::from_bytes).
 #[derive(Clone, Debug, Default)]
 pub struct Table {
-    /// The names of its columns; empty where the file has none.
+    /// The column names; a name is empty if the input has none.
     pub names: Vec<String>,
-    /// How many rows of the file are in it.
+    /// The number of input rows read, including duplicates.
     pub rows_read: u32,
-    /// How many could not be read.
+    /// The number of input rows rejected.
+    #[doc(alias = "rejected")]
     pub rows_unread: u32,
-    /// What was not as it should be, in the order in which it came first.
+    /// The diagnostics, in order of first occurrence.
     pub notes: Vec<Note>,
-    /// How many lines were passed over: what a tool says around its data.
+    /// The number of banner lines skipped, such as a tool's titles and row counts.
+    #[doc(alias = "skipped")]
     pub passed: u32,
     /// The first line numbers of those.
     pub(super) passed_lines: Vec<u32>,
@@ -66,28 +69,28 @@ impl Table {
         }
     }
 
-    /// How many distinct rows it has.
+    /// The number of distinct rows.
     pub const fn len(&self) -> usize {
         self.weights.len()
     }
 
-    /// Whether nothing was read.
+    /// Whether the table has no rows.
     pub const fn is_empty(&self) -> bool {
         self.weights.is_empty()
     }
 
-    /// The weights of all rows together, at most 10^15.
+    /// The total weight of all rows, at most 10^15.
     pub const fn total(&self) -> Weight {
         self.total
     }
 
-    /// The cells of each row with its weight, in the order in which they came first; `None` is null, which is not the empty text.
+    /// Iterates over each row's cells and weight, in order of first occurrence. `None` is null, which differs from the empty string.
     pub fn iter(&self) -> impl Iterator<Item = (Vec<Option<&[u8]>>, Weight)> {
         let cells = |row| (row * self.names.len()..(row + 1) * self.names.len()).map(|cell| self.cell(cell)).collect();
         self.weights.iter().enumerate().map(move |(row, weight)| (cells(row), *weight))
     }
 
-    /// The same as bytes, for the page's other module. All numbers have their low byte first.
+    /// Encodes the rows for [`scenario::Table::from_bytes`](crate::scenario::Table::from_bytes). All numbers are little-endian.
     ///
     /// | bytes | what |
     /// |---|---|
@@ -229,7 +232,7 @@ impl Table {
         matches!(self.key_format, Some(Format::Hex))
     }
 
-    /// The key format that gives binary keys their bytes back, if they were rewritten as hex digits or as numbers.
+    /// The key format that restores the original bytes of binary keys that were rewritten as hex digits or numbers; otherwise `None`.
     pub const fn key_format(&self) -> Option<Format> {
         self.key_format
     }

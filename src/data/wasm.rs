@@ -1,4 +1,4 @@
-//! The reader's boundary to the browser, a module of its own that is loaded when a file comes: conversions only.
+//! The browser bindings of the key file parser. They only convert values, and form a second WebAssembly module that is loaded on demand.
 
 use alloc::{boxed::Box, string::String, vec::Vec};
 
@@ -15,13 +15,13 @@ use crate::scenario::table::name_columns;
 #[global_allocator]
 static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
 
-/// How many bytes at the beginning of a file are to be looked at.
+/// The number of leading bytes of a file to pass for format detection.
 #[wasm_bindgen(js_name = headLength)]
 pub fn head_length() -> usize {
     SNIFF_LIMIT
 }
 
-/// A file: what it is, and then the whole of it.
+/// A parser for one file: it detects the schema from the first bytes, then reads the whole file in chunks.
 #[wasm_bindgen]
 pub struct Reader {
     shape: Shape,
@@ -36,13 +36,13 @@ pub struct Reader {
 
 #[wasm_bindgen]
 impl Reader {
-    /// Looks at the beginning of a file; a form that is not known and a header that is not given are found out.
+    /// Detects the schema from the start of a file. An unknown `form` id and an absent `header` mean "detect".
     #[wasm_bindgen(constructor)]
     pub fn new(head: &[u8], form: &str, header: Option<bool>) -> Self {
         Self::of(look_as(head, Form::from_id(form), header))
     }
 
-    /// The same with any [`Options`], as `name=value` pairs separated by NUL; nothing if one names an unknown column.
+    /// Like [`new`](Self::new), with [`Options`] as `name=value` pairs separated by NUL. `None` if one names an unknown column.
     pub fn sniff(head: &[u8], settings: &str) -> Option<Self> {
         let mut options = Options::default();
         for (name, value) in settings.split('\0').filter_map(|setting| setting.split_once('=')) {
@@ -69,22 +69,22 @@ impl Reader {
         }
     }
 
-    /// What the file is as JSON, see [`Shape::to_json`].
+    /// The detected schema as JSON; see [`Shape::to_json`].
     pub fn shape(&self) -> String {
         self.shape.to_json()
     }
 
-    /// Takes a random number, so that nobody can make a file whose keys collide; see [`Gatherer::with_seed`].
+    /// Sets a random seed against crafted hash collisions; see [`Gatherer::with_seed`].
     pub fn seed(&mut self, seed: u64) {
         self.seed = seed;
     }
 
-    /// Has it gather where the records stand as well, by the places of these columns. It counts before the reading begins.
+    /// Also collects each record's partition, from the columns at these indexes. Call it before [`begin`](Self::begin).
     pub fn see(&mut self, key: u32, partition: u32, offset: Option<u32>, time: Option<u32>) {
         self.sight = Some(Sight { key, partition, offset, time });
     }
 
-    /// Begins at the first byte of so many, for the columns and the weight of these places.
+    /// Starts reading a file of `size` bytes from its first byte, with the selected columns and weight column at these indexes.
     pub fn begin(&mut self, columns: Vec<u32>, weight: Option<u32>, size: f64) {
         self.columns.clone_from(&columns);
         self.weight = weight;
@@ -96,19 +96,19 @@ impl Reader {
         ));
     }
 
-    /// Reads on.
+    /// Parses the next chunk of the file.
     pub fn feed(&mut self, chunk: &[u8]) {
         if let Some(gatherer) = &mut self.gatherer {
             gatherer.feed(chunk);
         }
     }
 
-    /// How many rows were read so far.
+    /// The number of rows read so far.
     pub fn rows(&self) -> u32 {
         self.gatherer.as_ref().map_or(0, |gatherer| gatherer.so_far().rows_read)
     }
 
-    /// Reads what is left, and says what is to be said as JSON, see [`Table::to_json`].
+    /// Parses any buffered input, and returns the row counts and diagnostics as JSON; see [`Table::to_json`].
     pub fn finish(&mut self) -> String {
         if let Some(gatherer) = self.gatherer.take() {
             (self.table, self.seen) = gatherer.finish_seeing();
@@ -118,7 +118,7 @@ impl Reader {
         self.table.to_json()
     }
 
-    /// What was read as JSON, see [`Reading::to_json`]; `Language.reading` has the words for it.
+    /// The summary of how the file was read, as JSON; see [`Reading::to_json`]. `Language.reading` turns it into text.
     pub fn reading(&self) -> String {
         // Further columns are kept to choose from; the key is the one that was found among them.
         let found = self.shape.proposal().columns.into_iter().filter(|place| self.columns.contains(place));
@@ -139,12 +139,13 @@ impl Reader {
         reading.to_json()
     }
 
-    /// Where the records stand, as `Given` takes it; nothing where none says it.
+    /// The observed records as an encoded table for `Given`; `None` if no record has a partition.
     pub fn seen(&self) -> Option<Vec<u8>> {
         self.seen.as_ref().map(Table::to_bytes)
     }
 
-    /// The rows, see [`Table::to_bytes`]; written where the page has them, since they may be half of what there is memory for.
+    /// The rows, encoded as by [`Table::to_bytes`]. They are written directly to JavaScript memory, since they may fill half of the
+    /// module's.
     pub fn table(&self) -> Uint8Array {
         let out = Uint8Array::new_with_length(self.table.size() as u32);
         let mut end = 0;

@@ -2,66 +2,68 @@
 
 use alloc::vec::Vec;
 
-/// What was not as it should be. The words are the page's, found by [`Code::id`].
+/// A kind of problem in the input. [`Code::is_used`] says whether the affected rows are read or rejected.
+#[doc(alias = "diagnostic", alias = "error")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
-    /// The file has no text at all.
+    /// The input has no text.
     Empty,
-    /// The file has NUL bytes where text should be; none of it was read.
+    /// The input is binary: it has NUL bytes. None of it was read.
     Binary,
-    /// The file is a workbook: Excel can save its sheet as CSV.
+    /// The input is a spreadsheet workbook. Save the sheet as CSV.
     Workbook,
-    /// The file is packed; what is in it can be read once it is unpacked.
+    /// The input is compressed. Decompress it first.
     Compressed,
-    /// The file is Parquet, ORC or Avro, which a query engine can write as CSV.
+    /// The input is Parquet, ORC or Avro. Export it as CSV with a query engine.
     Columnar,
-    /// A UTF-16 file ends within a character.
+    /// UTF-16 input ends in the middle of a character.
     CutCharacter,
     /// A row is longer than [`ROW_LIMIT`](crate::data::ROW_LIMIT).
     RowTooLong,
-    /// A field begins with a quote and does not end with one; the line is left out, and reading goes on after it.
+    /// A field has an unclosed quote. The line is rejected, and reading continues with the next one.
     OpenQuote,
-    /// A row has fewer fields than there are columns, so nobody can tell which is missing.
+    /// A row has fewer fields than there are columns.
     TooFewFields,
     /// A row has more fields than there are columns.
     TooManyFields,
-    /// A row is not JSON, or the array around the rows does not end.
+    /// A row is not valid JSON, or the array of rows is not closed.
     BrokenJson,
-    /// A row is JSON of another kind than the first ones: a value among objects, an object among values, or text behind the array.
+    /// A JSON row differs in type from the first rows: a scalar among objects, an object among scalars, or text after the array.
     OtherJson,
-    /// A line beside the rows of a printed table.
+    /// A line in or around a printed table is not one of its rows.
     NotARow,
-    /// A value with a NUL byte in a text file.
+    /// A value in a text file has a NUL byte.
     NulByte,
-    /// A row without a weight where a weight column is chosen.
+    /// A row has no value in the weight column.
     WeightMissing,
-    /// A weight that is no number.
+    /// A weight is not a number.
     WeightNotANumber,
-    /// A weight below zero.
+    /// A weight is negative.
     WeightNegative,
-    /// With this weight the sum would be more than 10^15.
+    /// A weight would take the total above 10^15.
     WeightTooLarge,
-    /// A weight such as `1,500`: one and a half, or fifteen hundred.
+    /// A weight such as `1,500` could mean 1.5 or 1500.
     WeightAmbiguous,
-    /// A weight with a decimal comma.
+    /// A weight has a decimal comma.
     WeightComma,
-    /// A weight with more than three decimals, rounded.
+    /// A weight has more than three decimals, and was rounded.
     WeightRounded,
-    /// A JSON object without a chosen field, which is null.
+    /// A JSON object lacks a selected field, which was read as null.
     FieldMissing,
-    /// The word NULL in a printed table, which is null.
+    /// A word such as `NULL` was read as null.
     NullText,
-    /// A value that is not UTF-8; its bytes are used as they are.
+    /// A value is not valid UTF-8. Its bytes are used unchanged.
     NotUtf8,
-    /// A value with half a surrogate pair, from a UTF-16 file; it stands as its three bytes.
+    /// A value in UTF-16 input has a lone surrogate, which was encoded as three bytes (WTF-8).
     LoneSurrogate,
-    /// An empty field of a printed table, which is null: psql prints both alike.
+    /// An empty field of a printed table was read as null. psql prints null and the empty string alike.
     EmptyText,
-    /// A key that the program that printed it had cut: `5f0c1b7e-9a34-4f1...`. Its partition is not the one of the whole key.
+    /// The tool that printed a key truncated it, as in `5f0c1b7e-9a34-4f1...`. The computed partition is not that of the full key.
+    #[doc(alias = "truncated")]
     KeyCut,
-    /// The program that printed the table left rows out of it.
+    /// The tool that printed the table omitted rows.
     TableCut,
-    /// There are more different rows than [`TABLE_LIMIT`](crate::data::TABLE_LIMIT) has room for.
+    /// The distinct rows exceed [`TABLE_LIMIT`](crate::data::TABLE_LIMIT) bytes.
     TableFull,
     /// A key does not have the length that its prefix gives.
     KeyLength,
@@ -105,7 +107,7 @@ impl Code {
         Self::NotBase64,
     ];
 
-    /// Its name for the language files.
+    /// The code's stable id, which selects its localized message.
     ///
     /// ```
     /// assert_eq!(copartition::data::Code::OpenQuote.id(), "open-quote");
@@ -146,7 +148,7 @@ impl Code {
         }
     }
 
-    /// Whether the rows with this note are in the table all the same.
+    /// Whether rows with this problem are still read. If false, they are rejected.
     ///
     /// ```
     /// use copartition::data::Code;
@@ -170,19 +172,20 @@ impl Code {
     }
 }
 
-/// How often something was not as it should be, and where first.
+/// A diagnostic: one kind of problem in the input, and the lines that have it.
+#[doc(alias = "diagnostic")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// What it is.
+    /// The kind of problem.
     pub code: Code,
-    /// How many lines.
+    /// The number of lines affected.
     pub count: u32,
     /// The first [`Note::LINES`] line numbers, from 1.
     pub lines: Vec<u32>,
 }
 
 impl Note {
-    /// So many line numbers are kept.
+    /// The maximum number of line numbers in a note.
     pub const LINES: usize = 20;
 }
 

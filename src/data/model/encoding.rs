@@ -3,25 +3,25 @@
 /// So many bytes say whether a file without a mark is UTF-16.
 const GUESSED: usize = 1 << 10;
 
-/// How the characters of a file are written, by its first bytes.
+/// The character encoding of an input, detected from its first bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Encoding {
-    /// UTF-8 or any other code that has ASCII in it; there is no byte order mark.
+    /// UTF-8 or another ASCII-compatible encoding, without a byte order mark.
     Plain,
-    /// UTF-8 behind a byte order mark.
+    /// UTF-8 with a byte order mark.
     Utf8Marked,
-    /// UTF-16 behind a byte order mark, the low byte first.
+    /// Little-endian UTF-16 with a byte order mark.
     Utf16Le,
-    /// UTF-16 behind a byte order mark, the high byte first.
+    /// Big-endian UTF-16 with a byte order mark.
     Utf16Be,
-    /// UTF-16 by the look of it, the low byte first; there is no byte order mark.
+    /// Little-endian UTF-16 without a byte order mark, detected heuristically.
     Utf16LeUnmarked,
-    /// UTF-16 by the look of it, the high byte first; there is no byte order mark.
+    /// Big-endian UTF-16 without a byte order mark, detected heuristically.
     Utf16BeUnmarked,
 }
 
 impl Encoding {
-    /// The encoding of a file that begins so.
+    /// Detects the encoding from the first bytes of an input.
     ///
     /// ```
     /// use copartition::data::Encoding;
@@ -56,7 +56,7 @@ impl Encoding {
         }
     }
 
-    /// Its name for the page.
+    /// The encoding's id, as used in JSON.
     ///
     /// ```
     /// assert_eq!(copartition::data::Encoding::Utf16Le.id(), "utf-16le");

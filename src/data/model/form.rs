@@ -2,56 +2,59 @@
 
 use core::fmt;
 
-/// How rows and fields are told apart.
+/// The format of an input: how it is split into rows and fields.
+#[doc(alias = "format", alias = "file format")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// There is no text.
+    /// Input without any text.
     Empty,
-    /// There are NUL bytes: this is no text.
+    /// Binary input, which has NUL bytes and is not parsed.
     Binary,
-    /// One key a line, as it stands.
+    /// One key per line, not split into fields.
     Lines,
-    /// Fields with this byte between them, and quotes as in CSV. An empty field is null, an empty one in quotes an empty text.
+    /// CSV with this byte as the delimiter. An empty field is null, and `""` is the empty string.
+    #[doc(alias = "csv", alias = "tsv")]
     Delimited(u8),
-    /// One JSON object a line.
+    /// JSON Lines: one object per line.
+    #[doc(alias = "ndjson")]
     Json,
-    /// One JSON string, number or other value a line.
+    /// One JSON string, number or other value per line.
     JsonValues,
-    /// The JSON objects of one array, or one after another, over as many lines as they like.
+    /// JSON objects in one array, or concatenated. Each may span several lines.
     JsonArray,
-    /// The JSON values of one array.
+    /// One JSON array of strings, numbers or other values.
     JsonArrayValues,
-    /// One JSON object whose names are the keys and whose values are numbers.
+    /// One JSON object that maps keys to numbers.
     JsonMap,
-    /// A printed table, with bars between its columns or with blanks under a line of dashes. Spaces at the ends of fields are lost.
+    /// A printed table, with `|` between columns or with aligned columns under a line of dashes. Fields are trimmed.
     Grid,
-    /// A key, this separator and the rest of a record, which may have the separator in it, as kcat and the console consumer print them.
+    /// A key, this separator and the record value, as kcat and the console consumer print them. The value may contain the separator.
     Record(Separator),
-    /// Fields with blanks between them.
+    /// Fields separated by spaces.
     Spaces,
-    /// Fields with two blanks or more between them.
+    /// Fields separated by two or more spaces.
     Gaps,
-    /// A count, a blank and a key, which may have blanks: `sort | uniq -c`.
+    /// A count, a space and a key, as `sort | uniq -c` prints them. The key may contain spaces.
     CountFirst,
-    /// A key, which may have blanks, and a count behind it.
+    /// A key followed by a count. The key may contain spaces.
     CountLast,
-    /// Fields that say their names, in a line or on a line each.
+    /// Fields that are labelled with their names, either on one line or one per line.
     Named,
-    /// Several keys in a line, with or without quotes and brackets.
+    /// Several keys per line, with or without quotes and brackets.
     List,
-    /// What redis-cli prints: a numbered value on each line.
+    /// A redis-cli array reply: one numbered value per line.
     Replies,
     /// Every line is exactly one key, and an empty line is a null key.
     Raw,
     /// `kcat -f '%k\t%p\t%o\t%T\n'`, or a prefix of those fields.
     Kcat,
-    /// The same after the key's length (`%K`), so that a key can contain any byte.
+    /// Like [`Form::Kcat`], preceded by the key's length (`%K`), so that a key can contain any byte.
     KcatLength,
     /// Log lines with the Java client's `ConsumerRecord(…)`.
     ConsumerRecord,
 }
 
-/// What stands between a key and the rest of a record: up to eight bytes.
+/// The separator between a key and the record value: 1 to 8 bytes.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct Separator {
     bytes: [u8; 8],
@@ -59,14 +62,14 @@ pub struct Separator {
 }
 
 impl Separator {
-    /// The separator that this text is; `None` where it is empty or longer than eight bytes.
+    /// Creates a separator; `None` if `text` is empty or longer than 8 bytes.
     pub fn new(text: &[u8]) -> Option<Self> {
         let mut bytes = [0; 8];
         bytes.get_mut(..text.len())?.copy_from_slice(text);
         (!text.is_empty()).then_some(Self { bytes, len: text.len() as u8 })
     }
 
-    /// Its bytes.
+    /// The separator's bytes.
     pub fn as_bytes(&self) -> &[u8] {
         self.bytes.get(..usize::from(self.len)).unwrap_or_default()
     }
@@ -79,7 +82,7 @@ impl fmt::Debug for Separator {
 }
 
 impl Form {
-    /// Each form that a person may choose, with its name for the page.
+    /// Every format that a user can select, with its id.
     pub const ALL: [(Self, &str); 23] = [
         (Self::Lines, "lines"),
         (Self::Delimited(b','), "comma"),
@@ -106,7 +109,7 @@ impl Form {
         (Self::ConsumerRecord, "consumer-record"),
     ];
 
-    /// Its name for the page; `other` for a separator that no name is given to.
+    /// The format's id; `other` for a delimiter or separator that has no name.
     ///
     /// ```
     /// use copartition::data::Form;
@@ -122,7 +125,9 @@ impl Form {
         }
     }
 
-    /// The form of this name, if it is one that a person may choose. A text without letters and digits is a separator: `:`, `::`, `=>`.
+    /// The selectable format with this id, or `None` if there is none.
+    ///
+    /// Text without letters or digits, such as `:`, `::` or `=>`, is taken as a separator.
     ///
     /// ```
     /// use copartition::data::{Form, look_as};

@@ -6,17 +6,18 @@ use serde::Serialize;
 
 use super::{encoding::Encoding, form::Form, warning::Warning};
 
-/// What a file is, and which columns it offers.
+/// The detected schema of an input: its encoding, format and columns. Returned by [`sniff`](crate::data::sniff()).
+#[doc(alias = "schema", alias = "dialect")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "independent findings")]
 pub struct Shape {
-    /// How its characters are written.
+    /// The character encoding.
     pub encoding: Encoding,
-    /// How rows and fields are told apart.
+    /// The format of rows and fields.
     pub form: Form,
-    /// Whether the first row has the names of the columns.
+    /// Whether the first row is a header.
     pub header: bool,
-    /// Its columns.
+    /// The columns, in input order.
     pub columns: Vec<Column>,
     /// What is most likely meant.
     pub(crate) choice: Choice,
@@ -42,16 +43,16 @@ pub struct Shape {
     pub(crate) has_nulls: bool,
 }
 
-/// A column of a file.
+/// A column of the input, as detected from a sample of its rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Its name; empty where the file has none, and its number stands for it.
+    /// The column's name; empty if the input has none, in which case it is identified by its number.
     pub name: String,
-    /// The first few different values, cut to a length that can be shown.
+    /// The first few distinct values, truncated for display.
     pub examples: Vec<String>,
-    /// Whether most values that were looked at are numbers, 0 or more.
+    /// Whether most sampled values are non-negative numbers.
     pub is_number: bool,
-    /// Whether it looks like a count or another weight, by its name or by its place behind a key.
+    /// Whether it looks like a record count or another weight, judging by its name or its position after a key.
     pub is_weight: bool,
     /// How its numbers are written.
     pub(crate) style: Style,
@@ -60,7 +61,7 @@ pub struct Column {
 }
 
 impl Shape {
-    /// The columns that are most likely meant: a key, and a weight where one looks like it.
+    /// The detected column selection: the key column, and the weight column if there is one.
     ///
     /// ```
     /// use copartition::data::look;
@@ -71,27 +72,28 @@ impl Shape {
         self.choice.clone()
     }
 
-    /// The columns that say in which partition each record stands; `None` where none does.
+    /// The columns with each record's key, partition, offset and timestamp; `None` if there is no partition column.
     pub fn sight(&self) -> Option<Sight> {
         self.sight
     }
 }
 
-/// Which columns are kept, and which one is the weight, by their places from 0.
+/// A column selection: the columns to read and the weight column, as zero-based indexes.
+#[doc(alias = "column selection")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// The columns of the table, in the order in which they stand in it; those behind the first [`Choice::COLUMNS`] are not.
+    /// The columns to read, in output order. Those after the first [`Choice::COLUMNS`] are ignored.
     pub columns: Vec<u32>,
-    /// The column of weights; without one each row weighs 1.
+    /// The weight column; `None` gives every row a weight of 1.
     pub weight: Option<u32>,
 }
 
 impl Choice {
-    /// So many columns are kept at most.
+    /// The maximum number of selected columns.
     pub const COLUMNS: usize = 8;
 }
 
-/// The columns of a file that say where its records stand, by their places from 0.
+/// The columns that hold record metadata: key, partition, offset and timestamp, as zero-based indexes.
 ///
 /// ```
 /// use copartition::data::look;
@@ -100,15 +102,16 @@ impl Choice {
 /// assert_eq!((sight.key, sight.partition, sight.offset, sight.time), (0, 1, Some(2), None));
 /// # Ok::<(), &str>(())
 /// ```
+#[doc(alias = "record metadata")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sight {
-    /// The column of the keys.
+    /// The key column.
     pub key: u32,
-    /// That of the partitions.
+    /// The partition column.
     pub partition: u32,
-    /// That of the offsets, if there is one.
+    /// The offset column, if any.
     pub offset: Option<u32>,
-    /// That of the times, if there is one.
+    /// The timestamp column, if any.
     pub time: Option<u32>,
 }
 
@@ -119,14 +122,15 @@ impl Sight {
     }
 }
 
-/// Numbers that may be counts, or as well the partitions of the keys beside them: nothing in the file says which.
+/// An ambiguous numeric column, which may hold either record counts or partition numbers.
+#[doc(alias = "ambiguity")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Doubt {
-    /// The place of their column, from 0.
+    /// The zero-based index of the column.
     pub column: u32,
-    /// A key, to ask with.
+    /// An example key, to show when asking the user.
     pub key: String,
-    /// The number beside it.
+    /// The column's value for that key.
     pub number: String,
 }
 
