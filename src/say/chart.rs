@@ -6,40 +6,42 @@ use serde::Serialize;
 use super::Voice;
 use crate::report::{Report, TopicSettings};
 
-/// A number under a chart.
+/// A statistic shown below a chart, with its label.
+#[doc(alias = "statistic", alias = "metric")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidMeasure {
-    /// Its name, which never changes.
+    /// The statistic's stable id.
     pub id: &'static str,
-    /// What it is of.
+    /// The localized label.
     pub label: String,
-    /// That of topic A and that of topic B, or one for both.
+    /// The formatted values: one for each of topics A and B, or a single one.
     pub values: Vec<String>,
 }
 
-/// What a stroke or a tint of a chart means.
+/// An entry of a chart's legend.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct LegendEntry {
-    /// The classes of its swatch; empty where it speaks of the whole chart.
+    /// The CSS classes of the swatch; empty if the entry is about the whole chart.
     pub swatch: &'static str,
-    /// The meaning.
+    /// The localized explanation.
     pub text: String,
 }
 
-/// A picture in words.
+/// The title and the text alternative of a chart.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidChart {
-    /// An id of [`Chart`](crate::chart::Chart).
+    /// The chart's id, as given by `Chart::id`.
     pub id: &'static str,
-    /// Its head; `null` where the sentence above it is enough.
+    /// The title; `None` if the headline serves as one.
     pub title: Option<String>,
-    /// What is drawn and what it shows, for those who do not see it.
+    /// The text alternative for screen readers.
+    #[doc(alias = "alt text")]
     pub label: String,
 }
 

@@ -1,4 +1,4 @@
-//! What there is to choose from, as lists name it: partitioners and assignors, client by client.
+//! Localized lists of partitioners and assignors for menus, grouped by client.
 //!
 //! ```
 //! use copartition::{say::{Words, choices}, scenario::Lang};
@@ -25,59 +25,59 @@ use crate::{
     scenario::consumers::SHARE_GROUP,
 };
 
-/// What a client offers.
+/// A titled group of options, such as the partitioners of one client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidGroup {
-    /// The client.
+    /// The group's title: the client's name, or the question that the options answer.
     pub title: String,
-    /// The language that it is for, or what kind of program it is; empty for assignors.
+    /// The client's programming language or product category; empty unless the options are partitioners.
     pub language: String,
-    /// Its partitioners or assignors.
+    /// The options, in display order.
     pub options: Vec<SaidOption>,
 }
 
-/// One thing to choose.
+/// An option in a menu.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidOption {
-    /// Its name in links.
+    /// The value to set, such as a client or assignor id for a link.
     pub id: String,
-    /// Its name with that of its client, and whether it is what the client does if nobody chooses.
+    /// The label. That of a partitioner or assignor names its client, and marks the client's default.
     pub text: String,
 }
 
-/// What a client of the catalog is called where there is little room.
+/// The short display names of a partitioner in the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ClientName {
-    /// The id of its row.
+    /// The partitioner's catalog id.
     pub id: &'static str,
-    /// The client, with its versions where they matter; empty for people's own partitioners.
+    /// The client's name, with versions if they matter; empty for a custom partitioner.
     pub client: String,
-    /// Its partitioner where that has to be chosen, else empty.
+    /// The partitioner's name; empty if it is the client's only default.
     pub chosen: String,
-    /// Both.
+    /// The client's name followed by `chosen`.
     pub title: String,
-    /// Client and hash.
+    /// The client's name and the id of its hash function.
     pub class_name: String,
-    /// Programs that are built on it and do the same if nobody chooses.
+    /// The products that are built on this client and use this partitioner by default.
     pub run_by: Vec<&'static str>,
 }
 
-/// What an assignor is called.
+/// The display names of an assignor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct AssignorName {
-    /// Its id in a link.
+    /// The assignor's id, as used in links.
     pub id: &'static str,
-    /// The client whose it is, and what that calls it.
+    /// The client's name and its name for the assignor.
     pub title: String,
-    /// Both as short as they are told apart by.
+    /// A short form of `title`.
     pub short: String,
 }
 
@@ -126,7 +126,7 @@ fn language(client: &str) -> &'static str {
     LANGUAGES.iter().find(|(_, clients)| is_for(clients)).map_or("tools", |(name, _)| name)
 }
 
-/// What each client of the catalog is called where there is little room.
+/// The display names of every partitioner, in catalog order.
 pub fn client_names(words: &Words) -> Vec<ClientName> {
     let name = |row: &Row| ClientName {
         id: row.id,
@@ -139,13 +139,13 @@ pub fn client_names(words: &Words) -> Vec<ClientName> {
     ROWS.iter().map(name).collect()
 }
 
-/// What each assignor is called.
+/// The display names of every assignor, in catalog order.
 pub fn assignor_names(words: &Words) -> Vec<AssignorName> {
     let ids = assignors::ROWS.iter().map(|row| row.assignor.id());
     ids.map(|id| AssignorName { id, title: names::assignor(id, words), short: names::assignor_short(id) }).collect()
 }
 
-/// Every partitioner: those of Kafka's clients first, then of what is built on them, then of other systems.
+/// Every partitioner, grouped by client. Clients are sorted by programming language, followed by tools and non-Kafka systems.
 pub fn partitioners(words: &Words) -> Vec<SaidGroup> {
     let rows = |group| ROWS.iter().filter(move |row| row.group == group).map(|row| of_row(row, words));
     let programs = |group| {
@@ -175,7 +175,7 @@ pub fn partitioners(words: &Words) -> Vec<SaidGroup> {
     groups
 }
 
-/// Every assignor, and behind them the share group, which takes their place.
+/// Every assignor, grouped by client, followed by the option for a share group.
 pub fn assignors(words: &Words) -> Vec<SaidGroup> {
     let share_group = names::assignor(SHARE_GROUP, words);
     let share_group = (words.text("consumers.noAssignor"), option(SHARE_GROUP, share_group, None, words));

@@ -9,7 +9,7 @@ const BETWEEN_KEYS: &str = " · ";
 /// Begins a file for spreadsheets: they need one mark, and by the other the page knows the file and reads the same keys.
 const MARKS: &str = "\u{feff}\u{feff}";
 
-/// How a file is written.
+/// Options for writing CSV.
 ///
 /// ```
 /// use copartition::say::CsvForm;
@@ -19,9 +19,10 @@ const MARKS: &str = "\u{feff}\u{feff}";
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CsvForm {
-    /// What ends a line.
+    /// The line terminator.
     pub line_end: &'static str,
-    /// Whether a spreadsheet is to open it, which would run `=1+1`: a `'` stands before what it takes for a formula.
+    /// Whether the file is for a spreadsheet. It then starts with two byte order marks, and a field that looks like a formula, such as
+    /// `=1+1`, is prefixed with `'`.
     pub for_sheets: bool,
 }
 
@@ -29,9 +30,11 @@ pub struct CsvForm {
 type Exact<'a> = &'a dyn Fn(usize) -> Option<Cow<'a, [u8]>>;
 
 impl Voice<'_> {
-    /// The rows of a table, its heads first where it begins with them. Words and numbers are to be those [for programs](super::Words::for_programs).
+    /// Writes a table as CSV, with a header row if `begins` is true. The formatter must use
+    /// [`Words::for_programs`](super::Words::for_programs).
     ///
-    /// Nothing is a field without quotes, the empty text one of two quotes. A key that is no text stands there with its bytes.
+    /// `exact` returns the bytes of the key with a given [id](crate::report::KeyRow::id), so that escaped or truncated keys are written
+    /// exactly. A null value is an empty field, and the empty string is `""`.
     ///
     /// ```
     /// use copartition::{report::report, say::{CsvForm, Voice, Words}, scenario::{Lang, Scenario}};

@@ -7,11 +7,13 @@ use alloc::{format, string::String};
 
 use super::{Piece, SaidTable, Sentence, Text, Voice};
 
-/// So many rows of a table stand in a figure and in a ticket: a longer one is for the CSV.
+/// The maximum number of table rows in an HTML figure or a Markdown summary. Use CSV for more.
 pub const TAKEN_ROWS: usize = 50;
 
 impl Voice<'_> {
-    /// The open panel as `<figure>`, with this between the sentence and the table: a picture as HTML, or nothing.
+    /// Renders the open panel as an HTML `<figure>`: the headline, then `picture`, then the first table.
+    ///
+    /// `picture` is a chart as HTML, or empty. It is inserted without escaping.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -21,6 +23,7 @@ impl Voice<'_> {
     /// assert!(html.contains("<strong>Only 1 of 10 keys has matching partitions.</strong>"));
     /// assert!(html.contains("<bdi>UNVR</bdi>"));
     /// ```
+    #[doc(alias = "html")]
     pub fn figure(&self, picture: &str) -> String {
         let Sentence { counts, lead, rest } = self.sentence();
         let rest = Text::join([rest, self.assumptions()]);
@@ -67,8 +70,9 @@ fn html(text: &Text) -> String {
     text.pieces().iter().map(piece).collect()
 }
 
-/// Text that is text in an element and in an attribute, of HTML and of XML. No line ends in it: an empty line would end the
-/// HTML of a Markdown file. What XML has no place for becomes the sign for that.
+/// Escapes text for an HTML or XML element or attribute.
+///
+/// Line breaks are escaped too, because a blank line would end an HTML block in Markdown. Characters that XML forbids become U+FFFD.
 ///
 /// ```
 /// assert_eq!(copartition::say::escape("a\n\"<\u{1}"), "a&#10;&quot;&lt;\u{fffd}");

@@ -18,22 +18,24 @@ use crate::{
     scenario::TopicId,
 };
 
-/// A change that mends something.
+/// A localized [`Fix`]: its title, command and risks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidFix {
-    /// Tells it apart from the others, and stays the same while settings change.
+    /// An id that is unique among the offered fixes, and stable while settings change.
     pub id: String,
-    /// What to do, in a few words that begin with a verb.
+    /// A short imperative title.
     pub title: String,
-    /// The lines that do it, to be copied; a sentence where there are none.
+    /// The command or configuration to copy, or a sentence of instructions if there is none.
     pub command: String,
-    /// Whether there are such lines.
+    /// Whether `command` is code to copy rather than a sentence.
     pub is_line: bool,
-    /// What it costs, and what it leaves as it is.
+    /// The fix's preconditions, risks and side effects, and the checks that it leaves failing.
+    #[doc(alias = "risks", alias = "caveats")]
     pub not: String,
-    /// The fields of a link that show what comes of it, each with what it is set to as if somebody had typed it.
+    /// The link fields that preview the fix, as `[field, value]` with unencoded values.
+    #[doc(alias = "edits")]
     pub set: Vec<[String; 2]>,
     /// Display order: lower is safer. See [`SaidVerdict::ranked`](super::SaidVerdict::ranked).
     pub rank: u32,

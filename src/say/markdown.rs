@@ -5,7 +5,10 @@ use alloc::{borrow::ToOwned, format, string::String, vec::Vec};
 use super::{Piece, SaidTable, Sentence, Text, Voice};
 
 impl Voice<'_> {
-    /// The answer, who writes the topics, the fix of this id or else the first one, and a table, see [`first_table`](Self::first_table).
+    /// Renders the open panel as GitHub-flavoured Markdown, for a ticket: the headline, the topics, one fix and `table`.
+    ///
+    /// `fix` is a [fix id](super::SaidFix::id); the safest fix is used if none has that id. For `table`, see
+    /// [`first_table`](Self::first_table).
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};

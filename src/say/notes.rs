@@ -9,58 +9,58 @@ use crate::{
     scenario::preset::{self, Preset},
 };
 
-/// A note beside the charts.
+/// An explanatory note, shown next to the charts.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Note {
-    /// Its name, which never changes.
+    /// The note's stable id.
     pub id: &'static str,
-    /// Its head.
+    /// The heading.
     pub title: String,
-    /// What it says.
+    /// The content.
     pub body: Vec<Block>,
 }
 
-/// A part of a note, known by its field.
+/// A block of a [`Note`]. It is serialized without a tag, so its field name identifies the variant.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(untagged)]
 pub enum Block {
     /// A paragraph.
     Paragraph {
-        /// What it says.
+        /// The paragraph's text.
         text: Text,
     },
-    /// One thing below the other.
+    /// A list.
     List {
-        /// The things.
+        /// The list items.
         list: Vec<Text>,
     },
-    /// What stands in a configuration or a program.
+    /// A block of code or configuration.
     Code {
-        /// Its lines.
+        /// The code, which may have several lines.
         code: String,
     },
-    /// Shares beside each other.
+    /// A bar chart of shares.
     Bars {
-        /// One bar each.
+        /// One bar per share.
         bars: Vec<ShareBar>,
     },
 }
 
-/// A share to see and to read.
+/// A labelled bar that shows a share.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ShareBar {
-    /// What has it.
+    /// The bar's label.
     pub label: Text,
     /// The share, 0 to 1.
     pub share: f64,
-    /// The same as it is written.
+    /// The share, formatted for display.
     pub text: String,
-    /// Whether it is the share of what lines up.
+    /// Whether the bar shows matching keys or traffic.
     pub lines_up: bool,
 }
 

@@ -84,12 +84,13 @@ fn text(panel: Panel) -> &'static PanelText {
 }
 
 impl Voice<'_> {
-    /// The sentence of the open panel.
+    /// The headline of the open panel.
+    #[doc(alias = "headline")]
     pub fn sentence(&self) -> Sentence {
         (self.text().headline)(self)
     }
 
-    /// The sentence that another panel has for the same report, by its id.
+    /// The headline of the panel with this id, for the same report. An unknown id means the Mapping panel.
     pub fn sentence_of(&self, panel: &str) -> Sentence {
         Self { panel: Panel::from_id(panel).unwrap_or_default(), ..self.clone() }.sentence()
     }
@@ -98,7 +99,7 @@ impl Voice<'_> {
         if self.report.observations().is_some() { &cluster_output::TEXT } else { text(self.panel) }
     }
 
-    /// What the open panel answers.
+    /// The open panel's answer, with its checks and fixes.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -143,7 +144,9 @@ impl Voice<'_> {
         next
     }
 
-    /// The notes of the open panel. A page adds to them what the fix that it shows does not mend, and to `ours` the way to that file.
+    /// The explanatory notes of the open panel.
+    ///
+    /// The web page adds the risks of the fix that it shows, and a link to this project's assignor in the note `ours`.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
@@ -158,7 +161,7 @@ impl Voice<'_> {
         reported.into_iter().chain((self.text().notes)(self)).collect()
     }
 
-    /// The numbers under the charts of the open panel, where it has any.
+    /// The statistics below the open panel's charts; may be empty.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
@@ -175,7 +178,7 @@ impl Voice<'_> {
         measures
     }
 
-    /// What the strokes and tints of the open panel's charts mean.
+    /// The legend of the open panel's charts.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -188,12 +191,13 @@ impl Voice<'_> {
         (self.text().legend)(self).into_iter().flatten().collect()
     }
 
-    /// The names of the open panel's tables, that of the chart first. Beside them there are `topics`, `load-choices` and `redis-command`.
+    /// The ids of the open panel's tables, the chart's own table first. [`table`](Self::table) also accepts `topics`, `load-choices` and
+    /// `redis-command`.
     pub fn tables(&self) -> &'static [&'static str] {
         (self.text().tables)(self)
     }
 
-    /// A table of any panel by its name; `None` where there is none of that name.
+    /// The table with this id, from any panel; `None` if there is none. While cluster output is shown, only its own tables are available.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -208,17 +212,17 @@ impl Voice<'_> {
         self.part_of_table(id, 0..usize::MAX)
     }
 
-    /// The same with some of its rows only: a table of a million keys is written piece by piece.
+    /// Like [`table`](Self::table), with only a range of its rows. Use it to write a large table in pages.
     pub fn part_of_table(&self, id: &str, rows: Range<usize>) -> Option<SaidTable> {
         Some(self.build(id, rows)?.0)
     }
 
-    /// Whether a table has a row for each key, of which there may be a million: see [`report_part`](crate::report::report_part).
+    /// Whether the table with this id has one row per key. Export such a table in pages with [`report_part`](crate::report::report_part).
     pub fn lists_keys(id: &str) -> bool {
         matches!(id, "mapping" | "change" | "redis" | "redis-keys")
     }
 
-    /// The first table of the open panel with so many rows at most, and how many more there are.
+    /// The open panel's first table, limited to `rows` rows; `None` if it has no table. [`SaidTable::more`] counts the omitted rows.
     pub fn first_table(&self, rows: usize) -> Option<SaidTable> {
         let (table, more) = self.build(self.tables().first()?, 0..rows)?;
         Some(SaidTable { more: self.some("table.more", more).plain(), ..table })
@@ -236,12 +240,12 @@ impl Voice<'_> {
         Some((make(&maker), maker.more.get()))
     }
 
-    /// What is drawn, for those who do not see it: the sentence says the rest.
+    /// The text alternative of the chart with this id, for screen readers. It does not repeat the headline.
     pub fn chart_label(&self, chart: &str) -> String {
         (self.text().chart_label)(self, chart)
     }
 
-    /// What the numbers are of: the topics with what is set for them, or the patterns of the Redis keys.
+    /// A caption that says what was analyzed: the topics and their settings, or the Redis key patterns.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -254,7 +258,7 @@ impl Voice<'_> {
         (self.text().subject)(self)
     }
 
-    /// What a mark means; empty where the report has nothing of the kind.
+    /// The description of a chart mark, for a tooltip or a screen reader; empty if the report has no such mark.
     ///
     /// ```
     /// use copartition::{report::{Pick, report}, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -268,14 +272,14 @@ impl Voice<'_> {
         (self.text().mark)(self, pick).unwrap_or_default()
     }
 
-    /// A sentence that lists the open panel's assumed values; empty if there are none.
+    /// The assumptions and caveats of the open panel's answer, such as example settings or a partial sample; empty if there are none.
     pub fn assumptions(&self) -> Text {
         let parts: Vec<_> = (self.text().assumed)(self).iter().map(|(text, _)| text.plain()).collect();
         let list = (!parts.is_empty()).then(|| self.say("assumed.list", &[("list", parts.join("; ").into())]));
         Text::join([self.observed_caveats(), self.sample_caveats(), list.unwrap_or_default()])
     }
 
-    /// All that is said of the open panel, but its tables.
+    /// All localized text of the open panel, except the content of its tables.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};

@@ -22,20 +22,22 @@ use crate::{
     scenario::counted::is_counted,
 };
 
-/// What was read, in words.
+/// A localized summary of how an input was read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidReading {
-    /// The form, the key, the weight, the rows; what can be chosen anew is a piece of its own.
+    /// One line with the format, the selected columns and the row counts. Settings that the user can override are [`Piece::Choose`].
     pub line: Text,
-    /// What only a person can say: the question, and its answers `count` and `partition` with what each means for a key of the
-    /// file. In a word they are called `reading.count` and `reading.partition`.
+    /// The question to ask if a column may hold either record counts or partitions.
+    ///
+    /// Its options are `count` and `partition`, each explained with a key from the input. Their short labels are the messages
+    /// `reading.count` and `reading.partition`.
     pub question: Option<SaidGroup>,
 }
 
 impl SaidReading {
-    /// What was read, in these words.
+    /// Describes a [`Reading`] in a language.
     pub fn of(reading: &Reading, words: &Words) -> Self {
         let form = [format!("reading.{}", reading.form), format!("data.form.{}", reading.form)];
         let form = form.iter().find(|id| words.has(id)).map_or_else(|| reading.form.clone(), |id| words.text(id));

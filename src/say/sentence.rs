@@ -14,16 +14,17 @@ use crate::{
     scenario::{Join, consumers::SHARE_GROUP},
 };
 
-/// What stands above a picture.
+/// A panel's headline: the result and its explanation.
+#[doc(alias = "headline")]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Sentence {
-    /// The counts that it is about, where they can be set; empty where they stand in the sentence itself.
+    /// The partition counts concerned, as editable pieces; empty if the headline itself has them, or with more than two topics.
     pub counts: Text,
-    /// The outcome.
+    /// The result.
     pub lead: Text,
-    /// Why, and what else there is to know; may be empty. Of a key that is pinned, what becomes of it.
+    /// The explanation, which may be empty. If a key is pinned, it describes that key instead.
     pub rest: Text,
 }
 
@@ -32,7 +33,7 @@ impl Sentence {
         Self { counts: Text::default(), lead, rest }
     }
 
-    /// Outcome and reason as one string, without the counts.
+    /// The result and the explanation as one string, without `counts`.
     pub fn plain(&self) -> String {
         Text::join([self.lead.clone(), self.rest.clone()]).plain()
     }

@@ -11,50 +11,50 @@ use serde::Serialize;
 use super::{Piece, Text, TopicSettings, Voice, words::NOTHING};
 use crate::{report::Pick, scenario::TopicId};
 
-/// A table.
+/// A localized table with formatted cells.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidTable {
-    /// Its name, which never changes.
+    /// The table's stable id.
     pub id: &'static str,
-    /// What it is of.
+    /// The caption.
     pub caption: Text,
-    /// Its columns.
+    /// The columns.
     pub columns: Vec<SaidColumn>,
-    /// Its rows, each with a cell for every column.
+    /// The rows, each with one cell per column.
     pub rows: Vec<SaidRow>,
-    /// How many more rows there are than the report lists; empty where there are none.
+    /// A sentence with the number of rows not listed; empty if all are listed.
     pub more: String,
 }
 
-/// A column of a table.
+/// A column of a [`SaidTable`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidColumn {
-    /// Its name, which never changes.
+    /// The column's stable id.
     pub id: String,
-    /// Its head.
+    /// The header text.
     pub head: String,
-    /// A letter to see in place of the head.
+    /// A topic's letter, `A` or `B`, to display instead of the header.
     pub badge: Option<&'static str>,
-    /// The head over this column and its neighbours of the same group.
+    /// A header that spans this column and the adjacent columns with the same group.
     pub group: Option<String>,
-    /// Whether there are numbers in it.
+    /// Whether the column is numeric.
     pub is_number: bool,
 }
 
-/// A row of a table.
+/// A row of a [`SaidTable`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidRow {
-    /// The id of the [`Pick`] that it stands for, where there is one.
+    /// The id of the [`Pick`] that selects this row, if any.
     pub pick: Option<String>,
-    /// `now`, `busiest`, `parts`, `refused`, `runs` or empty: what sets it apart.
+    /// How the row is highlighted: `now`, `busiest`, `parts`, `refused`, `runs`, or empty for no highlight.
     pub mark: &'static str,
-    /// What stands in it. Paragraphs of a cell are lines.
+    /// The cells, one per column. A newline separates paragraphs in a cell.
     pub cells: Vec<Text>,
 }
 

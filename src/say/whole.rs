@@ -13,62 +13,62 @@ use crate::{
 /// So much is shown of what could not be taken.
 const MOST_OF_AN_ISSUE: usize = 40;
 
-/// What is said of a panel.
+/// All localized text of the open panel, except the content of its tables. Returned by [`Voice::all`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Said {
-    /// The sentence above the picture.
+    /// The headline.
     pub sentence: Sentence,
-    /// The example values that it assumes; may be empty.
+    /// The assumptions and caveats of the answer, such as settings left over from an example; may be empty.
     pub assumed: Text,
-    /// The link fields of those values.
+    /// The link fields of the assumed settings.
     pub assumed_fields: Vec<String>,
-    /// What the scenario comes to, and what mends it.
+    /// The answer, with its checks and fixes.
     pub verdict: SaidVerdict,
-    /// What could not be taken as it stood, field by field.
+    /// The messages about invalid input.
     pub issues: Vec<SaidIssue>,
-    /// Who writes the two topics, and how.
+    /// The producer settings of topic A, and of topic B if there is one. Empty in the Redis panel with literal keys.
     pub topics: Vec<SaidTopic>,
-    /// The pictures, from the top.
+    /// The charts, from top to bottom.
     pub charts: Vec<SaidChart>,
-    /// What the strokes and tints of the pictures mean.
+    /// The legend of the charts.
     pub legend: Vec<LegendEntry>,
-    /// Numbers under the pictures.
+    /// The statistics below the charts.
     pub measures: Vec<SaidMeasure>,
-    /// The names of the panel's tables, that of the picture first.
+    /// The ids of the panel's tables, for [`Voice::table`]. The chart's own table is first.
     pub tables: &'static [&'static str],
-    /// The notes beside the pictures.
+    /// The explanatory notes.
     pub notes: Vec<Note>,
 }
 
-/// What was wrong with a field.
+/// The localized message of an [`Issue`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidIssue {
-    /// The field's id as in a link; `link` for the link as a whole.
+    /// The link field concerned; `link` for the link as a whole.
     pub field: String,
-    /// A sentence to stand beside it.
+    /// The message, to show next to that field.
     pub text: String,
 }
 
-/// Who writes a topic, and how.
+/// A localized description of a topic's producer: its client, hash function and key format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidTopic {
-    /// The client.
+    /// The client's display name.
     pub client: String,
-    /// The id of its row in the catalog.
+    /// The partitioner's catalog id.
     pub row: &'static str,
-    /// Its hash, or what it does with keys in place of one.
+    /// The id of the hash function, or a description of the placement if keys are not hashed.
     pub hash: String,
-    /// How the hash becomes a partition, see [`Reduction`](crate::partitioner::Reduction); empty where no key is hashed.
+    /// The id of the [`Reduction`](crate::partitioner::Reduction) from hash to partition; empty if keys are not hashed.
     pub reduction: &'static str,
-    /// The format of the keys.
+    /// The display name of the key format.
     pub format: String,
-    /// All of it in one line, with the name of the topic and its count.
+    /// A one-line summary: topic name, partition count, client and key format.
     pub line: String,
 }
 
