@@ -1,7 +1,7 @@
-//! Bytes in, numbers out: lets a Node script replay the vectors against the WebAssembly build. Never part of the site.
+//! WebAssembly entry points with which a Node script replays the test vectors. They are not part of the web page.
 //!
-//! Each function is the core's of the same name; none adds a rule of its own.
-//! Answers that the core refuses to give (a count of 0, a slot from 16384 on) are `undefined` in JavaScript.
+//! Each function calls the core function of the same name, and adds no logic. Invalid input, such as a partition count of 0 or a slot
+//! above 16383, gives `undefined` in JavaScript.
 
 mod cluster;
 
@@ -19,7 +19,7 @@ use crate::{hash, redis};
 
 pub use crate::bulk::wasm::Lines;
 
-/// [`Workload::events`] of `orders`, `ticks` or `uniform`, each event on a line with commas between its values.
+/// [`Workload::events`] for `orders`, `ticks` or `uniform`: one event per line, with comma-separated values.
 #[wasm_bindgen]
 pub fn events(kind: &str, number: u32, count: u32, seed: u64) -> Option<String> {
     let workload = match kind {
@@ -33,7 +33,7 @@ pub fn events(kind: &str, number: u32, count: u32, seed: u64) -> Option<String> 
     Some(lines.join("\n"))
 }
 
-/// The rows of the catalog in their order, each on a line: id, client, name and versions, with tabs between.
+/// The partitioner catalog, one row per line: id, client, name and versions, separated by tabs.
 #[wasm_bindgen]
 pub fn rows() -> String {
     let lines = catalog::ROWS.iter().map(|row| [row.id, row.client, row.name, row.versions].join("\t"));
@@ -46,7 +46,7 @@ pub fn murmur2(key: &[u8]) -> i32 {
     hash::murmur2(key).cast_signed()
 }
 
-/// Where a client of the catalog sends a key: the partition, or the id of another [`Placement`]; no key is a null one.
+/// The partition to which a client sends a key, or the id of another [`Placement`]. An absent key is a null key.
 #[wasm_bindgen]
 #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen hands it over so")]
 pub fn place(id: &str, key: Option<Box<[u8]>>, count: u32) -> Option<String> {
@@ -56,7 +56,7 @@ pub fn place(id: &str, key: Option<Box<[u8]>>, count: u32) -> Option<String> {
     })
 }
 
-/// The last step of the trace of a key; `undefined` where no hash decides.
+/// The partition at the end of a key's trace; `undefined` if the key is not hashed.
 #[wasm_bindgen(js_name = traceEnd)]
 #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen hands it over so")]
 pub fn trace_end(id: &str, key: Option<Box<[u8]>>, count: u32) -> Option<u32> {
@@ -83,7 +83,7 @@ pub fn double(bits: u64) -> Vec<u8> {
     key::float::double(bits).into()
 }
 
-/// [`key::list()`] of elements that stand one after the other in `bytes`; a length below 0 is a null.
+/// [`key::list()`] of the elements concatenated in `bytes`. A negative length is a null element.
 #[wasm_bindgen]
 pub fn list(bytes: &[u8], lengths: &[i32], same_width: bool) -> Vec<u8> {
     let mut rest = bytes;
@@ -132,19 +132,19 @@ pub fn created_ranges(masters: u16) -> Vec<u16> {
     redis::created_ranges(masters).into_iter().flat_map(|range| [*range.start(), *range.end()]).collect()
 }
 
-/// [`redis::owner`] of a slot in a cluster made with so many masters.
+/// [`redis::owner`] of a slot in a new cluster with this number of masters.
 #[wasm_bindgen]
 pub fn owner(masters: u16, slot: u16) -> Option<u16> {
     redis::owner(&redis::created_ranges(masters), redis::Slot::new(slot)?)
 }
 
-/// [`Assignor::assign`]: the partitions of a member on each line, as `topic:number` between commas; `undefined` where it throws.
+/// [`Assignor::assign`]: one line per member, with its partitions as comma-separated `topic:number`; `undefined` if the assignor throws.
 ///
-/// A group is written on lines of columns between tabs; numbers in a column stand between commas, topics are their places.
-/// - `topic`, name, partitions, topic id as 32 hex digits, partitions as listed, racks between commas and of each partition
-///   between semicolons
-/// - `member`, id, subscriptions, owned as `topic:number`, generation, instance id, rack
-/// - `leader`, place
+/// `group` has lines of tab-separated columns. Lists in a column are comma-separated, and topics are given by index. The lines are:
+///
+/// - `topic`, name, partition count, topic id as 32 hex digits, partitions in metadata order, racks (with `;` between partitions)
+/// - `member`, id, subscriptions, owned partitions as `topic:number`, generation, instance id, rack
+/// - `leader`, member index
 #[wasm_bindgen]
 pub fn assign(id: &str, group: &str) -> Option<String> {
     let group = parse(group);

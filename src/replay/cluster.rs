@@ -1,4 +1,4 @@
-//! Redis Cluster: layouts, commands and clients. Commands come as they are typed, answers go as lines of columns.
+//! Entry points for Redis Cluster topologies, commands and clients. Commands are in redis-cli syntax, and results are lines of columns.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -15,7 +15,7 @@ use crate::redis::command::{Found, all, find};
 use crate::redis::server::Server;
 use crate::redis::{difference, topology, typed};
 
-/// [`typed::words`] as hex; `undefined` where quotes do not balance.
+/// [`typed::words`] as hex; `undefined` if the quotes are unbalanced.
 #[wasm_bindgen(js_name = typedWords)]
 pub fn typed_words(line: &[u8]) -> Option<Vec<String>> {
     let hex = |word: &Vec<u8>| word.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
@@ -40,7 +40,7 @@ pub fn positions(line: &[u8]) -> Vec<u32> {
     if let Found::Command(command) = find(&words) { command.positions(&words) } else { Vec::new() }
 }
 
-/// [`topology::read`]: a line for each master, slot on its way and issue.
+/// [`topology::read`]: one line per master, per migrating slot and per issue.
 #[wasm_bindgen(js_name = readLayout)]
 pub fn read_layout(text: &[u8]) -> String {
     let (cluster, issues) = topology::read(text);
@@ -51,7 +51,7 @@ pub fn read_layout(text: &[u8]) -> String {
     lines.join("\n")
 }
 
-/// [`Connection::send`] for each line, on one connection to a node of a pasted layout: reason, text, slot, master, keys to blame.
+/// [`Connection::send`] for each line, on one connection to a node of a topology: reason, reply, slot, master and offending keys.
 #[wasm_bindgen]
 pub fn answers(layout: &[u8], full_coverage: bool, node: u16, here: &[u8], lines: &[u8]) -> Vec<String> {
     let cluster = Cluster { full_coverage, ..topology::read(layout).0 };
@@ -67,7 +67,7 @@ pub fn answers(layout: &[u8], full_coverage: bool, node: u16, here: &[u8], lines
     typed::lines(lines).into_iter().filter_map(|line| line.words).map(&mut send).collect()
 }
 
-/// What a server says to a command, asked at the first of three masters.
+/// A server's reply to a command that is sent to the first of three masters.
 #[wasm_bindgen(js_name = answerOn)]
 pub fn answer_on(server: &str, line: &[u8]) -> Option<String> {
     let cluster = Cluster::created(3);
@@ -81,7 +81,7 @@ pub fn commands_of(server: &str) -> Vec<String> {
     known.map(|command| format!("{}|{}\t{}", command.container, command.name, command.arity)).collect()
 }
 
-/// [`change::reshard`] of masters whose ranges come as master, first and last slot; the moves, then the layout, as [`rebalance`] gives them.
+/// [`change::reshard`], with the output of [`rebalance`]. `layout` has triples of master, first slot and last slot.
 #[wasm_bindgen]
 pub fn reshard(masters: u16, layout: &[u16], sources: &[u16], target: u16, slots: u16) -> String {
     shown(&change::reshard(&cluster(masters, layout), sources, target, slots))
@@ -99,7 +99,7 @@ pub fn clients() -> Vec<String> {
     client::ALL.iter().map(|client| format!("{}\t{}\t{}", client.id, client.name, client.keyslot)).collect()
 }
 
-/// [`Client::command`] of one line, or what becomes of several in a pipeline or a transaction, on three masters.
+/// [`Client::command`] for one line, or the outcome of several in a pipeline or a transaction, on three masters.
 #[wasm_bindgen]
 pub fn outcome(id: &str, how: &str, lines: &[u8]) -> Option<String> {
     let client = Client::from_id(id)?;
@@ -135,7 +135,7 @@ pub fn slot_difference(prefix_a: &[u8], prefix_b: &[u8], ending_bytes: u32) -> O
     difference::slot_difference(prefix_a, prefix_b, ending_bytes)
 }
 
-/// [`difference::slots_kept`] in a cluster made with so many masters.
+/// [`difference::slots_kept`] in a new cluster with this number of masters.
 #[wasm_bindgen(js_name = slotsKept)]
 pub fn slots_kept(masters: u16, xor: u16) -> u16 {
     difference::slots_kept(&Cluster::created(masters), xor)
