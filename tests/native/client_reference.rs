@@ -22,6 +22,8 @@ This page is generated from the catalog by `cargo xtask bless`.
 
 - **Default partitioner** gives its name and hash function. Clients with the same hash can still disagree if they handle its sign differently.
 - **Null keys** is where records without a key go. *Sticky* means one random partition per batch or time window.
+  librdkafka and the products built on it are sticky wherever this column says *random*, which is librdkafka's own term:
+  null keys stay on one partition for `sticky.partitioning.linger.ms` (10 ms by default). Set it to 0 for a random partition per record.
 - **To match Java** is the partitioner setting that sends the same non-empty key bytes to the same partition as the Java client.
   The serializers must match too. A dash means the catalog has no such setting; the tool may still suggest another fix.
 - **Versions** in parentheses are those that the entry is known to apply to.
