@@ -15,6 +15,7 @@ use alloc::string::String;
 
 mod clean;
 mod config;
+mod date;
 mod document;
 mod fields;
 mod kafka;
@@ -148,6 +149,7 @@ fn read_output(cleaned: &Cleaned) -> Option<Output> {
     let mut output = Output::default();
     output.sources.extend(config::read(&lines));
     kafka::read(&lines, &mut output);
+    date::add_times(&cleaned.dates, &mut output);
     if output.is_configuration() {
         output.sources.extend(fields::read(&cleaned.lines));
     }

@@ -1,7 +1,7 @@
 //! Output of Kafka and Redis tools, and its diagnosis.
 //!
 //! ```text
-//! text ──input::classify──▶ link fields ──▶ Observed ──diagnose──▶ Diagnosis
+//! text ──input::classify──▶ link fields ──▶ Observed ──merge──▶ typed observations ──rules──▶ Diagnosis
 //! ```
 //!
 //! Only the classifier (feature `data`) sees the text. What it returns has no Kafka hosts, consumer ids or credentials.
@@ -16,8 +16,11 @@
 pub mod diagnose;
 #[cfg(feature = "data")]
 pub mod import;
+mod model;
 pub(crate) mod source;
+mod stats;
 
 pub use diagnose::Diagnosis;
+pub(crate) use model::GroupType;
 pub use source::Observed;
 pub(crate) use source::Source;

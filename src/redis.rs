@@ -28,6 +28,8 @@ pub mod difference;
 #[cfg(feature = "report")]
 pub(crate) mod lookup;
 pub mod pasted;
+#[cfg(feature = "report")]
+pub(crate) mod script;
 pub mod server;
 pub mod tag;
 pub mod topology;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use copartition::input::Rows;
 use copartition::report::{Report, report_listing};
-use copartition::scenario::{Given, Issue, Scenario, TopicId, link};
+use copartition::scenario::{Given, Issue, Panel, Scenario, TopicId, link};
 
 use crate::asked::Asked;
 use crate::classify::{self, Class};
@@ -37,11 +37,21 @@ pub fn report(asked: &mut Asked, args: &args::Given, listed: usize) -> Result<(S
     asked.link.insert_str("v1:".len(), &outputs);
     adopt_records(asked, &files, is_bare && outputs.is_empty())?;
     let words = &asked.words;
-    let (scenario, issues) = scenario(asked, &files)?;
+    let (mut scenario, issues) = scenario(asked, &files)?;
     if files.len() > 1 {
         terminal::note(&words.text("cli.severalFiles"));
     }
-    let report = report_listing(&scenario, issues, listed);
+    let mut report = report_listing(&scenario, issues.clone(), listed);
+    // The output selected the panel before the records were read, and they can show a more serious problem.
+    let worst =
+        report.observed.as_ref().and_then(|observed| observed.findings.first()).filter(|first| first.tone == "off");
+    if let Some(panel) = worst.and_then(|first| Panel::from_id(first.panel))
+        && panel != report.panel()
+        && !(files.is_empty() || outputs.is_empty() || asked.sets("panel"))
+    {
+        scenario.view.panel = panel;
+        report = report_listing(&scenario, issues, listed);
+    }
 
     let mut has_warnings = files.iter().any(|file| file.has_warnings);
     for issue in report.issues.iter().filter(|issue| issue.field.ends_with(".format")) {

@@ -1,11 +1,16 @@
 //! Cluster output as the CLI's input.
 
 use std::process::{Command, Stdio};
+use std::{env, fs};
+
+fn run(args: &str) -> (i32, String) {
+    run_in("../tests/observed/cases", args)
+}
 
 /// The exit status and stdout.
-fn run(args: &str) -> (i32, String) {
+fn run_in(folder: &str, args: &str) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_copartition"));
-    command.current_dir("../tests/observed/cases").args(args.split(' ')).args(["--lang", "en"]);
+    command.current_dir(folder).args(args.split(' ')).args(["--lang", "en"]);
     let output = command.stdin(Stdio::null()).output().unwrap();
     (output.status.code().unwrap(), String::from_utf8(output.stdout).unwrap())
 }
@@ -43,4 +48,30 @@ fn files_add_up_in_any_order() {
 fn flags_ask_what_another_group_would_do() {
     let (_, text) = run("group-lag-1.txt --consumers 10");
     assert!(text.contains("group of 10: the busiest consumer would have 12.5% of the records, with 2 idle."), "{text}");
+}
+
+/// The answer without its tables.
+fn prose(text: &str) -> Vec<&str> {
+    text.lines().filter(|line| !line.is_empty() && !line.trim().contains("  ")).collect()
+}
+
+/// `BLESS=1` rewrites the answers, which are then read against the causes above them.
+#[test]
+fn recorded_incidents_get_their_reviewed_answers() {
+    for folder in ["kafka", "diagnosis"].map(|name| format!("../tests/observed/{name}")) {
+        let mut answers = Vec::new();
+        for case in fs::read_to_string(format!("{folder}/cases.tsv")).unwrap().lines() {
+            let (args, cause) = case.split_once('\t').unwrap();
+            let (status, text) = run_in(&folder, args);
+            answers.push(format!("$ {args}\n# {cause}\n{}\nexit {status}\n", prose(&text).join("\n")));
+        }
+        let path = format!("{folder}/answers.txt");
+        if env::var_os("BLESS").is_some() {
+            fs::write(&path, answers.join("\n")).unwrap();
+        }
+        let reviewed = fs::read_to_string(path).unwrap();
+        for answer in answers {
+            assert!(reviewed.contains(&answer), "{answer}");
+        }
+    }
 }

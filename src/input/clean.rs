@@ -43,6 +43,8 @@ pub struct Line<'a> {
 pub struct Cleaned<'a> {
     /// Without blank lines.
     pub lines: Vec<Line<'a>>,
+    /// The lines that `date` or `watch` printed.
+    pub dates: Vec<&'a str>,
     /// Whether quote marks or a prefix were removed from the lines.
     pub had_prefix: bool,
 }
@@ -113,12 +115,13 @@ impl<'a> Cleaned<'a> {
             let count = prefix.split_ascii_whitespace().count();
             had_prefix |= strip_all(&mut lines, |line| line.words(count));
         }
-        let lines = lines.into_iter().filter(|line| !line.text.trim().is_empty() && !DATE.is_match(line.text));
+        let (dates, lines): (Vec<_>, Vec<_>) = lines.into_iter().partition(|line| DATE.is_match(line.text));
+        let lines = lines.into_iter().filter(|line| !line.text.trim().is_empty());
         let lines = lines.map(|Prefixed { text, origin, time }| {
             let command = if PROMPT.is_match(text) { PROMPT.split::<0>(text) } else { None };
             Line { text: command.map_or(text.into(), |(_, command)| format!("$ {command}").into()), origin, time }
         });
-        Self { lines: lines.collect(), had_prefix }
+        Self { lines: lines.collect(), dates: dates.iter().map(|line| line.text).collect(), had_prefix }
     }
 
     pub fn texts(&self) -> Vec<&str> {

@@ -18,8 +18,15 @@ pub use partitions::Partitions;
 static RECORD_TOPIC: Pattern = Pattern::new(r"ConsumerRecord\(topic ?= ?'?([^,']*)");
 
 pub fn read(lines: &[&str], output: &mut Output) {
-    let parsers =
-        [topics::descriptions, lists::log_dirs, table::read, lists::offsets, lists::counts, topics::join_error];
+    let parsers = [
+        topics::descriptions,
+        lists::log_dirs,
+        table::read,
+        lists::offsets,
+        lists::counts,
+        topics::join_error,
+        topics::internal_topic,
+    ];
     for parse in parsers {
         parse(lines, output);
     }

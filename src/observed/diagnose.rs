@@ -1,39 +1,40 @@
-//! Turns observations into findings, and into the table that the open panel draws.
+//! Runs the diagnostic rules over the observations, and builds the tables that the open panel shows.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::Observed;
+use super::{
+    GroupType, Observed,
+    model::{Caveat, Observations},
+    stats::Stats,
+};
 use crate::redis::cluster::Cluster;
 
 mod assignment;
-mod extracted;
 mod finding;
-mod lag;
-mod load;
-mod merge;
-mod redis;
-mod replies;
-mod setup;
+mod progress;
+mod rules;
+mod spread;
+mod step;
 mod view;
 
+pub use super::model::{ObservedTopic, redis::ObservedMaster};
+use assignment::Assignment;
 pub use finding::Finding;
 pub(crate) use finding::Value;
-pub use merge::ObservedTopic;
-pub use redis::ObservedMaster;
+pub use rules::Check;
+use spread::Spread;
+pub(crate) use step::Step;
 pub(crate) use view::View;
 
-/// A load of this multiple of the mean is hot, as for computed load.
-const HOT: f64 = 1.5;
-
-/// What the pasted output shows.
+/// The findings in pasted cluster output, and the values that they rest on.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Diagnosis {
     /// The kind of each source, and its group, if any.
     pub sources: Vec<[String; 2]>,
-    /// All consumer groups.
+    /// The names of all consumer groups.
     pub groups: Vec<String>,
     /// The group that is diagnosed.
     pub group: String,
@@ -43,14 +44,18 @@ pub struct Diagnosis {
     pub topics: Vec<ObservedTopic>,
     /// The number of consumers; `null` if unknown.
     pub members: Option<u32>,
-    /// The listed consumers without a partition; `null` if unknown.
+    /// The number of listed consumers without a partition; `null` if unknown.
     pub idle: Option<u32>,
+    /// The seconds between the last two snapshots; `null` if unknown.
+    pub interval: Option<u64>,
     /// The assignors that give exactly the observed assignment, of those that do not depend on the group's history.
     pub assignors: Vec<&'static str>,
     /// The Redis masters.
     pub masters: Vec<ObservedMaster>,
-    /// Most serious first.
+    /// The findings: problems first, and a cause before its symptoms.
     pub findings: Vec<Finding>,
+    /// The outcome of each rule that applies to the output.
+    pub checks: Vec<Check>,
     /// Whether the open panel shows observations, and not values computed from keys.
     pub shown: bool,
     /// Whether the open panel could show either.
@@ -59,6 +64,12 @@ pub struct Diagnosis {
     pub has_keys: bool,
     /// The assignor and the group size that are compared with the observed assignment, as link values; `null` if none can be.
     pub what_if: Option<[String; 2]>,
+    /// Decides which tool and settings the next steps name.
+    #[serde(skip)]
+    pub(crate) group_type: GroupType,
+    /// A Redis master that commands can be sent to.
+    #[serde(skip)]
+    pub(crate) live_master: Option<String>,
     /// What is missing from the output or assumed about it.
     #[serde(skip)]
     pub(crate) caveats: Vec<Finding>,
@@ -67,83 +78,106 @@ pub struct Diagnosis {
     pub(crate) views: Vec<View>,
 }
 
-/// What the diagnosis uses besides the observations.
+/// What the scenario adds to the observations.
 pub(crate) struct Context<'a> {
     pub panel: &'static str,
+    /// The Redis cluster, and whether it was pasted rather than redis-cli's default.
     pub cluster: Cluster,
-    /// Whether the cluster was pasted or is redis-cli's default.
     pub has_layout: bool,
+    /// Whether the user said that the topics are joined.
+    pub is_joined: bool,
+    /// The id of the producer's client, if the user selected it for a topic.
+    pub client: &'a dyn Fn(&ObservedTopic) -> Option<String>,
     /// The user's records of a topic's partition.
     pub sample: &'a dyn Fn(&ObservedTopic, u32) -> Option<Sample>,
+    /// The clients that certainly wrote the user's records.
+    pub writers: &'a [String],
     /// The weight that the user's keys give each partition of a topic; empty without keys.
     pub computed: &'a dyn Fn(&ObservedTopic) -> Vec<u64>,
     /// The hash tag that most of the user's keys in a slot have.
     pub tag: &'a dyn Fn(u64) -> Option<String>,
 }
 
+impl Default for Context<'_> {
+    fn default() -> Self {
+        Self {
+            panel: "",
+            cluster: Cluster::default(),
+            has_layout: false,
+            is_joined: false,
+            client: &|_| None,
+            sample: &|_, _| None,
+            writers: &[],
+            computed: &|_| Vec::new(),
+            tag: &|_| None,
+        }
+    }
+}
+
 /// Records read from one partition.
+#[derive(Clone, Default)]
 pub(crate) struct Sample {
     pub records: u64,
+    /// The number of distinct keys in this partition, and in all sampled partitions.
     pub keys: u64,
+    pub all_keys: u64,
     /// The commonest key; `None` for null.
     pub key: Option<String>,
+    /// The records of the commonest key, and of the next.
     pub key_records: u64,
+    pub second_records: u64,
+    /// The number of offsets from the first record to the last.
+    pub span: Option<u64>,
     /// The client whose partitioner explains the keys, if one is certain.
     pub client: Option<String>,
 }
 
+/// What a rule examines.
+struct Case<'a> {
+    seen: &'a Observations<'a>,
+    context: &'a Context<'a>,
+    /// `None` unless a consumer group is stable.
+    assignment: Option<Assignment<'a>>,
+}
+
+impl Case<'_> {
+    /// How a topic's load is spread, and the user's sample of its busiest partition.
+    fn spread(&self, topic: &ObservedTopic) -> (Spread, Option<Sample>) {
+        let sample = (self.context.sample)(topic, Stats::of(topic.load()).top as u32);
+        (Spread::of(topic, sample.as_ref()), sample)
+    }
+
+    /// Whether the topics are known to be joined.
+    fn is_joined(&self) -> bool {
+        self.context.is_joined || self.seen.join_error.is_some()
+    }
+}
+
 impl Diagnosis {
     pub(crate) fn new(observed: &Observed, context: &Context) -> Self {
-        let mut out = Self::default();
-        let group = merge::kafka(observed, &mut out);
-        let mut findings = Vec::new();
-        setup::join_error(observed, &out, &mut findings);
-        assignment::state(&group, &out, &mut findings);
-        for topic in &out.topics {
-            findings.extend(lag::stuck(topic));
-        }
-        for topic in &out.topics {
-            findings.extend(load::finding(topic, &group, context));
-        }
-        for topic in &out.topics {
-            findings.extend(lag::finding(topic));
-        }
-        assignment::diagnose(observed, &group, context, &mut out, &mut findings);
-        redis::diagnose(observed, context, &mut out, &mut findings);
-        let sampled = findings.iter().find(|finding| finding.remarks.contains(&"client")).cloned();
-        findings.extend(sampled.map(|finding| Finding {
-            id: "sampled-client",
-            panel: "producer",
-            tone: "on",
-            steps: "",
-            remarks: Vec::new(),
-            ..finding
-        }));
-        setup::describe(observed, &out, &mut findings);
-        let order = crate::order::ascending(findings.iter().map(Finding::rank));
-        out.findings = order.into_iter().map(|index| core::mem::take(&mut findings[index as usize])).collect();
-
-        let named = |name: &str| out.topics.iter().find(|topic| topic.name == name);
-        let worst = || out.findings.iter().find_map(|finding| named(finding.topic.as_ref()?));
-        let selected = named(&observed.topic).filter(|_| !observed.topic.is_empty());
-        if let Some(topic) = selected.or_else(worst).or(out.topics.first()) {
-            match context.panel {
-                "load" => out.views.extend(load::view(topic, context)),
-                "consumers" if out.views.is_empty() && !topic.lag.is_empty() => {
-                    out.views.extend(load::view(topic, context));
-                }
-                "mapping" => out.views.extend(setup::view(&out.topics)),
-                _ => {}
-            }
-            out.topic.clone_from(&topic.name);
-        }
-        // A table by partition already lists what was extracted about a single topic, unless it is mostly gaps.
-        let is_listed =
-            out.topics.len() == 1 && !out.has_caveat("unknown") && out.views.iter().any(|view| view.of == "partition");
-        if out.has_caveat("extracted") && !is_listed && !out.views.is_empty() {
-            out.views.extend(extracted::view(&out.topics));
-        }
-        out
+        let seen = Observations::merge(observed, context.has_layout.then_some(&context.cluster));
+        let case = Case { seen: &seen, context, assignment: Assignment::of(&seen) };
+        let (findings, checks) = rules::run(&case);
+        let selected = seen.topic(&observed.topic).filter(|_| !observed.topic.is_empty());
+        let worst = || findings.iter().find_map(|finding| seen.topic(finding.topic.as_ref()?));
+        let topic = selected.or_else(worst).or(seen.topics.first());
+        let (group, redis) = (seen.group.as_ref(), &seen.redis);
+        let mut out = Self {
+            sources: observed.sources.iter().map(|source| [source.kind.into(), source.name("group").into()]).collect(),
+            topic: topic.map(|topic| topic.name.clone()).unwrap_or_default(),
+            members: group.and_then(|group| group.members),
+            idle: group.and_then(|group| group.idle),
+            interval: seen.interval,
+            assignors: case.assignment.iter().flat_map(|assignment| &assignment.matching).map(|one| one.id()).collect(),
+            group_type: group.map(|group| group.kind).unwrap_or_default(),
+            live_master: redis.masters.iter().map(|master| &master.address).find(|at| redis.is_reachable(at)).cloned(),
+            caveats: caveats(&seen),
+            findings,
+            checks,
+            ..Self::default()
+        };
+        view::add(&case, observed, topic, &mut out);
+        Self { groups: seen.groups, group: seen.group_name, topics: seen.topics, masters: seen.redis.masters, ..out }
     }
 
     /// Whether the output was truncated, or could also be read as keys.
@@ -162,7 +196,7 @@ impl Diagnosis {
         self.caveats.iter().any(|caveat| caveat.id == id)
     }
 
-    /// The finding that a panel leads with. Load is about the selected topic.
+    /// The first finding of a panel, given by its id. In Load, it is the first about the selected topic.
     pub fn lead(&self, panel: &str) -> Option<&Finding> {
         self.findings
             .iter()
@@ -170,63 +204,12 @@ impl Diagnosis {
     }
 }
 
-/// The known values of a list.
-#[derive(Clone, Copy, Default)]
-struct Stats {
-    count: u64,
-    total: u64,
-    min: u64,
-    max: u64,
-    /// The index of the first largest value.
-    top: usize,
-}
-
-impl Stats {
-    fn of(values: &[Option<u64>]) -> Self {
-        let mut stats = Self::default();
-        for (index, value) in values.iter().enumerate() {
-            let Some(value) = *value else { continue };
-            if stats.count == 0 || value > stats.max {
-                (stats.max, stats.top) = (value, index);
-            }
-            stats.min = if stats.count == 0 { value } else { stats.min.min(value) };
-            stats.count += 1;
-            stats.total = stats.total.saturating_add(value);
-        }
-        stats
-    }
-
-    fn mean(self) -> f64 {
-        self.total as f64 / self.count.max(1) as f64
-    }
-
-    /// The largest value ÷ the mean; 1 if all are zero.
-    fn skew(self) -> f64 {
-        if self.total == 0 { 1.0 } else { self.max as f64 / self.mean() }
-    }
-
-    /// Whether the largest count is more than four standard deviations above what random placement gives.
-    fn is_significant(self) -> bool {
-        self.max as f64 - self.mean() > 4.0 * libm::sqrt(self.mean())
-    }
-}
-
-/// The indexes below `count` that pass a test.
-fn indexes(count: usize, test: &dyn Fn(usize) -> bool) -> Vec<usize> {
-    (0..count).filter(|index| test(*index)).collect()
-}
-
-fn at(values: &[Option<u64>], index: usize) -> Option<u64> {
-    *values.get(index)?
-}
-
-/// Indexes from the largest value to the smallest, then the unknown ones.
-fn ranked(values: &[Option<u64>]) -> Vec<u32> {
-    crate::order::descending(values.iter().map(|value| value.map_or(0, |value| value.saturating_add(1))))
-}
-
-/// The value that three quarters of the known values reach.
-fn lower_quartile(values: &[Option<u64>]) -> u64 {
-    let rank = Stats::of(values).count as usize * 3 / 4;
-    ranked(values).get(rank).and_then(|index| values[*index as usize]).unwrap_or(0)
+fn caveats(seen: &Observations) -> Vec<Finding> {
+    let groups = Finding::new("groups").list("list", seen.groups.iter().cloned());
+    let caveats = seen.caveats.iter().map(|caveat| match caveat {
+        Caveat::Note(id, [n, m]) => Finding::new(id).count("n", *n).count("m", *m),
+        Caveat::NotComparable(topic) => Finding::new("not-comparable").about(topic),
+        Caveat::Unknown(topic, partitions) => Finding::new("unknown").about(topic).numbers("list", partitions),
+    });
+    (seen.groups.len() > 1).then_some(groups).into_iter().chain(caveats).collect()
 }

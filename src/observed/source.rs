@@ -17,8 +17,9 @@ pub(crate) const MAX_VALUE: u64 = 999_999_999_999_999;
 pub(crate) const MAX_COUNT: usize = 10_000;
 
 const KINDS: &str = "group offsets log-dirs counts topics streams ksql config crossslot command layout masters slot-stats bigkeys \
-    memkeys lfu hotkeys monitor sample redis-error keyspace tags commandstats rebalance";
-const FIELDS: &str = "group members held assignor client format note count end records bytes lag owner master slots key total error command move";
+    memkeys lfu hotkeys monitor sample redis-error keyspace tags commandstats rebalance internal-topic";
+const FIELDS: &str = "group members held assignor client format note count end records bytes lag owner master slots key total error command move \
+    start time compacted type expected failed open";
 
 /// Everything that was pasted, and which part of it is shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,6 +34,8 @@ pub struct Observed {
     pub members: u32,
     /// An assignor to compare with the observed assignment.
     pub assignor: Option<Assignor>,
+    /// The seconds between the last two snapshots; 0 to take them from pasted `date` lines, if any.
+    pub interval: u32,
     /// Whether panels show what is computed from keys even if they have observations.
     pub computed: bool,
 }

@@ -55,6 +55,7 @@ pub fn commands(text: &[u8]) -> Vec<Line> {
         let from_here = rest;
         rest = rest.get(line.len() + 1..).unwrap_or_default();
         let typed = plain.next_if(|line| line.number == number).filter(|line| !is_session && is_typed(line));
+        let mut calls = Vec::new();
         let words = if let Some(logged) = logged.next_if(|line| line.number == number) {
             logged.words
         } else if let Some(line) = typed_behind_prompt(line) {
@@ -63,8 +64,12 @@ pub fn commands(text: &[u8]) -> Vec<Line> {
         } else if is_session {
             monitored(line)
         } else {
-            monitored(line).or_else(|| shell(line)).or_else(|| call::command(line, from_here))
+            monitored(line).or_else(|| shell(line)).or_else(|| {
+                calls = call::commands(line, from_here);
+                calls.pop()
+            })
         };
+        found.extend(calls.into_iter().map(|words| Line { number, words: Some(words) }));
         is_pasted |= words.is_some();
         found.extend(words.map(|words| Line { number, words: Some(words) }).or_else(|| typed.cloned()));
     }

@@ -77,6 +77,14 @@ pub fn by_entity(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
     tagged(keys, longest_shared(keys, &|run| run.ends_with(id))?)
 }
 
+/// Rewrites keys to share the slot of one of them, which the others contain and which keeps its name.
+#[cfg(feature = "report")]
+pub(crate) fn around_key(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
+    let whole = longest_shared(keys, &|run| keys.contains(&run))?;
+    let renamed = keys.iter().zip(tagged(keys, whole)?);
+    Some(renamed.map(|(key, tagged)| if *key == whole { whole.into() } else { tagged }).collect())
+}
+
 /// The segments of a key that look like entity ids.
 fn ids(key: &[u8]) -> Vec<&[u8]> {
     const SEPARATORS: &[u8] = b":/|#, ";

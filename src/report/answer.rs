@@ -7,14 +7,14 @@ use serde::Serialize;
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
-    /// - in Load `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, or `drawn-load` where clients spread records whatever their key
+    /// - in Load `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, `small-sample`, `partial-sample`, `one-partition-sample`, or `drawn-load` where clients spread records whatever their key
     /// - in Consumers `pairs-together`, `pairs-parted`, or `idle-members`; of topics that are not joined `even-members`, `hot-member`, or
     ///   `idle-members`; of a share group `pairs-shared`, or `members-share` where that does no harm
     /// - in Change `keys-stay` or `keys-move`
-    /// - in Plan `keep-count`, `increase-count`, `create-topic`, `no-count`, or `even-spread` without keys
+    /// - in Plan `keep-count`, `increase-count`, `create-topic`, `no-count`, or `even-spread` and `small-sample` without enough keys
     /// - in Lag `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without rate and capacity
     /// - in Producer `written-alike` or `written-apart` where the client is certain, `several-writers`, `few-records`, `no-rule`, or `nothing-seen`
-    /// - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot` or `refused`
+    /// - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot`, `undeclared-key` or `refused`
     /// - with one topic `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
     /// - with three or more topics `topics-differ` where the compared pair matches and another topic does not
     /// - with literal Redis keys `placed`, `hot-tag`, `uneven-masters` or `even-masters`

@@ -68,6 +68,7 @@ fn shared(context: &Context, comparison: Option<&Comparison>, mut issues: Vec<Is
     let Context { scenario, places, options: Options { rows, .. }, budget, .. } = context;
     let model = panel::model(scenario.view.panel);
     let found = evidence::identify(scenario, budget)?;
+    let observed = observed::report(scenario, found[0].as_ref(), &|finding| (model.is_answered_by)(finding, scenario));
     let load = load::report(places, Some(*rows))?;
     let (alignment, topics) = (alignment::report(places, *rows)?, topics::report(scenario));
     let consumers = consumers::report(places, &topics, &alignment, &load, (*rows, comparison))?;
@@ -79,7 +80,7 @@ fn shared(context: &Context, comparison: Option<&Comparison>, mut issues: Vec<Is
         verdict: verdict::report(scenario, &alignment, &consumers, budget)?,
         keys: keys::report(context, &consumers.owners, mapping.form == "lines")?,
         redis: redis::report(scenario, None, 0..0, budget)?,
-        observed: observed::report(scenario, &|finding| (model.is_answered_by)(finding, scenario)),
+        observed,
         trace: trace::report(scenario, places, &consumers.owners).filter(|_| context.has_keys()),
         settings: settings::report(scenario, &link, places.pin),
         answer: Answer::default(),

@@ -16,6 +16,7 @@ pub(crate) mod command;
 pub(super) mod count;
 pub(crate) mod group;
 pub(super) mod pair;
+pub(crate) mod shell;
 mod verify;
 
 pub(super) use verify::{LIMIT, Trial, is_lower};
@@ -95,12 +96,12 @@ impl Fix {
     }
 
     /// Adds the risks of another key, or of a salt.
-    pub(super) fn add_key_risks(&mut self, salt: u32, is_joined: bool, pins_null_keys: bool) {
+    pub(super) fn add_key_risks(&mut self, salt: u32, pins_null_keys: bool) {
         let is_salt = salt > 0;
         let risks = [
             ("key-order", !is_salt),
             ("salt-order", is_salt),
-            ("salt-join", is_salt && is_joined),
+            ("salt-join", is_salt),
             ("null-keys", is_salt && pins_null_keys),
         ];
         self.risks.extend(risks.into_iter().filter_map(|(risk, applies)| applies.then_some(risk)));

@@ -2,7 +2,7 @@
 
 use alloc::{boxed::Box, format, string::String, vec, vec::Vec};
 
-use super::{Report, label};
+use super::{Report, evidence::Found, label};
 use crate::{
     observed::{
         Diagnosis,
@@ -10,11 +10,13 @@ use crate::{
     },
     partitioner::{PartitionCount, Placement, catalog::ROWS},
     redis,
-    scenario::{Scenario, Seen, Topic},
+    scenario::{Assumed, Join, Scenario, Seen, Topic, TopicId},
 };
 
 /// Keys are not hashed a second time beyond this many.
 const MAX_KEYS: usize = 50_000;
+/// Fewer records of a partition name no cause.
+const MIN_SAMPLE: u64 = 20;
 
 impl Report {
     /// The diagnosis, if the open panel shows observations rather than values computed from keys.
@@ -23,14 +25,32 @@ impl Report {
     }
 }
 
-/// `answers` tells whether a finding can take the place of what the open panel computes from keys.
-pub(super) fn report(scenario: &Scenario, answers: &dyn Fn(&Finding) -> bool) -> Option<Box<Diagnosis>> {
+/// `found` is what topic A's records show. `answers` tells whether a finding can take the place of what the open panel computes from keys.
+pub(super) fn report(
+    scenario: &Scenario,
+    found: Option<&Found>,
+    answers: &dyn Fn(&Finding) -> bool,
+) -> Option<Box<Diagnosis>> {
     scenario.observed.sources.first()?;
     let panel = scenario.view.panel;
     let seen = &scenario.seen[0];
     let is_a = |topic: &ObservedTopic| topic.name.is_empty() || topic.name == scenario.a.name;
+    let writers: Vec<_> = found.iter().flat_map(|found| found.writers()).collect();
+    // One client with two partition counts is a resize.
+    let mut writers: Vec<_> =
+        writers.iter().filter(|one| one.partitions == writers[0].partitions).map(|one| one.client.clone()).collect();
+    writers.dedup();
+    // A topic description is compared as if its topics were joined, without the user having said so.
+    let has_description = scenario.observed.sources.iter().any(|source| source.kind == "topics");
+    let has_client = !scenario.assumed.contains(&Assumed::Client(TopicId::A));
     let context = Context {
         panel: panel.id(),
+        is_joined: scenario.join == Join::Keyed
+            && !scenario.single
+            && !has_description
+            && !scenario.assumed.contains(&Assumed::Topics),
+        client: &|topic| (has_client && is_a(topic)).then(|| scenario.a.client.id().into()),
+        writers: &writers,
         sample: &|topic, partition| {
             sample(&scenario.a, Some(seen).filter(|_| is_a(topic))?, PartitionCount::new(topic.partitions?)?, partition)
         },
@@ -71,13 +91,28 @@ fn sample(topic: &Topic, seen: &Seen, count: PartitionCount, partition: u32) -> 
             && matches!(row.rule, crate::partitioner::Rule::Hash(..))
             && keys.iter().all(|(key, at)| partitioner.place(Some(key), count) == Placement::At(*at))
     });
-    (records >= 20).then(|| Sample {
+    let mut offsets = there.iter().filter_map(|one| one.offsets);
+    let span = offsets.next().map(|first| offsets.fold(first, |[low, high], [from, to]| [low.min(from), high.max(to)]));
+    let others = there.iter().filter(|one| one.key != top.key);
+    (records >= MIN_SAMPLE).then(|| Sample {
+        all_keys: seen.len() as u64,
+        second_records: others.map(|one| one.records).max().unwrap_or(0).into(),
+        span: span.map(|[first, last]| last.saturating_sub(first) + 1),
         records,
         keys: there.len() as u64,
-        key: top.key.map(label),
+        key: top.key.map(key_label),
         key_records: top.records.into(),
         client: client.map(|row| row.id.into()),
     })
+}
+
+/// A sampled key as text, or as the number that `LongSerializer` or `IntegerSerializer` wrote.
+fn key_label(key: &[u8]) -> String {
+    match (key.first(), key.try_into(), key.try_into()) {
+        (Some(0..b' '), Ok(long), _) => format!("{}", i64::from_be_bytes(long)),
+        (Some(0..b' '), _, Ok(integer)) => format!("{}", i32::from_be_bytes(integer)),
+        _ => label(key),
+    }
 }
 
 /// The weight that the keys give each partition of topic A; empty unless every key has a partition.

@@ -36,6 +36,8 @@ use group::Group;
 pub use lag::LagReport;
 pub use options::PlanOption;
 use options::Search;
+#[cfg(feature = "say")]
+pub(crate) use recommend::TARGET;
 pub use sweep::PlanRow;
 use sweep::Sweep;
 
@@ -76,7 +78,9 @@ pub struct PlanReport {
     pub action: &'static str,
     /// What the recommendation rests on: `best` (the smallest count within 5% of the best for these keys), `lucky` (the same, and
     /// over 5% better than other keys would give), `expected` (the same for the mean over other keys), `headroom` (at most 80% of
-    /// the capacity is in use), `even-spread` (no key has a known partition) or `share-group`.
+    /// the capacity is in use), `joined` (a joined topic has more partitions),
+    /// `small-gain` (no count is enough of an improvement), `small-sample` (a few keys that occur once each),
+    /// `even-spread` (no key has a known partition) or `share-group`.
     pub reason: &'static str,
     /// The recommended count. If no count is enough, the one that comes closest.
     pub recommended: Outcome,
@@ -88,7 +92,7 @@ pub struct PlanReport {
     pub if_stable: Option<Outcome>,
     /// The joined topics, which need the same count.
     pub followers: Vec<Follower>,
-    /// The alternatives if no count is enough.
+    /// The alternatives to more partitions, if a consumer exceeds 80% of its capacity or no count is enough.
     pub options: Vec<PlanOption>,
     /// The lag model at the selected count, or else the current or recommended one. Only in the `lag` panel.
     pub lag: Option<LagReport>,
@@ -234,6 +238,7 @@ pub(super) fn report(scenario: &Scenario, budget: &Budget) -> Sliced<Option<Plan
     let recommended = Outcome::new(scenario, sweep, choice.count, choice.consumers, budget)?;
     let stable = recommend::recommend(sweep, Goal { stable_keys: true, ..goal });
     let if_stable = outcome((stable.count != choice.count && stable.is_enough).then_some(stable.count))?;
+    let is_sample = choice.reason == "small-sample";
     let follower = |(id, topic): (TopicId, &Topic)| Follower {
         id: id.id(),
         name: topic.name.clone(),
@@ -263,7 +268,7 @@ pub(super) fn report(scenario: &Scenario, budget: &Budget) -> Sliced<Option<Plan
         recommended,
         current: outcome(question.current)?,
         selected: outcome(scenario.change.count.map(PartitionCount::get))?,
-        if_stable: if_stable.filter(|stable| stable.share * recommend::TOLERANCE < recommended.share),
+        if_stable: if_stable.filter(|stable| !is_sample && stable.share * recommend::TOLERANCE < recommended.share),
         followers: followers(scenario).map(follower).collect(),
         options: search.found.clone(),
         lag: None,

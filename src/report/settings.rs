@@ -12,6 +12,7 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub struct Settings {
     /// The first topic.
     pub a: TopicSettings,
@@ -25,6 +26,9 @@ pub struct Settings {
     pub example_keys: bool,
     /// Whether Redis keys are hashed as typed.
     pub literal_keys: bool,
+    /// Whether the key set is declared stable. If not, a list of unique keys is a sample.
+    #[serde(skip)]
+    pub stable_keys: bool,
     /// The names of the data's columns. A plain list of keys has one column, whose name is empty.
     pub columns: Vec<String>,
     /// The generated workload: `orders`, `ticks` or `uniform`; empty if the data was given.
@@ -125,6 +129,7 @@ pub(super) fn report(scenario: &Scenario, link: &str, pin: Option<u32>) -> Setti
         example_keys: scenario.observed.sources.iter().all(|source| source.has_note("example"))
             && preset::has_example_keys(link),
         literal_keys: scenario.has_literal_keys(),
+        stable_keys: scenario.plan.stable_keys,
         columns: scenario.data.counted().map_or_else(|| scenario.data.columns().into(), |_| [String::new()].into()),
         workload: draw.workload,
         events: draw.events,

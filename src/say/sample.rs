@@ -42,6 +42,8 @@ impl Voice<'_> {
             let values = self.coverage_values(topic, &found.coverage);
             if found.coverage.is_partial(topic.partitions) && !is_headline {
                 sentences.push(self.say("sample.partial", &values));
+                let has_top = found.coverage.top_share >= 0.5 && found.coverage.partitions == 1;
+                sentences.extend(has_top.then(|| self.say("sample.top", &values)));
             }
             if self.has_least_count(id) {
                 sentences.push(self.say("sample.leastCount", &values));

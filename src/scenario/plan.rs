@@ -81,16 +81,22 @@ impl Phase {
     }
 }
 
-/// Parses records per second: a number from 0.001 to one billion.
+/// Parses records per second: a number from 0.001 to one billion. Commas, spaces or underscores may separate thousands.
 ///
 /// ```
 /// use copartition::scenario::{Weight, plan::parse_rate};
 ///
 /// assert_eq!(parse_rate("2e3"), Some(Weight::whole(2_000)));
-/// assert_eq!(["0", "-5", "fast"].map(parse_rate), [None; 3]);
+/// assert_eq!(parse_rate("5,000"), Some(Weight::whole(5_000)));
+/// assert_eq!(["0", "-5", "fast", "0,500"].map(parse_rate), [None; 4]);
 /// ```
 pub fn parse_rate(text: &str) -> Option<Weight> {
-    let (rate, error) = Weight::read(text.trim());
+    let (whole, fraction) = text.trim().split_at(text.trim().find('.').unwrap_or(text.trim().len()));
+    let mut groups = whole.split([',', ' ', '_']);
+    let is_grouped = groups.next().is_some_and(|first| (1..=3).contains(&first.len()) && !first.starts_with('0'))
+        && groups.all(|group| group.len() == 3);
+    let digits = if is_grouped { whole.replace([',', ' ', '_'], "") } else { whole.into() };
+    let (rate, error) = Weight::read(&(digits + fraction));
     (matches!(error, None | Some(Wrong::Rounded)) && rate.thousandths() > 0).then_some(rate)
 }
 

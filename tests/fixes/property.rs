@@ -183,6 +183,8 @@ fn is_consistent(Case { report, headline, verdict }: &Case) {
                 !text.starts_with("fix.") && !text.contains("fix.r") && !text.contains("fix.w") && !text.contains('{'),
                 "{text}: {context}"
             );
+            // A salt also affects joins with topics that the scenario does not have.
+            let text = text.replace("A join needs the same bucket", "").replace("Join butuh bucket", "");
             let has_pair = ["join", "both topics", "kedua topic", "notifications"]
                 .iter()
                 .any(|word| text.to_lowercase().contains(word));

@@ -8,6 +8,7 @@ mod consumers;
 mod counted;
 mod data;
 mod data_formats;
+mod diagnosis;
 mod evidence;
 mod files;
 #[cfg(feature = "say")]

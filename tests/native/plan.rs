@@ -101,13 +101,13 @@ fn recommendations() {
         (format!("{many}&a=12"), ("increase-count", 16, "expected")),
         (format!("{many}&a=12&rate=100&capacity=30"), ("keep-count", 12, "headroom")),
         (format!("{many}&a=12&plan.topic=new"), ("create-topic", 8, "expected")),
-        (format!("{many}&a=64"), ("keep-count", 64, "expected")),
-        (format!("{many}&topics=2&a=8&b=20"), ("increase-count", 24, "expected")),
-        (format!("{many}&topics=2&a=8&b=20&join=none"), ("keep-count", 8, "expected")),
+        (format!("{many}&a=64"), ("keep-count", 64, "small-gain")),
+        (format!("{many}&topics=2&a=8&b=20"), ("increase-count", 24, "joined")),
+        (format!("{many}&topics=2&a=8&b=20&join=none"), ("keep-count", 8, "small-gain")),
         (format!("{many}&a=2&assignor=share"), ("keep-count", 2, "share-group")),
-        (format!("{REGIONS}&a=4&members=4"), ("no-count", 4, "expected")),
+        (format!("{REGIONS}&a=4&members=4"), ("no-count", 4, "small-gain")),
         ("rows=&members=8&plan.topic=new".into(), ("create-topic", 8, "even-spread")),
-        ("rows=&members=8&rate=9500&capacity=1000".into(), ("increase-count", 10, "even-spread")),
+        ("rows=&members=8&rate=9500&capacity=1000".into(), ("increase-count", 12, "even-spread")),
         ("rows=&a=3&rate=3000&capacity=1000".into(), ("keep-count", 3, "even-spread")),
     ] {
         let plan = plan(&fields);
@@ -272,4 +272,51 @@ fn another_consumer_is_named_if_it_does_as_well_as_more_partitions() {
     let sentence = voice(&report).sentence().plain();
     assert!(sentence.contains("Adding one consumer instead gives 43.3%."), "{sentence}");
     assert!(!voice(&reported(&tenants("plan.keys=stable"))).sentence().plain().contains("instead"));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(40))]
+    #[test]
+    fn an_increase_earns_its_place(weights in prop::collection::vec(2..500_u32, 3..40), count in 1..16_u32, members in 1..9_u32, stable: bool, capacity in prop::option::of(100..900_u32)) {
+        let keys = rows(weights.iter().enumerate().map(|(index, weight)| format!("k{index},{weight}")));
+        let rates = capacity.map(|capacity| format!("&rate=1000&capacity={capacity}")).unwrap_or_default();
+        let keys_are = if stable { "stable" } else { "changing" };
+        let plan = plan(&format!("{keys}&a={count}&members={members}&plan.keys={keys_are}{rates}"));
+        let (now, then) = (plan.current.unwrap(), plan.recommended);
+        prop_assert!(then.share <= now.share + 1e-9);
+        let peak = if stable { now.share } else { now.share.max(plan.row(count).unwrap().other_keys.high) };
+        let is_tight = plan.capacity_share.is_some_and(|capacity| peak > 0.8 * capacity);
+        prop_assert!(then.count == count || is_tight || then.share <= 0.8 * now.share + 1e-9);
+    }
+}
+
+#[test]
+fn a_new_topic_is_sized_for_four_fifths_of_the_capacity() {
+    let report = reported("panel=plan&rows=&plan.topic=new&members=2&rate=5,000&capacity=1000");
+    let best = report.plan.as_ref().unwrap().recommended;
+    assert_eq!((best.count, best.consumers), (7, 7));
+    assert!(voice(&report).sentence().plain().contains("sized for at most 80%"));
+}
+
+#[test]
+fn more_consumers_come_before_more_partitions() {
+    let report = reported(
+        "panel=plan&workload=uniform&keys=2000&events=20000&plan.keys=stable&a=6&members=4&rate=1000&capacity=380",
+    );
+    let verdict = voice(&report).verdict();
+    let titles: Vec<_> = verdict.ranked().into_iter().map(|fix| &fix.title).collect();
+    assert!(titles[0] == "Run 6 consumers" && titles[1].starts_with("Increase"), "{titles:?}");
+}
+
+#[test]
+fn keys_that_occur_once_are_never_hot_or_salted() {
+    for panel in ["plan", "load"] {
+        for keys in ["stable", "changing"] {
+            let report =
+                reported(&format!("rows=a;b;c&a=12&members=8&rate=1000&capacity=200&plan.keys={keys}&panel={panel}"));
+            assert!(report.panel_fixes.iter().all(|fix| !fix.id.starts_with("salt")), "{panel} {keys}");
+            assert_ne!(report.answer.id, "hot-key");
+            assert_eq!(report.answer.id == "small-sample", keys == "changing");
+        }
+    }
 }

@@ -65,6 +65,9 @@ fn no_example_and_no_second_topic_leaks() {
     for words in Lang::ALL.iter().map(|lang| Words::of(*lang)) {
         let mut check = |fields: &str, keys, banned: &[&str]| {
             let text = everything(&evaluate(fields, keys), &words).to_lowercase();
+            // A salt also affects joins with topics that the scenario does not have.
+            let text =
+                text.split_inclusive(['.', '"', '\n']).filter(|part| !part.contains("bucket")).collect::<String>();
             let has = |part: &&str| {
                 banned
                     .iter()

@@ -23,12 +23,14 @@ export class ObservedBar {
     this.topic = new Select('observed.topic', select, signal);
     this.assignor = new Select('observed.assignor', edit, signal);
     this.members = new SmallNumber('observed.members', edit, signal);
+    this.interval = new SmallNumber('observed.interval', edit, signal);
     this.view = new Choice('observed.view', ['observed', 'computed'], edit, signal);
     this.labels = {
       group: labelled(this.group.element),
       topic: labelled(this.topic.element),
       assignor: labelled(this.assignor.element),
       members: labelled(this.members.element),
+      interval: labelled(this.interval.element),
     };
     this.sources = el('ul');
     this.others = el('p');
@@ -42,7 +44,9 @@ export class ObservedBar {
       },
       { signal },
     );
-    const issues = [this.group, this.topic, this.assignor, this.members].map(({ issue }) => issue.element);
+    const issues = [this.group, this.topic, this.assignor, this.members, this.interval].map(
+      ({ issue }) => issue.element,
+    );
     this.element = el(
       'div',
       { class: 'observed-bar' },
@@ -96,6 +100,9 @@ export class ObservedBar {
     this.assignor.update({ value: assignor, label: label('assignor'), issue: '' });
     this.members.text.update({ value: members, draft: draft('observed.members'), label: label('members'), issue: '' });
     setAttribute(this.members.element, 'placeholder', observed.members);
+    this.labels.interval.element.hidden = !observed.topics.some(({ lagBefore }) => lagBefore);
+    const interval = { value: String(observed.interval ?? ''), draft: draft('observed.interval') };
+    this.interval.text.update({ ...interval, label: label('interval'), issue: '' });
     // The notes have the full list.
     const note = said.notes.find(({ id }) => id === 'findings');
     const others = note?.body.flatMap((block) => ('list' in block ? block.list : [])) ?? [];

@@ -18,7 +18,7 @@ fn without_keys_the_spread_is_even() {
     for input in [None, Some(&b""[..])] {
         let text = out("plan --consumers 8 --rate 9500 --capacity 1000", input);
         assert!(
-            text.starts_with("Use at least 10 partitions and 10 consumers.") && text.contains("even spread"),
+            text.starts_with("Use at least 12 partitions and 12 consumers.") && text.contains("even spread"),
             "{text}"
         );
     }

@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use crate::input::text::{is_one_of, join_values, mentions, merge, number, unquoted, words};
 
 /// Roles with their column names, in lower case and letters only.
-const ROLES: [(&str, &str); 17] = [
+const ROLES: [(&str, &str); 19] = [
     ("group", "group groupid consumergroup"),
     ("topic", "topic topicname kafkatopic"),
     (
@@ -28,9 +28,14 @@ const ROLES: [(&str, &str); 17] = [
     ("name", "name"),
     ("records", "n cnt total rows len jumlah volume ksqlcol"),
     ("bytes", "size bytes sizebytes sizeondisk totalsize"),
+    ("epoch", "currentepoch"),
+    (
+        "start",
+        "logstartoffset startoffset start firstoffset earliestoffset earliest oldestoffset beginningoffset minoffset low lowwatermark",
+    ),
     (
         "ignored",
-        " leader replicas isr insyncreplicas epoch leaderepoch broker share percent percentage pct oftotal clientid logstartoffset startoffset start firstoffset earliestoffset earliest oldestoffset beginningoffset minoffset low lowwatermark laststableoffset",
+        " leader replicas isr insyncreplicas epoch leaderepoch broker share percent percentage pct oftotal clientid laststableoffset",
     ),
 ];
 

@@ -7,6 +7,7 @@ use super::partitions::Partitions;
 use crate::{
     input::{
         output::Output,
+        pattern::Pattern,
         text::{
             after, first_word, has, is_banner, is_ellipsis, is_one_of, is_topic, join_values, leading_number, mentions,
             number, scaled, split, topic_partition, unquoted, words,
@@ -17,6 +18,9 @@ use crate::{
 
 /// More repeats than this are keys such as `seat:0:1`, `seat:0:2`.
 const MAX_SNAPSHOTS: usize = 4;
+
+/// The command that asks for the earliest offsets instead of the latest.
+static EARLIEST: Pattern = Pattern::new(r"--time[ =](?:-2|earliest)\b|:\d+:-2\b");
 
 fn offset(line: &str) -> Option<(&str, u64, Option<u64>)> {
     let (topic, rest) = line.trim().split_once([':', '['])?;
@@ -43,18 +47,22 @@ fn are_dates(values: &[u64]) -> bool {
 pub fn offsets(lines: &[&str], output: &mut Output) {
     let (mut snapshots, mut now) = (Vec::new(), Partitions::default());
     let (mut values, mut others) = (Vec::new(), Vec::new());
+    let mut field = "end";
     for &line in lines {
         let Some((topic, partition, value)) = offset(line) else {
+            if mentions(&[line], "get-offsets|GetOffsetShell|kcat |kafkacat ") {
+                field = if EARLIEST.is_match(line) { "start" } else { "end" };
+            }
             others.push(line);
             continue;
         };
-        if now.get("end", topic, partition).is_some() {
+        if now.get(field, topic, partition).is_some() {
             snapshots.push(take(&mut now));
         }
         if snapshots.len() == MAX_SNAPSHOTS {
             return;
         }
-        now.set("end", topic, partition, value);
+        now.set(field, topic, partition, value);
         values.push(value.unwrap_or(0));
     }
     let rows = values.len();

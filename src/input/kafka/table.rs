@@ -13,7 +13,7 @@ use crate::{
             unquoted, words,
         },
     },
-    observed::Source,
+    observed::{GroupType, Source},
 };
 
 /// One group at one time, or one table of counts.
@@ -23,6 +23,7 @@ struct Snapshot<'a> {
     source: Source,
     partitions: Partitions<'a>,
     skipped: u64,
+    group_type: Option<GroupType>,
 }
 
 #[derive(Default)]
@@ -37,6 +38,8 @@ struct Reader<'a> {
     /// The column is called `part` or `pid`, which need not mean partition.
     is_vague: bool,
     is_rpk: bool,
+    /// The type of group that the last command line or header implies.
+    tool: Option<GroupType>,
 }
 
 pub fn read(lines: &[&str], output: &mut Output) {
@@ -48,6 +51,7 @@ pub fn read(lines: &[&str], output: &mut Output) {
     for (index, line) in lines.iter().enumerate() {
         if let Some(found) = Header::read(line) {
             (header, reader.rows) = (Some(found), 0);
+            reader.tool = type_of_header(line).or(reader.tool);
             reader.is_rpk = has(line, "MEMBER-ID");
             reader.is_vague = !has(&line.to_ascii_lowercase(), "parti");
             continue;
@@ -73,6 +77,25 @@ pub fn read(lines: &[&str], output: &mut Output) {
     }
 }
 
+/// Only `kafka-streams-groups` and `kafka-share-groups` have these columns.
+fn type_of_header(line: &str) -> Option<GroupType> {
+    match words(line)[..] {
+        ["GROUP", .., "OFFSET-LAG"] => Some(GroupType::Streams),
+        ["GROUP", .., "START-OFFSET", "LAG"] => Some(GroupType::Share),
+        _ => None,
+    }
+}
+
+/// Classic member ids are the client id and a UUID. The newer protocols use 22 characters of base64 alone.
+fn type_of_member(id: &str, client: &str) -> Option<GroupType> {
+    let is_base64 = id.len() == 22 && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    match () {
+        () if has(id, "-StreamThread-") => Some(GroupType::StreamsClassic),
+        () if id.starts_with("rdkafka-") => Some(GroupType::Librdkafka),
+        () => (is_base64 && !id.starts_with(client)).then_some(GroupType::Consumer),
+    }
+}
+
 /// The number in `3`, `#3`, `P3` or `partition 3`.
 fn partition_number(cell: &str) -> Option<u64> {
     let (label, digits) = cell.split_at(cell.find(|c: char| c.is_ascii_digit())?);
@@ -87,10 +110,13 @@ fn has_flag(line: &str) -> bool {
 
 impl<'a> Reader<'a> {
     fn flush(&mut self) {
-        let Snapshot { mut source, partitions, skipped } = take(&mut self.now);
+        let Snapshot { mut source, partitions, skipped, group_type } = take(&mut self.now);
         self.has_keys |= source.kind == "counts" && self.is_vague && !partitions.is_dense();
         if source.kind == "group" {
             source.push("group", self.group, &[]);
+            if let Some(group_type) = group_type {
+                source.push("type", group_type.id(), &[]);
+            }
         }
         if skipped > 0 {
             source.push("note", "skipped", &[Some(skipped)]);
@@ -106,6 +132,7 @@ impl<'a> Reader<'a> {
             self.flush();
         }
         (self.now.source.kind, self.group) = (kind, group);
+        self.now.group_type = self.tool.or(self.now.group_type);
     }
 
     /// A line about the group outside its table: a warning, rpk's summary, or the command that was run.
@@ -122,6 +149,8 @@ impl<'a> Reader<'a> {
         if let Some(rest) = after(line, " --group") {
             self.flush();
             self.group = unquoted(first_word(rest.trim_start_matches('=')));
+            let tools = [("kafka-share-groups", GroupType::Share), ("kafka-streams-groups", GroupType::Streams)];
+            self.tool = tools.into_iter().find(|(name, _)| has(line, name)).map(|(_, group_type)| group_type);
         }
         let in_group = self.now.source.kind == "group";
         match words(line)[..] {
@@ -147,7 +176,9 @@ impl<'a> Reader<'a> {
     }
 
     fn assignor(&mut self, name: &str) {
-        if let Some(id) = assignor_id(name) {
+        if name == "stream" {
+            self.now.group_type = Some(GroupType::StreamsClassic);
+        } else if let Some(id) = assignor_id(name) {
             self.now.source.push("assignor", id, &[]);
         }
     }
@@ -193,6 +224,18 @@ impl<'a> Reader<'a> {
         } else {
             self.partition(header, group, &cell)?;
         }
+        if self.now.group_type.is_none() {
+            let has_epoch = cell("epoch").and_then(number).is_some();
+            let client = cell("host").and(cells.get(header.index("host").unwrap_or(0) + 1)).unwrap_or(&"");
+            let of_member = cell("owner").and_then(|id| type_of_member(id, client));
+            // Of the tools for the newer protocols, only that for share groups lists an assignment without an epoch.
+            let is_share = of_member == Some(GroupType::Consumer) && header.has("assignment") && !header.has("epoch");
+            self.now.group_type = match () {
+                () if has_epoch => Some(GroupType::Consumer),
+                () if is_share => Some(GroupType::Share),
+                () => of_member,
+            };
+        }
         (!is_cut).then_some(())
     }
 
@@ -213,7 +256,9 @@ impl<'a> Reader<'a> {
         }
         let kind = if header.is_group() { "group" } else { "counts" };
         self.enter(kind, group);
-        let fields = ["end", "records", "bytes", "lag"].into_iter().filter(|field| header.has(field));
+        // A share group's start offset is its position, and comes without an end offset.
+        let fields = ["start", "end", "records", "bytes", "lag"].into_iter();
+        let fields = fields.filter(|field| header.has(field) && (*field != "start" || header.has("end")));
         if fields.clone().any(|field| self.now.partitions.get(field, topic, partition).is_some()) {
             self.has_keys |= kind == "counts" && self.rows > 0;
             self.flush();

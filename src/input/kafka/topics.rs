@@ -6,10 +6,18 @@ use super::partitions::Partitions;
 use crate::{
     input::{
         output::Output,
+        pattern::Pattern,
         text::{after, first_word, has, is_topic, leading_number, mentions, number, split, unquoted, words},
     },
     observed::Source,
 };
+
+/// The errors of `InternalTopicManager`: when it creates the topics, and when it validates them.
+static INTERNAL_TOPIC: [Pattern; 2] = [
+    Pattern::new(r"internal topic (\S+) has invalid partitions: expected:? (\d+);? actual:? (\d+)"),
+    Pattern::new(r"Internal topic (\S+) requires (\d+) partitions, but the existing topic on the broker has (\d+)"),
+];
+static COMPACTED: Pattern = Pattern::new(r"^\s*Topic: ?(\S+).*cleanup\.policy=(?:delete,)?compact");
 
 /// A topic, its partition count, and whether that is stated rather than inferred from a partition number.
 fn described<'a>(line: &'a str, next: &str) -> Option<(&'a str, u64, bool)> {
@@ -53,7 +61,22 @@ pub fn descriptions(lines: &[&str], output: &mut Output) {
         source.push("note", "inferred", &[]);
     }
     if !counts.is_empty() {
-        output.sources.push(counts.finish(source));
+        let mut source = counts.finish(source);
+        for [topic] in lines.iter().filter_map(|line| COMPACTED.groups(line)).filter(|[topic]| is_topic(topic)) {
+            source.push("compacted", topic, &[]);
+        }
+        output.sources.push(source);
+    }
+}
+
+pub fn internal_topic(lines: &[&str], output: &mut Output) {
+    let errors = lines.iter().filter(|line| has(line, "nternal topic "));
+    let mut found = errors.filter_map(|line| INTERNAL_TOPIC.iter().find_map(|pattern| pattern.groups::<3>(line)));
+    if let Some([topic, expected, actual]) = found.find(|[topic, ..]| is_topic(topic)) {
+        let mut source = Source::new("internal-topic");
+        source.push("count", topic, &[number(actual)]);
+        source.push("expected", "", &[number(expected)]);
+        output.sources.push(source);
     }
 }
 

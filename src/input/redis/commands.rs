@@ -1,6 +1,10 @@
 //! Redis commands: `MONITOR` as load, and typed commands, sessions and CROSSSLOT errors as commands to evaluate.
 
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    string::String,
+    vec::Vec,
+};
 
 use super::{
     errors,
@@ -9,6 +13,7 @@ use super::{
 use crate::{
     input::{
         output::Output,
+        pattern::Pattern,
         text::{has, is_one_of, mentions},
     },
     observed::source::Source,
@@ -16,12 +21,15 @@ use crate::{
     redis::{
         SLOTS,
         command::{Command, Found, find},
-        pasted, slot, typed,
+        pasted, script, slot, typed,
     },
 };
 
 /// Fewer `MONITOR` lines say nothing about load, and are evaluated as commands.
 const MIN_MONITORED: u64 = 10;
+
+/// An error reply as redis-cli prints it, with its code.
+static ERROR_REPLY: Pattern = Pattern::new(r"^\s*(?:\d+\) )?\(error\) ([A-Z]{3,20})\b");
 
 pub fn monitor(lines: &[&str], output: &mut Output) {
     let mut by_key = BTreeMap::<Vec<u8>, u64>::new();
@@ -36,13 +44,17 @@ pub fn monitor(lines: &[&str], output: &mut Output) {
         if cached.is_none() && command.container.is_empty() {
             cache.push((words[0].clone(), found));
         }
-        let keys: Vec<_> =
+        let keys: BTreeSet<_> =
             command.positions(&words).into_iter().filter_map(|index| words.get(index as usize)).collect();
-        let Some(&first) = keys.first() else { continue };
-        total += 1;
-        crossing += u64::from(keys.iter().any(|key| slot(key) != slot(first)));
-        *by_slot[usize::from(slot(first).get())].get_or_insert(0) += 1;
-        *by_key.entry(first.clone()).or_default() += 1;
+        let slots: BTreeSet<_> = keys.iter().map(|key| usize::from(slot(key).get())).collect();
+        total += u64::from(!keys.is_empty());
+        crossing += u64::from(slots.len() > 1);
+        for slot in slots {
+            *by_slot[slot].get_or_insert(0) += 1;
+        }
+        for key in keys {
+            *by_key.entry(key.clone()).or_default() += 1;
+        }
     }
     if total < MIN_MONITORED {
         return;
@@ -144,6 +156,12 @@ fn join_scripts(lines: &[&str]) -> Vec<String> {
     joined
 }
 
+/// Whether the text of a script shows the key that makes it fail.
+fn shows_undeclared_key(lines: &[&str]) -> bool {
+    let commands = pasted::commands(lines.join("\n").as_bytes());
+    commands.iter().filter_map(|line| line.words.as_deref()).any(|words| script::undeclared_key(words).is_some())
+}
+
 pub fn read(lines: &[&str], output: &mut Output) {
     let joined = join_scripts(lines);
     let lines = &joined.iter().map(String::as_str).collect::<Vec<_>>();
@@ -160,21 +178,27 @@ pub fn read(lines: &[&str], output: &mut Output) {
     let is_log = lines
         .iter()
         .any(|line| line.trim_start().starts_with("1) 1) (integer)") || pasted::monitored(line.as_bytes()).is_some());
-    if !(is_error || is_log || is_transaction || (is_typed(lines) && errors::read(lines).is_none())) {
+    if !(is_error
+        || is_log
+        || is_transaction
+        || (is_typed(lines) && (errors::read(lines).is_none() || shows_undeclared_key(lines))))
+    {
         return;
     }
     // Only the commands are kept: the text around them has addresses and stack frames.
     let (mut text, mut slots) = (Vec::new(), Vec::new());
-    let mut is_newer = false;
+    let (mut is_newer, mut spans_slots) = (false, false);
     for mut words in pasted::commands(lines.join("\n").as_bytes()).into_iter().filter_map(|line| line.words) {
         let Found::Command(command) = find(&words) else { continue };
         if command.name != "migrate"
             && (matches!(command.name, "multi" | "exec" | "discard" | "unwatch")
                 || !command.positions(&words).is_empty())
         {
+            let start = slots.len();
             slots.extend(
                 command.positions(&words).into_iter().filter_map(|index| Some(slot(words.get(index as usize)?))),
             );
+            spans_slots |= slots[start..].windows(2).any(|pair| pair[0] != pair[1]);
             is_newer |= command.newer;
             if is_log {
                 drop_values(&command, &mut words);
@@ -192,6 +216,11 @@ pub fn read(lines: &[&str], output: &mut Output) {
         output.sources.extend(is_error.then(|| Source::new("crossslot")));
         return;
     }
+    let is_one_slot = slots.iter().all(|slot| *slot == slots[0]);
+    // Commands that each stay in one slot get CROSSSLOT only as a transaction, which pipelines often are by default.
+    if is_error && !is_one_slot && !spans_slots && !is_transaction {
+        text = [b"MULTI\n", &text[..], b"\nEXEC"].concat();
+    }
     let mut source = Source::new("command");
     output.set("redis.command", &text);
     if is_log {
@@ -200,8 +229,13 @@ pub fn read(lines: &[&str], output: &mut Output) {
     if is_newer {
         output.set("redis.server", crate::redis::server::Server::Redis8_8.id().as_bytes());
     }
-    if is_error && slots.iter().all(|slot| *slot == slots[0]) {
+    let explains_error = spans_slots || (is_transaction && !is_one_slot) || shows_undeclared_key(lines);
+    if is_error && is_one_slot {
         source.push("note", "refused", &[]);
+    } else if let Some([code]) =
+        lines.iter().find_map(|line| ERROR_REPLY.groups(line)).filter(|_| !is_error && !explains_error)
+    {
+        source.push("error", code, &[]);
     }
     if mentions(lines, ", ...]| more item|...) of pipeline") {
         source.push("note", "list-cut", &[]);

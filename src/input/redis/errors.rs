@@ -1,4 +1,4 @@
-//! Cluster errors other than CROSSSLOT: MOVED, ASK, TRYAGAIN, and a script's undeclared key.
+//! Cluster errors other than CROSSSLOT: MOVED, ASK, TRYAGAIN, CLUSTERDOWN, and a script's undeclared key.
 
 use crate::{
     input::{pattern::Pattern, text::number},
@@ -9,6 +9,7 @@ use crate::{
 /// The server's reply, or redis-py's and Jedis's exception for it.
 static REDIRECT: Pattern = Pattern::new(r"\b(MOVED|ASK|MovedError:|AskError:) (\d{1,5}) ([\w.:-]*:\d+)");
 static TRY_AGAIN: Pattern = Pattern::new(r"TRYAGAIN |TryAgainError|request during rehashing of slot");
+static DOWN: Pattern = Pattern::new(r"CLUSTERDOWN |ClusterDownError");
 static NON_LOCAL: Pattern =
     Pattern::new(r"attempted to access (?:a non.local key|keys that do not hash to the same slot)");
 
@@ -18,6 +19,8 @@ pub fn read(lines: &[&str]) -> Option<Source> {
         source.push("error", "non-local-key", &[]);
     } else if lines.iter().any(|line| TRY_AGAIN.is_match(line)) {
         source.push("error", "tryagain", &[]);
+    } else if lines.iter().any(|line| DOWN.is_match(line)) {
+        source.push("error", "clusterdown", &[]);
     } else {
         let [kind, slot, address] = lines.iter().rev().find_map(|line| REDIRECT.groups(line))?;
         let slot = number(slot).filter(|slot| *slot < SLOTS.into())?;

@@ -2,6 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
+use super::state;
 use crate::{
     input::{
         output::Output,
@@ -41,10 +42,14 @@ pub fn layout(lines: &[&str], output: &mut Output) {
     let (cluster, issues) = topology::read(lines.join("\n").as_bytes());
     if cluster.masters.iter().any(|master| !master.ranges.is_empty()) {
         let unreadable = |index: usize| issues.iter().any(|issue| issue.line as usize == index + 1);
-        let text: Vec<_> =
-            lines.iter().enumerate().filter(|(index, _)| !unreadable(*index)).map(|(_, line)| *line).collect();
+        // After a failover, the failed node is still listed as a master.
+        let is_former = |line: &str| state::flagged(line).is_some() && line.trim_end().ends_with("connected");
+        let kept = lines.iter().enumerate().filter(|(index, line)| !unreadable(*index) && !is_former(line));
+        let text: Vec<_> = kept.map(|(_, line)| *line).collect();
         output.set("redis.layout", text.join("\n").as_bytes());
-        output.sources.push(Source::new("layout"));
+        let mut source = Source::new("layout");
+        state::add(lines, &mut source);
+        output.sources.push(source);
     }
 }
 
@@ -66,6 +71,7 @@ pub fn masters(lines: &[&str], output: &mut Output) {
         }
     }
     if !source.facts.is_empty() {
+        state::add(lines, &mut source);
         output.sources.push(source);
     }
 }
@@ -138,7 +144,7 @@ pub fn key_scans(lines: &[&str], output: &mut Output) {
 }
 
 /// The values of a reply without its nesting: as redis-cli prints RESP2 or RESP3, raw, or with `--json` or `--csv`.
-fn reply_values<'a>(lines: &[&'a str]) -> Vec<&'a str> {
+pub fn reply_values<'a>(lines: &[&'a str]) -> Vec<&'a str> {
     let mut values = Vec::new();
     for line in lines {
         if line.starts_with('[') || has(line, "\",") {

@@ -1,4 +1,4 @@
-//! A conclusion, with the values that its sentences and commands need.
+//! A conclusion, with the values that its sentences need.
 
 use alloc::{
     string::{String, ToString},
@@ -6,29 +6,43 @@ use alloc::{
 };
 use serde::Serialize;
 
-/// A conclusion from the observations.
+use super::{Step, View};
+use crate::observed::stats::Stats;
+
+/// The most items that a sentence lists.
+const MAX_LISTED: usize = 8;
+
+/// What one diagnostic rule concluded from cluster output.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct Finding {
-    /// Listed in `docs/cluster-output.md`.
+    /// The kind of finding, such as `hot-partition`. `docs/cluster-output.md` lists them all.
     pub id: &'static str,
-    /// The panel that shows it.
+    /// The id of the panel that shows it.
     pub panel: &'static str,
-    /// `off` for a problem, `luck` for a risk, `on` if healthy, `random` if the data cannot tell.
+    /// `off` for a problem, `luck` for a risk, `on` for no problem in what was checked, `random` if the output cannot tell.
     pub tone: &'static str,
     /// `certain` if the output shows it, `likely` if it is the usual cause, `possible` if several causes fit.
     pub confidence: &'static str,
     /// The topic that it is about.
     pub topic: Option<String>,
-    /// Ids of further sentences.
+    /// The id of its message, which differs from `id` where a finding has several wordings.
+    #[serde(skip)]
+    pub(crate) message: &'static str,
+    /// The ids of further sentences.
     #[serde(skip)]
     pub(crate) remarks: Vec<&'static str>,
-    /// Ids of what to do next, separated by spaces.
     #[serde(skip)]
-    pub(crate) steps: &'static str,
-    /// `n` selects singular or plural. The last value of a name counts.
+    pub(crate) steps: Vec<Step>,
+    /// The placeholders of its messages. `n` selects singular or plural, and the last value of a name wins.
     #[serde(skip)]
     pub(crate) values: Vec<(&'static str, Value)>,
+    /// Whether an undecided finding points to a possible problem, and so precedes those that found none.
+    #[serde(skip)]
+    pub(crate) is_suspected: bool,
+    /// The tables of its evidence, unless the panel has its own.
+    #[serde(skip)]
+    pub(crate) views: Vec<View>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -36,97 +50,113 @@ pub(crate) enum Value {
     Count(u64),
     Share(f64),
     Ratio(f64),
+    Seconds(f64),
     Text(String),
     Key(String),
     /// The id of a metric.
     Unit(String),
-    Client(String),
+    /// The ids of clients.
+    Clients(Vec<String>),
+    /// The ids of rules.
+    Rules(Vec<&'static str>),
 }
 
 impl Finding {
-    /// A problem that the output shows for certain.
-    pub(crate) fn new(panel: &'static str, id: &'static str) -> Self {
-        Self { id, panel, tone: "off", confidence: "certain", ..Self::default() }
+    /// The rule's outcome sets the panel, tone and confidence.
+    pub(crate) fn new(id: &'static str) -> Self {
+        Self { id, message: id, ..Self::default() }
     }
 
-    pub(super) fn about(panel: &'static str, topic: &str) -> Self {
-        Self { topic: Some(topic.into()), ..Self::new(panel, "") }
+    /// The same values under another id.
+    pub(super) fn named(&self, id: &'static str) -> Self {
+        Self { id, message: id, ..self.clone() }
     }
 
-    /// Problems come first. Of healthy findings the group's does, because it covers all topics.
-    pub(super) fn rank(&self) -> u64 {
-        match (self.tone, self.panel) {
-            ("off", _) => 0,
-            ("luck", _) => 1,
-            ("on", "consumers") => 2,
-            (_, "mapping" | "producer") => 5,
-            ("on", _) => 3,
-            _ => 4,
-        }
+    pub(super) fn worded(self, message: &'static str) -> Self {
+        Self { message, ..self }
     }
 
-    pub(super) fn problem(&mut self, id: &'static str, confidence: &'static str, steps: &'static str) -> &mut Self {
-        (self.id, self.confidence, self.steps) = (id, confidence, steps);
+    pub(super) fn suspected(self) -> Self {
+        Self { is_suspected: true, ..self }
+    }
+
+    pub(super) fn about(self, topic: &str) -> Self {
+        Self { topic: Some(topic.into()), ..self }
+    }
+
+    pub(super) fn remark(self, id: &'static str) -> Self {
+        self.remark_if(true, id)
+    }
+
+    pub(super) fn remark_if(mut self, holds: bool, id: &'static str) -> Self {
+        self.remarks.extend(holds.then_some(id));
         self
     }
 
-    pub(super) fn healthy(&mut self, id: &'static str) -> &mut Self {
-        (self.id, self.tone) = (id, "on");
+    pub(crate) fn step(self, step: Step) -> Self {
+        self.steps(Some(step))
+    }
+
+    pub(super) fn steps(mut self, steps: impl IntoIterator<Item = Step>) -> Self {
+        self.steps.extend(steps);
         self
     }
 
-    pub(super) fn undecided(&mut self, id: &'static str, steps: &'static str) -> &mut Self {
-        (self.id, self.tone, self.steps) = (id, "random", steps);
+    pub(super) fn view(mut self, view: View) -> Self {
+        self.views.push(view);
         self
     }
 
-    #[inline(never)]
-    pub(super) fn remark(&mut self, id: &'static str) -> &mut Self {
-        self.remarks.push(id);
-        self
-    }
-
-    #[inline(never)]
-    pub(super) fn set(&mut self, name: &'static str, value: Value) -> &mut Self {
+    pub(super) fn set(mut self, name: &'static str, value: Value) -> Self {
         self.values.push((name, value));
         self
     }
 
-    #[inline(never)]
-    pub(super) fn count(&mut self, name: &'static str, value: u64) -> &mut Self {
+    pub(super) fn count(self, name: &'static str, value: u64) -> Self {
         self.set(name, Value::Count(value))
     }
 
-    #[inline(never)]
-    pub(super) fn share(&mut self, name: &'static str, part: u64, whole: u64) -> &mut Self {
+    pub(super) fn share(self, name: &'static str, part: u64, whole: u64) -> Self {
         self.set(name, Value::Share(part as f64 / whole.max(part).max(1) as f64))
     }
 
-    #[inline(never)]
-    pub(super) fn text(&mut self, name: &'static str, text: &str) -> &mut Self {
+    pub(super) fn text(self, name: &'static str, text: &str) -> Self {
         self.set(name, Value::Text(text.into()))
     }
 
-    pub(super) fn unit(&mut self, id: &str) -> &mut Self {
+    /// A partition, slot or consumer number, which has no thousands separator.
+    pub(super) fn number(self, name: &'static str, number: u64) -> Self {
+        self.set(name, Value::Text(number.to_string()))
+    }
+
+    pub(super) fn key(self, name: &'static str, key: &str) -> Self {
+        self.set(name, Value::Key(key.into()))
+    }
+
+    pub(super) fn unit(self, id: &str) -> Self {
         self.set("unit", Value::Unit(id.into()))
     }
 
     /// Sets `top`, `max`, `total`, `share` and `ratio`.
-    pub(super) fn stats(&mut self, stats: super::Stats) -> &mut Self {
-        self.text("top", &stats.top.to_string()).count("max", stats.max).count("total", stats.total);
-        self.share("share", stats.max, stats.total).set("ratio", Value::Ratio(stats.skew()))
+    pub(super) fn stats(self, stats: Stats) -> Self {
+        let out = self.number("top", stats.top as u64).count("max", stats.max).count("total", stats.total);
+        out.share("share", stats.max, stats.total).set("ratio", Value::Ratio(stats.skew()))
     }
 
     /// The first few items, and their number as `n`.
-    pub(super) fn list(&mut self, name: &'static str, count: usize, item: &dyn Fn(usize) -> String) -> &mut Self {
-        let mut items: Vec<_> = (0..count.min(8)).map(item).collect();
-        if count > items.len() {
-            items.push("…".into());
-        }
+    pub(super) fn list(self, name: &'static str, items: impl ExactSizeIterator<Item = String>) -> Self {
+        let count = items.len();
+        let items: Vec<_> = items.take(MAX_LISTED).chain((count > MAX_LISTED).then(|| "…".into())).collect();
         self.count("n", count as u64).text(name, &items.join(", "))
     }
 
-    pub(super) fn numbers(&mut self, name: &'static str, numbers: &[usize]) -> &mut Self {
-        self.list(name, numbers.len(), &|index| numbers[index].to_string())
+    pub(super) fn numbers(self, name: &'static str, numbers: &[usize]) -> Self {
+        self.list(name, numbers.iter().map(ToString::to_string))
+    }
+
+    /// Whether it is a problem or a risk.
+    #[cfg(feature = "say")]
+    pub(crate) fn is_problem(&self) -> bool {
+        matches!(self.tone, "off" | "luck")
     }
 }

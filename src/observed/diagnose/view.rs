@@ -5,7 +5,37 @@ use alloc::{
     vec::Vec,
 };
 
-use super::Stats;
+use super::{Case, Diagnosis};
+use crate::observed::{
+    Observed,
+    model::ObservedTopic,
+    stats::{Stats, at},
+};
+
+mod consumers;
+mod partitions;
+
+/// Adds the tables of the open panel.
+pub(super) fn add(case: &Case, observed: &Observed, topic: Option<&ObservedTopic>, out: &mut Diagnosis) {
+    let topics = &case.seen.topics;
+    consumers::add(case, observed, out);
+    match (case.context.panel, topic) {
+        ("load", Some(topic)) => out.views.extend(partitions::of_topic(case, topic)),
+        ("consumers", Some(topic)) if out.views.is_empty() && !topic.lag.is_empty() => {
+            out.views.extend(partitions::of_topic(case, topic));
+        }
+        ("mapping", Some(_)) => out.views.extend(partitions::counts(topics)),
+        ("redis", _) => out.views.extend(out.findings.iter().flat_map(|finding| &finding.views).cloned()),
+        _ => {}
+    }
+    out.views.dedup();
+    // A table by partition already lists what was extracted about a single topic, unless it is mostly gaps.
+    let is_listed =
+        topics.len() == 1 && !out.has_caveat("unknown") && out.views.iter().any(|view| view.of == "partition");
+    if out.has_caveat("extracted") && !is_listed && !out.views.is_empty() {
+        out.views.extend(partitions::extracted(topics));
+    }
+}
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct View {
@@ -52,7 +82,14 @@ impl View {
     }
 
     pub(super) fn values(&mut self, id: &str, hot_from: Option<u64>, values: &[Option<u64>]) {
-        self.column(id, hot_from, &|row| super::at(values, row));
+        self.column(id, hot_from, &|row| at(values, row));
+    }
+
+    /// One row for each name, with its value as a bar.
+    pub(super) fn named(of: &'static str, unit: &str, rows: &[(&str, u64)]) -> Self {
+        let mut view = Self::new(of, rows.len(), &|row| rows[row].0.into());
+        view.column(unit, Some(u64::MAX), &|row| Some(rows[row].1));
+        view
     }
 
     /// The columns that are drawn.

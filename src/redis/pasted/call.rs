@@ -18,9 +18,28 @@ const SENDERS: [&[u8]; 8] =
 /// Lists in lists in a call have an end.
 const DEPTH: usize = 8;
 
-/// The command that a call in this line sends, whose arguments may go on in the text from there; `None` where one of them is a
-/// variable, whose text nobody knows.
-pub(super) fn command(line: &[u8], text: &[u8]) -> Option<Vec<Vec<u8>>> {
+/// The commands of a line's statements. `text` starts with the line, because the arguments of a call may continue below it.
+pub(super) fn commands(line: &[u8], text: &[u8]) -> Vec<Vec<Vec<u8>>> {
+    let (mut found, mut start) = (Vec::new(), 0);
+    while start < line.len() {
+        let rest = &line[start..];
+        // A semicolon between quotes belongs to a key or a script.
+        let mut quote = None;
+        let end = rest.iter().position(|byte| {
+            if b"\"'`".contains(byte) && quote.is_none_or(|open| open == *byte) {
+                quote = quote.xor(Some(*byte));
+            }
+            *byte == b';' && quote.is_none()
+        });
+        let length = end.map_or(rest.len(), |end| end + 1);
+        found.extend(command(&rest[..length], text.get(start..).unwrap_or_default()));
+        start += length;
+    }
+    found
+}
+
+/// The command that a statement sends; `None` if an argument is a variable.
+fn command(line: &[u8], text: &[u8]) -> Option<Vec<Vec<u8>>> {
     // The last call that is a command: `pipe.get("a")` within another call is the one that is sent.
     let mut opened = line.iter().enumerate().rev().filter(|(_, byte)| **byte == b'(').map(|(at, _)| at);
     opened.find_map(|at| called(line.get(..at)?, text.get(at + 1..)?))

@@ -27,11 +27,14 @@ impl Fix {
     }
 }
 
+/// kcat's format for the key length, key, partition, offset and timestamp of a record.
+pub(crate) const RECORD_FORMAT: &str = r"%K\t%k\t%p\t%o\t%T\n";
+
 /// Prints the key, partition, offset and timestamp of a topic's last records, in every partition or in one.
 pub(crate) fn sample(topic: &str, partition: Option<&str>) -> String {
     let partition = partition.map(|partition| format!(" -p {partition}")).unwrap_or_default();
     format!(
-        r"kcat -b localhost:9092 -C -t {topic}{partition} -o -1000 -X auto.offset.reset=earliest -e -f '%K\t%k\t%p\t%o\t%T\n'"
+        "kcat -b localhost:9092 -C -t {topic}{partition} -o -1000 -X auto.offset.reset=earliest -e -f '{RECORD_FORMAT}'"
     )
 }
 

@@ -4,7 +4,7 @@
 
 use alloc::{format, string::String};
 
-use super::Fix;
+use super::{Fix, shell::topic_pattern};
 use crate::{
     partitioner::catalog::is_kafka,
     scenario::{Scenario, TopicId},
@@ -50,8 +50,6 @@ pub(in crate::report) fn create(topic: &str, count: u32) -> String {
     format!("{TOPICS} --create --topic {topic} --partitions {count}")
 }
 
-/// `--alter` reads the name as a regular expression: unescaped, `shop.orders` would alter `shop-orders` too.
 fn alter(topic: &str, count: u32) -> String {
-    let name = if topic.contains('.') { format!("'{}'", topic.replace('.', "\\.")) } else { topic.into() };
-    format!("{TOPICS} --alter --topic {name} --partitions {count}")
+    format!("{TOPICS} --alter --topic {} --partitions {count}", topic_pattern(&[topic.into()]))
 }

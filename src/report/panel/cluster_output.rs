@@ -1,82 +1,121 @@
 //! Cluster output, which takes the place of any panel that it answers. Its next steps are advice: there are no keys to verify them with.
 
-use alloc::string::String;
+use alloc::{
+    format,
+    string::{String, ToString},
+    vec::Vec,
+};
 
 use crate::{
+    assignor::Assignor,
     observed::{
-        Diagnosis,
-        diagnose::{Finding, Value},
+        Diagnosis, GroupType,
+        diagnose::{Finding, Step},
     },
-    report::fix::command::sample,
+    report::fix::{
+        command::{RECORD_FORMAT, sample},
+        shell::{quoted, topic_pattern},
+    },
     scenario::Panel,
 };
+
+const BROKER: &str = "--bootstrap-server localhost:9092";
 
 /// The finding that a panel leads with, or else the output that it needs.
 pub(crate) fn lead(diagnosis: &Diagnosis, panel: Panel) -> Finding {
     diagnosis.lead(panel.id()).cloned().unwrap_or_else(|| {
-        let (id, steps) = match panel {
-            Panel::Load => ("needs-counts", "offsets sample-all"),
-            Panel::Consumers => ("needs-group", "describe"),
-            Panel::Redis => ("needs-redis", "cluster-info"),
-            _ => ("needs-keys", "sample-all"),
+        let finding = match panel {
+            Panel::Load => Finding::new("needs-counts").step(Step::Offsets).step(Step::SampleAll),
+            Panel::Consumers => Finding::new("needs-group").step(Step::Describe),
+            Panel::Redis => Finding::new("needs-redis").step(Step::ClusterInfo),
+            _ => Finding::new("needs-keys").step(Step::SampleAll),
         };
-        Finding { steps, tone: "random", ..Finding::new(panel.id(), id) }
+        Finding { panel: panel.id(), tone: "random", ..finding }
     })
 }
 
-const DESCRIBE: &str = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group <group>";
+/// A name as a shell argument, or a placeholder if the output does not have it.
+fn argument(name: &str, placeholder: &str) -> String {
+    if name.is_empty() { placeholder.into() } else { quoted(name) }
+}
 
 /// `None` for a step that is advice only.
-pub(crate) fn command(step: &str, finding: &Finding, diagnosis: &Diagnosis) -> Option<String> {
+pub(crate) fn command(step: &Step, finding: &Finding, diagnosis: &Diagnosis) -> Option<String> {
+    let name = finding.topic.as_ref().unwrap_or(&diagnosis.topic);
+    let topic = argument(name, "TOPIC");
+    let pattern =
+        |names: &[String]| if names.iter().all(String::is_empty) { "TOPIC".into() } else { topic_pattern(names) };
     let has_group = diagnosis.topics.iter().any(|topic| !topic.lag.is_empty());
-    let samples = [Some("<top>"), None].map(|partition| sample("<topic>", partition));
-    let template = match step {
-        "sample" => [&*samples[0], ""],
-        "sample-all" => [&*samples[1], ""],
-        "snapshot" if has_group => [DESCRIBE, ""],
-        "snapshot" | "offsets" => ["kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic <topic>", ""],
-        "again" | "describe" => [DESCRIBE, ""],
-        "members" => [DESCRIBE, " --members --verbose"],
-        "state" => [DESCRIBE, " --state"],
-        "topics" => ["kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic <pattern>", ""],
-        "config" => ["grep -E 'partitioner[.]|key[.]serializer' producer.log", ""],
-        "assignor" | "assignor-splits" => ["partition.assignment.strategy=<class>", ""],
-        "co-assign" => ["partition.assignment.strategy=org.apache.kafka.clients.consumer.RangeAssignor", ""],
-        "repartition" => ["stream.repartition(Repartitioned.numberOfPartitions(<count>))", ""],
-        "ksql" => {
-            ["CREATE STREAM `<source>_<count>` WITH (PARTITIONS=<count>) AS SELECT * FROM `<source>` EMIT CHANGES;", ""]
-        }
-        "cluster-info" => ["redis-cli --cluster check <address>", ""],
-        "rebalance" => ["redis-cli --cluster rebalance <address> --cluster-use-empty-masters --cluster-simulate", ""],
-        "slot-stats" => ["redis-cli -u redis://<address> CLUSTER SLOT-STATS ORDERBY key-count LIMIT 20", ""],
-        "scan-tags" => {
-            ["redis-cli -u redis://<address> --scan -i 0.01 | grep -o '{[^}]*}' | sort | uniq -c | sort -rn | head", ""]
-        }
-        "slot-keys" => ["redis-cli -u redis://<address> --raw CLUSTER GETKEYSINSLOT <top> 100", ""],
-        "memkeys" => ["redis-cli -u redis://<address> --memkeys -i 0.1", ""],
-        "rejected" => ["redis-cli -u redis://<address> INFO commandstats | grep -v rejected_calls=0", ""],
-        _ => return None,
+    let live = argument(diagnosis.live_master.as_deref().unwrap_or_default(), "HOST:PORT");
+    let on = |address: &Option<String>, rest: &str| {
+        format!("redis-cli -u redis://{} {rest}", argument(address.as_deref().unwrap_or_default(), "HOST:PORT"))
     };
-    let mut out = String::new();
-    for (index, part) in template.concat().split(['<', '>']).enumerate() {
-        let value = match (part, finding.values.iter().rfind(|(name, _)| *name == part)) {
-            _ if index % 2 == 0 => {
-                out += part;
-                continue;
-            }
-            (_, Some((_, Value::Text(text)))) => text,
-            ("topic", _) => finding.topic.as_ref().unwrap_or(&diagnosis.topic),
-            ("group", _) => &diagnosis.group,
-            _ => "HOST:PORT",
-        };
-        if value.is_empty() {
-            out += &part.to_ascii_uppercase();
-        } else if value.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-:".contains(&byte)) {
-            out += value;
-        } else {
-            // Names come from a paste or a link: they must not end the shell's quotes, or ksqlDB's.
-            out.extend(["'", &value.replace('\'', r"'\''").replace('`', "``"), "'"]);
+    Some(match step {
+        Step::Sample(partition) => sample(&topic, Some(&partition.to_string())),
+        Step::SampleAll => sample(&topic, None),
+        Step::SampleLive(partition) => {
+            format!("kcat -b localhost:9092 -C -t {topic} -p {partition} -o end -c 1000 -f '{RECORD_FORMAT}'")
         }
+        // Only consumer groups always list end offsets.
+        Step::Snapshot if has_group && diagnosis.group_type != GroupType::Share => describe(diagnosis, None),
+        Step::Snapshot | Step::Offsets => {
+            format!("kafka-get-offsets.sh {BROKER} --topic {}", pattern(core::slice::from_ref(name)))
+        }
+        Step::Again => format!("date; {}", describe(diagnosis, None)),
+        Step::Describe => describe(diagnosis, None),
+        Step::Members | Step::ListIdle => describe(diagnosis, Some("--members --verbose")),
+        Step::State => describe(diagnosis, Some("--state")),
+        Step::Topics(names) => format!("kafka-topics.sh {BROKER} --describe --topic {}", pattern(names)),
+        Step::Config => "grep -E 'partitioner[.]|key[.]serializer' producer.log".into(),
+        Step::Assignor(assignor) | Step::AssignorUnlessJoined(assignor) => setting(*assignor, diagnosis.group_type),
+        Step::CoAssign => setting(Assignor::Range, diagnosis.group_type),
+        Step::Repartition(count) => format!("stream.repartition(Repartitioned.numberOfPartitions({count}))"),
+        // The error has the aliases of the query, which need not be the names of the streams.
+        Step::Ksql(count) => {
+            format!("CREATE STREAM SOURCE_{count} WITH (PARTITIONS={count}) AS SELECT * FROM SOURCE EMIT CHANGES;")
+        }
+        Step::ResetStreams => {
+            format!(
+                "kafka-streams-application-reset.sh {BROKER} --application-id APPLICATION_ID --input-topics TOPICS --dry-run"
+            )
+        }
+        Step::ClusterInfo => format!("redis-cli --cluster check {live}"),
+        Step::ClusterNodes => on(&diagnosis.live_master, "CLUSTER NODES"),
+        Step::FixSlots => format!("redis-cli --cluster fix {live}"),
+        Step::Rebalance => {
+            format!("redis-cli --cluster rebalance {live} --cluster-use-empty-masters --cluster-simulate")
+        }
+        Step::SlotStats(address) => on(address, "CLUSTER SLOT-STATS ORDERBY key-count LIMIT 20"),
+        Step::ScanTags(address) => on(address, "--scan -i 0.01 | grep -o '{[^}]*}' | sort | uniq -c | sort -rn | head"),
+        Step::SlotKeys(address, slot) => on(address, &format!("--raw CLUSTER GETKEYSINSLOT {slot} 100")),
+        Step::Monitor => on(&None, "MONITOR | head -n 1000"),
+        Step::Memkeys => on(&None, "--memkeys -i 0.1"),
+        Step::Rejected => on(&None, "INFO commandstats | grep -v rejected_calls=0"),
+        _ => return None,
+    })
+}
+
+/// Describes the group with the tool for its type.
+fn describe(diagnosis: &Diagnosis, view: Option<&str>) -> String {
+    let (tool, offsets) = match diagnosis.group_type {
+        GroupType::Share => ("share", None),
+        GroupType::Streams => ("streams", Some("--verbose")),
+        _ => ("consumer", None),
+    };
+    let command = format!("kafka-{tool}-groups.sh {BROKER} --describe --group {}", argument(&diagnosis.group, "GROUP"));
+    [&*command].into_iter().chain(view.or(offsets)).collect::<Vec<_>>().join(" ")
+}
+
+/// The setting that selects range, or else the assignor that spreads all topics.
+fn setting(assignor: Assignor, group: GroupType) -> String {
+    let is_range = matches!(assignor, Assignor::Range | Assignor::RangeServer);
+    match (group, is_range) {
+        (GroupType::Consumer, true) => "group.remote.assignor=range",
+        (GroupType::Consumer, false) => "group.remote.assignor=uniform",
+        (GroupType::Librdkafka, true) => "partition.assignment.strategy=range",
+        (GroupType::Librdkafka, false) => "partition.assignment.strategy=roundrobin",
+        (_, true) => "partition.assignment.strategy=org.apache.kafka.clients.consumer.RangeAssignor",
+        (_, false) => "partition.assignment.strategy=org.apache.kafka.clients.consumer.RoundRobinAssignor",
     }
-    Some(out)
+    .into()
 }

@@ -4,6 +4,8 @@ use alloc::{boxed::Box, vec::Vec};
 
 use super::{Answer, Context, Fix, PanelModel, Report, Scenario, Section, Sliced, Trial};
 use crate::{
+    hash::HashFn,
+    partitioner::{Rule, catalog::resolve},
     report::{
         MANY, Places, TopicLoad,
         context::Detail,
@@ -16,6 +18,8 @@ use crate::{
 
 /// How many higher partition counts are tried.
 const COUNTS: u32 = 12;
+/// This many keys share one of two partitions by chance once in half a million times.
+const MANY_KEYS: u32 = 20;
 
 pub(super) const MODEL: PanelModel =
     PanelModel { analyze, answer, fixes, is_answered_by: |_, _| true, ..super::DEFAULT };
@@ -34,14 +38,25 @@ fn analyze<'a>(context: &'a Context) -> Sliced<Option<Section<'a>>> {
 
 fn answer(report: &Report) -> Answer {
     let load = &report.load;
-    match load.hotter.and_then(|id| TopicId::named(id).select(&load.a, &load.b).verdict) {
+    let hotter = load.hotter.map(|id| TopicId::named(id).select(&load.a, &load.b));
+    match hotter.and_then(|load| load.verdict) {
         _ if report.is_empty() => Answer::NO_KEYS,
         _ if report.biased_sample().is_some() => Answer::unknown("partial-sample"),
+        _ if is_one_partitions_keys(report) => Answer::unknown("one-partition-sample"),
+        _ if !report.settings.stable_keys && hotter.is_some_and(TopicLoad::is_noise) => Answer::unknown("small-sample"),
         Some("even") => Answer::good("even-load"),
         Some(verdict) => Answer::problem(verdict),
         None if load.a.random_weight + load.b.random_weight > 0.0 => Answer::good("drawn-load"),
         None => Answer::NO_KEYS,
     }
+}
+
+/// murmur2 does not put many keys into one partition, so they were read from one, as `kafka-dump-log` does.
+fn is_one_partitions_keys(Report { load, settings, .. }: &Report) -> bool {
+    let Some(id) = load.hotter.map(TopicId::named) else { return false };
+    let (load, topic) = (id.select(&load.a, &load.b), id.select(&settings.a, &settings.b));
+    let is_murmur2 = resolve(&topic.client).is_some_and(|row| matches!(row.rule, Rule::Hash(HashFn::Murmur2, _)));
+    is_murmur2 && load.keys >= MANY_KEYS && load.idle > 0 && load.idle + 1 == topic.partitions
 }
 
 fn fixes(trial: &Trial, report: &Report) -> Sliced<Vec<Fix>> {
@@ -73,10 +88,11 @@ fn fixes(trial: &Trial, report: &Report) -> Sliced<Vec<Fix>> {
 fn rekey(scenario: &Scenario, choices: &[ChoiceRow], id: TopicId, load: &TopicLoad) -> Option<Fix> {
     let skew = |row: &ChoiceRow| row.a.ratio.unwrap_or(0.0).max(row.b.ratio.unwrap_or(0.0));
     let is_better = |row: &&ChoiceRow| skew(row) > 0.0 && is_lower(Some(skew(row)), load.max_over_mean);
-    let better = choices.iter().filter(|row| row.now.is_empty()).filter(is_better);
+    let better =
+        choices.iter().filter(|row| row.now.is_empty() && (row.salt == 0 || !load.is_unique)).filter(is_better);
     let row = better.min_by(|one, other| skew(one).total_cmp(&skew(other)))?;
     let mut fix = Fix::new(if row.salt == 0 { "key" } else { "salt" }, "load", id.id(), &[]);
-    fix.add_key_risks(row.salt, scenario.join != Join::None, load.no_key.partition.is_some());
+    fix.add_key_risks(row.salt, load.no_key.partition.is_some());
     for topic in TopicId::PAIR.into_iter().take(scenario.topic_count()) {
         fix.edit_topic(topic, ".key", &row.key.join("\n"));
         fix.edit_topic(topic, ".salt", &row.salt);

@@ -34,7 +34,7 @@ fn answer(report: &Report) -> Answer {
     match &report.plan {
         _ if report.keys.counted => Answer::NEEDS_KEYS,
         None => (mapping::MODEL.answer)(report),
-        Some(plan) if plan.reason == "even-spread" => Answer::unknown(plan.reason),
+        Some(plan) if matches!(plan.reason, "even-spread" | "small-sample") => Answer::unknown(plan.reason),
         Some(plan) if matches!(plan.action, "keep-count" | "create-topic") => Answer::good(plan.action),
         Some(plan) => Answer::problem(plan.action),
     }
@@ -75,15 +75,22 @@ pub(super) fn proposals(
     for option in options.iter().filter(|option| option.enough) {
         let mut fix = Fix::new(option.id, "plan", plan.of, &[]);
         if !matches!(option.id, "consumers" | "dedicated") {
-            fix.add_key_risks(option.salt, scenario.join != Join::None, pins_null_keys);
+            fix.add_key_risks(option.salt, pins_null_keys);
         }
         let edits = edits(report, plan, option);
         let fix = if edits.is_empty() { fix } else { apply_count(scenario, plan, fix, option.count) };
         fixes.push(Fix { edits, ..fix });
     }
     let mut fixes = Trial { scenario, ..*trial }.verify(fixes)?;
+    // Reversible changes first, and of those the one that leaves the producers alone.
+    let cost = |fix: &Fix| match (fix.reversible && fix.id != "rollout", fix.id) {
+        (_, "create-topic") | (true, "consumers") => 0,
+        (true, _) => 1,
+        (false, _) => 2,
+    };
+    fixes.sort_by_key(cost);
     for fix in &mut fixes {
-        fix.rank = 0;
+        fix.rank = cost(fix);
         // There is nothing to compare with before a topic exists, and nothing to measure without edits.
         if plan.current.is_none() || fix.edits.is_empty() {
             fix.outcome = None;

@@ -28,6 +28,7 @@ fn analyze<'a>(context: &'a Context) -> Sliced<Option<Section<'a>>> {
 
 fn answer(Report { redis, keys, settings, .. }: &Report) -> Answer {
     match redis.command.refused() {
+        None if redis.command.undeclared().is_some() => Answer::problem("undeclared-key"),
         None if redis.command.is_typed() => Answer::good("answered"),
         Some(row) if redis.command.is_typed() => {
             Answer::problem(if row.reason == "cross-slot" { "crossslot" } else { "refused" })
@@ -62,9 +63,11 @@ fn offered(Report { answer, redis, panel_fixes, .. }: &Report) -> Vec<&Fix> {
 }
 
 fn is_answered_by(finding: &Finding, scenario: &Scenario) -> bool {
+    // The reply in a paste outweighs the model's.
+    let is_reply = matches!(finding.message, "crossslot-elsewhere" | "command-failed");
     let is_about_command =
         finding.id == "crossslot" || scenario.observed.sources.last().is_some_and(|last| last.kind == "command");
-    finding.id != "layout" && !(scenario.redis.command.is_some() && is_about_command)
+    is_reply || (finding.id != "layout" && !(scenario.redis.command.is_some() && is_about_command))
 }
 
 /// With fewer keys per master, an uneven spread is mostly chance.

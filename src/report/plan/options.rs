@@ -1,10 +1,14 @@
-//! What to do when no partition count is enough: another key, a salt, a dedicated partition or more consumers.
+//! The alternatives to more partitions: another key, a salt, a dedicated partition or more consumers.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    EPSILON, Goal, PlanRow, Question, Sweep, group::Group, hot_salt, recommend::recommend, source, sweep,
+    EPSILON, Goal, PlanRow, Question, Sweep,
+    group::Group,
+    hot_salt,
+    recommend::{TARGET, recommend},
+    source, sweep,
     traffic::Traffic,
 };
 use crate::{
@@ -49,6 +53,8 @@ enum Candidate {
 /// Evaluates one candidate per step. Of the salts and group sizes it keeps the first that is enough, or else the best.
 pub(super) struct Search {
     goal: Goal,
+    /// The part of the limit that an option may use.
+    part: f64,
     stack: Vec<Candidate>,
     pub found: Vec<PlanOption>,
 }
@@ -56,14 +62,21 @@ pub(super) struct Search {
 impl Search {
     pub fn new(scenario: &Scenario, sweep: &Sweep, goal: Goal) -> Self {
         let (mut stack, heaviest, is_needed) = (Vec::new(), sweep.heaviest_share(), !recommend(sweep, goal).is_enough);
+        let (size, is_sample) = (sweep.question.group.size, sweep.is_small_sample(goal));
         if is_needed && heaviest > 0.0 {
-            stack.extend([Candidate::Dedicated, Candidate::Salt(2, false), Candidate::Salt(2, true)]);
+            if !sweep.is_unique() {
+                stack.extend([Candidate::Dedicated, Candidate::Salt(2, false), Candidate::Salt(2, true)]);
+            }
             stack.extend((0..scenario.data.columns().len()).rev().map(Candidate::Column));
         }
-        if is_needed && goal.capacity.is_some() && goal.fits(heaviest) {
-            stack.push(Candidate::Consumers(goal.min_consumers.max(sweep.question.group.size + 1)));
+        // Where a count is enough, more consumers are an alternative only if they meet the same target.
+        let part = if is_needed { 1.0 } else { TARGET };
+        let now = sweep.rows.iter().find(|row| Some(row.count) == sweep.question.current);
+        let is_short = is_needed || now.is_some_and(|row| !goal.fits(row.peak(goal.stable_keys) / part));
+        if is_short && !is_sample && goal.capacity.is_some() && goal.fits(heaviest / part) {
+            stack.push(Candidate::Consumers(goal.min_consumers.max(size + 1)));
         }
-        Self { goal, stack, found: Vec::new() }
+        Self { goal, part, stack, found: Vec::new() }
     }
 
     pub fn resume(&mut self, scenario: &Scenario, question: Question, budget: &Budget) -> Sliced<()> {
@@ -139,7 +152,12 @@ impl Search {
         traffic: &Traffic,
         question: Question,
     ) -> Option<PlanOption> {
-        let count = question.group.assignor.map_or(question.min, |_| question.balanced_count(size));
+        let adds_consumers = matches!(candidate, Candidate::Consumers(_));
+        let keeps_count = question.group.assignor.is_none() || (adds_consumers && question.current >= Some(size));
+        if !keeps_count && self.part < 1.0 {
+            return None;
+        }
+        let count = if keeps_count { question.min } else { question.balanced_count(size) };
         let mut load = traffic.load(count, hot_salt(&keyed));
         let is_void = match candidate {
             Candidate::Column(_) | Candidate::Salt(_, false) => traffic.len() == 0 || traffic.rejects_keys(),
@@ -156,7 +174,7 @@ impl Search {
             (isolated, extra) = (load.share(weight, 0), 1);
         }
         let group = Group { size, ..question.group };
-        let limit = self.goal.limit(question.group) * (1.0 + EPSILON);
+        let limit = self.goal.limit(question.group) * self.part * (1.0 + EPSILON);
         let share = PlanRow::new(&load, group, None).total_consumer_share.max(isolated);
         // Only a key that is known in advance can be given its own partition.
         let holds = || {

@@ -4,7 +4,7 @@ use alloc::{rc::Rc, vec, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    Question,
+    Goal, Question,
     band::{Band, Trials},
     group::{self, Group},
     residues,
@@ -15,6 +15,9 @@ use crate::{
     partitioner::Rule,
     report::share,
 };
+
+/// From this many unique keys per consumer, chance moves a consumer's share by only about 3%.
+const LARGE_SAMPLE: usize = 1000;
 
 /// The load at one partition count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
@@ -92,6 +95,16 @@ impl Sweep {
     /// The largest share that no count can split between consumers.
     pub fn heaviest_share(&self) -> f64 {
         self.question.group.assignor.map_or(0.0, |_| self.finest.share(self.traffic.heaviest(&self.finest).2, 0))
+    }
+
+    /// Whether every key occurs exactly once.
+    pub fn is_unique(&self) -> bool {
+        self.traffic.heaviest(&self.finest).2 == 1000 && self.finest.placed == 1000 * self.traffic.len() as u64
+    }
+
+    /// Whether the keys are too few of an endless supply to say more about the load than an even spread does.
+    pub fn is_small_sample(&self, goal: Goal) -> bool {
+        !goal.stable_keys && self.is_unique() && self.traffic.len() < LARGE_SAMPLE * self.question.group.size as usize
     }
 
     pub fn resume(&mut self, budget: &Budget) -> Sliced<()> {

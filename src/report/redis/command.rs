@@ -14,7 +14,7 @@ use crate::{
         client::{Client, Outcome},
         cluster::Cluster,
         command::{Command, Found, Keys, find_on},
-        lookup,
+        lookup, script,
         server::Server,
         slot, typed,
     },
@@ -57,6 +57,9 @@ pub struct CommandReport {
     /// The fixes of typed commands, which [`Report::panel_fixes`](crate::report::Report::panel_fixes) has while the panel is open.
     #[serde(skip)]
     pub fixes: Vec<Fix>,
+    /// Whether the command that [`keys`](Self::keys) belong to can be sent once per key, with the results combined by the application.
+    #[serde(skip)]
+    pub is_combinable: bool,
 }
 
 /// A command and its answer.
@@ -88,6 +91,12 @@ pub struct CommandRow {
     pub blamed: Vec<Word>,
     /// Whether it is a script or a function, of which only the keys that it declares are looked at.
     pub script: bool,
+    /// A key that the script's text accesses without declaring it, in another slot than the declared keys.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub undeclared: Option<Word>,
+    /// Whether it is part of a transaction whose keys are in several slots.
+    #[serde(skip)]
+    pub splits_transaction: bool,
     /// Whether it only asks for a key's slot: `CLUSTER KEYSLOT`, or a bare key.
     pub lookup: bool,
     /// The ids of the oldest Redis and Valkey versions that have the command, where the chosen server does not.
@@ -141,6 +150,10 @@ pub(super) fn report(redis: &Redis, cluster: &Cluster, owners: &Owners, pair: Op
     let subject = subject.or_else(|| batches(&all).find(|batch| batch.iter().any(|sent| !sent.keys.is_empty())));
     let subject = subject.unwrap_or_default();
     report.keys = subject.iter().flat_map(Sent::key_bytes).map(|key| RedisKey::new(key, owners)).collect();
+    report.is_combinable = fixes::is_combinable(subject);
+    for sent in batches(&all).filter(|batch| batch.len() > 1 && fixes::spans_slots(batch)).flatten() {
+        report.rows[sent.row].splits_transaction = true;
+    }
     // A fix replaces the whole text, so it must not drop lines that were not read.
     if report.more == 0 && all.len() == report.rows.len() {
         report.fixes = fixes::propose(&all, redis.client);
@@ -290,6 +303,11 @@ impl CommandReport {
         self.keys.windows(2).any(|pair| pair[0].slot != pair[1].slot)
     }
 
+    /// The first script that accesses a key outside the slot of its declared keys.
+    pub(crate) fn undeclared(&self) -> Option<&CommandRow> {
+        self.rows.iter().find(|row| row.undeclared.is_some())
+    }
+
     /// The first command that does not run.
     pub(crate) fn refused(&self) -> Option<&CommandRow> {
         self.rows.iter().find(|row| !row.is_accepted())
@@ -316,6 +334,8 @@ impl CommandRow {
             master: None,
             blamed: Vec::new(),
             script: false,
+            undeclared: None,
+            splits_transaction: false,
             lookup: false,
             available_on: Vec::new(),
             outcome: "",
@@ -341,6 +361,7 @@ impl CommandRow {
         self.keys = sent.keys.len() as u32;
         let slot_of = |at: u32| slot(sent.words.get(at as usize).map(Vec::as_slice).unwrap_or_default());
         sent.first = sent.keys.first().map(|&at| slot_of(at));
+        self.undeclared = script::undeclared_key(&sent.words).map(|key| Word::key(&key, owners, true));
         // Of a command that the server does not know any word may be a key.
         let any = if found == Found::UnknownCommand { 1..sent.words.len() as u32 } else { 0..0 };
         for slot in sent.keys.iter().copied().chain(any).map(slot_of) {
@@ -374,8 +395,14 @@ impl Sent {
                 blamed,
             };
         }
+        Word::key(bytes, owners, blamed)
+    }
+}
+
+impl Word {
+    fn key(bytes: &[u8], owners: &Owners, blamed: bool) -> Self {
         let RedisKey { before, hashed, after, slot, master } = RedisKey::new(bytes, owners);
-        Word { before, hashed, after, slot: Some(slot), master, blamed }
+        Self { before, hashed, after, slot: Some(slot), master, blamed }
     }
 }
 

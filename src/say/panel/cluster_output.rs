@@ -43,7 +43,7 @@ fn headline(voice: &Voice) -> Sentence {
     let Some(output) = voice.observations() else { return Sentence::default() };
     let finding = lead(output.diagnosis, voice.panel);
     let confidence = if finding.tone == "off" { output.word("confidence", finding.confidence) } else { String::new() };
-    let mut rest = Text::join([confidence.into(), output.fill(&finding, ["", finding.id, ".why"])]);
+    let mut rest = Text::join([confidence.into(), output.fill(&finding, ["", finding.message, ".why"])]);
     for remark in &finding.remarks {
         rest = Text::join([rest, output.fill(&finding, ["remark.", remark, ""])]);
     }
@@ -54,14 +54,14 @@ fn headline(voice: &Voice) -> Sentence {
 fn fixes(voice: &Voice) -> Vec<SaidFix> {
     let Some(output) = voice.observations() else { return Vec::new() };
     let finding = lead(output.diagnosis, voice.panel);
-    let step = |(rank, step): (u32, &str)| {
-        let text = |suffix| output.fill(&finding, ["step.", step, suffix]).plain();
+    let step = |(rank, step): (u32, &diagnose::Step)| {
+        let text = |suffix| output.fill(&finding, ["step.", step.id(), suffix]).plain();
         let lines = command(step, &finding, output.diagnosis);
         let (id, is_line, command) =
-            (format!("observed-{step}"), lines.is_some(), lines.unwrap_or_else(|| text(".how")));
+            (format!("observed-{}", step.id()), lines.is_some(), lines.unwrap_or_else(|| text(".how")));
         SaidFix { id, title: text(""), is_line, command, not: text(".note"), set: Vec::new(), rank }
     };
-    (0..).zip(finding.steps.split_terminator(' ')).map(step).collect()
+    (0..).zip(&finding.steps).map(step).collect()
 }
 
 fn next(voice: &Voice) -> Vec<SaidNext> {
@@ -167,7 +167,13 @@ impl Observations<'_> {
                 diagnose::Value::Ratio(ratio) => words.ratio(Some(*ratio)),
                 diagnose::Value::Text(text) => text.clone(),
                 diagnose::Value::Unit(id) => self.word("unit", id),
-                diagnose::Value::Client(id) => names::title(id, words),
+                diagnose::Value::Seconds(seconds) => self.duration(*seconds),
+                diagnose::Value::Clients(ids) => {
+                    ids.iter().map(|id| names::title(id, words)).collect::<Vec<_>>().join(", ")
+                }
+                diagnose::Value::Rules(ids) => {
+                    ids.iter().map(|id| self.word("rule", id)).collect::<Vec<_>>().join(", ")
+                }
                 diagnose::Value::Key(key) => {
                     values.push((name, Text::key(&cut(key, 60)).into()));
                     continue;
@@ -179,15 +185,33 @@ impl Observations<'_> {
         if words.has(&id) { words.fill(&id, &values, u32::from(count == Some(1))) } else { Text::default() }
     }
 
+    /// A time in the largest unit that leaves at least two of it.
+    fn duration(&self, seconds: f64) -> String {
+        let (id, unit) = [("hours", 3600.0), ("minutes", 60.0)]
+            .into_iter()
+            .find(|(_, unit)| seconds >= 2.0 * unit)
+            .unwrap_or(("seconds", 1.0));
+        let words = &self.voice.words;
+        words.with(&["observed.", id].concat(), &[("value", &words.weight(libm::ceil(seconds / unit)))], 0)
+    }
+
     fn headline(&self, finding: &Finding) -> Text {
-        self.fill(finding, ["", finding.id, ""])
+        self.fill(finding, ["", finding.message, ""])
     }
 
     /// The problems that the open panel does not lead with.
     fn others(&self) -> Vec<&Finding> {
         let lead = self.diagnosis.lead(self.voice.report.settings.panel);
-        let problems = self.diagnosis.findings.iter().filter(|finding| matches!(finding.tone, "off" | "luck"));
-        problems.filter(|finding| lead.is_none_or(|lead| !core::ptr::eq(lead, *finding))).take(MAX_OTHERS).collect()
+        let mut problems: Vec<_> = self.diagnosis.findings.iter().filter(|finding| finding.is_problem()).collect();
+        // A cause in a sample already states the skew that it explains.
+        let is_explained = |finding: &Finding| {
+            let first =
+                self.diagnosis.findings.iter().find(|other| (other.panel, &other.topic) == ("load", &finding.topic));
+            finding.panel == "load" && first.is_some_and(|first| first.id != finding.id)
+        };
+        problems.retain(|finding| lead.is_none_or(|lead| !core::ptr::eq(lead, *finding)) && !is_explained(finding));
+        problems.truncate(MAX_OTHERS);
+        problems
     }
 
     pub fn table(&self, Maker { id, part, more, .. }: &Maker) -> Option<SaidTable> {

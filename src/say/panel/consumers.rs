@@ -64,7 +64,11 @@ fn advice(voice: &Voice) -> Option<String> {
     let larger = if settings.b.partitions > settings.a.partitions { &settings.b } else { &settings.a };
     let values = [("n", consumers.idle.into()), ("topic", voice.name(larger).into())];
     match answer.id {
-        "idle-members" if voice.is_joined() => Some(voice.some("fix.idle", consumers.idle).plain()),
+        "idle-members" if voice.is_joined() => {
+            let is_by_topic = consumers.partitions_each[1] > 1;
+            let other = is_by_topic.then(|| voice.say("fix.idle.assignor", &[]));
+            Some(Text::join(other.into_iter().chain([voice.some("fix.idle", consumers.idle)])).plain())
+        }
         // With many partitions the other assignors are tried later.
         "idle-members" | "hot-member" if consumers.strip.is_empty() => None,
         "idle-members" => Some(voice.say_of("fix.idle.apart", &values, consumers.idle).plain()),

@@ -10,8 +10,8 @@ use alloc::{
 use super::{LegendEntry, Note, Panel, PanelText, Report, SaidMeasure, Sentence, Text, Voice};
 use crate::{
     partitioner::{Handling, PartitionCount, Placement, Reduction, Rule, catalog::resolve, key_groups},
-    report::{TopicLoad, TopicSettings},
-    say::{Block, ShareBar, names},
+    report::{TopicLoad, TopicSettings, panel},
+    say::{Block, ShareBar, names, table::or_nothing},
     scenario::TopicId,
 };
 
@@ -121,6 +121,17 @@ impl Voice<'_> {
             }
             return Sentence::new(self.say("say.load.nothing", &[]), self.say("say.load.nothing.rest", &[]));
         };
+        if let id @ ("small-sample" | "one-partition-sample") = panel::answer(self.report, Panel::Load).id {
+            let values = [
+                ("n", load.keys.into()),
+                ("partition", or_nothing(load.busiest).into()),
+                ("share", self.share(load.busiest_share)),
+                ("key", self.words.spoken(load.busiest_key.as_deref()).into()),
+                ("keyShare", self.share(load.busiest_key_share)),
+            ];
+            let rest = self.with_others(self.say(&format!("say.load.{id}.rest"), &values));
+            return Sentence::new(self.say(&format!("say.load.{id}"), &values), rest);
+        }
         let (id, share) = match load.verdict {
             Some("even") => ("say.load.isEven", load.busiest_share),
             Some("hot-key") => ("say.load.hotKey", load.busiest_key_share),

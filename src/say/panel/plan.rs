@@ -7,7 +7,7 @@ use crate::{
     report::{
         Fix,
         panel::{self, plan::edits},
-        plan::{EPSILON, LagReport, PlanOption, PlanReport},
+        plan::{EPSILON, LagReport, PlanOption, PlanReport, TARGET},
     },
     say::words::Value,
     scenario::TopicId,
@@ -133,7 +133,7 @@ impl PlanVoice<'_> {
     }
 
     pub fn is_even(&self) -> bool {
-        self.plan.reason == "even-spread"
+        matches!(self.plan.reason, "even-spread" | "small-sample")
     }
 
     fn needs_consumers(&self) -> bool {
@@ -145,7 +145,10 @@ impl PlanVoice<'_> {
         let (has_capacity, if_stable) = (plan.capacity_share.is_some(), (plan.if_stable.is_some(), "ifStable"));
         let incomplete = (plan.rate.is_some() != plan.capacity.is_some(), "incomplete");
         if !plan.has_recommendation() {
-            let (is_hot, is_short) = (plan.heaviest_share > plan.limit, plan.min_consumers > Some(best.consumers));
+            let is_unique =
+                TopicId::named(plan.of).select(&self.voice.report.load.a, &self.voice.report.load.b).is_unique;
+            let (is_hot, is_short) =
+                (!is_unique && plan.heaviest_share > plan.limit, plan.min_consumers > Some(best.consumers));
             let collides = !is_hot && !is_short;
             let lead = match () {
                 () if !has_capacity => "uneven",
@@ -168,6 +171,11 @@ impl PlanVoice<'_> {
             Some(now) if now.share < best.share => "worsens",
             _ => "busiest",
         };
+        // Without usable keys, the busiest consumer is one with the most partitions.
+        let even = f64::from(best.count.div_ceil(best.consumers)) / f64::from(best.count);
+        let share = if self.is_even() { even } else { best.share };
+        let is_tight = plan.capacity_share.is_some_and(|capacity| share > capacity * TARGET * (1.0 + EPSILON));
+        let is_sized = plan.current.is_none() || self.needs_consumers();
         let is_forced =
             plan.action != "keep-count" && plan.followers.iter().any(|topic| topic.partitions == best.count);
         let rest = [
@@ -175,7 +183,13 @@ impl PlanVoice<'_> {
             (!self.is_even(), effect),
             (has_capacity && !self.is_even(), "utilization"),
             (true, &format!("reason.{}", plan.reason)),
-            (effect == "improves" && plan.current.is_some_and(|now| now.one_more_share <= best.share), "orConsumer"),
+            (has_capacity && (is_tight || is_sized), if is_tight { "tight" } else { "sized" }),
+            (
+                effect == "improves"
+                    && !self.is_even()
+                    && plan.current.is_some_and(|now| now.one_more_share <= best.share),
+                "orConsumer",
+            ),
             (self.is_even(), if has_capacity { "formula" } else { "formula.none" }),
             if_stable,
             incomplete,

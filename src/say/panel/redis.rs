@@ -58,6 +58,10 @@ fn checks(voice: &Voice) -> Vec<SaidLight> {
     if (settings.literal_keys && rows.is_empty()) || (answer.id == "answered" && rows.iter().all(|row| row.lookup)) {
         return Vec::new();
     }
+    // The checks see only declared keys.
+    if answer.id == "undeclared-key" {
+        return Vec::new();
+    }
     voice.redis_lights().into_iter().flatten().chain(voice.command_light()).collect()
 }
 
@@ -65,13 +69,15 @@ fn advice(voice: &Voice) -> Option<String> {
     let Report { answer, redis, settings, .. } = voice.report;
     let id = match (answer.id, redis.command.refused().filter(|_| !redis.command.standard)) {
         _ if !answer.is_problem() => return None,
+        ("undeclared-key", _) => "fix.undeclared",
         ("hot-tag", _) => "advice.hot-tag",
         ("uneven-masters", _) if settings.literal_keys => "advice.uneven-masters",
         ("uneven-masters", _) => "fix.masters",
         (_, Some(_)) if !redis.command.spans_slots() => "fix.refused",
         (_, Some(row)) if row.script => "fix.script",
         (_, Some(row)) if row.outcome == "split" => "fix.clientSplits",
-        (_, Some(_)) => "fix.noEntity",
+        (_, Some(_)) if redis.command.is_combinable => "fix.noEntity",
+        (_, Some(_)) => "fix.noEntity.atomic",
         _ if settings.more_patterns.is_empty() => "fix.patterns",
         _ => "fix.patterns.many",
     };

@@ -16,7 +16,7 @@ use super::{
 use crate::{
     assignor::Assignor,
     key::Format,
-    observed::{Diagnosis, Source, diagnose::Context},
+    observed::{Diagnosis, GroupType, Source, diagnose::Context},
     scenario::{
         Assumed, Client, Issue, Join, MAX_TOPICS, Panel, Scenario, Table, Topic, TopicId, consumers::MAX_MEMBERS,
         is_topic_name, issue, partitions,
@@ -25,6 +25,9 @@ use crate::{
 
 /// The most characters of observations. A compressed link unpacks to a million at most.
 const MAX_LENGTH: usize = 850_000;
+
+/// The most seconds between two snapshots: 30 days.
+const MAX_INTERVAL: u32 = 2_592_000;
 
 /// Holds `observed.add` and `observed.remove` until the rest of the link is read.
 #[derive(Default)]
@@ -73,6 +76,10 @@ impl<'a> Parser<'a> {
             ".members" => {
                 observed.members = number(field, &decode_text(value), (1, MAX_MEMBERS), observed.members, issues);
             }
+            ".interval" if value.is_empty() => observed.interval = 0,
+            ".interval" => {
+                observed.interval = number(field, &decode_text(value), (1, MAX_INTERVAL), observed.interval, issues);
+            }
             ".assignor" => {
                 observed.assignor = Assignor::from_id(value);
                 choice(field, value, (value.is_empty() || observed.assignor.is_some()).then_some(()), "", issues);
@@ -112,6 +119,10 @@ impl<'a> Parser<'a> {
                 |kind| matches!(kind, "command" | "layout") && self.added.iter().any(|new| new.kind == kind);
             observed.sources.retain(|source| !source.has_note("example") && !is_replaced(source.kind));
             observed.computed &= !is_free("observed.view");
+            // A stated interval belongs to the snapshots that it was stated for.
+            if is_free("observed.interval") && self.added.iter().any(|new| new.get("lag").is_some()) {
+                observed.interval = 0;
+            }
             let group = first.name("group");
             if !observed.is_empty()
                 && !group.is_empty()
@@ -150,7 +161,16 @@ impl<'a> Parser<'a> {
         if let Some(kind) = kind.filter(|_| is_free("panel")) {
             let is_kafka = matches!(
                 kind,
-                "group" | "offsets" | "log-dirs" | "counts" | "topics" | "streams" | "ksql" | "config" | "sample"
+                "group"
+                    | "offsets"
+                    | "log-dirs"
+                    | "counts"
+                    | "topics"
+                    | "streams"
+                    | "ksql"
+                    | "internal-topic"
+                    | "config"
+                    | "sample"
             );
             let worst = diagnosis.findings.iter().find(|finding| {
                 finding.panel != "redis"
@@ -168,14 +188,7 @@ impl<'a> Parser<'a> {
 impl Scenario {
     /// The context of a diagnosis that uses no keys.
     pub(crate) fn observed_context(&self) -> Context<'static> {
-        Context {
-            panel: "",
-            cluster: self.redis.cluster(),
-            has_layout: self.redis.layout.is_some(),
-            sample: &|_, _| None,
-            computed: &|_| Vec::new(),
-            tag: &|_| None,
-        }
+        Context { cluster: self.redis.cluster(), has_layout: self.redis.layout.is_some(), ..Context::default() }
     }
 
     fn assume(&mut self, value: Assumed, is_assumed: bool) {
@@ -253,7 +266,13 @@ fn adopt_clients(scenario: &mut Scenario, diagnosis: &Diagnosis, is_free: &dyn F
             _ => {}
         }
     }
-    if let Some(assignor) = assignor.and_then(Assignor::from_id).filter(|_| is_free("assignor")) {
+    // The broker's range assignor has the same name as the client's.
+    if diagnosis.group_type == GroupType::Consumer && assignor == Some(Assignor::Range.id()) {
+        assignor = Some(Assignor::RangeServer.id());
+    }
+    if diagnosis.group_type == GroupType::Share && is_free("assignor") {
+        scenario.share_group = true;
+    } else if let Some(assignor) = assignor.and_then(Assignor::from_id).filter(|_| is_free("assignor")) {
         (scenario.consumers.assignor, scenario.share_group) = (assignor, false);
     }
     if let Some(members @ 1..=MAX_MEMBERS) =
@@ -277,11 +296,13 @@ fn adopt_clients(scenario: &mut Scenario, diagnosis: &Diagnosis, is_free: &dyn F
 
 pub(super) fn write(out: &mut Fields, scenario: &Scenario) {
     let observed = &scenario.observed;
-    let members = if observed.members > 0 { observed.members.to_string() } else { String::new() };
+    let [members, interval] =
+        [observed.members, observed.interval].map(|value| if value > 0 { value.to_string() } else { String::new() });
     out.text("observed", &Source::write(&observed.sources), "");
     out.text("observed.group", &encode(observed.group.as_bytes(), PLAIN), "");
     out.text("observed.topic", &encode(observed.topic.as_bytes(), PLAIN), "");
     out.text("observed.members", &members, "");
+    out.text("observed.interval", &interval, "");
     out.text("observed.assignor", observed.assignor.map_or("", Assignor::id), "");
     out.put("observed.view", "computed", !observed.computed);
 }

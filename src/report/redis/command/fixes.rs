@@ -4,7 +4,12 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{Sent, batches};
 use crate::{
-    redis::{client::Client, slot, tag::by_entity, typed},
+    redis::{
+        client::Client,
+        slot,
+        tag::{around_key, by_entity},
+        typed,
+    },
     report::Fix,
 };
 
@@ -45,9 +50,13 @@ fn fix(id: &'static str, risks: &[&'static str], commands: &[Words]) -> Fix {
 /// Tags the entity id that the keys of each command or transaction share. A key gets the same new name in every command.
 fn tags(all: &[Sent]) -> Option<Fix> {
     let mut renamed: Vec<(&[u8], Vec<u8>)> = Vec::new();
+    let mut keeps_a_key = true;
     for batch in batches(all).filter(|batch| spans_slots(batch)) {
         let keys = keys(batch);
-        renamed.extend(keys.iter().copied().zip(by_entity(&keys)?));
+        // `MGET user user:1` would put every user into one slot, and can be split instead.
+        let around = around_key(&keys).filter(|_| by_entity(&keys).is_some() || !is_combinable(batch));
+        keeps_a_key &= around.is_some();
+        renamed.extend(keys.iter().copied().zip(around.or_else(|| by_entity(&keys))?));
     }
     let mut commands = Vec::new();
     for sent in all {
@@ -68,7 +77,7 @@ fn tags(all: &[Sent]) -> Option<Fix> {
         }
         commands.push(words);
     }
-    let mut fix = fix("tags", &["renamed-keys", "one-slot"], &commands);
+    let mut fix = fix("tags", &[if keeps_a_key { "kept-key" } else { "renamed-keys" }, "one-slot"], &commands);
     fix.risks.extend(all.iter().any(|sent| sent.is_script).then_some("script"));
     Some(fix)
 }
@@ -104,6 +113,15 @@ fn bullmq(all: &[Sent]) -> Option<Fix> {
 /// Commands that treat each key independently, with the number of words per key.
 const SPLITTABLE: [(&str, usize); 6] =
     [("mget", 1), ("mset", 2), ("del", 1), ("unlink", 1), ("exists", 1), ("touch", 1)];
+
+/// Set operations whose result the application can compute from the sets.
+const COMBINABLE: [&str; 6] = ["sunion", "sinter", "sdiff", "zunion", "zinter", "zdiff"];
+
+/// Whether one command per key gives the same result, apart from atomicity.
+pub(super) fn is_combinable(batch: &[Sent]) -> bool {
+    let mut names = SPLITTABLE.into_iter().map(|(name, _)| name).chain(COMBINABLE);
+    matches!(batch, [sent] if names.any(|name| sent.is(name.as_bytes())))
+}
 
 /// One command per slot. Transactions and scripts are never split.
 fn split(all: &[Sent], client: Option<&Client>) -> Option<Fix> {

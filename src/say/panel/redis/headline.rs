@@ -69,11 +69,18 @@ impl Voice<'_> {
                 let rest = Text::join(others.iter().take(2).map(|row| self.reply(row)));
                 return Some(Sentence::new(self.reply(first), rest));
             }
+            if let Some(row) = command.undeclared() {
+                return Some(Sentence::new(self.say("say.redis.undeclared", &[]), self.reply(row)));
+            }
+            if command.rows.iter().any(|row| row.script) {
+                return Some(Sentence::new(self.say("say.redis.declared", &[]), self.say("redis.script", &[])));
+            }
             let lead = self.say_of("say.redis.runs", &[], others.len() as u32 + 1);
             return Some(Sentence::new(lead, if others.is_empty() { self.reply(first) } else { Text::default() }));
         };
         let lead = match row.reason {
             "scattered" => self.say("say.redis.scattered", &[]),
+            "moved" if row.splits_transaction => self.say("say.redis.transaction", &[]),
             "cross-slot" => self.say(if row.keys > 2 { "say.redis.none.many" } else { "say.redis.none" }, &[]),
             _ => self.say("say.redis.refused", &[("answer", row.text.split(' ').next().unwrap_or_default().into())]),
         };

@@ -191,8 +191,13 @@ impl Voice<'_> {
         let mut values = vec![("slot", number(row.slot)), ("master", number(row.master)), ("asked", number(row.asked))];
         let mut id = match row.reason {
             "runs" if row.slot.is_none() => "runs.none",
+            "moved" if row.splits_transaction => "moved.transaction",
             reason => reason,
         };
+        if let Some(word) = row.undeclared.as_ref().filter(|_| row.is_accepted()) {
+            values.extend([("key", key(word).into()), ("other", number(word.slot))]);
+            id = if row.asked.is_some() && word.master == row.asked { "undeclared.same" } else { "undeclared" };
+        }
         if let [a, b, ..] = &row.blamed[..] {
             if id == "cross-slot" && a.master.is_some() && a.master == b.master {
                 id = "cross-slot.same";

@@ -1,0 +1,173 @@
+//! How far the group is in each partition, and how much lag is normal between two commits.
+
+use alloc::{collections::BTreeMap, vec::Vec};
+
+use crate::observed::{
+    GroupType,
+    model::{Observations, ObservedTopic},
+    stats::{Stats, at, lower_quartile, sum},
+};
+
+/// Less lag than this is one poll's work, not a backlog.
+pub const MIN_BACKLOG: u64 = 100;
+/// Snapshots with an unknown interval are assumed to be at least this many seconds apart.
+const MIN_INTERVAL: u64 = 10;
+/// The seconds that processing a poll and describing the group add to the commit interval.
+const SLACK: u64 = 5;
+
+/// A partition whose lag is known.
+#[derive(Clone, Copy)]
+pub struct Position<'a> {
+    pub topic: &'a ObservedTopic,
+    pub partition: usize,
+    /// `None` if unknown.
+    pub consumer: Option<u64>,
+    pub lag: u64,
+    /// `None` without an earlier snapshot of lag and end offset.
+    pub change: Option<Change>,
+}
+
+#[derive(Clone, Copy, Default)]
+pub struct Change {
+    pub lag_before: u64,
+    /// The records written between the snapshots.
+    pub traffic: u64,
+}
+
+impl Position<'_> {
+    /// Whether the committed offset changed between the snapshots.
+    pub fn has_moved(&self) -> Option<bool> {
+        self.change.map(|change| change.lag_before + change.traffic != self.lag)
+    }
+}
+
+pub struct Progress<'a> {
+    pub positions: Vec<Position<'a>>,
+    /// In seconds.
+    pub interval: Option<u64>,
+    pub commit_interval: u64,
+}
+
+impl<'a> Progress<'a> {
+    /// Partitions without a consumer are skipped, unless their offsets move: then a client uses `assign()`.
+    pub fn of(seen: &'a Observations) -> Self {
+        let mut positions = Vec::new();
+        for topic in &seen.topics {
+            for (partition, lag) in topic.lag.iter().enumerate().filter_map(|(index, lag)| Some((index, (*lag)?))) {
+                let change = at(&topic.lag_before, partition).zip(topic.traffic(partition));
+                let change = change.map(|(lag_before, traffic)| Change { lag_before, traffic });
+                positions.push(Position { topic, partition, consumer: at(&topic.consumers, partition), lag, change });
+            }
+        }
+        let has_no_members = seen.group.as_ref().is_some_and(|group| group.members == Some(0));
+        if has_no_members && positions.iter().any(|position| position.has_moved() == Some(true)) {
+            for position in &mut positions {
+                position.consumer = None;
+            }
+        }
+        positions.retain(|position| position.consumer != Some(0));
+        // The defaults of `commit.interval.ms`, `offset.flush.interval.ms` and `auto.commit.interval.ms`.
+        let commit_interval = match seen.group.as_ref().map(|group| group.kind) {
+            Some(GroupType::Streams | GroupType::StreamsClassic) => 30,
+            _ if seen.group_name.starts_with("connect-") => 60,
+            _ => 5,
+        };
+        Self { positions, interval: seen.interval, commit_interval }
+    }
+
+    /// Whether a lag is more than the records that are processed but not yet committed.
+    pub fn is_backlog(&self, lag: u64, traffic: u64) -> bool {
+        let part = match self.interval {
+            Some(interval) => (self.commit_interval + SLACK) as f64 / interval as f64,
+            None => self.commit_interval as f64 / MIN_INTERVAL as f64,
+        };
+        lag >= MIN_BACKLOG && lag as f64 > traffic as f64 * part
+    }
+
+    /// The positions whose offset did not move, although records were waiting and their consumer had no other backlog to drain.
+    ///
+    /// A Java consumer returns all fetched records of one partition before it turns to the next.
+    pub fn stalled(&self) -> Vec<Position<'a>> {
+        let is_draining = |position: &&Position| {
+            let has_backlog = |change: Change| self.is_backlog(position.lag.max(change.lag_before), change.traffic);
+            position.has_moved() == Some(true) && position.change.is_some_and(has_backlog)
+        };
+        let mut busy: Vec<_> = self.positions.iter().filter(is_draining).map(|position| position.consumer).collect();
+        busy.sort_unstable();
+        let any_moved = self.positions.iter().any(|position| position.has_moved() == Some(true));
+        let is_stalled = |position: &&Position| {
+            // A few records may have arrived since the last commit.
+            let was_waiting = |change: Change| change.lag_before > 0 || (any_moved && change.traffic >= MIN_BACKLOG);
+            position.has_moved() == Some(false)
+                && position.change.is_some_and(was_waiting)
+                && busy.binary_search(&position.consumer).is_err()
+        };
+        self.positions.iter().filter(is_stalled).copied().collect()
+    }
+}
+
+/// Some partitions, usually those of one consumer.
+#[derive(Clone, Default)]
+pub struct Reader<'a>(pub Vec<Position<'a>>);
+
+impl<'a> Reader<'a> {
+    /// One for each consumer, and one for each partition whose consumer is unknown.
+    pub fn by_consumer(positions: impl Iterator<Item = Position<'a>>) -> Vec<Self> {
+        let mut readers = BTreeMap::<_, Self>::new();
+        for (index, position) in positions.enumerate() {
+            readers.entry(position.consumer.ok_or(index)).or_default().0.push(position);
+        }
+        readers.into_values().collect()
+    }
+
+    pub fn join<'b>(readers: impl IntoIterator<Item = &'b Self>) -> Self
+    where
+        'a: 'b,
+    {
+        Self(readers.into_iter().flat_map(|reader| &reader.0).copied().collect())
+    }
+
+    pub fn lag(&self) -> u64 {
+        sum(self.0.iter().map(|position| position.lag))
+    }
+
+    pub fn change(&self) -> Change {
+        let total = |value: fn(Change) -> u64| sum(self.0.iter().filter_map(|position| position.change).map(value));
+        Change { lag_before: total(|change| change.lag_before), traffic: total(|change| change.traffic) }
+    }
+
+    /// The sum of the end offsets.
+    pub fn written(&self) -> Option<u64> {
+        self.0.iter().try_fold(0, |sum: u64, one| Some(sum.saturating_add(at(&one.topic.records, one.partition)?)))
+    }
+
+    /// The part that is in the topic of the partition with the most lag, by partition.
+    pub fn in_worst_topic(&self) -> Self {
+        let worst = self.0.iter().max_by_key(|position| position.lag).map(|position| &position.topic.name);
+        let mut positions: Vec<_> = self.0.iter().filter(|one| Some(&one.topic.name) == worst).copied().collect();
+        positions.sort_by_key(|position| position.partition);
+        Self(positions)
+    }
+
+    /// A finding with `topic`, the partitions as `list`, their `consumers`, and their `lag` now and `before`.
+    pub fn finding(&self, id: &'static str) -> super::Finding {
+        let part = self.in_worst_topic();
+        let mut consumers: Vec<_> = part.0.iter().filter_map(|position| Some(position.consumer? as usize)).collect();
+        consumers.sort_unstable();
+        consumers.dedup();
+        let partitions: Vec<_> = part.0.iter().map(|position| position.partition).collect();
+        let out = super::Finding::new(id).about(part.0.first().map_or("", |position| &position.topic.name));
+        let out = out.count("lag", part.lag()).count("before", part.change().lag_before);
+        out.numbers("consumers", &consumers).numbers("list", &partitions)
+    }
+}
+
+/// The lag below which one snapshot says nothing: 1,000 records, or a tenth of a small partition.
+pub fn floor(topic: &ObservedTopic) -> u64 {
+    if topic.records.is_empty() { 1000 } else { (Stats::of(&topic.records).max / 10).clamp(MIN_BACKLOG, 1000) }
+}
+
+/// The lag from which a partition stands out in a chart.
+pub fn high_from(topic: &ObservedTopic) -> u64 {
+    floor(topic).max(10 * lower_quartile(&topic.lag))
+}

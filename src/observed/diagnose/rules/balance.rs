@@ -1,0 +1,87 @@
+//! Whether the consumers have similar loads.
+//!
+//! - `unbalanced`: one has 1.25× the mean, and either two partitions more than another or an assignor that would lower it by 15%.
+//!   At 1.5× without such a remedy it is a risk.
+//! - `no-assignment`: the output does not show every partition's consumer.
+//! - `balance-undecided`: the totals are uneven, but small or from before partitions were added.
+//! - `even-members`: none of these.
+
+use alloc::{vec, vec::Vec};
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step, Value};
+use crate::observed::{
+    GroupType,
+    diagnose::{
+        assignment::{Assignment, Distribution},
+        spread::HOT,
+    },
+    model::Metric,
+    stats::{Stats, sum},
+};
+
+pub(super) const RULE: Rule = Rule { id: "balance", panel: "consumers", check };
+
+const UNEVEN: f64 = 1.25;
+/// Another assignor is worth a restart if it leaves at most this part of the skew.
+const BETTER: f64 = 0.85;
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let Some(assignment @ Assignment { group, now, metric, .. }) = &case.assignment else { return Vec::new() };
+    let (held, load) = (Stats::of(&group.held), Stats::of(&now.load));
+    let out = Finding::new("unbalanced").stats(load).number("top", load.top as u64 + 1).unit(metric.id());
+    let out = out.count("members", group.held.len() as u64).count("partitions", held.total);
+    if !group.is_complete && (!group.lists_idle || group.idle.is_none()) {
+        return vec![Outcome::Undecided(out.named("no-assignment"), Step::Describe)];
+    }
+    if group.idle > Some(0) {
+        return Vec::new();
+    }
+    let spreads: Vec<_> = assignment.topics.iter().map(|topic| (topic, case.spread(topic).0)).collect();
+    let doubtful = spreads.iter().filter(|(_, spread)| spread.is_inconclusive());
+    let doubtful = sum(doubtful.map(|(topic, _)| Stats::of(topic.values(*metric)).total));
+    let looks_uneven = load.skew() >= UNEVEN && load.is_significant();
+    let is_uneven = looks_uneven && doubtful <= load.total / 4;
+    let is_lopsided = !group.kind.is_streams() && held.max > held.min + 1 && load.skew() >= UNEVEN;
+    let better = assignment.alternatives.iter().find(|(assignor, other): &&(_, Distribution)| {
+        // Which partitions `uniform` gives a consumer depends on ids that the output does not have.
+        let is_predictable = is_lopsided || group.kind != GroupType::Consumer || *assignor == assignment.co_locating();
+        let keeps_joins = !case.is_joined() || other.split <= now.split;
+        is_predictable && keeps_joins && Stats::of(&other.load).skew() <= BETTER * load.skew()
+    });
+    let out = out.remark_if(*metric == Metric::Records, "lifetime");
+    let has_hot_partition = spreads.iter().any(|(_, spread)| spread.is_skewed());
+    vec![match better.filter(|_| is_uneven || is_lopsided) {
+        Some((assignor, other)) => {
+            let out = out
+                .remark("better")
+                .text("better", assignor.id())
+                .set("betterRatio", Value::Ratio(Stats::of(&other.load).skew()));
+            let step = if other.split > now.split { Step::AssignorUnlessJoined } else { Step::Assignor };
+            Outcome::Problem(out.step(step(*assignor)), Confidence::Certain)
+        }
+        None if is_lopsided && (group.is_complete || assignment.topics.is_empty()) => Outcome::Problem(
+            out.step(if group.is_complete && group.assignor.is_none() { Step::State } else { Step::Describe }),
+            Confidence::Certain,
+        ),
+        None if is_uneven && !has_hot_partition && load.skew() >= HOT.max(UNEVEN * held.skew()) => {
+            Outcome::Problem(out, Confidence::Conditional)
+        }
+        None if looks_uneven && !is_uneven => Outcome::Undecided(out.named("balance-undecided"), Step::Snapshot),
+        None => Outcome::Clear(out.named("even-members")),
+    }]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+
+    #[test]
+    fn a_remainder_of_partitions_is_no_imbalance() {
+        assert_eq!(RULE.on("source+group;end+t+9000,9000,9000,9000;owner+t+1,1,2,3"), "clear even-members");
+        assert_eq!(
+            RULE.on("source+group;end+a+9000,9000,9000;owner+a+1,1,2;end+b+9000,9000,9000;owner+b+1,1,2"),
+            "problem unbalanced"
+        );
+        assert_eq!(RULE.on("source+group;end+t+9000,9000;owner+t+1,"), "undecided no-assignment");
+    }
+}

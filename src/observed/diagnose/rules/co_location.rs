@@ -1,0 +1,31 @@
+//! Whether equal partition numbers of topics with equal counts share a consumer. Kafka Streams takes care of that itself.
+//!
+//! - `pairs-parted`: they do not. It is only a risk unless the topics are known to be joined.
+//! - `healthy-unless-joined`: the same risk, where no other rule found anything.
+
+use alloc::vec::Vec;
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step};
+
+pub(super) const RULE: Rule = Rule { id: "co-location", panel: "consumers", check };
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let Some(assignment) = case.assignment.as_ref().filter(|assignment| assignment.can_simulate) else {
+        return Vec::new();
+    };
+    let now = &assignment.now;
+    let out = Finding::new("pairs-parted").count("split", now.split).count("numbers", now.numbers).step(Step::CoAssign);
+    let confidence = if case.is_joined() { Confidence::Certain } else { Confidence::Conditional };
+    Vec::from_iter((now.split > 0).then_some(Outcome::Problem(out, confidence)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+
+    #[test]
+    fn streams_tasks_of_different_subtopologies_may_be_apart() {
+        assert_eq!(RULE.on("source+group;owner+a+1,2;owner+b+2,1"), "risk pairs-parted");
+        assert_eq!(RULE.on("source+group;type+streams-classic;owner+a+1,2;owner+b+2,1"), "");
+    }
+}

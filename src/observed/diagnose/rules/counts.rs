@@ -1,0 +1,46 @@
+//! Which topics have the same partition count. Co-partitioning also needs the same key bytes and partitioner.
+//!
+//! - `one-topic`, `no-counts-equal`, `some-counts-equal`, `counts-equal`: there is one topic; or none, some or all have equal counts.
+
+use alloc::{format, vec, vec::Vec};
+
+use super::{Case, Finding, Outcome, Rule, Step};
+use crate::observed::stats::ranked;
+
+pub(super) const RULE: Rule = Rule { id: "counts", panel: "mapping", check };
+
+/// The most topics that are named for one count.
+const MAX_NAMED: usize = 4;
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let topics = &case.seen.topics;
+    let Some(first) = topics.first().filter(|_| case.seen.join_error.is_none()) else { return Vec::new() };
+    let counts: Vec<_> = topics.iter().map(|topic| topic.partitions.map(u64::from)).collect();
+    let order = ranked(&counts);
+    let classes = order.chunk_by(|one, other| counts[*one as usize] == counts[*other as usize]);
+    let classes: Vec<_> = classes.filter(|class| class.len() > 1).collect();
+    let labels = classes.iter().map(|class| {
+        let names: Vec<_> = class.iter().take(MAX_NAMED).map(|index| &*topics[*index as usize].name).collect();
+        let more = if class.len() > MAX_NAMED { " + …" } else { "" };
+        format!("{}{more} ({})", names.join(" + "), counts[class[0] as usize].unwrap_or(0))
+    });
+    let (id, step) = match classes[..] {
+        _ if topics.len() == 1 => ("one-topic", if first.skew.is_some() { Step::SampleAll } else { Step::Offsets }),
+        [] => ("no-counts-equal", Step::Offsets),
+        [class] if class.len() == topics.len() => ("counts-equal", Step::SampleAll),
+        _ => ("some-counts-equal", Step::SampleAll),
+    };
+    let out = Finding::new(id).list("list", labels).count("m", topics.len() as u64);
+    vec![Outcome::Undecided(out.count("n", first.partitions.unwrap_or(0).into()), step)]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+
+    #[test]
+    fn equal_counts_prove_nothing() {
+        assert_eq!(RULE.on("source+topics;count+a+6;count+b+6"), "undecided counts-equal");
+        assert_eq!(RULE.on("source+topics;count+a+6;count+b+6;count+c+8"), "undecided some-counts-equal");
+    }
+}

@@ -1,0 +1,60 @@
+//! Whether the group has consumers for all its partitions.
+//!
+//! - `rebalancing`: the output says so.
+//! - `no-consumers`: the group has no members, and its offsets are not seen to move.
+//! - `manual-assignment`: it has no members, but offsets moved between two snapshots.
+//! - `unassigned`: some partitions have no consumer. It is only a risk if that is a whole topic.
+//! - `share-group`: its consumers share partitions, so only its lag is checked.
+
+use alloc::{vec, vec::Vec};
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step};
+use crate::observed::{GroupType, diagnose::progress::Progress, stats::indexes};
+
+pub(super) const RULE: Rule = Rule { id: "group-state", panel: "consumers", check };
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let seen = case.seen;
+    let Some(group) = &seen.group else { return Vec::new() };
+    if group.is_rebalancing {
+        return vec![Outcome::Problem(Finding::new("rebalancing").step(Step::Again), Confidence::Certain)];
+    }
+    if group.members == Some(0) {
+        if Progress::of(seen).positions.iter().any(|position| position.has_moved() == Some(true)) {
+            return vec![Outcome::Clear(Finding::new("manual-assignment"))];
+        }
+        let out = Finding::new("no-consumers").remark_if(seen.total_lag().is_some(), "total-lag");
+        let out = out.count("lag", seen.total_lag().unwrap_or(0)).step(Step::Start);
+        return vec![Outcome::Problem(out, Confidence::Certain)];
+    }
+    if group.kind == GroupType::Share {
+        return vec![Outcome::Undecided(Finding::new("share-group"), Step::Describe)];
+    }
+    let unassigned = seen.topics.iter().filter_map(|topic| {
+        let unread = indexes(topic.consumers.len(), &|index| topic.consumers[index] == Some(0));
+        let out = Finding::new("unassigned").about(&topic.name).numbers("list", &unread).step(Step::Members);
+        // Offsets outlive a subscription.
+        let confidence =
+            if unread.len() == topic.consumers.len() { Confidence::Conditional } else { Confidence::Certain };
+        (!unread.is_empty()).then_some(Outcome::Problem(out, confidence))
+    });
+    unassigned.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+
+    #[test]
+    fn a_group_without_members_may_assign_partitions_itself() {
+        let empty = |end, lag| alloc::format!("source+group;members++0;end+t+{end};lag+t+{lag};owner+t+0");
+        assert_eq!(RULE.on(&empty("5", "1")), "problem no-consumers");
+        assert_eq!(RULE.on(&[empty("5", "1"), empty("90", "2")].join(";")), "clear manual-assignment");
+    }
+
+    #[test]
+    fn a_topic_without_any_consumer_is_only_a_risk() {
+        assert_eq!(RULE.on("source+group;owner+a+1,0"), "problem unassigned");
+        assert_eq!(RULE.on("source+group;owner+a+1,1;owner+b+0,0"), "risk unassigned");
+    }
+}

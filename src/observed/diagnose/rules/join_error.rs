@@ -1,0 +1,52 @@
+//! A co-partitioning error of Kafka Streams or ksqlDB.
+//!
+//! - `count-differs`: the error, or a later topic description, gives different partition counts.
+//! - `count-unknown`: the error does not give the counts.
+//! - `counts-equal`: the counts are equal now, so only records can show another cause.
+
+use alloc::{format, string::String, vec, vec::Vec};
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step};
+use crate::observed::stats::{Stats, indexes};
+
+pub(super) const RULE: Rule = Rule { id: "join-error", panel: "mapping", check };
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let Some(error) = case.seen.join_error.as_ref().filter(|error| !error.sides.is_empty()) else { return Vec::new() };
+    let names = &error.sides;
+    let counts: Vec<_> = names.iter().map(|name| case.seen.topic(name)?.partitions.map(u64::from)).collect();
+    let most = Stats::of(&counts).max;
+    let labels = names.iter().zip(&counts).map(|(name, count)| match count {
+        Some(count) => format!("{name} ({count})"),
+        None => String::from(*name),
+    });
+    let out = Finding::new("count-differs").about(names[0]).list("list", labels).number("count", most);
+    let smaller = indexes(counts.len(), &|index| counts[index] < Some(most));
+    vec![if counts.contains(&None) {
+        let step = Step::Topics(names.iter().copied().map(String::from).collect());
+        Outcome::Problem(out.named("count-unknown").step(step), Confidence::Certain)
+    } else if let Some(&first) = smaller.first() {
+        let out = out.text("source", names[first]).list("smaller", smaller.iter().map(|index| names[*index].into()));
+        Outcome::Problem(
+            out.step(if error.is_ksql { Step::Ksql(most) } else { Step::Repartition(most) }),
+            Confidence::Certain,
+        )
+    } else {
+        Outcome::Undecided(out.named("counts-equal"), Step::SampleAll)
+    }]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+
+    #[test]
+    fn the_counts_come_from_the_error_or_from_a_later_paste() {
+        assert_eq!(RULE.on("source+streams;count+a+6;count+b+8"), "problem count-differs");
+        assert_eq!(RULE.on("source+streams;count+a+;count+b+"), "problem count-unknown");
+        assert_eq!(
+            RULE.on("source+streams;count+a+;count+b+;source+topics;count+a+6;count+b+6"),
+            "undecided counts-equal"
+        );
+    }
+}

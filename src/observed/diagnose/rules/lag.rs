@@ -1,0 +1,130 @@
+//! What one snapshot says about lag. It includes up to one commit interval of processed records, at an unknown rate.
+//!
+//! - `slow-consumer`, `hot-lag`: some consumers have 10× the lag of the others, also relative to their end offsets, and different
+//!   commit times would give that in under 1% of snapshots.
+//! - `group-behind`, `partition-lag`: the lag per partition is 100 records and 25% of the end offsets, 10,000 and 1%, 100,000 and
+//!   0.01%, or a million. The second id is for a single listed partition.
+//! - `lag-undecided`: a partition has less, but 1,000 records or a tenth of a small partition.
+//! - `little-lag`: none has.
+
+use alloc::{vec, vec::Vec};
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step};
+use crate::observed::{
+    diagnose::{
+        progress::{Position, Progress, Reader, floor},
+        spread::hot_from,
+    },
+    model::ObservedTopic,
+    stats::{Stats, at},
+};
+
+pub(super) const RULE: Rule = Rule { id: "lag", panel: "consumers", check };
+
+const OUTLIER: f64 = 10.0;
+const MAX_CHANCE: f64 = 0.01;
+/// Lags per partition, each with the part of the end offsets from which it is a backlog. As five seconds of traffic, they would
+/// need a topic that is both very busy and very young.
+const BACKLOGS: [(u64, f64); 4] = [(100, 0.25), (10_000, 0.01), (100_000, 0.000_1), (1_000_000, 0.0)];
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let progress = Progress::of(case.seen);
+    let positions: Vec<_> = progress.positions.iter().filter(|position| position.change.is_none()).copied().collect();
+    let topics = positions.chunk_by(|one, other| one.topic.name == other.topic.name);
+    let problems: Vec<_> = topics.filter_map(|positions| outlier(positions).or_else(|| backlog(positions))).collect();
+    if positions.is_empty() || !problems.is_empty() {
+        return problems;
+    }
+    let all = Reader(positions);
+    let out = Finding::new("little-lag").count("lag", all.lag()).count("commit", progress.commit_interval);
+    vec![if all.0.iter().any(|position| position.lag >= floor(position.topic)) {
+        Outcome::Undecided(out.named("lag-undecided").suspected(), Step::Again)
+    } else {
+        Outcome::Clear(out)
+    }]
+}
+
+/// The readers whose lag stands out from the others'.
+fn standing_out<'a>(mut readers: Vec<Reader<'a>>, topic: &ObservedTopic) -> Option<Reader<'a>> {
+    readers.sort_by_key(|reader| core::cmp::Reverse(reader.lag()));
+    let part = |reader: &Reader| reader.lag().max(1) as f64 / reader.written().unwrap_or(1).max(1) as f64;
+    // The number of ways to choose the lagging readers, as a logarithm.
+    let mut ways = 0.0;
+    for (index, pair) in readers.windows(2).enumerate().take_while(|(_, pair)| pair[0].lag() >= floor(topic)) {
+        let others = (readers.len() - index - 1) as f64;
+        ways += libm::log((others + 1.0) / (index + 1) as f64);
+        let ratio = (pair[0].lag() as f64 / pair[1].lag().max(1) as f64).min(part(&pair[0]) / part(&pair[1]));
+        // Each of the others would have had to commit within the last 1 ÷ ratio of its interval.
+        if ratio >= OUTLIER && ways - others * libm::log(ratio) <= libm::log(MAX_CHANCE) {
+            return Some(Reader::join(&readers[..=index]));
+        }
+    }
+    None
+}
+
+fn outlier(positions: &[Position]) -> Option<Outcome> {
+    let topic = positions.first()?.topic;
+    let consumers = Reader::by_consumer(positions.iter().copied());
+    let units = if consumers.len() > 1 {
+        consumers
+    } else {
+        positions.iter().map(|position| Reader(vec![*position])).collect()
+    };
+    let lagging = standing_out(units, topic)?;
+    let most = lagging.0.iter().map(|position| position.lag).max()?;
+    let high =
+        Reader(lagging.0.iter().filter(|one| one.lag >= floor(topic).min(most).max(most / 100)).copied().collect());
+    let (load, limit) = (topic.load(), hot_from(topic.load()));
+    let hot = Reader(high.0.iter().filter(|position| at(load, position.partition) >= Some(limit)).copied().collect());
+    if hot.lag() * 2 > high.lag() {
+        let out = hot.finding("hot-lag").stats(Stats::of(load)).step(Step::Sample(Stats::of(load).top as u32));
+        return Some(Outcome::Problem(out, Confidence::Likely));
+    }
+    let mut owners: Vec<_> = high.0.iter().filter_map(|position| position.consumer).map(Some).collect();
+    owners.sort_unstable();
+    let owned = positions.iter().filter(|position| owners.binary_search(&position.consumer).is_ok()).count();
+    let out = high
+        .finding("slow-consumer")
+        .count("total", Stats::of(&topic.lag).total)
+        .remark_if(high.written().is_some(), "not-hot");
+    let out = out.remark_if(owned > 0, if owned == high.0.len() { "whole-consumer" } else { "part-of-consumer" });
+    let confidence =
+        if is_backlog(&high) && high.written().is_some() { Confidence::Likely } else { Confidence::Possible };
+    Some(Outcome::Problem(out.steps([Step::Again, Step::Inspect]), confidence))
+}
+
+fn is_backlog(reader: &Reader) -> bool {
+    let each = reader.lag() / reader.0.len().max(1) as u64;
+    // Without end offsets, only the size of the lag counts.
+    let part = reader.written().map_or(BACKLOGS[2].1, |written| reader.lag() as f64 / written.max(1) as f64);
+    BACKLOGS.iter().any(|(least, least_part)| each >= *least && part >= *least_part)
+}
+
+fn backlog(positions: &[Position]) -> Option<Outcome> {
+    let all = Some(Reader(positions.into())).filter(is_backlog)?;
+    let out = if positions.len() == 1 && positions[0].topic.lag.len() > 1 {
+        all.finding("partition-lag").step(Step::Describe)
+    } else {
+        all.finding("group-behind").count("total", all.lag()).remark("one-snapshot").step(Step::Again)
+    };
+    Some(Outcome::Problem(out, Confidence::Possible))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+
+    #[test]
+    fn one_snapshot_proves_only_extreme_lag() {
+        for (end, lags, expected) in [
+            (80_000, "3,0,31500", "problem slow-consumer"),
+            (2_000_000_000_u64, "14100,900,22400", "undecided lag-undecided"),
+            (6_400, "997,1024,1026", "undecided lag-undecided"),
+            (4_800, "2047,2361,1907", "problem group-behind"),
+            (80_000, "3,0,70", "clear little-lag"),
+        ] {
+            let facts = alloc::format!("source+group;end+t+{end},{end},{end};lag+t+{lags};owner+t+1,2,3");
+            assert_eq!(RULE.on(&facts), expected, "{lags}");
+        }
+    }
+}

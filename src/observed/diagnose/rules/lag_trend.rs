@@ -1,0 +1,173 @@
+//! How each consumer's lag compares with its traffic between two snapshots.
+//!
+//! A backlog is at least 100 records, and more than the commit interval plus 5 s of traffic. Without an interval, 10 s is assumed.
+//!
+//! - `slow-consumer`, `hot-lag`: some consumers have a backlog that is not shrinking; the second if it is on hot partitions.
+//! - `group-behind`: three quarters of the consumers have one.
+//! - `catching-up`: every backlog shrank by a tenth of the traffic or more.
+//! - `lag-undecided`: the lag would be normal if the snapshots were only seconds apart.
+//! - `keeps-up`: no consumer has a backlog.
+
+use alloc::{vec, vec::Vec};
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step, Value};
+use crate::observed::{
+    GroupType,
+    diagnose::{
+        progress::{Change, MIN_BACKLOG, Progress, Reader},
+        spread::{Spread, hot_from},
+    },
+    stats::{Stats, at},
+};
+
+pub(super) const RULE: Rule = Rule { id: "lag-trend", panel: "consumers", check };
+
+/// With snapshots a minute apart, commits move the lag by less than one in this many records of the traffic.
+const NOISE_ONE_IN: u64 = 10;
+/// A consumer with this multiple of the mean traffic may lag without being slow.
+const BUSY: f64 = 1.25;
+
+#[derive(Clone, Copy, PartialEq)]
+enum Trend {
+    Behind,
+    CatchingUp,
+    Unclear,
+    KeepsUp,
+}
+
+fn trend(progress: &Progress, reader: &Reader) -> Trend {
+    let (lag, Change { lag_before, traffic }) = (reader.lag(), reader.change());
+    let noise = traffic / NOISE_ONE_IN;
+    let grew = lag > lag_before.saturating_add(noise);
+    match () {
+        () if !progress.is_backlog(lag, traffic) => {
+            if grew && lag >= MIN_BACKLOG && progress.interval.is_none() {
+                Trend::Unclear
+            } else {
+                Trend::KeepsUp
+            }
+        }
+        () if lag.saturating_add(noise) < lag_before => Trend::CatchingUp,
+        // A steady lag is also what two snapshots within a few seconds show.
+        () if grew || progress.interval.is_some() || progress.is_backlog(lag / 4, traffic) => Trend::Behind,
+        () => Trend::Unclear,
+    }
+}
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let progress = Progress::of(case.seen);
+    // The stuck rule reports these consumers.
+    let stalled = progress.stalled().into_iter().filter(|position| position.lag > 1);
+    let mut stalled: Vec<_> = stalled.map(|position| (&position.topic.name, position.partition)).collect();
+    stalled.sort_unstable();
+    let moving = progress.positions.iter().filter(|position| {
+        position.change.is_some() && stalled.binary_search(&(&position.topic.name, position.partition)).is_err()
+    });
+    let readers = Reader::by_consumer(moving.copied());
+    let with = |wanted| readers.iter().filter(|reader| trend(&progress, reader) == wanted).collect::<Vec<_>>();
+    let (behind, catching_up, unclear) = (with(Trend::Behind), with(Trend::CatchingUp), with(Trend::Unclear));
+    let all = Reader::join(&readers);
+    let outcome = if !behind.is_empty() {
+        falls_behind(case, &readers, &behind)
+            .map(|out| in_seconds(out, &progress, &Reader::join(behind).in_worst_topic()))
+    } else if !catching_up.is_empty() {
+        // The group has caught up when its slowest consumer has.
+        let intervals = catching_up.iter().map(|one| one.lag() as f64 / (one.change().lag_before - one.lag()) as f64);
+        let seconds = intervals.fold(0.0, f64::max) * progress.interval.unwrap_or(0) as f64;
+        let out = in_seconds(all.finding("catching-up"), &progress, &all.in_worst_topic());
+        let out = out.remark_if(progress.interval.is_some(), "catch-up").set("catchUp", Value::Seconds(seconds));
+        Outcome::Problem(out.step(Step::Again), Confidence::Conditional)
+    } else if !unclear.is_empty() {
+        let out = totals(&all, "lag-undecided").worded("lag-undecided-twice").count("commit", progress.commit_interval);
+        Outcome::Undecided(out.suspected(), Step::Again)
+    } else if readers.is_empty() || !stalled.is_empty() {
+        return Vec::new();
+    } else {
+        Outcome::Clear(in_seconds(totals(&all, "keeps-up"), &progress, &all))
+    };
+    vec![outcome]
+}
+
+fn totals(all: &Reader, id: &'static str) -> Finding {
+    let change = all.change();
+    Finding::new(id).count("lag", all.lag()).count("before", change.lag_before).count("traffic", change.traffic)
+}
+
+fn in_seconds(out: Finding, progress: &Progress, reader: &Reader) -> Finding {
+    match (progress.interval, reader.change().traffic) {
+        (Some(interval), traffic @ 1..) => out
+            .remark("lag-seconds")
+            .set("seconds", Value::Seconds(reader.lag() as f64 / traffic as f64 * interval as f64)),
+        _ => out,
+    }
+}
+
+fn falls_behind(case: &Case, readers: &[Reader], behind: &[&Reader]) -> Outcome {
+    let (all, lagging) = (Reader::join(readers), Reader::join(behind.iter().copied()));
+    let confidence = if case.seen.interval.is_some() { Confidence::Certain } else { Confidence::Likely };
+    let part = lagging.in_worst_topic();
+    let topic = part.0[0].topic;
+    let total = Stats::of(&topic.lag).total;
+    let trend = |reader: &Reader| if reader.lag() > reader.change().lag_before { "lag-grew" } else { "lag-changed" };
+    let limit = if matches!(case.spread(topic).0, Spread::Hot(_) | Spread::OnePartition) {
+        hot_from(topic.load())
+    } else {
+        u64::MAX
+    };
+    let hot = Reader(part.0.iter().filter(|one| at(topic.load(), one.partition) >= Some(limit)).copied().collect());
+    if hot.lag() * 2 > part.lag() {
+        let load = Stats::of(topic.load());
+        return Outcome::Problem(
+            hot.finding("hot-lag").stats(load).remark(trend(&hot)).step(Step::Sample(load.top as u32)),
+            confidence,
+        );
+    }
+    if Stats::of(&topic.lag).count == 1 && topic.lag.len() > 1 {
+        return Outcome::Problem(part.finding("partition-lag").remark(trend(&part)).step(Step::Describe), confidence);
+    }
+    if behind.len() * 4 >= readers.len() * 3 {
+        let group = case.seen.group.as_ref();
+        let is_full = group.is_some_and(|group| {
+            group.kind != GroupType::Share && (group.idle > Some(0) || Stats::of(&group.held).max == 1)
+        });
+        let out = part.finding("group-behind").count("total", total).remark(trend(&part));
+        return Outcome::Problem(out.step(if is_full { Step::SpeedUp } else { Step::Scale }), confidence);
+    }
+    let mean = |reader: &Reader, count: usize| reader.change().traffic as f64 / count as f64;
+    let ratio = mean(&lagging, behind.len()) / mean(&all, readers.len()).max(1.0);
+    let out = part
+        .finding("slow-consumer")
+        .worded("slow-consumer-twice")
+        .count("total", total)
+        .set("ratio", Value::Ratio(ratio));
+    let out = out.remark(trend(&part)).remark(if ratio >= BUSY { "more-traffic" } else { "not-hot" });
+    Outcome::Problem(out.step(Step::Inspect), confidence)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+
+    /// Each partition has its own consumer, and gets 6,000 records between the snapshots.
+    fn lags(before: &str, after: &str, seconds: Option<u32>) -> alloc::string::String {
+        let [first, second] =
+            [0, seconds.unwrap_or(0)].map(|time| alloc::format!("source+group;time++{time};owner+t+1,2,3"));
+        RULE.on(&alloc::format!(
+            "{first};end+t+90000,90000,90000;lag+t+{before};{second};end+t+96000,96000,96000;lag+t+{after}"
+        ))
+    }
+
+    #[test]
+    fn lag_is_compared_with_the_traffic() {
+        assert_eq!(lags("10,20,400", "490,300,10", None), "clear keeps-up");
+        assert_eq!(lags("10,20,5000", "490,300,9000", None), "problem slow-consumer");
+        assert_eq!(lags("5000,5000,5000", "9000,8000,9000", None), "problem group-behind");
+        assert_eq!(lags("9000,8000,9000", "5000,5000,20", None), "risk catching-up");
+    }
+
+    #[test]
+    fn the_interval_decides_a_lag_that_may_be_uncommitted() {
+        let outcomes = [None, Some(14), Some(300)].map(|seconds| lags("50,50,50", "1800,1800,1800", seconds));
+        assert_eq!(outcomes, ["undecided lag-undecided", "clear keeps-up", "problem group-behind"]);
+    }
+}

@@ -1,0 +1,36 @@
+//! Which partitioners wrote the sampled records.
+//!
+//! - `several-writers`: the records match two or more partitioners, so one key is in several partitions.
+//! - `sampled-client`: the records of the busiest partition match one.
+
+use alloc::{vec, vec::Vec};
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step, Value};
+
+pub(super) const RULE: Rule = Rule { id: "producers", panel: "producer", check };
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let samples = case.seen.topics.iter().filter_map(|topic| Some((topic, case.spread(topic).1?)));
+    let outcomes = samples.filter_map(|(topic, sample)| {
+        let out = Finding::new("several-writers").about(&topic.name).count("m", topic.load().len() as u64);
+        if case.context.writers.len() > 1 {
+            let out = out.set("client", Value::Clients(case.context.writers.into())).step(Step::OneClient);
+            return Some(Outcome::Problem(out, Confidence::Certain));
+        }
+        Some(Outcome::Clear(out.named("sampled-client").set("client", Value::Clients(vec![sample.client?]))))
+    });
+    outcomes.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+    use crate::observed::diagnose::{Context, Sample};
+
+    #[test]
+    fn even_offsets_do_not_hide_two_producers() {
+        let writers = ["java".into(), "librdkafka".into()];
+        let context = Context { sample: &|_, _| Some(Sample::default()), writers: &writers, ..Context::default() };
+        assert_eq!(RULE.with("source+offsets;end+t+900,910", &context), "problem several-writers");
+    }
+}

@@ -1,0 +1,56 @@
+//! The number of keys under each hash tag of one master.
+//!
+//! - `big-tag`, `no-big-tag`: whether a tag has at least 100 keys and a fifth of its master's.
+
+use alloc::vec::Vec;
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step, View};
+use crate::observed::{
+    model::redis::{Key, Redis},
+    stats::lower_quartile,
+};
+
+pub(super) const RULE: Rule = Rule { id: "redis-tags", panel: "redis", check };
+
+/// A tag with a fifth of a master's keys is why the master is full.
+const BIG_ONE_IN: u64 = 5;
+/// Fewer keys under one tag are normal.
+const MIN_KEYS: u64 = 100;
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let redis = &case.seen.redis;
+    redis.tags.iter().filter_map(|(address, tags)| check_master(redis, address, tags)).collect()
+}
+
+fn check_master(redis: &Redis, address: &str, tags: &[Key]) -> Option<Outcome> {
+    let top = tags.first()?;
+    let address = redis.owner(top.slot).unwrap_or(address);
+    let master = redis.masters.iter().find(|master| master.address == address);
+    let total = master.and_then(|master| master.keys).filter(|total| *total >= top.value);
+    let rows: Vec<_> = tags.iter().map(|tag| (tag.name, tag.value)).collect();
+    let out = Finding::new("big-tag").key("tag", top.name).count("max", top.value).number("top", top.slot);
+    let out = out.remark_if(total.is_some(), "of-master").share("share", top.value, total.unwrap_or(0));
+    let out = out.count("total", total.unwrap_or(0)).text("address", address).view(View::named("tag", "keys", &rows));
+    let counts: Vec<_> = tags.iter().map(|tag| Some(tag.value)).collect();
+    let stands_out = tags.len() == 1 || top.value >= BIG_ONE_IN * lower_quartile(&counts);
+    Some(match total {
+        Some(total) if top.value >= MIN_KEYS && top.value * BIG_ONE_IN >= total => {
+            Outcome::Problem(out.step(Step::Retag), Confidence::Certain)
+        }
+        None if top.value >= MIN_KEYS && stands_out => {
+            Outcome::Problem(out.steps([Step::Retag, Step::ClusterInfo]), Confidence::Possible)
+        }
+        _ => Outcome::Clear(out.named("no-big-tag")),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+
+    #[test]
+    fn a_tag_needs_many_keys_to_be_big() {
+        assert_eq!(RULE.on("source+tags;key+a+900,1;key+b+3,2"), "problem big-tag");
+        assert_eq!(RULE.on("source+tags;key+a+90,1;key+b+3,2"), "clear no-big-tag");
+    }
+}

@@ -1,0 +1,99 @@
+//! What a sample of the busiest partition says about uneven load.
+//!
+//! - `hot-key`, `null-keys`: one key, or the null key, accounts for half of what the partition has above the mean.
+//! - `few-keys`: the partition has at most 10 keys, and none is busier than the keys elsewhere.
+//! - `many-keys`: no key stands out.
+//! - `compacted-sample`: the same, but compaction may have removed the hot key's records.
+//! - `sticky-batches`: the records have no key, and the differences are within a few batches.
+
+use alloc::vec::Vec;
+
+use super::{Case, Confidence, Finding, Outcome, Rule, Step, Value};
+use crate::observed::{
+    diagnose::{Sample, spread::Spread},
+    model::ObservedTopic,
+    stats::Stats,
+};
+
+pub(super) const RULE: Rule = Rule { id: "sampled-keys", panel: "load", check };
+
+/// With more keys in a partition, hashing evens them out.
+const FEW_KEYS: u64 = 10;
+/// Transaction markers take up to half of the offsets. Fewer records than one in this many are compaction.
+const COMPACTED_ONE_IN: u64 = 3;
+
+fn check(case: &Case) -> Vec<Outcome> {
+    let outcomes = case.seen.topics.iter().filter_map(|topic| match case.spread(topic) {
+        (Spread::Batches, Some(Sample { key: None, .. })) => {
+            Some(Outcome::Clear(Finding::new("sticky-batches").about(&topic.name).stats(Stats::of(topic.load()))))
+        }
+        (Spread::Hot(_) | Spread::OnePartition, Some(sample)) => Some(explain(topic, &sample)),
+        (Spread::Starved(_), Some(sample)) if has_few_keys(topic, &sample) => Some(explain(topic, &sample)),
+        _ => None,
+    });
+    outcomes.collect()
+}
+
+fn has_few_keys(topic: &ObservedTopic, sample: &Sample) -> bool {
+    let stats = Stats::of(topic.load());
+    let key_load = stats.max as f64 * sample.key_records as f64 / sample.records as f64;
+    // A partition with few keys has at least one, so the quietest active partition bounds a typical key.
+    let others = topic.load().iter().enumerate().filter(|(index, _)| *index != stats.top);
+    let least = others.filter_map(|(_, value)| value.filter(|value| *value * 10 > stats.max)).min();
+    let is_typical =
+        least.is_some_and(|least| key_load < 1.5 * least as f64) || sample.key_records < 2 * sample.second_records;
+    sample.key.is_some() && sample.keys <= FEW_KEYS && is_typical
+}
+
+fn explain(topic: &ObservedTopic, sample: &Sample) -> Outcome {
+    let stats = Stats::of(topic.load());
+    let out = Finding::new("many-keys").about(&topic.name).stats(stats).count("sampled", sample.records);
+    let out = out.count("keys", sample.keys).share("keyShare", sample.key_records, sample.records);
+    let out = out
+        .remark_if(sample.client.is_some(), "client")
+        .set("client", Value::Clients(Vec::from_iter(sample.client.clone())));
+    let is_cause = sample.key_records as f64 / sample.records as f64 >= (1.0 - 1.0 / stats.skew()) / 2.0;
+    let is_compacted = topic.is_compacted || sample.span > Some(COMPACTED_ONE_IN * sample.records);
+    match &sample.key {
+        _ if is_compacted && (!is_cause || sample.key_records == 1) => {
+            Outcome::Problem(out.named("compacted-sample").step(Step::SampleLive(stats.top as u32)), Confidence::Likely)
+        }
+        Some(_) if has_few_keys(topic, sample) => {
+            Outcome::Problem(out.named("few-keys").count("n", sample.all_keys).step(Step::MoreKeys), Confidence::Likely)
+        }
+        Some(key) if is_cause => {
+            let out = out.named("hot-key").key("key", key).remark_if(sample.client.is_none(), "no-client");
+            let steps = [Step::Rekey, Step::Salt].into_iter().chain(sample.client.is_none().then_some(Step::SampleAll));
+            Outcome::Problem(out.steps(steps), Confidence::Likely)
+        }
+        None if is_cause => Outcome::Problem(out.named("null-keys").step(Step::SetKey), Confidence::Likely),
+        _ => Outcome::Problem(out.step(Step::SampleAll), Confidence::Possible),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RULE;
+    use crate::observed::diagnose::{Context, Sample};
+
+    fn sampled(facts: &str, keys: u64, [key_records, second_records]: [u64; 2]) -> alloc::string::String {
+        let sample =
+            Sample { records: 1000, keys, key: Some("k".into()), key_records, second_records, ..Sample::default() };
+        let facts = alloc::format!("source+offsets;{facts}");
+        RULE.with(&facts, &Context { sample: &|_, _| Some(sample.clone()), ..Context::default() })
+    }
+
+    #[test]
+    fn equally_busy_keys_are_not_hot() {
+        assert_eq!(sampled("end+t+9000,1000,1000,1000", 90, [900, 3]), "problem hot-key");
+        assert_eq!(sampled("end+t+9000,3000,0,0,0,3000", 3, [340, 330]), "problem few-keys");
+        assert_eq!(sampled("end+t+3050,3000,0,0,0,3000", 1, [1000, 0]), "problem few-keys");
+        assert_eq!(sampled("end+t+9000,1000,0,0,0,1000", 1, [1000, 0]), "problem hot-key");
+    }
+
+    #[test]
+    fn compaction_hides_the_hot_key() {
+        assert_eq!(sampled("end+t+9000,1000,1000,1000", 1000, [1, 1]), "problem many-keys");
+        assert_eq!(sampled("end+t+9000,1000,1000,1000;compacted+t", 1000, [1, 1]), "problem compacted-sample");
+    }
+}

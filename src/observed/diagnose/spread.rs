@@ -1,0 +1,130 @@
+//! Classifies how a topic's load is spread over its partitions.
+
+use alloc::vec::Vec;
+
+use super::Sample;
+use crate::observed::{
+    model::{Metric, ObservedTopic},
+    stats::{Stats, at, indexes},
+};
+
+/// A load of this multiple of the mean is hot, as for computed load.
+pub const HOT: f64 = 1.5;
+/// A partition with at most this part of the mean has almost no records.
+const STARVED: f64 = 0.1;
+/// With a lower mean, a partition is often empty by chance.
+const MIN_MEAN: f64 = 20.0;
+/// The records of a sticky batch, and its bytes: the default `batch.size`, filled with small records.
+const BATCH_RECORDS: f64 = 250.0;
+const BATCH_BYTES: f64 = 16_384.0;
+
+#[derive(Debug, PartialEq, Eq)]
+pub enum Spread {
+    /// Only one partition is known.
+    Single,
+    /// Too many partitions are missing to judge the topic.
+    Partial,
+    /// Chance explains the differences.
+    FewRecords,
+    /// Sticky batches of records without a key would explain the differences.
+    Batches,
+    OnePartition,
+    /// The partitions of this parity are almost empty.
+    Alternating(usize),
+    /// The totals drop at this partition, as if the rest had been added later.
+    Plateaus(usize),
+    Hot(Vec<usize>),
+    /// These partitions have almost no records.
+    Starved(Vec<usize>),
+    Even,
+}
+
+impl Spread {
+    /// `sample` is from the busiest partition.
+    pub fn of(topic: &ObservedTopic, sample: Option<&Sample>) -> Self {
+        let (metric, values) = (topic.metric(), topic.load());
+        let stats = Stats::of(values);
+        let (limit, floor) = (hot_from(values), (stats.mean() * STARVED) as u64);
+        let hot = indexes(values.len(), &|index| values[index] >= Some(limit));
+        let mut starved = indexes(values.len(), &|index| values[index].is_some_and(|value| value <= floor));
+        starved.retain(|_| stats.mean() >= MIN_MEAN);
+        let others = |outliers: &[&[usize]]| {
+            let is_outlier = |index| outliers.iter().any(|list| list.binary_search(&index).is_ok());
+            Stats::of(&(0..values.len()).map(|index| values[index].filter(|_| !is_outlier(index))).collect::<Vec<_>>())
+        };
+        let batch = if metric == Metric::Bytes { BATCH_BYTES } else { BATCH_RECORDS };
+        // Batches leave ragged totals. Several partitions at one level were filled record by record.
+        let is_level =
+            |rest: Stats| rest.count >= 2 && (rest.max - rest.min) as f64 <= rest.noise(2.0) + rest.mean() / 10.0;
+        let (active, ordinary) = (others(&[&starved]), others(&[&starved, &hot]));
+        let parity = empty_parity(values, stats.max);
+        let is_steady = sample.is_some_and(|sample| sample.key.is_some())
+            || (metric == Metric::Recent && is_lasting(&topic.records, &hot, &starved))
+            || (parity.is_some() && is_level(active) && (active.count > 2 || active.mean() > 2.0 * batch))
+            || (is_level(active) && active.mean() > 4.0 * batch)
+            || (is_level(ordinary) && ordinary.count >= 3 && ordinary.count + 1 >= stats.count);
+        let fits_batches = !is_steady
+            && stats.max as f64 - stats.mean() <= stats.noise(batch) + 2.0 * batch
+            && stats.mean() - stats.min as f64 <= stats.noise(batch);
+        let plateaus = earlier_count(values).filter(|_| metric != Metric::Recent).map(Self::Plateaus);
+        match () {
+            () if values.len() == 1 => Self::Single,
+            () if stats.count < 2 || stats.count * 2 < values.len() as u64 => Self::Partial,
+            () if stats.total == 0 || (hot.is_empty() && starved.is_empty() && stats.skew() >= HOT) => Self::FewRecords,
+            () if hot.is_empty() && starved.is_empty() && plateaus.is_none() => {
+                if stats.count < values.len() as u64 {
+                    Self::Partial
+                } else {
+                    Self::Even
+                }
+            }
+            () if fits_batches && plateaus.is_none() => Self::Batches,
+            () if stats.total - stats.max <= stats.total / 1000 => Self::OnePartition,
+            // Partitions that are either equally busy or empty have few keys, and none of them is hot.
+            () => parity.map(Self::Alternating).or(plateaus).unwrap_or_else(|| {
+                if hot.is_empty() || is_level(active) { Self::Starved(starved) } else { Self::Hot(hot) }
+            }),
+        }
+    }
+
+    /// Whether the totals say nothing reliable about the current traffic.
+    pub const fn is_inconclusive(&self) -> bool {
+        matches!(self, Self::Partial | Self::FewRecords | Self::Batches | Self::Plateaus(_))
+    }
+
+    pub const fn is_skewed(&self) -> bool {
+        matches!(self, Self::OnePartition | Self::Alternating(_) | Self::Hot(_) | Self::Starved(_))
+    }
+}
+
+/// Whether the end offsets single out the same partitions as the recent traffic, by more than batches explain.
+fn is_lasting(ends: &[Option<u64>], hot: &[usize], starved: &[usize]) -> bool {
+    let stats = Stats::of(ends);
+    let excess = |index: &usize| at(ends, *index).map_or(0.0, |end| end as f64 - stats.mean());
+    let margin = |part: f64| stats.noise(BATCH_RECORDS).max(stats.mean() * part);
+    hot.iter().any(|index| excess(index) > margin(HOT - 1.0))
+        || starved.iter().any(|index| -excess(index) > margin(0.5))
+}
+
+/// The value from which a partition is hot.
+pub fn hot_from(values: &[Option<u64>]) -> u64 {
+    let stats = Stats::of(values);
+    if stats.is_significant() { libm::ceil(stats.mean() * HOT) as u64 } else { u64::MAX }
+}
+
+/// The earlier partition count, if the values form two plateaus and the second is much lower.
+pub fn earlier_count(values: &[Option<u64>]) -> Option<usize> {
+    let first = (*values.first()?)?;
+    let count = values.iter().position(|value| value.is_some_and(|value| value * 3 < first * 2))?;
+    let (old, new) = (Stats::of(&values[..count]), Stats::of(&values[count..]));
+    let is_flat = old.max * 3 <= old.min * 4 && new.max <= new.min * 2;
+    (old.count >= 2 && is_flat && new.max * 3 <= old.min * 2 && old.min >= 100).then_some(count)
+}
+
+/// The parity of the partitions that are empty or nearly so, if the others all have records.
+fn empty_parity(values: &[Option<u64>], max: u64) -> Option<usize> {
+    let fits = |parity| {
+        (0..).zip(values).all(|(index, value)| value.is_some_and(|value| (value * 100 <= max) == (index % 2 == parity)))
+    };
+    (0..2).find(|parity| values.len() >= 4 && fits(*parity))
+}

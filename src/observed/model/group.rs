@@ -1,0 +1,126 @@
+//! The selected group as a whole.
+
+use alloc::vec::Vec;
+
+use super::ObservedTopic;
+use crate::observed::{Source, source::MAX_COUNT, stats::Stats};
+
+/// The protocol and library of a group. They decide which tools and settings apply to it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum GroupType {
+    /// The classic protocol, or not known.
+    #[default]
+    Classic,
+    /// The classic protocol with librdkafka's names for assignors.
+    Librdkafka,
+    /// `group.protocol=consumer` (KIP-848).
+    Consumer,
+    /// A share group (KIP-932).
+    Share,
+    /// Kafka Streams on the classic protocol.
+    StreamsClassic,
+    /// `group.protocol=streams` (KIP-1071).
+    Streams,
+}
+
+impl GroupType {
+    const ALL: [Self; 6] =
+        [Self::Classic, Self::Librdkafka, Self::Consumer, Self::Share, Self::StreamsClassic, Self::Streams];
+
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Classic => "classic",
+            Self::Librdkafka => "librdkafka",
+            Self::Consumer => "consumer",
+            Self::Share => "share",
+            Self::StreamsClassic => "streams-classic",
+            Self::Streams => "streams",
+        }
+    }
+
+    pub const fn is_streams(self) -> bool {
+        matches!(self, Self::StreamsClassic | Self::Streams)
+    }
+
+    /// The type that a fact implies. Only the broker has the assignors `uniform` and `range-server`.
+    fn implied(field: &str, name: &str) -> Option<Self> {
+        match field {
+            "type" => Self::ALL.into_iter().find(|one| one.id() == name),
+            "assignor" if name.starts_with("uniform") || name == "range-server" => Some(Self::Consumer),
+            _ => None,
+        }
+    }
+}
+
+#[derive(Default)]
+pub struct Group<'a> {
+    pub kind: GroupType,
+    /// The number of consumers, and of listed consumers without a partition.
+    pub members: Option<u32>,
+    pub idle: Option<u32>,
+    /// The number of partitions of each consumer.
+    pub held: Vec<Option<u64>>,
+    /// Whether the output would have listed idle consumers.
+    pub lists_idle: bool,
+    /// Whether every partition's consumer is known.
+    pub is_complete: bool,
+    pub is_rebalancing: bool,
+    pub assignor: Option<&'a str>,
+}
+
+impl<'a> Group<'a> {
+    /// `is_whole` is whether all rows of the sources were read.
+    pub(super) fn merge(sources: &[&'a Source], topics: &mut [ObservedTopic], is_whole: bool) -> Option<Self> {
+        let latest = sources.iter().rfind(|source| source.kind == "group")?;
+        let (mut group, mut stated) =
+            (Self { is_rebalancing: latest.has_note("rebalancing"), ..Self::default() }, None);
+        for fact in sources.iter().flat_map(|source| &source.facts) {
+            match fact.field {
+                "members" => stated = fact.at(0).map(|count| count.min(MAX_COUNT as u64) as usize),
+                "held" => (stated, group.held) = (Some(fact.values.len()), fact.values.clone()),
+                "assignor" => group.assignor = Some(&fact.name),
+                _ => {}
+            }
+            // Some views of share and Streams groups look like those of the consumer protocol.
+            let is_settled = matches!(group.kind, GroupType::Share | GroupType::Streams);
+            group.kind = GroupType::implied(fact.field, &fact.name).filter(|_| !is_settled).unwrap_or(group.kind);
+        }
+        if group.kind == GroupType::Share {
+            // A partition has several consumers.
+            for topic in topics.iter_mut() {
+                topic.consumers.clear();
+            }
+        }
+        group.count_partitions(topics, stated, is_whole);
+        Some(group)
+    }
+
+    fn count_partitions(&mut self, topics: &[ObservedTopic], stated: Option<usize>, is_whole: bool) {
+        let owners = || topics.iter().flat_map(|topic| &topic.consumers);
+        let mut held = Vec::new();
+        for owner in owners().flatten().map(|owner| *owner as usize).filter(|owner| *owner > 0) {
+            held.resize(held.len().max(owner), Some(0));
+            held[owner - 1] = held[owner - 1].map(|count| count + 1);
+        }
+        let has_owners = owners().any(Option::is_some);
+        self.is_complete = is_whole
+            && has_owners
+            && owners().all(Option::is_some)
+            && Stats::of(&held).total >= Stats::of(&self.held).total;
+        self.lists_idle = stated.is_some_and(|stated| stated >= held.len());
+        if self.is_complete || self.held.is_empty() {
+            held.resize(held.len().max(stated.unwrap_or(0)), self.is_complete.then_some(0));
+            self.held = held;
+        }
+        if stated.is_some() || (has_owners && !self.is_rebalancing) {
+            let idle = self.held.iter().filter(|held| **held == Some(0)).count() as u32;
+            self.members = Some(self.held.len() as u32);
+            self.idle = (!self.held.contains(&None)).then_some(idle);
+        }
+    }
+
+    /// Whether it has consumers with a settled assignment.
+    pub fn is_stable(&self) -> bool {
+        !self.is_rebalancing && self.members != Some(0)
+    }
+}

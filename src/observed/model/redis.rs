@@ -1,0 +1,228 @@
+//! What redis-cli and Redis clients reported.
+
+use alloc::{format, string::String, vec, vec::Vec};
+use serde::Serialize;
+
+use crate::{
+    observed::{Source, source::Fact},
+    redis::{SLOTS, cluster::Cluster},
+};
+
+/// The most metrics by slot that are read from a link.
+const MAX_METRICS: usize = 8;
+
+/// An observed Redis master.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+pub struct ObservedMaster {
+    /// `host:port`, or `#1`, `#2`, … for a node whose address is unknown.
+    pub address: String,
+    /// The number of keys; `null` if unknown.
+    pub keys: Option<u64>,
+    /// The number of slots; `null` if unknown.
+    pub slots: Option<u64>,
+}
+
+/// Lists of reports have the latest first.
+#[derive(Default)]
+pub struct Redis<'a> {
+    pub masters: Vec<ObservedMaster>,
+    /// The pasted slot ranges.
+    pub layout: Option<Cluster>,
+    /// Whether the output says that masters are missing from it, or that slots are not covered.
+    pub is_partial: bool,
+    pub states_uncovered: bool,
+    /// The addresses of nodes that are flagged as failed or could not be reached.
+    pub failed: Vec<&'a str>,
+    /// The slots that are migrating or importing, ascending.
+    pub open: Vec<usize>,
+    pub errors: Vec<Error<'a>>,
+    /// `CLUSTER SLOT-STATS` of all masters.
+    pub slot_stats: Vec<BySlot<'a>>,
+    /// The commands of all `MONITOR` recordings, and their number.
+    pub monitored: Option<(BySlot<'a>, u64)>,
+    pub scans: Vec<Scan<'a>>,
+    /// A master's address, if known, and its hash tags, the commonest first.
+    pub tags: Vec<(&'a str, Vec<Key<'a>>)>,
+    /// Rejected calls by command, and the slots of each move of a rebalance.
+    pub rejected: Option<Vec<(&'a str, u64)>>,
+    pub moves: Option<Vec<(&'a str, u64)>>,
+}
+
+pub enum Error<'a> {
+    /// CROSSSLOT without a command.
+    CrossSlot,
+    /// An error with this code, as the reply to a command whose keys share a slot.
+    Reply(&'a str),
+    Redirect {
+        is_ask: bool,
+        slot: u64,
+        address: &'a str,
+    },
+    TryAgain,
+    ClusterDown,
+    NonLocalKey,
+}
+
+pub struct BySlot<'a> {
+    pub unit: &'a str,
+    pub values: Vec<Option<u64>>,
+}
+
+/// A list of one node's largest or busiest keys.
+pub struct Scan<'a> {
+    pub kind: ScanKind,
+    pub rankings: Vec<Ranking<'a>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum ScanKind {
+    Size,
+    Lfu,
+    Traffic,
+}
+
+/// Keys by one metric.
+pub struct Ranking<'a> {
+    pub unit: &'a str,
+    /// Over all keys of the node.
+    pub total: Option<u64>,
+    /// Not empty; the largest first.
+    pub keys: Vec<Key<'a>>,
+}
+
+#[derive(Clone, Copy)]
+pub struct Key<'a> {
+    pub name: &'a str,
+    pub value: u64,
+    pub slot: u64,
+}
+
+impl<'a> Redis<'a> {
+    pub(super) fn merge(sources: &'a [Source], layout: Option<&Cluster>) -> Self {
+        let of_kind = |kind| sources.iter().rev().filter(move |source| source.kind == kind);
+        let layout = layout.filter(|_| of_kind("layout").next().is_some());
+        let mut out = Self { layout: layout.cloned(), ..Self::default() };
+        // The latest description of the cluster replaces earlier ones. `--cluster check` gives one source of each kind.
+        for source in of_kind("masters").take(1).chain(of_kind("layout").take(1)) {
+            out.failed.extend(source.all("failed").into_iter().map(|fact| &*fact.name));
+            out.open.extend(
+                source.all("open").iter().flat_map(|fact| fact.values.iter().flatten()).map(|slot| *slot as usize),
+            );
+            out.is_partial |= source.has_note("masters-missing");
+            out.states_uncovered |= source.has_note("uncovered");
+        }
+        out.failed.sort_unstable();
+        out.failed.dedup();
+        out.open.extend(layout.iter().flat_map(|cluster| &cluster.open).map(|open| usize::from(open.slot.get())));
+        out.open.sort_unstable();
+        out.open.dedup();
+        out.masters = masters(sources, layout);
+        out.masters.retain(|master| master.slots != Some(0) || !out.failed.contains(&&*master.address));
+        out.errors.extend(sources.iter().rev().filter_map(|source| error(source, of_kind("command").next().is_some())));
+        out.slot_stats = by_slot(of_kind("slot-stats").rev(), |_, new| new);
+        let total = crate::observed::stats::sum(of_kind("monitor").filter_map(|source| source.get("total")?.at(0)));
+        out.monitored = by_slot(of_kind("monitor"), u64::saturating_add).pop().map(|slots| (slots, total));
+        out.scans.extend(sources.iter().rev().filter_map(scan));
+        let tags =
+            |source: &'a Source| (source.name("master"), source.all("key").into_iter().filter_map(key).collect());
+        out.tags.extend(of_kind("tags").map(tags));
+        let counts = |kind, field| {
+            let facts = of_kind(kind).next()?.all(field);
+            Some(facts.into_iter().map(|fact| (&*fact.name, fact.at(0).unwrap_or(0))).collect())
+        };
+        (out.rejected, out.moves) = (counts("commandstats", "command"), counts("rebalance", "move"));
+        out
+    }
+
+    /// Whether a command can be sent to this address.
+    pub fn is_reachable(&self, address: &str) -> bool {
+        !address.is_empty() && !address.starts_with('#') && !self.failed.contains(&address)
+    }
+
+    /// The address of a slot's master.
+    pub fn owner(&self, slot: u64) -> Option<&str> {
+        let cluster = self.layout.as_ref()?;
+        let master = cluster.owner(crate::redis::Slot::new(slot.try_into().ok()?)?)?;
+        Some(&cluster.masters.get(usize::from(master))?.address)
+    }
+}
+
+/// From `--cluster info`, else from `INFO keyspace` of each node, else from the slot ranges.
+fn masters(sources: &[Source], layout: Option<&Cluster>) -> Vec<ObservedMaster> {
+    if let Some(source) = sources.iter().rfind(|source| source.kind == "masters") {
+        let master = |fact: &Fact| ObservedMaster { address: fact.name.clone(), keys: fact.at(0), slots: fact.at(1) };
+        return source.all("master").into_iter().map(master).collect();
+    }
+    let ranges = layout.iter().flat_map(|cluster| &cluster.masters).map(|master| ObservedMaster {
+        address: master.address.clone(),
+        keys: None,
+        slots: Some(master.ranges.iter().map(|range| range.len() as u64).sum()),
+    });
+    let mut masters: Vec<ObservedMaster> = Vec::new();
+    for fact in sources.iter().filter(|source| source.kind == "keyspace").flat_map(|source| source.all("master")) {
+        masters.retain(|master| master.address != fact.name);
+        masters.push(ObservedMaster {
+            address: if fact.name.is_empty() { format!("#{}", masters.len() + 1) } else { fact.name.clone() },
+            keys: fact.at(0),
+            slots: ranges.clone().find(|master| master.address == fact.name).and_then(|master| master.slots),
+        });
+    }
+    if masters.is_empty() { ranges.collect() } else { masters }
+}
+
+fn error(source: &Source, has_command: bool) -> Option<Error<'_>> {
+    let fact = source.get("error");
+    Some(match (source.kind, source.name("error")) {
+        ("crossslot", _) if !has_command => Error::CrossSlot,
+        ("command", _) if source.has_note("refused") => Error::Reply("CROSSSLOT"),
+        ("command", _) => Error::Reply(&fact?.name),
+        ("redis-error", name @ ("moved" | "ask")) => {
+            Error::Redirect { is_ask: name == "ask", slot: fact?.at(0)?, address: source.name("master") }
+        }
+        ("redis-error", "tryagain") => Error::TryAgain,
+        ("redis-error", "clusterdown") => Error::ClusterDown,
+        ("redis-error", "non-local-key") => Error::NonLocalKey,
+        _ => return None,
+    })
+}
+
+/// Each metric by slot. `combine` gets the value so far and the next one.
+fn by_slot<'a>(sources: impl Iterator<Item = &'a Source>, combine: fn(u64, u64) -> u64) -> Vec<BySlot<'a>> {
+    let mut metrics: Vec<BySlot> = Vec::new();
+    for fact in sources.flat_map(|source| source.all("slots")) {
+        let index = metrics.iter().position(|metric| metric.unit == fact.name).unwrap_or(metrics.len());
+        if index == metrics.len() && index < MAX_METRICS {
+            metrics.push(BySlot { unit: &fact.name, values: vec![None; SLOTS.into()] });
+        }
+        for [slot, value] in fact.values.as_chunks().0 {
+            if let Some(cell) = slot.and_then(|slot| metrics.get_mut(index)?.values.get_mut(slot as usize)) {
+                *cell = value.map(|value| combine(cell.unwrap_or(0), value));
+            }
+        }
+    }
+    metrics
+}
+
+fn key(fact: &Fact) -> Option<Key<'_>> {
+    Some(Key { name: &fact.name, value: fact.at(0)?, slot: fact.at(1)? })
+}
+
+fn scan(source: &Source) -> Option<Scan<'_>> {
+    let kind = match source.kind {
+        "bigkeys" | "memkeys" => ScanKind::Size,
+        "lfu" => ScanKind::Lfu,
+        "hotkeys" | "monitor" => ScanKind::Traffic,
+        _ => return None,
+    };
+    let mut rankings: Vec<Ranking> = Vec::new();
+    for fact in &source.facts {
+        match (fact.field, rankings.last_mut()) {
+            ("total", _) => rankings.push(Ranking { unit: &fact.name, total: fact.at(0), keys: Vec::new() }),
+            ("key", Some(ranking)) => ranking.keys.extend(key(fact)),
+            _ => {}
+        }
+    }
+    rankings.retain(|ranking| !ranking.keys.is_empty());
+    (!rankings.is_empty()).then_some(Scan { kind, rankings })
+}

@@ -1,0 +1,212 @@
+//! A topic's values by partition, from any number of sources.
+
+use alloc::{string::String, vec::Vec};
+use core::mem::replace;
+use serde::Serialize;
+
+use crate::observed::{
+    source::{Fact, MAX_COUNT},
+    stats::{Stats, at, indexes},
+};
+
+/// Two snapshots show the current load if they differ by this many records per partition.
+const MIN_RECENT: u64 = 10;
+
+/// An observed topic. Lists are by partition, have `null` for an unknown value, and are absent if nothing is known.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+pub struct ObservedTopic {
+    /// The topic name; empty if the output does not have it.
+    pub name: String,
+    /// The stated partition count, or the highest partition number plus one; `null` if unknown.
+    pub partitions: Option<u32>,
+    /// Record counts, or the latest end offsets.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub records: Vec<Option<u64>>,
+    /// The records written between the last two snapshots.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub recent: Vec<Option<u64>>,
+    /// End offsets minus earliest offsets. Absent unless records have been deleted.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub retained: Vec<Option<u64>>,
+    /// The size of the largest replica, in bytes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub bytes: Vec<Option<u64>>,
+    /// The group's lag, in records.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub lag: Vec<Option<u64>>,
+    /// The group's lag in the earlier snapshot.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub lag_before: Vec<Option<u64>>,
+    /// The assigned consumer's number, from 1; 0 for none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub consumers: Vec<Option<u64>>,
+    /// The busiest partition ÷ the mean, by the first known of `recent`, `retained`, `records` and `bytes`; `null` without any.
+    pub skew: Option<f64>,
+    /// Whether `records` are end offsets.
+    #[serde(skip)]
+    pub(crate) is_lifetime: bool,
+    #[serde(skip)]
+    pub(crate) is_compacted: bool,
+    /// The earliest offsets.
+    #[serde(skip)]
+    pub(crate) starts: Vec<Option<u64>>,
+    /// The partitions that have a consumer and records, but no committed offset.
+    #[serde(skip)]
+    pub(crate) uncommitted: Vec<usize>,
+    /// The snapshots of `lag_before` and of `lag`.
+    #[serde(skip)]
+    pub(super) snapshots: [Snapshot; 2],
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Snapshot {
+    ends: Vec<Option<u64>>,
+    /// In seconds.
+    time: Option<u64>,
+}
+
+/// What load is measured in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Metric {
+    Recent,
+    Retained,
+    Records,
+    Bytes,
+    Partitions,
+}
+
+impl Metric {
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Recent => "recent",
+            Self::Retained => "retained",
+            Self::Records => "records",
+            Self::Bytes => "bytes",
+            Self::Partitions => "partitions",
+        }
+    }
+}
+
+impl ObservedTopic {
+    /// The best known measure of load.
+    pub(crate) fn metric(&self) -> Metric {
+        match () {
+            () if Stats::of(&self.recent).total >= MIN_RECENT * self.recent.len().max(1) as u64 => Metric::Recent,
+            () if !self.retained.is_empty() => Metric::Retained,
+            () if self.records.is_empty() => Metric::Bytes,
+            () => Metric::Records,
+        }
+    }
+
+    pub(crate) fn values(&self, metric: Metric) -> &[Option<u64>] {
+        match metric {
+            Metric::Recent => &self.recent,
+            Metric::Retained => &self.retained,
+            Metric::Records => &self.records,
+            Metric::Bytes => &self.bytes,
+            Metric::Partitions => &[],
+        }
+    }
+
+    pub(crate) fn load(&self) -> &[Option<u64>] {
+        self.values(self.metric())
+    }
+
+    /// The records written to a partition between the two snapshots of its lag.
+    pub(crate) fn traffic(&self, partition: usize) -> Option<u64> {
+        at(&self.snapshots[1].ends, partition)?.checked_sub(at(&self.snapshots[0].ends, partition)?)
+    }
+
+    pub(super) fn interval(&self) -> Option<u64> {
+        Some(self.snapshots[0].time?.abs_diff(self.snapshots[1].time?)).filter(|seconds| *seconds > 0)
+    }
+
+    /// Adds the facts of one source. Returns `false` if some end offsets rose and others fell.
+    pub(super) fn add(&mut self, facts: &[&Fact], time: Option<u64>) -> bool {
+        let get =
+            |field| facts.iter().find(|fact| fact.field == field).map(|fact| fact.values.clone()).unwrap_or_default();
+        let (ends, lag) = (get("end"), get("lag"));
+        for fact in facts {
+            let count = if fact.field == "count" { fact.at(0) } else { Some(fact.values.len() as u64) };
+            self.partitions =
+                self.partitions.max(count.and_then(|count| count.try_into().ok()).filter(|count| *count > 0));
+            self.is_compacted |= fact.field == "compacted";
+        }
+        let (mut is_older, mut is_comparable) = (false, true);
+        if self.is_lifetime && !ends.is_empty() {
+            let pairs: Vec<_> = (0..ends.len()).map(|index| at(&self.records, index).zip(ends[index])).collect();
+            let grew = pairs.iter().flatten().any(|(old, new)| new > old);
+            let shrank = pairs.iter().flatten().any(|(old, new)| new < old);
+            (is_older, is_comparable) = (shrank && !grew, !(grew && shrank));
+            // Offsets that are all zero are the earliest ones, not an earlier snapshot.
+            let has_records = Stats::of(&ends).total > 0 && Stats::of(&self.records).total > 0;
+            self.recent.clear();
+            if !is_comparable {
+                self.lag.clear();
+            } else if has_records {
+                self.recent.extend(pairs.iter().map(|pair| pair.map(|(old, new)| old.abs_diff(new))));
+            }
+        }
+        if !lag.is_empty() && (lag != self.lag || ends != self.snapshots[1].ends || time > self.snapshots[1].time) {
+            let snapshot = Snapshot { ends, time };
+            if is_older && !self.lag.is_empty() {
+                (self.lag_before, self.snapshots[0]) = (lag, snapshot);
+            } else {
+                self.lag_before = replace(&mut self.lag, lag);
+                self.snapshots[0] = replace(&mut self.snapshots[1], snapshot);
+            }
+        }
+        for fact in facts {
+            let list = match fact.field {
+                "end" | "records" => {
+                    self.is_lifetime = fact.field == "end";
+                    &mut self.records
+                }
+                "start" => &mut self.starts,
+                "bytes" => &mut self.bytes,
+                "owner" => &mut self.consumers,
+                _ => continue,
+            };
+            if !is_older || list.is_empty() {
+                list.clone_from(&fact.values);
+            }
+        }
+        is_comparable
+    }
+
+    /// Gives all lists the same length and derives the rest. In extracted values, a missing lag was just not logged.
+    pub(super) fn finish(&mut self, is_extracted: bool) {
+        let count = MAX_COUNT.min(self.partitions.unwrap_or(0) as usize);
+        let Self { records, recent, bytes, lag, lag_before, consumers, .. } = self;
+        for list in [records, recent, bytes, lag, lag_before, consumers] {
+            if !list.is_empty() {
+                list.resize(count, None);
+            }
+        }
+        for consumer in &mut self.consumers {
+            *consumer = consumer.filter(|number| *number <= MAX_COUNT as u64);
+        }
+        if self.is_lifetime && Stats::of(&self.starts).total > 0 {
+            let retained = |index| Some(at(&self.records, index)?.saturating_sub(at(&self.starts, index)?));
+            self.retained = (0..count).map(retained).collect();
+        }
+        let has_records = |index| at(&self.snapshots[1].ends, index) > Some(0) && at(&self.retained, index) != Some(0);
+        self.uncommitted = indexes(if is_extracted { 0 } else { self.lag.len() }, &|index| {
+            self.lag[index].is_none() && at(&self.consumers, index) > Some(0) && has_records(index)
+        });
+        let load = Stats::of(self.load());
+        self.skew = (load.count > 0).then(|| load.skew());
+    }
+
+    /// The partitions with a value that the output should have had.
+    pub(crate) fn gaps(&self) -> Vec<usize> {
+        let lists = [self.load(), &self.lag, &self.consumers];
+        indexes(lists.iter().map(|list| list.len()).max().unwrap_or(0), &|index| {
+            // An empty partition has no committed offset.
+            let is_expected = at(&self.records, index) == Some(0) || self.uncommitted.binary_search(&index).is_ok();
+            !is_expected && lists.iter().any(|list| list.get(index) == Some(&None))
+        })
+    }
+}
