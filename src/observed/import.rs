@@ -5,7 +5,7 @@ use alloc::string::String;
 pub use crate::input::{HEAD_BYTES, MAX_BYTES};
 use crate::input::{Input, Rows, classify};
 
-/// What a text turned out to be.
+/// The classification of pasted text or a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Import {

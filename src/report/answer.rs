@@ -1,27 +1,37 @@
-//! What the question of the open panel comes to, as one id that programs can ask for.
+//! The result of the open panel, as a machine-readable id and a severity.
 
 use serde::Serialize;
 
-/// What the open panel answers. [`Verdict`](super::Verdict) is about the alignment, whatever is open.
+/// The result of the open panel. In contrast, [`Verdict`](super::Verdict) is always about co-partitioning.
+#[doc(alias = "result")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
-    /// - in Load `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, `small-sample`, `partial-sample`, `one-partition-sample`, or `drawn-load` where clients spread records whatever their key
-    /// - in Consumers `pairs-together`, `pairs-parted`, or `idle-members`; of topics that are not joined `even-members`, `hot-member`, or
-    ///   `idle-members`; of a share group `pairs-shared`, or `members-share` where that does no harm
-    /// - in Change `keys-stay` or `keys-move`
-    /// - in Plan `keep-count`, `increase-count`, `create-topic`, `no-count`, or `even-spread` and `small-sample` without enough keys
-    /// - in Lag `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without rate and capacity
-    /// - in Producer `written-alike` or `written-apart` where the client is certain, `several-writers`, `few-records`, `no-rule`, or `nothing-seen`
-    /// - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot`, `undeclared-key` or `refused`
-    /// - with one topic `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
-    /// - with three or more topics `topics-differ` where the compared pair matches and another topic does not
-    /// - with literal Redis keys `placed`, `hot-tag`, `uneven-masters` or `even-masters`
-    /// - elsewhere the id of the verdict, or `not-computed` where nobody knows how a client hashes
-    /// - `no-keys` where there is nothing to answer, and `needs-keys` where only numbers of records are known
+    /// The id of the result. Its values depend on the panel:
+    ///
+    /// - Load: `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, `small-sample`, `partial-sample`, `one-partition-sample`, or
+    ///   `drawn-load` if the producers spread records regardless of their key
+    /// - Consumers: `pairs-together` (matching partitions share a consumer), `pairs-parted` (they do not) or `idle-members`. For topics
+    ///   that are not joined, `even-members`, `hot-member` or `idle-members`. For a share group, `pairs-shared`, or `members-share` if
+    ///   sharing partitions is harmless
+    /// - Change: `keys-stay` or `keys-move`
+    /// - Plan: `keep-count`, `increase-count`, `create-topic` or `no-count`; without enough keys, `even-spread` or `small-sample`
+    /// - Lag: `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without a rate and a capacity
+    /// - Producer: `written-alike` or `written-apart` if the client is identified; otherwise `several-writers`, `few-records`, `no-rule`
+    ///   (no known partitioner fits) or `nothing-seen` (no observed partitions)
+    /// - Redis: `one-slot`, `uneven-masters` or `crossslot`. For the user's commands, `answered`, `crossslot`, `undeclared-key` or
+    ///   `refused`. For literal keys, `placed`, `hot-tag`, `uneven-masters` or `even-masters`
+    /// - other panels: the id of the verdict, or `not-computed` if a client's partitioner is not simulated
+    ///
+    /// Special cases:
+    ///
+    /// - with one topic: `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
+    /// - with three or more topics: `topics-differ` if the compared pair matches and another topic does not
+    /// - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
     pub id: &'static str,
-    /// `on` where all is well, `luck` where it only looks so, `off` where it is not, `random` where nothing can be said.
+    /// The severity: `on` for no problem, `luck` for a result that only looks right, `off` for a problem, or `random` if undetermined.
+    #[doc(alias = "severity", alias = "status")]
     pub tone: &'static str,
 }
 

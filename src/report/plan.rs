@@ -49,48 +49,56 @@ pub(crate) const EPSILON: f64 = 1e-9;
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct PlanReport {
-    /// The planned topic.
+    /// The id of the planned topic.
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(type = "'a' | 'b'"))]
     pub of: &'static str,
-    /// Records per second, if given.
+    /// The topic's rate in records per second, if given.
     pub rate: Option<f64>,
-    /// Records per second and consumer, if given.
+    /// The capacity of one consumer in records per second, if given.
     pub capacity: Option<f64>,
     /// Capacity ÷ rate: the largest share that one consumer can handle.
     pub capacity_share: Option<f64>,
     /// Rate ÷ capacity, rounded up: the consumers that an even spread needs.
     pub min_consumers: Option<u32>,
-    /// Whether the key set is stable.
+    /// Whether the same keys keep occurring, like tenants, rather than changing, like order ids.
     pub stable_keys: bool,
-    /// Every candidate count, ascending.
+    /// The load at every candidate partition count, in ascending order.
     pub by_count: Vec<PlanRow>,
-    /// The larger of the heaviest key's share and an even share. No count gives the busiest consumer less.
+    /// The lower bound on the busiest consumer's share at any partition count: the larger of the heaviest key's share and an even share.
+    #[doc(alias = "lower bound")]
     pub floor: f64,
-    /// The heaviest key; `null` if that is the null key, or without keys.
+    /// The heaviest key; `None` if that is the null key, or without keys.
     pub heaviest_key: Option<String>,
-    /// Its share, or that of its largest bucket if it is salted.
+    /// The heaviest key's share, or that of its largest bucket if it is salted.
     pub heaviest_share: f64,
-    /// The share that the client spreads evenly.
+    /// The share of records that the producer spreads evenly, such as those with a null key.
     pub spread_share: f64,
     /// The largest acceptable share: the capacity, or without one [`HOT`] times an even share.
     pub limit: f64,
-    /// `keep-count`, `increase-count`, `create-topic`, or `no-count` if no count is enough.
+    /// The recommended action: `keep-count`, `increase-count`, `create-topic`, or `no-count` if no partition count is enough.
     pub action: &'static str,
-    /// What the recommendation rests on: `best` (the smallest count within 5% of the best for these keys), `lucky` (the same, and
-    /// over 5% better than other keys would give), `expected` (the same for the mean over other keys), `headroom` (at most 80% of
-    /// the capacity is in use), `joined` (a joined topic has more partitions),
-    /// `small-gain` (no count is enough of an improvement), `small-sample` (a few keys that occur once each),
-    /// `even-spread` (no key has a known partition) or `share-group`.
+    /// The reason for the recommendation:
+    ///
+    /// - `best`: the smallest partition count within 5% of the best for these keys
+    /// - `lucky`: the same, and over 5% better than other keys would give
+    /// - `expected`: the smallest count within 5% of the best for the mean over other keys
+    /// - `headroom`: at most 80% of the capacity is in use
+    /// - `joined`: a joined topic has more partitions
+    /// - `small-gain`: no count is enough of an improvement
+    /// - `small-sample`: there are only a few keys, which occur once each
+    /// - `even-spread`: no key has a known partition
+    /// - `share-group`: the consumers form a share group
     pub reason: &'static str,
     /// The recommended count. If no count is enough, the one that comes closest.
     pub recommended: Outcome,
-    /// The current count; `null` for a new topic.
+    /// The current count; `None` for a new topic.
     pub current: Option<Outcome>,
     /// The count in the link field `change`, if set.
     pub selected: Option<Outcome>,
     /// For changing keys, the count that would be recommended for stable keys, if it is clearly better.
     pub if_stable: Option<Outcome>,
-    /// The joined topics, which need the same count.
+    /// The joined topics, which need the same partition count.
+    #[doc(alias = "joined topics")]
     pub followers: Vec<Follower>,
     /// The alternatives to more partitions, if a consumer exceeds 80% of its capacity or no count is enough.
     pub options: Vec<PlanOption>,
@@ -109,39 +117,40 @@ pub struct Outcome {
     pub consumers: u32,
     /// The busiest consumer's share.
     pub share: f64,
-    /// Its rate ÷ its capacity.
+    /// The busiest consumer's rate divided by its capacity; above 1, lag grows. `None` without a rate and a capacity.
     pub utilization: Option<f64>,
     /// The busiest consumer's share with one consumer fewer.
     pub one_fewer_share: Option<f64>,
-    /// The same with one consumer more.
+    /// The busiest consumer's share with one consumer more.
     pub one_more_share: f64,
-    /// The keys whose partition changes.
+    /// The number of keys whose partition changes.
     pub moved_keys: u32,
-    /// All keys that have a partition.
+    /// The number of keys that have a fixed partition.
     pub keys: u32,
 }
 
-/// A topic that is joined with the planned one.
+/// A topic that is joined with the planned one, and so needs the same partition count.
+#[doc(alias = "joined topic")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 pub struct Follower {
-    /// Its [id](TopicId::id).
+    /// The topic's [id](TopicId::id).
     pub id: &'static str,
-    /// Its name.
+    /// The topic's name.
     pub name: String,
-    /// Its client.
+    /// The id of the client that produces to the topic.
     pub client: String,
-    /// Its current partition count.
+    /// The topic's current partition count.
     pub partitions: u32,
 }
 
 impl PlanReport {
-    /// Whether some count is enough.
+    /// Whether any candidate partition count is enough.
     pub fn has_recommendation(&self) -> bool {
         self.action != "no-count"
     }
 
-    /// The row of a count.
+    /// The load at a partition count; `None` if it is not a candidate.
     pub fn row(&self, count: u32) -> Option<&PlanRow> {
         self.by_count.iter().find(|row| row.count == count)
     }

@@ -14,19 +14,19 @@ use crate::{
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TopicRow {
-    /// The prefix of its link fields, see [`TopicId::id`].
+    /// The prefix of the topic's link fields; see [`TopicId::id`].
     pub id: &'static str,
-    /// Its name.
+    /// The topic's name.
     pub name: String,
-    /// Its partition count.
+    /// The topic's partition count.
     pub partitions: u32,
     /// The id of its client.
     pub client: String,
     /// The id of its key format.
     pub format: &'static str,
-    /// Topics of one class are co-partitioned. Class 0 is the largest.
+    /// The index of the topic's class. Topics in the same class are co-partitioned, and class 0 is the largest.
     pub class: u32,
-    /// What differs from class 0: any of `key`, `count` and `partitioner`.
+    /// The settings that differ from those of class 0: any of `key`, `count` (the partition count) and `partitioner`.
     pub differs: Vec<&'static str>,
 }
 

@@ -15,7 +15,7 @@ use crate::{
     scenario::{Consumers, Join, Scenario, Topic, TopicId, View, keyed::REKEY_COST, link},
 };
 
-/// The numbers by which a fix is judged.
+/// The metrics that are compared before and after a fix. Shares are fractions from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
@@ -26,9 +26,9 @@ pub struct Metrics {
     pub skipped: Option<f64>,
     /// The busiest partition's share of the load, in topics A and B.
     pub busiest: [Option<f64>; 2],
-    /// Keys with matching partitions that are read by different consumers.
+    /// The number of keys whose matching partitions are on different consumers.
     pub split: u32,
-    /// Consumers without a partition.
+    /// The number of consumers without a partition.
     pub idle: u32,
     /// The busiest consumer's share of the load.
     pub busiest_consumer: Option<f64>,
@@ -38,14 +38,14 @@ pub struct Metrics {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct Outcome {
-    /// Without the fix.
+    /// The metrics without the fix.
     pub before: Metrics,
-    /// With it.
+    /// The metrics with the fix applied.
     pub after: Metrics,
 }
 
 impl Metrics {
-    /// Those of a report.
+    /// Extracts the metrics from a report.
     pub fn of(report: &Report) -> Self {
         Self::new(&report.alignment, &report.load, &report.consumers, report.keys.left_out)
     }

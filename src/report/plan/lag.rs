@@ -37,14 +37,14 @@ pub struct LagReport {
     pub busiest_rate: f64,
     /// The rate at which lag grows behind the overloaded consumers in the last phase.
     pub growth: f64,
-    /// Seconds from the last change until no lag is left; `null` if that never happens.
+    /// Seconds from the last change until no lag is left; `None` if that never happens.
     pub drain_seconds: Option<f64>,
     /// The last second at which a further change can be recorded; 0 if the history is full.
     pub last_change: u32,
     /// The partitions that the animation shows.
     #[serde(skip)]
     pub drawn: Vec<u32>,
-    /// Their lag at each second.
+    /// The lag of the `drawn` partitions at each second.
     #[serde(skip)]
     pub frames: Vec<Vec<f64>>,
 }
@@ -55,12 +55,12 @@ pub struct LagReport {
 pub struct LagPhase {
     /// The second at which it ends.
     pub until: u32,
-    /// Its settings as in the link field `lag.history`.
+    /// The period's settings, encoded as in the link field `lag.history`.
     pub settings: String,
-    /// The capacity per consumer.
+    /// The capacity of one consumer, in records per second.
     #[serde(skip)]
     pub capacity: f64,
-    /// The rate of each partition.
+    /// The rate of each partition, in records per second.
     #[serde(skip)]
     pub rates: Vec<f64>,
     /// The partitions of each consumer.

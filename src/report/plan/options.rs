@@ -25,11 +25,12 @@ const MAX_SALTED_ROWS: usize = 20_000;
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct PlanOption {
-    /// `key`, `salt` (hot keys), `salt-all`, `consumers`, or `dedicated`: one extra partition and consumer for the heaviest key.
+    /// The kind of option: `key`, `salt` (hot keys), `salt-all`, `consumers`, or `dedicated` (one extra partition and consumer for the
+    /// heaviest key).
     pub id: &'static str,
     /// The columns of the key.
     pub key: Vec<String>,
-    /// Salt buckets; 0 for none.
+    /// The number of salt buckets; 0 for no salt.
     pub salt: u32,
     /// The partition count.
     pub count: u32,
@@ -37,7 +38,8 @@ pub struct PlanOption {
     pub consumers: u32,
     /// The busiest consumer's share of all records.
     pub share: f64,
-    /// Whether that is within [`PlanReport::limit`](super::PlanReport::limit); for changing keys, in 9 of 10 other key sets too.
+    /// Whether `share` is within [`PlanReport::limit`](super::PlanReport::limit). For changing keys, that must also hold for 9 of 10 other
+    /// key sets.
     pub enough: bool,
 }
 

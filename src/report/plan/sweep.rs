@@ -26,15 +26,15 @@ const LARGE_SAMPLE: usize = 1000;
 pub struct PlanRow {
     /// The partition count.
     pub count: u32,
-    /// The busiest partition's share of the records whose partition is certain, as in Load. Without any, an even spread is assumed.
+    /// The busiest partition's share of the records with a fixed partition, as in the Load panel. Without any, an even spread is assumed.
     pub busiest_partition_share: f64,
-    /// The same for the busiest consumer, as in Consumers.
+    /// The busiest consumer's share of the records with a fixed partition, as in the Consumers panel.
     pub busiest_consumer_share: f64,
     /// The busiest partition's share of all records, including those that the client spreads evenly, such as null keys.
     pub total_partition_share: f64,
-    /// The same for the busiest consumer. This is what must stay within the capacity.
+    /// The busiest consumer's share of all records. This is the value that must stay within the capacity.
     pub total_consumer_share: f64,
-    /// What other keys with the same weights would give.
+    /// The range of the busiest consumer's share over random key sets with the same weights.
     pub other_keys: Band,
 }
 

@@ -154,7 +154,9 @@ impl Voice<'_> {
         Sentence::new(self.say(&id, &values), self.with_others(Text::join([why].into_iter().chain(drawn))))
     }
 
-    /// What stands over the picture of the open panel: its answer, or in Load that for the topic which is drawn, `a` or `b`.
+    /// The caption above the open panel's chart, which is normally the panel's headline.
+    ///
+    /// In the Load panel it gives the busiest partition's share of `topic` (`a` or `b`), and is empty if no load has a fixed partition.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
