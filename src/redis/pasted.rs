@@ -19,7 +19,7 @@ use super::{
 /// So many lines that are commands make a text one of commands.
 const DECIDING: usize = 50;
 
-/// The commands of a text that was typed or pasted.
+/// Extracts the Redis commands from typed or pasted text.
 ///
 /// ```
 /// use copartition::redis::pasted::commands;

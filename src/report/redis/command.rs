@@ -1,4 +1,4 @@
-//! What a node answers to the commands that were typed, why, and what a client library makes of them first.
+//! Redis Cluster's replies to the user's commands, the reason for each, and how a client library handles them.
 
 use alloc::{
     string::{String, ToString},
@@ -24,37 +24,42 @@ use crate::{
 
 mod fixes;
 
-/// The answers, command by command.
+/// The simulated replies of a Redis Cluster to a list of commands.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CommandReport {
-    /// The commands as text: as they were typed, or the one that stands where none were.
+    /// The commands as the user entered them, or else the default command: an `MGET` of the example keys.
     pub text: String,
-    /// Whether they are the ones that stand where none were typed.
+    /// Whether `text` is the default command, because the user entered none.
+    #[doc(alias = "default")]
     pub standard: bool,
-    /// The master that is asked, from 0; `null` for the owner of the first key.
+    /// The index of the master that receives every command, from 0. `None` sends each to the master that owns its first key.
     pub node: Option<u16>,
-    /// The id of the library that sends them; empty for redis-cli.
+    /// The id of the client library that sends the commands; empty for redis-cli.
     pub client: &'static str,
-    /// The id of the server that answers.
+    /// The id of the simulated Redis or Valkey version.
     pub server: &'static str,
-    /// A row for each line that is not blank, 50 at most.
+    /// One row per non-blank line, at most [`MAX_COMMANDS`].
     pub rows: Vec<CommandRow>,
-    /// How many more such lines there are; nobody is asked about them.
+    /// The number of further non-blank lines, which are not evaluated.
     pub more: u32,
-    /// What the client makes of several commands sent as one pipeline, as in [`CommandRow::outcome`]; empty where there are not
-    /// several, or some are a transaction or span slots themselves.
+    /// How the client library handles the commands as one pipeline; see [`CommandRow::outcome`] for the values.
+    ///
+    /// Empty without a client library, with fewer than two commands, with a transaction, or if a command itself spans slots.
     pub pipeline: &'static str,
-    /// What comes out of the client then, where that is an error.
+    /// The error that the client library reports for the pipeline; empty if there is none.
     pub pipeline_error: String,
-    /// The same commands with hash tags that put their keys in one slot; `null` where that is not needed or not safe, see
-    /// [`by_entity`](crate::redis::tag::by_entity).
+    /// The commands rewritten with hash tags that put their keys in one slot.
+    ///
+    /// `None` if that is unnecessary or unsafe; see [`by_entity`](crate::redis::tag::by_entity).
+    #[doc(alias = "fixed")]
     pub mended: Option<String>,
-    /// The keys that the checks describe: of the first command or transaction that is refused, or else of the first with keys.
+    /// The keys that the checks describe: those of the first rejected command or transaction, or else of the first that has keys.
     #[serde(skip)]
     pub keys: Vec<RedisKey>,
-    /// The fixes of typed commands, which [`Report::panel_fixes`](crate::report::Report::panel_fixes) has while the panel is open.
+    /// The fixes for the user's commands. They are also in [`Report::panel_fixes`](crate::report::Report::panel_fixes) while the Redis
+    /// panel is open.
     #[serde(skip)]
     pub fixes: Vec<Fix>,
     /// Whether the command that [`keys`](Self::keys) belong to can be sent once per key, with the results combined by the application.
@@ -62,34 +67,36 @@ pub struct CommandReport {
     pub is_combinable: bool,
 }
 
-/// A command and its answer.
+/// One Redis command and the server's reply to it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CommandRow {
-    /// Its line in the text, from 1.
+    /// The command's line number in the text, from 1.
     pub line: u32,
-    /// Its words, 24 at most; none where the quotes do not balance.
+    /// The command name and arguments, at most [`MAX_WORDS`]. Empty if the line has unbalanced quotes.
+    #[doc(alias = "arguments")]
     pub words: Vec<Word>,
-    /// How many more words it has.
+    /// The number of arguments that `words` omits.
     pub more_words: u32,
-    /// How many of its words are keys.
+    /// The number of arguments that are keys.
     pub keys: u32,
-    /// The slots of its keys, each once, in the order in which they come up, 24 at most; of all its words where the server does not know it.
+    /// The distinct hash slots of the keys in order of appearance, at most [`MAX_WORDS`]. For an unknown command, every argument counts as
+    /// a key.
     pub slots: Vec<u16>,
-    /// The master that is asked, from 0; `null` where any may be.
+    /// The index of the master that receives the command, from 0; `None` if any master can.
     pub asked: Option<u16>,
-    /// Why it is answered so: the id of a [`Reason`], or `not-sent` where redis-cli sends nothing.
+    /// The reason for the reply: the id of a [`Reason`], or `not-sent` if redis-cli rejects the line.
     pub reason: &'static str,
-    /// The error in the words of the server, or of redis-cli; empty where there is none.
+    /// The error message of the server or of redis-cli; empty if there is no error.
     pub text: String,
-    /// The slot of the first key that was looked at.
+    /// The hash slot of the first key that the server checked.
     pub slot: Option<u16>,
-    /// The master that is to be asked instead.
+    /// The index of the master that the reply redirects to, from 0.
     pub master: Option<u16>,
-    /// The keys that are to blame, two at most.
+    /// The keys that cause the reply, at most two.
     pub blamed: Vec<Word>,
-    /// Whether it is a script or a function, of which only the keys that it declares are looked at.
+    /// Whether the command runs a script or function. The server routes these by their declared keys only.
     pub script: bool,
     /// A key that the script's text accesses without declaring it, in another slot than the declared keys.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -99,38 +106,49 @@ pub struct CommandRow {
     pub splits_transaction: bool,
     /// Whether it only asks for a key's slot: `CLUSTER KEYSLOT`, or a bare key.
     pub lookup: bool,
-    /// The ids of the oldest Redis and Valkey versions that have the command, where the chosen server does not.
+    /// The ids of the oldest Redis and Valkey versions that have the command, if the selected server does not.
     pub available_on: Vec<&'static str>,
-    /// What the client makes of it: `whole`, `split`, `refused`, `passed`, `unknown`; empty where there is nothing to say.
+    /// How the client library handles the command:
+    ///
+    /// - `whole`: it sends it unchanged to one node
+    /// - `split`: it splits it by slot
+    /// - `refused`: it raises its own error
+    /// - `passed`: it reports the server's error
+    /// - `unknown`: not tested with this library
+    ///
+    /// Empty without a client library. A transaction has its outcome on its last command only.
     pub outcome: &'static str,
-    /// What comes out of the client, where that is an error.
+    /// The error that the client library reports; empty if there is none.
     pub error: String,
-    /// The first key for which the client finds another slot than the server, with the client's slot.
+    /// The first key that the client library hashes to a different slot than the server does. Its `slot` is the client's.
     pub other_slot: Option<Word>,
 }
 
-/// A word of a command: a key in three parts, of which the middle one is hashed, or another word, which is all `before`.
+/// A command name or argument, escaped for display.
+///
+/// A key is split into the hashed part and the text before and after it. Any other argument is entirely in `before`.
+#[doc(alias = "argument")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Word {
-    /// What stands before the hashed part.
+    /// The text before the hashed part.
     pub before: String,
-    /// The part that is hashed.
+    /// The hashed part: the hash tag, or else the whole key.
     pub hashed: String,
-    /// What stands after it.
+    /// The text after the hashed part.
     pub after: String,
-    /// The slot; `null` where the word is no key.
+    /// The key's hash slot; `None` if the argument is not a key.
     pub slot: Option<u16>,
-    /// The slot's master, from 0.
+    /// The index of the master that owns the slot, from 0.
     pub master: Option<u16>,
-    /// Whether it is to blame for the answer.
+    /// Whether this key causes the error. Redirections (MOVED and ASK) do not set it on a command's `words`.
     pub blamed: bool,
 }
 
-/// So many commands are sent.
+/// The maximum number of commands that are evaluated.
 pub const MAX_COMMANDS: usize = lookup::MAX_COMMANDS;
-/// So many words of a command are shown.
+/// The maximum number of words listed per command, including its name.
 pub const MAX_WORDS: usize = 24;
 
 /// A command on its way: its row, its words, and which of them are keys.
