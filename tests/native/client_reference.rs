@@ -22,8 +22,7 @@ This page is generated from the catalog by `cargo xtask bless`.
 
 - **Default partitioner** gives its name and hash function. Clients with the same hash can still disagree if they handle its sign differently.
 - **Null keys** is where records without a key go. *Sticky* means one random partition per batch or time window.
-  librdkafka and the products built on it are sticky wherever this column says *random*, which is librdkafka's own term:
-  null keys stay on one partition for `sticky.partitioning.linger.ms` (10 ms by default). Set it to 0 for a random partition per record.
+  librdkafka calls its choice random, but null keys stay on one partition for `sticky.partitioning.linger.ms` (10 ms by default). Set it to 0 for a random partition per record.
 - **To match Java** is the partitioner setting that sends the same non-empty key bytes to the same partition as the Java client.
   The serializers must match too. A dash means the catalog has no such setting; the tool may still suggest another fix.
 - **Versions** in parentheses are those that the entry is known to apply to.
@@ -57,6 +56,11 @@ fn placement(placement: Placement) -> String {
 fn null_keys(row: &Row) -> String {
     match (row.rule, row.null_key) {
         (Rule::NotComputed, _) => placement(Placement::NotComputed),
+        (Rule::IgnoresKey(Placement::Random), _) | (_, Handling::Placed(Placement::Random))
+            if row.client == "librdkafka" =>
+        {
+            "sticky".into()
+        }
         (Rule::IgnoresKey(placed), _) | (_, Handling::Placed(placed)) => placement(placed),
         (_, Handling::Hashed | Handling::HashedAs(_)) => "one fixed partition".into(),
     }

@@ -45,7 +45,7 @@ fn records_without_a_key_are_read_too_where_all_go_to_one_partition() {
 }
 
 #[test]
-fn shares_that_reach_one_member_are_those_that_were_computed_by_hand() {
+fn shares_that_reach_one_consumer_follow_from_the_assignment() {
     let keys = users(20_000);
     for (counts, assignor, shares) in [
         ("v1:b=6", "range", [1.0, 1.0, 1.0, 1.0, 1.0]),

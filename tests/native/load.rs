@@ -1,5 +1,5 @@
-//! What the key does to the load: draws with what is to be expected of them, other keys, salts, and another count. The figures are
-//! worked out by hand, or stand in the product's text.
+//! What the key does to the load: draws with what is to be expected of them, other keys, salts, and another count. The expected figures
+//! are sums of the keys' weights by partition, or are quoted in the product's text.
 #![cfg(feature = "report")]
 
 use copartition::{

@@ -56,7 +56,7 @@ fn a_pattern_that_names_its_topic_cannot_be_followed() {
     );
 }
 
-/// The figures that the product promises, each by hand.
+/// The default scenario's figures. Each partition is the key's masked murmur2 hash modulo the partition count.
 #[test]
 fn the_default_is_six_against_eight() {
     let report = read("", None);
