@@ -1,226 +1,92 @@
 /* tslint:disable */
 /* eslint-disable */
 /**
- * A Redis key in three parts, of which the middle one is hashed, and where that puts it.
+ * A Redis key, split around the part that is hashed, with its slot and master. Each part is a [`label()`].
  */
 export interface RedisKey {
     /**
-     * What stands before the hashed part.
+     * The text before the hashed part.
      */
     before: string;
     /**
-     * The part that is hashed.
+     * The hashed part: the content of the hash tag, or else the whole key.
      */
     hashed: string;
     /**
-     * What stands after it.
+     * The text after the hashed part.
      */
     after: string;
     /**
-     * Its slot, 0 to 16383.
+     * The hash slot, 0 to 16383.
      */
     slot: number;
     /**
-     * Its master, from 0; `null` where nobody owns the slot.
+     * The zero-based index of the slot's master; `None` if the slot is unassigned.
      */
     master: number | null;
 }
 
 /**
- * A change that fixes a problem.
+ * A Redis master, with its slot ranges and its load.
  */
-export interface Fix {
+export interface MasterRow {
     /**
-     * - partition count: `more-partitions`, `new-topic`, or `repartition` in Kafka Streams
-     * - partitioner: `client`, `both-clients` where both producers change, or `ascii` where the result is right for ASCII keys only
-     * - key: `column` or `format`
-     * - consumer group: `assignor`
-     * - only in [`Report::panel_fixes`]: `key`, `salt` and `rollout`; for Redis `tags`, `split` and `bullmq`; for Plan and Lag
-     *   `create-topic` and the [ids of its options](super::plan::PlanOption::id)
+     * The master's zero-based index.
      */
-    id: string;
+    master: number;
     /**
-     * `a` or `b`, the topic that changes; empty for the consumer group and Redis.
+     * Its `host:port`, as in a `MOVED` reply.
      */
-    side: string;
+    address: string;
     /**
-     * The new partition count, if it changes.
+     * Its slot ranges as inclusive `[first, last]`, in the order of the topology.
      */
-    partitions: number | null;
+    ranges: [number, number][];
     /**
-     * The new client id, if the partitioner changes. The catalog has its setting.
+     * The number of slots that it owns.
      */
-    client: string | null;
+    slots: number;
     /**
-     * The id of the new key format, if it changes. See [`Format::line`](crate::key::Format::line).
+     * The number of Redis keys on it. Each key of the scenario gives one Redis key per pattern.
      */
-    format: string | null;
+    keys: number;
     /**
-     * The id of the new assignor, if it changes. The catalog has its setting.
-     */
-    assignor: string | null;
-    /**
-     * The id of the client that consumers are assumed to use, where the assignor does not identify it.
-     */
-    library: string | null;
-    /**
-     * The command to run; empty where the catalog has the setting or there is none.
-     */
-    command: string;
-    /**
-     * The checks that still fail afterwards.
-     */
-    leaves: string[];
-    /**
-     * Display order: lower is safer. Ranks need not be consecutive or distinct.
-     */
-    rank: number;
-    /**
-     * The link fields that the fix changes, with unencoded values. A newline separates key columns.
-     */
-    edits: [string, string][];
-    /**
-     * The ids of its preconditions.
-     */
-    requires: string[];
-    /**
-     * The ids of its risks.
-     */
-    risks: string[];
-    /**
-     * Whether it can be undone.
-     */
-    reversible: boolean;
-    /**
-     * What gets worse: `key`, `matches`, `skipped`, `load-a`, `load-b`, `consumers`, `idle`, `consumer-load` or `master`.
-     */
-    worsens: string[];
-    /**
-     * Topics outside the compared pair that are co-partitioned with a changed topic now, and not afterwards.
-     */
-    breaks: string[];
-    /**
-     * The measured effect. `null` for Redis, for very large scenarios, and for large ones in a report with short lists.
-     */
-    outcome: Outcome | null;
-}
-
-/**
- * A change that mends something.
- */
-export interface SaidFix {
-    /**
-     * Tells it apart from the others, and stays the same while settings change.
-     */
-    id: string;
-    /**
-     * What to do, in a few words that begin with a verb.
-     */
-    title: string;
-    /**
-     * The lines that do it, to be copied; a sentence where there are none.
-     */
-    command: string;
-    /**
-     * Whether there are such lines.
-     */
-    isLine: boolean;
-    /**
-     * What it costs, and what it leaves as it is.
-     */
-    not: string;
-    /**
-     * The fields of a link that show what comes of it, each with what it is set to as if somebody had typed it.
-     */
-    set: [string, string][];
-    /**
-     * Display order: lower is safer. See [`SaidVerdict::ranked`](super::SaidVerdict::ranked).
-     */
-    rank: number;
-}
-
-/**
- * A choice with a name that is the same in every language.
- */
-export interface Named {
-    /**
-     * Its id in a link.
-     */
-    id: string;
-    /**
-     * What it is called.
-     */
-    name: string;
-}
-
-/**
- * A client that may have written records.
- */
-export interface Candidate {
-    /**
-     * Its id; the one that the topic is set to, where that fits as well.
-     */
-    client: string;
-    /**
-     * The id of the key format.
-     */
-    format: string;
-    /**
-     * How many partitions the topic had for it.
-     */
-    partitions: number;
-    /**
-     * How many records are where it puts them.
-     */
-    explained: number;
-    /**
-     * Its part of the records, 0 to 1, where several are certain: what it explains by chance is taken out.
+     * Its share of the load. Every Redis key of a pair has the weight of the pair's key.
      */
     share: number | null;
     /**
-     * Whether chance, over all that was tried, brings such a fit less than once in 1,000 times.
+     * Its load: the total weight of its Redis keys.
      */
-    certain: boolean;
-    /**
-     * Whether the other topic has each key in the partition where this one puts it.
-     */
-    asOther: boolean;
-    /**
-     * The rows of the catalog that the seen keys do not tell from it, itself among them.
-     */
-    alike: string[];
-    /**
-     * Where its records begin; `null` unless another one wrote before it.
-     */
-    from: Moment | null;
-    /**
-     * Where its records end; `null` unless another one took its place.
-     */
-    to: Moment | null;
+    weight: number;
 }
 
 /**
- * A column of a table.
+ * A block of a [`Note`]. It is serialized without a tag, so its field name identifies the variant.
+ */
+export type Block = { text: Text } | { list: Text[] } | { code: string } | { bars: ShareBar[] };
+
+/**
+ * A column of a [`SaidTable`].
  */
 export interface SaidColumn {
     /**
-     * Its name, which never changes.
+     * The column's stable id.
      */
     id: string;
     /**
-     * Its head.
+     * The header text.
      */
     head: string;
     /**
-     * A letter to see in place of the head.
+     * A topic's letter, `A` or `B`, to display instead of the header.
      */
     badge: string | null;
     /**
-     * The head over this column and its neighbours of the same group.
+     * A header that spans this column and the adjacent columns with the same group.
      */
     group: string | null;
     /**
-     * Whether there are numbers in it.
+     * Whether the column is numeric.
      */
     isNumber: boolean;
 }
@@ -278,6 +144,10 @@ export interface CommandRow {
      */
     script: boolean;
     /**
+     * A key that the script's text accesses without declaring it, in another slot than the declared keys.
+     */
+    undeclared?: Word;
+    /**
      * Whether it only asks for a key's slot: `CLUSTER KEYSLOT`, or a bare key.
      */
     lookup: boolean;
@@ -300,29 +170,76 @@ export interface CommandRow {
 }
 
 /**
- * A conclusion from the observations.
+ * A consumer, with its assigned partitions and its load.
+ *
  */
-export interface Finding {
+export interface MemberRow {
     /**
-     * Listed in `docs/cluster-output.md`.
+     * The consumer's number.
      */
-    id: string;
+    member: number;
     /**
-     * The panel that shows it.
+     * Its partitions of topic A.
      */
-    panel: string;
+    a: number[];
     /**
-     * `off` for a problem, `luck` for a risk, `on` if healthy, `random` if the data cannot tell.
+     * Its partitions of topic B.
      */
-    tone: string;
+    b: number[];
     /**
-     * `certain` if the output shows it, `likely` if it is the usual cause, `possible` if several causes fit.
+     * The number of its partitions in all topics.
      */
-    confidence: string;
+    partitions: number;
     /**
-     * The topic that it is about.
+     * The consumer's load: the total weight of its partitions.
      */
-    topic: string | null;
+    weight: number;
+    /**
+     * Its share of the group's load.
+     */
+    share: number | null;
+    /**
+     * How many partition numbers it is assigned in both topics.
+     */
+    together: number;
+    /**
+     * How many of its partition numbers are assigned to another consumer in the other topic.
+     */
+    parted: number;
+    /**
+     * The [label](label()) of the key that contributes most to its load; `None` without load, or with more than two topics.
+     */
+    key: string | null;
+    /**
+     * That key's load on this consumer, as a share of the group's load.
+     */
+    keyShare: number | null;
+}
+
+/**
+ * A hash slot and its load.
+ */
+export interface SlotRow {
+    /**
+     * The slot, 0 to 16383.
+     */
+    slot: number;
+    /**
+     * The zero-based index of its master; `None` if the slot is unassigned.
+     */
+    master: number | null;
+    /**
+     * The number of Redis keys in the slot.
+     */
+    keys: number;
+    /**
+     * The slot's share of the load.
+     */
+    share: number | null;
+    /**
+     * The [`label()`] of the heaviest key that has a Redis key in the slot.
+     */
+    key: string;
 }
 
 /**
@@ -338,126 +255,119 @@ export interface HotTag {
      */
     slot: number;
     /**
-     * The master of that slot; `null` if the slot is unassigned.
+     * The zero-based index of the slot's master; `None` if the slot is unassigned.
      */
     master: number | null;
     /**
-     * The number of keys that have it.
+     * The number of keys with this tag.
      */
     keys: number;
     /**
-     * Their share of the weight.
+     * Those keys' share of the load.
      */
     share: number | null;
 }
 
 /**
- * A key and where it goes.
+ * A histogram of observed records over time, in at most 60 intervals of equal length.
+ *
+ */
+export interface Course {
+    /**
+     * The start of the first interval, in milliseconds since the Unix epoch.
+     */
+    from: number;
+    /**
+     * The length of each interval, in milliseconds.
+     */
+    step: number;
+    /**
+     * The intervals, in chronological order.
+     */
+    slices: Slice[];
+}
+
+/**
+ * A key whose partition would distinguish the remaining candidate producers.
+ *
+ */
+export interface Telling {
+    /**
+     * The key's [`label()`].
+     */
+    key: string;
+    /**
+     * Whether the key is in the scenario's data, so that its record can be looked up. If false, a test record must be produced.
+     */
+    isThere: boolean;
+    /**
+     * The key's possible partitions, each with the clients that compute it.
+     */
+    places: TellingPlace[];
+}
+
+/**
+ * A key with its weight, and its partition and consumer in topics A and B.
  */
 export interface KeyRow {
     /**
-     * Stands for the key in picks: its place among the rows as they were given, from 0.
+     * The key's id, as used by [`Pick`](super::Pick): its zero-based index in [`Scenario::rows`].
      */
     id: number;
     /**
-     * The key so that it can be shown, see [`label()`]; `null` for records without a key.
+     * The key's [`label()`]; `None` for the null key.
      */
     key: string | null;
     /**
-     * The key in topic B, where the topics are keyed in different ways and it has one.
+     * The label of the row's key in topic B, if the topics are keyed differently and that key is not null.
      */
     keyB: string | null;
     /**
-     * Its weight.
+     * The key's weight.
      */
     weight: number;
     /**
-     * Its share of the weight of all records with a key; `null` without a key.
+     * Its share of [`Keys::weight`]; `None` for the null key and skipped keys.
      */
     share: number | null;
     /**
-     * Its partition in topic A; `null` where it has none of its own.
+     * Its partition in topic A; `None` if it has no fixed partition.
      */
     a: number | null;
     /**
-     * Its partition in topic B.
+     * Its partition in topic B; `None` if it has no fixed partition.
      */
     b: number | null;
     /**
-     * How it comes to its partition in topic A: `at` by its hash, or by what the client does with every key; else
-     * `random`, `sticky`, `round-robin`, `refused`, `not-text`, `not-computed`, or `left-out`.
+     * How topic A's client places the key, as the id of a [`Placement`](crate::partitioner::Placement).
+     *
+     * `at` means a fixed partition. The others are `random`, `sticky`, `round-robin`, `refused`, `not-text`, `not-computed`, and
+     * `left-out` for a skipped key.
+     *
      */
     wayA: string;
     /**
-     * The same for topic B.
+     * How topic B's client places the key; see [`way_a`](Self::way_a).
      */
     wayB: string;
     /**
-     * The member that has its partition of topic A; `null` where it has none of its own.
+     * The number of the consumer that reads the key in topic A; `None` without a fixed partition or consumer, and for the null key.
      */
     memberA: number | null;
     /**
-     * The same for topic B.
+     * The number of the consumer that reads the key in topic B; see [`member_a`](Self::member_a).
      */
     memberB: number | null;
     /**
-     * Whether both numbers are the same; `null` where one of them is missing.
+     * Whether the key's partitions match; `None` with one topic, for the null key, or if either partition is not fixed.
+     *
      */
     linesUp: boolean | null;
     /**
-     * 0 to 4 for the heaviest keys: the hue it has wherever load is stacked.
+     * The index of the key's colour in stacked load bars, 0 to 4; `None` unless it is one of the heaviest keys.
+     *
      */
     hue: number | null;
-}
-
-/**
- * A key in one topic. What there is no value for is empty, or `null`: a client that does not hash this key has no hash.
- */
-export interface TraceSide {
-    /**
-     * The bytes as hex digits, the first [`MAX_BYTES`] of them; `null` where the format cannot take the key.
-     */
-    bytes: string | null;
-    /**
-     * How many bytes there are.
-     */
-    length: number;
-    /**
-     * The hash in hex digits.
-     */
-    hex: string;
-    /**
-     * The hash as an unsigned number, where it has 32 bits.
-     */
-    unsigned: number | null;
-    /**
-     * The same as a signed number.
-     */
-    signed: number | null;
-    /**
-     * What is divided, the number after the sign step; `null` where it is the whole hash, which has more bits than a number here.
-     */
-    dividend: number | null;
-    /**
-     * What it is divided by; `null` where that is the width of one of as many ranges as there are partitions, or ranges are not equal.
-     */
-    divisor: number | null;
-    /**
-     * What the division leaves, with its sign; or the whole part of it, where that is what counts. `null` where ranges are not equal.
-     */
-    remainder: number | null;
-    /**
-     * The partition, where the key has one of its own.
-     */
-    partition: number | null;
-    /**
-     * How it comes to it, see [`KeyRow::way_a`](super::KeyRow::way_a).
-     */
-    way: string;
-    /**
-     * The member that reads it there.
-     */
-    member: number | null;
 }
 
 /**
@@ -491,225 +401,245 @@ export interface HeavyKey {
 }
 
 /**
- * A key, and where each rule that still fits would have put it.
+ * A labelled bar that shows a share.
  */
-export interface Telling {
+export interface ShareBar {
     /**
-     * The key so that it can be shown, see [`label()`].
+     * The bar's label.
      */
-    key: string;
+    label: Text;
     /**
-     * Whether it is one of the keys at hand, whose record can be looked up; else one must be written.
+     * The share, 0 to 1.
      */
-    isThere: boolean;
+    share: number;
     /**
-     * The partitions that it may be in, each with the clients that put it there, by their ids.
+     * The share, formatted for display.
      */
-    places: TellingPlace[];
+    text: string;
+    /**
+     * Whether the bar shows matching keys or traffic.
+     */
+    linesUp: boolean;
 }
 
 /**
- * A master, its ranges of slots, and its load.
+ * A localized [`Fix`]: its title, command and risks.
  */
-export interface MasterRow {
+export interface SaidFix {
     /**
-     * Its number, from 0.
-     */
-    master: number;
-    /**
-     * Host and port, as a redirection names them.
-     */
-    address: string;
-    /**
-     * Its ranges of slots, first and last of each, in the order in which they were told.
-     */
-    ranges: [number, number][];
-    /**
-     * How many slots it owns.
-     */
-    slots: number;
-    /**
-     * Redis keys on it; each key has one of every pattern.
-     */
-    keys: number;
-    /**
-     * Their share of the weight, all keys of a pair weighing the same.
-     */
-    share: number | null;
-    /**
-     * Their weight.
-     */
-    weight: number;
-}
-
-/**
- * A member and what it is given.
- */
-export interface MemberRow {
-    /**
-     * Its number.
-     */
-    member: number;
-    /**
-     * Its partitions of topic A.
-     */
-    a: number[];
-    /**
-     * Its partitions of topic B.
-     */
-    b: number[];
-    /**
-     * The number of its partitions in all topics.
-     */
-    partitions: number;
-    /**
-     * The weight of their records.
-     */
-    weight: number;
-    /**
-     * Its share of the load.
-     */
-    share: number | null;
-    /**
-     * Numbers that it has of both topics.
-     */
-    together: number;
-    /**
-     * Numbers of which another member has the other side.
-     */
-    parted: number;
-    /**
-     * The key with most of its load, so that it can be shown.
-     */
-    key: string | null;
-    /**
-     * That key's share of the load of all.
-     */
-    keyShare: number | null;
-}
-
-/**
- * A note beside the charts.
- */
-export interface Note {
-    /**
-     * Its name, which never changes.
+     * An id that is unique among the offered fixes, and stable while settings change.
      */
     id: string;
     /**
-     * Its head.
+     * A short imperative title.
      */
     title: string;
     /**
-     * What it says.
+     * The command or configuration to copy, or a sentence of instructions if there is none.
      */
-    body: Block[];
+    command: string;
+    /**
+     * Whether `command` is code to copy rather than a sentence.
+     */
+    isLine: boolean;
+    /**
+     * The fix's preconditions, risks and side effects, and the checks that it leaves failing.
+     *
+     */
+    not: string;
+    /**
+     * The link fields that preview the fix, as `[field, value]` with unencoded values.
+     *
+     */
+    set: [string, string][];
+    /**
+     * Display order: lower is safer. See [`SaidVerdict::ranked`](super::SaidVerdict::ranked).
+     */
+    rank: number;
 }
 
 /**
- * A number under a chart.
+ * A localized check and its result.
+ *
  */
-export interface SaidMeasure {
+export interface SaidLight {
     /**
-     * Its name, which never changes.
+     * The check's id: a [`Light::id`], or one that is specific to the panel.
+     *
+     * Redis has `hashed`, `slot`, `master` and `command`. A consumer group without a join has `work` and `even`.
      */
     id: string;
     /**
-     * What it is of.
+     * `on` if the check passes, `off` if it fails, or `not-needed` if the kind of join does not require it.
+     */
+    state: string;
+    /**
+     * The question that the check answers.
      */
     label: string;
     /**
-     * That of topic A and that of topic B, or one for both.
+     * The values compared, such as both partition counts.
      */
-    values: string[];
+    value: string;
+    /**
+     * The explanation of the result.
+     */
+    reason: string;
 }
 
 /**
- * A pair of partitions and the keys that have it.
+ * A localized description of a topic's producer: its client, hash function and key format.
  */
-export interface CellRow {
+export interface SaidTopic {
     /**
-     * The partition in topic A, the first one of its group.
+     * The client's display name.
      */
-    a: number;
+    client: string;
     /**
-     * The partition in topic B, the first one of its group.
+     * The partitioner's catalog id.
      */
-    b: number;
+    row: string;
     /**
-     * Keys.
+     * The id of the hash function, or a description of the placement if keys are not hashed.
+     */
+    hash: string;
+    /**
+     * The id of the [`Reduction`](crate::partitioner::Reduction) from hash to partition; empty if keys are not hashed.
+     */
+    reduction: string;
+    /**
+     * The display name of the key format.
+     */
+    format: string;
+    /**
+     * A one-line summary: topic name, partition count, client and key format.
+     */
+    line: string;
+}
+
+/**
+ * A localized summary of how an input was read.
+ */
+export interface SaidReading {
+    /**
+     * One line with the format, the selected columns and the row counts. Settings that the user can override are [`Piece::Choose`].
+     */
+    line: Text;
+    /**
+     * The question to ask if a column may hold either record counts or partitions.
+     *
+     * Its options are `count` and `partition`, each explained with a key from the input. Their short labels are the messages
+     * `reading.count` and `reading.partition`.
+     */
+    question: SaidGroup | null;
+}
+
+/**
+ * A localized table with formatted cells.
+ */
+export interface SaidTable {
+    /**
+     * The table's stable id.
+     */
+    id: string;
+    /**
+     * The caption.
+     */
+    caption: Text;
+    /**
+     * The columns.
+     */
+    columns: SaidColumn[];
+    /**
+     * The rows, each with one cell per column.
+     */
+    rows: SaidRow[];
+    /**
+     * A sentence with the number of rows not listed; empty if all are listed.
+     */
+    more: string;
+}
+
+/**
+ * A matrix of the share of keys that two partitioners send to different partitions.
+ *
+ * Partitioners that agree on every possible key form one class. Only Kafka partitioners that hash the key are included.
+ */
+export interface Agreement {
+    /**
+     * The number of keys compared: the heaviest, at most [`MAX_KEYS`].
      */
     keys: number;
     /**
-     * Their weight.
+     * The catalog ids of the partitioners in each class. The Java client's class is first, and the others are in catalog order.
      */
-    weight: number;
+    classes: string[][];
     /**
-     * Their share of the weight.
+     * For each pair of classes, the share of keys on which they disagree; `None` if there is no key that both hash.
+     *
+     * The matrix is square and in row-major order. Entries below the diagonal use topic A's key format and partition count, and those
+     * above it use topic B's. The diagonal is 0.
+     *
      */
-    share: number | null;
+    elsewhere: (number | null)[];
 }
 
 /**
- * A pair: the Redis keys that go with a key.
+ * A pair: the Redis keys built from one key, with their slots and masters.
  */
 export interface RedisRow {
     /**
-     * The key's id.
+     * The key's [id](super::KeyRow::id).
      */
     id: number;
     /**
-     * The key so that it can be shown.
+     * The key's [`label()`].
      */
     key: string;
     /**
-     * The Redis keys: those that go with topics A and B, and then the further ones.
+     * The Redis keys, one per pattern: those of topics A and B, then any others.
      */
     keys: RedisKey[];
     /**
-     * The slot of each if tags were the other way: where they would go.
+     * The slot of each Redis key with the opposite hash tag setting.
      */
     otherSlots: number[];
     /**
-     * The keys as they would be then.
+     * The label of each Redis key with the opposite hash tag setting.
      */
     otherKeys: string[];
     /**
-     * The master of the first of those slots, from 0; `null` where nobody owns the slot.
+     * The zero-based master of the first of `other_slots`; `None` if the slot is unassigned.
      */
     otherMaster: number | null;
     /**
-     * Whether all are in one slot, so that one command may have them.
+     * Whether all keys are in one slot, so that one command can use them.
+     *
      */
     together: boolean;
     /**
-     * Whether all are on one master, in one slot or in several.
+     * Whether all keys are on one master, regardless of their slots.
      */
     oneMaster: boolean;
 }
 
 /**
- * A part of a note, known by its field.
+ * A panel's headline: the result and its explanation.
+ *
  */
-export type Block = { text: Text } | { list: Text[] } | { code: string } | { bars: ShareBar[] };
-
-/**
- * A part of a text. For a page plain text is a string, and everything else an object that is known by its first field.
- */
-export type Piece = string | { key: string; on: boolean } | { none: string } | { before: string; hashed: string; after: string; blamed: boolean } | { count: string; text: string } | { choose: string; text: string } | { way: string; text: string; title: string } | { topic: string; text: string } | { on: string } | { code: string } | { link: string; text: string } | { set: [string, string][]; text: string; title: string };
-
-/**
- * A part of the time.
- */
-export interface Slice {
+export interface Sentence {
     /**
-     * How many records are counted in it: of each key the first and the last in a partition, whose times are known.
+     * The partition counts concerned, as editable pieces; empty if the headline itself has them, or with more than two topics.
      */
-    records: number;
+    counts: Text;
     /**
-     * How many of them each of the certain candidates explains.
+     * The result.
      */
-    explained: number[];
+    lead: Text;
+    /**
+     * The explanation, which may be empty. If a key is pinned, it describes that key instead.
+     */
+    rest: Text;
 }
 
 /**
@@ -797,7 +727,9 @@ export interface PlanReport {
     /**
      * What the recommendation rests on: `best` (the smallest count within 5% of the best for these keys), `lucky` (the same, and
      * over 5% better than other keys would give), `expected` (the same for the mean over other keys), `headroom` (at most 80% of
-     * the capacity is in use), `even-spread` (no key has a known partition) or `share-group`.
+     * the capacity is in use), `joined` (a joined topic has more partitions),
+     * `small-gain` (no count is enough of an improvement), `small-sample` (a few keys that occur once each),
+     * `even-spread` (no key has a known partition) or `share-group`.
      */
     reason: string;
     /**
@@ -821,7 +753,7 @@ export interface PlanReport {
      */
     followers: Follower[];
     /**
-     * The alternatives if no count is enough.
+     * The alternatives to more partitions, if a consumer exceeds 80% of its capacity or no count is enough.
      */
     options: PlanOption[];
     /**
@@ -831,7 +763,7 @@ export interface PlanReport {
 }
 
 /**
- * A partition that changed its member.
+ * A partition that a rebalance moved to another consumer.
  */
 export interface MoveRow {
     /**
@@ -843,27 +775,13 @@ export interface MoveRow {
      */
     partition: number;
     /**
-     * The member that had it; `null` where it left.
+     * The number of the previous consumer; `None` if it left.
      */
     from: number | null;
     /**
-     * The member that has it.
+     * The number of the new consumer; `None` if the partition is now unassigned.
      */
     to: number | null;
-}
-
-/**
- * A partition, and who puts a key there.
- */
-export interface TellingPlace {
-    /**
-     * The partition.
-     */
-    partition: number;
-    /**
-     * The clients.
-     */
-    clients: string[];
 }
 
 /**
@@ -881,208 +799,52 @@ export interface LagPhase {
 }
 
 /**
- * A picture in words.
+ * A possible cause of missing join results: one setting in which topic B could differ from topic A, and the share of keys then missed.
  */
-export interface SaidChart {
+export interface Cause {
     /**
-     * An id of [`Chart`](crate::chart::Chart).
+     * How many keys the join misses, as a category:
+     *
+     * - `none`, `third`, `half`, `two-thirds` or `all`
+     * - `some` or `most`: another share below or above half
+     * - `chance`: all but those that match by chance
+     * - `beyond-ascii`: only keys with non-ASCII characters
      */
-    id: string;
+    missing: string;
     /**
-     * Its head; `null` where the sentence above it is enough.
-     */
-    title: string | null;
-    /**
-     * What is drawn and what it shows, for those who do not see it.
-     */
-    label: string;
-}
-
-/**
- * A row of a table.
- */
-export interface SaidRow {
-    /**
-     * The id of the [`Pick`] that it stands for, where there is one.
-     */
-    pick: string | null;
-    /**
-     * `now`, `busiest`, `parts`, `refused`, `runs` or empty: what sets it apart.
-     */
-    mark: string;
-    /**
-     * What stands in it. Paragraphs of a cell are lines.
-     */
-    cells: Text[];
-}
-
-/**
- * A rule of co-partitioning, and whether both topics agree on it.
- */
-export interface Light {
-    /**
-     * `key`, `count`, `partitioner` or `consumers`.
-     */
-    id: string;
-    /**
-     * Whether both topics agree, or every key that lines up reaches one member; of a join by foreign key, whether topic B's client is as the Java client.
-     */
-    on: boolean;
-    /**
-     * Whether the kind of join asks for it.
-     */
-    needed: boolean;
-}
-
-/**
- * A rule, and whether it holds.
- */
-export interface SaidLight {
-    /**
-     * An id of [`Light`](crate::report::Light); for Redis `hashed`, `slot`, `master` or `command`; for the members of a group that
-     * joins nothing `work` or `even`.
-     */
-    id: string;
-    /**
-     * `on`, `off`, or `not-needed` where the kind of join does not ask for it.
-     */
-    state: string;
-    /**
-     * The question that it answers.
-     */
-    label: string;
-    /**
-     * What both sides have.
-     */
-    value: string;
-    /**
-     * What follows from it.
-     */
-    reason: string;
-}
-
-/**
- * A scenario by its name.
- */
-export interface PresetChoice {
-    /**
-     * Its id.
-     */
-    id: string;
-    /**
-     * Its link.
-     */
-    link: string;
-    /**
-     * The public report that it is from, as `project#number`; `null` for our own.
-     */
-    source: string | null;
-}
-
-/**
- * A share to see and to read.
- */
-export interface ShareBar {
-    /**
-     * What has it.
-     */
-    label: Text;
-    /**
-     * The share, 0 to 1.
+     * The share of keys missed, 0 to 1. For `beyond-ascii`, it is a share of the non-ASCII keys.
      */
     share: number;
     /**
-     * The same as it is written.
+     * The setting that differs: `client`, `format` or `count` (the partition count).
      */
-    text: string;
+    kind: string;
     /**
-     * Whether it is the share of what lines up.
+     * The values of that setting with this effect: client ids, key format ids or partition counts.
      */
-    linesUp: boolean;
+    values: string[];
 }
 
 /**
- * A slot and its load.
+ * A possible partition of a [`Telling`] key, and the clients that compute it.
  */
-export interface SlotRow {
+export interface TellingPlace {
     /**
-     * The slot.
+     * The partition.
      */
-    slot: number;
+    partition: number;
     /**
-     * Its master, from 0; `null` where nobody owns it.
+     * The client ids.
      */
-    master: number | null;
-    /**
-     * Redis keys in it.
-     */
-    keys: number;
-    /**
-     * Their share of the weight.
-     */
-    share: number | null;
-    /**
-     * The heaviest of the rows' keys in it, so that it can be shown.
-     */
-    key: string;
+    clients: string[];
 }
 
 /**
- * A table.
+ * A possible producer of observed records: a client, a key format and a partition count.
  */
-export interface SaidTable {
+export interface Candidate {
     /**
-     * Its name, which never changes.
-     */
-    id: string;
-    /**
-     * What it is of.
-     */
-    caption: Text;
-    /**
-     * Its columns.
-     */
-    columns: SaidColumn[];
-    /**
-     * Its rows, each with a cell for every column.
-     */
-    rows: SaidRow[];
-    /**
-     * How many more rows there are than the report lists; empty where there are none.
-     */
-    more: string;
-}
-
-/**
- * A text, in pieces.
- *
- * ```
- * use copartition::say::Text;
- *
- * let text = Text::join([Text::from("Only"), Text::key("UNVR"), Text::from("lines up.")]);
- * assert_eq!(text.plain(), "Only UNVR lines up.");
- * ```
- */
-export type Text = Piece[];
-
-/**
- * A topic as its controls show it.
- */
-export interface TopicSettings {
-    /**
-     * Its name.
-     */
-    name: string;
-    /**
-     * How many partitions it has.
-     */
-    partitions: number;
-    /**
-     * The open shards that they are, as links have them; empty where ranges are equal, and where the client knows none.
-     */
-    shards: string;
-    /**
-     * The client that writes it, by the name under which it was chosen: the catalog has its hash and all else about it.
+     * The client id. The topic's configured client is preferred if it fits equally well.
      */
     client: string;
     /**
@@ -1090,63 +852,232 @@ export interface TopicSettings {
      */
     format: string;
     /**
-     * The schema id, which one of the formats writes.
-     */
-    schema: number;
-    /**
-     * What stands around the key in the format `pattern`.
-     */
-    pattern: string;
-    /**
-     * Records without a key of every hundred, beside those of the rows.
-     */
-    nullShare: number;
-    /**
-     * The columns that its key has.
-     */
-    key: string[];
-    /**
-     * Buckets of the salt; 0 is none.
-     */
-    salt: number;
-    /**
-     * `all` or `hot`: which keys are salted.
-     */
-    salted: string;
-}
-
-/**
- * A topic in the overview.
- */
-export interface TopicRow {
-    /**
-     * The prefix of its link fields, see [`TopicId::id`].
-     */
-    id: string;
-    /**
-     * Its name.
-     */
-    name: string;
-    /**
-     * Its partition count.
+     * The partition count with which it produced the records.
      */
     partitions: number;
     /**
-     * The id of its client.
+     * The number of records in the partition that this candidate computes.
      */
-    client: string;
+    explained: number;
     /**
-     * The id of its key format.
+     * Its share of the records that exactly one certain candidate explains; `None` unless it is one of several certain candidates.
      */
-    format: string;
+    share: number | null;
     /**
-     * Topics of one class are co-partitioned. Class 0 is the largest.
+     * Whether the probability of such a fit by chance, over all tested combinations, is below 1 in 1,000.
      */
-    class: number;
+    certain: boolean;
     /**
-     * What differs from class 0: any of `key`, `count` and `partitioner`.
+     * Whether its partitioner, key format and partition count agree with those of the other topic.
      */
-    differs: string[];
+    asOther: boolean;
+    /**
+     * The catalog ids of the partitioners that the observed keys cannot distinguish from this one, including its own.
+     */
+    alike: string[];
+    /**
+     * Its first record after it replaced another producer; `None` if it replaced none.
+     */
+    from: Moment | null;
+    /**
+     * Its last record before another producer replaced it; `None` if none did.
+     */
+    to: Moment | null;
+}
+
+/**
+ * A problem that another panel found.
+ */
+export interface SaidNext {
+    /**
+     * That panel's id.
+     */
+    panel: string;
+    /**
+     * That panel's headline.
+     */
+    text: string;
+}
+
+/**
+ * A row of a [`SaidTable`].
+ */
+export interface SaidRow {
+    /**
+     * The id of the [`Pick`] that selects this row, if any.
+     */
+    pick: string | null;
+    /**
+     * How the row is highlighted: `now`, `busiest`, `parts`, `refused`, `runs`, or empty for no highlight.
+     */
+    mark: string;
+    /**
+     * The cells, one per column. A newline separates paragraphs in a cell.
+     */
+    cells: Text[];
+}
+
+/**
+ * A scenario's settings as plain, serializable values.
+ */
+export interface Settings {
+    /**
+     * The first topic.
+     */
+    a: TopicSettings;
+    /**
+     * The second topic.
+     */
+    b: TopicSettings;
+    /**
+     * The number of topics.
+     */
+    topics: number;
+    /**
+     * The link fields whose values are left over from an example.
+     */
+    assumed: string[];
+    /**
+     * Whether the keys are the default ones, a preset's, or generated.
+     */
+    exampleKeys: boolean;
+    /**
+     * Whether Redis keys are hashed as typed.
+     */
+    literalKeys: boolean;
+    /**
+     * The names of the data's columns. A plain list of keys has one column, whose name is empty.
+     */
+    columns: string[];
+    /**
+     * The generated workload: `orders`, `ticks` or `uniform`; empty if the data was given.
+     */
+    workload: string;
+    /**
+     * The number of events to generate.
+     */
+    events: number;
+    /**
+     * The seed of the generated workload.
+     */
+    seed: number;
+    /**
+     * The Zipf exponent of the `ticks` workload.
+     */
+    zipf: number;
+    /**
+     * The number of distinct keys in the `uniform` workload.
+     */
+    uniformKeys: number;
+    /**
+     * The kind of [`Join`](crate::scenario::Join): `keyed`, `global`, `foreign-key` or `none`.
+     */
+    join: string;
+    /**
+     * The id of the group's assignor; `share` for a share group.
+     */
+    assignor: string;
+    /**
+     * The group's membership changes in link syntax, such as `join;leave:1`.
+     */
+    steps: string;
+    /**
+     * The number of `steps` applied.
+     */
+    step: number;
+    /**
+     * The number of Redis masters, unless `layout` overrides it.
+     */
+    masters: number;
+    /**
+     * The explicit cluster topology in link syntax; empty if there is none.
+     */
+    layout: string;
+    /**
+     * Whether hash tags are on.
+     */
+    tags: boolean;
+    /**
+     * The pattern of the Redis keys for topic A's keys.
+     */
+    patternA: string;
+    /**
+     * The pattern of the Redis keys for topic B's keys; empty for literal keys.
+     */
+    patternB: string;
+    /**
+     * The first and last Redis slot shown.
+     */
+    slots: [number, number];
+    /**
+     * The additional Redis key patterns, joined with `;`.
+     */
+    morePatterns: string;
+    /**
+     * The open panel's id.
+     */
+    panel: string;
+    /**
+     * What charts measure: `traffic` or `keys`.
+     */
+    by: string;
+    /**
+     * The language's id; `None` for the user's preferred language.
+     */
+    lang: string | null;
+    /**
+     * The theme's id.
+     */
+    theme: string;
+    /**
+     * The pinned key's [id](super::KeyRow::id); `None` if no key is pinned.
+     */
+    pin: number | null;
+}
+
+/**
+ * A span of [`Text`]: plain text, or a value with its own presentation, such as a key or a link.
+ *
+ * Plain text is serialized as a string. Every other variant is an object, identified by its first field.
+ *
+ */
+export type Piece = string | { key: string; on: boolean } | { none: string } | { before: string; hashed: string; after: string; blamed: boolean } | { count: string; text: string } | { choose: string; text: string } | { way: string; text: string; title: string } | { topic: string; text: string } | { on: string } | { code: string } | { link: string; text: string } | { set: [string, string][]; text: string; title: string };
+
+/**
+ * A statistic shown below a chart, with its label.
+ *
+ */
+export interface SaidMeasure {
+    /**
+     * The statistic's stable id.
+     */
+    id: string;
+    /**
+     * The localized label.
+     */
+    label: string;
+    /**
+     * The formatted values: one for each of topics A and B, or a single one.
+     */
+    values: string[];
+}
+
+/**
+ * A titled group of options, such as the partitioners of one client.
+ */
+export interface SaidGroup {
+    /**
+     * The group's title: the client's name, or the question that the options answer.
+     */
+    title: string;
+    /**
+     * The client's programming language or product category; empty unless the options are partitioners.
+     */
+    language: string;
+    /**
+     * The options, in display order.
+     */
+    options: SaidOption[];
 }
 
 /**
@@ -1172,53 +1103,134 @@ export interface Follower {
 }
 
 /**
- * A way to key both topics, and the load that it gives.
+ * A topic's settings as plain, serializable values.
  */
-export interface ChoiceRow {
+export interface TopicSettings {
     /**
-     * The columns of the key.
+     * The topic name.
+     */
+    name: string;
+    /**
+     * The partition count.
+     */
+    partitions: number;
+    /**
+     * The open Kinesis shards in link syntax; empty if their hash ranges are equal or the client does not use ranges.
+     */
+    shards: string;
+    /**
+     * The producer's client id, which [`resolve`] maps to its partitioner.
+     */
+    client: string;
+    /**
+     * The id of the key format.
+     */
+    format: string;
+    /**
+     * The schema id, used only by Schema Registry formats.
+     */
+    schema: number;
+    /**
+     * The key template, used only by the format `pattern`.
+     */
+    pattern: string;
+    /**
+     * The percentage of records with a null key, in addition to any in the rows.
+     */
+    nullShare: number;
+    /**
+     * The names of the key columns.
      */
     key: string[];
     /**
-     * Buckets of the salt; 0 is none.
+     * The number of salt buckets; 0 for no salt.
      */
     salt: number;
     /**
-     * `all` or `hot`: which keys are salted.
+     * Which keys are salted: `all` or `hot`.
      */
     salted: string;
+}
+
+/**
+ * A verified change that fixes a problem: the settings to edit, with its preconditions, risks and measured effect.
+ */
+export interface Fix {
     /**
-     * Whether `a`, `b` or `both` are keyed so now; empty where neither is.
+     * The kind of fix:
+     *
+     * - partition count: `more-partitions`, `new-topic`, or `repartition` in Kafka Streams
+     * - partitioner: `client`, `both-clients` if both producers change, or `ascii` if the result is right for ASCII keys only
+     * - key: `column` or `format`
+     * - consumer group: `assignor`
+     * - only in [`Report::panel_fixes`](super::Report::panel_fixes): `key`, `salt` and `rollout`; for Redis `tags`, `split` and `bullmq`;
+     *   for Plan and Lag `create-topic` and the [ids of their options](super::plan::PlanOption::id)
      */
-    now: string;
+    id: string;
     /**
-     * Different keys in topic A.
+     * The topic that changes, `a` or `b`; empty for a fix of the consumer group or of Redis.
      */
-    keys: number;
+    side: string;
     /**
-     * The load of topic A's busiest partition ÷ the mean load, without null keys; `null` where no load is certain.
+     * The new partition count, if it changes.
      */
-    ratioA: number | null;
+    partitions: number | null;
     /**
-     * The same of topic B.
+     * The new client id, if the partitioner changes. The catalog has its setting.
      */
-    ratioB: number | null;
+    client: string | null;
     /**
-     * The busiest partition's share of topic A's load, without null keys.
+     * The id of the new key format, if it changes. See [`Format::line`](crate::key::Format::line).
      */
-    busiestA: number | null;
+    format: string | null;
     /**
-     * The same of topic B.
+     * The id of the new assignor, if it changes. The catalog has its setting.
      */
-    busiestB: number | null;
+    assignor: string | null;
     /**
-     * The skew of topic A as the Load panel would show it, including null keys that go to one partition.
+     * The id of the client that consumers are assumed to use, where the assignor does not identify it.
      */
-    a: Skew;
+    library: string | null;
     /**
-     * The same of topic B.
+     * The command to run; empty where the catalog has the setting or there is none.
      */
-    b: Skew;
+    command: string;
+    /**
+     * The ids of the checks that still fail after the fix.
+     */
+    leaves: string[];
+    /**
+     * Display order: lower is safer. Ranks need not be consecutive or distinct.
+     */
+    rank: number;
+    /**
+     * The link fields that the fix changes, with unencoded values. A newline separates key columns.
+     */
+    edits: [string, string][];
+    /**
+     * The ids of its preconditions.
+     */
+    requires: string[];
+    /**
+     * The ids of its risks.
+     */
+    risks: string[];
+    /**
+     * Whether it can be undone.
+     */
+    reversible: boolean;
+    /**
+     * The metrics that get worse: `key`, `matches`, `skipped`, `load-a`, `load-b`, `consumers`, `idle`, `consumer-load` or `master`.
+     */
+    worsens: string[];
+    /**
+     * The names of the topics, other than A and B, that are co-partitioned with a changed topic before the fix but not after it.
+     */
+    breaks: string[];
+    /**
+     * The measured effect. `None` for Redis, for very large scenarios, and for large ones in a report with short lists.
+     */
+    outcome: Outcome | null;
 }
 
 /**
@@ -1249,6 +1261,106 @@ export interface Word {
      * Whether it is to blame for the answer.
      */
     blamed: boolean;
+}
+
+/**
+ * All localized text of the open panel, except the content of its tables. Returned by [`Voice::all`].
+ */
+export interface Said {
+    /**
+     * The headline.
+     */
+    sentence: Sentence;
+    /**
+     * The assumptions and caveats of the answer, such as settings left over from an example; may be empty.
+     */
+    assumed: Text;
+    /**
+     * The link fields of the assumed settings.
+     */
+    assumedFields: string[];
+    /**
+     * The answer, with its checks and fixes.
+     */
+    verdict: SaidVerdict;
+    /**
+     * The messages about invalid input.
+     */
+    issues: SaidIssue[];
+    /**
+     * The producer settings of topic A, and of topic B if there is one. Empty in the Redis panel with literal keys.
+     */
+    topics: SaidTopic[];
+    /**
+     * The charts, from top to bottom.
+     */
+    charts: SaidChart[];
+    /**
+     * The legend of the charts.
+     */
+    legend: LegendEntry[];
+    /**
+     * The statistics below the charts.
+     */
+    measures: SaidMeasure[];
+    /**
+     * The ids of the panel's tables, for [`Voice::table`]. The chart's own table is first.
+     */
+    tables: string[];
+    /**
+     * The explanatory notes.
+     */
+    notes: Note[];
+}
+
+/**
+ * An alternative choice of key columns and salt, and the resulting skew of topics A and B.
+ */
+export interface ChoiceRow {
+    /**
+     * The names of the key columns.
+     */
+    key: string[];
+    /**
+     * The number of salt buckets; 0 for no salt.
+     */
+    salt: number;
+    /**
+     * Which keys are salted: `all` or `hot`.
+     */
+    salted: string;
+    /**
+     * The topics that currently use this key: `a`, `b`, `both`, or empty for neither.
+     */
+    now: string;
+    /**
+     * The number of distinct keys in topic A.
+     */
+    keys: number;
+    /**
+     * The load of topic A's busiest partition divided by the mean load, without null keys; `None` if no load has a fixed partition.
+     */
+    ratioA: number | null;
+    /**
+     * Like [`ratio_a`](Self::ratio_a), for topic B.
+     */
+    ratioB: number | null;
+    /**
+     * The busiest partition's share of topic A's load, without null keys.
+     */
+    busiestA: number | null;
+    /**
+     * Like [`busiest_a`](Self::busiest_a), for topic B.
+     */
+    busiestB: number | null;
+    /**
+     * The skew of topic A as the Load panel would show it, including null keys that go to one partition.
+     */
+    a: Skew;
+    /**
+     * Like [`a`](Self::a), for topic B.
+     */
+    b: Skew;
 }
 
 /**
@@ -1286,30 +1398,87 @@ export interface PlanOption {
 }
 
 /**
- * An assignor and the share that it keeps together.
+ * An entry of a chart's legend.
  */
-export interface StripRow {
+export interface LegendEntry {
     /**
-     * Its id in the catalog of assignors.
+     * The CSS classes of the swatch; empty if the entry is about the whole chart.
      */
-    assignor: string;
+    swatch: string;
     /**
-     * The share of the keys that reach one member, for groups of 1 to [`SIZES`] members that come anew; what the steps
-     * made of today's group stands in its place.
+     * The localized explanation.
      */
-    keys: (number | null)[];
+    text: string;
+}
+
+/**
+ * An example scenario: the serializable form of a [`Preset`](preset::Preset).
+ */
+export interface PresetChoice {
     /**
-     * The same by weight.
+     * The preset's id.
      */
-    traffic: (number | null)[];
+    id: string;
     /**
-     * The share of the load that the busiest member has, for the same groups.
+     * The link that defines the scenario.
      */
-    busiest: (number | null)[];
+    link: string;
     /**
-     * How many members have no partition.
+     * The GitHub issue that it reproduces, as `owner/repository#number`; `None` for this project's own examples.
      */
-    idle: number[];
+    source: string | null;
+}
+
+/**
+ * An explanatory note, shown next to the charts.
+ */
+export interface Note {
+    /**
+     * The note's stable id.
+     */
+    id: string;
+    /**
+     * The heading.
+     */
+    title: string;
+    /**
+     * The content.
+     */
+    body: Block[];
+}
+
+/**
+ * An invalid input value, and the value that was used instead.
+ *
+ * It has no message text; [`code`](Self::code) selects the message in `say`.
+ *
+ */
+export interface Issue {
+    /**
+     * The link field, such as `a` or `rows`; `link` for the link as a whole.
+     */
+    field: string;
+    /**
+     * The kind of issue: one of [`CODES`].
+     */
+    code: string;
+    /**
+     * The invalid value, truncated after 40 characters.
+     */
+    given: string;
+    /**
+     * The value used instead, as text; empty if there is none.
+     *
+     */
+    kept: string;
+    /**
+     * The number of lines, parts or values affected.
+     */
+    count: number;
+    /**
+     * Up to five of the affected line numbers, from 1; empty if the issue is not about lines.
+     */
+    lines: number[];
 }
 
 /**
@@ -1317,7 +1486,7 @@ export interface StripRow {
  */
 export interface ObservedMaster {
     /**
-     * Host and port.
+     * `host:port`, or `#1`, `#2`, … for a node whose address is unknown.
      */
     address: string;
     /**
@@ -1335,7 +1504,7 @@ export interface ObservedMaster {
  */
 export interface ObservedTopic {
     /**
-     * Empty if the output does not name it.
+     * The topic name; empty if the output does not have it.
      */
     name: string;
     /**
@@ -1347,27 +1516,31 @@ export interface ObservedTopic {
      */
     records: (number | null)[];
     /**
-     * Records between the last two snapshots.
+     * The records written between the last two snapshots.
      */
     recent: (number | null)[];
     /**
-     * The size of the largest replica.
+     * End offsets minus earliest offsets. Absent unless records have been deleted.
+     */
+    retained: (number | null)[];
+    /**
+     * The size of the largest replica, in bytes.
      */
     bytes: (number | null)[];
     /**
-     * The group's lag.
+     * The group's lag, in records.
      */
     lag: (number | null)[];
     /**
-     * Its lag in the earlier snapshot.
+     * The group's lag in the earlier snapshot.
      */
     lagBefore: (number | null)[];
     /**
-     * The consumer's number, from 1; 0 for none.
+     * The assigned consumer's number, from 1; 0 for none.
      */
     consumers: (number | null)[];
     /**
-     * The busiest partition ÷ the mean, by recent records, else records, else bytes; `null` without any.
+     * The busiest partition ÷ the mean, by the first known of `recent`, `retained`, `records` and `bytes`; `null` without any.
      */
     skew: number | null;
 }
@@ -1387,17 +1560,54 @@ export interface PartitionOffset {
 }
 
 /**
- * Another panel that found trouble.
+ * An option in a menu.
  */
-export interface SaidNext {
+export interface SaidOption {
     /**
-     * Its id.
+     * The value to set, such as a client or assignor id for a link.
      */
-    panel: string;
+    id: string;
     /**
-     * Its answer.
+     * The label. That of a partitioner or assignor names its client, and marks the client's default.
      */
     text: string;
+}
+
+/**
+ * An option's id and its display name, which is not translated.
+ */
+export interface Named {
+    /**
+     * The id used in links.
+     */
+    id: string;
+    /**
+     * The display name.
+     */
+    name: string;
+}
+
+/**
+ * Chart data that compares the observed partitions of records with those that one client computes.
+ *
+ */
+export interface Against {
+    /**
+     * The client id.
+     */
+    client: string;
+    /**
+     * The number of records in the partition that the client computes.
+     */
+    explained: number;
+    /**
+     * The number of partitions on each side of the chart, at most 24.
+     */
+    lanes: number;
+    /**
+     * The records, grouped by observed and computed partition.
+     */
+    flows: Flow[];
 }
 
 /**
@@ -1459,117 +1669,25 @@ export interface DrawOptions {
 }
 
 /**
- * How many keys, and how much weight, have the same partition in both topics.
+ * How many of the keys observed in both topics a join would miss.
  */
-export interface AlignmentReport {
+export interface JoinSeen {
     /**
-     * Distinct keys with a place of their own in both topics.
+     * The number of keys observed in both topics.
      */
     keys: number;
     /**
-     * Keys without one in one topic at least, because its client does not hash them.
+     * The number of those keys that were never observed under the same partition number in both.
      */
-    undecided: number;
-    /**
-     * The share of the weight of those that would line up on average; `null` where nobody draws evenly.
-     */
-    expected: number | null;
-    /**
-     * Those of the keys that line up.
-     */
-    keysTogether: number;
-    /**
-     * Those of them that do not.
-     */
-    keysApart: number;
-    /**
-     * The share of the keys that line up.
-     */
-    shareKeys: number | null;
-    /**
-     * Their share of the weight.
-     */
-    shareWeight: number | null;
-    /**
-     * The share that lines up by chance, see [`chance_between`]; `null` where there is no such share.
-     */
-    chance: number | null;
-    /**
-     * For one hash and two counts the same as two whole numbers: so many of every so many hash values.
-     */
-    chanceOf: [number, number];
-    /**
-     * The pairs of partitions that have keys, the heaviest first, [`MAX_ROWS`](super::MAX_ROWS) at most.
-     */
-    rows: CellRow[];
-    /**
-     * How many more pairs there are.
-     */
-    more: number;
-    /**
-     * How many neighbouring partitions a row, a column and a number in `rows` stand for: 1 up to 256 partitions.
-     */
-    group: number;
-    /**
-     * The share that lines up for every count that topic B could have, and for today's.
-     */
-    byCount: CountRow[];
-    /**
-     * Those of the counts for which every key lines up.
-     */
-    allLineUp: number[];
+    apart: number;
 }
 
 /**
- * How many of the keys two clients send to different partitions.
- *
- * Clients that agree for every key there is are one class. `elsewhere` has a share for each pair of classes, row by row:
- * below the diagonal with the bytes and the count of topic A, above it with those of topic B; on it 0.
- */
-export interface Agreement {
-    /**
-     * The keys that are compared: the heaviest, [`MAX_KEYS`] at most.
-     */
-    keys: number;
-    /**
-     * The classes, each as the ids of its rows in the catalog: that of the Java client first, then in the order of the catalog.
-     */
-    classes: string[][];
-    /**
-     * The share of the keys that lands elsewhere, 0 to 1; `null` where there are none that both clients take.
-     */
-    elsewhere: (number | null)[];
-}
-
-/**
- * How the mapping is drawn: lines, bands or the matrix, by how much there is of it.
- */
-export interface Mapping {
-    /**
-     * `lines` up to 40 keys, `bands` past that, `widest` with more than 24 partitions as well,
-     * `matrix` with more than 64; `partitions` with one topic.
-     */
-    form: string;
-    /**
-     * How many bands are drawn.
-     */
-    bands: number;
-    /**
-     * How many pairs of partitions have keys.
-     */
-    pairs: number;
-    /**
-     * The share of the traffic, or of the keys, that the drawn bands cover.
-     */
-    covers: number;
-}
-
-/**
- * How uneven a topic's load is; `null` where no load is certain.
+ * How uneven a topic's load is. Both fields are `None` if no load has a fixed partition.
  */
 export interface Skew {
     /**
-     * The load of the busiest partition ÷ the mean load.
+     * The busiest partition's load divided by the mean load; 1 is even.
      */
     ratio: number | null;
     /**
@@ -1579,150 +1697,139 @@ export interface Skew {
 }
 
 /**
- * One key, step by step.
+ * One cell of the partition matrix: the keys in partition `a` of topic A and partition `b` of topic B.
  */
-export interface TraceReport {
+export interface CellRow {
     /**
-     * The key's id: the pinned key, or else the heaviest one.
+     * The partition in topic A; the first of them if partitions are [merged](AlignmentReport::group).
      */
-    id: number;
+    a: number;
     /**
-     * The key so that it can be shown.
+     * The partition in topic B; the first of them if partitions are merged.
      */
-    key: string;
+    b: number;
     /**
-     * The key in topic B, where the topics are keyed in different ways.
+     * The number of keys.
      */
-    keyB: string | null;
+    keys: number;
     /**
-     * The key in topic A.
+     * The total weight of those keys.
      */
-    a: TraceSide;
+    weight: number;
     /**
-     * The key in topic B.
+     * Their share of the weight of all cells.
      */
-    b: TraceSide;
-    /**
-     * The first step that differs: `bytes`, `hash`, `sign`, `divisor` (also where only the counts do) or `member`; `null` where none does.
-     */
-    partsAt: string | null;
-    /**
-     * Where the clients of the catalog would send it, in the catalog's order.
-     */
-    clients: ClientRow[];
+    share: number | null;
 }
 
 /**
- * One thing that topic B may have other than topic A, and how much a join then misses.
+ * One check of co-partitioning, and whether it passes.
+ *
  */
-export interface Cause {
+export interface Light {
     /**
-     * `none`; `beyond-ascii`, which is no key but some of those with letters beyond ASCII; `some`, which is less than half; `third`, `half`,
-     * `two-thirds`; `chance`, which is all but what meets by chance; `most`, or `all`.
-     */
-    missing: string;
-    /**
-     * The share of the keys that is missing, 0 to 1; for `beyond-ascii` of those keys alone.
-     */
-    share: number;
-    /**
-     * `client`, `format` or `count`.
-     */
-    kind: string;
-    /**
-     * The clients of which any may be the one, or the ids of key formats, or partition counts.
-     */
-    values: string[];
-}
-
-/**
- * One thing to choose.
- */
-export interface SaidOption {
-    /**
-     * Its name in links.
+     * The check:
+     *
+     * - `key`: the key columns, salts and key formats are the same
+     * - `count`: the partition counts are equal
+     * - `partitioner`: the partitioners agree; for a foreign-key join, topic B's agrees with Java's default
+     * - `consumers`: one consumer reads each matching key in both topics, which a share group never ensures
      */
     id: string;
     /**
-     * Its name with that of its client, and whether it is what the client does if nobody chooses.
+     * Whether the check passes.
+     *
      */
-    text: string;
+    on: boolean;
+    /**
+     * Whether the kind of join requires this check.
+     */
+    needed: boolean;
 }
 
 /**
- * Records that nobody who was found can have written.
+ * One of three or more topics, with its class of co-partitioned topics.
  */
-export interface Misfit {
+export interface TopicRow {
     /**
-     * The key so that it can be shown, see [`label()`].
+     * The prefix of its link fields, see [`TopicId::id`].
      */
-    key: string;
+    id: string;
     /**
-     * Where it was seen.
+     * Its name.
      */
-    partition: number;
+    name: string;
     /**
-     * How many records it has there.
+     * Its partition count.
      */
-    records: number;
+    partitions: number;
     /**
-     * Their first time in milliseconds since 1970; `null` where it is not known.
+     * The id of its client.
      */
-    time: number | null;
+    client: string;
     /**
-     * Where each of the certain candidates puts it.
+     * The id of its key format.
      */
-    expected: (number | null)[];
+    format: string;
+    /**
+     * Topics of one class are co-partitioned. Class 0 is the largest.
+     */
+    class: number;
+    /**
+     * What differs from class 0: any of `key`, `count` and `partitioner`.
+     */
+    differs: string[];
 }
 
 /**
- * Records that were seen in one partition and belong into one, by some rule.
- */
-export interface Flow {
-    /**
-     * Where they were seen.
-     */
-    seen: number;
-    /**
-     * Where the rule puts them.
-     */
-    computed: number;
-    /**
-     * How many they are.
-     */
-    records: number;
-}
-
-/**
- * Something that could not be taken as it stood, and what was kept instead.
+ * One time interval of a [`Course`].
  *
- * The words are the page's, found by `code`; here stand only the facts that go into them.
  */
-export interface Issue {
+export interface Slice {
     /**
-     * The field's id as in a link, such as `a` or `rows`; `link` for the link as a whole.
+     * The number of records in the interval. Only the first and last record of each key and partition count, since only their timestamps
+     * are known.
      */
-    field: string;
+    records: number;
     /**
-     * Which kind of issue: one of [`CODES`].
+     * How many of those records each certain candidate explains.
      */
-    code: string;
+    explained: number[];
+}
+
+/**
+ * Rich text as a sequence of [`Piece`]s, without markup. [`plain`](Self::plain) converts it to a string.
+ *
+ * ```
+ * use copartition::say::Text;
+ *
+ * let text = Text::join([Text::from("Only"), Text::key("UNVR"), Text::from("lines up.")]);
+ * assert_eq!(text.plain(), "Only UNVR lines up.");
+ * ```
+ *
+ */
+export type Text = Piece[];
+
+/**
+ * The XOR of a pair's two slots, which is the same for all keys of one length that have no braces.
+ */
+export interface DifferenceRow {
     /**
-     * What was given, cut to a length that can be shown.
+     * The key length in bytes, without the pattern.
      */
-    given: string;
+    bytes: number;
     /**
-     * What stands instead, as text; empty where nothing does.
+     * The number of keys with this length.
      */
-    kept: string;
+    keys: number;
     /**
-     * How many lines, parts or values this is about.
+     * The XOR of the two slots; 0 means that they are always equal.
      */
-    count: number;
+    xor: number;
     /**
-     * The first few line numbers, from 1; empty where there are no lines.
+     * The share of pairs that would be on one master if keys of this length were spread evenly over all slots.
      */
-    lines: number[];
+    kept: number;
 }
 
 /**
@@ -1771,6 +1878,122 @@ export interface CommandReport {
      * [`by_entity`](crate::redis::tag::by_entity).
      */
     mended: string | null;
+}
+
+/**
+ * The assignment and load of the consumer group.
+ *
+ * A share group has no fixed assignment, so its partitions have no consumer and its consumers have no load.
+ */
+export interface ConsumersReport {
+    /**
+     * The number of consumers.
+     */
+    members: number;
+    /**
+     * The consumers' numbers, in ascending order. They start at 0, and have gaps where consumers left.
+     */
+    present: number[];
+    /**
+     * The consumers, sorted by number, up to the report's row limit.
+     */
+    rows: MemberRow[];
+    /**
+     * The number of consumers not listed in `rows`.
+     */
+    more: number;
+    /**
+     * The number of consumers in the chart, which shows the busiest [`MAX_DRAWN`].
+     */
+    drawn: number;
+    /**
+     * The number of keys with a fixed partition in both topics.
+     */
+    keys: number;
+    /**
+     * The number of those keys that one consumer reads in both topics.
+     *
+     */
+    keysTogether: number;
+    /**
+     * `keys_together` as a share of `keys`; `None` for a share group.
+     */
+    shareKeys: number | null;
+    /**
+     * Those keys' share of the weight; `None` for a share group.
+     */
+    shareWeight: number | null;
+    /**
+     * How many partition numbers exist in both topics: the smaller partition count.
+     */
+    numbers: number;
+    /**
+     * How many of those partition numbers are assigned to the same consumer in both topics.
+     */
+    numbersTogether: number;
+    /**
+     * The number of consumers without a partition; 0 for a share group.
+     */
+    idle: number;
+    /**
+     * The number of partitions in all topics.
+     */
+    partitions: number;
+    /**
+     * The fewest and the most partitions that a consumer has.
+     */
+    partitionsEach: [number, number];
+    /**
+     * Of three or more topics, the names of two that are co-partitioned but assigned differently.
+     */
+    split: [string, string] | null;
+    /**
+     * A consumer's share of a perfectly even load: 1 divided by `members`.
+     */
+    fairShare: number;
+    /**
+     * The skew: the busiest consumer's load divided by the mean load. 1 is even.
+     */
+    maxOverMean: number | null;
+    /**
+     * The number of the busiest consumer, the lowest in a tie; `None` without load.
+     */
+    busiest: number | null;
+    /**
+     * The busiest consumer's share of the load.
+     */
+    busiestShare: number | null;
+    /**
+     * The [label](label()) of the heaviest key, if its load in both topics exceeds `fair_share`.
+     *
+     * No assignment that keeps this key on one consumer is even. Always `None` with more than two topics.
+     */
+    hotKey: string | null;
+    /**
+     * The hot key's share of the load.
+     */
+    hotKeyShare: number | null;
+    /**
+     * The partitions that the last membership change moved, up to the report's row limit; empty before the first change.
+     */
+    moves: MoveRow[];
+    /**
+     * The number of partitions that the last membership change moved.
+     */
+    moved: number;
+    /**
+     * How many of the moved partitions had to move because their consumer left.
+     */
+    orphaned: number;
+    /**
+     * The number of partitions unassigned between the two rebalances of a cooperative assignor; 0 if one rebalance was enough.
+     */
+    revoked: number;
+    /**
+     * A comparison of all assignors by group size; empty unless the Consumers panel is open, and with too many partitions.
+     *
+     */
+    strip: StripRow[];
 }
 
 /**
@@ -1830,246 +2053,380 @@ export interface Band {
 }
 
 /**
- * The consumer group. Of a share group nobody knows who reads what: its partitions have no member, and its members no load.
+ * The computation of one key's partition, step by step, in topics A and B.
  */
-export interface ConsumersReport {
+export interface TraceReport {
     /**
-     * How many members there are.
+     * The [id](super::KeyRow::id) of the traced key: the pinned key, or else the heaviest.
      */
-    members: number;
+    id: number;
     /**
-     * Their numbers; the first is 0 unless it has left.
+     * The key's [`label()`].
      */
-    present: number[];
+    key: string;
     /**
-     * The members by number, as many as are listed.
+     * The label of the row's key in topic B, if the topics are keyed differently.
      */
-    rows: MemberRow[];
+    keyB: string | null;
     /**
-     * How many more members there are.
+     * The steps in topic A.
      */
-    more: number;
+    a: TraceSide;
     /**
-     * How many members are drawn, those with most load.
+     * The steps in topic B.
      */
-    drawn: number;
+    b: TraceSide;
     /**
-     * Keys with a partition of their own in both topics.
+     * The first step at which the topics differ; `None` if there is none.
+     *
+     * The steps are `bytes`, `hash`, `sign`, `divisor` (the partition count or hash ranges) and `member` (the consumer).
+     *
      */
-    keys: number;
+    partsAt: string | null;
     /**
-     * Those of them that one member gets from both.
+     * The key's partitions under every partitioner, in catalog order; empty if a key format rejects the key.
      */
-    keysTogether: number;
+    clients: ClientRow[];
+}
+
+/**
+ * The display names of an assignor.
+ */
+export interface AssignorName {
     /**
-     * Their share of the keys.
+     * The assignor's id, as used in links.
      */
-    shareKeys: number | null;
+    id: string;
     /**
-     * Their share of the weight.
+     * The client's name and its name for the assignor.
      */
-    shareWeight: number | null;
+    title: string;
     /**
-     * Partition numbers that both topics have.
+     * A short form of `title`.
      */
-    numbers: number;
+    short: string;
+}
+
+/**
+ * The effect of changing a topic to one partition count.
+ */
+export interface CurveRow {
     /**
-     * Those of them that one member has of both.
+     * The new partition count.
      */
-    numbersTogether: number;
+    count: number;
     /**
-     * Members without a partition; in a share group there are none.
+     * The share of keys that would move to another partition; `None` without keys.
      */
-    idle: number;
+    movedKeys: number | null;
     /**
-     * The number of partitions in all topics.
+     * Those keys' share of the weight.
      */
-    partitions: number;
+    movedWeight: number | null;
     /**
-     * The fewest and the most partitions that a consumer has.
-     */
-    partitionsEach: [number, number];
-    /**
-     * Of three or more topics, the names of two that are co-partitioned but assigned differently.
-     */
-    split: [string, string] | null;
-    /**
-     * 1 ÷ members.
-     */
-    fairShare: number;
-    /**
-     * The load of the busiest member ÷ the mean load; 1 is even.
+     * The skew: the busiest partition's load divided by the mean load.
      */
     maxOverMean: number | null;
     /**
-     * The number of the busiest member, the lowest of several.
+     * The share of keys, or of [rows](super::Keys::by_row), that would match between topics A and B; `None` with one topic.
      */
-    busiest: number | null;
-    /**
-     * Its share of the load.
-     */
-    busiestShare: number | null;
-    /**
-     * The heaviest key, where its records of both topics are more than a fair share: no assignor that
-     * keeps them together is even.
-     */
-    hotKey: string | null;
-    /**
-     * That key's share of the load.
-     */
-    hotKeyShare: number | null;
-    /**
-     * What the last step moved to another member, as many as are listed; empty before the first step.
-     */
-    moves: MoveRow[];
-    /**
-     * How many partitions it moved.
-     */
-    moved: number;
-    /**
-     * How many of those lost the member that had them, so that they had to move.
-     */
-    orphaned: number;
-    /**
-     * How many partitions were with nobody between the two rebalances of a cooperative assignor; 0 where one was enough.
-     */
-    revoked: number;
-    /**
-     * The share that is kept together by group size under each assignor; empty unless the panel is open.
-     */
-    strip: StripRow[];
+    together: number | null;
 }
 
 /**
- * The ids of what a link can hold, in the order in which they are offered, and the limits of numbers.
+ * The effect of changing a topic's partition count: which keys move, and the resulting load.
+ *
  */
-export interface Choices {
+export interface ChangeReport {
     /**
-     * Panels.
+     * The topic that changes: `a` or `b`.
      */
-    panels: string[];
+    of: string;
     /**
-     * Languages.
+     * Whether the new partition count is a multiple of the old one. With `hash % count`, a key's new partition then determines its old
+     * one.
      */
-    langs: string[];
+    keepsRemainders: boolean;
     /**
-     * Themes.
+     * A report that compares the topic before the change, as topic A, with the topic after it, as topic B. Matching keys do not move.
+     *
+     * Its own `change` is `None`, and its consumer and Redis sections are not meaningful.
+     *
      */
-    themes: string[];
+    held: Report;
     /**
-     * What widths and tints can stand for.
+     * The effect of each candidate partition count, including the new one.
      */
-    measures: string[];
-    /**
-     * Ways to join two topics.
-     */
-    joins: string[];
-    /**
-     * Key formats.
-     */
-    formats: string[];
-    /**
-     * Those of them that have the id of a schema in the key.
-     */
-    schemaFormats: string[];
-    /**
-     * Kinds of drawn events.
-     */
-    workloads: string[];
-    /**
-     * Libraries that send commands to Redis.
-     */
-    redisClients: Named[];
-    /**
-     * Servers that answer, the newest of each last.
-     */
-    redisServers: Named[];
-    /**
-     * The id of the one that is asked unless somebody chooses another.
-     */
-    newestRedis: string;
-    /**
-     * Scenarios that are ready to look at.
-     */
-    presets: PresetChoice[];
-    /**
-     * Partitions of a topic at most.
-     */
-    maxPartitions: number;
-    /**
-     * The maximum number of topics.
-     */
-    maxTopics: number;
-    /**
-     * Masters of a cluster at most.
-     */
-    maxMasters: number;
-    /**
-     * Members of a group at most.
-     */
-    maxMembers: number;
-    /**
-     * Steps of a group at most.
-     */
-    maxSteps: number;
-    /**
-     * Patterns of further Redis keys at most.
-     */
-    maxMorePatterns: number;
-    /**
-     * Slots that are shown at least.
-     */
-    minSlots: number;
-    /**
-     * Buckets of a salt at most.
-     */
-    maxSalt: number;
-    /**
-     * Characters of rows that a link holds.
-     */
-    maxLinkRows: number;
-    /**
-     * Characters of commands that it holds, and of a layout.
-     */
-    maxLinkText: number;
+    curve: CurveRow[];
 }
 
 /**
- * The keys.
+ * The effect of one hash tag strategy on pairs, slots and load.
+ */
+export interface TagRow {
+    /**
+     * The strategy:
+     *
+     * - `none`: no hash tag
+     * - `key`: the whole key
+     * - `part`: the key up to its first `:`, `-`, `.`, `_`, `/` or `|`
+     * - `one`: the same tag for all keys
+     */
+    id: string;
+    /**
+     * An example tag; empty for `none`, and for `part` if no key has a separator.
+     */
+    example: string;
+    /**
+     * The number of pairs whose keys are in one slot.
+     */
+    together: number;
+    /**
+     * The number of slots that have keys.
+     */
+    slots: number;
+    /**
+     * The busiest slot's share of the load.
+     */
+    busiestSlot: number | null;
+    /**
+     * The busiest master's share of the load.
+     */
+    busiestMaster: number | null;
+}
+
+/**
+ * The findings in pasted cluster output, and the values that they rest on.
+ */
+export interface Diagnosis {
+    /**
+     * The kind of each source, and its group, if any.
+     */
+    sources: [string, string][];
+    /**
+     * The names of all consumer groups.
+     */
+    groups: string[];
+    /**
+     * The group that is diagnosed.
+     */
+    group: string;
+    /**
+     * The topic that is shown.
+     */
+    topic: string;
+    /**
+     * The topics of that group and of sources without a group, by name.
+     */
+    topics: ObservedTopic[];
+    /**
+     * The number of consumers; `null` if unknown.
+     */
+    members: number | null;
+    /**
+     * The number of listed consumers without a partition; `null` if unknown.
+     */
+    idle: number | null;
+    /**
+     * The seconds between the last two snapshots; `null` if unknown.
+     */
+    interval: number | null;
+    /**
+     * The assignors that give exactly the observed assignment, of those that do not depend on the group's history.
+     */
+    assignors: string[];
+    /**
+     * The Redis masters.
+     */
+    masters: ObservedMaster[];
+    /**
+     * The findings: problems first, and a cause before its symptoms.
+     */
+    findings: Finding[];
+    /**
+     * The outcome of each rule that applies to the output.
+     */
+    checks: Check[];
+    /**
+     * Whether the open panel shows observations, and not values computed from keys.
+     */
+    shown: boolean;
+    /**
+     * Whether the open panel could show either.
+     */
+    switchable: boolean;
+    /**
+     * Whether the user also gave keys.
+     */
+    hasKeys: boolean;
+    /**
+     * The assignor and the group size that are compared with the observed assignment, as link values; `null` if none can be.
+     */
+    whatIf: [string, string] | null;
+}
+
+/**
+ * The heaviest keys with their partitions, and totals for all keys.
  */
 export interface Keys {
     /**
-     * The heaviest keys, heaviest first, [`MAX_ROWS`] at most; among equals the one given first.
+     * The heaviest keys, heaviest first, with ties in input order. The row of the null key, if any, is last.
+     *
+     * [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
      */
     rows: KeyRow[];
     /**
-     * How many more rows there are.
+     * The number of rows not listed in `rows`.
      */
     more: number;
     /**
-     * Whether a row has a key for each topic, because they are keyed in different ways: then it is rows that are counted.
+     * Whether the report counts rows rather than keys, because the topics are keyed differently or the data is
+     * [`counted`](Self::counted).
      */
     byRow: boolean;
     /**
-     * Distinct keys; records without a key are not among them, nor keys that are left out.
+     * The number of distinct keys, excluding the null key and skipped keys.
      */
     distinct: number;
     /**
-     * Keys that are left out, because the format of a topic cannot take them.
+     * The number of keys skipped because the key format of topic A or B rejects them.
+     *
      */
     leftOut: number;
     /**
-     * The weight of all records with a key that is not left out.
+     * The total weight of all keys, excluding the null key and skipped keys.
      */
     weight: number;
     /**
-     * The weight of the rows without a key.
+     * The total weight of the rows with a null key.
+     *
      */
     noKeyWeight: number;
     /**
-     * Whether rows are numbers of records by partition, of whose keys nothing is known, see [`Table::counted`](crate::scenario::Table::counted).
+     * Whether the rows are record counts by partition instead of keys; see [`Table::counted`](crate::scenario::Table::counted).
      */
     counted: boolean;
+}
+
+/**
+ * The keys and the traffic that match: those with the same partition number in topics A and B.
+ *
+ */
+export interface AlignmentReport {
+    /**
+     * The number of distinct keys with a fixed partition in both topics.
+     */
+    keys: number;
+    /**
+     * The number of keys without a fixed partition in at least one topic, because its client does not hash them.
+     */
+    undecided: number;
+    /**
+     * The share of traffic expected to match if a client ignores keys and spreads records evenly; `None` if neither client does.
+     */
+    expected: number | null;
+    /**
+     * The number of matching keys.
+     */
+    keysTogether: number;
+    /**
+     * The number of `keys` that do not match.
+     *
+     */
+    keysApart: number;
+    /**
+     * The share of `keys` that match.
+     */
+    shareKeys: number | null;
+    /**
+     * The matching keys' share of the weight.
+     */
+    shareWeight: number | null;
+    /**
+     * The share of arbitrary keys expected to match; `None` if it is undefined. See [`chance_between`].
+     */
+    chance: number | null;
+    /**
+     * The expected share if both topics use the same hash, as `[numerator, denominator]`: the smaller partition count, and the least
+     * common multiple of both.
+     */
+    chanceOf: [number, number];
+    /**
+     * The pairs of partitions that have keys, heaviest first. [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
+     */
+    rows: CellRow[];
+    /**
+     * The number of pairs not listed in `rows`.
+     */
+    more: number;
+    /**
+     * The number of adjacent partitions merged into each row and column of the matrix: 1 for up to [`MAX_CELLS`] partitions.
+     */
+    group: number;
+    /**
+     * The matches at other partition counts of topic B, and at its current count. Empty with one topic.
+     *
+     * The counts run from 1 to twice topic A's count, but at least to 16 and at most to 128.
+     */
+    byCount: CountRow[];
+    /**
+     * The partition counts in `by_count` at which every key matches.
+     */
+    allLineUp: number[];
+}
+
+/**
+ * The keys that would match if topic B had a given partition count.
+ */
+export interface CountRow {
+    /**
+     * The partition count of topic B.
+     */
+    count: number;
+    /**
+     * The number of keys that would match.
+     */
+    keys: number;
+    /**
+     * The share of keys that would match.
+     */
+    shareKeys: number | null;
+    /**
+     * Those keys' share of the weight.
+     */
+    shareWeight: number | null;
+    /**
+     * The share of arbitrary keys expected to match; see [`AlignmentReport::chance`].
+     */
+    chance: number | null;
+}
+
+/**
+ * The layout of the mapping chart, which depends on the number of keys and partitions.
+ */
+export interface Mapping {
+    /**
+     * The kind of layout. The first that applies is used:
+     *
+     * - `partitions`: one topic
+     * - `matrix`: more than [`MAX_LANES`] partitions
+     * - `lines`: one line per key, for up to [`MAX_LINES`] keys
+     * - `bands`: one band per pair of partitions, for up to 24 partitions
+     * - `widest`: the [`MAX_BANDS`] largest bands
+     */
+    form: string;
+    /**
+     * The number of bands rendered.
+     */
+    bands: number;
+    /**
+     * The number of pairs of partitions that have keys.
+     */
+    pairs: number;
+    /**
+     * The share of the traffic, or of the keys, that the rendered bands cover.
+     */
+    covers: number;
 }
 
 /**
@@ -2216,6 +2573,34 @@ export interface TopicLoad {
 }
 
 /**
+ * The load with twice the partition count, as one of the Load panel's options.
+ */
+export interface CountChoice {
+    /**
+     * The partition count.
+     */
+    count: number;
+    /**
+     * The busiest partition's share at that count.
+     */
+    busiestShare: number;
+}
+
+/**
+ * The localized message of an [`Issue`].
+ */
+export interface SaidIssue {
+    /**
+     * The link field concerned; `link` for the link as a whole.
+     */
+    field: string;
+    /**
+     * The message, to show next to that field.
+     */
+    text: string;
+}
+
+/**
  * The measured effect of a fix.
  */
 export interface Outcome {
@@ -2260,6 +2645,92 @@ export interface Metrics {
 }
 
 /**
+ * The observed partition of a key.
+ */
+export interface KeySeen {
+    /**
+     * The key's [id](crate::report::KeyRow::id).
+     */
+    id: number;
+    /**
+     * The partition in which most of its records were observed.
+     */
+    partition: number;
+}
+
+/**
+ * The observed records of one key and partition that no identified producer explains.
+ *
+ */
+export interface Misfit {
+    /**
+     * The key's [`label()`].
+     */
+    key: string;
+    /**
+     * The observed partition.
+     */
+    partition: number;
+    /**
+     * The number of records of this key in that partition.
+     */
+    records: number;
+    /**
+     * Their first timestamp, in milliseconds since the Unix epoch; `None` if unknown.
+     */
+    time: number | null;
+    /**
+     * The partition that each certain candidate computes for the key; `None` if it computes none.
+     */
+    expected: (number | null)[];
+}
+
+/**
+ * The open panel's localized answer, with its checks and fixes. It accompanies the [headline](super::Sentence).
+ */
+export interface SaidVerdict {
+    /**
+     * The answer's id; see [`Answer::id`](crate::report::Answer::id).
+     */
+    id: string;
+    /**
+     * The answer's status; see [`Answer::tone`](crate::report::Answer::tone).
+     */
+    tone: string;
+    /**
+     * The checks that decide the answer, in display order; empty if there are none.
+     *
+     */
+    lights: SaidLight[];
+    /**
+     * The fixes, in a stable order. Show them as [`ranked`](Self::ranked).
+     */
+    fixes: SaidFix[];
+    /**
+     * What to do about a problem that has no fix.
+     */
+    advice: string | null;
+    /**
+     * The problems that other panels found, if the open panel found none.
+     */
+    next: SaidNext[];
+}
+
+/**
+ * The outcome of one diagnostic rule.
+ */
+export interface Check {
+    /**
+     * The rule's id, as in `docs/cluster-output.md`.
+     */
+    rule: string;
+    /**
+     * `problem`, `risk`, `undecided` or `clear`; over several topics, the first of these that occurs.
+     */
+    outcome: string;
+}
+
+/**
  * The partitions that the observed records come from.
  */
 export interface Coverage {
@@ -2272,19 +2743,19 @@ export interface Coverage {
      */
     leastCount: number;
     /**
-     * The partition count that the keys prove; `null` if they prove none.
+     * The partition count that the keys prove; `None` if they prove none.
      */
     count: number | null;
     /**
-     * The number of records at which most partitions were cut off, as by `kcat -o -1000`; `null` if they were not.
+     * The number of records per partition at which the sample was cut off, as by `kcat -o -1000`; `None` if it was not.
      */
     cap: number | null;
     /**
-     * The key with the most records in one partition, as [`label()`] shows it; `null` for the null key.
+     * The key with the most records in one partition, as [`label()`] shows it; `None` for the null key.
      */
     topKey: string | null;
     /**
-     * That partition.
+     * The partition with those records of `top_key`.
      */
     topPartition: number;
     /**
@@ -2295,6 +2766,72 @@ export interface Coverage {
      * The number of records, with or without a key.
      */
     records: number;
+}
+
+/**
+ * The partitions to which one partitioner sends the traced key.
+ */
+export interface ClientRow {
+    /**
+     * The partitioner's catalog id.
+     */
+    row: string;
+    /**
+     * The partition with topic A's key format and partition count; `None` if it is not fixed.
+     */
+    a: number | null;
+    /**
+     * The partition with topic B's key format and partition count; `None` if it is not fixed.
+     */
+    b: number | null;
+    /**
+     * How the partitioner places the key in topic A; see [`KeyRow::way_a`](super::KeyRow::way_a).
+     */
+    way: string;
+}
+
+/**
+ * The position in a topic at which one producer's records end or another's begin.
+ *
+ */
+export interface Moment {
+    /**
+     * The timestamp of the boundary record, in milliseconds since the Unix epoch; `None` if timestamps are unknown or show no clear
+     * boundary.
+     */
+    time: number | null;
+    /**
+     * The offset of the boundary in each partition in which it can be determined.
+     */
+    offsets: PartitionOffset[];
+}
+
+/**
+ * The producers identified from the observed records of topics A and B.
+ *
+ */
+export interface Evidence {
+    /**
+     * The result for topic A; `None` if it has no observed records.
+     */
+    a: Found | null;
+    /**
+     * The result for topic B; `None` if it has no observed records.
+     */
+    b: Found | null;
+    /**
+     * How the keys observed in both topics would join; `None` unless both have observed records, or above 200,000 observations in one.
+     */
+    join: JoinSeen | null;
+    /**
+     * The co-partitioning verdict with the identified clients, key formats and partition counts; `None` with one topic, or if no producer
+     * was identified.
+     */
+    verdict: Verdict | null;
+    /**
+     * Possible causes of missing join results; empty unless the Producer panel is open and there are no observed records.
+     */
+    causes: Cause[];
 }
 
 /**
@@ -2313,6 +2850,102 @@ export interface NoKey {
      * Their partition, where all go to one.
      */
     partition: number | null;
+}
+
+/**
+ * The records with one combination of observed and computed partition.
+ */
+export interface Flow {
+    /**
+     * The observed partition.
+     */
+    seen: number;
+    /**
+     * The partition that the client computes.
+     */
+    computed: number;
+    /**
+     * The number of records.
+     */
+    records: number;
+}
+
+/**
+ * The result of identifying one topic's producers from its observed records.
+ *
+ */
+export interface Found {
+    /**
+     * The number of observed records with a non-empty key.
+     */
+    observed: number;
+    /**
+     * The number of distinct pairs of key and partition among them.
+     */
+    keys: number;
+    /**
+     * The number of observed records with a null or empty key.
+     */
+    noKey: number;
+    /**
+     * The possible producers, best first.
+     *
+     * [Certain](Candidate::certain) ones come first, ordered by how many of the remaining records each explains. Others follow for
+     * comparison.
+     */
+    candidates: Candidate[];
+    /**
+     * The number of records that no certain candidate explains. If none is certain, those that the first candidate does not explain.
+     */
+    unexplained: number;
+    /**
+     * The unexplained records, as at most [`MAX_ROWS`](super::MAX_ROWS) pairs of key and partition; empty if no candidate is certain.
+     */
+    misfits: Misfit[];
+    /**
+     * The number of tested combinations that explain every record. Those that the observed keys cannot distinguish count once.
+     */
+    fitting: number;
+    /**
+     * The observed partitions of the heaviest keys; empty unless the Producer panel is open.
+     */
+    places: KeySeen[];
+    /**
+     * The number of combinations tested: partitioners × key formats × partition counts.
+     */
+    tried: number;
+    /**
+     * The number of records that a wrong partitioner explains on average.
+     */
+    byChance: number;
+    /**
+     * The number of additional distinct keys that could make a candidate certain; 0 if one already is, or if more would not help.
+     */
+    moreKeys: number;
+    /**
+     * The number of records whose partition matches the one computed for their key in the other topic; `None` if that cannot be computed.
+     *
+     * The other topic's identified producer is used if there is one, otherwise its settings.
+     */
+    together: number | null;
+    /**
+     * Chart data that compares the observed partitions with those of the first candidate, and then of the other topic.
+     *
+     * Empty unless the Producer panel is open, and with too many partitions or records to chart.
+     */
+    against: Against[];
+    /**
+     * The records that each certain candidate explains over time; `None` unless several are certain and timestamps are known.
+     */
+    course: Course | null;
+    /**
+     * A key that would distinguish the remaining candidates; `None` if none is needed or none was found.
+     */
+    telling: Telling | null;
+    /**
+     * The partitions that the records come from.
+     */
+    coverage: Coverage;
 }
 
 /**
@@ -2350,152 +2983,228 @@ export interface LagReport {
 }
 
 /**
- * The time in which records were seen, cut into slices of the same length.
+ * The results for a scenario: verdict, key partitions, load, consumer assignment, Redis slots and fixes.
+ *
+ * ```
+ * use copartition::{report::report, scenario::Scenario};
+ * let report = report(&Scenario::default(), Vec::new());
+ * assert_eq!((report.alignment.keys_together, report.alignment.keys), (1, 10));
+ * ```
  */
-export interface Course {
+export interface Report {
     /**
-     * Where the first slice begins, in milliseconds since 1970.
+     * The shortest [link](crate::scenario::link) that reproduces this report.
      */
-    from: number;
+    link: string;
     /**
-     * How long each of them is, in milliseconds.
+     * Whether `link` includes all rows and observed records. Those that are too long for a link are omitted.
      */
-    step: number;
+    linkComplete: boolean;
     /**
-     * One after the other.
+     * The input values that were corrected or skipped, including keys that a key format rejects.
      */
-    slices: Slice[];
+    issues: Issue[];
+    /**
+     * The scenario's settings.
+     */
+    settings: Settings;
+    /**
+     * All topics, sorted by [co-partitioning class](TopicRow::class) and name; empty unless there are three or more.
+     */
+    topics: TopicRow[];
+    /**
+     * The heaviest keys with their partitions, and totals for all keys.
+     */
+    keys: Keys;
+    /**
+     * The answer to the open panel's question.
+     */
+    answer: Answer;
+    /**
+     * Whether the topics are co-partitioned, with the individual checks and the fixes.
+     */
+    verdict: Verdict;
+    /**
+     * The verified fixes of Load, Change, Redis, Plan or Lag, whichever is open.
+     */
+    panelFixes: Fix[];
+    /**
+     * The layout of the mapping chart.
+     */
+    mapping: Mapping;
+    /**
+     * How many keys, and how much traffic, have matching partitions.
+     */
+    alignment: AlignmentReport;
+    /**
+     * The load on each partition, and its skew.
+     */
+    load: LoadReport;
+    /**
+     * The consumer group's assignment and load.
+     */
+    consumers: ConsumersReport;
+    /**
+     * The effect of a new partition count; `None` unless the Change panel is open.
+     */
+    change: ChangeReport | null;
+    /**
+     * The partition plan; absent unless the `plan` or `lag` panel is open.
+     */
+    plan?: PlanReport;
+    /**
+     * The partition computation of one key, step by step and for every client; `None` without keys.
+     */
+    trace: TraceReport | null;
+    /**
+     * How often each pair of partitioners disagrees on these keys.
+     */
+    agreement: Agreement;
+    /**
+     * The slots and masters of the keys in a Redis Cluster, and the replies to commands.
+     */
+    redis: RedisReport;
+    /**
+     * The producer clients identified from observed records.
+     */
+    evidence: Evidence;
+    /**
+     * The diagnosis of pasted cluster output; absent without any.
+     */
+    observed?: Diagnosis;
 }
 
 /**
- * Twice the partitions, as one of the Load panel's options.
+ * The results of one assignor for groups of 1 to [`SIZES`] consumers. Each list is indexed by the group size minus 1.
+ *
+ * Each entry is for a new group, except that the scenario's own assignor and group size include its membership changes.
+ *
  */
-export interface CountChoice {
+export interface StripRow {
     /**
-     * The partition count.
+     * The assignor's [id](Assignor::id).
      */
-    count: number;
+    assignor: string;
     /**
-     * The busiest partition's share at that count.
+     * The share of keys that one consumer reads in both topics.
      */
-    busiestShare: number;
+    keys: (number | null)[];
+    /**
+     * Those keys' share of the weight.
+     */
+    traffic: (number | null)[];
+    /**
+     * The busiest consumer's share of the load.
+     */
+    busiest: (number | null)[];
+    /**
+     * The number of consumers without a partition.
+     */
+    idle: number[];
 }
 
 /**
- * What a client of the catalog is called where there is little room.
+ * The short display names of a partitioner in the catalog.
  */
 export interface ClientName {
     /**
-     * The id of its row.
+     * The partitioner's catalog id.
      */
     id: string;
     /**
-     * The client, with its versions where they matter; empty for people's own partitioners.
+     * The client's name, with versions if they matter; empty for a custom partitioner.
      */
     client: string;
     /**
-     * Its partitioner where that has to be chosen, else empty.
+     * The partitioner's name; empty if it is the client's only default.
      */
     chosen: string;
     /**
-     * Both.
+     * The client's name followed by `chosen`.
      */
     title: string;
     /**
-     * Client and hash.
+     * The client's name and the id of its hash function.
      */
     className: string;
     /**
-     * Programs that are built on it and do the same if nobody chooses.
+     * The products that are built on this client and use this partitioner by default.
      */
     runBy: string[];
 }
 
 /**
- * What a client offers.
- */
-export interface SaidGroup {
-    /**
-     * The client.
-     */
-    title: string;
-    /**
-     * The language that it is for, or what kind of program it is; empty for assignors.
-     */
-    language: string;
-    /**
-     * Its partitioners or assignors.
-     */
-    options: SaidOption[];
-}
-
-/**
- * What a cluster makes of the pairs.
+ * The slots, masters and load of the Redis keys, and the replies to commands.
  */
 export interface RedisReport {
     /**
-     * Pairs: one for each distinct key, with as many Redis keys as there are patterns.
+     * The number of pairs: one per distinct key, each with one Redis key per pattern.
      */
     pairs: number;
     /**
-     * Pairs in one slot, as tags are set.
+     * The number of pairs whose keys are in one slot, with the current hash tag setting.
+     *
      */
     together: number;
     /**
-     * Pairs in one slot if tags were off.
+     * The number of pairs in one slot without hash tags.
      */
     togetherPlain: number;
     /**
-     * Pairs in one slot if tags were on.
+     * The number of pairs in one slot with each key as its hash tag.
      */
     togetherTagged: number;
     /**
-     * Pairs in two slots of one master, as tags are set: still CROSSSLOT.
+     * The number of pairs whose keys are on one master but in different slots. These still fail with `CROSSSLOT`.
      */
     sameMasterOnly: number;
     /**
-     * Whether no pair is together and none of these lengths could be: CRC16 is linear, so the xor of the two slots
-     * depends on the prefixes and on the key's length alone, as long as no brace chooses what is hashed.
+     * Whether no pair is in one slot, and no other keys of the same lengths could be.
+     *
+     * CRC16 is linear, so without hash tags the XOR of a pair's slots depends only on the prefixes and the key's length.
      */
     never: boolean;
     /**
-     * That xor where it is one and the same for every pair.
+     * The XOR of a pair's two slots, if it is the same for every pair and no key has a hash tag.
      */
     xor: number | null;
     /**
-     * A command that tags the heaviest pair that can be typed plainly; `null` where tags are on or mend nothing.
+     * An example redis-cli `MGET` with hash tags, for the heaviest pair that needs no escaping; `None` if tags are on or do not help.
      */
     fix: string | null;
     /**
-     * The heaviest pairs, in the order of the keys.
+     * The heaviest pairs, heaviest first.
      */
     rows: RedisRow[];
     /**
-     * How many more pairs there are.
+     * The number of pairs after those in `rows`.
      */
     more: number;
     /**
-     * How many of the heaviest pairs a picture shows: [`MAX_DRAWN`] at most.
+     * The number of pairs in the chart, at most [`MAX_DRAWN`].
      */
     drawn: number;
     /**
-     * The pair that is spoken of: the pinned one, else the heaviest of those that decide; `null` without a pair.
+     * The example pair of the headline and the default command; `None` without pairs.
+     *
+     * It is the pinned pair, otherwise the heaviest that spans slots, otherwise the heaviest.
+     *
      */
     spoken: RedisRow | null;
     /**
-     * Why two prefixes meet or never do, for the commonest lengths of keys; empty where braces or endings decide.
+     * The XOR of a pair's slots for the five most common key lengths; empty with hash tags, different suffixes or more than two patterns.
      */
     differences: DifferenceRow[];
     /**
-     * The masters with the load that they get.
+     * The masters, with their slots and load.
      */
     masters: MasterRow[];
     /**
-     * The busiest slots, the busiest first; none of them can be split.
+     * Up to five of the busiest slots, busiest first. A slot cannot be split across masters.
      */
     slots: SlotRow[];
     /**
-     * What other tags would do.
+     * The effect of each hash tag strategy; empty for literal keys.
      */
     tags: TagRow[];
     /**
@@ -2507,416 +3216,200 @@ export interface RedisReport {
      */
     hotTags: HotTag[];
     /**
-     * What the nodes answer to the commands.
+     * The replies to the scenario's commands.
      */
     command: CommandReport;
 }
 
 /**
- * What a count of topic B would give.
+ * The steps from a key to its partition in one topic. A step that does not apply, such as the hash of an unhashed key, is empty or
+ * `None`.
  */
-export interface CountRow {
+export interface TraceSide {
     /**
-     * The count.
+     * The first [`MAX_BYTES`] bytes of the serialized key, in hex; `None` if the key format rejects the key.
      */
-    count: number;
+    bytes: string | null;
     /**
-     * Keys that would line up.
+     * The length of the serialized key, in bytes.
      */
-    keys: number;
+    length: number;
     /**
-     * Their share of the keys.
+     * The hash, in hex.
      */
-    shareKeys: number | null;
+    hex: string;
     /**
-     * Their share of the weight.
+     * The hash as an unsigned integer, if it has 32 bits.
      */
-    shareWeight: number | null;
+    unsigned: number | null;
     /**
-     * The share by chance.
+     * The hash as a signed integer, if it has 32 bits.
      */
-    chance: number | null;
+    signed: number | null;
+    /**
+     * The hash after sign handling, which is then divided; `None` if the whole of a wider hash is divided.
+     */
+    dividend: number | null;
+    /**
+     * The divisor, usually the partition count; `None` if the partitioner uses hash ranges.
+     */
+    divisor: number | null;
+    /**
+     * The signed remainder, or the quotient for a partitioner that uses it; `None` for unequal hash ranges.
+     */
+    remainder: number | null;
+    /**
+     * The partition; `None` if the key has no fixed partition.
+     */
+    partition: number | null;
+    /**
+     * How the client places the key; see [`KeyRow::way_a`](super::KeyRow::way_a).
+     */
+    way: string;
+    /**
+     * The number of the consumer that reads the partition.
+     */
+    member: number | null;
 }
 
 /**
- * What a count would give.
+ * The title and the text alternative of a chart.
  */
-export interface CurveRow {
+export interface SaidChart {
     /**
-     * The count.
-     */
-    count: number;
-    /**
-     * The share of the keys that would move; `null` without keys.
-     */
-    movedKeys: number | null;
-    /**
-     * Their share of the weight.
-     */
-    movedWeight: number | null;
-    /**
-     * The load of the busiest partition ÷ the mean load.
-     */
-    maxOverMean: number | null;
-    /**
-     * The share of the keys, or of the rows, that would have the same partition in both topics.
-     */
-    together: number | null;
-}
-
-/**
- * What a join of two topics finds of the keys that were seen in both.
- */
-export interface JoinSeen {
-    /**
-     * Keys that were seen in both topics.
-     */
-    keys: number;
-    /**
-     * Those of them that were never seen in the same partition.
-     */
-    apart: number;
-}
-
-/**
- * What a stroke or a tint of a chart means.
- */
-export interface LegendEntry {
-    /**
-     * The classes of its swatch; empty where it speaks of the whole chart.
-     */
-    swatch: string;
-    /**
-     * The meaning.
-     */
-    text: string;
-}
-
-/**
- * What a tag would do: how finely it cuts the keys into slots.
- */
-export interface TagRow {
-    /**
-     * `none`; `key`, the whole key; `part`, what stands before the key's first `:` `-` `.` `_` `/` or `|`; `one`, the same for all.
+     * The chart's id, as given by `Chart::id`.
      */
     id: string;
     /**
-     * A tag of this kind; empty where it is of no kind, or no key has such a part.
+     * The title; `None` if the headline serves as one.
      */
-    example: string;
+    title: string | null;
     /**
-     * Pairs that it brings into one slot.
+     * The text alternative for screen readers.
+     *
      */
-    together: number;
-    /**
-     * Slots that get keys.
-     */
-    slots: number;
-    /**
-     * The share of the weight in the busiest slot.
-     */
-    busiestSlot: number | null;
-    /**
-     * The share of the weight on the busiest master.
-     */
-    busiestMaster: number | null;
+    label: string;
 }
 
 /**
- * What an assignor is called.
+ * The valid ids and numeric limits of link fields, for building a user interface. Lists are in display order.
+ *
  */
-export interface AssignorName {
+export interface Choices {
     /**
-     * Its id in a link.
+     * The ids of [`Panel`].
+     */
+    panels: string[];
+    /**
+     * The ids of [`Lang`].
+     */
+    langs: string[];
+    /**
+     * The ids of [`Theme`].
+     */
+    themes: string[];
+    /**
+     * The ids of [`Measure`].
+     */
+    measures: string[];
+    /**
+     * The ids of [`Join`].
+     */
+    joins: string[];
+    /**
+     * The ids of the key formats.
+     */
+    formats: string[];
+    /**
+     * The ids of the key formats that put a schema id in the key.
+     */
+    schemaFormats: string[];
+    /**
+     * The ids of the generated workloads.
+     */
+    workloads: string[];
+    /**
+     * The Redis client libraries.
+     */
+    redisClients: Named[];
+    /**
+     * The Redis server versions, oldest first for each product.
+     */
+    redisServers: Named[];
+    /**
+     * The id of the default Redis server.
+     */
+    newestRedis: string;
+    /**
+     * The example scenarios.
+     */
+    presets: PresetChoice[];
+    /**
+     * The maximum partition count of a topic.
+     */
+    maxPartitions: number;
+    /**
+     * The maximum number of topics.
+     */
+    maxTopics: number;
+    /**
+     * The maximum number of Redis masters.
+     */
+    maxMasters: number;
+    /**
+     * The maximum number of consumers in a group.
+     */
+    maxMembers: number;
+    /**
+     * The maximum number of group membership changes.
+     */
+    maxSteps: number;
+    /**
+     * The maximum number of additional Redis key patterns.
+     */
+    maxMorePatterns: number;
+    /**
+     * The minimum number of slots shown.
+     */
+    minSlots: number;
+    /**
+     * The maximum number of salt buckets.
+     */
+    maxSalt: number;
+    /**
+     * The maximum length of a link's rows, in characters.
+     */
+    maxLinkRows: number;
+    /**
+     * The maximum length of a link's Redis commands, and of its cluster topology, in characters.
+     */
+    maxLinkText: number;
+}
+
+/**
+ * What one diagnostic rule concluded from cluster output.
+ */
+export interface Finding {
+    /**
+     * The kind of finding, such as `hot-partition`. `docs/cluster-output.md` lists them all.
      */
     id: string;
     /**
-     * The client whose it is, and what that calls it.
-     */
-    title: string;
-    /**
-     * Both as short as they are told apart by.
-     */
-    short: string;
-}
-
-/**
- * What another partition count does to a topic.
- */
-export interface ChangeReport {
-    /**
-     * `a` or `b`, the topic that changes.
-     */
-    of: string;
-    /**
-     * Whether the new count is a whole number of old ones: a key's new number then still says what the old one was.
-     */
-    keepsRemainders: boolean;
-    /**
-     * The topic before, as topic A, against the same topic after, as topic B: what lines up is what stays. It has no change of
-     * its own; its group and its Redis say nothing.
-     */
-    held: Report;
-    /**
-     * Every count that the topic could have, and the new one.
-     */
-    curve: CurveRow[];
-}
-
-/**
- * What holds for every key of one length, whichever it is, as long as it has no braces.
- */
-export interface DifferenceRow {
-    /**
-     * The length in bytes.
-     */
-    bytes: number;
-    /**
-     * How many of the keys have it.
-     */
-    keys: number;
-    /**
-     * The xor of the two slots of a pair; 0: always one slot.
-     */
-    xor: number;
-    /**
-     * The share of the pairs whose two slots have one master, were keys of this length to fall evenly on all slots.
-     */
-    kept: number;
-}
-
-/**
- * What is said of a panel.
- */
-export interface Said {
-    /**
-     * The sentence above the picture.
-     */
-    sentence: Sentence;
-    /**
-     * The example values that it assumes; may be empty.
-     */
-    assumed: Text;
-    /**
-     * The link fields of those values.
-     */
-    assumedFields: string[];
-    /**
-     * What the scenario comes to, and what mends it.
-     */
-    verdict: SaidVerdict;
-    /**
-     * What could not be taken as it stood, field by field.
-     */
-    issues: SaidIssue[];
-    /**
-     * Who writes the two topics, and how.
-     */
-    topics: SaidTopic[];
-    /**
-     * The pictures, from the top.
-     */
-    charts: SaidChart[];
-    /**
-     * What the strokes and tints of the pictures mean.
-     */
-    legend: LegendEntry[];
-    /**
-     * Numbers under the pictures.
-     */
-    measures: SaidMeasure[];
-    /**
-     * The names of the panel's tables, that of the picture first.
-     */
-    tables: string[];
-    /**
-     * The notes beside the pictures.
-     */
-    notes: Note[];
-}
-
-/**
- * What is set, as the controls show it.
- */
-export interface Settings {
-    /**
-     * The first topic.
-     */
-    a: TopicSettings;
-    /**
-     * The second topic.
-     */
-    b: TopicSettings;
-    /**
-     * The number of topics.
-     */
-    topics: number;
-    /**
-     * The link fields whose values are left over from an example.
-     */
-    assumed: string[];
-    /**
-     * Whether the keys are the default ones, a preset's, or generated.
-     */
-    exampleKeys: boolean;
-    /**
-     * Whether Redis keys are hashed as typed.
-     */
-    literalKeys: boolean;
-    /**
-     * The names of the data's columns; the one of plain lines has none.
-     */
-    columns: string[];
-    /**
-     * How data is drawn: `orders`, `ticks` or `uniform`; empty where it is given.
-     */
-    workload: string;
-    /**
-     * How many events are drawn.
-     */
-    events: number;
-    /**
-     * What the draws begin from.
-     */
-    seed: number;
-    /**
-     * The exponent of Zipf's law.
-     */
-    zipf: number;
-    /**
-     * How many keys the uniform workload has.
-     */
-    uniformKeys: number;
-    /**
-     * How the topics are joined: `keyed`, `global`, `foreign-key`, or `none`.
-     */
-    join: string;
-    /**
-     * The id of the group's assignor; `share` where it is a share group, which has none.
-     */
-    assignor: string;
-    /**
-     * What happened to the group, as in a link.
-     */
-    steps: string;
-    /**
-     * How many of the steps are played.
-     */
-    step: number;
-    /**
-     * Masters of the Redis Cluster.
-     */
-    masters: number;
-    /**
-     * A cluster in place of those, as a link holds it; empty where there is none.
-     */
-    layout: string;
-    /**
-     * Whether hash tags are on.
-     */
-    tags: boolean;
-    /**
-     * The pattern of the Redis keys that go with topic A.
-     */
-    patternA: string;
-    /**
-     * The pattern of the Redis keys that go with topic B.
-     */
-    patternB: string;
-    /**
-     * The first and the last slot that are shown.
-     */
-    slots: [number, number];
-    /**
-     * The patterns of further keys, joined by `;`.
-     */
-    morePatterns: string;
-    /**
-     * The open panel's id.
+     * The id of the panel that shows it.
      */
     panel: string;
     /**
-     * What widths, tints and bars stand for: `traffic` or `keys`.
-     */
-    by: string;
-    /**
-     * The language's id, `null` for the reader's own.
-     */
-    lang: string | null;
-    /**
-     * The theme's id.
-     */
-    theme: string;
-    /**
-     * The pinned key's id, `null` where none of the keys is pinned.
-     */
-    pin: number | null;
-}
-
-/**
- * What it comes to.
- */
-export interface Verdict {
-    /**
-     * `not-needed`, `aligned-by-luck`, `key-differs`, `count-differs`, `bytes-differ`, `hash-differs`, `parted-consumers` or `aligned`.
-     */
-    id: string;
-    /**
-     * One light a rule, in the order in which they are read.
-     */
-    lights: Light[];
-    /**
-     * The verified fixes, in a stable order. Show them by [`Fix::rank`].
-     */
-    fixes: Fix[];
-}
-
-/**
- * What stands above a picture.
- */
-export interface Sentence {
-    /**
-     * The counts that it is about, where they can be set; empty where they stand in the sentence itself.
-     */
-    counts: Text;
-    /**
-     * The outcome.
-     */
-    lead: Text;
-    /**
-     * Why, and what else there is to know; may be empty. Of a key that is pinned, what becomes of it.
-     */
-    rest: Text;
-}
-
-/**
- * What the open panel answers, beside its [sentence](super::Sentence).
- */
-export interface SaidVerdict {
-    /**
-     * Its id, see [`Answer::id`].
-     */
-    id: string;
-    /**
-     * See [`Answer::tone`].
+     * `off` for a problem, `luck` for a risk, `on` for no problem in what was checked, `random` if the output cannot tell.
      */
     tone: string;
     /**
-     * The rules that the answer hangs on, in the order in which they are read; none where it hangs on none of them.
+     * `certain` if the output shows it, `likely` if it is the usual cause, `possible` if several causes fit.
      */
-    lights: SaidLight[];
+    confidence: string;
     /**
-     * The fixes, in a stable order. Show them as [`ranked`](Self::ranked).
+     * The topic that it is about.
      */
-    fixes: SaidFix[];
-    /**
-     * What to do where something is to mend and there is no fix.
-     */
-    advice: string | null;
-    /**
-     * Where all is well, the other panels that found trouble.
-     */
-    next: SaidNext[];
+    topic: string | null;
 }
 
 /**
@@ -2924,14 +3417,14 @@ export interface SaidVerdict {
  */
 export interface Answer {
     /**
-     * - in Load `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, or `drawn-load` where clients spread records whatever their key
+     * - in Load `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, `small-sample`, `partial-sample`, `one-partition-sample`, or `drawn-load` where clients spread records whatever their key
      * - in Consumers `pairs-together`, `pairs-parted`, or `idle-members`; of topics that are not joined `even-members`, `hot-member`, or
      *   `idle-members`; of a share group `pairs-shared`, or `members-share` where that does no harm
      * - in Change `keys-stay` or `keys-move`
-     * - in Plan `keep-count`, `increase-count`, `create-topic`, `no-count`, or `even-spread` without keys
+     * - in Plan `keep-count`, `increase-count`, `create-topic`, `no-count`, or `even-spread` and `small-sample` without enough keys
      * - in Lag `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without rate and capacity
      * - in Producer `written-alike` or `written-apart` where the client is certain, `several-writers`, `few-records`, `no-rule`, or `nothing-seen`
-     * - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot` or `refused`
+     * - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot`, `undeclared-key` or `refused`
      * - with one topic `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
      * - with three or more topics `topics-differ` where the compared pair matches and another topic does not
      * - with literal Redis keys `placed`, `hot-tag`, `uneven-masters` or `even-masters`
@@ -2946,387 +3439,33 @@ export interface Answer {
 }
 
 /**
- * What the pasted output shows.
- */
-export interface Diagnosis {
-    /**
-     * The kind of each source, and its group, if any.
-     */
-    sources: [string, string][];
-    /**
-     * All consumer groups.
-     */
-    groups: string[];
-    /**
-     * The group that is diagnosed.
-     */
-    group: string;
-    /**
-     * The topic that is shown.
-     */
-    topic: string;
-    /**
-     * The topics of that group and of sources without a group, by name.
-     */
-    topics: ObservedTopic[];
-    /**
-     * The number of consumers; `null` if unknown.
-     */
-    members: number | null;
-    /**
-     * The listed consumers without a partition; `null` if unknown.
-     */
-    idle: number | null;
-    /**
-     * The assignors that give exactly the observed assignment, of those that do not depend on the group's history.
-     */
-    assignors: string[];
-    /**
-     * The Redis masters.
-     */
-    masters: ObservedMaster[];
-    /**
-     * Most serious first.
-     */
-    findings: Finding[];
-    /**
-     * Whether the open panel shows observations, and not values computed from keys.
-     */
-    shown: boolean;
-    /**
-     * Whether the open panel could show either.
-     */
-    switchable: boolean;
-    /**
-     * Whether the user also gave keys.
-     */
-    hasKeys: boolean;
-    /**
-     * The assignor and the group size that are compared with the observed assignment, as link values; `null` if none can be.
-     */
-    whatIf: [string, string] | null;
-}
-
-/**
- * What there is to say about a scenario.
+ * Whether the topics are co-partitioned, and the first condition that fails. With one topic, the result is `not-needed`.
  *
- * ```
- * use copartition::{report::report, scenario::Scenario};
- * let report = report(&Scenario::default(), Vec::new());
- * assert_eq!((report.alignment.keys_together, report.alignment.keys), (1, 10));
- * ```
  */
-export interface Report {
+export interface Verdict {
     /**
-     * The shortest link that gives this report.
+     * The result:
+     *
+     * - `aligned`: the topics are co-partitioned, and matching partitions share a consumer
+     * - `parted-consumers`: they are co-partitioned, but matching partitions are on different consumers
+     * - `aligned-by-luck`: they are not co-partitioned, although every given key matches
+     * - `key-differs`: the key columns or salts differ
+     * - `count-differs`: the partition counts differ
+     * - `bytes-differ`: the key formats differ
+     * - `hash-differs`: the partitioners differ
+     * - `topics-differ`: topics A and B are co-partitioned, but another topic is not
+     * - `not-needed`: the [kind of join](Join) does not need co-partitioning, and its own conditions hold
      */
-    link: string;
+    id: string;
     /**
-     * Whether the rows are in the link; where they are too many they are not.
+     * The checks, in the order `key`, `count`, `partitioner`, `consumers`.
+     *
      */
-    linkComplete: boolean;
+    lights: Light[];
     /**
-     * What could not be taken as it stood.
+     * The verified fixes, in a stable order. Show them by [`Fix::rank`].
      */
-    issues: Issue[];
-    /**
-     * What is set.
-     */
-    settings: Settings;
-    /**
-     * All topics by class and name; empty unless there are three or more.
-     */
-    topics: TopicRow[];
-    /**
-     * The keys and where each goes.
-     */
-    keys: Keys;
-    /**
-     * What the open panel answers.
-     */
-    answer: Answer;
-    /**
-     * Whether the topics line up, with its lights and fixes.
-     */
-    verdict: Verdict;
-    /**
-     * The verified fixes of Load, Change, Redis, Plan or Lag, whichever is open.
-     */
-    panelFixes: Fix[];
-    /**
-     * How the mapping is drawn.
-     */
-    mapping: Mapping;
-    /**
-     * How much lines up.
-     */
-    alignment: AlignmentReport;
-    /**
-     * How the load falls.
-     */
-    load: LoadReport;
-    /**
-     * Who consumes what.
-     */
-    consumers: ConsumersReport;
-    /**
-     * What a new partition count does; `null` unless its panel is open.
-     */
-    change: ChangeReport | null;
-    /**
-     * The partition plan; absent unless the `plan` or `lag` panel is open.
-     */
-    plan?: PlanReport;
-    /**
-     * One key step by step, and on every client; `null` without a key.
-     */
-    trace: TraceReport | null;
-    /**
-     * Where any two clients agree, for the keys at hand.
-     */
-    agreement: Agreement;
-    /**
-     * The same keys in a Redis Cluster.
-     */
-    redis: RedisReport;
-    /**
-     * Who wrote the records that were seen.
-     */
-    evidence: Evidence;
-    /**
-     * The diagnosis of pasted cluster output; absent without any.
-     */
-    observed?: Diagnosis;
-}
-
-/**
- * What was read, in words.
- */
-export interface SaidReading {
-    /**
-     * The form, the key, the weight, the rows; what can be chosen anew is a piece of its own.
-     */
-    line: Text;
-    /**
-     * What only a person can say: the question, and its answers `count` and `partition` with what each means for a key of the
-     * file. In a word they are called `reading.count` and `reading.partition`.
-     */
-    question: SaidGroup | null;
-}
-
-/**
- * What was seen of both topics, and what it proves.
- */
-export interface Evidence {
-    /**
-     * Who wrote topic A; `null` where none of its records was seen.
-     */
-    a: Found | null;
-    /**
-     * Who wrote topic B.
-     */
-    b: Found | null;
-    /**
-     * What a join finds today, where records of both topics were seen.
-     */
-    join: JoinSeen | null;
-    /**
-     * What the verdict is once the topics are set to what was found; `null` where nobody was named.
-     */
-    verdict: Verdict | null;
-    /**
-     * What may be the cause where keys are missing in a join; empty unless the panel is open and nothing was seen.
-     */
-    causes: Cause[];
-}
-
-/**
- * What was wrong with a field.
- */
-export interface SaidIssue {
-    /**
-     * The field's id as in a link; `link` for the link as a whole.
-     */
-    field: string;
-    /**
-     * A sentence to stand beside it.
-     */
-    text: string;
-}
-
-/**
- * Where a client of the catalog sends a key.
- */
-export interface ClientRow {
-    /**
-     * The id of its row.
-     */
-    row: string;
-    /**
-     * The partition of topic A's bytes at topic A's count, where it is certain.
-     */
-    a: number | null;
-    /**
-     * The partition of topic B's bytes at topic B's count.
-     */
-    b: number | null;
-    /**
-     * How it comes to them, see [`KeyRow::way_a`](super::KeyRow::way_a).
-     */
-    way: string;
-}
-
-/**
- * Where a key was seen.
- */
-export interface KeySeen {
-    /**
-     * The key, as in [`KeyRow::id`](crate::report::KeyRow::id).
-     */
-    id: number;
-    /**
-     * The partition in which most of its records were seen.
-     */
-    partition: number;
-}
-
-/**
- * Where one writer's records end, or another's begin.
- */
-export interface Moment {
-    /**
-     * The time of that record in milliseconds since 1970; `null` where times are not known.
-     */
-    time: number | null;
-    /**
-     * Its offset in each partition where it can be told.
-     */
-    offsets: PartitionOffset[];
-}
-
-/**
- * Where records stand, held against where a rule puts their keys.
- */
-export interface Against {
-    /**
-     * The client whose rule it is.
-     */
-    client: string;
-    /**
-     * How many records are where it puts them.
-     */
-    explained: number;
-    /**
-     * How many partitions there are to draw on both sides.
-     */
-    lanes: number;
-    /**
-     * The records by where they were seen and where the rule puts them.
-     */
-    flows: Flow[];
-}
-
-/**
- * Who writes a topic, and how.
- */
-export interface SaidTopic {
-    /**
-     * The client.
-     */
-    client: string;
-    /**
-     * The id of its row in the catalog.
-     */
-    row: string;
-    /**
-     * Its hash, or what it does with keys in place of one.
-     */
-    hash: string;
-    /**
-     * How the hash becomes a partition, see [`Reduction`](crate::partitioner::Reduction); empty where no key is hashed.
-     */
-    reduction: string;
-    /**
-     * The format of the keys.
-     */
-    format: string;
-    /**
-     * All of it in one line, with the name of the topic and its count.
-     */
-    line: string;
-}
-
-/**
- * Who wrote a topic.
- */
-export interface Found {
-    /**
-     * How many records with a key were seen.
-     */
-    observed: number;
-    /**
-     * How many different pairs of key and partition they make.
-     */
-    keys: number;
-    /**
-     * How many records without a key, or with an empty one, were seen beside them.
-     */
-    noKey: number;
-    /**
-     * What wrote them, best first: first those that are [certain](Candidate::certain), by how many records they explain of what is left;
-     * then others, to compare with.
-     */
-    candidates: Candidate[];
-    /**
-     * How many records none of the certain ones explains; where none is, how many the first candidate does not.
-     */
-    unexplained: number;
-    /**
-     * Those records, [`MAX_ROWS`](super::MAX_ROWS) pairs of key and partition at most; empty where no candidate is certain.
-     */
-    misfits: Misfit[];
-    /**
-     * How many of the rules that were tried fit every record, those that the seen keys do not tell apart counted once.
-     */
-    fitting: number;
-    /**
-     * Where the heaviest keys were seen, for the list beside the picture; empty unless the panel is open.
-     */
-    places: KeySeen[];
-    /**
-     * How many rules were tried: hashes with their sign steps × key formats × partition counts.
-     */
-    tried: number;
-    /**
-     * How many records a wrong rule explains on average.
-     */
-    byChance: number;
-    /**
-     * How many more different keys could make a client certain; 0 where one is, or where more would not help.
-     */
-    moreKeys: number;
-    /**
-     * How many records stand in the partition where the other topic has their key, as it is set or was found; `null` where that
-     * cannot be worked out.
-     */
-    together: number | null;
-    /**
-     * The picture of it: where the first candidate, and then the other topic, has the keys that were seen; empty unless the panel is open,
-     * and with too many partitions or records to draw.
-     */
-    against: Against[];
-    /**
-     * How much each of the certain candidates explains in the course of time; `null` unless there are several, and times are known.
-     */
-    course: Course | null;
-    /**
-     * A key that tells apart what the seen ones cannot; `null` where there is nothing to tell apart, or no such key was found.
-     */
-    telling: Telling | null;
-    /**
-     * The partitions that the records come from.
-     */
-    coverage: Coverage;
+    fixes: Fix[];
 }
 
 

@@ -253,7 +253,7 @@ test("of links that come at once the last one holds, and an edit after it counts
     element.setAttribute("link", `${one}&panel=load`);
     document.querySelector("main").prepend(element);
   }, one);
-  await expect(page.locator("co-partition").first().locator(".says")).toContainText("33.3% of the traffic");
+  await expect(page.locator("co-partition").first().locator(".says")).toContainText("66.7% is chance");
   expect(await page.locator("co-partition").first().evaluate((element) => element.link)).toBe("v1:b=6&rows=a;b;c&panel=load");
 });
 

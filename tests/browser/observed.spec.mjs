@@ -24,9 +24,7 @@ test('a group description and recorded kcat output name the hot key and the prod
     page,
     ['GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID', ...rows].join('\n'),
   );
-  await expect(page.locator('.fix code')).toHaveText(
-    String.raw`kcat -b localhost:9092 -C -t payouts -p 0 -o -1000 -X auto.offset.reset=earliest -e -f '%K\t%k\t%p\t%o\t%T\n'`,
-  );
+  await expect(verdict(page)).toHaveAttribute('data-verdict', 'hot-partition');
   expect(await page.locator('.frame').innerText()).not.toMatch(/BBCA|market-updates|notifications/);
 
   await paste(page, file('kcat-partition-0.txt'));

@@ -1,12 +1,13 @@
 //! How far the group is in each partition, and how much lag is normal between two commits.
 
-use alloc::{collections::BTreeMap, vec::Vec};
+use alloc::vec::Vec;
 
 use crate::observed::{
     GroupType,
     model::{Observations, ObservedTopic},
     stats::{Stats, at, lower_quartile, sum},
 };
+use crate::order::OrderBy;
 
 /// Less lag than this is one poll's work, not a backlog.
 pub const MIN_BACKLOG: u64 = 100;
@@ -93,7 +94,7 @@ impl<'a> Progress<'a> {
             position.has_moved() == Some(true) && position.change.is_some_and(has_backlog)
         };
         let mut busy: Vec<_> = self.positions.iter().filter(is_draining).map(|position| position.consumer).collect();
-        busy.sort_unstable();
+        busy.order_by(Ord::cmp);
         let any_moved = self.positions.iter().any(|position| position.has_moved() == Some(true));
         let is_stalled = |position: &&Position| {
             // A few records may have arrived since the last commit.
@@ -113,11 +114,10 @@ pub struct Reader<'a>(pub Vec<Position<'a>>);
 impl<'a> Reader<'a> {
     /// One for each consumer, and one for each partition whose consumer is unknown.
     pub fn by_consumer(positions: impl Iterator<Item = Position<'a>>) -> Vec<Self> {
-        let mut readers = BTreeMap::<_, Self>::new();
-        for (index, position) in positions.enumerate() {
-            readers.entry(position.consumer.ok_or(index)).or_default().0.push(position);
-        }
-        readers.into_values().collect()
+        let mut positions: Vec<_> = positions.collect();
+        positions.order_by_key(|position| (position.consumer.is_none(), position.consumer));
+        let groups = positions.chunk_by(|one, next| one.consumer.is_some() && one.consumer == next.consumer);
+        groups.map(|group| Self(group.into())).collect()
     }
 
     pub fn join<'b>(readers: impl IntoIterator<Item = &'b Self>) -> Self
@@ -145,7 +145,7 @@ impl<'a> Reader<'a> {
     pub fn in_worst_topic(&self) -> Self {
         let worst = self.0.iter().max_by_key(|position| position.lag).map(|position| &position.topic.name);
         let mut positions: Vec<_> = self.0.iter().filter(|one| Some(&one.topic.name) == worst).copied().collect();
-        positions.sort_by_key(|position| position.partition);
+        positions.order_by_key(|position| position.partition);
         Self(positions)
     }
 
@@ -153,7 +153,7 @@ impl<'a> Reader<'a> {
     pub fn finding(&self, id: &'static str) -> super::Finding {
         let part = self.in_worst_topic();
         let mut consumers: Vec<_> = part.0.iter().filter_map(|position| Some(position.consumer? as usize)).collect();
-        consumers.sort_unstable();
+        consumers.order_by(Ord::cmp);
         consumers.dedup();
         let partitions: Vec<_> = part.0.iter().map(|position| position.partition).collect();
         let out = super::Finding::new(id).about(part.0.first().map_or("", |position| &position.topic.name));

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::{
     observed::{Source, source::Fact},
+    order::OrderBy,
     redis::{SLOTS, cluster::Cluster},
 };
 
@@ -112,10 +113,10 @@ impl<'a> Redis<'a> {
             out.is_partial |= source.has_note("masters-missing");
             out.states_uncovered |= source.has_note("uncovered");
         }
-        out.failed.sort_unstable();
+        out.failed.order_by(Ord::cmp);
         out.failed.dedup();
         out.open.extend(layout.iter().flat_map(|cluster| &cluster.open).map(|open| usize::from(open.slot.get())));
-        out.open.sort_unstable();
+        out.open.order_by(Ord::cmp);
         out.open.dedup();
         out.masters = masters(sources, layout);
         out.masters.retain(|master| master.slots != Some(0) || !out.failed.contains(&&*master.address));

@@ -39,11 +39,13 @@ fn analyze<'a>(context: &'a Context) -> Sliced<Option<Section<'a>>> {
 fn answer(report: &Report) -> Answer {
     let load = &report.load;
     let hotter = load.hotter.map(|id| TopicId::named(id).select(&load.a, &load.b));
+    // A generated workload has a known distribution.
+    let is_sample = !report.settings.stable_keys && report.settings.workload.is_empty();
     match hotter.and_then(|load| load.verdict) {
         _ if report.is_empty() => Answer::NO_KEYS,
         _ if report.biased_sample().is_some() => Answer::unknown("partial-sample"),
         _ if is_one_partitions_keys(report) => Answer::unknown("one-partition-sample"),
-        _ if !report.settings.stable_keys && hotter.is_some_and(TopicLoad::is_noise) => Answer::unknown("small-sample"),
+        _ if is_sample && hotter.is_some_and(TopicLoad::is_noise) => Answer::unknown("small-sample"),
         Some("even") => Answer::good("even-load"),
         Some(verdict) => Answer::problem(verdict),
         None if load.a.random_weight + load.b.random_weight > 0.0 => Answer::good("drawn-load"),

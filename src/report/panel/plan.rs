@@ -8,6 +8,7 @@ use alloc::{
 
 use super::{Answer, Context, Fix, PanelModel, Report, Scenario, Section, Sliced, Trial, mapping};
 use crate::{
+    order::OrderBy,
     partitioner::catalog::is_kafka,
     report::{
         fix::count::{create, roll_out},
@@ -88,7 +89,7 @@ pub(super) fn proposals(
         (true, _) => 1,
         (false, _) => 2,
     };
-    fixes.sort_by_key(cost);
+    fixes.order_by_key(cost);
     for fix in &mut fixes {
         fix.rank = cost(fix);
         // There is nothing to compare with before a topic exists, and nothing to measure without edits.

@@ -18,6 +18,7 @@ use crate::observed::{
     model::ObservedTopic,
     stats::{Stats, at},
 };
+use crate::order::OrderBy;
 
 pub(super) const RULE: Rule = Rule { id: "lag", panel: "consumers", check };
 
@@ -46,7 +47,7 @@ fn check(case: &Case) -> Vec<Outcome> {
 
 /// The readers whose lag stands out from the others'.
 fn standing_out<'a>(mut readers: Vec<Reader<'a>>, topic: &ObservedTopic) -> Option<Reader<'a>> {
-    readers.sort_by_key(|reader| core::cmp::Reverse(reader.lag()));
+    readers.order_by_key(|reader| core::cmp::Reverse(reader.lag()));
     let part = |reader: &Reader| reader.lag().max(1) as f64 / reader.written().unwrap_or(1).max(1) as f64;
     // The number of ways to choose the lagging readers, as a logarithm.
     let mut ways = 0.0;
@@ -81,7 +82,7 @@ fn outlier(positions: &[Position]) -> Option<Outcome> {
         return Some(Outcome::Problem(out, Confidence::Likely));
     }
     let mut owners: Vec<_> = high.0.iter().filter_map(|position| position.consumer).map(Some).collect();
-    owners.sort_unstable();
+    owners.order_by(Ord::cmp);
     let owned = positions.iter().filter(|position| owners.binary_search(&position.consumer).is_ok()).count();
     let out = high
         .finding("slow-consumer")

@@ -19,6 +19,7 @@ use crate::observed::{
     },
     stats::{Stats, at},
 };
+use crate::order::OrderBy;
 
 pub(super) const RULE: Rule = Rule { id: "lag-trend", panel: "consumers", check };
 
@@ -59,7 +60,7 @@ fn check(case: &Case) -> Vec<Outcome> {
     // The stuck rule reports these consumers.
     let stalled = progress.stalled().into_iter().filter(|position| position.lag > 1);
     let mut stalled: Vec<_> = stalled.map(|position| (&position.topic.name, position.partition)).collect();
-    stalled.sort_unstable();
+    stalled.order_by(Ord::cmp);
     let moving = progress.positions.iter().filter(|position| {
         position.change.is_some() && stalled.binary_search(&(&position.topic.name, position.partition)).is_err()
     });
