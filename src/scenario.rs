@@ -85,6 +85,9 @@ pub struct Scenario {
     pub others: Vec<OtherTopic>,
     /// Whether topic A is the only topic.
     pub single: bool,
+    /// Whether the user started this scenario from nothing. Its [assumed](Self::assumed) counts are then placeholders, which no answer
+    /// uses; see [`Report::missing`](crate::report::Report::missing).
+    pub is_own: bool,
     /// Settings that are left over from an example.
     pub assumed: Vec<Assumed>,
     /// Whether Redis keys are hashed as typed; `None` for the default, see [`Scenario::has_literal_keys`].
@@ -454,6 +457,7 @@ impl Default for Scenario {
             b: Topic::default_for(TopicId::B),
             others: Vec::new(),
             single: false,
+            is_own: false,
             assumed: Vec::new(),
             literal_keys: None,
             seen: Default::default(),

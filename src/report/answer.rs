@@ -28,6 +28,7 @@ pub struct Answer {
     ///
     /// - with one topic: `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
     /// - with three or more topics: `topics-differ` if the compared pair matches and another topic does not
+    /// - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
     /// - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
     pub id: &'static str,
     /// The severity: `on` for no problem, `luck` for a result that only looks right, `off` for a problem, or `random` if undetermined.

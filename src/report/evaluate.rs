@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     cache::{Budget, Job, Sliced},
-    scenario::{Issue, Panel, Scenario, Table, link},
+    scenario::{Assumed, Issue, Panel, Scenario, Table, link},
 };
 
 #[cfg(test)]
@@ -36,6 +36,11 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     } else {
         analyze(&scenario, issues, options, budget)?
     };
+    report.missing = report.missing_in(report.panel());
+    if !report.missing.is_empty() {
+        report.verdict.fixes.clear();
+        return Ok(report);
+    }
     let trial = Trial { scenario: &scenario, before: Metrics::of(&report), is_full: options.is_full(), budget };
     report.panel_fixes = (model.fixes)(&trial, &report)?;
     report.verdict.fixes = trial.measure_all(core::mem::take(&mut report.verdict.fixes))?;
@@ -74,15 +79,18 @@ fn shared(context: &Context, comparison: Option<&Comparison>, mut issues: Vec<Is
     let consumers = consumers::report(places, &topics, &alignment, &load, (*rows, comparison))?;
     let mapping = keys::mapping(scenario, &alignment);
     let (link, link_complete) = link::write(scenario);
+    let no_owners = Default::default();
+    let owners = if scenario.lacks(Assumed::Consumers) { &no_owners } else { &consumers.owners };
     places.tell(&mut issues);
     Ok(Report {
         evidence: evidence::report(scenario, found, &alignment, &consumers, *rows, budget)?,
         verdict: verdict::report(scenario, &alignment, &consumers, budget)?,
-        keys: keys::report(context, &consumers.owners, mapping.form == "lines")?,
+        keys: keys::report(context, owners, mapping.form == "lines")?,
         redis: redis::report(scenario, None, 0..0, budget)?,
         observed,
-        trace: trace::report(scenario, places, &consumers.owners).filter(|_| context.has_keys()),
+        trace: trace::report(scenario, places, owners).filter(|_| context.has_keys()),
         settings: settings::report(scenario, &link, places.pin),
+        missing: Vec::new(),
         answer: Answer::default(),
         panel_fixes: Vec::new(),
         agreement: Agreement::default(),

@@ -76,6 +76,7 @@ pub(crate) fn answer(report: &Report, panel: Panel) -> Answer {
         Some(diagnosis) => {
             diagnosis.lead(panel.id()).map_or(Answer::NEEDS_KEYS, |&Finding { id, tone, .. }| Answer { id, tone })
         }
+        None if !report.missing_in(panel).is_empty() => Answer::unknown("missing-value"),
         None => (model(panel).answer)(report),
     }
 }

@@ -173,7 +173,9 @@ struct Question {
 impl Question {
     fn of(scenario: &Scenario) -> Self {
         let (topic, group) = (scenario.changed().0, Group::of(scenario));
-        let current = (!scenario.plan.new_topic).then_some(topic.partitions.get());
+        let id = scenario.change.topic();
+        let is_unknown = scenario.lacks(Assumed::Partitions(id)) && scenario.seen[id.index()].is_empty();
+        let current = (!scenario.plan.new_topic && !is_unknown).then_some(topic.partitions.get());
         let own = current.unwrap_or(group.size);
         let min = followers(scenario).map(|(_, topic)| topic.partitions.get()).fold(own, u32::max);
         let last = (6 * group.size).max(2 * min).min(MAX_PARTITIONS);

@@ -20,6 +20,8 @@ pub struct Settings {
     pub b: TopicSettings,
     /// The number of topics.
     pub topics: u32,
+    /// Whether the scenario is the user's own (`origin=own`) rather than an example or derived from one.
+    pub is_own: bool,
     /// The link fields whose values are left over from an example.
     pub assumed: Vec<String>,
     /// Whether the keys are the default ones, a preset's, or generated.
@@ -125,8 +127,10 @@ pub(super) fn report(scenario: &Scenario, link: &str, pin: Option<u32>) -> Setti
         a: topic(&scenario.a),
         b: topic(&scenario.b),
         topics: scenario.topic_count() as u32,
+        is_own: scenario.is_own,
         assumed: scenario.assumed.iter().map(|one| one.field().into()).collect(),
-        example_keys: scenario.observed.sources.iter().all(|source| source.has_note("example"))
+        example_keys: !scenario.is_own
+            && scenario.observed.sources.iter().all(|source| source.has_note("example"))
             && preset::has_example_keys(link),
         literal_keys: scenario.has_literal_keys(),
         stable_keys: scenario.plan.stable_keys,

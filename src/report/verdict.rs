@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     cache::{Budget, Sliced},
-    scenario::{Join, Scenario},
+    scenario::{Assumed, Join, Scenario},
 };
 
 /// Whether the topics are co-partitioned, and the first condition that fails. With one topic, the result is `not-needed`.
@@ -58,7 +58,7 @@ pub struct Light {
     /// Whether the check passes.
     #[doc(alias = "passed")]
     pub on: bool,
-    /// Whether the kind of join requires this check.
+    /// Whether the kind of join requires this check. `consumers` is not required while an own scenario has no group size.
     pub needed: bool,
 }
 
@@ -92,14 +92,23 @@ pub(super) fn report(
     };
     // Where keys do not match, an assignor would help only those that match by chance; a share group has to go regardless.
     let needs_assignor = scenario.share_group || matches!(id, "parted-consumers" | "aligned-by-luck" | "not-needed");
-    let fixes = pair::propose(scenario, consumers.keeper.filter(|_| needs_assignor));
+    let fixes = pair::propose(scenario, consumers.keeper.filter(|_| needs_assignor && has_group(scenario)));
     Ok(Verdict { id, lights, fixes, same_bytes })
+}
+
+/// Whether enough is known about the group to check it. A share group fails at any size.
+fn has_group(scenario: &Scenario) -> bool {
+    scenario.share_group || !scenario.lacks(Assumed::Consumers)
 }
 
 fn lights(scenario: &Scenario, consumers: &ConsumersReport) -> Vec<Light> {
     let Conditions([columns, bytes, count, partitioner]) = Conditions::of(scenario);
     let one_consumer = consumers.lined_up_parted == 0 && !scenario.share_group;
     [("key", columns && bytes), ("count", count), ("partitioner", partitioner), ("consumers", one_consumer)]
-        .map(|(id, on)| Light { id, on, needed: is_needed(id, scenario.join) })
+        .map(|(id, on)| Light {
+            id,
+            on,
+            needed: is_needed(id, scenario.join) && (id != "consumers" || has_group(scenario)),
+        })
         .into()
 }

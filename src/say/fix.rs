@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::{Text, Voice, names, shorten::cut, words::Value};
 use crate::{
+    order::ascending,
     partitioner::catalog::is_kafka,
     report::{
         Fix, TopicSettings,
@@ -34,12 +35,41 @@ pub struct SaidFix {
     /// The fix's preconditions, risks and side effects, and the checks that it leaves failing.
     #[doc(alias = "risks", alias = "caveats")]
     pub not: String,
+    /// The same one by one, the main risk first, and without the fix's benefit.
+    #[serde(skip)]
+    pub risks: Vec<String>,
     /// The link fields that preview the fix, as `[field, value]` with unencoded values.
     #[doc(alias = "edits")]
     pub set: Vec<[String; 2]>,
     /// Display order: lower is safer. See [`SaidVerdict::ranked`](super::SaidVerdict::ranked).
     pub rank: u32,
 }
+
+impl SaidFix {
+    /// A command that changes no setting, such as one that collects more input.
+    pub(super) fn step(id: String, title: String, command: String, not: String) -> Self {
+        let risks = Vec::from_iter((!not.is_empty()).then(|| not.clone()));
+        Self { id, title, command, is_line: true, not, risks, set: Vec::new(), rank: 0 }
+    }
+}
+
+/// The ids of the caveats that come before all others, worst first: what cannot be undone, what loses data, and what breaks ordering.
+const MAIN_RISKS: [&str; 14] = [
+    "irreversible",
+    "renamed-keys",
+    "bullmq",
+    "script",
+    "offset-reset",
+    "empty-topic",
+    "old-records",
+    "moved-keys",
+    "salt-order",
+    "key-order",
+    "not-atomic",
+    "internal-topic",
+    "streams-state",
+    "full-restart",
+];
 
 /// How many of the topics that a fix breaks are named.
 const NAMED: usize = 3;
@@ -54,24 +84,21 @@ impl Voice<'_> {
         panel::offered(self.report).into_iter().map(|fix| self.fix(fix)).collect()
     }
 
-    /// A fix's preconditions, risks and side effects.
-    pub(super) fn caveats(&self, fix: &Fix) -> Text {
+    /// A fix's preconditions, risks and side effects, each with its id.
+    fn caveats(&self, fix: &Fix) -> Vec<(&'static str, Text)> {
         let values = self.fix_values(fix);
         let say = |group: &str, id: &str| self.say(&format!("fix.{group}{id}"), &values);
         let mut notes = Vec::new();
-        if fix.light == "load" {
-            let side = TopicId::named(fix.side);
-            notes.push(self.effect(fix, "fix.load", side.select("load-a", "load-b")));
-        }
-        notes.extend(fix.requires.iter().map(|id| say("requires.", id)));
-        notes.extend(fix.risks.iter().map(|id| say("risk.", id)));
+        notes.extend(fix.requires.iter().map(|id| (*id, say("requires.", id))));
+        notes.extend(fix.risks.iter().map(|id| (*id, say("risk.", id))));
         for id in &fix.worsens {
             let message = format!("fix.worse.{}", if id.starts_with("load") { "load" } else { id });
-            notes.push(self.effect(fix, &message, id));
+            notes.push((*id, self.effect(fix, &message, id)));
         }
-        notes.extend((!fix.breaks.is_empty()).then(|| say("", "breaks")));
-        notes.extend((!fix.leaves.is_empty() && fix.light != "load").then(|| say("", "leaves")));
-        Text::join(notes)
+        notes.extend((!fix.breaks.is_empty()).then(|| ("breaks", say("", "breaks"))));
+        notes.extend((!fix.leaves.is_empty() && fix.light != "load").then(|| ("leaves", say("", "leaves"))));
+        notes.retain(|(_, text)| !text.is_empty());
+        notes
     }
 
     pub(super) fn fix(&self, fix: &Fix) -> SaidFix {
@@ -82,12 +109,18 @@ impl Voice<'_> {
             (_, Some(_)) => "client",
             _ => kind,
         };
+        let metric = TopicId::named(fix.side).select("load-a", "load-b");
+        let benefit = (fix.light == "load").then(|| self.effect(fix, "fix.load", metric));
+        let caveats = self.caveats(fix);
+        let severity = |id| MAIN_RISKS.iter().take_while(|main| **main != id).count() as u64;
+        let order = ascending(caveats.iter().map(|(id, _)| severity(*id)));
         SaidFix {
+            risks: order.into_iter().filter_map(|index| Some(caveats.get(index as usize)?.1.plain())).collect(),
             id: self.fix_id(fix),
             title: say("", kind).plain(),
             is_line: command.is_some(),
             command: command.unwrap_or_else(|| say("how.", how).plain()),
-            not: self.caveats(fix).plain(),
+            not: Text::join(benefit.into_iter().chain(caveats.into_iter().map(|(_, text)| text))).plain(),
             set: fix.edits.clone(),
             rank: fix.rank,
         }

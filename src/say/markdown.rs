@@ -19,8 +19,11 @@ impl Voice<'_> {
     /// assert!(text.contains("\n\n**Fix: Repartition market-updates to 8"));
     /// ```
     pub fn markdown(&self, fix: &str, table: Option<&SaidTable>) -> String {
-        let Sentence { lead, rest, .. } = self.sentence();
-        let rest = Text::join([rest, self.assumptions()]);
+        let sentence = self.sentence();
+        // The list of topics has the other counts.
+        let has_counts = self.report.missing.is_empty() && (sentence.runs_on() || self.report.plan.is_some());
+        let Sentence { counts, lead, rest } = sentence;
+        let rest = Text::join([if has_counts { counts } else { Text::default() }, rest, self.assumptions()]);
         let mut parts =
             Vec::from([format!("**{}** {}", marked(&lead, false), marked(&rest, false)).trim_end().to_owned()]);
         if self.report.observations().is_some() {

@@ -21,10 +21,13 @@ mod consumers;
 mod lag;
 mod load;
 mod mapping;
+mod missing;
 mod plan;
 mod producer;
 mod redis;
 mod trace;
+
+pub(super) use plan::rounded;
 
 struct PanelText {
     headline: fn(&Voice) -> Sentence,
@@ -87,7 +90,9 @@ impl Voice<'_> {
     /// The headline of the open panel.
     #[doc(alias = "headline")]
     pub fn sentence(&self) -> Sentence {
-        (self.text().headline)(self)
+        let sentence = (self.text().headline)(self);
+        let has_fields = self.report.settings.is_own && self.report.observations().is_none();
+        if has_fields { self.with_fields(sentence) } else { sentence }
     }
 
     /// The headline of the panel with this id, for the same report. An unknown id means the Mapping panel.
@@ -96,7 +101,16 @@ impl Voice<'_> {
     }
 
     fn text(&self) -> &'static PanelText {
-        if self.report.observations().is_some() { &cluster_output::TEXT } else { text(self.panel) }
+        match self.report.observations() {
+            Some(_) => &cluster_output::TEXT,
+            None if self.is_incomplete() => &missing::TEXT,
+            None => text(self.panel),
+        }
+    }
+
+    /// Whether the panel needs a value that is not set.
+    fn is_incomplete(&self) -> bool {
+        !self.report.missing_in(self.panel).is_empty()
     }
 
     /// The open panel's answer, with its checks and fixes.
@@ -120,7 +134,26 @@ impl Voice<'_> {
                 fix.set.clear();
             }
         }
-        SaidVerdict { id, tone, lights: (text.checks)(self), fixes, advice, next: (text.next)(self) }
+        let mut next = (text.next)(self);
+        next.extend(self.slot_of_only_key());
+        SaidVerdict { id, tone, lights: (text.checks)(self), fixes, advice, next }
+    }
+
+    /// The preconditions, risks and side effects of the open panel's fix with this id, the main risk first; empty for an unknown id.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
+    ///
+    /// let report = report(&Scenario::default(), Vec::new());
+    /// let risks = Voice::new(&report, &Words::of(Lang::En)).risks("more-partitions-a");
+    /// assert_eq!(risks[0], "Cannot be undone.");
+    /// ```
+    pub fn risks(&self, fix: &str) -> Vec<String> {
+        self.find_fix(fix).map(|fix| fix.risks).unwrap_or_default()
+    }
+
+    pub(super) fn find_fix(&self, id: &str) -> Option<SaidFix> {
+        (self.text().fixes)(self).into_iter().find(|fix| fix.id == id)
     }
 
     /// If all is well in the open panel, the problems that others have found.
@@ -157,7 +190,7 @@ impl Voice<'_> {
     /// assert_eq!(titles, [("lines", "Same partition"), ("why", "Why"), ("streams", "What Kafka Streams does")]);
     /// ```
     pub fn notes(&self) -> Vec<Note> {
-        let reported = self.reported().filter(|_| self.report.observations().is_none());
+        let reported = self.reported().filter(|_| self.report.observations().is_none() && !self.is_incomplete());
         reported.into_iter().chain((self.text().notes)(self)).collect()
     }
 
@@ -235,6 +268,9 @@ impl Voice<'_> {
             let maker = maker(self.tables().iter().find(|known| **known == id)?);
             return Some((output.table(&maker)?, maker.more.get()));
         }
+        if self.is_incomplete() {
+            return None;
+        }
         let (id, make) = Panel::ALL.iter().flat_map(|panel| text(*panel).builders).find(|(known, _)| *known == id)?;
         let maker = maker(id);
         Some((make(&maker), maker.more.get()))
@@ -274,9 +310,17 @@ impl Voice<'_> {
 
     /// The assumptions and caveats of the open panel's answer, such as example settings or a partial sample; empty if there are none.
     pub fn assumptions(&self) -> Text {
-        let parts: Vec<_> = (self.text().assumed)(self).iter().map(|(text, _)| text.plain()).collect();
+        if self.is_incomplete() {
+            return self.observed_caveats();
+        }
+        let parts: Vec<_> = self.example_values().iter().map(|(text, _)| text.plain()).collect();
         let list = (!parts.is_empty()).then(|| self.say("assumed.list", &[("list", parts.join("; ").into())]));
         Text::join([self.observed_caveats(), self.sample_caveats(), list.unwrap_or_default()])
+    }
+
+    /// The example values that the answer depends on. An own scenario has none.
+    fn example_values(&self) -> Vec<Named> {
+        if self.report.settings.is_own { Vec::new() } else { (self.text().assumed)(self) }
     }
 
     /// All localized text of the open panel, except the content of its tables.
@@ -297,7 +341,7 @@ impl Voice<'_> {
         Said {
             sentence: self.sentence(),
             assumed: self.assumptions(),
-            assumed_fields: (text.assumed)(self).into_iter().flat_map(|(_, fields)| fields).collect(),
+            assumed_fields: self.example_values().into_iter().flat_map(|(_, fields)| fields).collect(),
             verdict: self.verdict(),
             issues: self.report.issues.iter().map(|issue| self.issue(issue)).collect(),
             topics: self.shown_topics().filter(|_| has_topics).map(|(_, topic, _)| self.written_by(topic)).collect(),

@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::{Piece, Text, Voice, names, words::Value};
 use crate::{
     partitioner::{Rule, catalog::resolve},
-    report::{KeyRow, NoKey, Report, Settings, TopicSettings, evidence::Found, is_computed},
+    report::{KeyRow, NoKey, Report, Settings, TopicSettings, evidence::Found, is_computed, missing::MEMBERS},
     scenario::{Join, consumers::SHARE_GROUP},
 };
 
@@ -20,7 +20,8 @@ use crate::{
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Sentence {
-    /// The partition counts concerned, as editable pieces; empty if the headline itself has them, or with more than two topics.
+    /// The partition counts and other settings concerned, as editable pieces; empty if the headline itself has them, or with more than
+    /// two topics. In the user's own scenario it has every value that can be missing, and completes a `lead` that has no full stop.
     pub counts: Text,
     /// The result.
     pub lead: Text,
@@ -31,6 +32,11 @@ pub struct Sentence {
 impl Sentence {
     pub(super) fn new(lead: Text, rest: Text) -> Self {
         Self { counts: Text::default(), lead, rest }
+    }
+
+    /// Whether the headline is an unfinished sentence, which `counts` completes.
+    pub(crate) fn runs_on(&self) -> bool {
+        !self.lead.plain().ends_with(['.', '?'])
     }
 
     /// The result and the explanation as one string, without `counts`.
@@ -193,7 +199,16 @@ impl Voice<'_> {
 
     /// A number that the reader can set where it stands.
     pub(super) fn settable(&self, field: &'static str, value: u32) -> Value {
-        Piece::Count { count: field, text: self.words.count(value) }.into()
+        let text =
+            if self.report.is_unset(field) && field != "masters" { String::new() } else { self.words.count(value) };
+        Piece::Count { count: field, text }.into()
+    }
+
+    /// The group size, which is no setting any more after joins and leaves.
+    pub(super) fn members(&self) -> Value {
+        let Report { settings, consumers, .. } = self.report;
+        let is_setting = settings.steps.is_empty() || self.report.is_unset(MEMBERS);
+        if is_setting { self.settable(MEMBERS, consumers.members) } else { consumers.members.into() }
     }
 
     /// Adds the partition counts to a headline. With more than two topics, their overview has them.

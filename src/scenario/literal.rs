@@ -6,9 +6,9 @@ use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
 use crate::{cache::Budget, redis::lookup};
 
 impl Scenario {
-    /// Whether Redis keys are hashed as typed. That is the default with one topic.
+    /// Whether Redis keys are hashed as typed. That is the default with one topic, and in the user's [own](Self::is_own) scenario.
     pub fn has_literal_keys(&self) -> bool {
-        self.literal_keys.unwrap_or(self.single)
+        self.literal_keys.unwrap_or(self.single || self.is_own)
     }
 
     /// The Redis settings in effect: literal keys have one pattern, which adds nothing.
@@ -32,12 +32,9 @@ impl Scenario {
 
     /// The rows of a panel with literal keys. Without keys of the user's own, they are the keys of the user's commands.
     pub(super) fn literal_rows(&self, before: Option<&Self>) -> Rc<Table> {
-        if let Some(commands) = self
-            .redis
-            .command
-            .as_ref()
-            .filter(|_| self.data == Self::default().data || (self.data.is_empty() && !self.observed.is_empty()))
-        {
+        if let Some(commands) = self.redis.command.as_ref().filter(|_| {
+            self.data == Self::default().data || (self.data.is_empty() && (self.is_own || !self.observed.is_empty()))
+        }) {
             let keys = self.keys_of(commands);
             return before
                 .filter(|before| *before.rows == keys)

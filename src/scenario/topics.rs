@@ -81,6 +81,11 @@ impl Scenario {
         self.single
     }
 
+    /// Whether a value is only a placeholder: the scenario is the user's own, and does not set it.
+    pub(crate) fn lacks(&self, value: Assumed) -> bool {
+        self.is_own && self.assumed.contains(&value)
+    }
+
     /// The number of topics, 1 to [`MAX_TOPICS`].
     pub fn topic_count(&self) -> usize {
         if self.single { 1 } else { (2 + self.others.len()).min(MAX_TOPICS) }

@@ -12,7 +12,7 @@ use crate::{
         conditions::{Conditions, differences},
         consumers, load, share,
     },
-    scenario::{Consumers, Join, Scenario, Topic, TopicId, View, keyed::REKEY_COST, link},
+    scenario::{Assumed, Consumers, Join, Scenario, Topic, TopicId, View, keyed::REKEY_COST, link},
 };
 
 /// The metrics that are compared before and after a fix. Shares are fractions from 0 to 1.
@@ -145,15 +145,19 @@ impl Trial<'_> {
         fix.outcome = Some(Outcome { before, after });
         let is_keyed = scenario.join == Join::Keyed;
         let [load_a, load_b] = [0, 1].map(|side| is_lower(before.busiest[side], after.busiest[side]));
+        let has_group = !scenario.lacks(Assumed::Consumers);
         let worse = [
             ("matches", is_keyed && after.matches < before.matches),
             ("skipped", after.skipped > before.skipped),
             ("load-a", load_a),
             ("load-b", load_b && !scenario.is_single()),
-            ("consumers", is_keyed && before.split == 0 && after.split > 0),
-            ("idle", after.idle > before.idle),
+            ("consumers", has_group && is_keyed && before.split == 0 && after.split > 0),
+            ("idle", has_group && after.idle > before.idle),
             // A busier partition already explains a busier consumer.
-            ("consumer-load", !load_a && !load_b && is_lower(before.busiest_consumer, after.busiest_consumer)),
+            (
+                "consumer-load",
+                has_group && !load_a && !load_b && is_lower(before.busiest_consumer, after.busiest_consumer),
+            ),
         ];
         fix.worsens.extend(worse.into_iter().filter_map(|(id, is_worse)| is_worse.then_some(id)));
         let side = TopicId::named(fix.side).index();

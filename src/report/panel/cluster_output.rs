@@ -19,7 +19,7 @@ use crate::{
     scenario::Panel,
 };
 
-const BROKER: &str = "--bootstrap-server localhost:9092";
+pub(crate) const BROKER: &str = "--bootstrap-server localhost:9092";
 
 /// The finding that a panel leads with, or else the output that it needs.
 pub(crate) fn lead(diagnosis: &Diagnosis, panel: Panel) -> Finding {

@@ -37,10 +37,12 @@ fn headline(voice: &Voice) -> Sentence {
     }
     let (from, to) = (settings.a.partitions, settings.b.partitions);
     let moved = alignment.keys_apart;
+    // An own scenario has this field among its counts.
+    let count = if voice.report.settings.is_own { from.into() } else { voice.settable(change.of, from) };
     let values = [
         ("n", moved.into()),
         ("m", alignment.keys.into()),
-        ("from", voice.say_of("say.partitions", &[("n", voice.settable(change.of, from))], from).into()),
+        ("from", voice.say_of("say.partitions", &[("n", count)], from).into()),
         ("to", voice.settable("change", to)),
     ];
     let id = match moved {

@@ -59,7 +59,7 @@ fn fixes(voice: &Voice) -> Vec<SaidFix> {
         let lines = command(step, &finding, output.diagnosis);
         let (id, is_line, command) =
             (format!("observed-{}", step.id()), lines.is_some(), lines.unwrap_or_else(|| text(".how")));
-        SaidFix { id, title: text(""), is_line, command, not: text(".note"), set: Vec::new(), rank }
+        SaidFix { is_line, rank, ..SaidFix::step(id, text(""), command, text(".note")) }
     };
     (0..).zip(&finding.steps).map(step).collect()
 }

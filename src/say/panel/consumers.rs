@@ -43,8 +43,7 @@ fn headline(voice: &Voice) -> Sentence {
     let Report { settings, consumers, .. } = voice.report;
     let (a, members) = (settings.a.partitions, consumers.members);
     let values = [
-        // After joins and leaves it is no setting any more.
-        ("members", if settings.steps.is_empty() { voice.settable("members", members) } else { members.into() }),
+        ("members", voice.members()),
         ("topic", voice.name(&settings.a).into()),
         ("topics", settings.topics.into()),
         ("n", consumers.partitions.into()),

@@ -168,7 +168,7 @@ impl Voice<'_> {
     pub fn caption(&self, topic: &str) -> Text {
         let load = TopicId::named(topic).select(&self.report.load.a, &self.report.load.b);
         match load.busiest_share {
-            _ if self.report.panel() != Panel::Load => self.sentence().lead,
+            _ if self.report.panel() != Panel::Load || self.is_incomplete() => self.sentence().lead,
             None => Text::default(),
             share => self.say("say.load.busiest", &[("share", self.share(share))]),
         }

@@ -11,7 +11,7 @@ use crate::{
 };
 
 pub(super) const TEXT: PanelText = PanelText {
-    headline: |voice| voice.about_pair(voice.all_topics(voice.mapping())),
+    headline,
     checks: |voice| voice.pair_checks(),
     advice: |voice| voice.pair_advice(),
     charts: |voice| voice.charts(&["mapping"]),
@@ -21,6 +21,16 @@ pub(super) const TEXT: PanelText = PanelText {
     builders: &[("mapping", mapping), ("topics", overview)],
     ..super::DEFAULT
 };
+
+fn headline(voice: &Voice) -> Sentence {
+    let partition = voice.report.keys.rows.iter().find(|row| row.key.is_some()).and_then(|row| row.a);
+    match voice.only_key().zip(partition) {
+        Some((key, partition)) => {
+            Sentence::new(voice.key_lead(key, format!("{partition}")), voice.with_others(Text::default()))
+        }
+        None => voice.about_pair(voice.all_topics(voice.mapping())),
+    }
+}
 
 fn legend(voice: &Voice) -> Vec<Option<LegendEntry>> {
     let [on, off] = match voice.report.mapping.form {
@@ -91,7 +101,9 @@ impl Voice<'_> {
             ("client", self.client(&settings.a).into()),
             ("hash", names::hash(&settings.a.client, &self.words).into()),
         ];
-        Sentence::new(lead, self.with_others(self.say("single.producer", &values)))
+        // An own scenario has the client among its counts.
+        let producer = if settings.is_own { Text::default() } else { self.say("single.producer", &values) };
+        Sentence::new(lead, self.with_others(producer))
     }
 
     /// How much lines up, and how much would by chance.

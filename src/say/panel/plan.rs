@@ -16,7 +16,10 @@ use crate::{
 pub(super) mod tables;
 
 pub(super) const TEXT: PanelText = PanelText {
-    headline: |voice| voice.plan().map_or_else(|| voice.nothing(), |plan| plan.headline()),
+    headline: |voice| match voice.plan() {
+        Some(plan) => Sentence { counts: voice.plan_fields(), ..plan.headline() },
+        None => voice.nothing(),
+    },
     fixes,
     advice,
     next: |_| Vec::new(),
@@ -112,8 +115,16 @@ impl Voice<'_> {
     }
 }
 
+/// Adds a plan's costs to the caveats of a fix, whose main risk stays the first.
+fn with_costs(mut fix: SaidFix, costs: Vec<Text>) -> SaidFix {
+    let others = fix.risks.split_off(fix.risks.len().min(1));
+    fix.risks.extend(costs.iter().filter(|cost| !cost.is_empty()).map(Text::plain));
+    fix.risks.extend(others);
+    SaidFix { not: Text::join(costs.into_iter().chain([fix.not.into()])).plain(), ..fix }
+}
+
 /// Whole records, unless there are so few that fractions matter.
-pub(super) fn rounded(records: f64) -> f64 {
+pub(in crate::say) fn rounded(records: f64) -> f64 {
     if records < 10.0 { records } else { libm::floor(records + 0.5) }
 }
 
@@ -228,10 +239,10 @@ impl PlanVoice<'_> {
             // The risks of another key are among the caveats.
             let cost = matches!(fix.id, "consumers" | "dedicated").then(|| self.option("cost", option));
             let more = self.say_all(&[(!plan.followers.is_empty(), "cost.follow"), (!fix.reversible, "cost.grows")]);
-            let not = Text::join(cost.into_iter().chain(more).chain([said.not.into()])).plain();
+            let said = with_costs(said, cost.into_iter().chain(more).collect());
             let [title, command] = ["option", "how"].map(|part| self.option(part, option).plain());
             let id = format!("plan-{}-{}", fix.id, option.key.join("\n"));
-            return SaidFix { id, title, command, is_line: false, not, ..said };
+            return SaidFix { id, title, command, is_line: false, ..said };
         }
         let outcome = plan.selected.filter(|outcome| Some(outcome.count) == fix.partitions).unwrap_or(plan.recommended);
         let joined: Vec<_> = plan.followers.iter().filter(|topic| fix.value(topic.id).is_some()).collect();
@@ -251,15 +262,14 @@ impl PlanVoice<'_> {
             Some(now) if now == outcome.count => "fix.follow",
             Some(_) => "fix.increase",
         };
-        let not = Text::join([
+        let costs = vec![
             say(outcome.count != plan.recommended.count, "cost.selected"),
             say(outcome.utilization.is_some_and(|used| used > 1.0 + EPSILON), "cost.overloaded"),
             say(outcome.moved_keys > 0, "cost.moved"),
             say(!joined.is_empty(), "cost.joined"),
             say(plan.current.is_none() && joined.is_empty(), "cost.create"),
-            said.not.into(),
-        ]);
-        SaidFix { id: "plan".into(), title: say(true, title).plain(), not: not.plain(), ..said }
+        ];
+        SaidFix { id: "plan".into(), title: say(true, title).plain(), ..with_costs(said, costs) }
     }
 
     /// The title (`option`), instruction (`how`) or `cost` of an option.

@@ -60,7 +60,7 @@ fn fixes(voice: &Voice) -> Vec<SaidFix> {
     if matches!(voice.report.answer.id, "nothing-seen" | "few-records" | "no-keys") {
         let [title, not] = ["bring.title", "bring.body"].map(|id| voice.words.text(id));
         let command = sample(&voice.report.settings.a.name, None);
-        return vec![SaidFix { id: "bring".into(), title, command, is_line: true, not, set: Vec::new(), rank: 0 }];
+        return vec![SaidFix::step("bring".into(), title, command, not)];
     }
     let Some((report, edits)) = as_written(voice.report) else { return Vec::new() };
     let fixes = voice.about(&report).offered_fixes().into_iter();

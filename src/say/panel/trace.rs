@@ -9,7 +9,7 @@ use alloc::{
 use super::{LegendEntry, Maker, Note, PanelText, Pick, SaidTable, Sentence, Text, Voice};
 use crate::{
     partitioner::catalog::COMPARED,
-    report::{TopicSettings, TraceSide},
+    report::{TopicSettings, TraceSide, missing::MEMBERS},
     say::{
         Piece, SaidRow, names,
         table::or_nothing,
@@ -57,7 +57,10 @@ impl Voice<'_> {
             return self.undecided();
         }
         let place = |side: &TraceSide| (side.partition, side.way);
-        let lead = self.places(key, place(a), place(b));
+        let lead = match a.partition.filter(|_| self.report.settings.is_own && self.report.is_single()) {
+            Some(partition) => self.key_lead(&trace.key, partition.to_string()),
+            None => self.places(key, place(a), place(b)),
+        };
         let [count_a, count_b] = self.topics().map(|(_, topic, _)| Value::from(topic.partitions));
         let why = match trace.parts_at.filter(|step| *step != "member") {
             _ if a.hex.is_empty() && b.hex.is_empty() => self.say("parts.ignored", &[]),
@@ -114,7 +117,9 @@ fn trace(maker: &Maker) -> SaidTable {
         Side { key: &trace.key, topic: &settings.a, at: &trace.a },
         Side { key: trace.key_b.as_ref().unwrap_or(&trace.key), topic: &settings.b, at: &trace.b },
     ];
-    let table = maker.table(columns, &STEPS, 0, |(id, parts_at, value)| {
+    // The last step is the consumer.
+    let steps = &STEPS[..STEPS.len() - usize::from(report.is_unset(MEMBERS))];
+    let table = maker.table(columns, steps, 0, |(id, parts_at, value)| {
         let [a, b] = sides.each_ref().map(|side| value(maker, side));
         let pick = (*id == "text").then_some(Pick::Key { id: trace.id });
         let mark = if parts_at.is_some() && *parts_at == trace.parts_at { "parts" } else { "" };

@@ -47,6 +47,7 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
             let found = Join::from_id(text).map(|choice| *join = choice);
             choice(field, text, found, join.id(), issues);
         }
+        "origin" => flag(field, text, ["example", "own"], &mut scenario.is_own, issues),
         "members" => consumers.members = number(field, text, (1, MAX_MEMBERS), consumers.members, issues),
         "assignor" if text == SHARE_GROUP => (consumers.assignor, *share_group) = (Consumers::default().assignor, true),
         "assignor" => {

@@ -9,7 +9,7 @@ use alloc::{
 
 use super::{
     PLAIN, decode_text, encode,
-    topics::ONLY_TOPIC,
+    topics::{ONLY_TOPIC, SECOND_TOPIC},
     value::{choice, flag, number},
     write::Fields,
 };
@@ -98,6 +98,8 @@ impl<'a> Parser<'a> {
         if is_example {
             scenario.data = Rc::new(Table::new([""]));
         }
+        // An own scenario has no example settings to replace.
+        let is_example = is_example && !scenario.is_own;
         if !scenario.data.is_empty() {
             Rc::make_mut(&mut scenario.observed).sources.retain(|source| !source.has_note("example"));
         }
@@ -191,7 +193,7 @@ impl Scenario {
         Context { cluster: self.redis.cluster(), has_layout: self.redis.layout.is_some(), ..Context::default() }
     }
 
-    fn assume(&mut self, value: Assumed, is_assumed: bool) {
+    pub(super) fn assume(&mut self, value: Assumed, is_assumed: bool) {
         self.assumed.retain(|other| *other != value);
         self.assumed.extend(is_assumed.then_some(value));
     }
@@ -206,7 +208,8 @@ fn adopt_topics(scenario: &mut Scenario, diagnosis: &Diagnosis, before: &[Source
     for (id, topic) in scenario.topics().filter(|(_, topic)| wanted.iter().all(|one| one.name != topic.name)) {
         let was_observed = before.iter().flat_map(|source| &source.facts).any(|fact| fact.name == topic.name);
         let has_records = scenario.entry(id).is_some_and(|(_, seen)| !seen.is_empty());
-        let is_unnamed = topic.name == Topic::default_for(id).name || topic.name == ONLY_TOPIC;
+        let is_unnamed =
+            topic.name == Topic::default_for(id).name || [ONLY_TOPIC, SECOND_TOPIC].contains(&&*topic.name);
         if is_unnamed || (was_observed && !has_records) || (id == TopicId::A && diagnosis.topic.is_empty()) {
             spare.insert(0, id);
         }
@@ -218,13 +221,16 @@ fn adopt_topics(scenario: &mut Scenario, diagnosis: &Diagnosis, before: &[Source
     for topic in wanted {
         let known = scenario.topics().find(|(_, known)| known.name == topic.name).map(|(id, _)| id);
         let Some(id) = known.or_else(|| spare.pop()).or(TopicId::new(scenario.topic_count())) else { break };
+        // A count that the user entered stays unless the output has one.
+        let is_users = |topic: &Topic| known.is_some() || [ONLY_TOPIC, SECOND_TOPIC].contains(&&*topic.name);
+        let keeps_count = scenario.is_own && topic.partitions.is_none() && scenario.topic(id).is_some_and(is_users);
         scenario.set_topic_count(scenario.topic_count().max(id.index() + 1));
         let (settings, _) = scenario.entry_mut(id);
         if is_topic_name(&topic.name) {
             settings.name.clone_from(&topic.name);
         }
         let is_default_client = settings.client == Client::default();
-        if is_free(id.id()) {
+        if is_free(id.id()) && !keeps_count {
             settings.partitions = topic.partitions.map_or(settings.partitions, partitions);
             scenario.assume(Assumed::Partitions(id), topic.partitions.is_none());
         }

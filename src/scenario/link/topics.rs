@@ -18,6 +18,8 @@ use crate::{
 
 /// The default name of a scenario's only topic, which is not the example's.
 pub(super) const ONLY_TOPIC: &str = "my-topic";
+/// The default name of topic B in the user's own scenario.
+pub(super) const SECOND_TOPIC: &str = "topic-2";
 
 /// Parses the fields in order, and holds those that depend on later fields.
 #[derive(Default)]
@@ -25,6 +27,8 @@ pub(super) struct Parser<'a> {
     /// Topics with an explicit key format.
     formats: Vec<TopicId>,
     is_a_named: bool,
+    is_b_named: bool,
+    has_join: bool,
     seen: Vec<(TopicId, &'a str, &'a str)>,
     pair: &'a str,
 }
@@ -41,7 +45,12 @@ impl<'a> Parser<'a> {
         let (prefix, suffix) = field.split_at(field.find('.').unwrap_or(field.len()));
         let is_too_many = |digits: &str| digits.parse::<u64>().is_ok_and(|count| count > MAX_TOPICS as u64);
         let mut too_many = |digits| issue::tell(issues, "topics", "too-many-topics", digits, &MAX_TOPICS.to_string());
+        let known_topics = scenario.topic_count();
         match (field, TopicId::from_id(prefix)) {
+            ("join", _) => {
+                self.has_join |= Join::from_id(&decode_text(value)).is_some();
+                return false;
+            }
             ("topics", _) if is_too_many(value) => too_many(value),
             ("topics", _) => {
                 let count =
@@ -51,6 +60,7 @@ impl<'a> Parser<'a> {
             ("pair", _) => self.pair = value,
             ("assumed", _) => scenario.assumed = assumed(&decode_text(value), issues),
             (_, Some(id)) => {
+                scenario.single &= !(scenario.is_own && field == "b");
                 let (topic, _) = scenario.entry_mut(id);
                 let known = issues.len();
                 if suffix == ".seen" {
@@ -62,11 +72,18 @@ impl<'a> Parser<'a> {
                 if issues.len() == known {
                     self.formats.extend((suffix == ".format").then_some(id));
                     self.is_a_named |= field == "a.name";
+                    self.is_b_named |= field == "b.name";
                 }
                 // Whoever configures a second topic has one.
                 scenario.assumed.retain(|assumed| *assumed != Assumed::Topics || id == TopicId::A || suffix == ".key");
             }
             _ => return prefix.strip_prefix('t').filter(|digits| is_too_many(digits)).map(too_many).is_some(),
+        }
+        if scenario.is_own {
+            for id in (known_topics..scenario.topic_count()).map_while(TopicId::new) {
+                scenario.assume(Assumed::Partitions(id), true);
+                scenario.assume(Assumed::Client(id), true);
+            }
         }
         true
     }
@@ -94,8 +111,14 @@ impl<'a> Parser<'a> {
                 *seen = read_seen(field, text, given.get(id.index()).and_then(Option::as_ref), cached, issues);
             }
         }
-        if scenario.single && !self.is_a_named {
+        if (scenario.single || scenario.is_own) && !self.is_a_named {
             scenario.a.name = ONLY_TOPIC.into();
+        }
+        if scenario.is_own && !self.is_b_named {
+            scenario.b.name = SECOND_TOPIC.into();
+        }
+        if scenario.is_own && !self.has_join {
+            scenario.join = Join::None;
         }
         scenario.assumed.retain(|assumed| match assumed {
             Assumed::Partitions(id) | Assumed::Client(id) => id.index() < count,
@@ -138,7 +161,7 @@ pub(super) fn write(out: &mut Fields, scenario: &Scenario, most: usize) -> bool 
     for (id, topic) in scenario.topics() {
         out.topic = id.id();
         let mut usual = Topic::default_for(id);
-        if scenario.single {
+        if scenario.single || scenario.is_own {
             // Always written, so that the topic keeps its name when a later field adds a topic.
             usual.name.clear();
         }
@@ -157,7 +180,7 @@ pub(super) fn write(out: &mut Fields, scenario: &Scenario, most: usize) -> bool 
         out.put(".salted", "hot", !keyed.hot_only);
     }
     out.topic = "";
-    out.put("join", scenario.join.id(), scenario.single || scenario.join == Join::default());
+    out.put("join", scenario.join.id(), scenario.single || (scenario.join == Join::default() && !scenario.is_own));
     let mut complete = true;
     for (id, _) in scenario.topics() {
         let Some((_, seen)) = scenario.entry(id).filter(|(_, seen)| !seen.is_empty()) else { continue };

@@ -50,6 +50,7 @@ pub fn write_whole(scenario: &Scenario) -> String {
 fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     let standard = Scenario::default();
     let mut out = Fields { link: String::from(VERSION), topic: "" };
+    out.put("origin", "own", !scenario.is_own);
     let mut complete = topics::write(&mut out, scenario, most);
     observed::write(&mut out, scenario);
     // Observations come without the example keys.
@@ -113,7 +114,9 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     out.text("lang", view.lang.map(Lang::id).unwrap_or_default(), "");
     out.text("theme", view.theme.id(), Theme::default().id());
     // Last, because a later field is no longer assumed.
-    out.text("assumed", &scenario.assumed.iter().map(|one| one.field()).collect::<Vec<_>>().join(","), "");
+    let assumed = scenario.assumed.iter().map(|one| one.field()).collect::<Vec<_>>().join(",");
+    // In an own scenario, the topics that `topics` adds are assumed unless this field says otherwise.
+    out.put("assumed", &assumed, assumed.is_empty() && !(scenario.is_own && scenario.topic_count() > 2));
     (out.link, complete)
 }
 

@@ -1,0 +1,60 @@
+//! The values that a panel needs, and which of them the user's own scenario has not set.
+
+use alloc::vec::Vec;
+
+use super::Report;
+use crate::scenario::{Join, Panel, TopicId};
+
+/// The link field of the group size.
+pub(crate) const MEMBERS: &str = "members";
+
+impl Report {
+    /// The link fields of the partition counts and the group size that a panel's answer depends on, in link order.
+    pub(crate) fn needed(&self, panel: Panel) -> Vec<&'static str> {
+        let is_keyed = self.settings.join == Join::Keyed.id();
+        let is_joined = self.settings.join != Join::None.id();
+        let needs = |id: &TopicId| {
+            let is_compared = id.index() < 2;
+            match panel {
+                Panel::Alignment if self.is_single() => false,
+                Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Load => is_compared || is_keyed,
+                Panel::Consumers => true,
+                // Records identify the count of their own topic.
+                Panel::Producer => is_joined && (is_compared || is_keyed) && self.coverage(id.id()).is_none(),
+                Panel::Change => self.change.as_ref().is_some_and(|change| change.of == id.id() || is_keyed),
+                // A planned topic with neither a count nor records is a new one.
+                Panel::Plan | Panel::Lag => self.plan.as_ref().is_some_and(|plan| {
+                    if plan.of == id.id() { plan.current.and(self.coverage(plan.of)).is_some() } else { is_keyed }
+                }),
+                Panel::Redis => false,
+            }
+        };
+        let counts = (0..self.settings.topics as usize).map_while(TopicId::new).filter(needs).map(TopicId::id);
+        counts.chain(matches!(panel, Panel::Consumers | Panel::Plan | Panel::Lag).then_some(MEMBERS)).collect()
+    }
+
+    /// The fields that a panel needs and that have only a placeholder.
+    pub(crate) fn missing_in(&self, panel: Panel) -> Vec<&'static str> {
+        if !self.settings.is_own || self.observations().is_some() {
+            return Vec::new();
+        }
+        self.needed(panel).into_iter().filter(|field| self.is_unset(field)).collect()
+    }
+
+    /// Whether a field of an own scenario has only a placeholder. A partition count that follows from records is not one.
+    pub(crate) fn is_unset(&self, field: &str) -> bool {
+        let settings = &self.settings;
+        let count = if field == "a" { settings.a.partitions } else { settings.b.partitions };
+        let is_bound = self.coverage(field).is_some_and(|seen| seen.least_count == count || seen.count == Some(count));
+        settings.is_own && !is_bound && settings.assumed.iter().any(|assumed| assumed == field)
+    }
+
+    fn coverage(&self, topic: &str) -> Option<&super::evidence::Coverage> {
+        let found = match topic {
+            "a" => &self.evidence.a,
+            "b" => &self.evidence.b,
+            _ => return None,
+        };
+        found.as_ref().map(|found| &found.coverage)
+    }
+}

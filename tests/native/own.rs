@@ -1,0 +1,148 @@
+//! The user's own scenario (`origin=own`): it guesses no value, and joins no topics by itself.
+#![cfg(all(feature = "say", feature = "data"))]
+
+use std::fs;
+
+use copartition::{
+    observed::import::{Import, read},
+    report::Report,
+    say::{Piece, Said, Text, Voice, Words},
+    scenario::{Lang, Panel, TopicId, link},
+};
+
+use crate::preview::{apply, open};
+
+const NEW: &str = "v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters";
+
+fn own(fields: &str) -> Report {
+    open(&format!("{NEW}&{fields}"))
+}
+
+fn pasted(file: &str) -> String {
+    let Import::Fields(fields) = read(&fs::read(format!("tests/observed/{file}")).unwrap()) else { panic!("{file}") };
+    fields
+}
+
+fn say(report: &Report) -> Said {
+    Voice::new(report, &Words::of(Lang::En)).all()
+}
+
+/// A text with its editable pieces in brackets.
+fn fields(text: &Text) -> String {
+    let piece = |piece: &Piece| match piece {
+        Piece::Count { count: field, text } | Piece::Choose { choose: field, text } => format!("[{field}={text}]"),
+        other => Text::from(other.clone()).plain(),
+    };
+    text.pieces().iter().map(piece).collect()
+}
+
+#[test]
+fn the_canonical_link_keeps_the_origin_the_join_and_what_is_missing() {
+    for (more, join, missing) in [
+        ("", "none", &["a"][..]),
+        ("a=6&topics=2", "none", &["b"]),
+        ("b=8", "none", &["a"]),
+        ("a=6&b=8&join=keyed", "keyed", &[]),
+        ("a=6&topics=3&join=keyed", "keyed", &["b", "t3"]),
+        ("topics=3&join=keyed&assumed=", "keyed", &[]),
+    ] {
+        let report = own(more);
+        assert_eq!((report.settings.join, &report.missing[..]), (join, missing), "{more}");
+        assert!(report.settings.is_own && !report.settings.example_keys && report.issues.is_empty(), "{more}");
+        assert_eq!(open(&report.link), report, "{more}");
+    }
+    let (mut scenario, _) = link::read(&format!("{NEW}&b=12"), None);
+    scenario.rearrange(&[TopicId::B, TopicId::A]);
+    let swapped = open(&link::write(&scenario).0);
+    assert_eq!((swapped.settings.join, swapped.settings.a.partitions, swapped.missing), ("none", 12, vec!["b"]));
+    assert!(open("v1:topics=1&rows=x&assumed=a,members").missing.is_empty());
+}
+
+#[test]
+fn tool_output_is_adopted_as_in_the_default_scenario() {
+    for entry in fs::read_dir("tests/observed/cases").unwrap() {
+        let name = entry.unwrap().file_name().into_string().unwrap();
+        let fields = pasted(&format!("cases/{name}"));
+        let (own, default) = (own(&fields), open(&format!("v1:&{fields}")));
+        let facts = |Report { settings, answer, .. }: &Report| {
+            (settings.panel, answer.id, settings.topics, settings.a.clone(), settings.masters)
+        };
+        assert_eq!(facts(&own), facts(&default), "{name}");
+        let is_join_error = name.starts_with("streams") || name.starts_with("ksql");
+        assert_eq!(own.settings.join, if is_join_error { default.settings.join } else { "none" }, "{name}");
+        assert_eq!(open(&own.link).settings, own.settings, "{name}");
+    }
+    let first = own(&format!("a=24&members=5&{}", pasted("cases/cluster-check-1.txt")));
+    let second = open(&format!("{}&{}&rows=x&panel=consumers", first.link, pasted("cases/bigkeys-1.txt")));
+    assert_eq!((second.settings.a.partitions, second.consumers.members, second.missing.len()), (24, 5, 0));
+}
+
+#[test]
+fn one_key_is_asked_about_and_then_answered() {
+    let asked = own("rows=cust-88213");
+    let said = say(&asked);
+    assert_eq!((said.verdict.id, said.verdict.tone), ("missing-value", "random"));
+    assert_eq!(said.sentence.lead.plain(), "cust-88213 goes to partition …");
+    assert_eq!(fields(&said.sentence.counts), "of [a=] partitions, written by [a.client=Java].");
+    assert_eq!(said.verdict.fixes[0].command, "kafka-topics.sh --bootstrap-server localhost:9092 --describe");
+    let [Piece::Set { set, .. }] = said.sentence.rest.pieces() else { panic!("no shortcut") };
+    assert!(say(&apply(&asked, set)).sentence.counts.plain().ends_with("6 partitions. topic-2 has 8 partitions."));
+    assert_eq!(apply(&asked, set).settings.join, "keyed");
+
+    let answered = say(&own("rows=cust-88213&a=24&pin=cust-88213"));
+    assert_eq!(answered.sentence.plain(), "cust-88213 goes to partition 13");
+    assert_eq!(fields(&answered.sentence.counts), "of [a=24] partitions, written by [a.client=Java].");
+    for said in [said, answered] {
+        let next: Vec<_> = said.verdict.next.iter().map(|next| (next.panel, &*next.text)).collect();
+        assert_eq!(next, [("redis", "In Redis Cluster, this key is in slot 7394.")]);
+    }
+}
+
+#[test]
+fn each_panel_asks_for_what_it_needs() {
+    let missing = |more: &str| {
+        let of = |panel: &Panel| own(&format!("rows=x;y&{more}&panel={}", panel.id())).missing.join(",");
+        Panel::ALL.iter().map(of).collect::<Vec<_>>().join(" | ")
+    };
+    // Mapping, Producer, Alignment, Load, Consumers, Change, Trace, Redis, Plan, Lag.
+    assert_eq!(missing(""), "a |  |  | a | a,members | a | a |  | members | members");
+    assert_eq!(
+        missing("a=4&members=2&topics=3&join=keyed"),
+        "b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 |  | b,t3 | b,t3"
+    );
+    let plan = own("rows=x,5;y,3&members=2&panel=plan");
+    assert_eq!(
+        fields(&say(&plan).sentence.counts),
+        "The plan is for [members=2] consumers and [plan.keys=changing keys]."
+    );
+    assert!(plan.plan.unwrap().current.is_none());
+    let bound = own("rows=x;y&a.seen=x+1;y+3&a=4&assumed=a");
+    assert!(bound.missing.is_empty() && say(&bound).assumed.plain().contains("at least 4"));
+}
+
+#[test]
+fn nothing_that_is_said_depends_on_a_placeholder() {
+    let words = Words::of(Lang::En);
+    for (topics, placeholders, assumed) in [
+        ("topics=1", ["a=6&members=3", "a=17&members=7"], "a,members"),
+        ("topics=2&join=keyed&a=4", ["b=4&members=3", "b=9&members=2"], "b,members"),
+        ("topics=3&join=keyed&a=4&b=4", ["t3=4&members=3", "t3=9&members=2"], "t3,members"),
+        ("a=5&b=5&topics=2&join=keyed&assignor=roundrobin", ["members=1", "members=2"], "members"),
+        ("a=6&b=8&topics=2&join=keyed", ["members=3", "members=14"], "members"),
+    ] {
+        for panel in Panel::ALL {
+            let [one, other] = placeholders.map(|values| {
+                let report = own(&format!("rows=w,9;x,2;y;z&{topics}&{values}&panel={}&assumed={assumed}", panel.id()));
+                let voice = Voice::new(&report, &words);
+                let said = voice.all();
+                let counts = fields(&said.sentence.counts);
+                assert!(report.missing.iter().all(|field| counts.contains(&format!("[{field}=]"))), "{counts}");
+                let shown = said.charts.len() + said.legend.len() + said.tables.len() + said.notes.len();
+                assert!(report.missing.is_empty() || shown + said.verdict.lights.len() + said.measures.len() == 0);
+                assert!(said.assumed.is_empty() && said.assumed_fields.is_empty());
+                (said.tables.iter().map(|id| voice.table(id)).collect::<Vec<_>>(), said)
+            });
+            assert_eq!(one, other, "{topics}, {}", panel.id());
+        }
+    }
+}
