@@ -92,7 +92,7 @@ export class EmbedDialog {
         this.#showResult('', '');
       }),
       el('p', { class: 'hint' }, words.text('embed.autoHint')),
-      this.#action('download', 'download', () => this.#download()),
+      this.#downloadAction(),
       ...(report.linkComplete
         ? [
             this.#action('element', 'copy-element', () => this.#copy(this.#elementCode())),
@@ -135,6 +135,23 @@ export class EmbedDialog {
     );
     button.addEventListener('click', onClick);
     return el('div', {}, button, hint);
+  }
+
+  /** The download button. It is enabled once its description can say whether the file will be interactive. */
+  #downloadAction() {
+    const { words, report } = this.#shown;
+    if (!report.linkComplete) return this.#action('download', 'download', () => this.#download(null));
+    const loading = loadRuntime(this.#stage.full());
+    const action = this.#action('download', 'download', async () => this.#download(await loading));
+    const [button, hint] = action.children;
+    button.toggleAttribute('disabled', true);
+    hint.textContent = words.text('embed.preparing');
+    hint.ariaLive = 'polite';
+    loading.then((runtime) => {
+      button.toggleAttribute('disabled', false);
+      hint.textContent = words.text(runtime ? 'embed.downloadHint' : 'embed.staticOnly');
+    });
+    return action;
   }
 
   /** The scenario with the chosen theme, in the language that the author sees. */
@@ -207,7 +224,8 @@ export class EmbedDialog {
     this.#code.select();
   }
 
-  async #download() {
+  /** @param {import('./standalone.js').Runtime | null} runtime null for a static file */
+  async #download(runtime) {
     const { words, report, preset } = this.#shown;
     const theme = this.#theme;
     const charts = (theme === 'auto' ? ['light', 'dark'] : [theme]).flatMap((scheme) =>
@@ -224,13 +242,11 @@ export class EmbedDialog {
       full,
       figure: this.#staticFigure(charts.join('')),
     };
-    const runtime = report.linkComplete ? await loadRuntime(this.#stage.full()) : null;
     const name = fileName([report.settings.panel, preset?.id], 'html');
     save(new Blob([standalonePage(content, runtime)], { type: 'text/html' }), name);
     if (!maySave()) return this.#showResult(words.text('embed.blocked'), '');
-    const warning = report.linkComplete && !runtime ? `${words.text('embed.staticOnly')} ` : '';
     this.#showResult(
-      warning + words.text('embed.saved', { name }),
+      words.text('embed.saved', { name }),
       iframeTag(name, this.#title, await this.#height) + (runtime ? RESIZE_SCRIPT : ''),
     );
   }

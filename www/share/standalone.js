@@ -31,6 +31,7 @@ function runtimeOf(html) {
 
 /**
  * The runtime of this page if it is self-contained, else of the site's embed.html or the npm package's full page.
+ * The query makes `cargo xtask serve` bundle embed.html; other servers ignore it.
  * @param {string | null} full the URL of the full page
  */
 export async function loadRuntime(full) {
@@ -41,7 +42,7 @@ export async function loadRuntime(full) {
     const policy = document.querySelector('meta[http-equiv]')?.getAttribute('content');
     return runtimeOf(`${policy};${scripts.join('')}`);
   }
-  for (const url of full ? [new URL('embed.html', full), full] : []) {
+  for (const url of full ? [new URL('embed.html?bundled', full), full] : []) {
     const runtime = await fetch(url)
       .then((response) => response.text())
       .then(runtimeOf, () => null);

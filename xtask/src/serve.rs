@@ -9,8 +9,8 @@ use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
 use crate::Result;
-use crate::build;
 use crate::project::root;
+use crate::{build, dist};
 
 /// How long a connection may say nothing.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -18,6 +18,8 @@ const PATIENCE: Duration = Duration::from_secs(60);
 const LONGEST_HEAD: u64 = 64 * 1024;
 const TEXT: &str = "text/plain; charset=utf-8";
 const PORTS: std::ops::Range<u16> = 8080..8180;
+/// What the embed dialog requests for *Download HTML*. Other servers ignore the query.
+const BUNDLED: &str = "/embed.html?bundled";
 
 pub fn run(options: &[&str]) -> Result {
     let Options { port, build, folder } = Options::parse(options)?;
@@ -42,6 +44,25 @@ static COMING: Mutex<Option<JoinHandle<()>>> = Mutex::new(None);
 
 fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
     shared.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+fn wait_for_importers() {
+    // Concurrent callers wait for the lock.
+    let mut coming = lock(&COMING);
+    if let Some(build) = coming.take() {
+        let _ = build.join();
+    }
+}
+
+/// The bundled `embed.html`, if `folder` is the unbundled `www` and bundling succeeds. Built per request, so it follows edits.
+fn bundled(folder: &Path) -> Option<Vec<u8>> {
+    static BUNDLING: Mutex<()> = Mutex::new(());
+    if root().join("www").canonicalize().ok()? != folder {
+        return None;
+    }
+    wait_for_importers();
+    let _alone = lock(&BUNDLING);
+    dist::figure_page().inspect_err(|error| eprintln!("xtask: Download HTML will save a static file: {error:#}")).ok()
 }
 
 struct Options {
@@ -118,13 +139,14 @@ fn answer(mut stream: &TcpStream, root: &Path) -> io::Result<()> {
     while lines.next().transpose()?.is_some_and(|line| !line.is_empty()) {}
     let (method, target) = first.split_once(' ').unwrap_or_default();
     let target = target.split(' ').next().unwrap_or_default();
-    if ["/pkg/reader", "/pkg/workbook"].iter().any(|module| target.starts_with(module))
-        && let Some(coming) = lock(&COMING).take()
-    {
-        // Others who ask for it wait for the lock.
-        let _ = coming.join();
+    if ["/pkg/reader", "/pkg/workbook"].iter().any(|module| target.starts_with(module)) {
+        wait_for_importers();
     }
-    let file = || resolve(root, target).and_then(|file| Some((content_type(&file), fs::read(&file).ok()?)));
+    let file = || {
+        let file = resolve(root, target)?;
+        let page = if target == BUNDLED { bundled(root) } else { None };
+        Some((content_type(&file), page.or_else(|| fs::read(&file).ok())?))
+    };
     let (status, kind, body) = match method {
         "GET" | "HEAD" => match file() {
             Some((kind, body)) => ("200 OK", kind, body),
@@ -320,6 +342,10 @@ mod tests {
         assert!(head.contains("\r\nContent-Type: application/wasm\r\n"), "{head}");
         assert!(head.contains("\r\nContent-Length: 4\r\n"), "{head}");
         assert!(head.ends_with("\r\n\r\n"), "{head}");
+
+        fs::write(folder.root().join("embed.html"), "<p>figure").unwrap();
+        let figure = ask(&format!("GET {BUNDLED}"));
+        assert!(figure.ends_with("\r\n\r\n<p>figure"), "only www is bundled: {figure}");
 
         let missing = ask("GET /../secret.txt");
         assert!(missing.starts_with("HTTP/1.1 404 "), "{missing}");
