@@ -20,6 +20,8 @@ mod load;
 use crate::report::redis::MAX_DRAWN as MAX_ROWS;
 /// Where the rows begin.
 const TOP: f64 = 54.0;
+/// The lowest and the highest row. Between them, the rows fill the chart.
+const ROW: [f64; 2] = [16.0, 56.0];
 /// The masters' blocks.
 const BLOCKS: [f64; 2] = [20.0, 24.0];
 
@@ -40,7 +42,7 @@ impl Plot {
         let left = wanted.min((pen.look.width * 0.42).floor()).max(left);
         let side = if report.settings.literal_keys { 52.0 } else { side };
         let rows = report.redis.rows.len().min(MAX_ROWS);
-        let row = number::within(((pen.look.height - TOP) / rows.max(1) as f64).floor(), 16.0, 24.0);
+        let row = number::within(((pen.look.height - TOP) / rows.max(1) as f64).floor(), ROW[0], ROW[1]);
         Self { left, right: pen.look.width - side, row, rows, shown: report.settings.slots }
     }
 

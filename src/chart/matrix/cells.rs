@@ -45,7 +45,7 @@ impl Grid {
         let (left, sums) = if pen.narrow() { (30.0, 0.0) } else { (number::within(name, 72.0, 140.0).ceil(), 104.0) };
         let (top, below) = (46.0, 22.0);
         let across = ((width - left - sums) / f64::from(columns)).floor().min(120.0);
-        let down = ((height - top - below) / f64::from(rows)).floor().min(40.0);
+        let down = ((height - top - below) / f64::from(rows)).floor().min(120.0);
         Self { left, top, pitch: [across.max(3.0), down.max(3.0)], rows, columns, sums }
     }
 

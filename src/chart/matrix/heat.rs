@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Cells are at most so large.
-const LARGEST: f64 = 16.0;
+const LARGEST: f64 = 36.0;
 
 /// Where the bitmap is, and what a row and a column of it stand for.
 struct Plot {

@@ -24,7 +24,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, tags: &[&HotTag]
         let [first, last] = widest_range(master);
         let (from, to) = (plot.within(plot.x(first)) + 1.0, plot.within(plot.x(last)));
         let length = (to - from) * master.share.unwrap_or(0.0);
-        pen.rect(from, y + plot.row / 2.0 - 4.0, length.max(0.0), 3.0, color(master.share));
+        pen.rect(from, y + plot.row.min(24.0) / 2.0 - 4.0, length.max(0.0), 3.0, color(master.share));
         let texts = [amount(pen, master.keys, master.share), number::count(master.keys, &pen.look.labels)];
         if let Some(text) = texts.iter().find(|text| room(text) + 8.0 <= to - from) {
             pen.start_text((from + 7.0, y - 2.0), Type::LABEL, color(master.share), text);
