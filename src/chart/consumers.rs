@@ -9,7 +9,7 @@ use alloc::{
 };
 
 use super::{
-    number,
+    Labels, number,
     pen::{FAIR_DASH, OFF_DASH_SHORT, Pen},
     scene::{Point, Type},
     state::States,
@@ -31,6 +31,12 @@ const MAX_COLUMNS: u32 = 32;
 /// The same in a narrower column.
 const LEAST_PITCH: f64 = 14.0;
 
+/// The width of the column of consumers: with names, and with bare numbers under a heading.
+const NAMES: f64 = 104.0;
+const NUMBERS: f64 = 64.0;
+/// The lowest and the highest row. Between them, the rows fill the chart.
+const ROW: [f64; 2] = [13.0, 172.0];
+
 /// So wide is a partition that stands before all members.
 const BAR: f64 = 10.0;
 
@@ -50,13 +56,15 @@ struct Plot<'a> {
 impl<'a> Plot<'a> {
     fn new(pen: &Pen, report: &'a Report) -> Self {
         let rows = &report.consumers.drawn_rows[..];
-        let (left, side) = if pen.narrow() { (38.0, 88.0) } else { (56.0, 150.0) };
+        let side = if pen.narrow() { 88.0 } else { 150.0 };
         // Nobody knows the loads of a share group.
         let is_shared = report.settings.assignor == SHARE_GROUP;
         let right = if is_shared { pen.look.width } else { pen.look.width - side };
         let room = pen.look.height - TOP - BELOW;
-        let row = number::within((room / rows.len().max(1) as f64).floor(), 13.0, 64.0);
+        let row = number::within((room / rows.len().max(1) as f64).floor(), ROW[0], ROW[1]);
         let columns = report.settings.a.partitions.max(report.settings.b.partitions);
+        let needed = if columns <= MAX_COLUMNS { f64::from(columns) * LEAST_PITCH } else { 0.0 };
+        let left = if !pen.narrow() && NAMES + needed <= right { NAMES } else { NUMBERS };
         Self {
             rows,
             left,
@@ -148,6 +156,11 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     draw_loads(pen, &plot, report);
 }
 
+/// `consumer 3`, or only the number.
+pub(super) fn consumer(labels: &Labels, number: u32, is_named: bool) -> String {
+    if is_named { format!("{} {number}", labels.member()) } else { number.to_string() }
+}
+
 /// Every partition before all members; of too many one box for each topic.
 fn draw_shared(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let marked = marked(report, states);
@@ -192,7 +205,8 @@ fn draw_columns(pen: &mut Pen, plot: &Plot) {
 fn draw_rows(pen: &mut Pen, plot: &Plot, states: &States) {
     let theme = pen.theme;
     let width = pen.look.width;
-    if !pen.narrow() {
+    let is_named = plot.left >= NAMES;
+    if !is_named {
         pen.start_text((0.0, 11.0), Type::LABEL, theme.ink3, pen.look.labels.member());
     }
     pen.rect(0.0, TOP, width, 1.0, theme.line);
@@ -206,7 +220,7 @@ fn draw_rows(pen: &mut Pen, plot: &Plot, states: &States) {
         if states.focused(&pick) {
             pen.focus_ring(area);
         }
-        let name = format!("m{}", row.member);
+        let name = consumer(&pen.look.labels, row.member, is_named);
         pen.start_text((4.0, plot.middle(place)), Type::STRONG, theme.ink, &name);
         pen.hits.area(pick, area, 0, place as u32);
     }

@@ -3,6 +3,7 @@
 use alloc::{string::ToString, vec::Vec};
 
 use super::{
+    consumers::consumer,
     number,
     pen::{FAIR_DASH, Pen},
     scene::Type,
@@ -25,8 +26,10 @@ pub(super) fn compose(pen: &mut Pen, view: &View, states: &States) {
     let band = look.height / series.len().max(1) as f64;
     let columns = (pitch / Type::KEY.room(1)) as usize;
     let is_named = view.labels.iter().any(|label| label.parse::<u32>().is_err());
+    let has_room_for_names = Type::KEY.room(number::columns(look.labels.member()) + 4) <= pitch;
     // Names that do not fit give way to their row numbers in the table.
     let label = |row: usize| match () {
+        () if view.of == "consumer" => consumer(&look.labels, row as u32, has_room_for_names),
         () if !is_named => view.labels[row].clone(),
         () if columns > 8 => number::cut(&view.labels[row], columns - 1),
         () => ["#", &(row + 1).to_string()].concat(),

@@ -8,7 +8,7 @@ use crate::{
 };
 
 /// What each of the two counts takes.
-const COLUMN: f64 = 76.0;
+const COLUMN: f64 = 64.0;
 
 pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
     let theme = pen.theme;
@@ -22,8 +22,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
         (["A", "B"], [theme.ink, theme.edge])
     };
     let most = plot.rows.iter().map(|row| counts(row).iter().sum()).fold(1, u32::max);
-    // Wide charts have a heading over the consumer names, which needs a gap after it.
-    let first = plot.left + if pen.narrow() { 0.0 } else { 16.0 };
+    let first = plot.left + 8.0;
     let (second, bars) = (first + COLUMN, first + 2.0 * COLUMN);
     let full = plot.right - bars;
     pen.start_text((first, 11.0), Type::LABEL, theme.ink3, heads[0]);

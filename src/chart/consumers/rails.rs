@@ -1,8 +1,8 @@
 //! Few partitions of joined topics: a rail for each topic, a lane for each member. A line that stays level is a pair that one member has.
 
-use alloc::{format, string::ToString, vec::Vec};
+use alloc::{string::ToString, vec::Vec};
 
-use super::{Partitions, TOP, draw_box, marked};
+use super::{Partitions, TOP, consumer, draw_box, marked};
 use crate::{
     chart::{
         number,
@@ -15,10 +15,12 @@ use crate::{
 
 /// More partitions would be a tangle.
 const MOST: usize = 12;
-/// How high a partition is at least, so that its number can be read, and at most.
-const HIGH: [f64; 2] = [13.0, 24.0];
+/// The distance between a lane's partitions: the least at which their numbers can be read, and the most.
+const HIGH: [f64; 2] = [13.0, 36.0];
 /// How wide a partition is.
 const WIDE: f64 = 24.0;
+/// The distance between the rails from which a trace at each has room for a consumer's name.
+const NAMED_TRACES: f64 = 360.0;
 /// From each rail towards the other one.
 const INWARDS: [f64; 2] = [1.0, -1.0];
 
@@ -79,7 +81,8 @@ impl<'a> Rails<'a> {
             (lane.top, lane.height) = (top, lane.places() * pitch + ((room - places * pitch) / count).floor());
             top += lane.height;
         }
-        (pitch > HIGH[0] / 2.0).then_some(Self { lanes, pitch, x: [112.0, (pen.look.width - 60.0).round()] })
+        let [left, right] = if pen.narrow() { [132.0, 24.0] } else { [172.0, 48.0] };
+        (pitch > HIGH[0] / 2.0).then_some(Self { lanes, pitch, x: [left, (pen.look.width - right).round()] })
     }
 
     /// The lane of a partition, and its middle.
@@ -120,7 +123,7 @@ impl<'a> Rails<'a> {
             let Some((row, place)) = self.find(topic, number) else { continue };
             let is_marked = marked.iter().any(|places| places[topic] == Some(number));
             let of = Partitions { topic, number, last: number, row };
-            let size = (WIDE, (self.pitch - 2.0).max(HIGH[0]));
+            let size = (WIDE, number::within(self.pitch - 2.0, HIGH[0], WIDE));
             draw_box(pen, &number.to_string(), place, size, &of, is_marked, states);
             self.draw_trace(pen, &of, place.1);
         }
@@ -132,18 +135,22 @@ impl<'a> Rails<'a> {
         let Some(was) = was.filter(|was| *was != self.lanes[of.row].row.member && self.pitch >= HIGH[0]) else {
             return;
         };
-        let text = number::fill(pen.look.labels.was(), &format!("m{was}"));
+        let labels = &pen.look.labels;
+        let text = number::fill(labels.was(), &consumer(labels, was, self.x[1] - self.x[0] >= NAMED_TRACES));
         let room = Type::LABEL.room(number::columns(&text)) + 4.0;
         let middle = self.x[of.topic] + INWARDS[of.topic] * (self.reach() + 4.0 + room / 2.0);
         pen.rect(middle - room / 2.0, y - 6.0, room, 12.0, pen.theme.chrome);
         pen.mid_text((middle, y), Type::LABEL, pen.theme.ink2, &text);
     }
 
-    /// The ground of each member, its name at both ends, and its share of the traffic.
+    /// The ground of each member, its name, and its share of the traffic.
     fn draw_lanes(&self, pen: &mut Pen, states: &States) {
         let (theme, width, labels) = (pen.theme, pen.look.width, &pen.look.labels);
         let shares = self.x[0] - WIDE / 2.0 - 8.0;
         pen.end_text((shares, 12.0), Type::LABEL, theme.ink3, labels.traffic());
+        if pen.narrow() {
+            pen.start_text((0.0, 12.0), Type::LABEL, theme.ink3, labels.member());
+        }
         for (nth, lane) in self.lanes.iter().enumerate() {
             let (pick, high) = (Pick::Member { member: lane.row.member }, lane.height);
             let [ends, between] =
@@ -151,10 +158,9 @@ impl<'a> Rails<'a> {
             pen.rect(0.0, lane.top, width, high, ends);
             pen.rect(self.x[0], lane.top, self.x[1] - self.x[0], high, between);
             pen.rect(0.0, lane.top, width, 1.0, theme.line2);
-            let (name, y) = (format!("m{}", lane.row.member), lane.top + high / 2.0);
+            let (name, y) = (consumer(labels, lane.row.member, !pen.narrow()), lane.top + high / 2.0);
             let ink = if lane.numbers.iter().all(Vec::is_empty) { theme.ink3 } else { theme.ink };
             pen.start_text((6.0, y), Type::STRONG, ink, &name);
-            pen.end_text((width - 6.0, y), Type::STRONG, ink, &name);
             if let Some(share) = lane.row.share {
                 pen.end_text((shares, y), Type::LABEL, theme.ink2, &number::percent(share, labels));
             }
