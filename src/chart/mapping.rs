@@ -72,13 +72,13 @@ impl Lanes {
         lanes
     }
 
-    /// The width of a lane's label column that is not available for keys.
+    /// The width of a lane's label column that is not available for keys: the partition number or its share, and a gap on both sides.
     fn margins(&self) -> f64 {
         match (self.narrow, self.has_shares()) {
             (true, _) if self.head > 0.0 => 13.0,
-            (true, _) => 35.0,
-            (_, true) => 62.0,
-            (_, false) => 48.0,
+            (true, _) => 42.0,
+            (_, true) => 76.0,
+            (_, false) => 52.0,
         }
     }
 

@@ -93,6 +93,7 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("slots-phone", Chart::Slots, PHONE, "v1:masters=6", "keys=30 id"),
 ];
 
+const PAGE: f64 = 910.0;
 const WIDE: f64 = 692.0;
 const PHONE: f64 = 328.0;
 const REGIONS: &str = "v1:a=3&b=4&rows=jakarta,70;bandung,10;surabaya,8;medan,7;makassar,5";
@@ -104,7 +105,7 @@ const HOT_REGION: &str =
     "v1:a=3&b=3&a.name=orders&b.name=payments&rows=jakarta,70;bandung,10;surabaya,8;medan,7;makassar,5";
 
 /// How a picture is asked for: `dark`, `forced`, `id` for the language, `keys=` so many generated ones in place of those
-/// of the link, what is hovered, pinned and focused, and the link of what stood before with how far the marks have gone since.
+/// of the link, `height=` in place of the preferred one, what is hovered, pinned and focused, and the link of what stood before with how far the marks have gone since.
 #[derive(Clone, Copy)]
 struct Told<'a>(&'a str);
 
@@ -122,7 +123,7 @@ impl Told<'_> {
         let pick = |name| self.value(name).and_then(Pick::from_id);
         Look {
             width,
-            height: chart.height(width),
+            height: self.value("height").map_or(chart.height(width), |height| height.parse().expect("a number")),
             dark: self.has("dark"),
             forced: self.has("forced").then_some(forced),
             labels: labels(if self.has("id") { "id" } else { "en" }),
@@ -559,6 +560,81 @@ fn pictures_hold_for_few_and_many() {
         }
     }
     assert!(wrong.is_empty(), "{} pictures:\n{}", wrong.len(), wrong[..wrong.len().min(40)].join("\n"));
+}
+
+#[test]
+fn charts_fit_the_heights_of_the_page() {
+    for fields in ["", "topics=1", "a=24&b=32&members=12", "a=300&b=64&members=200", "join=none", "assignor=share"] {
+        let report = reported(&format!("v1:{fields}"), None);
+        for &chart in Chart::ALL {
+            for (width, told) in [(358.0, "id height=340"), (358.0, "height=560"), (910.0, "id height=560")] {
+                let error = check(chart, &report, &Told(told).look(chart, width)).err();
+                assert_eq!(error, None, "{chart:?} {fields} {width} {told}");
+            }
+        }
+    }
+}
+
+#[test]
+fn rows_fill_a_tall_chart() {
+    for (chart, text, last) in [
+        (Chart::Slots, "v1:", "key:9"),
+        (Chart::Matrix, "v1:", "partition:a:5:5"),
+        (Chart::Mapping, "v1:topics=1&a=3", "partition:a:2:2"),
+        (Chart::Consumers, "v1:members=3", "member:2"),
+        (Chart::Consumers, "v1:members=3&join=none", "member:2"),
+    ] {
+        for height in [340, 560] {
+            let look = Told(&format!("height={height}")).look(chart, PAGE);
+            let (_, hits) = record(chart, &reported(text, None), &look);
+            let [_, top, _, high] = hits.bounds(&Pick::from_id(last).expect("pick")).expect("a row");
+            assert!(look.height - top - high < 32.0, "{chart:?} {text} ends at {} of {height}", top + high);
+        }
+    }
+}
+
+/// The texts of a chart, each with its box.
+fn texts(chart: Chart, report: &Report, look: &Look) -> Vec<(String, [f64; 4])> {
+    let text = |mark| if let Drawn::Text { text, area, .. } = mark { Some((text, area)) } else { None };
+    record(chart, report, look).0.into_iter().filter_map(text).collect()
+}
+
+#[test]
+fn consumers_have_names_or_numbers_under_a_heading() {
+    for text in ["v1:members=3", "v1:members=3&join=none", "v1:members=3&a=100"] {
+        let names = |width| {
+            let texts = texts(Chart::Consumers, &reported(text, None), &Told("").look(Chart::Consumers, width));
+            texts.into_iter().filter(|(_, area)| area[0] < 8.0).map(|(text, _)| text).collect::<Vec<_>>()
+        };
+        assert_eq!(names(PAGE), ["consumer 0", "consumer 1", "consumer 2"], "{text}");
+        assert_eq!(names(PHONE), ["consumer", "0", "1", "2"], "{text}");
+    }
+}
+
+#[test]
+fn key_labels_keep_clear_of_partition_numbers_and_shares() {
+    /// Wider than a space, so that two texts never read as one.
+    const GAP: f64 = 6.0;
+    let mut wrong = BTreeSet::new();
+    for (name, keys) in [("k", 9), ("key-", 9), ("customer-account-number-", 2), ("customer-account-number-", 30)] {
+        // The first key leaves the others a share of "< 0.1%", the longest there is.
+        let rows = format!("{name}0,90000000\n{}", generated(keys, name));
+        for count in [3, 8, 12, 20, 64, 200, 9_999] {
+            for topics in [1, 2] {
+                let report = reported(&format!("v1:topics={topics}&a={count}&b={}", count + 1), Some(&rows));
+                for (width, told) in [(PHONE, "id"), (358.0, "height=340"), (358.0, "height=560"), (PAGE, "id")] {
+                    let texts = texts(Chart::Mapping, &report, &Told(told).look(Chart::Mapping, width));
+                    for (index, (one, [left, top, right, bottom])) in texts.iter().enumerate() {
+                        let around = [left - GAP, *top, right + GAP, *bottom];
+                        if let Some((other, _)) = texts[..index].iter().find(|(_, area)| overlap(&around, area)) {
+                            wrong.insert(format!("{topics} × {count} at {width} {told}: {one} and {other}"));
+                        }
+                    }
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 fn rows() -> impl Strategy<Value = String> {

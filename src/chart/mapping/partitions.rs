@@ -17,10 +17,10 @@ use crate::{
 /// The height of a line of keys.
 const LINE: f64 = 18.0;
 const MIN_HEIGHT: f64 = 22.0;
-const MAX_HEIGHT: f64 = 132.0;
+const MAX_HEIGHT: f64 = 184.0;
 const MIN_WIDTH: f64 = 220.0;
 /// The width of a box's partition number and share.
-const HEAD: f64 = 88.0;
+const HEAD: f64 = 104.0;
 /// The width reserved for the number of keys that are not named.
 const MORE: f64 = 60.0;
 const GAP: f64 = 8.0;
