@@ -1,4 +1,4 @@
-//! The load of every partition of one topic or both, on one scale, stacked by key.
+//! The load of every partition of one topic or both, on one scale, stacked by key. Only a hot key has a colour.
 
 use alloc::{string::String, vec::Vec};
 
@@ -7,19 +7,16 @@ use super::{
     pen::{FAIR_DASH, GHOST_DASH, Pen},
     scene::{Type, nearest},
     state::{State, States},
-    theme::Rgb,
 };
 use crate::{
     order::descending,
     report::{
         KeyRow, Pick, Report, TopicLoad,
-        load::{Bar, Piece},
+        load::{Bar, HOT, Piece},
     },
     scenario::TopicId,
 };
 
-/// From so many times the mean on the busiest partition is called hot.
-const HOT: f64 = 1.5;
 /// A lower piece joins the rest.
 const LEAST_PIECE: f64 = 3.0;
 /// A piece as high as this holds its name.
@@ -27,7 +24,7 @@ const NAMED_PIECE: f64 = 16.0;
 /// How high a name is, and how far its middle stays from the line of the fair share.
 const NAME: f64 = 12.0;
 const CLEAR: f64 = 9.0;
-/// A narrower bar shows no key without a hue, and no stripes: both would be noise.
+/// A narrower bar shows only the heaviest keys, and no stripes: both would be noise.
 const WIDE_BAR: f64 = 12.0;
 /// How wide the tick at an expectation is.
 const EXPECTED: f64 = 12.0;
@@ -91,7 +88,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &
             (left, left + half - fair, 0.0, height)
         };
         let pitch = (right - left) / load.bars.len().max(1) as f64;
-        let bar = (pitch * 0.92).min(80.0).min(pitch - 1.0).max(1.0).round();
+        let bar = (pitch * 0.92).min(120.0).min(pitch - 1.0).max(1.0).round();
         let (top, base) = (top + 34.0, bottom - 42.0);
         let plot = Plot { topic, name, load, left, right, top, base, full, pitch, bar };
         draw_scale(pen, &plot, step, pen.narrow() || row == 0);
@@ -203,7 +200,9 @@ fn draw_bar(pen: &mut Pen, plot: &Plot, place: usize, bar: &Bar, report: &Report
             break;
         }
         let area = [left, to, right - left, from - to];
-        draw_piece(pen, area, plot, piece, report, states);
+        let is_busiest = plot.load.busiest.is_some_and(|busiest| (bar.first..=bar.last).contains(&busiest));
+        let is_hot = plot.load.has_hot_key() && is_busiest && Some(piece.share) == plot.load.busiest_key_share;
+        draw_piece(pen, area, plot, piece, is_hot, report, states);
         pen.hits.area(Pick::Key { id: piece.id }, area, 1, row);
         below += piece.share;
         from = to;
@@ -221,7 +220,7 @@ fn draw_bar(pen: &mut Pen, plot: &Plot, place: usize, bar: &Bar, report: &Report
     if hidden {
         pen.rect(left - 2.0, top - 1.0, right - left + 4.0, from - top + 1.0, theme.ink);
     }
-    let color = if states.others() == State::Dim && !hidden { theme.line2 } else { theme.rest };
+    let color = if states.others() == State::Dim && !hidden { theme.line } else { theme.rest };
     pen.rect(left, top, right - left, from - top, color);
     if plot.bar >= WIDE_BAR && from - top > 4.0 {
         // Stripes tell many light keys from one block.
@@ -256,16 +255,21 @@ fn draw_piece(
     [left, top, width, height]: [f64; 4],
     plot: &Plot,
     piece: &Piece,
+    is_hot: bool,
     report: &Report,
     states: &States,
 ) {
     let theme = pen.theme;
     let state = states.key(piece.id);
-    let hue = piece.hue.map(usize::from);
-    let of = |colors: &[Rgb; 5], rest: Rgb| hue.and_then(|hue| colors.get(hue).copied()).unwrap_or(rest);
+    let is_salted = TopicId::named(plot.topic).select(&report.settings.a, &report.settings.b).salt > 0;
     let (fill, text) = match state {
-        State::Dim => (theme.line2, theme.ink2),
-        _ => (of(&theme.hues, theme.rest), of(&theme.hue_text, theme.rest_text)),
+        State::Dim => (theme.line, theme.ink2),
+        _ if is_hot => (theme.off, theme.text_on_off),
+        State::Pinned => (theme.ink2, theme.surface),
+        // The pale colours would not show in a narrow bar, and forced colours have none.
+        _ if plot.bar < WIDE_BAR || pen.look.forced.is_some() => (theme.rest, theme.rest_text),
+        _ if is_salted && piece.hue == Some(0) => (theme.off_mid, theme.ink),
+        _ => (theme.line2, theme.ink),
     };
     // A line of the ground between pieces.
     let (y, high) = (top + 1.0, height - 1.0);
@@ -310,15 +314,6 @@ fn draw_fair(pen: &mut Pen, plot: &Plot) {
     let y = plot.y(plot.load.fair_share).max(plot.top - 18.0);
     if plot.load.fair_share <= plot.full {
         pen.level_dashed(plot.left, plot.right + 4.0, y, 1.5, theme.ink, FAIR_DASH);
-        // Over a wide bar in the colour of the ground, in step with the rest.
-        let step = FAIR_DASH[0] + FAIR_DASH[1];
-        for (place, bar) in plot.load.bars.iter().enumerate().filter(|(_, bar)| bar.share > plot.load.fair_share) {
-            let (left, right) = plot.sides(place);
-            let from = plot.left + ((left - plot.left) / step).ceil() * step;
-            if plot.bar >= WIDE_BAR && plot.y(bar.share) < y - 1.0 {
-                pen.level_dashed(from, right, y, 1.5, theme.surface, FAIR_DASH);
-            }
-        }
     }
     let labels = &pen.look.labels;
     let share = number::exact_percent(plot.load.fair_share, labels);

@@ -57,9 +57,9 @@ pub struct Theme {
     pub on_mid: Rgb,
     /// Text on an `on` background.
     pub text_on_on: Rgb,
-    /// The colours of the five heaviest keys in stacked load bars.
+    /// A colour for each of the five heaviest keys. The built-in charts do not use them.
     pub hues: [Rgb; 5],
-    /// The colour of all other keys in stacked load bars.
+    /// The colour of narrow load bars, and of the keys that have no segment of their own.
     pub rest: Rgb,
     /// Text on each of the `hues`.
     pub hue_text: [Rgb; 5],

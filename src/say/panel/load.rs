@@ -44,7 +44,11 @@ fn advice(voice: &Voice) -> Option<String> {
 
 fn legend(voice: &Voice) -> Vec<Option<LegendEntry>> {
     let has_drawn = voice.topics().iter().any(|(.., load)| load.random_weight > 0.0);
+    let has_hot_key = voice.topics().iter().any(|(.., load)| load.has_hot_key());
+    let is_salted = voice.topics().iter().any(|(_, topic, _)| topic.salt > 0);
     vec![
+        voice.entry("hot", "legend.hot").filter(|_| has_hot_key),
+        voice.entry("other", "legend.salted").filter(|_| is_salted),
         voice.entry("fair", "legend.fair"),
         voice.entry("rest", "legend.rest"),
         voice.entry("tick", "legend.expected").filter(|_| !voice.report.settings.workload.is_empty()),
@@ -88,7 +92,7 @@ impl Voice<'_> {
         is_affected.then(|| self.say("caveat.roundRobin", &[("topic", self.name(topic).into())]))
     }
 
-    /// The heaviest keys of a topic, each with its hue's place; of drawn ones also how many were to be expected.
+    /// The heaviest keys of a topic; of drawn ones also how many were to be expected.
     fn heaviest(&self, load: &TopicLoad) -> Block {
         let bars = load.heaviest.iter().map(|key| {
             let expected = key.expected.map_or_else(Text::default, |expected| {
