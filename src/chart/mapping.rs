@@ -18,6 +18,7 @@ use crate::{
 mod bands;
 mod lines;
 mod partitions;
+mod strip;
 
 /// From so many CSS pixels on a lane has room for a line of text.
 const TEXT_LANE: f64 = 15.0;
@@ -31,6 +32,9 @@ const MAX_LABEL_SHARE: f64 = 0.38;
 
 /// Draws the mapping in the form that the report says.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
+    if let Some((key, at)) = report.strip_key() {
+        return strip::compose(pen, report, states, key, at);
+    }
     match report.mapping.form {
         "lines" => lines::compose(pen, report, states),
         "partitions" => partitions::compose(pen, report, states),

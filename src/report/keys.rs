@@ -69,7 +69,7 @@ pub struct KeyRow {
     /// Whether the key's partitions match; `None` with one topic, for the null key, or if either partition is not fixed.
     #[doc(alias = "matches")]
     pub lines_up: Option<bool>,
-    /// The index of the key's colour in stacked load bars, 0 to 4; `None` unless it is one of the heaviest keys.
+    /// A colour index by the key's rank, 0 to 4; `None` unless it is one of the heaviest keys.
     #[doc(alias = "colour")]
     pub hue: Option<u8>,
     /// The exact [bytes that pin the row](crate::scenario::Table::name), since two labels can look alike. Set only if the mapping chart
@@ -177,6 +177,16 @@ pub(super) fn report(context: &Context, owners: &[Vec<Option<u32>>; 2], named: b
         no_key_weight,
         counted: is_counted,
     })
+}
+
+#[cfg(feature = "say")]
+impl super::Report {
+    /// The key and its partition, if the scenario is one key in one topic. The Mapping chart is then a strip.
+    pub(crate) fn strip_key(&self) -> Option<(&KeyRow, u32)> {
+        let [row] = &self.keys.rows[..] else { return None };
+        let is_only = self.is_single() && self.keys.more == 0 && !self.keys.counted && row.key.is_some();
+        Some((row, row.a.filter(|_| is_only)?))
+    }
 }
 
 pub(super) fn mapping(scenario: &Scenario, alignment: &AlignmentReport) -> Mapping {

@@ -44,6 +44,8 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("mapping-64", Chart::Mapping, WIDE, "v1:a=48&b=64", ""),
     ("mapping-64-bands", Chart::Mapping, WIDE, "v1:a=48&b=64", "keys=1000"),
     ("mapping-nothing", Chart::Mapping, WIDE, "v1:rows=", ""),
+    ("mapping-one-key", Chart::Mapping, PAGE, "v1:topics=1&a=24&rows=cust-88213", "height=110"),
+    ("mapping-one-key-phone", Chart::Mapping, PHONE, "v1:topics=1&a=1000&rows=cust-88213", "dark"),
     ("matrix-default", Chart::Matrix, WIDE, "v1:", "hover=pair:0:6"),
     ("matrix-phone", Chart::Matrix, PHONE, "v1:", "id dark"),
     ("matrix-moved", Chart::Matrix, WIDE, "v1:", "before=v1:b=7 gone=1 dark"),
@@ -272,7 +274,15 @@ fn text_can_be_read_on_its_ground() {
         let mut pairs = vec![(theme.text_on_off, off), (theme.text_on_on, on), (theme.rest_text, theme.rest)];
         pairs.extend([surface, sunken, chrome].map(|ground| (ink3, ground)));
         pairs.extend([surface, off_mid, on_mid].map(|ground| (ink, ground)));
-        pairs.extend([(ink2, line2), (off, surface), (on, surface), (on, sunken)]);
+        pairs.extend([
+            (ink, line2),
+            (surface, ink2),
+            (ink2, theme.line),
+            (ink2, line2),
+            (off, surface),
+            (on, surface),
+            (on, sunken),
+        ]);
         pairs.extend(theme.hue_text.into_iter().zip(theme.hues));
         for (text, ground) in pairs {
             let contrast = contrast(text.bytes(), ground.bytes());
@@ -635,6 +645,43 @@ fn key_labels_keep_clear_of_partition_numbers_and_shares() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn one_key_in_one_topic_is_a_strip_that_names_its_partition() {
+    for key in ["a", "cust-88213", &"long-".repeat(30)] {
+        for count in COUNTS {
+            let report = reported(&format!("v1:topics=1&a={count}"), Some(key));
+            let at = report.keys.rows[0].a.expect("a partition");
+            for (width, told) in [(288.0, "height=110"), (PAGE, "height=110"), (WIDE, "")] {
+                let look = Told(told).look(Chart::Mapping, width);
+                assert_eq!(check(Chart::Mapping, &report, &look).err(), None, "{key} {count} {width}");
+                let (_, hits) = record(Chart::Mapping, &report, &look);
+                let pick = Pick::Partition { topic: "a", partition: at, last: at };
+                let [left, _, wide, _] = hits.bounds(&pick).expect("a cell");
+                assert!((left - width * f64::from(at) / f64::from(count)).abs() <= 3.0, "{key} {count} {width}");
+                let is_over_cell = |area: &[f64; 4]| area[0] < left + wide + 16.0 && left - 16.0 < area[2];
+                let texts = texts(Chart::Mapping, &report, &look);
+                assert!(texts.iter().any(|(text, area)| *text == at.to_string() && is_over_cell(area)), "{texts:?}");
+                assert!(texts.iter().any(|(text, area)| text[..1] == key[..1] && is_over_cell(area)), "{texts:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn load_colours_only_the_hot_key() {
+    let coloured = |text: &str, keys| {
+        let report = Told(keys).report(text);
+        let drawn = svg(Chart::LoadA, &report, &Told("").look(Chart::LoadA, WIDE)).to_lowercase();
+        let [red, green, blue] = Theme::LIGHT.off.bytes();
+        let fill = format!("fill=\"#{red:02x}{green:02x}{blue:02x}\"");
+        let bars = drawn.lines().filter(|line| line.starts_with("<path") && line.contains(&fill)).count();
+        (report.load.a.verdict, bars)
+    };
+    assert_eq!(coloured(HOT_REGION, ""), (Some("hot-key"), 1));
+    assert_eq!(coloured("v1:a=300", "keys=1000"), (Some("hot-key"), 1));
+    assert_eq!(coloured("v1:a=2", "keys=1000"), (Some("even"), 0));
 }
 
 fn rows() -> impl Strategy<Value = String> {

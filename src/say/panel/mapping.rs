@@ -24,6 +24,7 @@ pub(super) const TEXT: PanelText = PanelText {
 
 fn legend(voice: &Voice) -> Vec<Option<LegendEntry>> {
     let [on, off] = match voice.report.mapping.form {
+        _ if voice.report.strip_key().is_some() => return Vec::new(),
         "partitions" => return vec![voice.entry("", "legend.partitions")],
         "lines" => ["level", "crosses"],
         "matrix" => ["same", "other"],
