@@ -123,6 +123,17 @@ fn links_and_markdown_keep_observations_but_no_identities_or_examples() {
 }
 
 #[test]
+fn the_chart_and_the_table_number_consumers_from_zero() {
+    let report = paste("v1:", &case("group-lag-1.txt"));
+    let (words, report) = (Words::of(Lang::En), open(&format!("{}&panel=consumers", report.link)));
+    let voice = Voice::new(&report, &words);
+    let table = voice.table(voice.tables()[0]).unwrap();
+    assert_eq!((table.columns[0].id.as_str(), table.rows[0].cells[0].plain().as_str()), ("consumer", "0"));
+    let chart = svg(Chart::Load, &report, &Look::new(Chart::Load, 910.0, voice.labels()));
+    assert!(chart.contains(">consumer 0<") && !chart.contains(&format!(">consumer {}<", table.rows.len())), "{chart}");
+}
+
+#[test]
 fn wrapping_and_line_ends_change_nothing() {
     for name in ["group-lag-1.txt", "group-many-topics-1.txt", "group-idle-1.txt"] {
         let text = case(name).lines().filter(|line| !line.starts_with('$')).collect::<Vec<_>>().join("\n");
