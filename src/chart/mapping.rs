@@ -18,6 +18,7 @@ use crate::{
 mod bands;
 mod lines;
 mod partitions;
+mod strip;
 
 /// From so many CSS pixels on a lane has room for a line of text.
 const TEXT_LANE: f64 = 15.0;
@@ -31,6 +32,9 @@ const MAX_LABEL_SHARE: f64 = 0.38;
 
 /// Draws the mapping in the form that the report says.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
+    if let Some((key, at)) = report.strip_key() {
+        return strip::compose(pen, report, states, key, at);
+    }
     match report.mapping.form {
         "lines" => lines::compose(pen, report, states),
         "partitions" => partitions::compose(pen, report, states),
@@ -72,13 +76,13 @@ impl Lanes {
         lanes
     }
 
-    /// The width of a lane's label column that is not available for keys.
+    /// The width of a lane's label column that is not available for keys: the partition number or its share, and a gap on both sides.
     fn margins(&self) -> f64 {
         match (self.narrow, self.has_shares()) {
             (true, _) if self.head > 0.0 => 13.0,
-            (true, _) => 35.0,
-            (_, true) => 62.0,
-            (_, false) => 48.0,
+            (true, _) => 42.0,
+            (_, true) => 76.0,
+            (_, false) => 52.0,
         }
     }
 

@@ -34,6 +34,7 @@ fn headline(voice: &Voice) -> Sentence {
 
 fn legend(voice: &Voice) -> Vec<Option<LegendEntry>> {
     let [on, off] = match voice.report.mapping.form {
+        _ if voice.report.strip_key().is_some() => return Vec::new(),
         "partitions" => return vec![voice.entry("", "legend.partitions")],
         "lines" => ["level", "crosses"],
         "matrix" => ["same", "other"],
