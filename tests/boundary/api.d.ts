@@ -92,81 +92,36 @@ export interface SaidColumn {
 }
 
 /**
- * A command and its answer.
+ * A command name or argument, escaped for display.
+ *
+ * A key is split into the hashed part and the text before and after it. Any other argument is entirely in `before`.
+ *
  */
-export interface CommandRow {
+export interface Word {
     /**
-     * Its line in the text, from 1.
+     * The text before the hashed part.
      */
-    line: number;
+    before: string;
     /**
-     * Its words, 24 at most; none where the quotes do not balance.
+     * The hashed part: the hash tag, or else the whole key.
      */
-    words: Word[];
+    hashed: string;
     /**
-     * How many more words it has.
+     * The text after the hashed part.
      */
-    moreWords: number;
+    after: string;
     /**
-     * How many of its words are keys.
-     */
-    keys: number;
-    /**
-     * The slots of its keys, each once, in the order in which they come up, 24 at most; of all its words where the server does not know it.
-     */
-    slots: number[];
-    /**
-     * The master that is asked, from 0; `null` where any may be.
-     */
-    asked: number | null;
-    /**
-     * Why it is answered so: the id of a [`Reason`], or `not-sent` where redis-cli sends nothing.
-     */
-    reason: string;
-    /**
-     * The error in the words of the server, or of redis-cli; empty where there is none.
-     */
-    text: string;
-    /**
-     * The slot of the first key that was looked at.
+     * The key's hash slot; `None` if the argument is not a key.
      */
     slot: number | null;
     /**
-     * The master that is to be asked instead.
+     * The index of the master that owns the slot, from 0.
      */
     master: number | null;
     /**
-     * The keys that are to blame, two at most.
+     * Whether this key causes the error. Redirections (MOVED and ASK) do not set it on a command's `words`.
      */
-    blamed: Word[];
-    /**
-     * Whether it is a script or a function, of which only the keys that it declares are looked at.
-     */
-    script: boolean;
-    /**
-     * A key that the script's text accesses without declaring it, in another slot than the declared keys.
-     */
-    undeclared?: Word;
-    /**
-     * Whether it only asks for a key's slot: `CLUSTER KEYSLOT`, or a bare key.
-     */
-    lookup: boolean;
-    /**
-     * The ids of the oldest Redis and Valkey versions that have the command, where the chosen server does not.
-     */
-    availableOn: string[];
-    /**
-     * What the client makes of it: `whole`, `split`, `refused`, `passed`, `unknown`; empty where there is nothing to say.
-     */
-    outcome: string;
-    /**
-     * What comes out of the client, where that is an error.
-     */
-    error: string;
-    /**
-     * The first key for which the client finds another slot than the server, with the client's slot.
-     */
-    otherSlot: Word | null;
+    blamed: boolean;
 }
 
 /**
@@ -364,40 +319,10 @@ export interface KeyRow {
      */
     linesUp: boolean | null;
     /**
-     * The index of the key's colour in stacked load bars, 0 to 4; `None` unless it is one of the heaviest keys.
+     * A colour index by the key's rank, 0 to 4; `None` unless it is one of the heaviest keys.
      *
      */
     hue: number | null;
-}
-
-/**
- * A key with much of the load.
- */
-export interface HeavyKey {
-    /**
-     * The key's id.
-     */
-    id: number;
-    /**
-     * The key so that it can be shown.
-     */
-    key: string;
-    /**
-     * Its share of the weight.
-     */
-    share: number | null;
-    /**
-     * Its partition, where it has one of its own.
-     */
-    partition: number | null;
-    /**
-     * Its weight.
-     */
-    weight: number;
-    /**
-     * The weight that a drawn key has on average; `null` where nothing is drawn, or the key is one of a kind.
-     */
-    expected: number | null;
 }
 
 /**
@@ -629,7 +554,8 @@ export interface RedisRow {
  */
 export interface Sentence {
     /**
-     * The partition counts concerned, as editable pieces; empty if the headline itself has them, or with more than two topics.
+     * The partition counts and other settings concerned, as editable pieces; empty if the headline itself has them, or with more than
+     * two topics. In the user's own scenario it has every value that can be missing, and completes a `lead` that has no full stop.
      */
     counts: Text;
     /**
@@ -643,45 +569,19 @@ export interface Sentence {
 }
 
 /**
- * A partition and its load.
- */
-export interface PartitionRow {
-    /**
-     * The partition's number.
-     */
-    partition: number;
-    /**
-     * Keys that land on it for certain; records without a key that all go to one partition are one key there.
-     */
-    keys: number;
-    /**
-     * Their weight.
-     */
-    weight: number;
-    /**
-     * Their share of the weight of all such records.
-     */
-    share: number | null;
-    /**
-     * The weight that is to be expected of events that are drawn; `null` where they are given.
-     */
-    expected: number | null;
-}
-
-/**
  * A partition plan. Shares are fractions of all records of the topic.
  */
 export interface PlanReport {
     /**
-     * The planned topic.
+     * The id of the planned topic.
      */
     of: 'a' | 'b';
     /**
-     * Records per second, if given.
+     * The topic's rate in records per second, if given.
      */
     rate: number | null;
     /**
-     * Records per second and consumer, if given.
+     * The capacity of one consumer in records per second, if given.
      */
     capacity: number | null;
     /**
@@ -693,27 +593,28 @@ export interface PlanReport {
      */
     minConsumers: number | null;
     /**
-     * Whether the key set is stable.
+     * Whether the same keys keep occurring, like tenants, rather than changing, like order ids.
      */
     stableKeys: boolean;
     /**
-     * Every candidate count, ascending.
+     * The load at every candidate partition count, in ascending order.
      */
     byCount: PlanRow[];
     /**
-     * The larger of the heaviest key's share and an even share. No count gives the busiest consumer less.
+     * The lower bound on the busiest consumer's share at any partition count: the larger of the heaviest key's share and an even share.
+     *
      */
     floor: number;
     /**
-     * The heaviest key; `null` if that is the null key, or without keys.
+     * The heaviest key; `None` if that is the null key, or without keys.
      */
     heaviestKey: string | null;
     /**
-     * Its share, or that of its largest bucket if it is salted.
+     * The heaviest key's share, or that of its largest bucket if it is salted.
      */
     heaviestShare: number;
     /**
-     * The share that the client spreads evenly.
+     * The share of records that the producer spreads evenly, such as those with a null key.
      */
     spreadShare: number;
     /**
@@ -721,15 +622,21 @@ export interface PlanReport {
      */
     limit: number;
     /**
-     * `keep-count`, `increase-count`, `create-topic`, or `no-count` if no count is enough.
+     * The recommended action: `keep-count`, `increase-count`, `create-topic`, or `no-count` if no partition count is enough.
      */
     action: string;
     /**
-     * What the recommendation rests on: `best` (the smallest count within 5% of the best for these keys), `lucky` (the same, and
-     * over 5% better than other keys would give), `expected` (the same for the mean over other keys), `headroom` (at most 80% of
-     * the capacity is in use), `joined` (a joined topic has more partitions),
-     * `small-gain` (no count is enough of an improvement), `small-sample` (a few keys that occur once each),
-     * `even-spread` (no key has a known partition) or `share-group`.
+     * The reason for the recommendation:
+     *
+     * - `best`: the smallest partition count within 5% of the best for these keys
+     * - `lucky`: the same, and over 5% better than other keys would give
+     * - `expected`: the smallest count within 5% of the best for the mean over other keys
+     * - `headroom`: at most 80% of the capacity is in use
+     * - `joined`: a joined topic has more partitions
+     * - `small-gain`: no count is enough of an improvement
+     * - `small-sample`: there are only a few keys, which occur once each
+     * - `even-spread`: no key has a known partition
+     * - `share-group`: the consumers form a share group
      */
     reason: string;
     /**
@@ -737,7 +644,7 @@ export interface PlanReport {
      */
     recommended: Outcome;
     /**
-     * The current count; `null` for a new topic.
+     * The current count; `None` for a new topic.
      */
     current: Outcome | null;
     /**
@@ -749,7 +656,8 @@ export interface PlanReport {
      */
     ifStable: Outcome | null;
     /**
-     * The joined topics, which need the same count.
+     * The joined topics, which need the same partition count.
+     *
      */
     followers: Follower[];
     /**
@@ -793,7 +701,7 @@ export interface LagPhase {
      */
     until: number;
     /**
-     * Its settings as in the link field `lag.history`.
+     * The period's settings, encoded as in the link field `lag.history`.
      */
     settings: string;
 }
@@ -933,6 +841,10 @@ export interface Settings {
      * The number of topics.
      */
     topics: number;
+    /**
+     * Whether the scenario is the user's own (`origin=own`) rather than an example or derived from one.
+     */
+    isOwn: boolean;
     /**
      * The link fields whose values are left over from an example.
      */
@@ -1081,23 +993,24 @@ export interface SaidGroup {
 }
 
 /**
- * A topic that is joined with the planned one.
+ * A topic that is joined with the planned one, and so needs the same partition count.
+ *
  */
 export interface Follower {
     /**
-     * Its [id](TopicId::id).
+     * The topic's [id](TopicId::id).
      */
     id: string;
     /**
-     * Its name.
+     * The topic's name.
      */
     name: string;
     /**
-     * Its client.
+     * The id of the client that produces to the topic.
      */
     client: string;
     /**
-     * Its current partition count.
+     * The topic's current partition count.
      */
     partitions: number;
 }
@@ -1234,36 +1147,6 @@ export interface Fix {
 }
 
 /**
- * A word of a command: a key in three parts, of which the middle one is hashed, or another word, which is all `before`.
- */
-export interface Word {
-    /**
-     * What stands before the hashed part.
-     */
-    before: string;
-    /**
-     * The part that is hashed.
-     */
-    hashed: string;
-    /**
-     * What stands after it.
-     */
-    after: string;
-    /**
-     * The slot; `null` where the word is no key.
-     */
-    slot: number | null;
-    /**
-     * The slot's master, from 0.
-     */
-    master: number | null;
-    /**
-     * Whether it is to blame for the answer.
-     */
-    blamed: boolean;
-}
-
-/**
  * All localized text of the open panel, except the content of its tables. Returned by [`Voice::all`].
  */
 export interface Said {
@@ -1368,7 +1251,8 @@ export interface ChoiceRow {
  */
 export interface PlanOption {
     /**
-     * `key`, `salt` (hot keys), `salt-all`, `consumers`, or `dedicated`: one extra partition and consumer for the heaviest key.
+     * The kind of option: `key`, `salt` (hot keys), `salt-all`, `consumers`, or `dedicated` (one extra partition and consumer for the
+     * heaviest key).
      */
     id: string;
     /**
@@ -1376,7 +1260,7 @@ export interface PlanOption {
      */
     key: string[];
     /**
-     * Salt buckets; 0 for none.
+     * The number of salt buckets; 0 for no salt.
      */
     salt: number;
     /**
@@ -1392,7 +1276,8 @@ export interface PlanOption {
      */
     share: number;
     /**
-     * Whether that is within [`PlanReport::limit`](super::PlanReport::limit); for changing keys, in 9 of 10 other key sets too.
+     * Whether `share` is within [`PlanReport::limit`](super::PlanReport::limit). For changing keys, that must also hold for 9 of 10 other
+     * key sets.
      */
     enough: boolean;
 }
@@ -1611,64 +1496,6 @@ export interface Against {
 }
 
 /**
- * How a chart is drawn.
- */
-export interface DrawOptions {
-    /**
-     * In CSS pixels.
-     */
-    width: number;
-    /**
-     * In CSS pixels.
-     */
-    height: number;
-    /**
-     * Pixels of the canvas for each CSS pixel.
-     */
-    ratio: number;
-    /**
-     * Whether light stands on dark.
-     */
-    dark: boolean;
-    /**
-     * Four colours of three bytes where the reader has forced them.
-     */
-    forced?: number[];
-    /**
-     * The words in the picture: lines, `name=label`.
-     */
-    labels: string;
-    /**
-     * What is pointed at, by its id, see [`Pick::id`].
-     */
-    hover?: string;
-    /**
-     * What is pinned.
-     */
-    pin?: string;
-    /**
-     * What the keyboard is on.
-     */
-    focus?: string;
-    /**
-     * How much of their way the marks have gone from what stood before, 0 to 1, where there is such; below 0 for a picture without a trace.
-     */
-    gone: number;
-    /**
-     * The second of the lag model to show; its end by default.
-     */
-    time?: number;
-    /**
-     * A goal line for the load charts, as a multiple of the mean.
-     */
-    goal?: number;
-    /**
-     * The label of the goal line.
-     */
-    goalLabel?: string;
-}
-
-/**
  * How many of the keys observed in both topics a join would miss.
  */
 export interface JoinSeen {
@@ -1694,6 +1521,94 @@ export interface Skew {
      * The busiest partition's share of the load.
      */
     busiest: number | null;
+}
+
+/**
+ * One Redis command and the server's reply to it.
+ */
+export interface CommandRow {
+    /**
+     * The command's line number in the text, from 1.
+     */
+    line: number;
+    /**
+     * The command name and arguments, at most [`MAX_WORDS`]. Empty if the line has unbalanced quotes.
+     *
+     */
+    words: Word[];
+    /**
+     * The number of arguments that `words` omits.
+     */
+    moreWords: number;
+    /**
+     * The number of arguments that are keys.
+     */
+    keys: number;
+    /**
+     * The distinct hash slots of the keys in order of appearance, at most [`MAX_WORDS`]. For an unknown command, every argument counts as
+     * a key.
+     */
+    slots: number[];
+    /**
+     * The index of the master that receives the command, from 0; `None` if any master can.
+     */
+    asked: number | null;
+    /**
+     * The reason for the reply: the id of a [`Reason`], or `not-sent` if redis-cli rejects the line.
+     */
+    reason: string;
+    /**
+     * The error message of the server or of redis-cli; empty if there is no error.
+     */
+    text: string;
+    /**
+     * The hash slot of the first key that the server checked.
+     */
+    slot: number | null;
+    /**
+     * The index of the master that the reply redirects to, from 0.
+     */
+    master: number | null;
+    /**
+     * The keys that cause the reply, at most two.
+     */
+    blamed: Word[];
+    /**
+     * Whether the command runs a script or function. The server routes these by their declared keys only.
+     */
+    script: boolean;
+    /**
+     * A key that the script's text accesses without declaring it, in another slot than the declared keys.
+     */
+    undeclared?: Word;
+    /**
+     * Whether it only asks for a key's slot: `CLUSTER KEYSLOT`, or a bare key.
+     */
+    lookup: boolean;
+    /**
+     * The ids of the oldest Redis and Valkey versions that have the command, if the selected server does not.
+     */
+    availableOn: string[];
+    /**
+     * How the client library handles the command:
+     *
+     * - `whole`: it sends it unchanged to one node
+     * - `split`: it splits it by slot
+     * - `refused`: it raises its own error
+     * - `passed`: it reports the server's error
+     * - `unknown`: not tested with this library
+     *
+     * Empty without a client library. A transaction has its outcome on its last command only.
+     */
+    outcome: string;
+    /**
+     * The error that the client library reports; empty if there is none.
+     */
+    error: string;
+    /**
+     * The first key that the client library hashes to a different slot than the server does. Its `slot` is the client's.
+     */
+    otherSlot: Word | null;
 }
 
 /**
@@ -1742,9 +1657,40 @@ export interface Light {
      */
     on: boolean;
     /**
-     * Whether the kind of join requires this check.
+     * Whether the kind of join requires this check. `consumers` is not required while an own scenario has no group size.
      */
     needed: boolean;
+}
+
+/**
+ * One of a topic's heaviest keys.
+ *
+ */
+export interface HeavyKey {
+    /**
+     * The key's row index in the scenario.
+     */
+    id: number;
+    /**
+     * The key, escaped for display.
+     */
+    key: string;
+    /**
+     * The key's share of the weight of all keys, 0 to 1. `None` if the key is skipped or the total weight is 0.
+     */
+    share: number | null;
+    /**
+     * The key's partition; `None` if it has no fixed partition.
+     */
+    partition: number | null;
+    /**
+     * The key's weight, such as its number of records.
+     */
+    weight: number;
+    /**
+     * The key's expected weight in a generated workload. `None` if the keys are not generated, or every generated key is unique.
+     */
+    expected: number | null;
 }
 
 /**
@@ -1752,15 +1698,15 @@ export interface Light {
  */
 export interface TopicRow {
     /**
-     * The prefix of its link fields, see [`TopicId::id`].
+     * The prefix of the topic's link fields; see [`TopicId::id`].
      */
     id: string;
     /**
-     * Its name.
+     * The topic's name.
      */
     name: string;
     /**
-     * Its partition count.
+     * The topic's partition count.
      */
     partitions: number;
     /**
@@ -1772,11 +1718,11 @@ export interface TopicRow {
      */
     format: string;
     /**
-     * Topics of one class are co-partitioned. Class 0 is the largest.
+     * The index of the topic's class. Topics in the same class are co-partitioned, and class 0 is the largest.
      */
     class: number;
     /**
-     * What differs from class 0: any of `key`, `count` and `partitioner`.
+     * The settings that differ from those of class 0: any of `key`, `count` (the partition count) and `partitioner`.
      */
     differs: string[];
 }
@@ -1830,54 +1776,6 @@ export interface DifferenceRow {
      * The share of pairs that would be on one master if keys of this length were spread evenly over all slots.
      */
     kept: number;
-}
-
-/**
- * The answers, command by command.
- */
-export interface CommandReport {
-    /**
-     * The commands as text: as they were typed, or the one that stands where none were.
-     */
-    text: string;
-    /**
-     * Whether they are the ones that stand where none were typed.
-     */
-    standard: boolean;
-    /**
-     * The master that is asked, from 0; `null` for the owner of the first key.
-     */
-    node: number | null;
-    /**
-     * The id of the library that sends them; empty for redis-cli.
-     */
-    client: string;
-    /**
-     * The id of the server that answers.
-     */
-    server: string;
-    /**
-     * A row for each line that is not blank, 50 at most.
-     */
-    rows: CommandRow[];
-    /**
-     * How many more such lines there are; nobody is asked about them.
-     */
-    more: number;
-    /**
-     * What the client makes of several commands sent as one pipeline, as in [`CommandRow::outcome`]; empty where there are not
-     * several, or some are a transaction or span slots themselves.
-     */
-    pipeline: string;
-    /**
-     * What comes out of the client then, where that is an error.
-     */
-    pipelineError: string;
-    /**
-     * The same commands with hash tags that put their keys in one slot; `null` where that is not needed or not safe, see
-     * [`by_entity`](crate::redis::tag::by_entity).
-     */
-    mended: string | null;
 }
 
 /**
@@ -2013,7 +1911,7 @@ export interface Outcome {
      */
     share: number;
     /**
-     * Its rate ÷ its capacity.
+     * The busiest consumer's rate divided by its capacity; above 1, lag grows. `None` without a rate and a capacity.
      */
     utilization: number | null;
     /**
@@ -2021,15 +1919,15 @@ export interface Outcome {
      */
     oneFewerShare: number | null;
     /**
-     * The same with one consumer more.
+     * The busiest consumer's share with one consumer more.
      */
     oneMoreShare: number;
     /**
-     * The keys whose partition changes.
+     * The number of keys whose partition changes.
      */
     movedKeys: number;
     /**
-     * All keys that have a partition.
+     * The number of keys that have a fixed partition.
      */
     keys: number;
 }
@@ -2438,11 +2336,11 @@ export interface PlanRow {
      */
     count: number;
     /**
-     * The busiest partition's share of the records whose partition is certain, as in Load. Without any, an even spread is assumed.
+     * The busiest partition's share of the records with a fixed partition, as in the Load panel. Without any, an even spread is assumed.
      */
     busiestPartitionShare: number;
     /**
-     * The same for the busiest consumer, as in Consumers.
+     * The busiest consumer's share of the records with a fixed partition, as in the Consumers panel.
      */
     busiestConsumerShare: number;
     /**
@@ -2450,124 +2348,124 @@ export interface PlanRow {
      */
     totalPartitionShare: number;
     /**
-     * The same for the busiest consumer. This is what must stay within the capacity.
+     * The busiest consumer's share of all records. This is the value that must stay within the capacity.
      */
     totalConsumerShare: number;
     /**
-     * What other keys with the same weights would give.
+     * The range of the busiest consumer's share over random key sets with the same weights.
      */
     otherKeys: Band;
 }
 
 /**
- * The load of both topics.
+ * The load on one partition.
  */
-export interface LoadReport {
+export interface PartitionRow {
     /**
-     * Topic A.
+     * The partition number, from 0.
      */
-    a: TopicLoad;
+    partition: number;
     /**
-     * Topic B.
+     * The number of distinct keys with this fixed partition. Null keys count as one key if the producer sends them all here.
      */
-    b: TopicLoad;
+    keys: number;
     /**
-     * How many more partitions both topics have than their rows say.
+     * The total weight of those keys.
      */
-    more: number;
+    weight: number;
     /**
-     * `a` or `b`, the topic whose busiest partition is further above its fair share; `null` where no load is certain.
+     * The partition's share of the weight of all records with a fixed partition, 0 to 1. `None` if that weight is 0.
      */
-    hotter: string | null;
+    share: number | null;
     /**
-     * `a` or `b`, the topic that is drawn where only one is: as the scenario says, or else the hotter one.
+     * The partition's expected weight in a generated workload; `None` if the keys are not generated.
      */
-    of: 'a' | 'b';
-    /**
-     * What else the records could be keyed by; empty unless the panel is open, and while many rows are listed in part only.
-     */
-    choices: ChoiceRow[];
-    /**
-     * More partitions for the drawn topic, as an alternative to those choices; absent while they are empty.
-     */
-    countChoice?: CountChoice;
+    expected: number | null;
 }
 
 /**
- * The load of one topic. Shares and measures are of the records whose partition is certain, by weight; `null` where there are
- * none with a weight.
+ * The load on the partitions of one topic.
+ *
+ * Shares (0 to 1) and skew metrics are by weight, and cover only records with a fixed partition. They are `None` if those records have no
+ * weight.
+ *
  */
 export interface TopicLoad {
     /**
-     * The partitions by number; where there are more than [`MAX_ROWS`](super::MAX_ROWS), the heaviest of them.
+     * The partitions in ascending order. Above [`MAX_ROWS`](super::MAX_ROWS) partitions, only the heaviest are listed.
      */
     rows: PartitionRow[];
     /**
-     * How many more partitions there are.
+     * The number of partitions that `rows` omits.
      */
     more: number;
     /**
-     * 1 ÷ partitions.
+     * The share of each partition under an even load: 1 ÷ partition count.
      */
     fairShare: number;
     /**
-     * The load of the busiest partition ÷ the mean load; 1 is even.
+     * The busiest partition's load divided by the mean load; 1 is even.
+     *
      */
     maxOverMean: number | null;
     /**
-     * The busiest partition, the lowest of several.
+     * The busiest partition. In a tie, the one with the lowest number.
+     *
      */
     busiest: number | null;
     /**
-     * Its share of the weight.
+     * The busiest partition's share of the weight.
      */
     busiestShare: number | null;
     /**
-     * The heaviest key of the busiest partition, so that it can be shown.
+     * The heaviest key in the busiest partition, escaped for display.
      */
     busiestKey: string | null;
     /**
-     * That key's share of the weight of all.
+     * The share of the topic's weight that `busiest_key` has.
      */
     busiestKeyShare: number | null;
     /**
-     * Partitions on which no key lands for certain.
+     * The number of partitions that are the fixed partition of no key.
+     *
      */
     idle: number;
     /**
-     * 0 is even, towards 1 is all on one partition.
+     * The Gini coefficient of the partition loads: 0 is even, and it approaches 1 when one partition has all the load.
      */
     gini: number | null;
     /**
-     * How far partitions are from the mean load as a rule: the standard deviation ÷ the mean.
+     * The coefficient of variation of the partition loads: their standard deviation divided by their mean.
+     *
      */
     deviation: number | null;
     /**
-     * The same that pure chance gives as many keys which weigh the same: √((partitions - 1) ÷ keys).
+     * The `deviation` expected from hashing the same number of equally weighted keys: √((partitions - 1) ÷ keys). `None` without keys.
      */
     deviationByChance: number | null;
     /**
-     * `even`, `too-few-keys`, `hot-key` or `hot-partition`, see [`verdict`]; `null` where no load is certain.
+     * The cause of the skew: `even`, `too-few-keys`, `hot-key` or `hot-partition`; see [`verdict`]. `None` if no load has a fixed
+     * partition.
      */
     verdict: string | null;
     /**
-     * The heaviest keys, [`HUES`] at most.
+     * The heaviest keys in descending order, at most [`HUES`].
      */
     heaviest: HeavyKey[];
     /**
-     * The weight of the records whose partition is drawn, one after the other or at random.
+     * The weight of the records that the producer spreads over all partitions, such as round-robin or at random.
      */
     randomWeight: number;
     /**
-     * So much of it comes to each partition on average.
+     * The mean weight that those records add to each partition: `random_weight` ÷ partition count.
      */
     randomEach: number;
     /**
-     * The records without a key.
+     * The records with a null key.
      */
     noKey: NoKey;
     /**
-     * Keys with a partition of their own.
+     * The number of distinct non-null keys that have a fixed partition.
      */
     keys: number;
 }
@@ -2605,17 +2503,17 @@ export interface SaidIssue {
  */
 export interface Outcome {
     /**
-     * Without the fix.
+     * The metrics without the fix.
      */
     before: Metrics;
     /**
-     * With it.
+     * The metrics with the fix applied.
      */
     after: Metrics;
 }
 
 /**
- * The numbers by which a fix is judged.
+ * The metrics that are compared before and after a fix. Shares are fractions from 0 to 1.
  */
 export interface Metrics {
     /**
@@ -2631,11 +2529,11 @@ export interface Metrics {
      */
     busiest: [number | null, number | null];
     /**
-     * Keys with matching partitions that are read by different consumers.
+     * The number of keys whose matching partitions are on different consumers.
      */
     split: number;
     /**
-     * Consumers without a partition.
+     * The number of consumers without a partition.
      */
     idle: number;
     /**
@@ -2711,9 +2609,67 @@ export interface SaidVerdict {
      */
     advice: string | null;
     /**
-     * The problems that other panels found, if the open panel found none.
+     * The problems that other panels found, if the open panel found none; for the only key of an own scenario, also its Redis slot.
      */
     next: SaidNext[];
+}
+
+/**
+ * The options for rendering a chart.
+ */
+export interface DrawOptions {
+    /**
+     * The width in CSS pixels.
+     */
+    width: number;
+    /**
+     * The height in CSS pixels.
+     */
+    height: number;
+    /**
+     * The device pixel ratio: canvas pixels per CSS pixel.
+     */
+    ratio: number;
+    /**
+     * Whether to use the dark theme.
+     */
+    dark: boolean;
+    /**
+     * The palette in forced-colours mode, as 12 bytes: the RGB values of the background, text, marks and grey text.
+     */
+    forced?: number[];
+    /**
+     * The chart's localized labels, one `name=label` per line.
+     */
+    labels: string;
+    /**
+     * The id of the hovered mark; see [`Pick::id`].
+     */
+    hover?: string;
+    /**
+     * The id of the pinned (selected) mark.
+     */
+    pin?: string;
+    /**
+     * The id of the mark with keyboard focus.
+     */
+    focus?: string;
+    /**
+     * The progress of the transition from the previous view, 0 to 1. A negative value renders the chart without the previous view.
+     */
+    gone: number;
+    /**
+     * The second of the lag model to show; its end by default.
+     */
+    time?: number;
+    /**
+     * A goal line for the load charts, as a multiple of the mean.
+     */
+    goal?: number;
+    /**
+     * The label of the goal line.
+     */
+    goalLabel?: string;
 }
 
 /**
@@ -2728,6 +2684,42 @@ export interface Check {
      * `problem`, `risk`, `undecided` or `clear`; over several topics, the first of these that occurs.
      */
     outcome: string;
+}
+
+/**
+ * The partition load of topics A and B.
+ *
+ */
+export interface LoadReport {
+    /**
+     * The load of topic A.
+     */
+    a: TopicLoad;
+    /**
+     * The load of topic B.
+     */
+    b: TopicLoad;
+    /**
+     * The number of partitions that [`TopicLoad::rows`] omits, summed over both topics. With one topic, only topic A counts.
+     */
+    more: number;
+    /**
+     * The topic with the higher [`TopicLoad::max_over_mean`], `a` or `b`; `a` in a tie. `None` if no load has a fixed partition.
+     */
+    hotter: string | null;
+    /**
+     * The topic that a single-topic chart shows, `a` or `b`: the one that the scenario selects, or else the hotter one.
+     *
+     */
+    of: 'a' | 'b';
+    /**
+     * Alternative keys and salts, with the skew of each. Empty unless the Load panel is open, and in a shortened report of many key rows.
+     */
+    choices: ChoiceRow[];
+    /**
+     * The load of the selected topic with more partitions, as an alternative to another key. `None` while `choices` is empty.
+     */
+    countChoice?: CountChoice;
 }
 
 /**
@@ -2835,19 +2827,21 @@ export interface Evidence {
 }
 
 /**
- * The records of a topic that have no key.
+ * The records of a topic that have a null key.
+ *
  */
 export interface NoKey {
     /**
-     * Their weight: of the rows without a key, and of the topic's null share.
+     * The weight of the rows with a null key, plus the weight that the topic's null share adds.
      */
     weight: number;
     /**
-     * Where they go, see [`KeyRow::way_a`](super::KeyRow::way_a).
+     * How the producer partitions these records; see [`KeyRow::way_a`](super::KeyRow::way_a) for the values.
+     *
      */
     way: string;
     /**
-     * Their partition, where all go to one.
+     * The partition of these records, if there are any and the producer sends them all to one.
      */
     partition: number | null;
 }
@@ -2973,13 +2967,50 @@ export interface LagReport {
      */
     growth: number;
     /**
-     * Seconds from the last change until no lag is left; `null` if that never happens.
+     * Seconds from the last change until no lag is left; `None` if that never happens.
      */
     drainSeconds: number | null;
     /**
      * The last second at which a further change can be recorded; 0 if the history is full.
      */
     lastChange: number;
+}
+
+/**
+ * The result of the open panel. In contrast, [`Verdict`](super::Verdict) is always about co-partitioning.
+ *
+ */
+export interface Answer {
+    /**
+     * The id of the result. Its values depend on the panel:
+     *
+     * - Load: `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, `small-sample`, `partial-sample`, `one-partition-sample`, or
+     *   `drawn-load` if the producers spread records regardless of their key
+     * - Consumers: `pairs-together` (matching partitions share a consumer), `pairs-parted` (they do not) or `idle-members`. For topics
+     *   that are not joined, `even-members`, `hot-member` or `idle-members`. For a share group, `pairs-shared`, or `members-share` if
+     *   sharing partitions is harmless
+     * - Change: `keys-stay` or `keys-move`
+     * - Plan: `keep-count`, `increase-count`, `create-topic` or `no-count`; without enough keys, `even-spread` or `small-sample`
+     * - Lag: `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without a rate and a capacity
+     * - Producer: `written-alike` or `written-apart` if the client is identified; otherwise `several-writers`, `few-records`, `no-rule`
+     *   (no known partitioner fits) or `nothing-seen` (no observed partitions)
+     * - Redis: `one-slot`, `uneven-masters` or `crossslot`. For the user's commands, `answered`, `crossslot`, `undeclared-key` or
+     *   `refused`. For literal keys, `placed`, `hot-tag`, `uneven-masters` or `even-masters`
+     * - other panels: the id of the verdict, or `not-computed` if a client's partitioner is not simulated
+     *
+     * Special cases:
+     *
+     * - with one topic: `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
+     * - with three or more topics: `topics-differ` if the compared pair matches and another topic does not
+     * - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
+     * - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
+     */
+    id: string;
+    /**
+     * The severity: `on` for no problem, `luck` for a result that only looks right, `off` for a problem, or `random` if undetermined.
+     *
+     */
+    tone: string;
 }
 
 /**
@@ -3008,6 +3039,12 @@ export interface Report {
      * The scenario's settings.
      */
     settings: Settings;
+    /**
+     * The link fields that the open panel needs and that the user's own scenario has not set: partition counts, then `members`.
+     *
+     * Unless it is empty, the answer is `missing-value`, there are no fixes, and the other sections are computed from placeholders.
+     */
+    missing: string[];
     /**
      * All topics, sorted by [co-partitioning class](TopicRow::class) and name; empty unless there are three or more.
      */
@@ -3131,6 +3168,58 @@ export interface ClientName {
      * The products that are built on this client and use this partitioner by default.
      */
     runBy: string[];
+}
+
+/**
+ * The simulated replies of a Redis Cluster to a list of commands.
+ */
+export interface CommandReport {
+    /**
+     * The commands as the user entered them, or else the default command: an `MGET` of the example keys.
+     */
+    text: string;
+    /**
+     * Whether `text` is the default command, because the user entered none.
+     *
+     */
+    standard: boolean;
+    /**
+     * The index of the master that receives every command, from 0. `None` sends each to the master that owns its first key.
+     */
+    node: number | null;
+    /**
+     * The id of the client library that sends the commands; empty for redis-cli.
+     */
+    client: string;
+    /**
+     * The id of the simulated Redis or Valkey version.
+     */
+    server: string;
+    /**
+     * One row per non-blank line, at most [`MAX_COMMANDS`].
+     */
+    rows: CommandRow[];
+    /**
+     * The number of further non-blank lines, which are not evaluated.
+     */
+    more: number;
+    /**
+     * How the client library handles the commands as one pipeline; see [`CommandRow::outcome`] for the values.
+     *
+     * Empty without a client library, with fewer than two commands, with a transaction, or if a command itself spans slots.
+     */
+    pipeline: string;
+    /**
+     * The error that the client library reports for the pipeline; empty if there is none.
+     */
+    pipelineError: string;
+    /**
+     * The commands rewritten with hash tags that put their keys in one slot.
+     *
+     * `None` if that is unnecessary or unsafe; see [`by_entity`](crate::redis::tag::by_entity).
+     *
+     */
+    mended: string | null;
 }
 
 /**
@@ -3413,32 +3502,6 @@ export interface Finding {
 }
 
 /**
- * What the open panel answers. [`Verdict`](super::Verdict) is about the alignment, whatever is open.
- */
-export interface Answer {
-    /**
-     * - in Load `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, `small-sample`, `partial-sample`, `one-partition-sample`, or `drawn-load` where clients spread records whatever their key
-     * - in Consumers `pairs-together`, `pairs-parted`, or `idle-members`; of topics that are not joined `even-members`, `hot-member`, or
-     *   `idle-members`; of a share group `pairs-shared`, or `members-share` where that does no harm
-     * - in Change `keys-stay` or `keys-move`
-     * - in Plan `keep-count`, `increase-count`, `create-topic`, `no-count`, or `even-spread` and `small-sample` without enough keys
-     * - in Lag `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without rate and capacity
-     * - in Producer `written-alike` or `written-apart` where the client is certain, `several-writers`, `few-records`, `no-rule`, or `nothing-seen`
-     * - in Redis `one-slot`, `uneven-masters` or `crossslot`; of commands that somebody typed `answered`, `crossslot`, `undeclared-key` or `refused`
-     * - with one topic `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
-     * - with three or more topics `topics-differ` where the compared pair matches and another topic does not
-     * - with literal Redis keys `placed`, `hot-tag`, `uneven-masters` or `even-masters`
-     * - elsewhere the id of the verdict, or `not-computed` where nobody knows how a client hashes
-     * - `no-keys` where there is nothing to answer, and `needs-keys` where only numbers of records are known
-     */
-    id: string;
-    /**
-     * `on` where all is well, `luck` where it only looks so, `off` where it is not, `random` where nothing can be said.
-     */
-    tone: string;
-}
-
-/**
  * Whether the topics are co-partitioned, and the first condition that fails. With one topic, the result is `not-needed`.
  *
  */
@@ -3470,21 +3533,21 @@ export interface Verdict {
 
 
 /**
- * The words of a language, as the page has fetched them.
+ * The message catalog of one language.
  */
 export class Language {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * What each assignor is called.
+     * The display name of each assignor.
      */
     assignorNames(): AssignorName[];
     /**
-     * The assignors that a group can have.
+     * The selectable assignors, grouped and localized.
      */
     assignors(): SaidGroup[];
     /**
-     * What each client is called where there is little room.
+     * The short display name of each client.
      */
     clientNames(): ClientName[];
     /**
@@ -3492,103 +3555,106 @@ export class Language {
      */
     hash(client: string): string;
     /**
-     * Reads the file of a language.
+     * Parses a JSON message catalog. An unknown `lang` means English.
      */
     constructor(lang: string, json: string);
     /**
-     * The partitioners that a topic can be written by.
+     * The selectable partitioners, grouped and localized.
      */
     partitioners(): SaidGroup[];
     /**
-     * What was read of a file, from the text that `Reader.reading` gives: one line, and a question where only a person can decide.
+     * Summarizes how a file was parsed, given the JSON from `Reader.reading`: one line, and a question if the input is ambiguous.
      */
     reading(reading: string): SaidReading;
 }
 
 /**
- * Lines of keys that stay in the module's memory.
+ * Newline-separated keys, held in WebAssembly memory.
  */
 export class Lines {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Takes the bytes over.
+     * Takes ownership of the bytes.
      */
     constructor(bytes: Uint8Array | number[]);
     /**
-     * [`bulk::partitions`], and last the keys that no hash placed.
+     * The number of keys per partition, as in [`bulk::partitions`]. The last element counts the keys without a hashed partition.
      */
     partitions(id: string, count: number): Uint32Array | undefined;
     /**
-     * [`bulk::slots`].
+     * The number of keys per Redis Cluster slot, as in [`bulk::slots`].
      */
     slots(): Uint32Array;
 }
 
 /**
- * What one page has: the data that it was given, read once however often it is worked out, and the scenario before, from
- * which is taken what need not be made again.
+ * The state of one page: its input data, parsed once, and the previous scenario, whose results are reused where possible.
  */
 export class Session {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Works a scenario out; lists have so many rows at most.
+     * Evaluates the scenario of a link. The report's lists have at most `listed` rows.
      */
     evaluate(link: string, listed: number): View;
     /**
-     * Takes data in place of the rows of the link: typed lines, or a table as the reader of files writes it; none to go back. Before them may
-     * stand where records were seen, see [`Given::from_bytes`].
+     * Sets input data that replaces the link's keys: typed lines, or a table encoded by the file parser. `None` restores the link's keys.
+     *
+     * Records with observed partitions may precede the data; see [`Given::from_bytes`].
      */
     give(bytes?: Uint8Array | number[] | null): void;
     /**
-     * Keeps the rows of the link that was worked out last as if they had been given; whether there were any.
+     * Retains the rows of the last evaluated link as input data, unless there already is some. Returns whether the session now has rows.
      */
     keep(): boolean;
     /**
-     * A session without data: the rows are those of the link.
+     * Creates a session without input data, which takes its keys from the link.
      */
     constructor();
     /**
-     * Does a part of what a scenario with much data or a large group needs, about so many rows of it; whether it can be worked out at
-     * once now, with lists of so many rows.
+     * Runs one slice of a large evaluation, with a work budget of about `rows` rows.
+     *
+     * Returns `true` once the report is ready, so that `evaluate` with the same `link` and `listed` returns immediately.
      */
     prepare(link: string, rows: number, listed: number): boolean;
     /**
-     * The same with all rows of its lists, but for those of keys: `View.csv` has them all.
+     * Evaluates the scenario of a link with complete lists, for export. Only the lists of keys stay limited; `View.csv` exports all keys.
      */
     whole(link: string): View;
 }
 
 /**
- * A scenario worked out.
+ * An evaluated scenario: its report, and the hit regions of the charts rendered from it.
  */
 export class View {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * The left, top, width and height of a mark in a chart that was drawn; empty if it has no such mark.
+     * The left, top, width and height of a mark in a rendered chart; empty if the chart has no such mark.
      */
     bounds(chart: string, pick: string): Float64Array;
     /**
-     * What stands over the picture of the open panel, see [`Voice::caption`].
+     * The caption above the open panel's chart; see [`Voice::caption`].
      */
     caption(language: Language, topic: string): string;
     /**
-     * Some rows of a table as CSV, its heads before the first; `undefined` past the last. The view has to be a whole one.
+     * Exports rows `from..to` of a table as CSV, with the header if `from` is 0. Returns `undefined` past the last row.
+     *
+     * The view must come from `Session.whole`. `for_sheets` escapes cells that a spreadsheet would treat as formulas.
      */
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
     /**
-     * Draws a chart on a canvas whose backing store has its size in CSS pixels times the pixel ratio.
+     * Renders a chart on a canvas. The canvas's backing store must be the size in CSS pixels times the pixel ratio.
      */
     draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): void;
     /**
-     * The open panel as HTML that needs no script, with a picture as HTML in it.
+     * Renders the open panel as HTML that needs no script. `picture` is the chart as HTML, and is inserted without escaping.
      */
     figure(language: Language, picture: string): string;
     /**
-     * Has them come from nowhere again.
+     * Clears the previous view, so that charts render without a transition.
      */
     forgetBefore(): void;
     /**
@@ -3596,11 +3662,11 @@ export class View {
      */
     formatFor(topic: string, client: string): string | undefined;
     /**
-     * The id of what is drawn at a place of a chart, in CSS pixels.
+     * The id of the mark at a position in a rendered chart, in CSS pixels; `undefined` if there is none.
      */
     hit(chart: string, x: number, y: number): string | undefined;
     /**
-     * What a mark means, in words; empty where it means nothing.
+     * The description of the chart mark with this id, as plain text; empty for an unknown mark.
      */
     mark(language: Language, pick: string): string;
     /**
@@ -3608,39 +3674,49 @@ export class View {
      */
     markdown(language: Language, fix: string): string;
     /**
-     * The ids of the listed keys that a pick means.
+     * The ids of the listed keys that the mark with this id represents.
      */
     means(pick: string): Uint32Array;
     /**
-     * The link field that pins a key by its id; one that pins none where there is no such key.
+     * The link field that pins the key with this id. If there is no such key, the field clears the pin.
      */
     pin(id?: number | null): string;
+    /**
+     * The headline of a preview. `after` is another view, with the fix of this id applied.
+     */
+    preview(language: Language, after: View, fix: string): Sentence;
     /**
      * The link with only the topics at these positions, in this order.
      */
     rearranged(order: Uint32Array | number[]): string;
     /**
-     * The numbers, the issues and the canonical link.
+     * The report: all computed values, the link's issues and the canonical link.
      */
     report(): Report;
     /**
-     * The data as text that can be typed, as bytes: lines, or CSV where it has columns with names.
+     * The preconditions, risks and side effects of the fix with this id, the main risk first.
+     */
+    risks(language: Language, fix: string): string[];
+    /**
+     * The input data as editable text, in bytes: one key per line, or CSV if it has named columns.
      */
     rows(): Uint8Array;
     /**
-     * All that is said of the open panel, but its tables.
+     * All localized text of the open panel, except its tables.
      */
     say(language: Language): Said;
     /**
-     * The link field that says in which partition of topic A or B a key was seen, by its id; in none for an empty text.
+     * The link field that sets the observed partition of the key with this id in topic `a` or `b`. An empty `partition` removes it.
      */
     see(topic: string, id: number, partition: string): string;
     /**
-     * The sentence that a panel has for this, as plain text with its counts.
+     * The headline of the panel with this id, with its counts, as plain text.
      */
     sentence(language: Language, panel: string): string;
     /**
-     * Has the pictures come from those of another view, which may be freed; where only one of them asks about a change they do not.
+     * Sets the view that chart transitions start from. That view may be freed afterwards.
+     *
+     * There is no transition if only one of the two views has a partition count change.
      */
     setBefore(before: View): void;
     /**
@@ -3648,11 +3724,11 @@ export class View {
      */
     shareScale(preview: View): void;
     /**
-     * The id of the mark that a key press leads to: `next`, `previous`, `up`, `down`, `first` or `last`.
+     * The id of the mark that keyboard navigation moves to. `step` is `next`, `previous`, `up`, `down`, `first` or `last`.
      */
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
     /**
-     * A table by its name, or some of its rows where there may be very many.
+     * The table with this id; `undefined` if there is none. Tables that can be very long are limited to rows `from..to`.
      */
     table(language: Language, id: string, from: number, to: number): SaidTable | undefined;
 }
@@ -3660,17 +3736,17 @@ export class View {
 export function __wbg_reset_state(): void;
 
 /**
- * The height that a chart wants at a width, in CSS pixels.
+ * The preferred height of a chart at a given width, in CSS pixels.
  */
 export function chartHeight(chart: string, width: number): number;
 
 /**
- * What there is to choose from.
+ * The selectable values of the scenario's settings.
  */
 export function choices(): Choices;
 
 /**
- * A text as a QR code, to be read from a screen: a byte a module, row by row, 1 where it is dark; nothing where the text is too long for one.
+ * Encodes text as a QR code with low error correction: one byte per module, row by row, 1 for dark. Empty if the text is too long.
  */
 export function qrCode(text: string): Uint8Array;
 

@@ -65,7 +65,49 @@ export async function open(page, link = "", tables = true) {
   await page.goto(link === "" ? "/" : `/#${link}`);
   await expect(page.locator("co-partition .frame")).toBeVisible();
   // The focus stays where it is.
-  if (tables) await page.locator(".tablebutton").evaluate((button) => button.click());
+  if (tables) await disclose(page, "table");
+}
+
+/** Opens a disclosure below the chart (`checks`, `more` or `table`) without moving the focus or scrolling. It stays open in other panels. */
+export async function disclose(page, id) {
+  await page.locator(`.disclosure[data-act="${id}"]`).evaluate((button) => {
+    const [view, top] = [button.closest(".view"), scrollY];
+    if (button.ariaExpanded !== "true") button.click();
+    view.scrollTop = 0;
+    scrollTo(0, top);
+  });
+  await settled(page);
+}
+
+/** On a narrow screen, opens the sheet with the keys and topics. */
+export async function sheet(page) {
+  const drawer = page.locator('.drawer[aria-expanded="false"]');
+  if (await drawer.isVisible()) await drawer.click();
+}
+
+/** Opens a menu or popover, such as `examples`, `share`, `settings`, `topic-a`, `cluster`, `rebalance` or `rates`, and returns it. */
+export async function menu(page, name) {
+  const button = page.locator(`[data-menu="${name}"]`);
+  if (/^(topic|pattern|cluster)/.test(name)) await sheet(page);
+  if ((await button.getAttribute("aria-expanded")) !== "true") {
+    await closeMenu(page);
+    await button.click();
+  }
+  return page.locator(`.${name}-menu`);
+}
+
+export async function closeMenu(page) {
+  await page.locator(".menu:popover-open").evaluateAll((menus) => menus.forEach((menu) => menu.hidePopover()));
+}
+
+/** A visible button, by what it does. */
+export const act = (page, name) => page.locator(`[data-act="${name}"]`).filter({ visible: true });
+
+/** Previews the offered fix and applies it. */
+export async function applyFix(page) {
+  await act(page, "preview").click();
+  await act(page, "apply").click();
+  await settled(page);
 }
 
 /** Another link on the page that is open, as when the address is edited. */
@@ -108,24 +150,27 @@ export async function panel(page, id) {
     await expect(page.locator(`.planviews [data-value="${id}"]`)).toHaveAttribute("aria-pressed", "true");
     return;
   }
-  await page.locator(`[role="tab"][data-panel="${id}"]`).click();
-  await expect(page.locator(`[role="tab"][data-panel="${id}"]`)).toHaveAttribute("aria-selected", "true");
+  await closeMenu(page);
+  const tab = page.locator(`[role="tab"][data-panel="${id}"]`);
+  // Trace and Producer have no tab until they are open, and a phone has some tabs in a menu.
+  if (await tab.isVisible()) await tab.click();
+  else await page.locator("co-partition").evaluate((element, id) => element.edit("panel", id), id);
+  await expect(tab).toHaveAttribute("aria-selected", "true");
 }
 
-/** Chooses a preset, from all of them where the open panel has it not. */
+/** Chooses an example from the menu. */
 export async function preset(page, id) {
-  const button = page.locator(`[data-preset="${id}"]`);
-  if (!(await button.isVisible())) await page.locator(".allpresets").click();
-  await button.click();
+  await (await menu(page, "examples")).locator(`[data-preset="${id}"]`).click();
 }
 
-/** The field of a count, a name or another setting. */
-export const field = (page, id) => page.locator(`input[type="text"][data-field="${id}"]`);
+/** The visible field of a count, a name or another setting. Some are in a `menu`. */
+export const field = (page, id) => page.locator(`input[type="text"][data-field="${id}"]`).filter({ visible: true }).last();
 
 /** Types the keys as text, in place of those that stand there; much of it is pasted, as people do. */
 export async function typeKeys(page, text) {
   const box = page.locator('textarea[data-field="rows"]');
-  if (!(await box.isVisible())) await page.getByRole("button", { name: /Paste or open|Tempel atau buka/ }).click();
+  await sheet(page);
+  if (!(await box.isVisible())) await act(page, "edit").click();
   if (text.split("\n").length < 100) await box.fill(text);
   else {
     await box.fill("");

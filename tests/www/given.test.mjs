@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { partsOf, together } from '../../www/element/given.js';
+import { partsOf, together } from '../../www/state/given.js';
 import { Session, initSync } from '../../www/pkg/copartition.js';
 
 test('records of further topics travel with the rows', () => {

@@ -1,113 +1,108 @@
-// What the charts of a figure ask of its element: how high they are, what is drawn in them, and what stands at a place.
+// What charts ask of their element: their height, their drawing, and the mark at a position.
 
 import { DRAW, WORK } from './loop.js';
 
 /** @typedef {import('./engine.js').Pick} Pick */
+/** @typedef {{width: number, height: number, ratio: number, time?: number}} Size in CSS pixels; `time` is the second of the lag model */
 
-/** The most that the slot chart uses for its header and for each key, in pixels; see src/chart/slots.rs. */
+/** The height that the slot chart needs for its header and for each key, in pixels; see src/chart/slots.rs. */
 const SLOTS_HEADER = 60;
 const SLOTS_ROW = 24;
 
 export class Charts {
-  #stage;
+  #controller;
 
-  /** @param {import('./stage.js').Stage} stage */
-  constructor(stage) {
-    this.#stage = stage;
+  /** @param {import('./controller.js').Controller} controller */
+  constructor(controller) {
+    this.#controller = controller;
   }
 
   /** The engine's name of a chart. The full page draws the load of one topic, and has a switch for the other. @param {string} chart */
-  #drawn(chart) {
-    const { host, session: { report } } = this.#stage;
-    return chart === 'load' && host.controls === 'all' && report ? `load-${report.load.of}` : chart;
+  #name(chart) {
+    const { host, session } = this.#controller;
+    return chart === 'load' && host.controls === 'all' && session.report ? `load-${session.report.load.of}` : chart;
+  }
+
+  /** The preview's view while there is one. It is evaluated again if another element has restarted the engine. */
+  get #view() {
+    const { session, loop } = this.#controller;
+    if (session.isLost) loop.ask(WORK);
+    return session.preview ?? session.view;
   }
 
   /** In pixels. @param {string} chart @param {number} width */
   height(chart, width) {
-    const { engine, report } = this.#stage.session;
-    const height = /** @type {import('./engine.js').Engine} */ (engine).chartHeight(this.#drawn(chart), width);
-    return chart === 'slots' && report ? Math.min(height, SLOTS_HEADER + SLOTS_ROW * Math.max(report.redis.drawn, 1)) : height;
+    const { engine, report } = this.#controller.session;
+    const height = /** @type {import('./engine.js').Engine} */ (engine).chartHeight(this.#name(chart), width);
+    if (chart !== 'slots' || !report) return height;
+    return Math.min(height, SLOTS_HEADER + SLOTS_ROW * Math.max(report.redis.drawn, 1));
   }
 
-  /** What charts are drawn from; worked out once more where the engine was started anew for another element. */
-  get #view() {
-    const { session, loop } = this.#stage;
-    if (session.isLost) loop.ask(WORK);
-    return session.view;
-  }
-
-  /** The mark at a place. @param {string} chart @param {number} x @param {number} y */
+  /** The mark at a position. @param {string} chart @param {number} x @param {number} y */
   hit(chart, x, y) {
-    return this.#view?.hit(this.#drawn(chart), x, y) ?? null;
+    return this.#view?.hit(this.#name(chart), x, y) ?? null;
   }
 
-  /** The next mark on a way. @param {string} chart @param {Pick | null} from @param {string} way */
-  step(chart, from, way) {
-    return this.#view?.step(this.#drawn(chart), from, way) ?? null;
+  /** The next mark in a direction. @param {string} chart @param {Pick | null} from @param {string} direction */
+  step(chart, from, direction) {
+    return this.#view?.step(this.#name(chart), from, direction) ?? null;
   }
 
-  /**
-   * @param {string} chart
-   * @param {HTMLCanvasElement} canvas
-   * @param {number} width
-   * @param {number} height
-   * @param {number} ratio
-   * @param {Pick | null} focus
-   */
-  draw(chart, canvas, width, height, ratio, focus) {
-    const { session, room, loop, person } = this.#stage;
-    const { view, before } = session;
-    // Far from the screen it is drawn later; a picture that keeps no engine asks for one where its width has changed.
+  /** A mark's left, top, width and height. @param {string} chart @param {Pick} pick */
+  bounds(chart, pick) {
+    return this.#view?.bounds(chart, pick) ?? [];
+  }
+
+  /** @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {Pick | null} focus */
+  draw(chart, canvas, size, focus) {
+    const { session, room, loop, pointer } = this.#controller;
+    const view = session.preview ?? session.view;
+    // Far from the screen it is drawn later. A static figure asks for its engine again when its width changes.
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
-    const focused = canvas.matches(':focus-visible') ? focus : null;
-    const marks = { hover: person.hovered ?? undefined, pin: person.pinned ?? undefined, focus: focused ?? undefined };
-    return view.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, ...marks, ...this.#goal, gone: before.gone, time: this.#stage.frame?.plan.time });
+    view.draw(this.#name(chart), canvas, {
+      ...size,
+      ...this.#look,
+      ...this.#goal,
+      forced: room.forcedColours,
+      hover: pointer.hovered ?? undefined,
+      focus: (canvas.matches(':focus-visible') && focus) || undefined,
+      gone: session.before.gone,
+    });
   }
 
-  /**
-   * Draws a chart to be taken along: without what is pointed at, and in no colours that only this reader has.
-   * @param {string} chart
-   * @param {HTMLCanvasElement} canvas
-   * @param {number} width
-   * @param {number} height
-   * @param {number} ratio
-   * @param {boolean} [dark]
-   */
-  picture(chart, canvas, width, height, ratio, dark = this.isDark) {
-    const { session, person } = this.#stage;
+  /** Draws the current scenario next to a preview. @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size */
+  drawCurrent(chart, canvas, size) {
+    const { session, room } = this.#controller;
+    session.view?.draw(this.#name(chart), canvas, { ...size, ...this.#look, forced: room.forcedColours, gone: -1 });
+  }
+
+  /** Draws for export: without hover or forced colours. @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {boolean} [dark] */
+  picture(chart, canvas, size, dark = this.isDark) {
+    const { session } = this.#controller;
     const gone = session.before.isKept ? 1 : -1;
-    this.#view?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark, labels: this.#labels, pin: person.pinned ?? undefined, gone, time: this.#stage.frame?.plan.time });
-  }
-
-  /**
-   * Draws what a fix would come to.
-   * @param {string} chart
-   * @param {HTMLCanvasElement} canvas
-   * @param {number} width
-   * @param {number} height
-   * @param {number} ratio
-   */
-  drawTried(chart, canvas, width, height, ratio) {
-    const { session: { tried }, room } = this.#stage;
-    tried?.draw(this.#drawn(chart), canvas, { width, height, ratio, dark: this.isDark, forced: room.forcedColours, labels: this.#labels, gone: Infinity });
-  }
-
-  /** The goal line that a puzzle sets on its figure. */
-  get #goal() {
-    const { host, session } = this.#stage;
-    const goal = Number(host.dataset.loadGoal);
-    return Number.isFinite(goal) ? { goal, goalLabel: session.words?.text('lesson.puzzle.goal') } : {};
+    session.view?.draw(this.#name(chart), canvas, { ...size, ...this.#look, dark, gone });
   }
 
   get isDark() {
-    const { session, room } = this.#stage;
+    const { session, room } = this.#controller;
     const theme = session.report?.settings.theme;
     return theme === 'light' || theme === 'dark' ? theme === 'dark' : room.isDark;
   }
 
-  get #labels() {
-    const { words, report } = this.#stage.session;
-    if (!words || !report) return '';
-    return words.labels(!report.change && report.keys.byRow, report.change ? { now: words.text('change.new') } : {});
+  /** The goal line that a puzzle sets on its figure. */
+  get #goal() {
+    const { host, session } = this.#controller;
+    const goal = Number(host.dataset.loadGoal);
+    return Number.isFinite(goal) ? { goal, goalLabel: session.words?.text('lesson.puzzle.goal') } : {};
+  }
+
+  get #look() {
+    const { session, pointer } = this.#controller;
+    const { words, report } = session;
+    const labels = words?.labels(
+      !report?.change && Boolean(report?.keys.byRow),
+      report?.change ? { now: words.text('change.new') } : {},
+    );
+    return { dark: this.isDark, labels: labels ?? '', pin: pointer.pinnedIn(report) ?? undefined };
   }
 }

@@ -7,7 +7,7 @@ import { engine, restart, speechOf, startsOf } from './engine.js';
 /** @typedef {import('./engine.js').Report} Report */
 /** @typedef {import('./engine.js').View} View */
 /** @typedef {import('./engine.js').Offers} Offers */
-/** @typedef {import('./input.js').Data} Data */
+/** @typedef {import('../state/scenario.js').Data} Data */
 
 /** So many rows of a table are there at once; all of them, and the tables of the other panels, once the hand rests. */
 export const FIRST_ROWS = 48;
@@ -35,12 +35,8 @@ export class Session {
   #preparing = 0;
   /** the link that was worked out last @type {string | null} */
   #link = null;
-  /** what a fix comes to, shown beside it @type {View | null} */
-  #tried = null;
-  /** the link of that, and the view that it stands beside */
-  #triedLink = '';
-  /** @type {View | null} */
-  #triedBeside = null;
+  /** the scenario with a fix applied @type {View | null} */
+  #preview = null;
   /** how often the engine had been started anew when this began */
   #starts = 0;
   /** @type {import('./engine.js').Session | null} */
@@ -70,7 +66,7 @@ export class Session {
     this.#starts = startsOf(engine);
     this.before.lost();
     this.#view = null;
-    this.#tried = null;
+    this.#preview = null;
     this.#session = null;
     this.#handed = null;
   }
@@ -179,19 +175,11 @@ export class Session {
     return report;
   }
 
-  /** Works out beside it what a change would come to; nothing for no link. @param {string} link */
-  try(link) {
-    if (this.hasTried(link)) return;
-    this.tried?.free();
-    this.#triedLink = link;
-    this.#triedBeside = this.#view;
-    this.#tried = link === '' ? null : this.#session?.evaluate(link, FIRST_ROWS) ?? null;
-    if (this.#tried) this.#view?.shareScale(this.#tried);
-  }
-
-  /** Whether that is there for the same numbers: rows can change and their link stay as it is. @param {string} link */
-  hasTried(link) {
-    return this.tried !== null && link === this.#triedLink && this.#triedBeside === this.#view;
+  /** Evaluates a preview next to the scenario; an empty link ends it. @param {string} link */
+  setPreview(link) {
+    this.preview?.free();
+    this.#preview = link === '' ? null : this.#session?.evaluate(this.#short(link), FIRST_ROWS) ?? null;
+    if (this.#preview) this.#view?.shareScale(this.#preview);
   }
 
   /** The partition of the heaviest key in a scenario that is only asked about. @param {string} link @param {'a' | 'b'} side */
@@ -202,9 +190,9 @@ export class Session {
     return row?.[side] ?? null;
   }
 
-  /** What that came to, as long as the engine has it. */
-  get tried() {
-    return this.isLost ? null : this.#tried;
+  /** The preview, as long as the engine has it. */
+  get preview() {
+    return this.isLost ? null : this.#preview;
   }
 
   /** Everything with all rows, for those who take it along; they free it. @param {string} link @returns {import('../share/csv.js').Whole | null} */
@@ -243,8 +231,8 @@ export class Session {
     this.before.release();
     this.#view?.free();
     this.#view = null;
-    this.#tried?.free();
-    this.#tried = null;
+    this.#preview?.free();
+    this.#preview = null;
     this.#session?.free();
     this.#session = null;
     this.#handed = null;

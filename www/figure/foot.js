@@ -23,10 +23,8 @@ export class Foot {
     this.element = el('div', { class: 'foot', part: 'footer' }, this.numbers, this.reset, this.full);
   }
 
-  /** @param {Words} words @param {boolean} whole @param {string | null} full @param {boolean} touched */
-  update(words, whole, full, touched) {
-    this.element.hidden = whole;
-    if (whole) return;
+  /** @param {Words} words @param {string | null} full @param {boolean} touched */
+  update(words, full, touched) {
     setText(this.reset, words.text('keys.reset'));
     this.reset.hidden = !touched;
     setText(this.numbers, words.text('foot.numbers'));

@@ -3,9 +3,6 @@
 import { Choice } from '../ui/controls.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
 
-/** @typedef {import('../element/engine.js').Report} Report */
-/** @typedef {import('../element/words.js').Words} Words */
-
 /** Panels in which widths or tints can count keys or traffic. */
 const MEASURED = ['mapping', 'alignment', 'consumers', 'change'];
 
@@ -19,22 +16,19 @@ export class Legend {
     this.list = el('ul', { class: 'entries' });
     this.hint = el('span', { class: 'pinhint' });
     this.measure = new Choice('by', measures, edit, signal);
-    this.element = el('div', { class: 'legend' }, this.list, this.hint, this.measure.element);
+    this.element = el('div', { class: 'legend', part: 'legend' }, this.list);
   }
 
-  /**
-   * @param {import('../element/engine.js').Said['legend']} legend
-   * @param {Report} report
-   * @param {Words} words
-   */
-  update(legend, report, words) {
+  /** @param {import('../element/now.js').Now} now */
+  update({ said: { legend }, report, words, controls, still }) {
+    const isObserved = report.observed?.shown ?? false;
     const { panel, by, join, topics } = report.settings;
     patch(this.list, legend.map(({ swatch, text }) =>
       el('li', {}, ...(swatch === '' ? [] : [el('span', { class: `swatch ${swatch}`, 'aria-hidden': 'true' })]), text)));
     setText(this.hint, words.text('legend.drag'));
-    this.hint.hidden = panel !== 'mapping' || report.mapping.form === 'matrix' || topics === 1;
+    this.hint.hidden = still || isObserved || panel !== 'mapping' || report.mapping.form === 'matrix' || topics === 1;
     // Of records that were counted by partition no keys are known, and the load of members is traffic.
-    this.measure.element.hidden = !MEASURED.includes(panel) || report.keys.counted || (panel === 'consumers' && join === 'none') || (panel === 'alignment' && topics === 1);
+    this.measure.element.hidden = controls === 'none' || isObserved || !MEASURED.includes(panel) || report.keys.counted || (panel === 'consumers' && join === 'none') || (panel === 'alignment' && topics === 1);
     this.measure.update(by, words.text('measure.label'), (id) => words.text(id === 'keys' && report.keys.byRow ? 'measure.keys@rows' : `measure.${id}`));
     setAttribute(this.element, 'data-panel', panel);
   }

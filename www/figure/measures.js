@@ -3,7 +3,7 @@
 import { el } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 
-/** Two values are those of the topics. @param {import('./frame.js').Now} now */
+/** Two values are those of the topics. @param {import('../element/now.js').Now} now */
 export function measures({ said: { measures }, report: { settings } }) {
   if (measures.length === 0) return null;
   const value = (/** @type {string} */ text, /** @type {number} */ at, /** @type {string[]} */ all) => {

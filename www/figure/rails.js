@@ -31,10 +31,9 @@ export class Rails {
   /**
    * @param {import('./chart-view.js').ChartView} chart
    * @param {number} most partitions
-   * @param {import('./frame.js').Actions} actions
-   * @param {AbortSignal} signal
+   * @param {import('../element/controller.js').Context} context
    */
-  constructor(chart, most, { edit, bounds }, signal) {
+  constructor(chart, most, { actions: { edit }, charts, signal }) {
     this.ends = SIDES.map((side, at) => {
       const end = el('span', { class: 'railend', 'data-rail': side, 'aria-hidden': 'true' });
       let [count, lane] = [1, 1];
@@ -51,7 +50,7 @@ export class Rails {
     });
     chart.element.append(...this.ends);
     chart.onDraw = (width) => {
-      const [, top = 0, rail = 0, lane = 1] = Array.from(bounds('mapping', 'partition:a:0:0'));
+      const [, top = 0, rail = 0, lane = 1] = Array.from(charts.bounds('mapping', 'partition:a:0:0'));
       this.#lane = lane;
       this.ends.forEach(({ style }, at) => {
         style.insetInlineStart = `${at === 0 ? rail : width - rail}px`;

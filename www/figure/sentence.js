@@ -1,86 +1,111 @@
-// The sentence above the chart: the outcome in words, its counts as handles, and below it that of what is kept to compare with.
+// The headline and its sentence. Values in them can be set in place.
 
-import { Scrub, fill } from './scrub.js';
+import { ClientSelect } from '../panels/client-select.js';
+import { Select, TextField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { nodes, plain } from '../ui/said.js';
+import { Scrub, fill } from './scrub.js';
 
+/** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/engine.js').Report} Report */
-/** @typedef {import('../element/words.js').Words} Words */
-/**
- * @typedef {object} Beside What stands with the sentence.
- * @property {string} question what the scenario is there to ask; empty where it asks nothing
- * @property {string} held what a mark means that is pinned and is no key, in place of the reason; or empty
- * @property {string | null} before what was said of what is kept to compare with
- * @property {boolean} handles whether the counts can be set here
- * @property {boolean} whole whether it is the answer of the full page
- */
 
-export class Sentence {
-  #edit;
-  #signal;
-  /** @type {Map<string, Scrub>} */
-  #handles = new Map();
-  /** @type {Record<string, number>} */
-  #most;
-  /** As it stands, without the counts; the outcome first. */
-  text = '';
-  outcomeText = '';
+/** The labels of the counts that are not a topic's. @type {Record<string, string>} */
+const LABELS = { change: 'change.countOf', members: 'consumers.membersLabel', masters: 'redis.mastersLabel' };
+const KEY_SETS = ['stable', 'changing'];
 
-  /**
-   * @param {import('../element/engine.js').Choices} choices
-   * @param {import('../ui/controls.js').Edit} edit
-   * @param {AbortSignal} signal
-   */
-  constructor({ maxPartitions, maxMembers, maxMasters }, edit, signal) {
-    this.#edit = edit;
-    this.#signal = signal;
-    this.#most = { members: maxMembers, masters: maxMasters, a: maxPartitions, b: maxPartitions, change: maxPartitions };
-    this.question = el('p', { class: 'question' });
-    this.counts = el('span');
-    this.outcome = el('span');
-    this.rest = el('span');
-    this.lead = el('strong', {}, this.outcome);
-    this.why = el('span', {}, this.rest);
-    this.was = el('p', { class: 'was', hidden: true });
-    this.element = el('div', { class: 'sentence', part: 'sentence' }, this.question, el('p', { class: 'says' }, this.lead, ' ', this.why), this.was);
-  }
-
-  /** @param {import('../element/engine.js').Said['sentence']} said @param {Report} report @param {Words} words @param {Beside} beside */
-  update({ counts, lead, rest }, report, words, { question, held, before, handles, whole }) {
-    setText(this.question, question);
-    const handle = handles ? (/** @type {string} */ field) => this.#handleOf(field, report, words, whole) : undefined;
-    // On the full page the answer comes first, and is its heading; in an article the counts, since they are what can be set.
-    const place = whole ? this.why : this.lead;
-    if (this.counts.parentNode !== place) place.prepend(this.counts);
-    setAttribute(this.lead, 'role', whole ? 'heading' : null);
-    setAttribute(this.lead, 'aria-level', whole ? 2 : null);
-    fill(this.counts, counts.length > 0 ? [...nodes(counts, handle), ' '] : []);
-    fill(this.outcome, nodes(lead, handle));
-    fill(this.rest, held === '' ? nodes(rest, handle) : [held]);
-    this.outcomeText = plain(lead);
-    this.text = [plain(lead), held || plain(rest)].filter(Boolean).join(' ');
-    this.was.hidden = before === null;
-    if (before !== null) fill(this.was, [el('b', {}, words.text('before.title')), ' ', before]);
-  }
-
-  /** A count as a handle. @param {string} field @param {Report} report @param {Words} words @param {boolean} whole */
-  #handleOf(field, report, words, whole) {
-    const { settings, change } = report;
-    const topic = field === 'b' ? settings.b : settings.a;
-    /** @type {Record<string, string>} */
-    const others = { change: 'change.countOf', members: 'consumers.membersLabel', masters: 'redis.mastersLabel' };
-    const label = words.text(others[field] ?? 'topic.partitions', { topic: change?.held.settings.a.name ?? topic.name });
-    const handle = this.#handles.get(field) ?? new Scrub(field, this.#edit, this.#signal);
-    this.#handles.set(field, handle);
-    // There the same count has a field, which the tab key reaches; of a change only the new one has.
-    setAttribute(handle.element, 'tabindex', whole && (!change || field === 'change') ? -1 : 0);
-    return handle.update(countOf(field, report), this.#most[field], label, words);
-  }
+/** A count's value and label, by its link field. @param {string} field @param {Now} now */
+function countOf(field, { report: { settings, change, consumers, topics }, words }) {
+  const topic = topics.find(({ id }) => id === field) ?? (field === 'b' ? settings.b : settings.a);
+  /** @type {Record<string, number | undefined>} */
+  const others = { change: change?.held.settings.b.partitions, members: consumers.members, masters: settings.masters };
+  const label = words.text(LABELS[field] ?? 'topic.partitions', { topic: change?.held.settings.a.name ?? topic.name });
+  return { value: others[field] ?? topic.partitions, label };
 }
 
-/** A count that has a handle, by its field. @param {string} field @param {Report} report */
-function countOf(field, { settings, change, consumers }) {
-  /** @type {Record<string, number | undefined>} */
-  const others = { b: settings.b.partitions, change: change?.held.settings.b.partitions, members: consumers.members, masters: settings.masters };
-  return others[field] ?? settings.a.partitions;
+export class Sentence {
+  #context;
+  #edit;
+  /** The controls stay the same elements while the words around them change. @type {Map<string, any>} */
+  #controls = new Map();
+  #counts = el('span');
+  #outcome = el('span');
+  #rest = el('span');
+  #lead = el('strong', {}, this.#outcome);
+  #why = el('span', {}, this.#rest);
+  #before = el('p', { class: 'was', hidden: true });
+  question = el('p', { class: 'question' });
+  element = el('div', { class: 'sentence', part: 'sentence' });
+  /** The headline alone, and with its explanation. */
+  headline = '';
+  text = '';
+
+  /** @param {import('../element/controller.js').Context} context @param {import('../ui/controls.js').Edit} edit @param {boolean} isPage */
+  constructor(context, edit, isPage) {
+    this.#context = context;
+    this.#edit = edit;
+    this.element.append(this.question, el('p', { class: 'says' }, this.#lead, ' ', this.#why), this.#before);
+    // The page's headline is the answer. An article's starts with the counts, since they are what can be set.
+    (isPage ? this.#why : this.#lead).prepend(this.#counts);
+    setAttribute(this.#lead, 'role', isPage ? 'heading' : null);
+    setAttribute(this.#lead, 'aria-level', isPage ? 2 : null);
+  }
+
+  /** @param {Now} now @param {Now['said']['sentence']} sentence @param {string} [question] */
+  update(now, { counts, lead, rest }, question = '') {
+    const held = now.held === null || now.preview ? '' : now.describe(now.held);
+    const control = (/** @type {string} */ field) => this.#control(field, now);
+    const handle = now.controls === 'none' || now.preview ? undefined : control;
+    setText(this.question, question);
+    fill(this.#counts, counts.length > 0 ? [...nodes(counts, handle), ' '] : []);
+    fill(this.#outcome, nodes(lead, handle));
+    fill(this.#rest, held === '' ? nodes(rest, handle) : [held]);
+    this.headline = plain(lead);
+    this.text = [this.headline, held || plain(rest)].filter(Boolean).join(' ');
+    this.#before.hidden = now.before === null;
+    if (now.before !== null) fill(this.#before, [el('b', {}, now.words.text('before.title')), ' ', now.before]);
+  }
+
+  /** @template T @param {string} id @param {() => T} make @returns {T} */
+  #kept(id, make) {
+    if (!this.#controls.has(id)) this.#controls.set(id, make());
+    return this.#controls.get(id);
+  }
+
+  /** The control for a link field; `null` leaves its value as text. @param {string} field @param {Now} now @returns {Node | null} */
+  #control(field, now) {
+    const { report, words, draft, issue, controls } = now;
+    const { choices, signal } = this.#context;
+    if (field === 'a.client') {
+      const select = this.#kept(field, () => new ClientSelect('a', this.#context));
+      select.show(now);
+      return select.element;
+    }
+    if (field === 'plan.keys') {
+      if (controls !== 'all') return null;
+      const select = this.#kept(field, () => new Select(field, this.#edit, signal));
+      select.offer(words.lang, () => [
+        { title: '', options: KEY_SETS.map((id) => ({ id, text: words.text(`page.keySet.${id}`) })) },
+      ]);
+      select.update({
+        value: KEY_SETS[report.plan?.stableKeys ? 0 : 1],
+        label: words.text('plan.field.keys'),
+        issue: '',
+      });
+      return select.element;
+    }
+    const { value, label } = countOf(field, now);
+    if (report.settings.isOwn || (controls === 'all' && report.settings.panel === 'plan')) {
+      const text = this.#kept(`${field} input`, () => new TextField(field, this.#edit, signal));
+      text.update({ value: String(value), draft: draft(field), issue: issue(field), label });
+      setAttribute(text.input, 'inputmode', 'numeric');
+      setAttribute(text.input, 'placeholder', words.text('page.howMany'));
+      text.input.removeAttribute('aria-describedby');
+      return text.input;
+    }
+    // Mapping has steppers right below.
+    if (controls === 'all' && report.settings.panel === 'mapping') return el('b', {}, words.number(value));
+    const most =
+      field === 'members' ? choices.maxMembers : field === 'masters' ? choices.maxMasters : choices.maxPartitions;
+    return this.#kept(field, () => new Scrub(field, this.#edit, signal)).update(value, most, label, words);
+  }
 }

@@ -35,7 +35,7 @@ export function acceptInFields(frame, detect, receive, signal) {
     const { target } = event;
     const isField =
       target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && target.type === 'text');
-    if (!isField || 'isRepeated' in event || frame.dataset.controls !== 'all' || target.closest('dialog')) return;
+    if (!isField || 'isRepeated' in event || target.closest('dialog')) return;
     const field = target.dataset.field ?? '';
     // The key field imports several pasted lines itself.
     const isImported = event.type === 'paste' && field === 'add' && text.trim().includes('\n');

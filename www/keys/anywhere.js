@@ -27,7 +27,7 @@ export function acceptAnywhere(frame, isPage, receive, signal) {
 
   /** @param {Event} event @param {DataTransfer | null} data */
   const handle = (event, data) => {
-    if (!data || event.defaultPrevented || frame.dataset.controls !== 'all') return;
+    if (!data || event.defaultPrevented) return;
     // Copied cells come with a picture of them, and a dragged file may come with its path.
     const isFile =
       data.types.includes('Files') && !(event.type === 'paste' && data.files[0]?.type.startsWith('image/'));

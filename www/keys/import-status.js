@@ -1,6 +1,6 @@
 // What the page shows of an import: a summary above the keys, warnings next to the answer, and the import view on request.
 
-import { topicsOf } from '../element/imports.js';
+import { topicsOf } from '../panels/topic-order.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { Importer, MAX_COLUMNS } from './importer.js';

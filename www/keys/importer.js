@@ -1,21 +1,14 @@
 // Reads every paste, drop and file, and keeps the source so that it can be read again with other options.
 
-import { topicsOf } from '../element/imports.js';
 import { fieldsOf, valueOf } from '../element/link.js';
+import { selectTopic, topicsOf } from '../panels/topic-order.js';
 import { DataReader } from './reader.js';
 
 /** @typedef {import('./read.js').Known} Options */
 /** @typedef {import('./read.js').Shape} Shape */
 /** @typedef {import('./read.js').Table} Table */
 /** @typedef {import('../element/engine.js').Report} Report */
-/**
- * @typedef {object} Actions
- * @property {import('../element/imports.js').Imports} imports
- * @property {import('../element/topics.js').Topics} topics
- * @property {(bytes: Uint8Array, key: string | null, isTyped?: boolean) => void} table
- * @property {(text: string) => void} type
- * @property {(reading: string) => import('../pkg/copartition.js').SaidReading | null} read words a reading
- */
+/** @typedef {import('../element/actions.js').Actions} Actions */
 /**
  * @typedef {object} Unrecognised
  * @property {string} message the id of the message that says what the text seems to be
@@ -29,6 +22,7 @@ import { DataReader } from './reader.js';
  * @property {string} name empty for pasted text
  * @property {Options} options what the user specified
  * @property {boolean} [isSheet]
+ * @property {boolean} [isRedis] whether the keys look like Redis keys
  * @property {boolean} [isLines] whether the text became typed lines, perhaps after others
  * @property {number[]} [extra] the columns kept besides the key
  * @property {Shape} [shape]
@@ -42,6 +36,8 @@ import { DataReader } from './reader.js';
  * @property {string} [fingerprint] of the scenario's keys once the rows were applied
  */
 
+/** The kinds of input that arrive as link fields. */
+const OUTPUT = ['cluster-output', 'configuration', 'redis-command'];
 /** Longer text is handed over as a table, which is quicker than as typed lines. */
 const MAX_TYPED = 2_000_000;
 /** The reader keeps at most this many columns. */
@@ -107,7 +103,7 @@ export class Importer {
 
   /** Tells tool output from keys, without importing either. @param {string} text */
   detect(text) {
-    return this.#actions.imports.pending(this.#reader.detect(text));
+    return this.#actions.pending(this.#reader.detect(text));
   }
 
   /**
@@ -135,14 +131,17 @@ export class Importer {
       if (found.kind === 'unrecognised') {
         const isSensitive = found.hasSecret || found.value.endsWith('.configuration');
         const start = isSensitive ? '' : await blob.slice(0, DISPLAYED_BYTES).text();
-        const fields = fieldsOf(this.#actions.imports.report?.link ?? '');
+        const fields = fieldsOf(this.#actions.report()?.link ?? '');
         Object.assign(next, { blob, unrecognised: { message: found.value, isSensitive, start, fields } });
         return;
       }
-      if (this.#actions.imports.output.take(found)) {
+      if (OUTPUT.includes(found.kind)) {
+        this.#actions.send({ type: 'paste-output', text: found.value }, 'link');
         this.#import = null;
         return;
       }
+      next.isRedis =
+        found.kind === 'redis-keys' && (this.#actions.isExample() || !this.#actions.report()?.keys.distinct);
       next.blob = found.extracted === undefined ? await unescaped(blob) : new Blob([found.extracted]);
       next.topicName = found.value;
       next.isSheet = sheet !== undefined;
@@ -151,14 +150,16 @@ export class Importer {
       const { shape, table } = await this.#read(next, signal);
       if (!isText || !into || found.extracted !== undefined || !isTyped(source, shape, table))
         return this.#apply(next, shape, table);
-      this.#actions.imports.takeLines(source.replace(/\r\n?/g, '\n'), into === 'list');
+      const lines = source.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n');
+      this.#actions.send({ type: 'paste-lines', lines, keys: into === 'list' ? this.#actions.text() : null }, 'rows');
+      if (next.isRedis) this.#open('redis');
       next.isLines = true;
-      next.previous = this.#actions.imports.report;
+      next.previous = this.#actions.report();
       // Typed lines may omit their weight, and the key list reports their errors itself.
       const isMixed = table.rowsUnread > 0 || (shape.form === 'lines' && /[,\t]/.test(source));
       if (table.warnings.length === 0 || isMixed) this.#import = null;
     });
-    return isText ? this.#actions.imports.pending(done) : done;
+    return isText ? this.#actions.pending(done) : done;
   }
 
   /** Reads the same source again. @param {Options} changes @param {number[]} [extra] the columns to keep besides the key */
@@ -183,8 +184,6 @@ export class Importer {
     };
     this.#run(next, async (signal) => {
       const { shape, table } = await this.#read(next, signal);
-      if (table.rowsRead > 0 && last.table?.seen && !table.seen && last.topic)
-        this.#actions.imports.dropRecords(last.topic.id);
       this.#apply(next, shape, table);
     });
   }
@@ -204,7 +203,7 @@ export class Importer {
       const shape = await this.#reader.look(text, next.options, signal);
       const place = shape.columns.findIndex(({ name }) => name === 'weight');
       const columns = [...shape.columns.keys()].filter((at) => at !== place).slice(0, MAX_COLUMNS);
-      if (columns.length === 0) this.#actions.type(text);
+      if (columns.length === 0) this.#actions.send({ type: 'type', keys: text }, 'rows');
       else {
         const table = await this.#reader.read(
           text,
@@ -212,22 +211,37 @@ export class Importer {
           { signal },
         );
         next.table = { ...table, warnings: [] };
-        this.#actions.table(table.bytes, null, true);
+        this.#actions.send({ type: 'type', keys: table.bytes }, 'rows');
       }
       if (!next.table?.notes.length) this.#import = null;
     });
   }
 
+  /** Adds a typed line to a table with named columns. @param {string} line @param {string[]} columns */
+  append(line, columns) {
+    const text = this.#actions.text();
+    const lacksWeight =
+      /^.*,weight$/m.test(text.slice(0, text.indexOf('\n'))) && line.split(',').length <= columns.length;
+    return this.retype(
+      `${text}${line}${lacksWeight ? `${','.repeat(columns.length + 1 - line.split(',').length)}1` : ''}\n`,
+    );
+  }
+
   /** Says which topic the records belong to. @param {string} id */
   assign(id) {
-    const { imports, topics } = this.#actions;
+    const { send, report } = this.#actions;
     const [current, topic] = [this.#import, this.#topics.find((one) => one.id === id)];
     if (!current?.table?.seen || !topic) return;
-    if (current.topic && current.topic.id !== id) imports.dropRecords(current.topic.id);
+    if (current.topic && current.topic.id !== id)
+      send({ type: 'records', topic: current.topic.id, records: null, name: '' }, 'seen');
     // Only the compared pair is shown.
     const side = id === 'a' ? 'a' : 'b';
-    if (id !== side) topics.select(id, side);
-    imports.takeRecords(current.table.seen, side, current.topicName);
+    if (id !== side) selectTopic(this.#actions, id, side);
+    send({ type: 'records', topic: side, records: current.table.seen, name: current.topicName ?? '' }, 'seen');
+    // A sample explains the observed hot partition, which Load shows.
+    const { observed, settings } = report() ?? {};
+    const isHot = observed?.findings.some(({ id }) => id === 'hot-partition' || id === 'one-partition');
+    this.#open(isHot && !settings?.exampleKeys ? 'load' : 'producer');
     current.topic = { id: side, name: topic.name };
   }
 
@@ -269,8 +283,13 @@ export class Importer {
     }
   }
 
+  /** Opens the panel that suits an import, unless the host page has set one. @param {string} panel */
+  #open(panel) {
+    if (!this.#actions.hasPanelAttribute()) this.#actions.edit('panel', panel);
+  }
+
   get #topics() {
-    const { report } = this.#actions.imports;
+    const report = this.#actions.report();
     return report ? topicsOf(report) : [];
   }
 
@@ -320,15 +339,21 @@ export class Importer {
 
   /** @param {Import} next @param {Shape} shape @param {Table} table */
   #apply(next, shape, table) {
-    const { imports } = this.#actions;
     if (table.rowsRead === 0) return;
     const [place] = shape.proposal.columns;
     // A topic without a key column uses the first.
     const key = next.extra?.some((other) => other < place) ? shape.columns[place].name || String(place + 1) : '';
-    imports.takeTable(table, key === next.key ? null : key);
-    Object.assign(next, { key, previous: imports.report, fingerprint: undefined });
-    // A second file may be another topic's, so the user is asked.
-    const topic = next.topic?.id ?? (imports.report?.evidence.a && this.#topics.length > 1 ? null : 'a');
+    const [previous, isOwn] = [this.#actions.report(), !this.#actions.isExample()];
+    const { bytes, keyFormat: format, seen } = table;
+    const hasRecords = seen !== undefined;
+    this.#actions.send(
+      { type: 'paste-table', table: bytes, key: key === next.key ? null : key, format, hasRecords },
+      'rows',
+    );
+    if (next.isRedis && next.key === undefined) this.#open('redis');
+    Object.assign(next, { key, previous, fingerprint: undefined });
+    // An example gives way to one topic. A second file may be another topic's, so the user is asked.
+    const topic = !isOwn ? 'a' : (next.topic?.id ?? (previous?.evidence.a && this.#topics.length > 1 ? null : 'a'));
     if (topic) this.assign(topic);
   }
 }

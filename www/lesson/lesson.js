@@ -5,7 +5,6 @@
 import { linkField } from '../element/engine.js';
 import { style } from '../element/files.js';
 import { toFragment } from '../element/link.js';
-import { WORK } from '../element/loop.js';
 import { FIRST_ROWS, Session } from '../element/session.js';
 import { loadWords } from '../element/words.js';
 import { copyInto } from '../ui/controls.js';
@@ -49,7 +48,7 @@ export class Lesson {
   /** Whether the next picture follows something that a person did here. */
   #isAnswering = false;
 
-  /** @param {import('../element/stage.js').Stage} stage @param {AbortSignal} signal */
+  /** @param {import('../element/controller.js').Controller} stage @param {AbortSignal} signal */
   constructor(stage, signal) {
     this.#stage = stage;
     this.#side = new Side(stage.host, signal);
@@ -103,13 +102,12 @@ export class Lesson {
   /** Follows the link. */
   async show() {
     const turn = (this.#turn += 1);
-    const { input, host, room } = this.#stage;
-    if (input.drafts.size > 0) input.take(input.asked, null);
-    const asked = input.asked;
+    const { store, host, room } = this.#stage;
+    const asked = store.asked();
     const place = placeIn(asked);
     place.lesson ||= host.getAttribute('lesson') ?? '';
     const root = /** @type {ShadowRoot} */ (host.shadowRoot);
-    const [words] = await Promise.all([loadWords(input.language), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
+    const [words] = await Promise.all([loadWords(store.language), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
     const all = await courses(words.lang);
     const [course, wrong] = place.lesson === NEW ? [{ name: NEW, title: '', steps: [] }, null]
       : await courseOf(place, words.lang).then((course) => [course, null], (error) => [null, error]);
@@ -154,7 +152,7 @@ export class Lesson {
     this.#scenarios = scenariosOf(step, asked, place.change);
     const reports = this.#scenarios.map((link) => this.evaluate(link));
     // A link may leave out what its step has anyway; whoever is handed this one may know no lessons.
-    this.#stage.input.link = linkOf(place, this.#scenarios[place.change], asked);
+    this.#stage.store.dispatch({ type: 'lesson', link: linkOf(place, this.#scenarios[place.change], asked) });
     const isOpen = place.guess !== null || step.puzzle !== undefined;
     if (figure(reports[0], step.figure).value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
     if (step.puzzle) this.#attempts.show({ words, step, link: this.#scenarios[0], report: reports[0], begun: this.evaluate(step.link), isLast: place.step === now.course.steps.length, offers: this.#session.speech.offers });
@@ -204,10 +202,7 @@ export class Lesson {
 
   /** Another link takes the place of the one that is shown, and the page around is told. @param {Place} place @param {string} scenario @param {string} [field] */
   #change(place, scenario, field = 'link') {
-    const { input, loop, room } = this.#stage;
-    input.take(linkOf(place, scenario, input.asked), null);
-    loop.ask(WORK);
-    room.tell('cp-change', { link: input.link, complete: true, fields: [field] });
+    this.#stage.showLesson(linkOf(place, scenario, this.#stage.store.asked()), field);
   }
 
   /** Goes to another place. @param {Partial<Place>} to */
@@ -231,7 +226,7 @@ export class Lesson {
 
   /** The address of a place, to be handed on. @param {Partial<Place>} to */
   async address(to) {
-    const link = linkOf({ ...placeIn('v1:'), ...to }, 'v1:', this.#stage.input.asked);
+    const link = linkOf({ ...placeIn('v1:'), ...to }, 'v1:', this.#stage.store.asked());
     return `${publicAddress() ?? location.href.replace(/#.*/s, '')}#${await toFragment(link)}`;
   }
 
@@ -277,11 +272,9 @@ export class Lesson {
     if ((this.#isWhole || !on) && on !== this.#place.presents) this.go({ presents: on });
   }
 
-  /** Leaves the lesson; what it showed last stays. */
+  /** Leaves the lesson, for the scenario below it. */
   close() {
-    this.#stage.host.removeAttribute('lesson');
-    const { guess, change } = this.#place;
-    this.#change(placeIn('v1:'), this.#scenarios[guess === null ? 0 : change] ?? 'v1:');
+    this.#stage.showLesson(null);
   }
 
   /** @param {Event} event */

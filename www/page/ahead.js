@@ -11,7 +11,7 @@ export const loadAhead = () => Promise.allSettled([
   import('../share/embed-dialog.js'),
   import('../keys/read.js').then(({ start }) => start()),
   import('../keys/unpack.js'),
-  import('../panels/observed-bar.js'),
+  import('../app/observed-bar.js'),
   import('../plan/planner.js'),
   import('../keys/import-view.js'),
   import('../lesson/lesson.js'),

@@ -6,8 +6,8 @@
     id: { why: 'Ada bagian halaman ini yang gagal dimuat: ', again: 'Coba lagi', file: 'Dari disk, halaman ini harus berupa satu berkas. Buka saja: ' },
   };
 
-  /** @param {string} file @param {boolean} isDead whether nothing on the page can do anything */
-  const say = (file, isDead) => {
+  /** @param {string} file */
+  const say = (file) => {
     const lang = navigator.languages.some((lang) => /^(id|in)\b/i.test(lang)) ? 'id' : 'en';
     const line = Object.assign(document.createElement('p'), { lang, className: 'missing', textContent: `${LINES[lang].why}${file}. ` });
     const button = Object.assign(document.createElement('button'), { type: 'button', textContent: LINES[lang].again });
@@ -20,7 +20,6 @@
     } else line.append(button);
     document.querySelector('.missing')?.remove();
     document.querySelector('main')?.before(line);
-    document.documentElement.toggleAttribute('data-dead', isDead);
     // It is another scenario's, which only a style sheet may hide.
     if (location.hash !== '') document.querySelector('.fallback figure')?.remove();
   };
@@ -32,7 +31,7 @@
     // Once the element is there it says itself what it lacks. What others have put into the page is theirs.
     if (isScript ? customElements.get('co-partition') : target.rel !== 'stylesheet') return;
     if (!address.startsWith(new URL('./', document.baseURI).href)) return;
-    const tell = () => say(new URL(address).pathname.split('/').at(-1) ?? '', isScript);
+    const tell = () => say(new URL(address).pathname.split('/').at(-1) ?? '');
     if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', tell);
     else tell();
   }, true);

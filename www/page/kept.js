@@ -5,7 +5,7 @@
 
 import { pack, unpack } from '../element/link.js';
 
-/** @typedef {import('../element/input.js').Beside} Beside */
+/** @typedef {import('../state/scenario.js').Beside} Beside */
 
 /** More bytes than these are not kept: browsers allow some five million characters a site. */
 const MOST = 4_000_000;

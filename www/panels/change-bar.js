@@ -27,7 +27,7 @@ export class ChangeBar {
   }
 
   /**
-   * @param {import('../figure/frame.js').Now} now
+   * @param {import('../element/now.js').Now} now
    * @param {(field: string) => string | undefined} draft
    * @param {(field: string) => string} issue
    */

@@ -2,7 +2,6 @@
 
 import { IssueText, NumberField, Select } from '../ui/controls.js';
 import { el, setAttribute, setText, sign } from '../ui/dom.js';
-import { asToolbar, oneStop } from '../ui/one-stop.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
 /** @typedef {import('../element/words.js').Words} Words */
@@ -48,14 +47,14 @@ export class GroupBar {
     this.place = el('span');
     this.issue = new IssueText();
     const { join, leave, restart } = this.acts;
-    this.element = el('div', { class: 'groupbar' },
+    this.element = el('div', { class: 'groupbar', role: 'group' },
       el('div', { class: 'row' }, this.membersLabel, this.members.stepper),
       el('div', { class: 'row wide' }, this.assignorLabel, this.assignor.element),
       el('div', { class: 'row steprow', role: 'group' }, join, this.who.element, leave, restart,
         el('span', { class: 'walk' }, this.back, this.place, this.forward)),
       this.members.issue.element, this.assignor.issue.element, this.issue.element);
+    this.membersRow = /** @type {HTMLElement} */ (this.element.children[0]);
     this.stepRow = this.element.children[2];
-    oneStop(this.element, signal);
   }
 
   /** A further step follows the one that is shown; what came after it is gone. @param {string} step */
@@ -71,16 +70,16 @@ export class GroupBar {
   }
 
   /**
-   * @param {import('../figure/frame.js').Now} now
+   * @param {import('../element/now.js').Now} now
    * @param {(field: string) => string | undefined} draft
    * @param {(field: string) => string} issue
    */
-  update({ report, words, offers, controls }, draft, issue) {
+  update({ report, words, offers }, draft, issue) {
     const { steps, step, assignor } = report.settings;
     const { members, present } = report.consumers;
     this.#steps = steps === '' ? [] : steps.split(';');
     this.#step = step;
-    asToolbar(this.element, words.text('tabs.consumers'), controls === 'all');
+    setAttribute(this.element, 'aria-label', words.text('tabs.consumers'));
     setText(this.membersLabel, words.text('consumers.members'));
     this.members.update({
       value: members,
@@ -95,7 +94,7 @@ export class GroupBar {
     this.assignor.offer(words.lang, () => offers.assignors);
     this.assignor.update({ value: assignor, label: words.text('consumers.assignorLabel'), issue: issue('assignor') });
     const chosen = this.who.element.value;
-    this.who.offer(present.join(), () => [{ title: '', options: present.map((member) => ({ id: String(member), text: `m${member}` })) }]);
+    this.who.offer(`${words.lang} ${present}`, () => [{ title: '', options: present.map((member) => ({ id: String(member), text: words.text('page.consumer', { n: String(member) }) })) }]);
     this.who.update({ value: present.includes(Number(chosen)) && chosen !== '' ? chosen : String(present.at(-1)), label: words.text('consumers.who'), issue: '' });
     for (const [act, button] of Object.entries(this.acts)) setText(button, words.text(`consumers.${act}`));
     setAttribute(this.stepRow, 'data-steps', this.#steps.length > 0);

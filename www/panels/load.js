@@ -19,16 +19,15 @@ export class LoadBar {
     this.element = el('div', { class: 'groupbar' }, el('div', { class: 'row' }, this.label, this.of.element));
   }
 
-  /** @param {import('../figure/frame.js').Now} now */
-  update({ report: { load, settings }, words, controls }) {
-    // A figure in an article draws both.
-    this.element.hidden = controls !== 'all' || settings.topics === 1;
+  /** @param {import('../element/now.js').Now} now */
+  update({ report: { load, settings }, words }) {
+    this.element.hidden = settings.topics === 1;
     setText(this.label, words.text('load.of'));
     this.of.update(load.of, words.text('load.ofLabel'), (id) => settings[id === 'a' ? 'a' : 'b'].name);
   }
 }
 
-/** Each way on a line, the evenest first: what the busiest partition gets, and what stays in order. @param {import('../figure/frame.js').Now} now */
+/** Each way on a line, the evenest first: what the busiest partition gets, and what stays in order. @param {import('../element/now.js').Now} now */
 export function ways({ report: { load, settings }, words, table, controls }) {
   const said = controls === 'all' ? table('load-choices') : undefined;
   if (said?.rows.length !== load.choices.length) return null;

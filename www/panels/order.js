@@ -10,7 +10,7 @@ const ALL = [1, 2, 3, 4, 5, 6, 7];
 /** As it may go where the new partition is read first. */
 const LATE = [1, 2, 5, 6, 3, 4, 7];
 
-/** Nothing where no key moves. @param {import('../figure/frame.js').Now} now */
+/** Nothing where no key moves. @param {import('../element/now.js').Now} now */
 export function brokenOrder({ report, words, controls }) {
   const { change } = report;
   const row = change?.held.keys.rows.find(({ a, b }) => a !== null && b !== null && a !== b);

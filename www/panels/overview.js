@@ -3,7 +3,7 @@
 import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 
-/** @typedef {import('../figure/frame.js').Now} Now */
+/** @typedef {import('../element/now.js').Now} Now */
 
 /** A topic's row. Its elements stay, so that the focus follows the topic when the order changes. */
 class Row {
@@ -11,16 +11,14 @@ class Row {
   set = el('span');
   name = el('th', { scope: 'row' });
   cells = [el('td', { class: 'number' }), el('td'), el('td')];
-  buttons = ['a', 'b', 'remove'].map((act) =>
-    el('button', { type: 'button', 'data-topic-act': act }, act === 'remove' ? '×' : act.toUpperCase()),
-  );
+  buttons = ['a', 'b'].map((act) => el('button', { type: 'button', 'data-topic-act': act }, act.toUpperCase()));
   element = el('tr', {}, el('td', {}, this.icon, this.set), this.name, el('td', {}, ...this.buttons), ...this.cells);
   #shown = '';
 
   /** @param {Now['report']['topics'][number]} topic @param {Now} now */
-  update(topic, { report, words, offers, controls }) {
+  update(topic, { report, words, offers }) {
     const isJoined = report.settings.join === 'keyed';
-    const state = JSON.stringify([topic, words.lang, controls, isJoined]);
+    const state = JSON.stringify([topic, words.lang, isJoined]);
     if (state === this.#shown) return;
     this.#shown = state;
     setAttribute(this.element, 'data-topic', topic.id);
@@ -38,8 +36,7 @@ class Row {
     for (const button of this.buttons) {
       const act = button.dataset.topicAct;
       setAttribute(button, 'aria-label', words.text(`topics.${act}`, { topic: topic.name }));
-      if (act === 'remove') button.hidden = controls !== 'all';
-      else setAttribute(button, 'aria-pressed', String(act === topic.id));
+      setAttribute(button, 'aria-pressed', String(act === topic.id));
     }
   }
 }
@@ -52,14 +49,12 @@ export class Overview {
   #lang = '';
   element = el('div', { class: 'overview', role: 'region', hidden: true });
 
-  /** @param {Pick<import('../element/topics.js').Topics, 'remove' | 'select'>} topics @param {AbortSignal} signal */
-  constructor(topics, signal) {
+  /** @param {(id: string, side: string) => void} select @param {AbortSignal} signal */
+  constructor(select, signal) {
     const click = (/** @type {Event} */ { target }) => {
       const button = /** @type {HTMLElement} */ (target);
       const [act, id] = [button.dataset.topicAct, button.closest('tr')?.dataset.topic];
-      if (!act || !id) return;
-      if (act === 'remove') topics.remove(id);
-      else topics.select(id, act);
+      if (act && id) select(id, act);
     };
     this.#body.addEventListener('click', click, { signal });
   }

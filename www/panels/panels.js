@@ -7,7 +7,7 @@ import { brokenOrder } from './order.js';
 import { producer } from './producer.js';
 import { steps } from './trace.js';
 
-/** @typedef {import('../figure/frame.js').Now} Now */
+/** @typedef {import('../element/now.js').Now} Now */
 /**
  * @typedef {object} Panel
  * @property {'topics' | 'redis' | 'consumers' | 'change' | 'load' | 'plan'} cards which settings stand above the charts
@@ -30,5 +30,5 @@ export const PANELS = {
   redis: { cards: 'redis' },
 };
 
-/** The parts of the open panel. Observations have only the engine's chart and tables. @param {import('../element/engine.js').Report} report @returns {Panel} */
-export const partsOf = ({ observed, settings }) => (observed?.shown ? { cards: PANELS[settings.panel].cards } : PANELS[settings.panel]);
+/** The parts of the open panel. Observations have only the engine's chart and tables, and a missing value leaves nothing to show. @param {import('../element/engine.js').Report} report @returns {Panel} */
+export const partsOf = ({ observed, settings, missing }) => (observed?.shown || missing.length > 0 ? { cards: PANELS[settings.panel].cards } : PANELS[settings.panel]);

@@ -2,11 +2,11 @@
 //
 // Nothing here is listened to: what is pressed or typed is heard by the frame, see `data-set` and `data-seen`.
 
-import { topicsOf } from '../element/imports.js';
+import { topicsOf } from './topic-order.js';
 import { el, setSign } from '../ui/dom.js';
 import { keyNode } from '../ui/said.js';
 
-/** @typedef {import('../figure/frame.js').Now} Now */
+/** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {NonNullable<import('../element/engine.js').Report['evidence']['a']>} Found */
 /** @typedef {Found['candidates'][number]} Candidate */
 /** @typedef {Found['against'][number]} Against */

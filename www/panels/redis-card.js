@@ -12,7 +12,7 @@ import { Zoom } from '../figure/zoom.js';
 
 /** The letters of the patterns; the first two are those of the topics. */
 const SIDES = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H'];
-class PatternCard {
+export class PatternCard {
   /**
    * @param {'a' | 'b'} id
    * @param {import('../ui/controls.js').Edit} edit
@@ -54,7 +54,7 @@ class PatternCard {
 }
 
 /** Patterns of further keys for the same command, on one line: nobody needs them, and so they take no room while there are none. */
-class MorePatterns {
+export class MorePatterns {
   #most;
   /** What there was to be seen of it the last time: whoever folds that away has seen it. */
   #seen = '';
@@ -86,7 +86,7 @@ class MorePatterns {
 }
 
 /** A cluster's own ranges in place of those of redis-cli: folded away until somebody has one to paste. */
-class LayoutBox {
+export class LayoutBox {
   #said = '';
 
   /** @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal */
@@ -115,33 +115,6 @@ class LayoutBox {
   }
 }
 
-/** What one slot gives and one master does not: folded away until somebody asks. */
-class AtomicBox {
-  #shown = '';
-
-  constructor() {
-    this.summary = el('summary');
-    this.text = el('div');
-    this.element = el('details', { class: 'atomic' }, this.summary, this.text);
-  }
-
-  /** @param {Words} words */
-  update(words) {
-    if (this.#shown === words.lang) return;
-    this.#shown = words.lang;
-    setText(this.summary, words.text('atomic.title'));
-    const rows = ['fixed', 'holder', 'enough', 'notEnough', 'moves'].map((id) => el('tr', {},
-      el('th', { scope: 'row' }, words.text(`atomic.head.${id}`)),
-      ...['redis', 'kafka'].map((system) => el('td', {}, words.text(`atomic.${system}.${id}`)))));
-    this.text.replaceChildren(
-      el('ul', {}, ...['one', 'multi', 'lua', 'pipeline'].map((id) => el('li', {}, words.text(`atomic.${id}`)))),
-      el('table', { 'data-table': 'redis-atomic' },
-        el('caption', { class: 'hidden' }, words.text('atomic.title')),
-        el('thead', {}, el('tr', {}, el('td'), el('th', { scope: 'col' }, 'Redis Cluster'), el('th', { scope: 'col' }, 'Kafka'))),
-        el('tbody', {}, ...rows)));
-  }
-}
-
 export class RedisCard {
   #most;
 
@@ -156,9 +129,6 @@ export class RedisCard {
     this.patternB = new PatternCard('b', edit, signal);
     this.tagsLabel = el('span', { 'aria-hidden': 'true' });
     this.tags = new Choice('tags', ['off', 'on'], edit, signal);
-    this.keysLabel = el('span', { 'aria-hidden': 'true' });
-    this.keys = new Choice('redis.keys', ['literal', 'patterns'], edit, signal);
-    this.keysRow = el('div', { class: 'row' }, this.keysLabel, this.keys.element);
     this.tagsRow = el('div', { class: 'row' }, this.tagsLabel, this.tags.element);
     this.mastersLabel = el('span', { 'aria-hidden': 'true' });
     this.masters = new NumberField('masters', edit, signal);
@@ -166,26 +136,22 @@ export class RedisCard {
     this.layout = new LayoutBox(edit, signal);
     this.more = new MorePatterns(catalog.maxMorePatterns, edit, signal);
     this.zoom = new Zoom(catalog.minSlots, edit, signal);
-    this.atomic = new AtomicBox();
     this.element = el('div', { class: 'groupbar redis' },
       el('div', { class: 'row' }, this.mastersLabel, this.masters.stepper, this.pasted),
-      this.keysRow, this.tagsRow, this.masters.issue.element);
+      this.tagsRow, this.masters.issue.element);
     this.below = el('div', { class: 'cards redis' }, this.patternA.element, this.patternB.element,
-      el('div', { class: 'under' }, this.more.element, this.layout.element, this.atomic.element, this.zoom.element));
+      el('div', { class: 'under' }, this.more.element, this.layout.element, this.zoom.element));
   }
 
   /**
-   * @param {import('../figure/frame.js').Now} now
+   * @param {import('../element/now.js').Now} now
    * @param {(field: string) => string | undefined} draft
    * @param {(field: string) => string} issue
    */
-  update({ report, words, controls }, draft, issue) {
+  update({ report, words }, draft, issue) {
     const { tags, masters, literalKeys } = report.settings;
     for (const part of [this.patternA.element, this.patternB.element, this.more.element, this.tagsRow]) part.hidden = literalKeys;
     if (!literalKeys) for (const pattern of [this.patternA, this.patternB]) pattern.update(report, words, draft, issue);
-    this.keysRow.hidden = controls !== 'all';
-    setText(this.keysLabel, words.text('literal.mode'));
-    this.keys.update(literalKeys ? 'literal' : 'patterns', words.text('literal.modeLabel'), (id) => words.text(`literal.mode.${id}`));
     setText(this.tagsLabel, words.text('redis.tags'));
     this.tags.update(tags ? 'on' : 'off', words.text('redis.tagsLabel'), (id) => words.text(`redis.${id}`));
     setText(this.mastersLabel, words.text('redis.masters'));
@@ -194,9 +160,7 @@ export class RedisCard {
     setText(this.pasted, words.text('redis.pasted', { n: report.redis.masters.length }));
     this.layout.update(report, words, draft, issue);
     this.more.update(report, words, draft, issue);
-    this.atomic.update(words);
-    this.atomic.element.hidden = controls !== 'all';
-    this.zoom.update(report, words, controls === 'all');
+    this.zoom.update(report, words, false);
     this.masters.update({
       value: masters,
       most: this.#most,

@@ -5,7 +5,7 @@
 import { badge, el, sign } from '../ui/dom.js';
 import { keyNode, nodes } from '../ui/said.js';
 
-/** @typedef {import('../figure/frame.js').Now} Now */
+/** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/engine.js').Report} Report */
 /** @typedef {import('../element/words.js').Words} Words */
 /** @typedef {import('../pkg/copartition.js').TraceSide} TraceSide */
@@ -94,7 +94,7 @@ function box(step, topic, trace, { report, said, words }) {
       // The width of a range is written as what it is.
       return side.hex === '' ? null : [value(`${reduction === 'range' ? '÷' : 'mod'} ${side.divisor ?? `2¹²⁸ ÷ ${partitions}`}`), note(name)];
     case 'member':
-      return side.member === null ? null : [value(`m${side.member}`)];
+      return side.member === null ? null : [value(side.member)];
     default:
       return side.way === 'left-out' ? null : [place(side.partition, side.way, words), ...(lucky(trace) ? [sign('luck')] : [])];
   }

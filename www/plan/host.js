@@ -1,15 +1,9 @@
-// The Plan tab: a switch between its three panels, and a slot for the planner, which loads on demand.
+// The slots for the controls, player and results of Plan and Lag, which load on demand.
 
-import { Choice } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
 
-/** @typedef {import('../figure/frame.js').Now} Now */
+/** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../ui/controls.js').Edit} Edit */
-
-const VIEWS = ['plan', 'change', 'lag'];
-
-/** The tab that a panel belongs to. @param {string} panel */
-export const tabOfPanel = (panel) => (VIEWS.includes(panel) ? 'plan' : panel);
 
 export class PlanHost {
   /** @type {import('./planner.js').Planner | null} */
@@ -17,6 +11,8 @@ export class PlanHost {
   #create;
   #render = () => {};
   isLoading = false;
+  /** Puts rarely used controls behind a button, where there is one row only. @type {((controls: HTMLElement[]) => HTMLElement) | null} */
+  fold = null;
   controls = el('div', { class: 'planner' });
   playback = el('div', { class: 'planner' });
   results = el('div', { class: 'planner' });
@@ -34,8 +30,6 @@ export class PlanHost {
       if (history !== undefined) edit('lag.history', history);
       edit(field, text);
     };
-    this.views = new Choice('panel', VIEWS, edit, signal);
-    this.views.element.classList.add('planviews');
     this.#create = async () => {
       const { Planner } = await import('./planner.js');
       if (!signal.aborted) this.#planner = new Planner(this, choices, redraw, signal);
@@ -49,10 +43,7 @@ export class PlanHost {
 
   /** @param {Now} now @param {(field: string) => string} issue */
   update(now, issue) {
-    const { report, words, controls } = now;
-    const { panel } = report.settings;
-    this.views.element.hidden = controls !== 'all' || !VIEWS.includes(panel);
-    this.views.update(panel, words.text('plan.views'), (id) => words.text(`plan.view.${id}`));
+    const { report, words } = now;
     this.controls.hidden = this.playback.hidden = this.results.hidden = !report.plan;
     this.#render = () => this.#planner?.update(now, issue);
     this.#render();

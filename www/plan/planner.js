@@ -6,7 +6,7 @@ import { el, patch, setAttribute, setText } from '../ui/dom.js';
 import { blocks, nodes } from '../ui/said.js';
 import { Player } from './player.js';
 
-/** @typedef {import('../figure/frame.js').Now} Now */
+/** @typedef {import('../element/now.js').Now} Now */
 
 /** A control with a visible label. The control carries its own accessible name. @param {...Node} controls */
 function labelled(...controls) {
@@ -45,7 +45,7 @@ export class Planner {
    * @param {() => void} redraw
    * @param {AbortSignal} signal
    */
-  constructor({ edit, controls, playback, results }, choices, redraw, signal) {
+  constructor({ edit, controls, playback, results, fold }, choices, redraw, signal) {
     this.#choices = choices;
     /** A new size starts a new group, without the joins and leaves of the old one. @type {typeof edit} */
     const resize = (field, text) => {
@@ -73,8 +73,10 @@ export class Planner {
       capacity: labelled(this.capacity.input, this.play),
     };
     const issues = [this.count, this.consumers, this.assignor, this.rate, this.capacity].map(({ issue }) => issue);
-    const parts = [...Object.values(this.rows), ...issues].map(({ element }) => element);
-    controls.replaceChildren(el('div', { class: 'groupbar' }, ...parts));
+    const rows = Object.values(this.rows).map(({ element }) => element);
+    const [count, consumers, ...others] = rows;
+    const parts = fold ? [count, consumers, fold(others)] : rows;
+    controls.replaceChildren(el('div', { class: 'groupbar' }, ...parts, ...issues.map(({ element }) => element)));
 
     this.results = results;
     this.player = new Player(playback.parentElement ?? playback, edit, redraw, signal);
@@ -111,7 +113,11 @@ export class Planner {
     this.of.element.hidden = settings.topics === 1;
     this.of.update(plan.of, words.text('change.ofLabel'), (id) => id.toUpperCase());
     this.topic.update(plan.current ? 'existing' : 'new', rows.topic.show(word('topic'), !isLag), word);
-    this.keys.update(plan.stableKeys ? 'stable' : 'changing', rows.keys.show(word('keys'), !isLag), word);
+    this.keys.update(
+      plan.stableKeys ? 'stable' : 'changing',
+      rows.keys.show(word('keys'), !isLag && controls !== 'all'),
+      word,
+    );
     this.count.update({
       ...state('change'),
       value: (plan.selected ?? plan.current ?? plan.recommended).count,
@@ -120,11 +126,15 @@ export class Planner {
       fewer: words.text('topic.fewer', topic),
       more: words.text('topic.more', topic),
     });
+    // The page has the consumers in its sentence, except in the lag model of an example.
+    const isInSentence = settings.isOwn || (controls === 'all' && !isLag);
+    this.consumers.stepper.hidden = isInSentence;
+    rows.consumers.show(isInSentence ? words.text('consumers.assignor') : word('consumers'), !isInSentence || !isLag);
     this.consumers.update({
       ...state('members'),
       value: report.consumers.members,
       most: this.#choices.maxMembers,
-      label: rows.consumers.show(word('consumers')),
+      label: word('consumers'),
       fewer: words.text('consumers.fewer'),
       more: words.text('consumers.more'),
     });

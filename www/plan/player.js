@@ -15,7 +15,7 @@ const COUNTS = ['change', 'a', 'b'];
 export class Player {
   /** The current second; `undefined` before playing, when the charts show the end. @type {number | undefined} */
   time;
-  /** @type {import('../figure/frame.js').Now | null} */
+  /** @type {import('../element/now.js').Now | null} */
   #now = null;
   #isPlaying = false;
   #isVisible = false;
@@ -85,7 +85,7 @@ export class Player {
     return started.map(({ until, settings }) => `${Math.min(until, second)},${settings}`).join(';');
   }
 
-  /** @param {import('../figure/frame.js').Now} now */
+  /** @param {import('../element/now.js').Now} now */
   update(now) {
     this.#now = now;
     this.element.hidden = !this.#lag || now.still;

@@ -20,10 +20,10 @@ import { el, setAttribute, setText, sign } from '../ui/dom.js';
  * @property {{id: string, title: string, width: number, height: number}[]} charts
  * @property {{id: string, link: string} | null} preset
  * @property {{id: string, link: string}[]} presets
- * @property {import('../figure/fix-view.js').Fix | null} fix the one that is shown
+ * @property {import('../element/engine.js').Said['verdict']['fixes'][number] | null} fix the one that is shown
  * @property {HTMLElement} frame
  */
-/** @typedef {import('../figure/frame.js').Now & More} Shown */
+/** @typedef {import('../element/now.js').Now & More} Shown */
 /** @typedef {ShareStage & {shown: () => Shown, say: (text: string) => void}} Sharing */
 
 export class Share {
@@ -44,10 +44,10 @@ export class Share {
     this.name = el('span');
     this.button = el('button', { type: 'button', class: 'plain sharing', 'aria-expanded': 'false', 'aria-controls': this.element.id }, sign('out'), this.name);
     this.element.append(this.failure);
-    this.button.addEventListener('click', () => this.#turn(), { signal });
+    this.button.addEventListener('click', () => this.toggle(), { signal });
     this.element.addEventListener('keydown', (event) => {
-      if (event.key !== 'Escape') return;
-      this.#turn(false);
+      if (event.key !== 'Escape' || !this.button.isConnected) return;
+      this.toggle(false);
       this.button.focus();
     }, { signal });
   }
@@ -79,11 +79,14 @@ export class Share {
   #show(open) {
     this.element.hidden = !open;
     setAttribute(this.button, 'aria-expanded', open ? 'true' : 'false');
-    if (open) this.element.scrollIntoView({ block: 'nearest' });
+    if (open && this.button.isConnected) this.element.scrollIntoView({ block: 'nearest' });
   }
 
+  /** Called when the box has to be seen, because a table could not be saved. */
+  onFailure = () => {};
+
   /** @param {boolean} [open] */
-  async #turn(open = this.element.hidden) {
+  async toggle(open = this.element.hidden) {
     if (open) (await this.#box())?.update(this.#stage.shown());
     this.#show(open);
   }
@@ -102,6 +105,8 @@ export class Share {
   /** Saves a table with all its rows. @param {string} name */
   async saveTable(name) {
     const box = await this.#box();
-    if (await box?.saveTable(name, this.#stage.shown()) === false) this.#show(true);
+    if (await box?.saveTable(name, this.#stage.shown())) return;
+    this.#show(true);
+    this.onFailure();
   }
 }

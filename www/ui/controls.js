@@ -1,5 +1,6 @@
 // Controls for one field each. They keep what was typed, and show the field's issue beside it.
 
+import { copy } from '../share/copy.js';
 import { el, setAttribute, setText } from './dom.js';
 import { enterAt, oneStop } from './one-stop.js';
 
@@ -34,7 +35,7 @@ export function settleOnBlur(input, signal) {
  * @param {() => string | Promise<string>} text
  */
 export async function copyInto(button, words, text) {
-  const done = await Promise.resolve(text()).then((copied) => navigator.clipboard.writeText(copied)).then(() => true, () => false);
+  const done = await copy(text());
   setAttribute(button, 'data-done', words.text(done ? 'page.copied' : 'page.copyFailed'));
   setTimeout(() => button.removeAttribute('data-done'), 1500);
   return done;

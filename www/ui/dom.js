@@ -101,6 +101,10 @@ const SIGNS = {
   out: [
     ['path', { d: 'M8 10V2M5 4.600l3-3 3 3M4 7.500H2.500V14h11V7.500H12', class: 'line' }],
   ],
+  down: [['path', { d: 'M3 6l5 5 5-5', class: 'line' }]],
+  undo: [['path', { d: 'M6 2.500L2.500 6 6 9.500M3 6h6.500a4 4 0 0 1 0 8H7', class: 'line' }]],
+  burger: [['path', { d: 'M2 4h12M2 8h12M2 12h12', class: 'line' }]],
+  lock: [['path', { d: 'M3 7h10v7H3zM5 7V5a3 3 0 0 1 6 0v2', class: 'line' }]],
   left: [['path', { d: 'M10 3l-5 5 5 5', class: 'line' }]],
   right: [['path', { d: 'M6 3l5 5-5 5', class: 'line' }]],
 };

@@ -4,7 +4,7 @@ import { badge, el, sign } from './dom.js';
 
 /** @typedef {import('../pkg/copartition.js').Text} Text */
 /** @typedef {import('../pkg/copartition.js').Piece} Piece */
-/** @typedef {(field: string) => Node | null} Handle makes a count something to set */
+/** @typedef {(field: string) => Node | null} Handle the control for a value that can be set in place */
 
 /** What the client draws; everything else that has no partition is no draw. */
 const DRAWN = ['random', 'sticky', 'round-robin'];
@@ -28,7 +28,7 @@ function nodeOf(piece, handle) {
   if ('on' in piece) return el('span', { class: 'on' }, piece.on);
   if ('code' in piece) return el('code', { title: piece.code }, piece.code);
   if ('link' in piece) return el('a', { href: piece.link, target: '_blank', rel: 'noopener noreferrer' }, piece.text);
-  if ('choose' in piece) return piece.text;
+  if ('choose' in piece) return handle?.(piece.choose) ?? piece.text;
   // What it sets is known by who listens above it.
   return el('button', { type: 'button', class: 'plain', 'data-set': JSON.stringify(piece.set), 'aria-label': piece.title, 'aria-disabled': piece.set.length === 0 ? 'true' : null }, piece.text);
 }

@@ -1,0 +1,90 @@
+// The answer: whose scenario it is, the headline with its sign, one sentence, and any caveats.
+
+import { settingsOf } from '../state/scenario.js';
+import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
+import { plain } from '../ui/said.js';
+import { button } from './menu.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+
+/** The problems in which something differs. All others get the warning sign. */
+const MISMATCH = /differ|apart|parted|crossslot|several-writers|mismatch/;
+/** Answers that look something up rather than judge it. */
+const LOOKUPS = ['placed', 'one-topic', 'missing-value', 'no-keys', 'needs-keys', 'nothing-seen'];
+
+/** The key that the user typed into an example, while it is pinned. @param {Now} now */
+function typedKey({ state, report: { keys, settings } }) {
+  const row = keys.rows.find(({ id }) => id === settings.pin);
+  const isTyped = row?.key && state.scenario.example?.added.includes(row.key);
+  return isTyped && ['mapping', 'alignment'].includes(settings.panel) ? row : undefined;
+}
+
+export class Answer {
+  #presets;
+  #sentence;
+  #tags = el('span', { class: 'tags' });
+  #question = el('span', { class: 'asks' });
+  #adopt;
+  #verdict = el('div', { class: 'verdict', part: 'verdict' });
+  #assumed = el('p', { class: 'assumed', hidden: true });
+
+  /**
+   * @param {import('../element/controller.js').Context} context
+   * @param {import('../figure/sentence.js').Sentence} sentence
+   * @param {() => void} adopt starts an own scenario with the keys that were typed into the example
+   * @param {HTMLElement[]} messages
+   */
+  constructor({ choices, signal }, sentence, adopt, messages) {
+    this.#presets = choices.presets;
+    this.#sentence = sentence;
+    this.#adopt = button('plain', 'adopt', adopt, signal);
+    const origin = el('p', { class: 'origin' }, this.#tags, this.#question, this.#adopt);
+    this.element = el(
+      'section',
+      { class: 'answer' },
+      origin,
+      this.#verdict,
+      sentence.element,
+      this.#assumed,
+      ...messages,
+    );
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const { said, words, preview } = now;
+    const { id, tone } = said.verdict;
+    const key = typedKey(now);
+    setAttribute(this.element, 'aria-label', words.text('verdict.label'));
+    setAttribute(this.#verdict, 'data-verdict', id);
+    setAttribute(this.#verdict, 'data-tone', tone);
+    const problem = MISMATCH.test(id) ? 'off' : 'hot';
+    const ofAnswer = LOOKUPS.includes(id) ? '' : tone === 'off' ? problem : tone;
+    const ofKey = key && (key.linesUp === null ? '' : key.linesUp ? 'on' : 'off');
+    setSign(this.#verdict, preview ? '' : (ofKey ?? ofAnswer));
+    const { counts, lead, rest } = said.sentence;
+    // The sentence about a pinned key becomes the headline.
+    this.#sentence.update(now, preview?.sentence ?? (key ? { counts, lead: rest, rest: lead } : said.sentence));
+    setText(this.#assumed, plain(said.assumed));
+    this.#assumed.hidden = said.assumed.length === 0 || preview !== null;
+    this.#showOrigin(now);
+  }
+
+  /** @param {Now} now */
+  #showOrigin({ state: { scenario }, report, words, preview }) {
+    const { example } = scenario;
+    const preset = this.#presets.find(({ id }) => id === example?.id);
+    const isUnchanged = preset && settingsOf(preset.link) === settingsOf(report.link);
+    const name = preset && words.text('page.exampleNamed', { name: words.text(`presets.${preset.id}`) });
+    const label = !name ? words.text('page.example') : isUnchanged ? name : words.text('page.changed', { name });
+    patch(this.#tags, [
+      ...(preview ? [el('span', { class: 'tag solid' }, words.text('page.preview.tag'))] : []),
+      el('span', { class: example ? 'tag' : 'tag own' }, example ? label : words.text('page.own')),
+    ]);
+    const isAsked =
+      isUnchanged && !preview && (/panel=(\w+)/.exec(preset.link)?.[1] ?? 'mapping') === report.settings.panel;
+    setText(this.#question, isAsked ? words.text(`question.${preset.id}`) : '');
+    setText(this.#adopt, words.text('page.adopt'));
+    this.#adopt.hidden = !example?.added || preview !== null;
+  }
+}

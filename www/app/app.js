@@ -1,0 +1,257 @@
+// The full page, for `controls="all"`: toolbar, input, sidebar, and one view with its answer, chart and fix.
+
+import { Parts } from '../figure/parts.js';
+import { showContent } from '../figure/tables.js';
+import { Zoom } from '../figure/zoom.js';
+import { partsOf } from '../panels/panels.js';
+import { freshId } from '../ui/controls.js';
+import { el, setAttribute } from '../ui/dom.js';
+import { Answer } from './answer.js';
+import { Comparison } from './comparison.js';
+import { Controls } from './controls.js';
+import { Disclosures } from './disclosures.js';
+import { Entry } from './entry.js';
+import { FixBar } from './fix-bar.js';
+import { RedisCommand } from './redis-command.js';
+import { Sidebar } from './sidebar.js';
+import { Start, isBlank } from './start.js';
+import { Tabs } from './tabs.js';
+import { Toolbar } from './toolbar.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {import('../element/engine.js').Pick} Pick */
+
+export class App {
+  #context;
+  #parts;
+  #toolbar;
+  #entry;
+  #start;
+  #sidebar;
+  #tabs;
+  #answer;
+  #controls;
+  #comparison;
+  #disclosures;
+  #fix;
+  /** Made when the Redis panel is first shown. @type {{command: RedisCommand, zoom: Zoom} | null} */
+  #redisParts = null;
+  /** Loaded with the first cluster output. @type {Promise<import('./observed-bar.js').ObservedBar> | null} */
+  #observed = null;
+  #view = el('section', { class: 'view', part: 'figure', role: 'tabpanel', id: freshId() });
+  #charts = el('div', { class: 'charts', part: 'charts' });
+  #below = el('div', { class: 'below' });
+  /** Whether the next answer's first empty field takes the focus. */
+  #asksNext = false;
+
+  /** @param {import('../element/controller.js').Context} context */
+  constructor(context) {
+    const { actions, signal } = (this.#context = context);
+    const parts = (this.#parts = new Parts(context, true));
+    const { frame, plan, legend, tables } = parts;
+    this.element = frame;
+    this.announcer = parts.announcer;
+    const { status } = (this.#entry = new Entry(context, frame));
+    const startOver = () => {
+      status.importer.clear();
+      this.#sidebar.keys.closeEditor();
+      actions.send({ type: 'new' }, 'link');
+      this.#entry.input.focus();
+    };
+    const adopt = () => {
+      this.#asksNext = true;
+      actions.send({ type: 'adopt' }, 'link');
+    };
+    this.#toolbar = new Toolbar(context, parts.share, startOver);
+    this.#start = new Start(context, this.#entry);
+    this.#sidebar = new Sidebar(context, {
+      edit: plan.edit,
+      importer: status.importer,
+      command: () => this.#redis.command,
+    });
+    this.#tabs = new Tabs(plan.edit, this.#view, signal);
+    this.#answer = new Answer(context, parts.sentence, adopt, [status.warnings, parts.notice.element]);
+    this.#controls = new Controls(context, plan, () => this.#redis.command);
+    this.#comparison = new Comparison(context);
+    const {
+      panes,
+      row,
+      element: opened,
+    } = (this.#disclosures = new Disclosures(context, legend.element, () => this.#refresh()));
+    this.#fix = new FixBar(context, () => this.#tabs.focus());
+
+    const main = el('div', { class: 'main-chart' }, this.#comparison.after, parts.instead, plan.playback);
+    this.#charts.append(this.#comparison.element, main, parts.help);
+    panes.more.append(this.#below, plan.results);
+    panes.table.append(legend.measure.element, tables.element);
+    const figure = el('div', { class: 'screenful' }, this.#answer.element, this.#controls.element, this.#charts, row);
+    this.#view.append(figure, opened);
+    const stage = el('div', { class: 'stage' }, this.#view, this.#fix.also, this.#fix.element);
+    frame.append(
+      this.#toolbar.element,
+      this.#start.head,
+      this.#entry.element,
+      status.unrecognised.element,
+      this.#start.questions,
+      this.#sidebar.element,
+      el('div', { class: 'main' }, this.#tabs.element, stage),
+      status.review,
+      this.announcer.element,
+    );
+    this.#listen(signal);
+  }
+
+  /** @param {AbortSignal} signal */
+  #listen(signal) {
+    const chooseFile = (/** @type {Event} */ { target }) => {
+      const { fileFor } = /** @type {HTMLElement} */ (target).dataset;
+      if (fileFor) this.#entry.chooseFile(fileFor);
+    };
+    const escape = (/** @type {KeyboardEvent} */ { key }) => {
+      const isInPopup = this.element.querySelector(':popover-open, dialog[open]');
+      if (key === 'Escape' && this.#parts.now?.preview && !isInPopup) this.#context.actions.closePreview();
+    };
+    this.#charts.addEventListener('click', chooseFile, { signal });
+    this.element.addEventListener('keydown', escape, { signal });
+    addEventListener('beforeprint', () => this.#disclosures.show('table'), { signal });
+  }
+
+  get #redis() {
+    if (!this.#redisParts) {
+      const { choices, actions, signal } = this.#context;
+      const command = new RedisCommand(this.#context, this.#parts.tables.view('redis-command'));
+      const zoom = new Zoom(choices.minSlots, actions.edit, signal);
+      this.#disclosures.panes.more.append(command.replies);
+      this.#disclosures.row.children[0].after(zoom.element);
+      this.#redisParts = { command, zoom };
+    }
+    return this.#redisParts;
+  }
+
+  get sentence() {
+    return this.#parts.sentence.text;
+  }
+
+  /** Whether everything that loads or fills in later is there. */
+  get isComplete() {
+    return !this.#parts.plan.isLoading && this.#parts.tables.isComplete;
+  }
+
+  #refresh() {
+    const { now } = this.#parts;
+    if (!now) return;
+    this.update(now);
+    this.updateRest();
+    this.draw();
+    this.mark(...this.#marks);
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const parts = this.#parts;
+    const { report, words, preview } = now;
+    const previous = parts.now?.report.settings.panel;
+    const drawn = preview ? { ...now, report: preview.report, said: preview.said } : now;
+    const wasStart = this.element.hasAttribute('data-start');
+    const isStart = isBlank(report) && !this.#sidebar.keys.isEditing;
+    parts.update(now, drawn);
+    setAttribute(this.element, 'data-start', isStart);
+    setAttribute(this.element, 'data-preview', preview !== null);
+    setAttribute(this.element, 'data-lookup', report.settings.topics === 1 && report.keys.distinct === 1);
+    setAttribute(this.element, 'data-empty', now.said.charts.length === 0 && !partsOf(report).figure);
+    this.#toolbar.update(now);
+    this.#entry.update(now, isStart);
+    this.#start.update(words);
+    this.#tabs.update(now);
+    this.#answer.update(now);
+    this.#controls.update(now);
+    this.#disclosures.update(now);
+    this.#comparison.update(now);
+    const more = this.#disclosures.open === 'more' ? this.#below : null;
+    parts.area.update(drawn, (index) => (index === 0 ? parts.plan.playback : more));
+    parts.instead.inert = preview !== null;
+    this.#fix.update(now);
+    parts.fix = this.#fix.shown;
+    if (report.observed || this.#observed) this.#showObserved();
+    if (previous !== report.settings.panel && previous !== undefined) this.#view.scrollTop = 0;
+    if (this.#asksNext || (wasStart && !isStart && report.keys.distinct > 0)) this.#focusMissing(report.missing[0]);
+  }
+
+  /** @param {string | undefined} field */
+  #focusMissing(field) {
+    this.#asksNext = false;
+    /** @type {HTMLElement | null} */
+    const input = this.#answer.element.querySelector(`[data-field="${field}"]`);
+    (input ?? this.#entry.input).focus();
+  }
+
+  #showObserved() {
+    const { actions, signal } = this.#context;
+    this.#observed ??= actions.pending(import('./observed-bar.js')).then(({ ObservedBar }) => {
+      const bar = new ObservedBar(actions, () => this.#entry.input.focus(), signal);
+      this.#controls.element.append(bar.element);
+      this.#sidebar.keys.element.before(bar.sidebar);
+      return bar;
+    });
+    // Offline, the answer still shows, and the next change tries again.
+    this.#observed.then(
+      (bar) => this.#parts.now && bar.update(this.#parts.now),
+      () => (this.#observed = null),
+    );
+  }
+
+  /** Updates what is beside and below the chart. Closed disclosures cost nothing. */
+  updateRest() {
+    const { now, tables, notice } = this.#parts;
+    if (!now) return;
+    const { report, said, words } = now;
+    const [{ panel }, { open, panes }] = [report.settings, this.#disclosures];
+    this.#sidebar.update(now);
+    // Trace has no chart, so its comparison of clients is in sight.
+    const isTrace = panel === 'trace';
+    if (isTrace !== (this.#below.parentNode === this.#charts))
+      (isTrace ? this.#charts : panes.more).append(this.#below);
+    this.#below.hidden = !isTrace && open !== 'more';
+    if (!this.#below.hidden) showContent(this.#below, now.preview ? null : partsOf(report).below?.(now));
+    if (panel === 'redis' || this.#redisParts) {
+      const { command, zoom } = this.#redis;
+      command.replies.hidden = panel !== 'redis';
+      zoom.element.hidden = said.charts[0]?.id !== 'slots' || now.preview !== null;
+      if (!zoom.element.hidden) zoom.update(report, words, true);
+      if (panel === 'redis' && open === 'more') command.updateReplies(now);
+    }
+    const isComputed = !report.observed?.shown;
+    const extra = [
+      ...(panel === 'load' && isComputed ? ['load-choices'] : []),
+      ...(panel !== 'redis' && isComputed && report.topics.length > 0 ? ['topics'] : []),
+    ];
+    if (open === 'table') tables.update(now, extra);
+    notice.update(now, this.element, this.#context.choices.maxLinkRows);
+  }
+
+  /** Input has paused. @param {Now | null} now the report with longer tables, if there is one */
+  complete(now) {
+    if (!now) return;
+    this.#parts.now = now;
+    // Other keys to partition by may be known only now.
+    this.#fix.update(now);
+    this.#parts.fix = this.#fix.shown;
+    this.updateRest();
+  }
+
+  draw() {
+    this.#comparison.draw();
+    this.#parts.area.draw();
+  }
+
+  /** The arguments of the last `mark`, for a table that opens later. @type {Parameters<App['mark']>} */
+  #marks = /** @type {any} */ ([]);
+
+  /** @param {Now['report']} report @param {Pick | null} pick @param {Iterable<number>} keys those that the pick covers @param {Pick | null} pinned */
+  mark(report, pick, keys, pinned) {
+    const ids = new Set(keys);
+    this.#marks = [report, pick, ids, pinned];
+    this.#parts.tables.mark(report, pick, ids, pinned);
+    this.#sidebar.keys.mark(ids, report.settings.pin);
+  }
+}

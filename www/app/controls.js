@@ -1,0 +1,117 @@
+// The one row of controls above the chart. Each panel's controls are made when it is first shown.
+
+import { ChangeBar } from '../panels/change-bar.js';
+import { GroupBar } from '../panels/group-bar.js';
+import { LoadBar } from '../panels/load.js';
+import { showCount } from '../panels/topic-fields.js';
+import { Choice, NumberField } from '../ui/controls.js';
+import { badge, el, setText } from '../ui/dom.js';
+import { Menu } from './menu.js';
+import { PLAN_VIEWS } from './tabs.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {import('../element/controller.js').Context} Context */
+/** @typedef {import('../ui/controls.js').Edit} Edit */
+/** @typedef {{element: HTMLElement, update: (now: Now, draft: Now['draft'], issue: Now['issue']) => void}} Bar */
+
+/** Mapping's steppers, each above its topic's partitions. @param {Context} context @param {Edit} edit @returns {Bar} */
+function ends({ choices, signal }, edit) {
+  const sides = /** @type {const} */ (['a', 'b']).map((id) => {
+    const [count, name] = [new NumberField(id, edit, signal), el('b')];
+    const title = el('p', {}, badge(id.toUpperCase()), name);
+    return { id, count, name, element: el('div', { class: `end ${id}` }, count.stepper, title) };
+  });
+  const issues = sides.map(({ count }) => count.issue.element);
+  return {
+    element: el('div', { class: 'ends' }, ...sides.map(({ element }) => element), ...issues),
+    update(now) {
+      sides[1].element.hidden = now.report.settings.topics === 1;
+      for (const { id, count, name } of sides) {
+        setText(name, now.report.settings[id].name);
+        showCount(count, id, now, choices.maxPartitions);
+      }
+    },
+  };
+}
+
+/** Puts some controls behind a button. @param {string} name @param {Element[]} controls @param {AbortSignal} signal */
+const folded = (name, controls, signal) =>
+  new Menu(name, 'plain', () => ({ element: el('div', {}, ...controls), update() {} }), signal);
+
+/** @param {Context} context @param {Edit} edit @returns {Bar} */
+function group({ choices, signal }, edit) {
+  const bar = new GroupBar(choices, edit, signal);
+  const menu = folded('rebalance', [bar.stepRow], signal);
+  bar.stepRow.replaceWith(menu.element);
+  return {
+    element: bar.element,
+    update(now, draft, issue) {
+      const { settings } = now.report;
+      bar.update(now, draft, issue);
+      // An own scenario has the consumers in its sentence.
+      bar.membersRow.hidden = settings.isOwn;
+      const step = { n: settings.step, m: settings.steps.split(';').length };
+      menu.update(now, settings.steps ? now.words.text('page.rebalanceStep', step) : now.words.text('page.rebalance'));
+    },
+  };
+}
+
+export class Controls {
+  #plan;
+  #views;
+  /** @type {Menu | null} */
+  #rates = null;
+  /** @type {Now | null} */
+  #now = null;
+  /** @type {Record<string, () => Bar>} */
+  #make;
+  /** @type {Record<string, Bar>} */
+  #made = {};
+
+  /** @param {Context} context @param {import('../plan/host.js').PlanHost} plan @param {() => Bar} redis */
+  constructor(context, plan, redis) {
+    const { choices, signal } = context;
+    const { edit } = (this.#plan = plan);
+    this.#views = new Choice('panel', PLAN_VIEWS, edit, signal);
+    this.#views.element.classList.add('planviews');
+    this.#make = {
+      mapping: () => ends(context, edit),
+      load: () => new LoadBar(edit, signal),
+      consumers: () => group(context, edit),
+      change: () => new ChangeBar(choices, edit, signal),
+      redis,
+    };
+    plan.fold = (controls) => {
+      const menu = (this.#rates = folded('rates', controls, signal));
+      if (this.#now) this.update(this.#now);
+      return menu.element;
+    };
+    this.element = el('div', { class: 'controls', part: 'controls' }, this.#views.element, plan.controls);
+  }
+
+  /** The panel whose controls apply; empty if there is nothing for them to change. @param {Now} now */
+  #shown({ report: { settings, observed, missing }, said }) {
+    if (settings.panel === 'redis') return observed?.shown && said.charts.length > 0 ? '' : 'redis';
+    const isInSentence = settings.panel === 'mapping' && settings.isOwn;
+    return observed?.shown || missing.length > 0 || said.charts.length === 0 || isInSentence ? '' : settings.panel;
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    this.#now = now;
+    const { report, words, draft, issue } = now;
+    const { panel } = report.settings;
+    const shown = this.#shown(now);
+    this.element.hidden = now.preview !== null;
+    this.#views.element.hidden = !PLAN_VIEWS.includes(panel);
+    this.#views.update(panel, words.text('plan.views'), (id) => words.text(`plan.view.${id}`));
+    if (report.missing.length > 0) this.#plan.controls.hidden = true;
+    this.#rates?.update(now, words.text('page.rates'));
+    if (this.#make[shown] && !this.#made[shown])
+      this.#plan.controls.after((this.#made[shown] = this.#make[shown]()).element);
+    for (const [id, bar] of Object.entries(this.#made)) {
+      bar.element.hidden = id !== shown;
+      if (id === shown) bar.update(now, draft, issue);
+    }
+  }
+}

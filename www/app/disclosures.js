@@ -1,0 +1,91 @@
+// The row below the chart: its legend, and the buttons that open the checks, a comparison and the table beneath it.
+
+import { freshId } from '../ui/controls.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
+import { checks, checksLabel } from './checks.js';
+import { button } from './menu.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {'checks' | 'more' | 'table'} Id */
+
+const IDS = /** @type {const} */ (['checks', 'more', 'table']);
+/** The panels that have more to compare than their chart shows. */
+const COMPARING = ['alignment', 'load', 'consumers', 'plan', 'change', 'lag', 'redis'];
+
+/** @param {Now} now */
+function hasMore({ report: { settings, observed, missing, redis }, said }) {
+  if (settings.panel === 'redis') return redis.command.text !== '';
+  if (observed?.shown || missing.length > 0 || said.charts.length === 0) return false;
+  return settings.panel === 'alignment' ? said.charts.length > 1 : COMPARING.includes(settings.panel);
+}
+
+/** Whether one key is at hand, whose computation Trace can show. @param {Now} now */
+const canTrace = ({ report: { settings, keys, missing, observed } }) =>
+  ['mapping', 'alignment', 'load', 'consumers'].includes(settings.panel) &&
+  (settings.pin !== null || keys.distinct === 1) &&
+  missing.length === 0 &&
+  !observed?.shown;
+
+export class Disclosures {
+  #buttons;
+  #trace;
+  #details;
+  #onOpen;
+  /** What the user opened. It stays open in every panel that has it. @type {Id | null} */
+  #chosen = null;
+  /** What is open now. @type {Id | null} */
+  open = null;
+  panes = { checks: el('div'), more: el('div'), table: el('div') };
+
+  /**
+   * @param {import('../element/controller.js').Context} context
+   * @param {HTMLElement} legend
+   * @param {() => void} onOpen renders what has been opened
+   */
+  constructor({ actions, signal }, legend, onOpen) {
+    this.#onOpen = onOpen;
+    this.#buttons = IDS.map((id) => {
+      const pane = Object.assign(this.panes[id], { id: freshId(), className: 'pane', hidden: true });
+      const toggle = button('disclosure', id, () => this.show(this.open === id ? null : id), signal);
+      setAttribute(toggle, 'aria-controls', pane.id);
+      return toggle;
+    });
+    this.#trace = button('link under', 'trace', () => actions.edit('panel', 'trace'), signal);
+    const unfold = () => setAttribute(this.#details, 'aria-expanded', String(this.#details.ariaExpanded !== 'true'));
+    this.#details = button('disclosure details', 'details', unfold, signal);
+    setAttribute(this.#details, 'aria-expanded', 'false');
+    const buttons = el('div', { class: 'disclosures' }, this.#trace, ...this.#buttons);
+    this.row = el('div', { class: 'under-chart' }, legend, this.#details, buttons);
+    this.element = el('div', { class: 'panes' }, ...Object.values(this.panes));
+  }
+
+  /** @param {Id | null} id */
+  show(id) {
+    this.#chosen = id;
+    this.#onOpen();
+    if (id) this.panes[id].scrollIntoView({ block: 'nearest' });
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const { report, said, words, preview } = now;
+    const labels = {
+      checks: checksLabel(now),
+      more: hasMore(now) ? [words.text(`page.more.${report.settings.panel}`)] : null,
+      table: said.tables.length + said.notes.length > 0 ? [words.text('table.title')] : null,
+    };
+    this.open = this.#chosen && labels[this.#chosen] && !preview ? this.#chosen : null;
+    for (const [index, id] of IDS.entries()) {
+      const [toggle, label] = [this.#buttons[index], labels[id]];
+      toggle.hidden = !label || preview !== null;
+      patch(toggle, [sign('right'), ...(label ?? [])]);
+      setAttribute(toggle, 'aria-expanded', String(this.open === id));
+      this.panes[id].hidden = this.open !== id;
+    }
+    setText(this.#trace, words.text('page.trace'));
+    this.#trace.hidden = !canTrace(now) || preview !== null;
+    patch(this.#details, [sign('right'), words.text('page.details')]);
+    this.#details.hidden = this.#buttons.every(({ hidden }) => hidden);
+    if (this.open === 'checks') patch(this.panes.checks, checks(now));
+  }
+}

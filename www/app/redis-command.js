@@ -1,0 +1,123 @@
+// Redis commands: the field to type them in with the first reply, every reply with its reason, and who sends them.
+
+import { Select, TextArea } from '../ui/controls.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
+import { paragraphs, plain } from '../ui/said.js';
+import { button, setting } from './menu.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+
+export class RedisCommand {
+  #choices;
+  #answers;
+  #text;
+  #tags;
+  #selects;
+  #reply = el('p', { class: 'reply' });
+  #notes = el('div');
+  /** Until the user chooses a server, the first typed command goes to the newest. The default command has one reply on all. */
+  #isServerOpen = true;
+  #isServerChosen = false;
+
+  /** @param {import('../element/controller.js').Context} context @param {import('../figure/table-view.js').TableView} answers */
+  constructor({ choices, actions: { edit }, signal }, answers) {
+    this.#choices = choices;
+    this.#answers = answers;
+    /** @type {typeof edit} */
+    const type = (field, text) => {
+      if (this.#isServerOpen) edit('redis.server', choices.newestRedis);
+      edit(field, text);
+    };
+    /** @type {typeof edit} */
+    const chooseServer = (field, text) => {
+      this.#isServerChosen = true;
+      edit(field, text);
+    };
+    this.#text = new TextArea('redis.command', type, signal);
+    this.#tags = button('switch', 'tags', () => edit('tags', this.#tags.ariaChecked === 'true' ? 'off' : 'on'), signal);
+    this.#tags.role = 'switch';
+    this.#selects = Object.entries({ server: chooseServer, client: edit, node: edit }).map(([id, change]) => {
+      const select = new Select(`redis.${id}`, change, signal);
+      return { id, select, ...setting(select.element) };
+    });
+    const box = el('div', { class: 'command' }, this.#text.input, this.#reply);
+    /** For the row of controls. */
+    this.element = el('div', { class: 'redis-bar' }, this.#tags, box, this.#text.issue.element);
+    /** For a disclosure. */
+    this.replies = el('section', { class: 'commands' }, answers.element, this.#notes);
+    /** For the cluster's popover. */
+    this.sender = this.#selects.flatMap(({ element, select }) => [element, select.issue.element]);
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const { report, words, draft, issue, table } = now;
+    const { tags, literalKeys } = report.settings;
+    const { command } = report.redis;
+    const field = 'redis.command';
+    this.#isServerOpen =
+      command.standard && command.server === this.#choices.redisServers[0].id && !this.#isServerChosen;
+    this.#text.update({
+      value: command.text,
+      draft: draft(field),
+      issue: issue(field),
+      label: words.text('redis.askLabel'),
+    });
+    this.#text.input.rows = Math.min(this.#text.input.value.split('\n').length, 4);
+    setAttribute(this.#text.input, 'placeholder', words.text('page.command'));
+    this.#tags.hidden = literalKeys;
+    setAttribute(this.#tags, 'aria-checked', String(tags));
+    setText(this.#tags, words.text('page.tags'));
+    const { columns = [], rows = [] } = table('redis-command') ?? {};
+    const row = rows.find(({ mark }) => mark === 'refused') ?? rows[0];
+    const cell = (/** @type {string} */ id) => row?.cells[columns.findIndex((column) => column.id === id)] ?? [];
+    const mark = row?.mark === 'runs' ? 'on' : row?.mark === 'refused' ? 'off' : 'none';
+    const reason = paragraphs(cell('reason'))[0].textContent || plain(cell('answer'));
+    patch(this.#reply, row ? [sign(mark), el('span', {}, reason)] : [el('span', {}, words.text('redis.askHint'))]);
+    setAttribute(this.#reply, 'data-mark', row?.mark ?? null);
+  }
+
+  /** @param {Now} now */
+  updateSender({ report, words, issue }) {
+    const { command, masters } = report.redis;
+    const { redisServers, redisClients, newestRedis } = this.#choices;
+    const named = (/** @type {{id: string, name: string}[]} */ all) => all.map(({ id, name }) => ({ id, text: name }));
+    const nodes = masters.map(({ master }) => ({
+      id: String(master),
+      text: words.text('redis.nodeN', { n: String(master) }),
+    }));
+    /** @type {Record<string, [value: string, options: {id: string, text: string}[]]>} */
+    const states = {
+      server: [this.#isServerOpen ? newestRedis : command.server, named(redisServers)],
+      client: [command.client, [{ id: '', text: 'redis-cli' }, ...named(redisClients)]],
+      node: [String(command.node ?? ''), [{ id: '', text: words.text('redis.nodeRight') }, ...nodes]],
+    };
+    for (const { id, select, label } of this.#selects) {
+      const [value, options] = states[id];
+      setText(label, words.text(`redis.${id}`));
+      select.offer(`${words.lang} ${options.length}`, () => [{ title: '', options }]);
+      select.update({ value, label: words.text(`redis.${id}Label`), issue: issue(`redis.${id}`) });
+    }
+  }
+
+  /** @param {Now} now */
+  updateReplies({ report, words, table }) {
+    const { command } = report.redis;
+    const answers = table('redis-command');
+    this.#answers.element.hidden = !answers?.rows.length;
+    if (answers) this.#answers.update(words.text('table.title'), answers);
+    setAttribute(
+      this.#answers.csv,
+      'aria-label',
+      words.text('share.csv', { table: this.#answers.subject.textContent ?? '' }),
+    );
+    const client = this.#choices.redisClients.find(({ id }) => id === command.client)?.name ?? '';
+    const hint = (/** @type {(string | Node)[]} */ ...parts) => el('p', { class: 'hint' }, ...parts);
+    const error = command.pipelineError ? [' ', el('code', {}, command.pipelineError)] : [];
+    patch(this.#notes, [
+      ...(command.pipeline ? [hint(words.text(`pipeline.${command.pipeline}`, { client }), ...error)] : []),
+      ...(answers?.rows.length ? [] : [hint(words.text('redis.nothing'))]),
+      hint(words.text('redis.askHint')),
+    ]);
+  }
+}

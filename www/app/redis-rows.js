@@ -1,0 +1,95 @@
+// The sidebar in the Redis panel: the key patterns and the cluster, each a row with a popover.
+
+import { LayoutBox, MorePatterns, PatternCard } from '../panels/redis-card.js';
+import { Choice, NumberField } from '../ui/controls.js';
+import { badge, el, setText } from '../ui/dom.js';
+import { Menu, setting } from './menu.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {import('../element/controller.js').Context} Context */
+
+/** @param {'a' | 'b'} id @param {Context} context @returns {import('./menu.js').Content} */
+function pattern(id, { choices, actions: { edit }, signal }) {
+  const more = id === 'b' ? [new MorePatterns(choices.maxMorePatterns, edit, signal)] : [];
+  const parts = [new PatternCard(id, edit, signal), ...more];
+  return {
+    element: el('div', {}, ...parts.map(({ element }) => element)),
+    update: ({ report, words, draft, issue }) => parts.forEach((part) => part.update(report, words, draft, issue)),
+  };
+}
+
+/** @param {Context} context @param {import('./redis-command.js').RedisCommand} command @returns {import('./menu.js').Content} */
+function cluster({ choices, actions: { edit }, signal }, command) {
+  const masters = new NumberField('masters', edit, signal);
+  const keys = new Choice('redis.keys', ['patterns', 'literal'], edit, signal);
+  const layout = new LayoutBox(edit, signal);
+  const rows = [setting(masters.stepper), setting(keys.element)];
+  const parts = [
+    rows[0].element,
+    masters.issue.element,
+    rows[1].element,
+    el('hr'),
+    ...command.sender,
+    el('hr'),
+    layout.element,
+  ];
+  return {
+    element: el('div', {}, ...parts),
+    update(now) {
+      const { report, words, draft, issue } = now;
+      const { settings } = report;
+      ['redis.masters', 'literal.mode'].forEach((id, row) => setText(rows[row].label, words.text(id)));
+      rows[0].element.hidden = settings.layout !== '';
+      masters.update({
+        value: settings.masters,
+        most: choices.maxMasters,
+        draft: draft('masters'),
+        issue: issue('masters'),
+        label: words.text('redis.mastersLabel'),
+        fewer: words.text('redis.fewer'),
+        more: words.text('redis.more'),
+      });
+      const mode = settings.literalKeys ? 'literal' : 'patterns';
+      keys.update(mode, words.text('literal.modeLabel'), (id) => words.text(`literal.mode.${id}`));
+      command.updateSender(now);
+      layout.update(report, words, draft, issue);
+    },
+  };
+}
+
+export class RedisRows {
+  #title = el('h2');
+  #patterns;
+  #cluster;
+  #more = el('small');
+  #masters = el('small');
+
+  /** @param {Context} context @param {import('./redis-command.js').RedisCommand} command */
+  constructor(context, command) {
+    this.#patterns = /** @type {const} */ (['a', 'b']).map((id) => {
+      const menu = new Menu(`pattern-${id}`, 'pattern-row', () => pattern(id, context), context.signal);
+      menu.label.before(badge(id.toUpperCase()));
+      return menu;
+    });
+    this.#patterns[1].label.after(this.#more);
+    this.#cluster = new Menu('cluster', '', () => cluster(context, command), context.signal);
+    this.#cluster.label.after(this.#masters);
+    const rows = el('div', { class: 'rows' }, ...[...this.#patterns, this.#cluster].map(({ element }) => element));
+    this.element = el('section', { class: 'cluster' }, el('header', {}, this.#title), rows);
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const { report, words } = now;
+    const { literalKeys, patternA, patternB, morePatterns } = report.settings;
+    const n = report.redis.masters.length;
+    setText(this.#title, words.text(literalKeys ? 'page.redis' : 'page.patterns'));
+    for (const [index, menu] of this.#patterns.entries()) {
+      menu.element.hidden = literalKeys;
+      menu.update(now, index === 0 ? patternA : patternB);
+    }
+    setText(this.#more, morePatterns && `+${morePatterns.split(';').length}`);
+    setText(this.#masters, words.text('assumed.masters', { n }, n));
+    this.#cluster.update(now, words.text('page.cluster'));
+  }
+}

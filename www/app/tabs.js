@@ -1,0 +1,92 @@
+// The tabs, and on a phone the menu of those that do not fit.
+
+import { el, setAttribute, setText } from '../ui/dom.js';
+import { Menu, button } from './menu.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+
+const TABS = ['mapping', 'producer', 'alignment', 'load', 'consumers', 'plan', 'trace', 'redis'];
+/** The panels of the Plan tab. */
+export const PLAN_VIEWS = ['plan', 'change', 'lag'];
+
+/** @param {string} panel */
+const tabOf = (panel) => (PLAN_VIEWS.includes(panel) ? 'plan' : panel);
+
+/** Trace opens from a key, and Producer needs records with partitions. @param {Now['report']} report */
+const offered = ({ settings, evidence }) =>
+  TABS.filter(
+    (id) => id === settings.panel || (id === 'producer' ? Boolean(evidence.a ?? evidence.b) : id !== 'trace'),
+  );
+
+export class Tabs {
+  #list = el('div', { class: 'tabs', part: 'tabs', role: 'tablist' });
+  #panel;
+  #more;
+  /** @type {Map<string, HTMLButtonElement>} */
+  #tabs = new Map();
+  #selected = 'mapping';
+
+  /** @param {import('../ui/controls.js').Edit} edit @param {HTMLElement} panel @param {AbortSignal} signal */
+  constructor(edit, panel, signal) {
+    this.#panel = panel;
+    for (const id of TABS) {
+      const tab = el('button', {
+        type: 'button',
+        role: 'tab',
+        id: `${panel.id}-${id}`,
+        'data-panel': id,
+        'aria-controls': panel.id,
+      });
+      tab.addEventListener('click', () => edit('panel', id), { signal });
+      this.#tabs.set(id, tab);
+    }
+    this.#list.append(...this.#tabs.values());
+    this.#list.addEventListener('keydown', (event) => this.#key(event, edit), { signal });
+    const build = (/** @type {Menu} */ menu) => {
+      const items = TABS.map((id) => button('item', `open-${id}`, () => (menu.close(), edit('panel', id)), signal));
+      const update = (/** @type {Now} */ { report, words }) =>
+        TABS.forEach((id, index) => {
+          setText(items[index], words.text(`tabs.${id}`));
+          items[index].hidden = !offered(report).includes(id);
+        });
+      return { element: el('div', {}, ...items), update };
+    };
+    this.#more = new Menu('more', 'link', build, signal);
+    this.element = el('div', { class: 'tabrow' }, this.#list, this.#more.element);
+  }
+
+  /** @param {KeyboardEvent} event @param {import('../ui/controls.js').Edit} edit */
+  #key(event, edit) {
+    const ids = TABS.filter((id) => this.#tabs.get(id)?.offsetParent);
+    const at = ids.indexOf(this.#selected);
+    /** @type {Record<string, number>} */
+    const to = { ArrowRight: at + 1, ArrowLeft: at - 1 + ids.length, Home: 0, End: ids.length - 1 };
+    if (!(event.key in to) || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    this.#selected = ids[to[event.key] % ids.length];
+    edit('panel', this.#selected);
+    this.focus();
+  }
+
+  focus() {
+    this.#tabs.get(this.#selected)?.focus({ preventScroll: true });
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const { report, words } = now;
+    const ids = offered(report);
+    this.#selected = tabOf(report.settings.panel);
+    setAttribute(this.#list, 'aria-label', words.text('tabs.label'));
+    for (const [id, tab] of this.#tabs) {
+      const isSelected = id === this.#selected;
+      tab.hidden = !ids.includes(id);
+      setText(tab, words.text(`tabs.${id}`));
+      setAttribute(tab, 'title', words.text(`tabs.asks.${id}`));
+      setAttribute(tab, 'aria-selected', String(isSelected));
+      setAttribute(tab, 'tabindex', isSelected ? 0 : -1);
+      if (isSelected) setAttribute(this.#panel, 'aria-labelledby', tab.id);
+    }
+    this.#more.update(now, words.text('page.more'));
+  }
+}

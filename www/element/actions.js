@@ -1,0 +1,159 @@
+// What views can ask for. Each action becomes a change of the state, with whatever it needs from the engine.
+
+import { weighed } from '../keys/weights.js';
+import { EMPTY } from '../state/scenario.js';
+import { linkField } from './engine.js';
+import { pinnedBytes } from './link.js';
+import { DRAW, WORK } from './loop.js';
+import { keyOf, shownIn } from './pointer.js';
+import { FIELDS } from './store.js';
+import { loadWords, speaks } from './words.js';
+
+/** @typedef {import('./engine.js').Pick} Pick */
+/** @typedef {import('../state/scenario.js').Field} Field */
+
+/** If an evaluation takes more milliseconds than this, typed keys are evaluated after a pause. */
+const SLOW = 30;
+const PAUSE = 200;
+/** Beyond this many milliseconds, no evaluation is made just for a hint. */
+const TOO_SLOW_FOR_HINTS = 150;
+
+/** @typedef {ReturnType<typeof actionsOf>} Actions */
+
+/** @param {import('./controller.js').Controller} controller */
+export function actionsOf(controller) {
+  const { host, store, session, loop, pointer, evaluator, room } = controller;
+  /** The language that was chosen last. */
+  let language = '';
+
+  /** Dispatches a change by the user. @param {import('../state/state.js').Action} action @param {string[]} fields for `cp-change` */
+  function send(action, ...fields) {
+    if (fields.some((field) => field !== 'pin')) store.untouched ??= store.asked();
+    for (const field of fields) {
+      store.changed.add(field);
+      if (FIELDS.includes(field)) host.removeAttribute(field);
+    }
+    if (fields.includes('link')) {
+      host.removeAttribute('panel');
+      pointer.held = null;
+    }
+    controller.notice = '';
+    store.secureKeys(session.report, session.view);
+    store.dispatch(action);
+    if (action.type === 'type' && session.cost > SLOW) loop.askLater(PAUSE);
+    else loop.ask(WORK, true);
+  }
+
+  /** Sets a field of the link. @param {string} field @param {string} text @returns {void} */
+  function edit(field, text) {
+    if (store.restoring) return void store.restoring.then(() => edit(field, text));
+    if (field === 'lang') {
+      language = text;
+      controller.lacksWords = false;
+      // The language changes once its words are there.
+      if (!speaks(text))
+        return controller.awaitWords(loadWords(text).then(() => language === text && edit(field, text)));
+    }
+    if (field === 'steps') host.removeAttribute('step');
+    if (field === 'workload') {
+      const isTable = session.report?.settings.columns.some((column) => column !== '');
+      return send({ type: 'workload', id: text, keys: isTable ? null : (session.view?.rows() ?? null) }, field);
+    }
+    send({ type: 'edit', field, text }, field);
+    const [topic, setting] = field.split('.');
+    const format = setting === 'client' && session.view?.formatFor(topic, text);
+    if (format) edit(`${topic}.format`, format);
+  }
+
+  /** Opens another scenario. @param {string} link */
+  const open = (link) => send({ type: 'open', link }, 'link');
+
+  /** Pins a mark, or unpins it if it is pinned. @param {Pick | null} pick */
+  function pin(pick) {
+    const { report, view } = session;
+    if (host.static || !report || store.preview) return;
+    // In Plan, a click on a count selects it as the new count, and a second click takes it back.
+    if (report.plan && host.controls !== 'none' && pick?.startsWith('count:'))
+      return edit('change', pick === `count:${report.plan.selected?.count}` ? '' : pick.slice('count:'.length));
+    const pinned = pointer.pinnedIn(report);
+    const next = pick === pinned ? null : pick;
+    // The keys of one topic have other ids than rows that have a key for each topic.
+    const id = report.change && report.keys.byRow ? null : keyOf(next);
+    pointer.held = id === null ? next : null;
+    if (view && (id !== null || report.settings.pin !== null)) send({ type: 'append', text: view.pin(id) }, 'pin');
+    else loop.ask(WORK, true);
+    if (next === pinned) return;
+    const key = shownIn(report).keys.rows.find((row) => row.id === keyOf(next))?.key ?? null;
+    room.tell('cp-pin', { pick: next, key, text: next === null ? '' : session.describe(next) });
+  }
+
+  return {
+    send,
+    edit,
+    open,
+    pin,
+    /** Points at a mark, or at none. @param {Pick | null} pick */
+    hover(pick) {
+      if (pick === pointer.hovered || host.static) return;
+      pointer.hovered = pick;
+      if (pick) controller.view?.announcer.say(session.describe(pick));
+      loop.ask(DRAW);
+    },
+    /** Goes back to what the host page gave, or else to the default scenario in the same panel. */
+    reset() {
+      const isOwn = host.controls === 'all' && !host.hasAttribute('link') && !host.hasAttribute('preset');
+      open((!isOwn && store.untouched) || `${EMPTY}panel=${host.panel}`);
+      store.untouched = null;
+    },
+    /** @param {number} id a key's @param {number} weight */
+    weigh: (id, weight) =>
+      send({ type: 'weigh', keys: weighed(session.view?.rows() ?? new Uint8Array(), id, weight) }, 'rows'),
+    /** Records the partition in which a key was seen. @param {'a' | 'b'} side @param {number} id @param {string} partition */
+    saw(side, id, partition) {
+      if (session.view) send({ type: 'append', text: session.view.see(side, id, partition) }, 'seen');
+    },
+    /** @param {{id: string, set: Field[]}} fix */
+    preview: ({ id, set }) => send({ type: 'preview', fix: id, fields: set }),
+    apply: () => send({ type: 'apply' }, ...(store.preview?.fields.map(([field]) => field) ?? [])),
+    closePreview: () => send({ type: 'close' }),
+    /** @param {string} name */
+    openLesson(name) {
+      const preferences = store.asked().match(/(?<=[:&])(lang|theme)=[^&]*/g) ?? [];
+      controller.showLesson([`${EMPTY}${linkField('lesson', name)}`, ...preferences].join('&'));
+    },
+    /** @param {boolean} on */
+    keepBefore: (on) => controller.keepBefore(on),
+    /** Makes the element's `settled` wait for some work. @template T @param {Promise<T>} work */
+    pending(work) {
+      loop.expect(work);
+      return work;
+    },
+    /** Whether the element is the whole page, so that a paste or drop anywhere is meant for it. */
+    isPage: () => host.matches('body > main > :only-child'),
+    isExample: () => Boolean(store.scenario.example),
+    hasPanelAttribute: () => host.hasAttribute('panel'),
+    current: () => evaluator.current(),
+    report: () => session.report,
+    text: () => store.text(session.view),
+    /** @param {number} id a key's */
+    bytes: (id) => pinnedBytes(session.view?.pin(id) ?? ''),
+    /** Words the file reader's summary. @param {string} reading */
+    read: (reading) => (session.isLost ? null : session.speech.language.reading(reading)),
+    /** The partition that a client gives the heaviest key. @param {'a' | 'b'} side @param {string} client */
+    partitionBy(side, client) {
+      // With few keys, a slow report means a busy machine rather than a costly scenario.
+      if (session.cost > TOO_SLOW_FOR_HINTS && session.report?.keys.more) return null;
+      const format = session.view?.formatFor(side, client);
+      /** @type {Field[]} */
+      const fields = [[`${side}.client`, client]];
+      if (format) fields.push([`${side}.format`, format]);
+      return session.firstPlace(store.asked(fields), side);
+    },
+    full: () => host.full,
+    fragment: () => host.shareLink(),
+    whole() {
+      evaluator.current();
+      return session.whole(store.asked());
+    },
+  };
+}

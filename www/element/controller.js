@@ -1,0 +1,365 @@
+// An element's lifecycle, and the path of a change: state → engine → report → view → `cp-change`.
+
+import { Frame } from '../figure/frame.js';
+import { actionsOf } from './actions.js';
+import { Charts } from './charts.js';
+import { choices } from './engine.js';
+import { Evaluator } from './evaluator.js';
+import { retryButton, showFailure } from './failure.js';
+import { outOf, style } from './files.js';
+import { AGAIN, DRAW, Loop, PAINT, WORK } from './loop.js';
+import { nowOf } from './now.js';
+import { Pointer, shownIn } from './pointer.js';
+import { Room } from './room.js';
+import { Session } from './session.js';
+import { Store } from './store.js';
+import { loadWords } from './words.js';
+import { Working } from './working.js';
+
+/** @typedef {import('../state/scenario.js').Beside} Beside */
+/**
+ * @typedef {object} Context What a view is built with.
+ * @property {import('./engine.js').Choices} choices
+ * @property {import('./actions.js').Actions} actions
+ * @property {Charts} charts
+ * @property {() => Working} working makes a progress notice
+ * @property {AbortSignal} signal
+ */
+
+/** With more keys than this, a change shows in the answer and chart first, and in lists and tables a frame later. */
+const MANY_KEYS = 2000;
+/** The engine is restarted this often for one change: first with the same input, then with the previous one. */
+const MAX_RESTARTS = 2;
+
+/** Lets other tasks run. @returns {Promise<void>} */
+const pause = () =>
+  /** @type {any} */ (globalThis).scheduler?.yield?.() ?? new Promise((resolve) => setTimeout(resolve));
+
+export class Controller {
+  #root;
+  /** From when the element is connected until it is removed, or fails. */
+  #life = new AbortController();
+  /** From a failure until the next try. @type {AbortController | null} */
+  #failure = null;
+  /** Resolves once the element's distance from the screen is known. @type {Promise<void> | null} */
+  #placed = null;
+  /** What is built, or being built: `app`, `figure` or `lesson`. */
+  #kind = '';
+  /** @type {import('../lesson/lesson.js').Lesson | null} */
+  #lesson = null;
+  /** The scenario that was shown last, and how often the engine has aborted since. */
+  #shown;
+  #aborts = 0;
+  loop = new Loop(
+    (what) => this.#turn(what),
+    () => this.#guarded(() => this.#complete()),
+  );
+  session = new Session(() => this.loop.ask(DRAW));
+  pointer = new Pointer();
+  /** @type {Frame | import('../app/app.js').App | null} */
+  view = null;
+  notice = '';
+  /** Whether the requested language failed to load. */
+  lacksWords = false;
+
+  /** @param {import('../co-partition.js').CoPartition} host @param {ShadowRoot} root */
+  constructor(host, root) {
+    this.host = host;
+    this.#root = root;
+    this.room = new Room(root);
+    this.store = new Store(host);
+    this.#shown = this.store.scenario;
+    this.evaluator = new Evaluator(this.store, this.session);
+    this.charts = new Charts(this);
+    /** @type {import('./actions.js').Actions} */
+    this.actions = actionsOf(this);
+    this.room.works.append(this.evaluator.working.element);
+  }
+
+  connect() {
+    this.#failure?.abort();
+    this.#failure = null;
+    this.#life = new AbortController();
+    const { signal } = this.#life;
+    this.#placed = new Promise((placed) => {
+      signal.addEventListener('abort', () => placed());
+      const moved = (/** @type {boolean} */ isNear) => {
+        placed();
+        if (isNear) this.loop.go();
+        else this.loop.stop();
+      };
+      this.room.watch(moved, () => this.loop.ask(PAINT), signal);
+    });
+    this.refresh();
+  }
+
+  disconnect() {
+    this.#failure?.abort();
+    this.#failure = null;
+    this.#showFallback();
+    this.session.release();
+  }
+
+  /** An attribute has changed. */
+  refresh() {
+    if (this.#failure) return this.connect();
+    if (this.store.preview && this.store.changed.size === 0) this.store.dispatch({ type: 'close' });
+    this.#reserve();
+    this.loop.ask(WORK);
+  }
+
+  /** @param {string} link @param {Beside | null | Promise<Beside | null>} beside */
+  restore(link, beside) {
+    const restored = this.store.restore(link, beside, () => {
+      this.pointer.held = null;
+      if (this.#failure) return this.connect();
+      // The same panel keeps its height.
+      if (!this.room.isTaken || this.store.panel !== this.session.report?.settings.panel) this.#reserve();
+      this.loop.ask(WORK);
+    });
+    this.loop.expect(restored);
+    return restored;
+  }
+
+  /** Goes to a place in a lesson, or closes the lesson. @param {string | null} link @param {string} [field] for `cp-change` */
+  showLesson(link, field = 'link') {
+    if (link === null) this.host.removeAttribute('lesson');
+    this.store.dispatch(link === null ? { type: 'close' } : { type: 'lesson', link });
+    this.loop.ask(WORK);
+    // A scenario is announced with its report.
+    if (link === null) this.store.changed.add(field);
+    else this.room.tell('cp-change', { link, complete: true, fields: [field] });
+  }
+
+  /** @param {boolean} on */
+  keepBefore(on) {
+    this.session.keepBefore(on, this.store.scenario.link, this.store.scenario.data);
+    this.loop.ask(PAINT);
+  }
+
+  /** Repaints once a language has loaded, or says in the current one that it has not. @param {Promise<unknown>} loading */
+  awaitWords(loading) {
+    this.loop.expect(loading.catch(() => (this.lacksWords = true)).then(() => this.loop.ask(PAINT)));
+  }
+
+  async settled() {
+    await this.#placed;
+    do await this.loop.settled();
+    while (this.view?.isComplete === false && !this.loop.isStopped);
+    await this.#lesson?.settled;
+  }
+
+  #showFallback() {
+    this.#life.abort();
+    this.loop.stop();
+    this.evaluator.working.end();
+    for (const shown of [this.view, this.#lesson]) shown?.element.remove();
+    this.view = this.#lesson = null;
+    this.#kind = '';
+    this.room.empty();
+  }
+
+  #reserve() {
+    this.room.reserve(this.store.lesson === '' ? this.store.panel : 'lesson', this.host.controls);
+  }
+
+  /** @param {unknown} error */
+  #fail(error) {
+    this.#showFallback();
+    const { signal } = (this.#failure = new AbortController());
+    const { host, room, store } = this;
+    return showFailure(error, { host, room, language: store.language, retry: () => this.connect() }, signal);
+  }
+
+  /** @param {number} what how much is out of date @returns {unknown} */
+  #turn(what) {
+    const kind = this.store.lesson !== '' ? 'lesson' : this.host.controls === 'all' ? 'app' : 'figure';
+    if (this.#kind !== '' && this.#kind !== kind) {
+      this.#showFallback();
+      // A lesson keeps the scenario below it, and with it the keys that only the engine has.
+      if (kind === 'lesson') this.session.report = null;
+      return this.connect();
+    }
+    this.#kind = kind;
+    if (kind === 'lesson' || !this.room.isTaken) {
+      const { signal } = this.#life;
+      const started = kind === 'lesson' ? this.#teach(signal) : this.#start(signal);
+      return started.catch((error) => (signal.aborted ? undefined : this.#fail(error)));
+    }
+    // The engine was released or restarted.
+    if (what !== WORK && !this.session.view) return this.loop.ask(WORK);
+    return this.#guarded(() => this.#update(what));
+  }
+
+  /** @param {AbortSignal} signal */
+  async #teach(signal) {
+    const { Lesson } = await import('../lesson/lesson.js');
+    while (this.store.restoring) await this.store.restoring;
+    if (signal.aborted) return AGAIN;
+    const lesson = (this.#lesson ??= new Lesson(this, signal));
+    await lesson.show();
+    if (signal.aborted) return AGAIN;
+    if (this.room.isTaken) return undefined;
+    this.room.prepare(lesson.element, this.host.controls !== 'all');
+    this.room.give(lesson.element);
+    this.room.tell('cp-ready');
+    return undefined;
+  }
+
+  /** Builds the first figure in short tasks. A change in between starts it again. @param {AbortSignal} signal */
+  async #start(signal) {
+    const app = this.#kind === 'app' ? outOf('app/app.js', import('../app/app.js')) : null;
+    const loading = [this.session.start(), this.#loadWords(), style(this.#root)];
+    const [offered, module] = await Promise.all([choices(), app, ...loading]);
+    if (signal.aborted) return AGAIN;
+    this.store.presets = offered.presets;
+    const working = () => {
+      const notice = new Working();
+      this.room.works.append(notice.element);
+      signal.addEventListener('abort', () => notice.element.remove());
+      return notice;
+    };
+    const context = { choices: offered, actions: this.actions, charts: this.charts, working, signal };
+    const view = (this.view ??= module ? new module.App(context) : new Frame(context));
+    /** @type {(() => unknown)[]} */
+    const steps = [
+      () => this.#evaluate(),
+      () => void this.session.speech,
+      () => this.#paint(),
+      () => view.updateRest(),
+      // Attached only when it is complete, so that no partial figure is laid out.
+      () => {
+        this.room.prepare(view.element, !module);
+        void view.element.offsetHeight;
+      },
+      () => {
+        this.#draw();
+        this.room.give(view.element);
+        this.#announce();
+        this.room.tell('cp-ready');
+      },
+    ];
+    for (const step of steps) {
+      await pause();
+      if (signal.aborted || this.loop.isStopped || this.loop.isStale || this.#guarded(step) === AGAIN) return AGAIN;
+    }
+    return undefined;
+  }
+
+  async #loadWords() {
+    // A compressed link may name another language.
+    while (this.store.restoring) await this.store.restoring;
+    let words;
+    do words = await loadWords(this.store.language);
+    while (words.lang !== this.store.language);
+    this.session.words = words;
+    this.lacksWords = false;
+  }
+
+  /** @param {number} what */
+  #update(what) {
+    if (what === WORK && this.#evaluate() === AGAIN) return AGAIN;
+    const { changed } = this.store;
+    const hasManyKeys = (this.session.report?.keys.distinct ?? 0) > MANY_KEYS;
+    const defersRest = what === WORK && changed.size > 0 && !changed.has('panel') && hasManyKeys;
+    if (what >= PAINT) this.#paint();
+    if (what >= PAINT && !defersRest) this.view?.updateRest();
+    this.#draw();
+    if (what === WORK) this.#announce();
+    return defersRest ? this.#paintRest() : undefined;
+  }
+
+  #evaluate() {
+    if (this.evaluator.step(() => this.#stop()) === AGAIN) return AGAIN;
+    if (this.session.words?.lang !== this.store.language) this.awaitWords(this.#loadWords());
+    return undefined;
+  }
+
+  #paint() {
+    const now = nowOf(this);
+    if (now) this.view?.update(now);
+  }
+
+  async #paintRest() {
+    await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
+    this.#guarded(() => {
+      this.view?.updateRest();
+      this.#mark();
+    });
+  }
+
+  #draw() {
+    this.view?.draw();
+    this.#mark();
+    // Marks are still moving.
+    if (this.session.before.gone < 1) this.loop.ask(DRAW);
+  }
+
+  #mark() {
+    const { report, view } = this.session;
+    const pinned = this.pointer.pinnedIn(report);
+    const pick = this.pointer.hovered ?? pinned;
+    if (report) this.view?.mark(shownIn(report), pick, pick === null ? [] : (view?.means(pick) ?? []), pinned);
+  }
+
+  /** Tells screen readers and the host page what the user has changed. */
+  #announce() {
+    const { view, store } = this;
+    const { report } = this.session;
+    if (!view || !report) return;
+    if (this.#kind === 'figure') this.room.fit(report.settings.panel);
+    const fields = [...store.changed];
+    store.changed.clear();
+    this.#shown = store.scenario;
+    this.#aborts = 0;
+    if (fields.length > 0 || store.preview) view.announcer.say(view.sentence);
+    if (fields.length > 0) this.room.tell('cp-change', { link: report.link, complete: report.linkComplete, fields });
+  }
+
+  /** Adds the long tables once input has paused. */
+  #complete() {
+    const { view, session } = this;
+    if (!view || !session.report || !session.view || !this.room.isTaken) return undefined;
+    const isLonger = this.evaluator.complete();
+    if (isLonger === AGAIN) return AGAIN;
+    view.complete(isLonger ? nowOf(this) : null);
+    // A new view has no hit regions until it has drawn.
+    this.#draw();
+    // A static figure needs no engine until its width changes.
+    if (this.host.static && session.report.linkComplete) session.release();
+    return undefined;
+  }
+
+  /** The user has stopped a long computation: what was shown before holds again. */
+  #stop() {
+    const { words } = this.session;
+    if (this.room.isTaken) {
+      this.store.changed.clear();
+      return this.actions.send({ type: 'revert', scenario: this.#shown }, 'link');
+    }
+    this.#showFallback();
+    this.#failure = new AbortController();
+    this.room.empty(
+      words?.text('state.stopped'),
+      retryButton(words, () => this.connect()),
+    );
+  }
+
+  /** Runs something that uses the engine, and restarts the engine if it aborts. @template T @param {() => T} act */
+  #guarded(act) {
+    try {
+      return act();
+    } catch (error) {
+      this.#aborts += 1;
+      if (!(error instanceof WebAssembly.RuntimeError) || this.#aborts > MAX_RESTARTS) {
+        if (this.room.isTaken) this.room.tell('cp-error', { error });
+        throw error;
+      }
+      this.notice = this.session.words?.text('state.restarted') ?? '';
+      if (this.#aborts === MAX_RESTARTS) this.store.dispatch({ type: 'revert', scenario: this.#shown });
+      this.session.restart();
+      this.loop.ask(WORK);
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,88 @@
+// Brings the engine's report up to date with the state, in slices that keep the page responsive.
+
+import { AGAIN } from './loop.js';
+import { ALL_ROWS, FIRST_ROWS } from './session.js';
+import { Working } from './working.js';
+
+/** Changing only these fields moves no mark in a chart. */
+const STILL = ['link', 'panel', 'pin', 'by', 'slots', 'lang', 'theme'];
+
+export class Evaluator {
+  #store;
+  #session;
+  /** The scenario that the report belongs to. @type {import('../state/scenario.js').Scenario | null} */
+  #evaluated = null;
+  /** Whether the user stopped the computation of the long tables. */
+  #isStopped = false;
+  working = new Working();
+
+  /** @param {import('./store.js').Store} store @param {import('./session.js').Session} session */
+  constructor(store, session) {
+    this.#store = store;
+    this.#session = session;
+  }
+
+  /** Evaluates the scenario and any preview; `AGAIN` if that needs another slice. @param {() => void} stop called if the user gives up */
+  step(stop) {
+    const [store, session] = [this.#store, this.#session];
+    const { preview } = store;
+    this.#isStopped = false;
+    if (!preview || !this.#isCurrent) {
+      if (!this.#prepare(store.asked(), FIRST_ROWS, stop)) return AGAIN;
+      const { detect } = store.scenario;
+      this.#evaluate(FIRST_ROWS);
+      // New records change settings, which is a part of the same undo step.
+      if (detect) return AGAIN;
+    }
+    const link = preview ? store.asked(preview.fields) : '';
+    if (preview && !this.#prepare(link, FIRST_ROWS, stop)) return AGAIN;
+    session.setPreview(link);
+    return undefined;
+  }
+
+  /** Adds the long tables and late comparisons; whether the report has changed, or `AGAIN`. */
+  complete() {
+    const { report } = this.#session;
+    if (!report || this.#isStopped || this.#store.preview) return false;
+    const { keys, alignment, load, consumers, redis, settings } = report;
+    const isLate =
+      (settings.panel === 'consumers' && consumers.strip.length === 0) ||
+      (settings.panel === 'load' && load.choices.length === 0);
+    if (!isLate && ![keys, alignment, load, consumers, redis].some(({ more }) => more)) return false;
+    if (!this.#prepare(this.#store.asked(), ALL_ROWS, () => (this.#isStopped = true))) return AGAIN;
+    this.#evaluate(ALL_ROWS);
+    return true;
+  }
+
+  /** The report and view with every edit applied, including those not yet painted. */
+  current() {
+    if (!this.#isCurrent) this.#evaluate(FIRST_ROWS);
+    const { report, view } = this.#session;
+    return /** @type {{report: import('./engine.js').Report, view: import('./engine.js').View}} */ ({ report, view });
+  }
+
+  get #isCurrent() {
+    return this.#session.view !== null && this.#evaluated === this.#store.scenario;
+  }
+
+  /** @param {string} link @param {number} listed rows per table @param {() => void} stop */
+  #prepare(link, listed, stop) {
+    const { words } = this.#session;
+    const isReady = this.#session.prepare(link, this.#store.scenario.data, listed);
+    if (isReady) this.working.end();
+    else if (words) this.working.goesOn(words, words.text('state.working'), stop);
+    return isReady;
+  }
+
+  /** @param {number} listed rows per table */
+  #evaluate(listed) {
+    const store = this.#store;
+    const [asked, { data, detect }] = [store.asked(), store.scenario];
+    const moves = [...store.changed].some((field) => !STILL.includes(field));
+    const report = this.#session.evaluate(asked, data, listed, ({ settings, mapping }) =>
+      !moves ? null : settings.panel === 'mapping' && mapping.form === 'lines' ? 'travels' : 'moves',
+    );
+    store.dispatch({ type: 'settle', asked, report, presets: store.presets });
+    this.#evaluated = detect ? null : store.scenario;
+  }
+}

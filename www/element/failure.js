@@ -1,0 +1,40 @@
+// Says above the fallback why an element cannot show its figure, and offers another try.
+
+import { el } from '../ui/dom.js';
+import { runs } from './engine.js';
+import { WITHOUT, loadWords } from './words.js';
+
+/** @param {import('./words.js').Words | null} words @param {() => void} retry */
+export function retryButton(words, retry) {
+  const button = el('button', { type: 'button' }, words?.text('state.again') ?? '');
+  button.addEventListener('click', retry);
+  return button;
+}
+
+/**
+ * @param {any} error
+ * @param {{host: HTMLElement, room: import('./room.js').Room, language: string, retry: () => void}} element
+ * @param {AbortSignal} signal aborted by the next try
+ */
+export async function showFailure(error, { host, room, language, retry }, signal) {
+  const words = await loadWords(language).catch((other) => {
+    error.file ??= other.file;
+    return WITHOUT[language];
+  });
+  if (!signal.aborted) {
+    const canRun = runs();
+    // The fallback may be hidden, as another scenario's is.
+    const refused = host.innerText.trim() === '' ? 'state.failedEmpty' : 'state.failed';
+    const why = !canRun ? refused : error.file ? 'state.missing' : 'state.broken';
+    // The browser caches a truncated module for as long as the page is open.
+    const needsReload = error.name === 'SyntaxError' && error.file?.endsWith('.js');
+    const button = canRun ? retryButton(words, needsReload ? () => location.reload() : retry) : '';
+    room.empty(words.text(words.has(why) ? why : 'state.missing', { file: error.file }), button);
+    if (canRun) {
+      addEventListener('online', retry, { signal });
+      // Another element has managed to load the files.
+      document.addEventListener('cp-ready', retry, { signal });
+    }
+  }
+  room.tell('cp-error', { error });
+}

@@ -1,0 +1,68 @@
+// What views are given: the state and the report, with the report's text in the current language.
+
+import { ALL_ROWS } from './session.js';
+
+/** @typedef {import('./engine.js').Pick} Pick */
+/** @typedef {import('./engine.js').Report} Report */
+/** @typedef {import('./engine.js').Said} Said */
+/**
+ * @typedef {object} Now
+ * @property {import('../state/state.js').State} state
+ * @property {Report} report
+ * @property {Said} said
+ * @property {{report: Report, said: Said, sentence: Said['sentence'], fix: string} | null} preview the scenario with a fix applied
+ * @property {(id: string) => import('./engine.js').Table | undefined} table
+ * @property {(pick: Pick) => string} describe what a mark means
+ * @property {(fix: string) => string[]} risks the main one first
+ * @property {import('./engine.js').Offers} offers the clients and assignors, with their names
+ * @property {import('./words.js').Words} words
+ * @property {boolean} dark
+ * @property {Pick | null} held a pinned mark other than a key
+ * @property {(field: string) => string | undefined} draft a field's rejected text; empty if its value is missing
+ * @property {(field: string) => string} issue what is wrong with a field
+ * @property {string} notice a message of the element's own
+ * @property {string | null} before the headline of the scenario that is kept for comparison
+ * @property {string} controls `all`, `basic` or `none`
+ * @property {string} named the host page's `preset` attribute
+ * @property {boolean} still whether the element is `static`
+ * @property {boolean} touched whether the user has changed what the host page gave
+ * @property {string | null} full the URL of the full page with this scenario
+ */
+
+/** @param {import('./controller.js').Controller} controller @returns {Now | null} */
+export function nowOf({ host, store, session, pointer, charts, notice, lacksWords }) {
+  const { report, view, words } = session;
+  if (!report || !view || !words) return null;
+  const { language, offers } = session.speech;
+  const { panel, topics } = report.settings;
+  const { drafts, issue } = store.scenario;
+  const said = view.say(language);
+  const [after, fix] = [session.preview, store.preview?.fix];
+  return {
+    state: store.state,
+    report,
+    said,
+    preview:
+      after && fix !== undefined
+        ? { report: after.report(), said: after.say(language), sentence: view.preview(language, after, fix), fix }
+        : null,
+    table: (id) => session.view?.table(session.speech.language, id, 0, ALL_ROWS),
+    describe: (pick) => session.describe(pick),
+    risks: (id) => session.view?.risks(session.speech.language, id) ?? [],
+    offers,
+    words: topics === 1 ? words.variant('@one') : words,
+    dark: charts.isDark,
+    held: pointer.held,
+    draft: (field) => drafts.find(([name]) => name === field)?.[1] ?? (report.missing.includes(field) ? '' : undefined),
+    issue: (field) => said.issues.flatMap((one) => (one.field === field ? [one.text] : [])).join(' '),
+    before: session.before.view?.sentence(language, panel === 'change' ? 'mapping' : panel) ?? null,
+    notice: [issue && words.text(`link.${issue}`), lacksWords && words.text('state.noLanguage'), notice]
+      .filter(Boolean)
+      .join(' '),
+    controls: host.controls,
+    named: host.preset,
+    still: host.static,
+    touched: store.untouched !== null,
+    full: host.full && `${host.full.split('#')[0]}#${report.link}`,
+  };
+}

@@ -1,0 +1,23 @@
+// The mark that the user points at, and the one that is pinned.
+
+/** @typedef {import('./engine.js').Pick} Pick */
+/** @typedef {import('./engine.js').Report} Report */
+
+/** The id of the key that a pick is, if it is one. @param {Pick | null} pick */
+export const keyOf = (pick) => (pick?.startsWith('key:') ? Number(pick.slice('key:'.length)) : null);
+
+/** The report that the charts draw: in Change, that of the topic compared with itself. @param {Report} report @returns {Report} */
+export const shownIn = (report) => report.change?.held ?? report;
+
+export class Pointer {
+  /** @type {Pick | null} */
+  hovered = null;
+  /** A pinned mark other than a key; keys are pinned in the link. @type {Pick | null} */
+  held = null;
+
+  /** @param {Report | null} report @returns {Pick | null} */
+  pinnedIn(report) {
+    const pin = report?.settings.pin ?? null;
+    return this.held ?? (pin === null ? null : `key:${pin}`);
+  }
+}

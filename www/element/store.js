@@ -1,0 +1,129 @@
+// Holds an element's state, and combines it with the attributes that the host page has set.
+
+import { EMPTY, fromLink, linkOf, typedKeys, withFields } from '../state/scenario.js';
+import { INITIAL, active, update } from '../state/state.js';
+import { fromFragment, isPacked, readable, valueOf } from './link.js';
+import { panelOfPreset } from './preset-panels.js';
+
+/** @typedef {import('../state/scenario.js').Beside} Beside */
+/** @typedef {import('../state/scenario.js').Field} Field */
+/** @typedef {import('./engine.js').Report} Report */
+/** @typedef {import('./engine.js').View} View */
+
+/** Attributes that override the link field of the same name. */
+export const FIELDS = ['panel', 'lang', 'theme', 'step'];
+
+export class Store {
+  #host;
+  state = INITIAL;
+  /** @type {readonly import('../state/scenario.js').Preset[]} */
+  presets = [];
+  /** Resolves once a compressed link is restored. @type {Promise<void> | null} */
+  restoring = null;
+  /** The fields that the user changed since the last `cp-change`. @type {Set<string>} */
+  changed = new Set();
+  /** The link from before the user's first change, for Reset. @type {string | null} */
+  untouched = null;
+
+  /** @param {HTMLElement} host */
+  constructor(host) {
+    this.#host = host;
+  }
+
+  /** @param {import('../state/state.js').Action} action */
+  dispatch(action) {
+    this.state = update(this.state, { at: performance.now(), ...action });
+  }
+
+  get scenario() {
+    return active(this.state);
+  }
+
+  get preview() {
+    const { overlay } = this.state;
+    return overlay?.kind === 'preview' ? overlay : null;
+  }
+
+  /**
+   * Takes a link from outside. A compressed one is taken when it is ready, unless another has come by then.
+   * @param {string} link @param {Beside | null | Promise<Beside | null>} beside @param {() => void} onRestored
+   * @returns {Promise<void>}
+   */
+  restore(link, beside, onRestored) {
+    const take = (/** @type {import('./link.js').Found} */ { text, issue }, /** @type {Beside | null} */ beside) => {
+      this.restoring = null;
+      this.dispatch({ type: 'restore', scenario: { ...fromLink(text, beside), issue } });
+      onRestored();
+    };
+    if (!isPacked(link) && !(beside instanceof Promise)) {
+      take({ text: readable(link), issue: null }, beside);
+      return Promise.resolve();
+    }
+    /** @type {Promise<void>} */
+    const restoring = Promise.all([fromFragment(link), beside]).then(([found, beside]) => {
+      if (this.restoring === restoring) take(found, beside);
+    });
+    return (this.restoring = restoring);
+  }
+
+  /** The `preset` attribute, while no link takes its place. */
+  get #preset() {
+    const { link, example } = this.scenario;
+    return example === undefined && link === EMPTY ? this.#host.getAttribute('preset') : null;
+  }
+
+  get #link() {
+    return this.presets.find(({ id }) => id === this.#preset)?.link ?? this.scenario.link;
+  }
+
+  /** The panel that will probably be shown, before the engine has read the link. */
+  get panel() {
+    const named = this.#preset ?? this.scenario.link;
+    return this.#host.getAttribute('panel') ?? (valueOf(this.#link, 'panel') || panelOfPreset(named));
+  }
+
+  /** The name of the open lesson; empty if there is none. */
+  get lesson() {
+    return valueOf(this.scenario.link, 'lesson') || (this.#host.getAttribute('lesson') ?? '');
+  }
+
+  /** The requested language, or else that of the host page. */
+  get language() {
+    const inherited = this.#host.closest('[lang]')?.getAttribute('lang');
+    const asked = this.#host.getAttribute('lang') ?? (valueOf(this.#link, 'lang') || inherited);
+    return asked?.toLowerCase().startsWith('id') ? 'id' : 'en';
+  }
+
+  /** The link that the engine evaluates, with attributes and edits. @param {Field[]} [fields] further edits */
+  asked(fields = []) {
+    const attributes = FIELDS.flatMap((name) => {
+      const value = this.#host.getAttribute(name);
+      return value === null ? [] : [/** @type {Field} */ ([name, name === 'lang' ? this.language : value])];
+    });
+    return linkOf(withFields({ ...this.scenario, link: this.#link }, fields), attributes);
+  }
+
+  /** The keys as text, as they were typed if they were. @param {View | null} view */
+  text(view) {
+    return new TextDecoder().decode(typedKeys(this.scenario) ?? view?.rows() ?? new Uint8Array());
+  }
+
+  /** Copies keys that only the engine has, from a link too long to be written again, into the state. @param {Report | null} report @param {View | null} view */
+  secureKeys(report, view) {
+    const { link, data } = this.scenario;
+    const isPlainList = report?.settings.columns.every((column) => column === '');
+    if (view && report?.link === link && !report.linkComplete && !data.rows && isPlainList)
+      this.dispatch({ type: 'secure', keys: view.rows() });
+  }
+
+  /** What the link cannot hold; the same bytes as long as the keys are the same. @param {Report} report @param {View | null} view @returns {Beside | null} */
+  beside(report, view) {
+    this.secureKeys(report, view);
+    const { data, drafts } = this.scenario;
+    const rows = report.linkComplete ? null : data.rows;
+    const isOmitted = (/** @type {string} */ field) =>
+      report.issues.some((issue) => issue.field === field && issue.code === 'not-in-link');
+    const texts = drafts.filter(([field]) => isOmitted(field));
+    return rows === null && texts.length === 0 ? null : { rows, texts };
+  }
+}

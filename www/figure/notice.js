@@ -1,0 +1,27 @@
+// The messages that have no place next to a visible control.
+
+import { el, setText } from '../ui/dom.js';
+
+/** Containers whose content is out of sight. */
+const CLOSED = '[hidden]:not(.frame), [popover]:not(:popover-open), details:not([open])';
+
+export class Notice {
+  element = el('p', { class: 'issue', part: 'notice', role: 'status', hidden: true });
+
+  /** @param {import('../element/now.js').Now} now @param {Element} frame with its controls up to date @param {number} maxLinkRows */
+  update({ report, said, words, notice, issue }, frame, maxLinkRows) {
+    const visible = (/** @type {string} */ selector) =>
+      [...frame.querySelectorAll(selector)].filter((one) => one !== this.element && !one.closest(CLOSED));
+    const issues = [...new Set(said.issues.map(({ field }) => field))].flatMap((field) => {
+      const text = issue(field);
+      if (visible('.issue').some(({ textContent }) => textContent?.includes(text))) return [];
+      const isNamed =
+        ['link', 'topics', 'rows'].includes(field) || visible(`[data-field="${CSS.escape(field)}"]`).length > 0;
+      return [isNamed ? text : `${field}: ${text}`];
+    });
+    const limit = { most: maxLinkRows, each: maxLinkRows / 1000 - 1 };
+    const text = [...issues, notice, report.linkComplete ? '' : words.text('state.incomplete', limit)].filter(Boolean);
+    setText(this.element, text.join(' '));
+    this.element.hidden = text.length === 0;
+  }
+}

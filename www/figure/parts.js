@@ -1,0 +1,143 @@
+// The parts that an embedded figure and the full page have in common.
+
+import { fieldsOf } from '../element/link.js';
+import { partsOf } from '../panels/panels.js';
+import { PlanHost } from '../plan/host.js';
+import { Share } from '../share/share.js';
+import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { Announcer } from './announcer.js';
+import { ChartArea } from './chart-area.js';
+import { isOurs, isShortcut } from './keyboard.js';
+import { Legend } from './legend.js';
+import { Notice } from './notice.js';
+import { Sentence } from './sentence.js';
+import { Tables } from './tables.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+
+export class Parts {
+  #context;
+  /** @type {Now | null} */
+  now = null;
+  /** The fix that an export names. @type {Now['said']['verdict']['fixes'][number] | null} */
+  fix = null;
+  frame = el('div', { class: 'frame', part: 'frame', hidden: true });
+  /** What a panel shows in place of a chart. */
+  instead = el('div', { class: 'instead' });
+  help = el('p', { class: 'issue help', hidden: true });
+  notice = new Notice();
+
+  /** @param {import('../element/controller.js').Context} context @param {boolean} isPage */
+  constructor(context, isPage) {
+    const { actions, charts, choices, working, signal } = (this.#context = context);
+    this.announcer = new Announcer(signal);
+    this.area = new ChartArea(context, () => this.plan.time);
+    /** @type {PlanHost} */
+    this.plan = new PlanHost(choices, actions.edit, () => this.area.draw(), signal);
+    const { edit } = this.plan;
+    const say = (/** @type {string} */ text) => this.announcer.say(text);
+    this.sentence = new Sentence(context, edit, isPage);
+    this.legend = new Legend(choices.measures, edit, signal);
+    /** @type {import('../share/share.js').Sharing} */
+    const sharing = {
+      ...actions,
+      working,
+      say,
+      height: (chart, width) => charts.height(chart, width),
+      picture: (chart, canvas, width, height, ratio, dark) =>
+        charts.picture(chart, canvas, { width, height, ratio, time: this.plan.time }, dark),
+      shown: () => this.#shown(),
+    };
+    this.share = new Share(sharing, signal);
+    this.tables = new Tables(
+      {
+        ...actions,
+        save: (name) => this.share.saveTable(name),
+        tell: (id, values) => say(this.now?.words.text(id, values) ?? ''),
+      },
+      signal,
+    );
+    this.frame.addEventListener('click', ({ target }) => this.#click(/** @type {Element} */ (target)), { signal });
+    this.frame.addEventListener('keydown', (event) => this.#key(event), { signal });
+    const saw = (/** @type {Event} */ { target }) => {
+      const input = /** @type {HTMLInputElement} */ (target);
+      const [side, id] = input.dataset.seen?.split(':') ?? [];
+      if (id !== undefined) actions.saw(side === 'b' ? 'b' : 'a', Number(id), input.value);
+    };
+    this.instead.addEventListener('change', saw, { signal });
+  }
+
+  /** Handles buttons that are made anew with each report. Tables listen for their own. @param {Element} target */
+  #click(target) {
+    if (this.now?.controls === 'none' || this.now?.preview || target.closest('.tablebox')) return;
+    const { edit } = this.plan;
+    for (const [field, text] of JSON.parse(target.closest('[data-set]')?.getAttribute('data-set') ?? '[]'))
+      edit(field, text);
+    const cell = target.closest('[data-table="consumers-strip"] td');
+    if (!cell) return;
+    edit('members', cell.getAttribute('data-col') ?? '');
+    edit('assignor', cell.closest('tr')?.getAttribute('data-assignor') ?? '');
+  }
+
+  /** @param {KeyboardEvent} event */
+  #key(event) {
+    const act = { r: this.#context.actions.reset, '?': () => this.#toggleHelp() }[event.key.toLowerCase()];
+    if (act && !isOurs(event) && !isShortcut(event) && this.now?.controls !== 'none') {
+      event.preventDefault();
+      act();
+    }
+    // The host page may have shortcuts of its own, and cannot see what is being typed here.
+    if (isOurs(event)) event.stopPropagation();
+  }
+
+  #toggleHelp() {
+    const [keys, reset] = ['chartLabel.keys', 'keys.reset'].map((id) => this.now?.words.text(id));
+    setText(this.help, `${keys} R: ${reset}.`);
+    this.help.hidden = !this.help.hidden;
+    if (!this.help.hidden) this.announcer.say(this.help.textContent ?? '');
+  }
+
+  /** The preset that is shown unchanged, if there is one. */
+  get preset() {
+    const fields = fieldsOf(this.now?.report.link ?? '');
+    return this.#context.choices.presets.find(({ link }) => fieldsOf(link) === fields) ?? null;
+  }
+
+  /** @returns {import('../share/share.js').Shown} */
+  #shown() {
+    const now = /** @type {Now} */ (this.now);
+    const { headline: lead, text } = this.sentence;
+    const { preset, fix, frame } = this;
+    return {
+      ...now,
+      lead,
+      text,
+      preset,
+      fix,
+      frame,
+      charts: this.area.sizes(now),
+      presets: this.#context.choices.presets,
+    };
+  }
+
+  /** @param {Now} now @param {Now} [drawn] what the charts show, if that is a preview */
+  update(now, drawn = now) {
+    this.now = now;
+    const { report, words, controls } = now;
+    const attributes = {
+      lang: words.lang,
+      'data-dark': now.dark,
+      'data-panel': report.settings.panel,
+      'data-single': report.settings.topics === 1,
+      'data-controls': controls,
+      'data-still': now.still,
+      'data-observed': report.observed?.shown ?? false,
+    };
+    for (const [name, value] of Object.entries(attributes)) setAttribute(this.frame, name, value);
+    this.help.hidden = true;
+    this.plan.update(now, now.issue);
+    this.legend.update(drawn);
+    const { figure } = partsOf(drawn.report);
+    patch(this.instead, figure ? [figure(drawn)] : []);
+  }
+}

@@ -1,0 +1,120 @@
+// The keys as text to type or paste into, with export commands and generated events.
+
+import { isImport, isTable } from '../app/entry.js';
+import { IssueText } from '../ui/controls.js';
+import { el, setAttribute, setText } from '../ui/dom.js';
+import { DrawBox } from './draw.js';
+import { Recipes } from './recipes.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+
+/** A browser takes seconds to lay out a text field with more characters. */
+const MAX_TEXT = 200_000;
+/** The fewest characters of a line: a key, a comma, a weight and a line end. */
+const MIN_LINE = 4;
+/** A paste of this many lines is inserted at once, since a browser that types it takes a minute. */
+const MANY_LINES = 100;
+/** An edited table is read after a pause of this many milliseconds. */
+const PAUSE = 250;
+/** The Unicode forms of a character that can be written as one code point or several. */
+const FORMS = ['NFC', 'NFD'];
+
+export class KeyEditor {
+  #actions;
+  #importer;
+  #draw;
+  #recipes;
+  #issue = new IssueText();
+  #hint = el('p', { class: 'hint' });
+  #formsHint = el('span');
+  #forms = el('p', { class: 'forms', hidden: true }, this.#formsHint);
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #pause;
+  /** The scenario's keys when the text was last brought up to date. @type {unknown[]} */
+  #source = [];
+  /** Whether the next change of the keys comes from this text. */
+  #isTyped = false;
+  text = el('textarea', { rows: 12, spellcheck: 'false', autocomplete: 'off', wrap: 'off', 'data-field': 'rows' });
+
+  /** @param {import('../element/controller.js').Context} context @param {import('./importer.js').Importer} importer */
+  constructor({ choices, actions, signal }, importer) {
+    this.#actions = actions;
+    this.#importer = importer;
+    this.#draw = new DrawBox(choices.workloads, actions.edit, signal);
+    this.#recipes = new Recipes(signal);
+    setAttribute(this.text, 'aria-describedby', this.#issue.element.id);
+    for (const form of FORMS) {
+      const button = el('button', { type: 'button', class: 'plain', 'data-form': form }, form);
+      const normalize = () => {
+        this.text.value = this.text.value.normalize(form);
+        this.#typed();
+      };
+      button.addEventListener('click', normalize, { signal });
+      this.#forms.append(button);
+    }
+    this.text.addEventListener('input', () => this.#typed(), { signal });
+    this.text.addEventListener('paste', (event) => this.#paste(event), { signal });
+    const parts = [this.text, this.#issue.element, this.#forms, this.#hint, this.#recipes.element, this.#draw.element];
+    this.element = el('div', { class: 'editor' }, ...parts);
+  }
+
+  #typed() {
+    clearTimeout(this.#pause);
+    this.#isTyped = true;
+    if (isTable(this.#actions.report())) this.#pause = setTimeout(() => this.#importer.retype(this.text.value), PAUSE);
+    else this.#actions.send({ type: 'type', keys: this.text.value.replace(/\r\n?/g, '\n') }, 'rows');
+  }
+
+  /** @param {ClipboardEvent} event */
+  #paste(event) {
+    const pasted = event.clipboardData?.getData('text/plain') ?? '';
+    const { value, selectionStart, selectionEnd } = this.text;
+    // Lines that replace everything, or an example, are read like a file.
+    const replaces = selectionEnd - selectionStart === value.length || this.#actions.isExample();
+    if (pasted.split('\n', MANY_LINES).length < MANY_LINES && !(replaces && isImport(pasted))) return;
+    event.preventDefault();
+    this.#isTyped = false;
+    if (replaces) this.#importer.receive(pasted, { into: 'editor' });
+    else if (value.length + pasted.length > MAX_TEXT)
+      this.#actions.send(
+        { type: 'type', keys: value.slice(0, selectionStart) + pasted + value.slice(selectionEnd) },
+        'rows',
+      );
+    else {
+      this.text.setRangeText(pasted, selectionStart, selectionEnd, 'end');
+      this.#typed();
+    }
+  }
+
+  /** Shows the keys, unless they came from this text. @param {Now} now */
+  #showKeys({ state: { scenario }, report: { keys, settings } }) {
+    const source = [scenario.data, settings.workload, settings.events, settings.seed, keys.distinct, keys.weight];
+    if (source.every((part, index) => part === this.#source[index])) return;
+    this.#source = source;
+    if (this.#isTyped) return void (this.#isTyped = false);
+    // Writing out millions of keys takes seconds, so their number is checked first.
+    const text = (keys.rows.length + keys.more) * MIN_LINE > MAX_TEXT ? null : this.#actions.text();
+    this.text.hidden = text === null || text.length > MAX_TEXT;
+    this.text.value = this.text.hidden ? '' : (text ?? '');
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const { report, words, draft, issue } = now;
+    this.#showKeys(now);
+    this.#draw.update(report, words, draft, issue);
+    this.#recipes.update(report.settings.a.name, words);
+    this.#issue.update(issue('rows'));
+    setAttribute(this.text, 'aria-label', words.text('keys.text'));
+    setAttribute(this.text, 'aria-invalid', issue('rows') ? 'true' : null);
+    setText(
+      this.#hint,
+      words.text(this.text.hidden ? 'keys.tooMuch' : isTable(report) ? 'keys.tableHint' : 'keys.textHint'),
+    );
+    const isIn = (/** @type {string | undefined} */ form) => this.text.value === this.text.value.normalize(form);
+    this.#forms.hidden = FORMS.every(isIn);
+    setText(this.#formsHint, words.text('keys.forms'));
+    for (const button of this.#forms.querySelectorAll('button'))
+      setAttribute(button, 'aria-pressed', String(isIn(button.dataset.form)));
+  }
+}

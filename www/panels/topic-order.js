@@ -1,0 +1,52 @@
+// Adds, removes and reorders a scenario's topics.
+
+/** @typedef {import('../element/actions.js').Actions} Actions */
+/** @typedef {import('../element/engine.js').Report} Report */
+
+/** The prefix of the link fields of the topic at a position. @param {number} index */
+const topicId = (index) => ['a', 'b'][index] ?? `t${index + 1}`;
+
+/** @param {string} id */
+const indexOf = (id) => (id.startsWith('t') ? Number(id.slice(1)) - 1 : Number(id === 'b'));
+
+/** Every topic of a report. @param {Report} report @returns {{id: string, name: string, partitions: number, client: string, format: string}[]} */
+export function topicsOf({ topics, settings }) {
+  const pair = [
+    { id: 'a', ...settings.a },
+    { id: 'b', ...settings.b },
+  ];
+  return topics.length > 0 ? topics : pair.slice(0, settings.topics);
+}
+
+/** @param {Actions} actions @param {(order: number[]) => number[]} change */
+function rearrange(actions, change) {
+  const { report, view } = actions.current();
+  const order = change(Array.from({ length: report.settings.topics }, (_, index) => index));
+  actions.send({ type: 'rearrange', link: view.rearranged(Uint32Array.from(order)), order }, 'topics');
+}
+
+/** Makes a topic one side of the compared pair. @param {Actions} actions @param {string} id @param {string} side */
+export function selectTopic(actions, id, side) {
+  const [from, to] = [id, side].map(indexOf);
+  rearrange(actions, (order) => order.map((index) => (index === from ? to : index === to ? from : index)));
+}
+
+/** @param {Actions} actions @param {string} id */
+export const removeTopic = (actions, id) =>
+  rearrange(actions, (order) => order.filter((index) => index !== indexOf(id)));
+
+/** Adds a topic, which becomes topic B. In an own scenario its partition count is missing; in an example it copies topic A. @param {Actions} actions */
+export function addTopic(actions) {
+  const { report } = actions.current();
+  const { settings, link } = report;
+  const [count, id] = [settings.topics + 1, topicId(settings.topics)];
+  const names = topicsOf(report).map(({ name }) => name);
+  let number = count;
+  while (names.includes(`topic-${number}`)) number += 1;
+  const copied = link.match(/(?<=^v1:a|&a)\.(?!seen=|name=)[^&]*/g) ?? [];
+  const settingsOfTopic = [`=${settings.a.partitions}`, `.name=topic-${number}`, ...copied].map((field) => id + field);
+  const open = settings.isOwn ? [`assumed=${[...settings.assumed, id, `${id}.client`]}`] : [];
+  const join = count === 2 ? ['join=none'] : [];
+  actions.send({ type: 'append', text: [`topics=${count}`, ...settingsOfTopic, ...join, ...open].join('&') }, 'topics');
+  if (count > 2) selectTopic(actions, id, 'b');
+}

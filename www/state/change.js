@@ -1,0 +1,100 @@
+// What each of the user's actions does to a scenario.
+
+import { linkField } from '../element/engine.js';
+import { valueOf } from '../element/link.js';
+import * as scenarios from './scenario.js';
+
+/** @typedef {import('./scenario.js').Scenario} Scenario */
+/** @typedef {import('./scenario.js').Field} Field */
+/**
+ * @typedef {{type: 'edit', field: string, text: string}
+ *   | {type: 'set', fields: Field[]}
+ *   | {type: 'append', text: string}
+ *   | {type: 'workload', id: string, keys: Uint8Array | null}
+ *   | {type: 'rearrange', link: string, order: number[]}
+ *   | {type: 'open', link: string}
+ *   | {type: 'new'}
+ *   | {type: 'adopt'}
+ *   | {type: 'add', line: string, keys: string}
+ *   | {type: 'weigh', keys: Uint8Array}
+ *   | {type: 'type', keys: Uint8Array | string}
+ *   | {type: 'paste-lines', lines: string, keys: string | null}
+ *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean}
+ *   | {type: 'paste-output', text: string}
+ *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
+ * `text` is encoded link fields. In `add` and `paste-lines`, `keys` is the current keys as text; `null` replaces them.
+ */
+
+/** A typed line's key, without its weight. @param {string} line */
+const keyOf = (line) => line.replace(/[,\t] *[\d.]+ *$/, '').trim();
+
+/** @param {Scenario} scenario @param {Uint8Array | string} keys */
+const replaceKeys = (scenario, keys) => scenarios.withKeys(scenarios.withoutRecords(scenario), keys);
+
+/** A typed key joins an example, where it is pinned. @param {Scenario} scenario @param {string} line @param {string} keys */
+function add(scenario, line, keys) {
+  const { example } = scenario;
+  const next = scenarios.withKeys(scenario, `${keys}${line}\n`);
+  if (!example) return next;
+  const pinned = scenarios.withLinkText(next, linkField('pin', keyOf(line)));
+  return { ...pinned, example: { ...example, added: `${example.added}${line}\n` } };
+}
+
+/** @param {Scenario} scenario @param {Extract<Change, {type: 'paste-table'}>} change */
+function pasteTable(scenario, { table, key, format, hasRecords }) {
+  // Records may be another topic's, so those of the first file stay.
+  const next = hasRecords ? scenarios.withKeys(scenario, table) : replaceKeys(scenario, table);
+  const link = scenarios.linkOf(scenario);
+  const others = Array.from(new Set(link.match(/(?<=[:&])t\d+(?=[.=])/g)));
+  const topics = valueOf(link, 'topics') === '1' ? ['a'] : ['a', 'b', ...others];
+  /** @type {Field[]} */
+  const fields = [];
+  for (const id of topics) {
+    if (key !== null) fields.push([`${id}.key`, key]);
+    // Binary keys are imported as hex or base64, which does not suit the next file.
+    const wasBinary = ['hex', 'base64'].includes(valueOf(link, `${id}.format`)) && !scenarios.typedKeys(scenario);
+    if (format || wasBinary) fields.push([`${id}.format`, format || 'text']);
+  }
+  return scenarios.withFields(next, fields);
+}
+
+/** @param {Scenario} scenario @param {Change} change @returns {Scenario} */
+export function changed(scenario, change) {
+  switch (change.type) {
+    case 'edit':
+      return scenarios.edited(scenario, change.field, change.text);
+    case 'set':
+      return scenarios.withFields(scenario, change.fields);
+    case 'append':
+      return scenarios.withLinkText(scenario, change.text);
+    case 'workload':
+      return scenarios.withWorkload(scenario, change.id, change.keys);
+    case 'rearrange':
+      return scenarios.rearranged(scenario, change.link, change.order);
+    case 'open':
+      return scenarios.withPreferencesOf(scenarios.fromLink(change.link), scenario);
+    case 'new':
+      return scenarios.blank(scenario);
+    case 'adopt':
+      return scenarios.withKeys(scenarios.own(scenario), scenario.example?.added ?? '');
+    case 'add':
+      return add(scenario, change.line, change.keys);
+    case 'weigh':
+      return scenarios.withKeys(scenario, change.keys);
+    case 'type':
+      return replaceKeys(scenario, change.keys);
+    case 'paste-lines':
+      return scenario.example || change.keys === null
+        ? replaceKeys(scenarios.own(scenario), change.lines)
+        : scenarios.withKeys(scenario, change.keys + change.lines);
+    case 'paste-table':
+      return pasteTable(scenarios.own(scenario), change);
+    case 'paste-output':
+      return scenarios.withLinkText(scenarios.own(scenario), change.text);
+    case 'records': {
+      const { topic: side, records, name } = change;
+      const next = scenarios.withRecords(scenario, side, records);
+      return records && (side === 'a' || side === 'b') ? { ...next, detect: { step: 'topic', side, name } } : next;
+    }
+  }
+}

@@ -1,0 +1,198 @@
+// A scenario as one immutable value, and the changes that can be made to it. No function here touches the DOM or the engine.
+
+import { bytesOf, linkField } from '../element/engine.js';
+import { fieldsOf, valueOf } from '../element/link.js';
+import { begins, partsOf, together } from './given.js';
+import { producerFields, topicFields } from './records.js';
+
+/** @typedef {import('../element/engine.js').Report} Report */
+/** @typedef {[field: string, text: string]} Field */
+/** @typedef {{id: string, link: string}} Preset */
+/** @typedef {{rows: Uint8Array | null}} Data keys and records from outside the link; the engine parses each such object once */
+/**
+ * @typedef {object} Beside The part of a scenario that does not fit in its link.
+ * @property {Uint8Array | null} rows
+ * @property {Field[]} texts
+ */
+/**
+ * @typedef {object} Example
+ * @property {string} id the preset that it started from; empty if that is unknown
+ * @property {string} added the keys that the user typed into it, one per line
+ */
+/**
+ * @typedef {object} Scenario
+ * @property {string} link canonical once the engine has read it
+ * @property {Field[]} drafts edits that the engine has not read yet, or has rejected
+ * @property {Data} data
+ * @property {Uint8Array | null} aside the keys that a generated workload replaced
+ * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
+ * @property {{step: 'topic' | 'producer', side: 'a' | 'b', name: string} | null} detect the settings still to be taken from new records
+ * @property {import('../element/link.js').Found['issue']} issue what was wrong with the link's compressed form
+ */
+
+export const EMPTY = 'v1:';
+/** The user's own scenario before any input. */
+export const BLANK = 'v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters';
+/** Preferences, which outlive a scenario. */
+export const PREFERENCES = ['lang', 'theme'];
+/** The counts that an own scenario can leave open. */
+const COUNT = /^(a|b|t\d+|members)$/;
+/** The first bytes of a table from the file reader. */
+const TABLE = 'CPT1';
+
+/** @param {string} link @param {Beside | null} [beside] @returns {Scenario} */
+export const fromLink = (link, beside = null) => ({
+  link: link || EMPTY,
+  drafts: beside?.texts ?? [],
+  data: { rows: beside?.rows ?? null },
+  aside: null,
+  example: undefined,
+  detect: null,
+  issue: null,
+});
+
+/** @param {Field[]} fields */
+const encoded = (fields) => fields.map(([field, text]) => linkField(field, text));
+
+/** The link with every edit. @param {Scenario} scenario @param {Field[]} [overrides] hold over the link, but not over edits */
+export const linkOf = ({ link, drafts }, overrides = []) => [link, ...encoded([...overrides, ...drafts])].join('&');
+
+/** Sets fields, in this order and after all earlier ones. @param {Scenario} scenario @param {Field[]} fields @returns {Scenario} */
+export const withFields = (scenario, fields) => ({
+  ...scenario,
+  drafts: [...scenario.drafts.filter(([field]) => !fields.some(([other]) => other === field)), ...fields],
+  issue: null,
+});
+
+/** Appends fields that are already encoded. @param {Scenario} scenario @param {string} text @returns {Scenario} */
+export function withLinkText(scenario, text) {
+  const names = text.split('&').map((field) => field.split('=')[0]);
+  const drafts = scenario.drafts.filter(([field]) => !names.includes(field));
+  return { ...scenario, link: `${scenario.link}&${text}`, drafts };
+}
+
+/** Gives a scenario the language and theme of another. @param {Scenario} scenario @param {Scenario} source @returns {Scenario} */
+export function withPreferencesOf(scenario, source) {
+  const [own, wanted] = [scenario, source].map((one) => PREFERENCES.map((field) => valueOf(linkOf(one), field)));
+  if (own.join() === wanted.join()) return scenario;
+  const fields = PREFERENCES.flatMap((field, index) => (wanted[index] ? [linkField(field, wanted[index])] : []));
+  const link = scenario.link.replace(/(?<=[:&])(lang|theme)=[^&]*/g, '');
+  const drafts = scenario.drafts.filter(([field]) => !PREFERENCES.includes(field));
+  return { ...scenario, link: [link, ...fields].join('&'), drafts };
+}
+
+/** An own scenario that inherits only the preferences. @param {Scenario} previous @param {string} [panel] @returns {Scenario} */
+export function blank(previous, panel = '') {
+  const link = panel ? `${BLANK}&${linkField('panel', panel)}` : BLANK;
+  return withPreferencesOf({ ...fromLink(link), example: null }, previous);
+}
+
+/** The scenario that an import goes into: an example gives way to a blank one, in the same panel. @param {Scenario} scenario */
+export const own = (scenario) => (scenario.example ? blank(scenario, valueOf(linkOf(scenario), 'panel')) : scenario);
+
+/** Sets a field as the user does. Clearing a count of an own scenario makes it missing again. @param {Scenario} scenario @param {string} field @param {string} text */
+export function edited(scenario, field, text) {
+  const link = linkOf(scenario);
+  if (text === '' && COUNT.test(field) && valueOf(link, 'origin') === 'own') {
+    const drafts = scenario.drafts.filter(([other]) => other !== field);
+    const assumed = valueOf(link, 'assumed').split(',').filter(Boolean);
+    return withFields({ ...scenario, drafts }, [['assumed', [...assumed, field].join(',')]]);
+  }
+  return withFields(field === 'rows' ? withKeys(scenario, null) : scenario, [[field, text]]);
+}
+
+/**
+ * Replaces the keys, and keeps the records.
+ * @param {Scenario} scenario @param {Uint8Array | string | null} keys a table, typed lines, or `null` for those of the link
+ * @returns {Scenario}
+ */
+export function withKeys(scenario, keys) {
+  const [a, b, , ...others] = partsOf(scenario.data.rows);
+  const rows = together([a, b, typeof keys === 'string' ? bytesOf(keys) : keys, ...others]);
+  const next = { ...scenario, data: { rows }, issue: null };
+  return valueOf(linkOf(scenario), 'workload') === '' ? next : withFields(next, [['workload', '']]);
+}
+
+/** Drops the records of every topic, which describe keys that are being replaced. @param {Scenario} scenario @returns {Scenario} */
+export function withoutRecords(scenario) {
+  const [, , rows] = partsOf(scenario.data.rows);
+  return {
+    ...scenario,
+    link: scenario.link.replace(/(?<=[:&])\w+\.seen=[^&]*/g, ''),
+    drafts: scenario.drafts.filter(([field]) => !field.endsWith('.seen')),
+    data: rows === scenario.data.rows ? scenario.data : { rows },
+  };
+}
+
+/** Gives a topic its records, or takes them away. @param {Scenario} scenario @param {string} topic @param {Uint8Array | null} records @returns {Scenario} */
+export function withRecords(scenario, topic, records) {
+  const parts = partsOf(scenario.data.rows);
+  if (topic === 'a' || topic === 'b') parts[topic === 'a' ? 0 : 1] = records;
+  // `*` refers to the records beside the link. The engine writes them into it if they fit.
+  return withFields({ ...scenario, data: { rows: together(parts) } }, [[`${topic}.seen`, records ? '*' : '']]);
+}
+
+/**
+ * Switches a generated workload on or off. The keys that it replaces come back afterwards.
+ * @param {Scenario} scenario @param {string} workload @param {Uint8Array | null} keys the current keys as typed lines
+ */
+export function withWorkload(scenario, workload, keys) {
+  const isOn = workload !== '';
+  const next = withFields(scenario, [['workload', workload]]);
+  if (isOn === (valueOf(linkOf(scenario), 'workload') !== '')) return next;
+  return { ...next, data: { rows: isOn ? null : scenario.aside }, aside: isOn ? (scenario.data.rows ?? keys) : null };
+}
+
+/**
+ * Takes a link whose topics are in a new order; their records follow them.
+ * @param {Scenario} scenario @param {string} link @param {number[]} order the old position of each topic
+ * @returns {Scenario}
+ */
+export function rearranged(scenario, link, order) {
+  const [seenA, seenB, rows, ...others] = partsOf(scenario.data.rows);
+  const records = [seenA, seenB, ...others];
+  const [a, b = null, ...rest] = order.map((index) => records[index] ?? null);
+  return {
+    ...scenario,
+    link,
+    data: records.some(Boolean) ? { rows: together([a, b, rows, ...rest]) } : scenario.data,
+    drafts: scenario.drafts.filter(([field]) => !/^(a|b|t\d+)(\.|$)/.test(field)),
+  };
+}
+
+/** The keys as they were typed; `null` if they came from a link or a file. @param {Scenario} scenario */
+export function typedKeys({ data }) {
+  const [, , rows] = partsOf(data.rows);
+  return rows && !begins(rows, TABLE) ? rows : null;
+}
+
+/** A link's settings, whichever panel it opens. @param {string} link */
+export const settingsOf = (link) => fieldsOf(link.replace(/(?<=[:&])panel=\w*/, ''));
+
+/** @param {Report} report @param {readonly Preset[]} presets @returns {Example | null} */
+function exampleOf({ link, settings }, presets) {
+  if (!settings.exampleKeys) return null;
+  const preset =
+    presets.find((one) => fieldsOf(one.link) === fieldsOf(link)) ??
+    presets.find((one) => settingsOf(one.link) === settingsOf(link));
+  return { id: preset?.id ?? '', added: '' };
+}
+
+/**
+ * Takes the engine's answer: what it accepted is now in the link, and only rejected edits remain as drafts.
+ * @param {Scenario} scenario @param {string} asked the link that the engine was given @param {Report} report @param {readonly Preset[]} presets
+ * @returns {Scenario}
+ */
+export function settled(scenario, asked, report, presets) {
+  const drafts = new Map(scenario.drafts.filter(([field]) => report.issues.some((issue) => issue.field === field)));
+  for (const { field, code } of report.issues)
+    if (code === 'not-in-link' && !drafts.has(field)) drafts.set(field, valueOf(asked, field));
+  const example = scenario.example === undefined ? exampleOf(report, presets) : scenario.example;
+  const next = { ...scenario, link: report.link, drafts: [...drafts], example };
+  const { detect } = scenario;
+  if (!detect) return next;
+  // A producer is identified for the topic's partition count, so that comes first.
+  return detect.step === 'topic'
+    ? { ...withFields(next, topicFields(report, detect.side, detect.name)), detect: { ...detect, step: 'producer' } }
+    : { ...withFields(next, producerFields(report, detect.side)), detect: null };
+}

@@ -1,0 +1,123 @@
+// The whole state of an element as one immutable value, and `update`, its only transition.
+
+import { valueOf } from '../element/link.js';
+import { changed } from './change.js';
+import { EMPTY, PREFERENCES, fromLink, linkOf, settled, withFields, withPreferencesOf } from './scenario.js';
+
+/** @typedef {import('./scenario.js').Scenario} Scenario */
+/** @typedef {import('./change.js').Change} Change */
+/** @typedef {{kind: 'preview', fix: string, fields: import('./scenario.js').Field[]}} Preview */
+/** @typedef {{kind: 'lesson', scenario: Scenario}} Lesson */
+/**
+ * @typedef {object} State
+ * @property {Scenario} scenario
+ * @property {Preview | Lesson | null} overlay never changes the scenario below it, except when a preview is applied
+ * @property {Scenario[]} past
+ * @property {Scenario[]} future
+ * @property {{field: string, at: number, isOpen: boolean} | null} step the latest undo step; open until the engine has answered
+ */
+/**
+ * @typedef {(Change
+ *   | {type: 'restore', scenario: Scenario}
+ *   | {type: 'revert', scenario: Scenario}
+ *   | {type: 'secure', keys: Uint8Array}
+ *   | {type: 'settle', asked: string, report: import('../element/engine.js').Report, presets: readonly import('./scenario.js').Preset[]}
+ *   | {type: 'preview', fix: string, fields: import('./scenario.js').Field[]}
+ *   | {type: 'lesson', link: string}
+ *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number}} Action
+ * `at` is the time in milliseconds. `restore` is a link from outside, and `revert` abandons a change that cannot be computed.
+ */
+
+/** Edits of one field within this many milliseconds of each other are one undo step. */
+const GESTURE = 1000;
+const MAX_STEPS = 100;
+/** A key list can be hundreds of megabytes, so only this many stay in the history. */
+const MAX_KEY_LISTS = 8;
+const LARGE = 1_000_000;
+
+/** @type {State} */
+export const INITIAL = { scenario: fromLink(EMPTY), overlay: null, past: [], future: [], step: null };
+
+/** The scenario whose link the element reports: a lesson's while one is open, and never a preview's. @param {State} state */
+export const active = ({ scenario, overlay }) => (overlay?.kind === 'lesson' ? overlay.scenario : scenario);
+
+/** @param {Scenario[]} past */
+function trimmed(past) {
+  const large = [...new Set(past.map(({ data }) => data).filter(({ rows }) => (rows?.length ?? 0) > LARGE))];
+  const oldest = large.length > MAX_KEY_LISTS ? past.findIndex(({ data }) => data === large.at(-MAX_KEY_LISTS)) : 0;
+  return past.slice(oldest).slice(-MAX_STEPS);
+}
+
+/**
+ * Replaces the scenario as one undo step, or as a part of the latest.
+ * @param {State} state @param {Scenario} scenario @param {string} field what is edited; empty if repeating it is a new step @param {number} at
+ * @returns {State}
+ */
+function commit(state, scenario, field, at) {
+  const { step } = state;
+  const continues = step?.isOpen || (field !== '' && step?.field === field && at - step.at < GESTURE);
+  // A link that the engine has not read yet was never on the screen.
+  const past =
+    continues || state.scenario.example === undefined ? state.past : trimmed([...state.past, state.scenario]);
+  return { scenario, overlay: null, past, future: [], step: { field, at, isOpen: true } };
+}
+
+/** @param {State} state @param {Change & {at?: number}} change @returns {State} */
+function change(state, change) {
+  const scenario = changed(active(state), change);
+  if (state.overlay?.kind === 'lesson') return { ...state, overlay: { kind: 'lesson', scenario } };
+  if (change.type === 'edit' && PREFERENCES.includes(change.field)) return { ...state, scenario, overlay: null };
+  const isTyping = change.type === 'type' || change.type === 'weigh';
+  const field = isTyping ? 'rows' : change.type === 'edit' && change.field !== 'panel' ? change.field : '';
+  return commit(state, scenario, field, change.at ?? 0);
+}
+
+/** @param {State} state @param {Scenario} scenario @returns {State} */
+function restore(state, scenario) {
+  if (valueOf(scenario.link, 'lesson') !== '') return { ...state, overlay: { kind: 'lesson', scenario } };
+  const leavesLesson = state.overlay?.kind === 'lesson' && linkOf(scenario) === linkOf(state.scenario);
+  return leavesLesson ? { ...state, overlay: null } : commit(state, scenario, '', 0);
+}
+
+/** @param {State} state @param {Action} action @returns {State} */
+export function update(state, action) {
+  const { scenario, overlay, past, future, step } = state;
+  switch (action.type) {
+    case 'restore':
+      return restore(state, action.scenario);
+    case 'revert':
+      return { ...state, scenario: action.scenario, overlay: null, step: null };
+    case 'secure':
+      return { ...state, scenario: { ...scenario, data: { rows: action.keys } } };
+    case 'settle':
+      return {
+        ...state,
+        scenario: settled(scenario, action.asked, action.report, action.presets),
+        step: step && { ...step, isOpen: false },
+      };
+    case 'preview':
+      return { ...state, overlay: { kind: 'preview', fix: action.fix, fields: action.fields } };
+    case 'apply':
+      if (overlay?.kind !== 'preview') return state;
+      return commit({ ...state, step: null }, withFields(scenario, overlay.fields), '', 0);
+    case 'lesson':
+      return { ...state, overlay: { kind: 'lesson', scenario: fromLink(action.link) } };
+    case 'close':
+      return { ...state, scenario: withPreferencesOf(scenario, active(state)), overlay: null };
+    case 'undo':
+    case 'redo': {
+      const isUndo = action.type === 'undo';
+      const target = (isUndo ? past : future).at(-1);
+      if (!target) return { ...state, overlay: null };
+      return {
+        scenario: withPreferencesOf(target, scenario),
+        overlay: null,
+        past: isUndo ? past.slice(0, -1) : [...past, scenario],
+        future: isUndo ? [...future, scenario] : future.slice(0, -1),
+        step: null,
+      };
+    }
+    default:
+      return change(state, action);
+  }
+}
