@@ -1,8 +1,7 @@
-// What www/ACCESS.md says: sorting, printing, the reader's own spacing, zoom and colours, keys and sizes.
+// What docs/accessibility.md says: axe, sorting, printing, the reader's own spacing, zoom and colours, keys and sizes.
 
-import { axe, column, expect, field, go, open, panel, sentence, settled, sideways, table, test, typeKeys } from "./support.mjs";
-
-const PANELS = ["mapping", "producer", "alignment", "load", "consumers", "change", "trace", "redis"];
+import { VIEWS, collisions, focused, screens } from "./screens.mjs";
+import { act, axe, column, disclose, expect, field, go, menu, open, panel, sentence, settled, sideways, table, test, typeKeys, violations } from "./support.mjs";
 
 const head = (page, name, col) => page.locator(`table[data-table="${name}"] thead th[data-col="${col}"]`);
 const rows = (page, name) => page.locator(`table[data-table="${name}"] tbody tr`);
@@ -16,13 +15,17 @@ async function sort(page, name, col, said) {
   await expect(button, "the focus stays").toBeFocused();
 }
 
-/** What has the focus, through all shadow roots. */
-const focused = (page) =>
-  page.evaluateHandle(() => {
-    let element = document.activeElement;
-    while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
-    return element;
+for (const [lang, theme] of [["en", "light"], ["id", "dark"], ["en", "dark"], ["id", "light"]]) {
+  // The theme decides the contrast and the language the names, so the phone's layout can take two of the four pairs.
+  const width = lang === "en" ? 1280 : 390;
+  test(`axe finds nothing on any screen: ${lang}, ${theme}, ${width} px`, { tag: "@full" }, async ({ page }) => {
+    test.slow();
+    await page.setViewportSize({ width, height: 800 });
+    await open(page, "", false);
+    for await (const { name, part } of screens(page, `&lang=${lang}&theme=${theme}`))
+      expect.soft(await violations(page, part && { fromShadowDom: ["co-partition", part] }), name).toEqual([]);
   });
+}
 
 test("a head sorts up, then down, then not at all, by keyboard", async ({ page }) => {
   await open(page);
@@ -57,7 +60,7 @@ test("what else could be the key is sorted too, by what topic A has of it, and e
   await sort(page, "load-choices", "key", "Sorted by key, ascending.");
   expect((await column(page, "load-choices", "key"))[0]).toBe("customer");
   await page.getByRole("button", { name: "Key both topics by order", exact: true }).click();
-  await expect(page.locator('select[data-field="a.key"]')).toHaveValue("order");
+  await expect(page.locator('[data-menu="topic-a"] small')).toContainText("order");
   expect((await table(page, "load-choices")).find(({ key }) => key === "order").use).toBe("now");
   await expect(head(page, "load-choices", "key"), "the order holds").toHaveAttribute("aria-sort", "ascending");
   await axe(page);
@@ -147,69 +150,25 @@ test("what cannot be sorted has no buttons", { tag: "@full" }, async ({ page }) 
   await expect(page.locator("table button")).toHaveCount(0);
 });
 
-test("axe finds nothing in what a person leaves behind: a sorted table, the columns of a file, further settings", { tag: "@full" }, async ({ page }) => {
+test("axe finds nothing in what a person leaves behind: a sorted table, errors, the columns of a file", { tag: "@full" }, async ({ page }) => {
   test.slow();
   await open(page);
   await sort(page, "mapping", "weight", "Sorted by weight, ascending.");
+  await typeKeys(page, "a,-1\nb,x y\n");
+  await field(page, "a").fill("0");
+  await expect(page.locator(".ends .issue:visible")).toBeVisible();
   await axe(page);
   await page.locator('co-partition input[type="file"]').setInputFiles({ name: "orders.csv", mimeType: "text/csv", buffer: Buffer.from("order,region\n1,medan\n2,bali\n3\n") });
   await expect(page.locator(".datain .unread li")).toHaveCount(1);
-  await page.locator(".topic.b .dots").click();
-  await page.locator('select[data-field="b.key"]').selectOption("region");
+  await axe(page, "co-partition");
+  await field(page, "a").fill("6");
+  await (await menu(page, "topic-a")).locator("summary").click();
+  await page.locator('select[data-field="a.key"]').selectOption("region");
   await panel(page, "load");
   await axe(page, "co-partition");
   await page.setViewportSize({ width: 360, height: 740 });
   await axe(page);
 });
-
-/** Text that is cut off or lies on other text, as [what, text]; text that can be scrolled to is neither. */
-const spoilt = (page) =>
-  page.evaluate(() => {
-    const found = [];
-    const seen = [];
-    for (const top of [document.body, document.querySelector("co-partition").shadowRoot]) {
-      const texts = document.createTreeWalker(top, NodeFilter.SHOW_TEXT);
-      for (let text; (text = texts.nextNode());) {
-        const parent = text.parentElement;
-        const closed = parent.localName === "details" && !parent.open;
-        if (!text.data.trim() || closed || parent.closest("option, noscript") || !parent.checkVisibility({ visibilityProperty: true })) continue;
-        // Bytes stand whole in Trace, and the name of a client of the grid in the list above it.
-        if (parent.closest('.bytes, [data-table="agreement"] th')) continue;
-        const range = document.createRange();
-        range.selectNodeContents(text);
-        for (const { left, right, top, bottom } of range.getClientRects()) {
-          const box = { left, right, top, bottom };
-          let cut = false;
-          let unseen = parseFloat(getComputedStyle(parent).fontSize) === 0;
-          for (let around = parent; around; around = around.parentElement) {
-            const style = getComputedStyle(around);
-            const room = around.getBoundingClientRect();
-            unseen ||= style.clipPath !== "none";
-            for (const [from, to, slack, overflow] of [["left", "right", 1.5, style.overflowX], ["top", "bottom", 2.5, style.overflowY]]) {
-              if (overflow === "visible") continue;
-              if (["hidden", "clip"].includes(overflow)) cut ||= box[to] > room[to] + slack || box[from] < room[from] - slack;
-              box[from] = Math.max(box[from], room[from]);
-              box[to] = Math.min(box[to], room[to]);
-            }
-          }
-          if (unseen) continue;
-          if (cut) found.push(["cut off", text.data.trim()]);
-          else if (box.right > box.left && box.bottom > box.top) seen.push([text, box]);
-        }
-      }
-    }
-    seen.forEach(([text, box], at) => {
-      for (const [other, room] of seen.slice(at + 1)) {
-        const across = Math.min(box.right, room.right) - Math.max(box.left, room.left);
-        const down = Math.min(box.bottom, room.bottom) - Math.max(box.top, room.top);
-        // The fix stays in sight while the rest moves below it, and so does the choice of a key while its row does.
-        const stays = ({ parentElement }) => parentElement.closest('.fix, .choices [data-col="use"]');
-        const over = stays(text) !== stays(other);
-        if (text !== other && !over && across > 3 && down > 6) found.push(["overlaps", `${text.data.trim()} / ${other.data.trim()}`]);
-      }
-    });
-    return found;
-  });
 
 // The four values of success criterion 1.4.12.
 const SPACING = "* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important; } p { margin-bottom: 2em !important; }";
@@ -219,18 +178,16 @@ for (const width of [1280, 360]) {
     test(`text may be spaced: ${width} pixels, ${lang}`, { tag: "@full" }, async ({ page }) => {
       test.slow();
       await page.setViewportSize({ width, height: 800 });
-      await open(page);
+      await open(page, "", false);
       await page.evaluate((css) => {
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(css);
         for (const root of [document, document.querySelector("co-partition").shadowRoot]) root.adoptedStyleSheets.push(sheet);
       }, SPACING);
-      for (const id of PANELS) {
-        await go(page, `v1:panel=${id}&lang=${lang}`);
-        await settled(page);
-        expect(await sentence(page).evaluate((text) => getComputedStyle(text).letterSpacing), "the sheet is there").not.toBe("normal");
-        expect(await spoilt(page), id).toEqual([]);
-        expect(await sideways(page), id).toBe(0);
+      expect(await sentence(page).evaluate((text) => getComputedStyle(text).letterSpacing), "the sheet is there").not.toBe("normal");
+      for await (const { name, part } of screens(page, `&lang=${lang}`)) {
+        expect.soft(await collisions(page, part), name).toEqual([]);
+        expect.soft(await sideways(page), name).toBe(0);
       }
     });
   }
@@ -241,9 +198,8 @@ test("at 400 % everything is reached, and nothing hides what has the focus", { t
   // 1280 by 1024 pixels, four times as large.
   await page.setViewportSize({ width: 320, height: 256 });
   await open(page);
-  for (const id of PANELS) {
-    await go(page, `v1:panel=${id}`);
-    await settled(page);
+  for (const [id, link] of Object.entries(VIEWS)) {
+    await go(page, `v1:${link}`);
     expect(await sideways(page), id).toBe(0);
     for (const key of ["Tab", "Shift+Tab"]) {
       await page.locator('[role="tab"][aria-selected="true"]').focus();
@@ -264,7 +220,7 @@ test("at 400 % everything is reached, and nothing hides what has the focus", { t
           return { name: `${element.localName} ${element.getAttribute("aria-label") ?? element.textContent.slice(0, 30)}`, free: free && width > 0 && height > 0 };
         });
         if (seen === null) break;
-        expect(seen.free, `${id}, ${key}: ${seen.name} after ${last}`).toBe(true);
+        expect.soft(seen.free, `${id}, ${key}: ${seen.name} after ${last}`).toBe(true);
         last = seen.name;
       }
     }
@@ -295,9 +251,9 @@ test("in forced colours every mark and control stays visible", { tag: "@full" },
   // The legend has the colours of the chart, which are the reader's.
   expect(await style(page.locator(".swatch.level"), "backgroundColor", "::after")).toBe(colours.Highlight);
   expect(await style(page.locator(".swatch.crosses"), "backgroundColor", "::after")).toBe(colours.CanvasText);
-  expect(await style(page.locator(".verdict .lamp"), "backgroundColor")).toBe(colours.CanvasText);
-  expect(await style(page.locator(".verdict .lamp .mark").first(), "stroke")).toBe(colours.Canvas);
-  for (const filled of [".topic .badge.a", "thead .badge.a"]) {
+  expect(await style(page.locator(".verdict .fill"), "fill")).toBe(colours.CanvasText);
+  expect(await style(page.locator(".verdict .mark").first(), "stroke")).toBe(colours.Canvas);
+  for (const filled of [".rows .badge.a", ".ends .badge.a", "thead .badge.a"]) {
     expect(await style(page.locator(filled).first(), "color"), filled).toBe(colours.Canvas);
     expect(await style(page.locator(filled).first(), "backgroundColor"), filled).toBe(colours.CanvasText);
   }
@@ -305,7 +261,7 @@ test("in forced colours every mark and control stays visible", { tag: "@full" },
   await sort(page, "mapping", "weight", "Sorted by weight, ascending.");
   expect(await style(head(page, "mapping", "weight").locator("button"), "backgroundColor", "::after")).toBe(colours.CanvasText);
   expect(await style(head(page, "mapping", "weight"), "outlineStyle")).toBe("solid");
-  for (const control of ["input.name", ".stepper", ".keys button", "button.csv", ".add", "button.sharing", "button.copy"])
+  for (const control of [".stepper", ".rows", "button.csv", ".addform", '[data-menu="share"]', '[data-act="preview"]'])
     expect(await style(page.locator(control).first(), "borderTopWidth"), control).not.toBe("0px");
   await go(page, "v1:panel=trace&pin=BBCA");
   await settled(page);
@@ -317,18 +273,18 @@ test("in forced colours every mark and control stays visible", { tag: "@full" },
 for (const theme of ["light", "dark"]) {
   test(`printed, all is there and nothing can be pressed: ${theme}`, { tag: "@full" }, async ({ page }) => {
     test.slow();
-    await open(page, `v1:theme=${theme}`);
-    for (const id of PANELS) {
+    await open(page, `v1:theme=${theme}`, false);
+    for (const [id, link] of Object.entries(VIEWS)) {
       await page.emulateMedia({ media: "screen" });
-      // Who wrote a topic is told of records that were seen.
-      await go(page, `v1:panel=${id}&theme=${theme}${id === "producer" ? "&a.seen=BBCA+0;ANTM+1;ASII+2" : ""}`);
-      await settled(page);
+      await go(page, `v1:${link}&theme=${theme}`);
+      const hasCommand = await page.locator("co-partition").evaluate((element) => element.report.verdict.fixes.length > 0);
+      await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
       await page.emulateMedia({ media: "print" });
-      for (const shown of ["[data-verdict]", ".sentence", ".fix code", `[data-side="${id}"] .tablebox:not([hidden]) table`, `[data-side="${id}"] .notes`, ...(id === "producer" ? [] : [".legend .entries"])])
-        await expect(page.locator(shown).first(), `${id} ${shown}`).toBeVisible();
+      for (const shown of [".sentence", ...(hasCommand ? [".fix :is(code, .how)"] : []), ".side .tablebox:not([hidden]) table", ".side .notes", ...(id === "producer" ? [] : [".legend .entries"])])
+        await expect.soft(page.locator(shown).first(), `${id} ${shown}`).toBeVisible({ timeout: 1000 });
       if (!["trace", "producer"].includes(id)) await expect(page.locator("canvas:visible").first()).toBeVisible();
       const left = await page.locator("button:visible:not(thead button), [role='tab']:visible, .keylist:visible, textarea:visible, input[type='range']:visible, header button:visible").count();
-      expect(left, `${id}: controls`).toBe(0);
+      expect.soft(left, `${id}: controls`).toBe(0);
       const scrolls = await page.evaluate(() => {
         const root = document.querySelector("co-partition").shadowRoot;
         return [...root.querySelectorAll("*")]
@@ -336,7 +292,7 @@ for (const theme of ["light", "dark"]) {
           .filter((element) => getComputedStyle(element).overflowX !== "visible" || getComputedStyle(element).overflowY !== "visible")
           .map((element) => `${element.localName}.${element.className}`);
       });
-      expect([...new Set(scrolls)].filter((one) => !/^(input|select)\./.test(one)), `${id}: cut off or scrolled`).toEqual([]);
+      expect.soft([...new Set(scrolls)].filter((one) => !/^(input|select)\./.test(one)), `${id}: cut off or scrolled`).toEqual([]);
       expect(await page.locator(".frame").evaluate((frame) => getComputedStyle(frame).backgroundColor), "on white").toBe("rgb(255, 255, 255)");
       expect(await page.locator(".sentence strong").evaluate((text) => getComputedStyle(text).color), "in ink").toBe("rgb(20, 23, 26)");
     }
@@ -365,24 +321,27 @@ test("the first tab stop skips to the chart", async ({ page }) => {
   await expect(page.locator('[role="tab"][data-panel="trace"]')).toBeFocused();
 });
 
-test("at most ten stops stand before a figure", async ({ page }) => {
+test("the tab key reaches the chart in a few stops, and the skip link in one", async ({ page }) => {
   await open(page, "", false);
-  for (const id of ["mapping", "alignment", "load", "consumers", "change", "redis"]) {
+  const isOnChart = async () => (await focused(page)).evaluate((element) => element.matches("canvas"));
+  for (const id of ["mapping", "alignment", "load", "consumers", "plan", "change", "redis"]) {
     await go(page, `v1:panel=${id}`);
-    await page.locator("#skip").focus();
-    let stops = 1;
-    for (; stops < 12 && !(await (await focused(page)).evaluate((element) => element.matches("canvas"))); stops += 1) await page.keyboard.press("Tab");
-    expect(stops - 1, id).toBeLessThanOrEqual(10);
+    await page.locator("#skip").press("Enter");
+    expect(await isOnChart(), id).toBe(true);
+    await page.locator('[role="tab"][aria-selected="true"]').focus();
+    let stops = 0;
+    for (; stops < 12 && !(await isOnChart()); stops += 1) await page.keyboard.press("Tab");
+    expect(stops, id).toBeLessThanOrEqual(10);
   }
 });
 
 test("each chart is one tab stop, and its keys are as everywhere", { tag: "@full" }, async ({ page }) => {
   test.slow();
-  await open(page);
-  for (const id of PANELS.filter((id) => id !== "trace")) {
+  await open(page, "", false);
+  for (const id of ["mapping", "alignment", "load", "consumers", "change", "redis"]) {
     await go(page, `v1:panel=${id}`);
-    await settled(page);
-    // What a fix would come to is a picture beside its chart.
+    if (id === "alignment") await disclose(page, "more");
+    await expect(page.locator("canvas[tabindex]:visible")).toHaveCount(id === "alignment" ? 2 : 1);
     for (const canvas of await page.locator("canvas[tabindex]:visible").all()) {
       const chart = await canvas.getAttribute("data-chart");
       await canvas.focus();
@@ -426,23 +385,22 @@ test("what has the focus has a ring around it", { tag: "@full" }, async ({ page 
   await open(page);
   for (const id of ["mapping", "load", "consumers", "redis"]) {
     await go(page, `v1:panel=${id}`);
-    await settled(page);
-    // The bar, the keys and the presets are the same for all.
+    // The toolbar and the sidebar are the same for all.
     const whole = id === "mapping";
     await page.locator(whole ? "#skip" : `[role="tab"][data-panel="${id}"]`).focus();
     for (let presses = 0; presses < 70; presses += 1) {
       await page.keyboard.press("Tab");
-      const ring = await (await focused(page)).evaluate((element, whole) => {
-        if (element === document.body || (!whole && element.closest(".keys"))) return null;
+      const ring = await (await focused(page)).evaluate((element) => {
+        if (element === document.body) return null;
         const near = [element, element.parentElement, element.closest("th"), ...element.querySelectorAll("[data-active], li:first-child")].filter(Boolean);
         const ringed = near.some((one) => {
           const { outlineStyle, outlineWidth } = getComputedStyle(one);
           return outlineStyle !== "none" && parseFloat(outlineWidth) >= 2;
         });
         return { name: `${element.localName} ${element.className}`, ringed };
-      }, whole);
+      });
       if (ring === null) break;
-      expect(ring.ringed, `${id}: ${ring.name}`).toBe(true);
+      expect.soft(ring.ringed, `${id}: ${ring.name}`).toBe(true);
     }
   }
 });
@@ -460,15 +418,13 @@ for (const width of [320, 1280]) {
         return fillText.call(this, text, ...rest);
       };
     });
-    await open(page);
-    for (const id of PANELS) {
-      await go(page, `v1:panel=${id}`);
-      await settled(page);
+    await open(page, "", false);
+    for await (const { name } of screens(page)) {
       const small = await page.evaluate(() => {
         const found = [];
         for (const top of [document.body, document.querySelector("co-partition").shadowRoot]) {
           for (const element of top.querySelectorAll("*")) {
-            if (!element.checkVisibility({ visibilityProperty: true }) || element.closest(".hidden, svg, #copy-text")) continue;
+            if (!element.checkVisibility({ visibilityProperty: true }) || element.closest(".hidden, svg")) continue;
             const size = parseFloat(getComputedStyle(element).fontSize);
             // None at all stands for words that are read aloud beside a sign.
             const text = [...element.childNodes].some((node) => node.nodeType === 3 && node.data.trim()) || ["input", "select", "textarea"].includes(element.localName);
@@ -476,14 +432,14 @@ for (const width of [320, 1280]) {
             // A count in a sentence is as high as its line; the hand reaches it from four pixels around. A heading only takes the focus of a button that went.
             if (element.matches(".scrub, h2")) continue;
             if (!element.matches("button, input, select, textarea, summary, canvas, [role='option'], [tabindex]")) continue;
-            // A head is pressed as a whole.
-            const { width, height } = (element.closest("th") ?? element).getBoundingClientRect();
+            // A head is pressed as a whole, and a checkbox with its label.
+            const { width, height } = (element.closest('th, label:has([type="checkbox"])') ?? element).getBoundingClientRect();
             if (width < 24 || height < 24) found.push(`${element.localName}.${element.className}: ${width} × ${height}`);
           }
         }
         return found;
       });
-      expect(small, id).toEqual([]);
+      expect.soft(small, name).toEqual([]);
     }
     const labels = await page.evaluate(() => window.labels);
     expect(labels.length, "labels were painted").toBeGreaterThan(100);

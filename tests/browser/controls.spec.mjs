@@ -1,25 +1,29 @@
 // Controls are visible, labelled and stay in place.
 
-import { expect, open, test } from './support.mjs';
+import { choices } from '../engine.mjs';
+import { act, expect, menu, open, test } from './support.mjs';
 
-test('a phone shows every tab and the key field at once, and a stepper stays under the finger', async ({ page }) => {
+test('a phone shows its tabs, the menu of the others and the key field at once, and a stepper stays under the finger', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '', false);
-  for (const control of [...(await page.getByRole('tab').all()), page.locator('[data-field="add"]')]) {
+  for (const control of [...(await page.getByRole('tab').all()), page.locator('[data-menu="more"]'), page.locator('[data-field="add"]')]) {
     await expect(control).toBeInViewport({ ratio: 0.99 });
   }
-  const plus = page.locator('.topic.a .step').last();
+  const plus = page.locator('.end.a .step').last();
   const { y } = await plus.boundingBox();
   for (const count of ['7', '8', '9']) {
     await plus.click();
     await expect(page).toHaveURL(new RegExp(`a=${count}`));
     expect((await plus.boundingBox()).y).toBe(y);
   }
+  await menu(page, 'more');
+  await act(page, 'open-consumers').click();
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('Consumers');
 });
 
 test('selectors have captions, and the picker opens on the most used languages', async ({ page }) => {
   await open(page, '', false);
-  await expect(page.locator('.topic.a .captioned > span')).toHaveText(['client', 'serializer']);
+  await expect((await menu(page, 'topic-a')).locator('.setting:has(select) > span')).toHaveText(['Client', 'Serializer']);
   await page.locator('select[data-field="a.client"]').click();
   for (const [index, language] of ['Java', 'Python', 'Go', 'JavaScript', '.NET'].entries()) {
     await expect(page.locator('.clients h3').nth(index)).toContainText(language);
@@ -30,11 +34,11 @@ test('selectors have captions, and the picker opens on the most used languages',
   await expect(page.locator('[data-client="confluent-kafka-python"]')).toContainText(/crc/i);
 });
 
-test('all presets come into view, and the Redis chart precedes the command options', async ({ page }) => {
-  await open(page, 'v1:panel=redis', false);
-  await page.locator('.allpresets').click();
-  await expect(page.locator('[data-preset]').nth(6)).toBeInViewport();
-  const top = async (selector) => (await page.locator(selector).boundingBox()).y;
-  expect(await top('canvas[data-chart="slots"]')).toBeLessThan(await top('.commands'));
-  await expect(page.locator('[data-field="redis.server"]')).toBeHidden();
+test('the Examples menu shows all examples at once', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, '', false);
+  const examples = await menu(page, 'examples');
+  await expect(examples.locator('[data-preset]')).toHaveCount(choices().presets.length);
+  await expect(examples).toBeInViewport({ ratio: 1 });
+  expect(await examples.evaluate((menu) => menu.scrollHeight - menu.clientHeight)).toBe(0);
 });

@@ -1,48 +1,115 @@
-// What the panels look like with scrollbars that take room, with long keys, and to a hand that drags.
+// How calm the page is, and how it fits each screen: with scrollbars that take room, with long keys, and while dragging.
 
 import config from "../../playwright.config.mjs";
 import { choices } from "../engine.mjs";
-import { expect, go, open, settled, sideways, test } from "./support.mjs";
+import { VIEWS, collisions, screens } from "./screens.mjs";
+import { act, disclose, expect, go, menu, open, panel, preset, settled, sideways, test } from "./support.mjs";
 
 // A browser without a window hides its scrollbars unless it is told not to.
 test.use({ launchOptions: { ...config.use.launchOptions, ignoreDefaultArgs: ["--hide-scrollbars"] } });
 
-const PANELS = ["mapping", "producer", "alignment", "load", "consumers", "change", "trace", "redis"];
 const UUID = "d290f1ee-6c54-4b01-90e6-d701748f0851";
 const LONG = "W".repeat(400);
 
 /** What is cut off in the tables, and what scrolls sideways though it should not. */
 const narrow = (page) => page.evaluate(() => {
   const root = document.querySelector("co-partition").shadowRoot;
-  return [...root.querySelectorAll(".figure, .keys, .side, .tablebox, .side :is(th, td)")]
+  return [...root.querySelectorAll(".view, .sheet-body, .side, .tablebox, .side :is(th, td)")]
     .filter((element) => element.checkVisibility() && element.clientWidth > 0 && element.scrollWidth > element.clientWidth)
     .map((element) => `${element.className} ${element.textContent.slice(0, 30)}: ${element.scrollWidth} in ${element.clientWidth}`);
 });
 
-test("scrollbars are shown, as they are on many desks", async ({ page }) => {
-  await open(page);
-  const side = page.locator(".side");
-  expect(await side.evaluate((side) => side.offsetWidth - side.clientWidth)).toBeGreaterThan(8);
+const CONTROLS = "a[href], button, input, select, textarea, summary, [role='spinbutton']";
+
+test("the first screen has at most 30 controls and 150 words outside the chart", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  for (const lang of ["en", "id"]) {
+    await open(page, `v1:lang=${lang}`, false);
+    await settled(page);
+    const { controls, words } = await page.evaluate((selector) => {
+      const roots = [document.body, document.querySelector("co-partition").shadowRoot];
+      const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".hidden, .skip");
+      const elements = roots.flatMap((root) => [...root.querySelectorAll("*")]).filter(isSeen);
+      const textsOf = (element) => element.matches("input, textarea") ? [element.value || element.placeholder]
+        : [...element.childNodes].flatMap((node) => (node instanceof Text ? node.data : []));
+      return {
+        controls: elements.filter((element) => element.matches(selector)).map((control) => control.ariaLabel ?? control.textContent),
+        // A word has a letter. Keys and the placeholder count too.
+        words: elements.flatMap(textsOf).join(" ").split(/\s+/).filter((word) => /\p{L}/u.test(word)),
+      };
+    }, CONTROLS);
+    console.log(lang, controls.length, words.length, controls.join("|"), words.join(" "));
+    expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(30);
+    expect(words.length, words.join(" ")).toBeLessThanOrEqual(150);
+    expect(words).toContain("BBCA");
+  }
 });
+
+for (const [what, tag, links] of [
+  ["view", [], Object.values(VIEWS).map((fields) => `v1:${fields}`)],
+  ["example", "@full", choices().presets.map(({ link }) => link)],
+])
+  test(`at 1280 by 720 each ${what} has at most one row of controls, and its chart is 340 px high and seen whole`, { tag }, async ({ page }) => {
+    test.slow();
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await open(page, "", false);
+    for (const link of links.flatMap((link) => [`${link}&lang=en`, `${link}&lang=id`])) {
+      await go(page, link);
+      const { name, rows, charts, fold } = await page.locator(".view").evaluate((view, selector) => {
+        const boxes = (selector) => [...view.querySelectorAll(selector)].filter((one) => one.checkVisibility()).map((one) => one.getBoundingClientRect().toJSON());
+        const controls = boxes(`.controls :is(${selector})`).sort((one, other) => one.top - other.top);
+        return {
+          name: view.closest(".frame").dataset.panel,
+          rows: controls.filter(({ top }, index) => index === 0 || top >= controls[index - 1].bottom).length,
+          charts: boxes("canvas"),
+          fold: view.getBoundingClientRect().bottom,
+        };
+      }, CONTROLS);
+      expect.soft(rows, `rows of controls: ${link}`).toBeLessThanOrEqual(1);
+      // These two show a diagram in HTML.
+      expect.soft(charts.length, link).toBe(["trace", "producer"].includes(name) ? 0 : 1);
+      for (const { height, bottom } of charts) {
+        expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(340);
+        expect.soft(bottom, `bottom: ${link}`).toBeLessThanOrEqual(fold);
+      }
+      expect.soft(await page.evaluate(() => document.documentElement.scrollHeight), link).toBe(720);
+    }
+  });
+
+for (const [width, height] of [[320, 640], [390, 844], [768, 1024], [1024, 768], [1920, 1080]])
+  for (const lang of ["en", "id"])
+    test(`nothing scrolls sideways or overlaps at ${width} px: ${lang}`, { tag: width === 320 && lang === "id" ? [] : "@full" }, async ({ page }) => {
+      test.slow();
+      await page.setViewportSize({ width, height });
+      await open(page, "", false);
+      for await (const { name, part } of screens(page, `&lang=${lang}`)) {
+        const outside = await page.locator(".frame, .view, .stage, .sheet-body, .menu:popover-open").evaluateAll((parts) =>
+          parts.filter((part) => {
+            const { left, right } = part.getBoundingClientRect();
+            return part.scrollWidth > part.clientWidth || left < 0 || right > innerWidth + 0.5;
+          }).map((part) => part.className));
+        expect.soft([...outside, ...(await collisions(page, part))], name).toEqual([]);
+        expect.soft(await sideways(page), name).toBe(0);
+      }
+    });
 
 for (const width of [1280, 1920])
   test(`beside scrollbars keys stand whole and nothing scrolls sideways, ${width} px`, { tag: width === 1280 ? [] : "@full" }, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await open(page);
+    expect(await page.locator(".view").evaluate((view) => view.offsetWidth - view.clientWidth), "a scrollbar takes room").toBeGreaterThan(8);
     for (const link of ["", `rows=${UUID},3;customer-17,2;jakarta;BBCA,24&`, "lang=id&"])
-      for (const panel of PANELS) {
-        await go(page, `v1:${link}panel=${panel}`);
-        await settled(page);
-        expect.soft(await narrow(page), `${link}${panel}`).toEqual([]);
+      for (const [view, fields] of Object.entries(VIEWS)) {
+        await go(page, `v1:${link}${fields}`);
+        expect.soft(await narrow(page), `${link}${view}`).toEqual([]);
       }
   });
 
 test("a key of 400 letters does not widen the page at 400 %", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 256 });
   await open(page);
-  for (const panel of PANELS) {
+  for (const panel of ["mapping", "producer", "alignment", "load", "consumers", "plan", "change", "trace", "redis"]) {
     await go(page, `v1:rows=${LONG},5;b,2&pin=${LONG}&panel=${panel}`);
-    await settled(page);
     await page.locator("co-partition details").evaluateAll((folds) => folds.forEach((fold) => { fold.open = true; }));
     expect.soft(await sideways(page), panel).toBe(0);
   }
@@ -50,9 +117,10 @@ test("a key of 400 letters does not widen the page at 400 %", async ({ page }) =
 
 test("what is dragged is a number, not the text around it", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
-  await open(page);
-  for (const held of [page.locator(".scrub").first(), page.locator(".keylist .bar").first(), page.locator(".railend").first()]) {
-    const { x, y, width, height } = await held.boundingBox();
+  await open(page, "", false);
+  for (const [view, held] of [["mapping", ".keylist .bar"], ["mapping", ".railend"], ["alignment", ".scrub"]]) {
+    await panel(page, view);
+    const { x, y, width, height } = await page.locator(held).first().boundingBox();
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
     await page.mouse.move(x + 60, y + 40, { steps: 5 });
@@ -61,8 +129,8 @@ test("what is dragged is a number, not the text around it", async ({ page }) => 
   }
   // Text that is not held can be selected, with the numbers in it.
   await page.mouse.move(5, 5);
-  await page.locator(".says").click({ clickCount: 3, position: { x: 240, y: 36 } });
-  expect(await page.evaluate(() => getSelection().toString())).toContain("partitions; notifications has");
+  await page.locator(".says").click({ clickCount: 3, position: { x: 60, y: 44 } });
+  expect(await page.evaluate(() => getSelection().toString())).toMatch(/has \d+ partitions; notifications has \d+/);
 });
 
 test("the end of a rail is dragged to another count, by mouse and by finger", async ({ browser }) => {
@@ -96,87 +164,62 @@ test("the end of a rail is dragged to another count, by mouse and by finger", as
   await context.close();
 });
 
-test("on a phone the fix stays at the foot until its line is reached, and the settings show whole words", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
+test("on a phone the fix stays above the sheet until its place is reached, and the settings show whole words", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
   await open(page, "", false);
-  const [head, line] = [page.locator(".fix header"), page.locator(".fix div.line")];
-  const { y, height } = await head.boundingBox();
-  expect(y + height).toBeCloseTo(740, 0);
-  await page.locator(".listhead").scrollIntoViewIfNeeded();
-  await expect(line).toBeInViewport({ ratio: 1 });
-  for (const select of await page.locator(".topic select").all())
-    expect(await select.evaluate((select) => {
-      const context = new OffscreenCanvas(1, 1).getContext("2d");
-      const { font, paddingLeft, paddingRight } = getComputedStyle(select);
-      context.font = font;
-      return select.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight) - context.measureText(select.selectedOptions[0].text).width;
-    })).toBeGreaterThanOrEqual(-0.5);
+  const edges = async (selector) => page.locator(selector).evaluate((part) => part.getBoundingClientRect().toJSON());
+  expect((await edges(".sheet")).bottom).toBeCloseTo(640, 0);
+  expect((await edges(".fix")).bottom).toBeCloseTo((await edges(".sheet")).top, 0);
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+  expect((await edges(".under-chart")).bottom).toBeLessThanOrEqual((await edges(".fix")).top);
+  const spare = await (await menu(page, "topic-a")).locator("select:visible").evaluateAll((selects) => selects.map((select) => {
+    const context = new OffscreenCanvas(1, 1).getContext("2d");
+    const { font, paddingLeft, paddingRight } = getComputedStyle(select);
+    context.font = font;
+    return select.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight) - context.measureText(select.selectedOptions[0].text).width;
+  }));
+  expect(spare.map((pixels) => pixels >= -0.5)).toEqual([true, true]);
 });
 
 test("on a phone the table that is asked for comes into view", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "", false);
-  await page.locator(".tablebutton").click();
+  await act(page, "details").click();
+  await act(page, "table").click();
   await expect(page.locator('[data-table="mapping"] caption')).toBeInViewport();
 });
 
-for (const [what, tag, links] of [
-  ["panel", [], PANELS.map((id) => `v1:panel=${id}`)],
-  // BullMQ's command alone has four lines, and its answer six.
-  ["preset", "@full", choices().presets.filter(({ id }) => id !== "bullmq-906").map(({ link }) => link)],
-])
-  test(`on a screen of 1280 by 720 each ${what} is seen whole, in both languages`, { tag }, async ({ page }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await open(page, "", false);
-    for (const link of links.flatMap((link) => [`${link}&lang=en`, `${link}&lang=id`])) {
-      await go(page, link);
-      const bottoms = await page.locator(".figure > *, .charts > *").evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().bottom));
-      expect.soft(Math.max(...bottoms), link).toBeCloseTo(720, 0);
-    }
-  });
-
-test("beside an open table the steps of Trace keep their values in their boxes", async ({ page }) => {
+test("the steps of Trace keep their values in their boxes", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await open(page, "v1:panel=trace");
+  await open(page, "v1:panel=trace", false);
   const over = await page.locator(".steps .box").evaluateAll((boxes) => boxes.map((box) => box.scrollWidth - box.clientWidth));
   expect(over).toEqual(Array(10).fill(0));
 });
 
 test("another panel and another preset start at their top", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  // Beside a table they are longer than the screen.
+  // With a table they are longer than the screen.
   await open(page, "v1:panel=trace");
-  const figure = page.locator(".figure");
-  const scrolled = (by) => figure.evaluate((figure, by) => { figure.scrollTop += by; return figure.scrollTop; }, by);
-  for (const pressed of ['[role="tab"][data-panel="load"]', '[data-preset="hot-region"]']) {
+  const scrolled = (by) => page.locator(".view").evaluate((view, by) => { view.scrollTop += by; return view.scrollTop; }, by);
+  for (const leave of [() => panel(page, "load"), () => preset(page, "hot-region")]) {
     expect(await scrolled(200)).toBeGreaterThan(100);
-    await page.locator(pressed).click();
+    await leave();
     await settled(page);
-    expect(await scrolled(0), pressed).toBe(0);
+    expect(await scrolled(0), String(leave)).toBe(0);
   }
-  // What to look at next stands far below on a phone.
+  // What to look at next is far below on a phone.
   await page.setViewportSize({ width: 390, height: 600 });
   await go(page, "v1:a=8");
-  await page.locator(".next button").click();
+  await page.locator('.also [value="load"]').click();
   await expect(page.locator('[role="tab"][data-panel="load"]')).toBeFocused();
-  expect(await page.evaluate(() => scrollY)).toBe(0);
-});
-
-test("the bar has room for the name of what is shown", async ({ page }) => {
-  await open(page, "v1:panel=mapping");
-  for (const width of [700, 900, 1024, 1219, 1220, 1280]) {
-    await page.setViewportSize({ width, height: 800 });
-    const [has, needs] = await page.locator("#name").evaluate((name) => [name.clientWidth, name.scrollWidth]);
-    expect(has, `${width} px`).toBeGreaterThanOrEqual(Math.max(needs, 70));
-  }
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
 });
 
 test("on paper no rule depends on the room of the screen", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await open(page, "", false);
+  await disclose(page, "table");
   await page.emulateMedia({ media: "print" });
-  for (const shown of [".topic .badge", ".side table"]) await expect(page.locator(shown).first(), shown).toBeVisible();
-  const [lamp, sentence] = await Promise.all([".lamp", ".answer .sentence"].map((part) => page.locator(part).boundingBox()));
-  expect(lamp.width).toBe(56);
-  expect(sentence.x).toBe(lamp.x + lamp.width + 20);
+  for (const shown of [".ends .badge", ".side table"]) await expect(page.locator(shown).first(), shown).toBeVisible();
+  await expect(page.locator(".sentence strong")).toHaveCSS("font-size", "22px");
 });

@@ -1,11 +1,18 @@
 // The page as a person uses it: by mouse, by keyboard alone, in both languages and themes.
 
-import { axe, column, expect, field, go, open, panel, preset, sentence, settled, table, test, typeKeys, verdict } from "./support.mjs";
+import { focused } from "./screens.mjs";
+import { act, column, disclose, expect, field, go, menu, open, panel, preset, sentence, settled, table, test, typeKeys, verdict } from "./support.mjs";
 
-const PANELS = ["mapping", "producer", "alignment", "load", "consumers", "plan", "change", "trace", "redis"];
+/** Pastes text into a field. */
+const paste = (box, text) =>
+  box.evaluate((box, text) => {
+    const data = new DataTransfer();
+    data.setData("text/plain", text);
+    box.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
+  }, text);
 
 test("a count is set by steps, by arrow keys, in the sentence and by typing", async ({ page }) => {
-  await open(page);
+  await open(page, "", false);
   const count = field(page, "b");
   await page.getByRole("button", { name: "Remove a partition from notifications" }).click();
   await expect(count).toHaveValue("7");
@@ -13,12 +20,14 @@ test("a count is set by steps, by arrow keys, in the sentence and by typing", as
   await expect(count).toHaveValue("9");
   await count.press("ArrowDown");
   await expect(count).toHaveValue("8");
-  const handle = page.getByRole("spinbutton", { name: "Partitions of notifications" });
+  await count.fill("5");
+  await panel(page, "alignment");
+  const handle = sentence(page).getByRole("spinbutton", { name: "Partitions of notifications" });
+  await expect(handle).toHaveText("5");
   await handle.press("ArrowRight");
-  await expect(count).toHaveValue("9");
-  await count.fill("6");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
-  await expect(handle).toHaveText("6");
+  await panel(page, "mapping");
+  await expect(count).toHaveValue("6");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:b=6");
 });
 
@@ -42,58 +51,48 @@ test("a key is added, several when several lines are pasted, and a table when it
   await add.press("Enter");
   await expect(sentence(page)).toContainText("of 11 keys");
   await expect(add).toHaveValue("");
-  await add.evaluate((input) => {
-    const data = new DataTransfer();
-    data.setData("text/plain", "ADRO\t5\nBRIS\t6\n");
-    input.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
-  });
+  await paste(add, "ADRO\t5\nBRIS\t6\n");
+  const keys = page.locator(".keylist li .name");
   // The example's keys go; the typed one stays.
-  await expect(page.locator(".keylist li")).toHaveCount(3);
-  expect(await column(page, "mapping", "key")).toContain("BRIS");
+  await expect(keys).toHaveText(["BBNI", "BRIS", "ADRO"]);
+  await field(page, "a").fill("6");
 
   // A few cells of a spreadsheet.
-  await page.getByRole("button", { name: "Paste or open" }).click();
+  await act(page, "edit").click();
   const box = page.locator('textarea[data-field="rows"]');
   await box.selectText();
-  await box.evaluate((box) => {
-    const data = new DataTransfer();
-    data.setData("text/plain", "symbol\tuser\tweight\nBBCA\tu1\t10\nTLKM\tu2\t5\n");
-    box.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
-  });
+  await paste(box, "symbol\tuser\tweight\nBBCA\tu1\t10\nTLKM\tu2\t5\n");
   await expect.poll(() => column(page, "mapping", "key")).toEqual(["BBCA", "TLKM"]);
-  await expect(page.locator('select[data-field="a.key"]')).toHaveValue("symbol");
   // The text is that of the table, and lines in place of it are read like a file too.
   await expect(box).toHaveValue(/^symbol,/);
   await box.selectText();
-  await box.evaluate((box) => {
-    const data = new DataTransfer();
-    data.setData("text/plain", "region,count\njakarta,3\nsolo,1\n");
-    box.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
-  });
+  await paste(box, "region,count\njakarta,3\nsolo,1\n");
   await expect.poll(() => column(page, "mapping", "key")).toEqual(["jakarta", "solo"]);
 });
 
 test("the link holds what was set, and gives it back", async ({ page }) => {
   await open(page);
+  await menu(page, "topic-a");
   await field(page, "a.name").fill("prices");
+  await page.keyboard.press("Escape");
   await typeKeys(page, "a,1\n\"b,c\",2\n,3\n");
   await panel(page, "redis");
-  await page.locator('button[data-field="tags"][data-value="on"]').click();
-  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a.name=prices&rows=a;b%2Cc,2;!null,3&tags=on&panel=redis&assumed=topics,a,a.client,b,b.client,members,masters");
+  await page.getByRole("switch", { name: "Hash tags" }).click();
+  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a.name=prices&rows=a;b%2Cc,2;!null,3&tags=on&panel=redis");
   await page.reload();
-  await expect(page.locator("co-partition .frame")).toBeVisible();
+  await disclose(page, "table");
   expect(await column(page, "redis", "key")).toEqual(["b,c", "a"]);
   await panel(page, "mapping");
-  await expect(field(page, "a.name")).toHaveValue("prices");
+  await expect(page.locator('[data-menu="topic-a"]')).toContainText("prices");
   expect((await table(page, "mapping")).at(-1)).toEqual({ key: "null key", a: "random", b: "random", "lines-up": "random", weight: "3" });
-  await page.goBack().catch(() => {});
 });
 
 test("a preset, and back to the start of its panel", async ({ page }) => {
   await open(page);
   await preset(page, "hot-region");
   await expect(sentence(page)).toContainText("70%");
-  await expect(page.locator('[data-preset="hot-region"]')).toHaveAttribute("aria-current", "true");
+  await expect((await menu(page, "examples")).locator("[aria-current]")).toHaveAttribute("data-preset", "hot-region");
+  await page.keyboard.press("Escape");
   await page.keyboard.press("r");
   await expect(sentence(page)).toContainText("partition 0 has 54% of the traffic");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:panel=load");
@@ -116,10 +115,12 @@ test("what is pointed at is marked everywhere, and what is pinned stays", async 
   await expect(sentence(page)).toContainText("misses 96% of the traffic");
 
   const canvas = page.locator('canvas[data-chart="mapping"]');
+  await canvas.scrollIntoViewIfNeeded();
   const box = await canvas.boundingBox();
   // UNVR runs level in lane 3 of 8: half way down, a little above the middle of the chart.
-  for (let y = 0; y < box.height; y += 4) {
+  for (let y = box.height * 0.4; y < box.height; y += 4) {
     await page.mouse.move(box.x + box.width * 0.3, box.y + y);
+    await settled(page);
     const marked = await page.locator('table[data-table="mapping"] tr[data-marked] [data-col="key"]').allTextContents();
     if (marked.includes("UNVR")) {
       await page.mouse.click(box.x + box.width * 0.3, box.y + y);
@@ -131,26 +132,17 @@ test("what is pointed at is marked everywhere, and what is pinned stays", async 
 
 test("everything by keyboard alone", async ({ page }) => {
   await open(page);
-  const focused = () => page.evaluate(() => {
-    let element = document.activeElement;
-    while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
-    if (element?.matches('.dots[aria-expanded="false"]')) return "dots";
-    return element?.dataset.chart ?? element?.dataset.field ?? element?.getAttribute("role") ?? element?.tagName;
-  });
+  const name = async () => (await focused(page)).evaluate(({ dataset, role }) => dataset.chart ?? dataset.field ?? dataset.menu ?? dataset.act ?? role);
   const seen = [];
-  for (let presses = 0; presses < 60 && seen.at(-1) !== "mapping"; presses += 1) {
+  for (let presses = 0; presses < 80 && seen.at(-1) !== "mapping"; presses += 1) {
     await page.keyboard.press("Tab");
-    // A bar is one stop, with arrows from its first to its last.
-    const arrows = ["ArrowLeft", "ArrowLeft", ...Array(12).fill("ArrowRight")];
-    const inBar = await page.evaluate(() => Boolean((document.activeElement.shadowRoot?.activeElement ?? document.activeElement).closest('[role="toolbar"]')));
-    for (const key of inBar ? arrows : [""]) {
-      if (key) await page.keyboard.press(key);
-      seen.push(await focused());
-      // More settings of both topics.
-      if (seen.at(-1) === "dots") await page.keyboard.press("Enter");
-    }
+    seen.push(await name());
+    // Menus, and the further settings in them.
+    if (await (await focused(page)).evaluate((element) => element.matches("[data-menu], summary"))) await page.keyboard.press("Enter");
   }
-  expect(seen).toEqual(expect.arrayContaining(["lang", "theme", "tab", "a", "b", "a.name", "b.name", "a.client", "b.format", "a.null", "join", "mapping"]));
+  const inMenus = ["example", "lessons", "lang", "theme", "a.name", "b.name", "a.client", "b.format", "a.null"];
+  expect(seen).toEqual(expect.arrayContaining([...inMenus, "new", "undo", "add", "file", "edit", "listbox", "add-topic", "joined", "tab", "a", "b", "mapping"]));
+  await expect(page.locator(":popover-open"), "a menu closes when the focus leaves it").toHaveCount(0);
   await page.keyboard.press("ArrowRight");
   await expect(page.locator("tr[data-marked]").first()).toBeVisible();
   await page.keyboard.press("End");
@@ -160,11 +152,33 @@ test("everything by keyboard alone", async ({ page }) => {
   await expect(sentence(page)).toContainText("misses 96% of the traffic");
   const tab = page.locator('[role="tab"][aria-selected="true"]');
   await tab.focus();
-  for (const next of ["producer", "alignment", "load", "consumers", "plan", "trace", "redis", "mapping"]) {
+  for (const next of ["alignment", "load", "consumers", "plan", "redis", "mapping"]) {
     await page.keyboard.press("ArrowRight");
     await expect(page.locator(`[role="tab"][data-panel="${next}"]`)).toBeFocused();
     await expect(page.locator(`[data-side="${next}"]`)).toBeVisible();
   }
+});
+
+test("a menu opens by keyboard, and Escape or a choice gives the focus back to its button", async ({ page }) => {
+  await open(page, "", false);
+  for (const name of ["examples", "share", "settings", "topic-b"]) {
+    const button = page.locator(`[data-menu="${name}"]`);
+    await button.press("Enter");
+    await settled(page);
+    await page.keyboard.press("Tab");
+    await expect(page.locator(`.${name}-menu:focus-within`)).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(button).toBeFocused();
+    await expect(button).toHaveAttribute("aria-expanded", "false");
+  }
+  await page.locator('[data-menu="examples"]').press("Enter");
+  for (const key of ["Tab", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+  await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
+  await expect(page.locator('[data-menu="examples"]')).toBeFocused();
+  // Trace replaces the button that opens it.
+  await go(page, "v1:pin=BBCA");
+  await act(page, "trace").press("Enter");
+  await expect(page.getByRole("tab", { name: "Trace" })).toBeFocused();
 });
 
 test("Indonesian words and numbers, from the reader's language or the link", { tag: "@full" }, async ({ browser }) => {
@@ -172,19 +186,20 @@ test("Indonesian words and numbers, from the reader's language or the link", { t
   const page = await context.newPage();
   await open(page, "v1:panel=alignment");
   await expect(page.locator("html")).toHaveAttribute("lang", "id");
-  await expect(sentence(page)).toHaveText("Hanya 1 dari 10 key yang selaras. market-updates punya 6 partition; notifications punya 8. Kalau acak, rata-rata 25% dari semua key. Semua key selaras hanya jika notifications punya 6 partition (diperiksa 1–16).");
+  await expect(sentence(page)).toContainText("Hanya 1 dari 10 key yang selaras.");
   expect((await column(page, "alignment-by-count", "chance"))[0]).toBe("16,7%");
-  await page.getByRole("button", { name: "English" }).click();
+  await (await menu(page, "settings")).getByRole("button", { name: "English" }).click();
   await expect(sentence(page)).toContainText("Only 1 of 10 keys has matching partitions");
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   await context.close();
 });
 
-test("a theme is chosen, or follows the system; an edited address changes the bar too", async ({ page }) => {
+test("a theme is chosen, or follows the system; an edited address changes the menu too", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   await open(page);
-  const ground = () => page.locator("co-partition .figure").evaluate((figure) => getComputedStyle(figure).backgroundColor);
+  const ground = () => page.locator("co-partition .frame").evaluate((frame) => getComputedStyle(frame).backgroundColor);
   expect(await ground()).toBe("rgb(22, 25, 29)");
+  await menu(page, "settings");
   await page.locator('button[data-field="theme"][data-value="light"]').click();
   await expect.poll(ground).toBe("rgb(255, 255, 255)");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:theme=light");
@@ -196,36 +211,6 @@ test("a theme is chosen, or follows the system; an edited address changes the ba
   await expect(field(page, "b")).toHaveValue("7");
   await expect(sentence(page)).toContainText("key yang selaras");
 });
-
-for (const lang of ["en", "id"]) {
-  for (const theme of ["light", "dark"]) {
-    test(`axe finds nothing: ${lang}, ${theme}`, { tag: "@full" }, async ({ page }) => {
-      test.slow();
-      await open(page);
-      for (const id of PANELS) {
-        await go(page, `v1:panel=${id}&lang=${lang}&theme=${theme}`);
-        await axe(page);
-      }
-      await typeKeys(page, "a,-1\nb,x y\n");
-      await field(page, "masters").fill("0");
-      await axe(page);
-    });
-  }
-}
-
-for (const width of [320, 360, 768, 1024, 1280, 1600]) {
-  test(`nothing is wider than ${width} pixels`, { tag: "@full" }, async ({ page }) => {
-    await page.setViewportSize({ width, height: 800 });
-    await open(page);
-    for (const id of PANELS) {
-      for (const lang of ["en", "id"]) {
-        await go(page, `v1:panel=${id}&lang=${lang}`);
-        const over = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
-        expect(over, `${id} ${lang}`).toBe(0);
-      }
-    }
-  });
-}
 
 for (const width of [360, 768, 1280]) {
   test(`nothing moves while the page loads at ${width} pixels`, { tag: width === 1280 ? [] : "@full" }, async ({ page }) => {
@@ -252,7 +237,7 @@ test("keys that look the same have their bytes beside them, and no others", asyn
   await expect(row(1).locator("small")).toHaveAttribute("title", "d0 92 43 41");
   // With the other one gone there is nothing to tell apart.
   await typeKeys(page, "\u0412CA\nBBRI\n");
-  await page.getByRole("button", { name: "Back to the list" }).click();
+  await act(page, "edit").click();
   await expect(page.locator(".keylist li")).toHaveCount(2);
   await expect(page.locator(".keylist small")).toHaveCount(0);
 });
