@@ -1,7 +1,7 @@
 // A change made visible: numbers in the sentence as handles, marks that travel and leave a trace, undo and redo, and a picture that is kept.
 
 import { article, drawn } from "./article.mjs";
-import { expect, field, go, open, panel, preset, sentence, settled, test, typeKeys } from "./support.mjs";
+import { act, disclose, expect, field, go, menu, open, panel, preset, sentence, settled, test, typeKeys } from "./support.mjs";
 
 const handle = (page, name) => page.locator(`[data-scrub="${name}"]`);
 const link = (page) => page.evaluate(() => document.querySelector("co-partition").link);
@@ -16,22 +16,20 @@ async function drag(page, name, pixels) {
 }
 
 test("a count in the sentence is dragged, and the hand keeps it while the words change", async ({ page }) => {
-  await open(page);
+  await open(page, "v1:panel=alignment", false);
   await expect(sentence(page)).toContainText("Only 1 of 10 keys has matching partitions. market-updates has 6 partitions; notifications has 8.");
   await drag(page, "b", -20);
   await expect(sentence(page)).toContainText("All 10 keys have matching partitions. market-updates has 6 partitions; notifications has 6.");
-  await expect(field(page, "b")).toHaveValue("6");
   await page.mouse.move(0, 300);
-  await expect(field(page, "b")).toHaveValue("1");
   await expect(sentence(page)).toContainText("market-updates has 6 partitions; notifications has 1.");
   await page.mouse.up();
   await page.mouse.move(900, 300);
   await settled(page);
-  await expect(field(page, "b")).toHaveValue("1");
+  expect(await link(page)).toBe("v1:b=1&panel=alignment");
 });
 
 test("it is stepped by keys, keeps the focus, and says what it is", async ({ page }) => {
-  await open(page);
+  await open(page, "v1:panel=alignment", false);
   const a = handle(page, "a");
   await a.focus();
   await page.keyboard.press("ArrowUp");
@@ -47,13 +45,13 @@ test("it is stepped by keys, keeps the focus, and says what it is", async ({ pag
   await settled(page);
   await expect(a).toHaveText("1");
   await expect(sentence(page)).toContainText("market-updates has 1 partition; notifications has 8.");
-  expect(await link(page)).toBe("v1:a=1");
+  expect(await link(page)).toBe("v1:a=1&panel=alignment");
 });
 
 test("a finger drags it sideways", async ({ browser }) => {
   const context = await browser.newContext({ hasTouch: true, isMobile: true, viewport: { width: 360, height: 780 } });
   const page = await context.newPage();
-  await open(page, "v1:", false);
+  await open(page, "v1:panel=alignment", false);
   const client = await context.newCDPSession(page);
   const { x, y, width, height } = await handle(page, "b").boundingBox();
   const touch = (type, dx) => client.send("Input.dispatchTouchEvent", { type, touchPoints: type === "touchEnd" ? [] : [{ x: x + width / 2 + dx, y: y + height / 2 }] });
@@ -63,7 +61,7 @@ test("a finger drags it sideways", async ({ browser }) => {
     await settled(page);
   }
   await touch("touchEnd", 0);
-  await expect(field(page, "b")).toHaveValue("12");
+  await expect(handle(page, "b")).toHaveText("12");
   await context.close();
 });
 
@@ -108,12 +106,12 @@ test("the weight of a key is dragged by its bar, or stepped by keys, and the lis
   await expect(keys.nth(1)).toContainText("BMRI");
 
   await typeKeys(page, '"a,""b""",5\nplain,3\n');
-  await page.getByRole("button", { name: "Back to the list" }).click();
+  await act(page, "edit").click();
   for (const key of ["End", "ArrowRight"]) await page.locator(".keylist").press(key);
   await expect(keys).toContainText(['a,"b"5', "plain4"]);
   // A key that leaves the list takes the keyboard with it: the one in its place stays as it was.
   await typeKeys(page, Array.from({ length: 60 }, (_, n) => `k${n},5\n`).join(""));
-  await page.getByRole("button", { name: "Back to the list" }).click();
+  await act(page, "edit").click();
   for (const key of ["Home", "ArrowLeft"]) await page.locator(".keylist").press(key);
   await expect.poll(async () => (await link(page)).match(/k\d+,4/g)).toEqual(["k0,4"]);
   await settled(page);
@@ -140,12 +138,13 @@ test("R resets and ? tells what keys there are, but not where something is typed
   expect(await canvas.boundingBox()).toEqual(place);
   await canvas.press("?");
   await expect(help).toBeHidden();
-  for (const key of ["r", "?"]) await field(page, "b.name").press(key);
+  for (const key of ["r", "?"]) await field(page, "add").press(key);
   await canvas.press("Alt+r");
-  await expect(field(page, "b")).toHaveValue("6");
+  await settled(page);
+  await expect(handle(page, "b")).toHaveText("6");
   await expect(help).toBeHidden();
   await canvas.press("r");
-  await expect(field(page, "b")).toHaveValue("8");
+  await expect(handle(page, "b")).toHaveText("8");
   await expect.poll(() => link(page)).toBe("v1:panel=load");
 });
 
@@ -171,15 +170,16 @@ test("a figure in an article goes back to what the article gave", { tag: "@full"
  * Opens the page, and stops its clock once everything is at rest: what stays for a moment is there then however slow the machine is.
  * Time goes on by `page.clock.runFor` alone.
  */
-async function openStopped(page, link) {
+async function openStopped(page, link, chart = "mapping") {
   await page.clock.install();
   await page.clock.resume();
-  await open(page, link);
+  await open(page, link, false);
+  await (chart === "by-count" ? disclose(page, "more") : settled(page));
   // Farther ahead than any machine takes from here to there: it goes forward only.
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
 }
 
-// Chart, link, and what is typed into which field. With 500 keys the Mapping has bands.
+// Chart, link, and which field is set to what. With 500 keys the Mapping has bands.
 for (const [chart, link, name, text] of [
   ["mapping", "v1:", "b", "6"],
   ["mapping", "v1:workload=uniform&events=500&b=7", "b", "8"],
@@ -191,10 +191,10 @@ for (const [chart, link, name, text] of [
   ["slots", "v1:panel=redis", "redis.a", "m:<key>"],
 ]) {
   test(`what moved leaves a trace for a moment: ${chart} of ${link}`, { tag: link === "v1:" ? [] : "@full" }, async ({ page }) => {
-    await openStopped(page, `${link}&${name}=${encodeURIComponent(text)}`);
+    await openStopped(page, `${link}&${name}=${encodeURIComponent(text)}`, chart);
     const plain = await picture(page, chart);
-    await openStopped(page, link);
-    await field(page, name).fill(text);
+    await openStopped(page, link, chart);
+    await page.locator("co-partition").evaluate((element, [name, text]) => element.edit(name, text), [name, text]);
     await page.clock.runFor(1400);
     expect(await picture(page, chart)).not.toBe(plain);
     await page.clock.runFor(400);
@@ -218,51 +218,51 @@ test("marks travel, but not where the reader wants no motion: then the trace alo
   expect(await pictures()).toBe(2);
 });
 
-test("steps are undone and done again, by the bar as by the browser, after a reload too", async ({ page }) => {
-  await open(page);
-  const [undo, redo] = [page.getByRole("button", { name: "Undo" }), page.getByRole("button", { name: "Redo" })];
+test("Undo and Redo go through the steps, and so do Back and Forward, after a reload too", async ({ page }) => {
+  await open(page, "", false);
+  const [undo, name] = [act(page, "undo"), page.locator(".origin .tag")];
+  const redo = async () => (await menu(page, "settings")).locator('[data-act="redo"]');
   await expect(undo).toHaveAttribute("aria-disabled", "true");
-  await expect(redo).toHaveAttribute("aria-disabled", "true");
+  await expect(await redo()).toHaveAttribute("aria-disabled", "true");
   await undo.press("Enter");
-  await expect(page.locator("#name")).toHaveText("6 vs 8");
-  // A preset is a step by itself, and what is changed next is another one.
+  await expect(name).toHaveText("Example: 6 vs 8");
+  // An example is one step, and the next change is another.
   await preset(page, "aligned");
-  await expect(page.locator("#name")).toHaveText("Co-partitioned");
-  await expect(undo).toHaveAttribute("aria-disabled", "false");
+  await expect(name).toHaveText("Example: Co-partitioned");
+  await expect(page).toHaveURL(/#v1:b=6$/);
   await field(page, "b").fill("9");
-  await expect(page.locator("#name")).toHaveText("Co-partitioned, changed");
+  await expect(name).toHaveText("Example: Co-partitioned, changed");
+  await expect(page).toHaveURL(/#v1:b=9$/);
   await undo.click();
-  await expect(field(page, "b")).toHaveValue("6");
-  await expect(redo).toHaveAttribute("aria-disabled", "false");
+  await expect(name).toHaveText("Example: Co-partitioned");
   await undo.click();
   await expect(field(page, "b")).toHaveValue("8");
   await expect(undo).toHaveAttribute("aria-disabled", "true");
-  await redo.click();
-  await expect(field(page, "b")).toHaveValue("6");
-  await page.reload();
-  await expect(field(page, "b")).toHaveValue("6");
-  await expect(redo).toHaveAttribute("aria-disabled", "false");
-  await page.goBack();
-  await expect(field(page, "b")).toHaveValue("8");
-  await expect(undo).toHaveAttribute("aria-disabled", "true");
-  await redo.press("Enter");
-  await expect(field(page, "b")).toHaveValue("6");
-  await redo.press("Enter");
-  await expect(field(page, "b")).toHaveValue("9");
-  await expect(redo).toHaveAttribute("aria-disabled", "true");
+  for (const count of ["6", "9"]) {
+    await (await redo()).press("Enter");
+    await expect(field(page, "b")).toHaveValue(count);
+    await expect(page).toHaveURL(new RegExp(`#v1:b=${count}$`));
+  }
+  await expect(await redo()).toHaveAttribute("aria-disabled", "true");
   await panel(page, "load");
-  await expect(page.locator("#name")).toHaveText("Co-partitioned, changed");
+  await expect(name).toHaveText("Example: Co-partitioned, changed");
+  await expect(page).toHaveURL(/panel=load/);
+  await page.reload();
+  await expect(handle(page, "b")).toHaveText("9");
+  for (const [move, count] of [["goBack", "9"], ["goBack", "6"], ["goForward", "9"]]) {
+    await page[move]();
+    await expect(field(page, "b")).toHaveValue(count);
+  }
 });
 
 test("what is kept as before stands below, in the picture and in every panel, until it is let go of", async ({ page }) => {
-  // Where the page scrolls, the chart is as high however much is said above it.
-  await page.setViewportSize({ width: 1000, height: 800 });
-  await open(page, "v1:b=6");
+  // In a low window the chart has its minimum height, however much is said above it.
+  await page.setViewportSize({ width: 1000, height: 500 });
+  await open(page, "v1:b=6", false);
   await settled(page);
   const level = await picture(page);
-  const keep = page.getByRole("button", { name: /Keep as/ });
-  await keep.click();
-  await expect(keep).toHaveAttribute("aria-pressed", "true");
+  const keep = async () => (await menu(page, "settings")).locator('[data-act="keep"]');
+  await (await keep()).click();
   const was = page.locator(".was");
   await expect(was).toHaveText("Before: market-updates has 6 partitions; notifications has 6. All 10 keys have matching partitions.");
   await field(page, "b").fill("8");
@@ -280,7 +280,8 @@ test("what is kept as before stands below, in the picture and in every panel, un
   await settled(page);
   expect(await picture(page)).toBe(level);
   await field(page, "b").fill("8");
-  await keep.click();
+  await expect(await keep()).toHaveAttribute("aria-pressed", "true");
+  await (await keep()).click();
   await expect(was).toBeHidden();
   await settled(page);
   expect(await picture(page)).not.toBe(kept);
@@ -288,6 +289,7 @@ test("what is kept as before stands below, in the picture and in every panel, un
 
 test("the order that breaks is shown with a key that moves, and not where none does", async ({ page }) => {
   await open(page, "v1:panel=change&change=12", false);
+  await disclose(page, "more");
   const order = page.locator(".order");
   await expect(order).toContainText("seven records with key BBCA");
   const row = await page.evaluate(() => document.querySelector("co-partition").report.change.held.keys.rows.find(({ key }) => key === "BBCA"));

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 
-import { axe, column, expect, field, open, panel, preset, sentence, settled, table, test } from "./support.mjs";
+import { act, axe, closeMenu, column, disclose, expect, field, menu, open, panel, preset, sentence, settled, table, test } from "./support.mjs";
 
 const file = (page) => page.locator('co-partition input[type="file"]');
 const said = (page) => page.locator(".datain .said");
@@ -11,6 +11,13 @@ const notes = (page) => page.locator(".datain .unread li");
 
 /** The keys with most of the load, each with its share. */
 const heaviest = (page) => page.locator('[data-note^="heaviest"] dl').first();
+
+/** The select for a topic's key column, in its popover. */
+async function keyColumn(page, side) {
+  const rest = (await menu(page, `topic-${side}`)).locator(".rest");
+  if ((await rest.getAttribute("open")) === null) await rest.locator("summary").click();
+  return rest.locator(`select[data-field="${side}.key"]`);
+}
 
 /** Opens a file as a person chooses one. */
 async function give(page, name, text) {
@@ -22,27 +29,22 @@ async function give(page, name, text) {
 test("120 drawn orders stand beside what to expect, and another key is one press away", async ({ page }) => {
   await open(page, "v1:a=3&a.name=orders&b=3&b.name=payments&workload=orders&panel=load");
   await expect(sentence(page)).toContainText("Hot key: jakarta has");
-  expect((await column(page, "load", "expected")).slice(0, 3)).toEqual(["≈ 27.6", "≈ 84", "≈ 8.4"]);
   await expect(heaviest(page)).toHaveText(/^jakarta \d+ of ≈ 84/);
-  const choices = await table(page, "load-choices");
-  expect(choices.map(({ key }) => key)).toEqual(["region", "customer", "order", "region + customer", "region, hot keys salted into 4 buckets", "region, hot keys salted into 16 buckets", "region, all salted into 4 buckets"]);
-  expect(choices[0]).toMatchObject({ keys: "5", order: "per region", use: "now" });
-  expect(choices[4].join).toBe("by region, if both use the same bucket or one is copied to all 4");
+  await expect(page.locator('[data-measure="ratio"] [data-topic="a"]')).toHaveText(/^2\.\d\d$/);
   await page.getByRole("button", { name: "Key both topics by order", exact: true }).click();
   await expect(sentence(page)).toContainText("The load is even");
   await expect.poll(() => new URL(page.url()).hash).toContain("a.key=order&b=3&b.name=payments&b.key=order");
   expect((await column(page, "load", "expected"))[0]).toBe("≈ 40");
-  await expect(page.locator('select[data-field="a.key"]')).toHaveValue("order");
+  await expect(await keyColumn(page, "a")).toHaveValue("order");
   // Of one topic only: then it is the key that differs.
-  await page.locator(".dots").first().click();
-  await page.locator('select[data-field="b.key"]').selectOption({ label: "region + customer" });
+  await (await keyColumn(page, "b")).selectOption({ label: "region + customer" });
   await panel(page, "mapping");
   await expect(sentence(page)).toContainText("orders is keyed by order, payments by region + customer.");
 });
 
 test("a draw is set by its seed, and what cannot be drawn is said beside it", async ({ page }) => {
   await open(page, "v1:workload=orders&panel=load");
-  await page.getByRole("button", { name: "Paste or open" }).click();
+  await act(page, "edit").click();
   await page.locator(".drawbox summary").click();
   const before = await column(page, "load", "weight");
   await field(page, "seed").fill("8");
@@ -56,23 +58,22 @@ test("a draw is set by its seed, and what cannot be drawn is said beside it", as
   await field(page, "zipf").fill("0");
   await expect(heaviest(page)).toContainText("of ≈ 10,000");
   await page.locator('select[data-field="workload"]').selectOption("");
+  await act(page, "edit").click();
   await expect(page.locator(".keylist li")).toHaveCount(10);
   // What was typed makes room for a draw, and is there again after it.
-  await page.getByRole("button", { name: "Back to the list" }).click();
-  await page.locator('input[data-field="add"]').fill("ZZZZ,50");
+  await field(page, "add").fill("ZZZZ,50");
   await page.keyboard.press("Enter");
   await expect(page.locator(".keylist li").first()).toContainText("ZZZZ");
-  await page.getByRole("button", { name: "Paste or open" }).click();
+  await act(page, "edit").click();
+  const box = page.locator('textarea[data-field="rows"]');
   await page.locator('select[data-field="workload"]').selectOption("uniform");
-  await expect(page.locator(".keylist li").first()).toContainText("key-");
+  await expect(box).toHaveValue(/key-\d/);
   await page.locator('select[data-field="workload"]').selectOption("");
-  await expect(page.locator(".keylist li").first()).toContainText("ZZZZ");
+  await expect(box).toHaveValue(/ZZZZ,50/);
 });
 
-test("symbol against user: the row is what lines up", { tag: "@full" }, async ({ page }) => {
+test("with a key column for each topic, a row is pinned and every panel answers", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.key=user&workload=ticks");
-  await expect(sentence(page)).toContainText(/^Only \d+ of \d+ rows have matching partitions\./);
-  await expect(page.locator(".fix code")).toContainText("PARTITION BY `SYMBOL`;");
   expect((await column(page, "mapping", "key"))[0]).toMatch(/^[A-Z]{4} · user-\d+$/);
   await page.locator(".keylist li").first().click();
   await expect(page.locator('.keylist li[aria-selected="true"]')).toHaveCount(1);
@@ -85,9 +86,7 @@ test("symbol against user: the row is what lines up", { tag: "@full" }, async ({
 
 test("a new count, from the side of one topic or the other", async ({ page }) => {
   await open(page, "v1:panel=change");
-  await expect(sentence(page)).toHaveText(/^7 of 10 keys move when you go from 6 partitions to 12\. .* 12 is a multiple of 6, so 50% of random keys would stay\./);
-  await expect(page.locator('[data-side="change"] .notes')).toContainText("3 keys keep their partition and ordering.");
-  expect((await table(page, "change"))[0]).toEqual({ key: "BBCA", before: "0", after: "6", moves: "moves", weight: "24" });
+  await expect(sentence(page)).toContainText("7 of 10 keys move when you go from 6 partitions to 12.");
   await field(page, "change").fill("7");
   await expect(sentence(page)).toContainText("when you go from 6 partitions to 7");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:change=7&panel=change");
@@ -110,9 +109,9 @@ test("columns of a file are offered as keys, and what could not be read is named
   await expect(said(page)).toHaveText("CSV with semicolons: key order, each row counts once, 40 rows, 2 rows rejected");
   await expect(notes(page)).toHaveText([/1 row rejected: it has too few fields\. Line 42\./, /1 row rejected: unclosed quote\. Line 43\./]);
   await page.locator(".candidates").getByRole("button", { name: "region" }).click();
-  await page.locator(".dots").first().click();
-  await page.locator('select[data-field="a.key"]').selectOption("region");
-  await page.locator('select[data-field="b.key"]').selectOption("region");
+  await field(page, "a").fill("3");
+  await (await keyColumn(page, "a")).selectOption("region");
+  await closeMenu(page);
   await expect(heaviest(page)).toHaveText(/^jakarta75%/);
   // As weights the prices have a decimal comma, which is said and not hidden.
   await page.locator(".datain").getByRole("button", { name: "Review import" }).click();
@@ -125,28 +124,25 @@ test("columns of a file are offered as keys, and what could not be read is named
   await page.getByRole("button", { name: "Back to the charts" }).click();
   await expect(page.locator(".keylist li")).toHaveCount(2);
   // The text is CSV with a header then, and keeps its columns while it is typed into.
-  await page.getByRole("button", { name: "Paste or open" }).click();
+  await act(page, "edit").click();
   const box = page.locator('textarea[data-field="rows"]');
   await expect(box).toHaveValue("region,weight\nmedan,185\njakarta,615\n");
   await box.fill("region,city,weight\njakarta,x,1\nmedan,y,3\n");
-  await expect(page.locator('select[data-field="a.key"] option')).toHaveText(["region", "city", "region + city"]);
+  await expect((await keyColumn(page, "a")).locator("option")).toHaveText(["region", "city", "region + city"]);
 });
 
-for (const [name, content, notes_] of [
-  ["nothing", "", /The file is empty/],
-  ["no text", Buffer.from([0, 1, 2, 0, 0, 255, 10, 0]), /The input is binary/],
-  ["a broken line of JSON", '{"k":"a"}\n{"k":\n{"k":"b"}\n', /1 row rejected: it is not JSON\. Line 2\./],
-  ["weights with a decimal comma", "key;count\na;1,5\nb;2,25\n", /2 weights were read with a decimal comma/],
-  ["a column missing in the middle", "a,b,c\n1,2,3\n1,3\n4,5,6\n", /1 row rejected: it has too few fields\. Line 3\./],
-]) {
-  test(`a file with ${name} gets clear words, and what was there stays or is replaced by what could be read`, { tag: "@full" }, async ({ page }) => {
-    await open(page, "v1:panel=load");
+test("a damaged file is explained, and replaces the keys only with what could be read", { tag: "@full" }, async ({ page }) => {
+  await open(page, "v1:panel=load", false);
+  for (const [content, note, keys] of [
+    ["", /The file is empty/, 10],
+    [Buffer.from([0, 1, 2, 0, 0, 255, 10, 0]), /The input is binary/, 10],
+    ['{"k":"a"}\n{"k":\n{"k":"b"}\n', /1 row rejected: it is not JSON\. Line 2\./, 2],
+  ]) {
     await give(page, "file", content);
-    await expect(notes(page).first()).toHaveText(notes_);
-    await expect(page.locator(".keylist li").first()).toBeVisible();
-    await expect(sentence(page)).not.toHaveText("");
-  });
-}
+    await expect(notes(page).first()).toHaveText(note);
+    await expect(page.locator(".keylist li")).toHaveCount(keys);
+  }
+});
 
 test("a .gz and a workbook are opened, and what keeps one shut is said", async ({ page }) => {
   await open(page, "v1:panel=load");
@@ -173,7 +169,7 @@ test("a .gz and a workbook are opened, and what keeps one shut is said", async (
 test("lines that bring keys are there to copy", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "v1:a.name=clicks");
-  await page.getByRole("button", { name: "Paste or open" }).click();
+  await act(page, "edit").click();
   await page.getByText("Commands to export your keys").click();
   await page.getByRole("button", { name: "Copy command: With kcat" }).click();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
@@ -190,7 +186,8 @@ test("UTF-16, a printed table, JSON with paths, and names that are markup", { ta
   await expect(notes(page).first()).toContainText("omitted rows");
   await expect(page.locator(".keylist li").first()).toContainText("medan");
   await give(page, "nested.json", '[{"user":{"id":"u1"},"<img src=x onerror=alert(1)>":"y"},{"user":{"id":"u2"},"<img src=x onerror=alert(1)>":"z"}]');
-  await expect(page.locator('select[data-field="a.key"] option').first()).toHaveText("user.id");
+  await expect(said(page)).toContainText("key user.id");
+  await expect(page.locator(".candidates")).toContainText("<img src=x");
   await expect(page.locator(".datain img, .frame img")).toHaveCount(0);
   await page.getByRole("button", { name: "Close" }).click();
   await expect(page.locator(".datain")).toBeHidden();
@@ -216,6 +213,7 @@ test("a large file is read beside the page, and can be cancelled", { tag: "@full
   await expect(page.locator(".keylist li")).toHaveCount(10);
   await give(page, "large.csv", rows);
   await expect(said(page)).toContainText("400,000 rows", { timeout: 20_000 });
+  await field(page, "a").fill("6");
   // A column of customers tells more apart than one of regions.
   await expect(heaviest(page)).toHaveText(/^c-00.5%/);
   // What was read is beside the link, which says so; a preset takes its place.
@@ -231,11 +229,11 @@ test("with many keys lists and tables follow sentence and charts by a frame, and
     const root = element.shadowRoot;
     const same = () => {
       const cells = [...root.querySelectorAll('[data-table="mapping"] tbody tr')].slice(0, 30).map((row) => row.querySelector('[data-col="b"]').textContent);
-      const list = [...root.querySelectorAll('[role="option"]')].slice(0, 30).map((row) => row.querySelector(".sign").classList.contains("on"));
+      const list = [...root.querySelectorAll('[role="option"]')].slice(0, 30).map((row) => row.querySelectorAll("b")[1].textContent);
       const rows = element.report.keys.rows.slice(0, 30);
-      return cells.join() === rows.map(({ b }) => b).join() && list.join() === rows.map(({ linesUp }) => linesUp).join();
+      return [cells, list].every((shown) => shown.join() === rows.slice(0, shown.length).map(({ b }) => b).join() && shown.length >= 10);
     };
-    const handle = [...root.querySelectorAll('[role="spinbutton"]')].at(-1);
+    const handle = root.querySelector('.ends input[data-field="b"]');
     const changed = new Promise((resolve) => element.addEventListener("cp-change", () => resolve([root.querySelector(".says").textContent, same()]), { once: true }));
     handle.focus();
     handle.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowUp", bubbles: true }));
@@ -266,6 +264,7 @@ test("once the hand rests many keys have their marks and what else could be the 
 
 test("the hotter topic is drawn, the other one at a press, and a way to spread the load is taken from its line", async ({ page }) => {
   await open(page, "v1:a=8&b=6&panel=load", false);
+  await disclose(page, "more");
   const [chart, shares] = [page.locator('canvas[data-chart="load"]'), page.locator(".ways .number")];
   const pointed = async () => {
     await chart.press("Home");

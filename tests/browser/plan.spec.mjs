@@ -1,19 +1,24 @@
 // The Plan tab: from a file to a recommendation, and playing the lag model.
 
-import { axe, expect, field, open, panel, sentence, settled, test } from './support.mjs';
+import { act, axe, closeMenu, expect, field, menu, open, panel, sentence, settled, test } from './support.mjs';
 
-test('four actions lead from a file to a recommendation, and a count can be applied', async ({ page }) => {
+test('a file leads to a recommendation, and a selected count has its command', async ({ page }) => {
   await open(page, '', false);
   await page.locator('input[type="file"]').first().setInputFiles('tests/workloads/tenants.csv');
   await expect(page.locator('.keylist')).toContainText('tenant-01');
+  await field(page, 'a').fill('6');
   await panel(page, 'plan');
   await field(page, 'members').fill('8');
-  await page.locator('[data-value="stable"]').click();
+  await page.locator('select[data-field="plan.keys"]').selectOption('stable');
   await expect(sentence(page)).toContainText('Increase to 23 partitions.');
 
   await page.locator('[data-chart="plan"]').press('End');
   await page.keyboard.press('Enter');
+  await expect(page.locator('.fix .title')).toContainText('48 partitions');
+  await act(page, 'preview').click();
   await expect(page.locator('.fix code')).toContainText('--partitions 48');
+  await act(page, 'back').click();
+  await menu(page, 'rates');
   await field(page, 'rate').fill('-5');
   await expect(field(page, 'rate')).toHaveAccessibleDescription(/positive number/);
   await settled(page);
@@ -21,7 +26,8 @@ test('four actions lead from a file to a recommendation, and a count can be appl
 });
 
 test('a change applies from the current second, and Play pauses off screen', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 400 });
+  await page.clock.install();
+  await page.setViewportSize({ width: 390, height: 260 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, 'growing-lag', false);
   const [play, time] = [page.locator('[data-act="play"]'), page.locator('.player input')];
@@ -30,7 +36,8 @@ test('a change applies from the current second, and Play pauses off screen', asy
   await expect(sentence(page)).toContainText('Lag grows by 216 records/s.');
   await expect(time).toHaveValue('10');
   await play.click();
-  await page.locator('.planner [data-field="a.key"]').selectOption('customer');
+  await (await menu(page, 'rates')).locator('[data-field="a.key"]').selectOption('customer');
+  await closeMenu(page);
   await expect(sentence(page)).toContainText('The backlog drains');
   await expect(page).toHaveURL(/lag\.history=10,12,4,[^;]*;20,12,12,/);
   await axe(page);
@@ -43,6 +50,6 @@ test('a change applies from the current second, and Play pauses off screen', asy
   await expect(page.locator('.charts')).not.toBeInViewport();
   await settled(page);
   const paused = await time.inputValue();
-  await page.waitForTimeout(700);
+  await page.clock.runFor(2000);
   expect(await time.inputValue()).toBe(paused);
 });
