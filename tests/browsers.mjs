@@ -22,11 +22,16 @@ async function look(links) {
   const element = document.querySelector("co-partition");
   await element.settled;
   const seen = [];
-  // The windows differ in width, which decides where the key field is.
+  // The windows differ in width.
   element.style.width = "1200px";
   for (const link of links.split(" ")) {
     element.link = link;
     await element.settled;
+    // A disclosure is rendered when it opens, and keeps its text when the next one does.
+    for (const id of ["checks", "more", "table"]) {
+      element.shadowRoot.querySelector(`.disclosure[data-act="${id}"][aria-expanded="false"]`)?.click();
+      await element.settled;
+    }
     const text = element.shadowRoot.querySelector(".frame").textContent.replace(/\s+/g, " ");
     const isDrawn = [...element.shadowRoot.querySelectorAll("canvas")].some((canvas) => canvas.width > 0);
     seen.push({ link, sentence: element.sentence, isDrawn, text, report: element.report });

@@ -29,7 +29,7 @@ const TEXTS = ["", "0", "1", "7", "64", "1000", "10000", "99999", "-1", "1,5", "
 const KEYS = ["Tab", "Tab", "Tab", "Enter", "Space", "Escape", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End", "Delete", "?", "1", "5", "a", "Control+z"];
 const FIELDS = ["panel=mapping", "panel=alignment", "panel=load", "panel=consumers", "panel=change", "panel=trace", "panel=redis", "panel=producer", "a=1", "a=300", "b=10000", "b=6", "members=1000", "members=9", "assignor=sticky",
   "assignor=cooperative-sticky", "steps=join;leave:0;join;restart:2", "a.client=kafkajs-1", "b.client=sarama-hash", "a.format=int", "rows=a;b;!null,5;%FF", "workload=orders", "workload=uniform&events=100000&keys=50000", "tags=on",
-  "change=9", "change.of=b", "a.null=30", "a.salt=4", "lang=id", "theme=dark", "by=keys", "pin=BBCA", "join=global"];
+  "change=9", "change.of=b", "a.null=30", "a.salt=4", "lang=id", "theme=dark", "by=keys", "pin=BBCA", "join=global", "origin=own", "topics=1"];
 const FILES = [["keys.txt", "a\nb\nc,3\n"], ["orders.csv", "symbol,user,count\nBBCA,u1,3\nTLKM,u2,1\n"], ["rows.json", '[{"k":"a"},{"k":"b","n":2}]'], ["odd.bin", "\0\x01\xff,,\"\n"], ["empty.csv", ""], ["pairs.csv", "v1:a=6&b=8,b,records\n0,0,5\n1,3,2\n,1,4\n"],
   ["many.txt", Array.from({ length: 20_000 }, (_, n) => `user-${n}`).join("\n")]];
 const HANDLES = "button, [role=tab], [role=slider], select, input, textarea, summary, canvas, th, td";

@@ -89,7 +89,6 @@ export async function fileTimes(chrome, rounds) {
         return await result;
       }
       const asked = page.waitForEvent('filechooser');
-      if (way === ours) await page.getByRole('button', { name: 'Paste or open' }).click();
       await (way === ours ? page.locator('[data-act="file"]') : input).click();
       // As long as a person looks for the file.
       await page.waitForTimeout(1500);

@@ -1,7 +1,7 @@
 // The element in an article: it keeps its room, its hands off the scrolling, and its looks whatever the article's are.
 
 import { article, drawn, paragraphs, watchShifts, watchWork } from "./article.mjs";
-import { axe, expect, settled, test } from "./support.mjs";
+import { axe, expect, field, settled, test } from "./support.mjs";
 
 const FIGURE = `<figure><p>With 6 partitions against 8, one of ten keys lines up.</p><svg width="280" height="900" role="img" aria-label="ten keys"><rect width="280" height="900" fill="#ddd"/></svg></figure>`;
 
@@ -102,17 +102,17 @@ test("the wheel scrolls the article, over the chart and over a field that has th
   await article(page, { figure: "<co-partition></co-partition>", before: 3, after: 30 });
   const element = page.locator("co-partition");
   await drawn(element);
-  const field = element.locator('input[type="text"][data-field="a"]');
-  for (const over of [element.locator("canvas").first(), element.locator('[data-scrub="a"]'), field]) {
+  const count = field(element, "a");
+  for (const over of [element.locator("canvas").first(), element.locator('[data-scrub="a"]'), count]) {
     await over.scrollIntoViewIfNeeded();
-    await field.evaluate((field) => field.focus({ preventScroll: true }));
+    await count.evaluate((input) => input.focus({ preventScroll: true }));
     const from = await page.evaluate(() => scrollY);
     const box = await over.boundingBox();
     await page.mouse.move(box.x + 40, Math.max(box.y, 0) + Math.min(box.height / 2, 40));
     await page.mouse.wheel(0, 120);
     await expect.poll(() => page.evaluate(() => scrollY)).toBe(from + 120);
   }
-  expect(await field.inputValue()).toBe("6");
+  expect(await count.inputValue()).toBe("6");
   // By touch a chart scrolls either way, and a count in the sentence up and down.
   const touch = (selector) => element.locator(selector).first().evaluate((node) => getComputedStyle(node).touchAction);
   expect(await touch("canvas")).toBe("manipulation");
@@ -198,7 +198,7 @@ test("a figure opens in the full page with one click, as it stands", async ({ pa
   const full = await opened;
   await expect(full.locator("co-partition .frame")).toBeVisible();
   expect(await full.evaluate(() => document.querySelector("co-partition").link)).toBe(await element.evaluate((element) => element.link));
-  await expect(full.locator('input[type="text"][data-field="a"]')).toHaveValue("13");
+  await expect(field(full, "a")).toHaveValue("13");
 });
 
 test("a host sets looks by parts and custom properties, and no more than that", { tag: "@full" }, async ({ page }) => {
@@ -223,8 +223,11 @@ test("a host sets looks by parts and custom properties, and no more than that", 
   expect(await look("button.step", "boxSizing", "paddingTop", "cursor")).toEqual(["border-box", "0px", "pointer"]);
   await expect(element.locator(".foot")).toBeHidden();
   // Every part that is promised is there.
-  const parts = await element.evaluate(({ shadowRoot }) => [...shadowRoot.querySelectorAll("[part]")].map((node) => node.getAttribute("part")).sort());
-  expect(parts).toEqual(["charts", "controls", "figure", "fix", "footer", "frame", "full", "keys", "legend", "notice", "sentence", "tables", "tabs", "verdict"]);
+  const parts = () => element.evaluate(({ shadowRoot }) => [...shadowRoot.querySelectorAll("[part]")].map((node) => node.getAttribute("part")).sort());
+  const common = ["charts", "controls", "figure", "frame", "legend", "notice", "sentence", "tables"];
+  expect(await parts()).toEqual([...common, "footer", "full"].sort());
+  await element.evaluate((element) => { element.controls = "all"; });
+  await expect.poll(parts).toEqual([...common, "fix", "keys", "tabs", "toolbar", "verdict"].sort());
 });
 
 for (const scheme of ["light", "dark"]) {

@@ -3,14 +3,15 @@
 import { readFileSync } from "node:fs";
 
 import { article } from "./article.mjs";
-import { axe, expect, go, open, panel, settled, test, typeKeys } from "./support.mjs";
+import { axe, closeMenu, disclose, expect, go, menu, open, panel, settled, test, typeKeys } from "./support.mjs";
 
 const share = (page) => page.locator(".share");
+const opener = (page) => page.locator('[data-menu="share"]');
 const act = (page, name) => page.locator(`:is(.share, .embed-dialog) [data-act="${name}"]`);
 
 /** Opens the share box. */
 async function openBox(page) {
-  if (!(await share(page).isVisible())) await page.locator(".sharing").click();
+  await menu(page, "share");
   await expect(act(page, "copy-link")).toBeVisible();
 }
 
@@ -71,7 +72,8 @@ test.describe("pictures", () => {
 function picture(place, chart, link) {
   test(`the pictures of ${chart} are the drawn one, light and dark (${place})`, { tag: place === 0 ? [] : "@full" }, async ({ page }) => {
     for (const theme of ["light", "dark"]) {
-      await open(page, `${link}&theme=${theme}`);
+      await open(page, `${link}&theme=${theme}`, false);
+      if (chart === "by-count") await disclose(page, "more");
       await openBox(page);
       const choice = share(page).getByLabel("Chart", { exact: true });
       if (await choice.isVisible()) await choice.selectOption(chart);
@@ -276,9 +278,11 @@ test("a spreadsheet gets no formula, and the page reads the same keys out of its
   }, [...sheet.bytes]);
   expect(Buffer.from(read).toString()).toBe(exact.bytes.toString());
   // And as a person opens it.
+  await closeMenu(page);
   await go(page, "v1:rows=other");
   await page.locator('co-partition input[type="file"]').setInputFiles({ name: sheet.name, mimeType: "text/csv", buffer: sheet.bytes });
   await expect(page.locator(".datain .said")).toContainText(`${keys.length} rows`);
+  await page.locator('.says [data-field="a"]').fill("6");
   await expect(page.locator('[data-table="mapping"] tbody th').first()).toHaveText("=1+1");
 });
 
@@ -306,12 +310,11 @@ test("Markdown for a ticket has the fix that is shown, its lines and what it cos
   await open(page, "v1:b.client=sarama-hash&b=6");
   await openBox(page);
   const text = await copied(page, act(page, "copy-markdown"));
-  const fix = await page.evaluate(() => {
-    const { shadowRoot } = document.querySelector("co-partition");
-    return [".fix code", ".fix .cost"].map((part) => shadowRoot.querySelector(part).textContent.trim());
-  });
+  await closeMenu(page);
+  await page.locator('[data-act="preview"]').click();
+  const command = await page.locator(".fix code").textContent();
   expect(text).toContain("- notifications: 6 partitions, producer Sarama, key format text, UTF-8\n");
-  expect(text).toContain(`\n\n\`\`\`\n${fix[0]}\n\`\`\`\n\n`);
+  expect(text).toContain(`\n\n\`\`\`\n${command}\n\`\`\`\n\n`);
   expect(text).toMatch(/^\*\*Fix: Set the producer of notifications to .+\.\*\* Needs Sarama 1.* Old records are not moved/m);
 });
 
@@ -382,7 +385,7 @@ test("the link is the page's, and says what was typed into it", async ({ page, b
   expect(await copied(page, act(page, "copy-link"))).toBe(`${baseURL}#v1:b=6&rows=secret;other`);
   await go(page, "v1:b=6&rows=secret;other&lang=id");
   await expect(share(page)).toContainText("Link dan kodenya memuat key yang diketik.");
-  await expect(page.locator(".sharing")).toHaveText("Bagikan");
+  await expect(opener(page)).toHaveText("Bagikan");
 });
 
 test("where the clipboard is refused the text is there to be copied by hand", { tag: "@full" }, async ({ page }) => {
@@ -407,15 +410,17 @@ test("a frame that may not save says so, and shows what it made", { tag: "@full"
   await page.route("**/host.html", (route) => route.fulfill({ contentType: "text/html", body: html }));
   await page.goto("/host.html");
   const inner = page.frameLocator("iframe");
-  await inner.locator(".sharing").click();
+  await opener(inner).click();
   await inner.locator('[data-act="save-png"]').click();
   await expect(inner.locator(".share")).toContainText("Downloads are blocked in this frame. Right-click");
   await expect(inner.locator(".share img")).toBeVisible();
   expect(await inner.locator(".share img").evaluate((image) => image.decode().then(() => image.naturalWidth))).toBeGreaterThan(700);
-  await inner.locator(".tablebutton").click();
+  await page.keyboard.press("Escape");
+  await inner.locator('[data-act="table"]').click();
   await inner.locator(".csv:visible").click();
   await expect(inner.locator(".share")).toContainText("Downloads are blocked in this frame. Copy the selected text");
   await expect(inner.locator(".share img")).toBeHidden();
+  await expect(inner.locator(".share textarea")).toBeFocused();
   expect(await inner.locator(".share textarea").inputValue()).toMatch(/^key,market-updates,notifications,lines up,weight\nBBCA,/);
   problems.splice(0);
 });
@@ -429,7 +434,7 @@ test("nothing of it is loaded before it is wanted, and what cannot be loaded is 
   await panel(page, "alignment");
   await settled(page);
   expect(asked).toEqual([]);
-  await page.locator(".sharing").click();
+  await opener(page).click();
   await expect(share(page)).toContainText("Could not load this feature.");
   expect(asked.length).toBeGreaterThan(0);
   problems.splice(0);
@@ -454,15 +459,15 @@ test("each of two elements has its own box", { tag: "@full" }, async ({ page }) 
 
 test("the keyboard opens, uses and closes it", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:");
-  await page.locator(".sharing").focus();
+  await opener(page).focus();
   await page.keyboard.press("Enter");
-  await expect(page.locator(".sharing")).toHaveAttribute("aria-expanded", "true");
+  await expect(opener(page)).toHaveAttribute("aria-expanded", "true");
   await expect(act(page, "copy-link")).toBeVisible();
   await page.keyboard.press("Tab");
   await expect(act(page, "copy-link")).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(share(page)).toBeHidden();
-  await expect(page.locator(".sharing")).toBeFocused();
+  await expect(opener(page)).toBeFocused();
 });
 
 for (const [width, lang] of [[320, "id"], [360, "en"], [768, "id"], [1280, "en"]])
@@ -471,7 +476,7 @@ for (const [width, lang] of [[320, "id"], [360, "en"], [768, "id"], [1280, "en"]
     await open(page, `v1:panel=alignment&rows=a;b&lang=${lang}&theme=${width % 3 ? "dark" : "light"}`);
     await openBox(page);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
-    const small = await page.locator(".share button, .share select, .csv:visible").evaluateAll((all) =>
+    const small = await page.locator(".share button:visible, .share select:visible, .csv:visible").evaluateAll((all) =>
       all.map((one) => one.getBoundingClientRect()).filter(({ width, height }) => width < 24 || height < 24).length);
     expect(small).toBe(0);
     expect(await page.locator("[aria-live]").count()).toBe(1);
@@ -501,16 +506,16 @@ test("a short address is a preset", async ({ page }) => {
   await open(page, "hot-region");
   const element = page.locator("co-partition");
   expect(await element.evaluate(({ report }) => [report.settings.panel, report.settings.a.name, report.issues])).toEqual(["load", "orders", []]);
-  await expect(page.locator("#name")).toHaveText("Hot region");
+  await expect(page.locator(".origin .tag")).toHaveText("Example: Hot region");
 });
 
 test("where the site has a page for each preset, its address is copied, as long as nothing is changed", async ({ page }) => {
   await open(page, "hot-region");
   await page.evaluate(() => document.head.append(Object.assign(document.createElement("meta"), { name: "copartition-pages", content: "https://example.org/keys/" })));
   await openBox(page);
-  for (const button of [page.locator("#copy"), act(page, "copy-link")]) expect(await copied(page, button)).toBe("https://example.org/keys/hot-region/");
+  expect(await copied(page, act(page, "copy-link"))).toBe("https://example.org/keys/hot-region/");
   await go(page, "v1:a=7");
-  for (const button of [page.locator("#copy"), act(page, "copy-link")]) expect(await copied(page, button)).toMatch(/#v1:a=7$/);
+  expect(await copied(page, act(page, "copy-link"))).toMatch(/#v1:a=7$/);
 });
 
 test("the embed preview follows theme and width, and the iframe fits a phone without its script", async ({ page }) => {
@@ -533,6 +538,8 @@ test("keys that do not fit in a link are embedded only as a static figure", asyn
   await open(page, "", false);
   await typeKeys(page, Array.from({ length: 3000 }, (_, n) => `customer-account-number-${n}`).join("\n"));
   await expect.poll(() => page.locator("co-partition").evaluate(({ report }) => report.linkComplete)).toBe(false);
+  await page.locator('.says [data-field="a"]').fill("6");
+  await settled(page);
   await openBox(page);
   await act(page, "embed").click();
   await expect(page.getByRole("dialog")).toContainText("too large for a link");

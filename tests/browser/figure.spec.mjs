@@ -25,12 +25,14 @@ const ROWS = 40;
 /** Answer and table of the page as it stands. */
 const ofPage = (page) => page.locator("co-partition").evaluate((element, most) => {
   const root = element.shadowRoot;
-  const text = (node) => (node?.textContent ?? "").replace(/\s+/g, " ").trim();
+  // A field in a sentence counts as its value.
+  const written = (node) => node.selectedOptions?.[0].text ?? node.value ?? node.data ?? [...node.childNodes].map(written).join("");
+  const text = (node) => (node?.textContent ?? node ?? "").replace(/\s+/g, " ").trim();
   const side = [...root.querySelectorAll(".side > :has(table)")].find((one) => !one.hidden);
   const cells = (row) => [...row.children].map((cell) => [cell.dataset.col, text(cell)]);
   return {
     lead: text(root.querySelector(".says strong")),
-    reason: [...root.querySelectorAll(".says strong + span, .assumed > span")].map(text).join(" "),
+    reason: text([...root.querySelectorAll(".says strong + span, .assumed:not([hidden])")].map(written).join(" ")),
     caption: text(side.querySelector("caption span")),
     heads: cells(side.querySelector("thead tr:last-child")),
     rows: [...side.querySelector("tbody").children].slice(0, most).map(cells),

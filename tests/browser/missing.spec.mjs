@@ -1,6 +1,6 @@
 // Files that do not load, or only in part: what a person is told, and what another try does.
 
-import { axe, expect, open, sentence, settled, test } from "./support.mjs";
+import { axe, expect, menu, open, sentence, settled, test } from "./support.mjs";
 
 const ways = {
   "is missing": (route) => route.abort(),
@@ -18,8 +18,8 @@ for (const [file, how, said = file, tag = "@full"] of [
   ["page/main.js", "is missing", "main.js", ""],
   ["page/main.js", "is cut off"],
   // The browser does not say which module of many it was.
-  ["element/stage.js", "is missing", "main.js"],
-  ["element/stage.js", "is cut off"],
+  ["element/controller.js", "is missing", "main.js"],
+  ["element/controller.js", "is cut off"],
   ["pkg/copartition.js", "is missing"],
   ["pkg/copartition.js", "is cut off"],
   ["pkg/copartition_bg.wasm", "is missing"],
@@ -43,7 +43,7 @@ for (const [file, how, said = file, tag = "@full"] of [
     await again(page).click();
     await expect(sentence(page)).toContainText("All 10 keys have matching partitions.");
     await expect(line).toHaveCount(0);
-    await expect(page.getByRole("button", { name: "Copy link" })).toBeVisible();
+    await expect(page.getByRole("button", { name: "Share" })).toBeVisible();
     problems.splice(0);
   });
 
@@ -51,7 +51,7 @@ test("a style sheet of the page that is missing is named, and the page works", {
   await page.route("**/first.css", ways["is missing"]);
   await open(page, "v1:b=6");
   await expect(page.locator(".missing")).toContainText("first.css");
-  await expect(page.getByRole("button", { name: "Copy link" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Share" })).toBeVisible();
   problems.splice(0);
 });
 
@@ -94,7 +94,8 @@ test("another link, or the network, is another try", { tag: "@full" }, async ({ 
 test("without a network the language stays, a sentence says why, and later it can be chosen", async ({ page, context, problems }) => {
   await open(page, "v1:b=6");
   await settled(page);
-  const [english, indonesian] = [page.getByRole("button", { name: "English" }), page.getByRole("button", { name: "Bahasa Indonesia" })];
+  const settings = await menu(page, "settings");
+  const [english, indonesian] = ["en", "id"].map((lang) => settings.locator(`[data-field="lang"][data-value="${lang}"]`));
   await context.setOffline(true);
   await indonesian.click();
   await expect(page.locator("co-partition [part=notice]")).toContainText("Could not load that language");

@@ -4,7 +4,7 @@
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { watchShifts } from "../browser/article.mjs";
-import { expect, settled, test as base } from "../browser/support.mjs";
+import { expect, menu, panel, settled, test as base } from "../browser/support.mjs";
 import { choices } from "../engine.mjs";
 import { serve } from "./server.mjs";
 
@@ -82,7 +82,7 @@ async function opensInFull(context, figure) {
   const full = page.locator("co-partition");
   expect(await drawn(full)).toBe(sentence);
   expect(await full.evaluate((element) => element.link)).toBe(link);
-  await expect(full.locator('[role="tab"]')).toHaveCount(8);
+  await expect(full.getByRole("tablist")).toBeVisible();
   await page.close();
 }
 
@@ -377,7 +377,9 @@ test("copartition.html opens from disk, reads a file, and asks for nothing", asy
   expect(await drawn(element)).toBe(await fullPageSays(context, hosts, "v1:"));
   await readsAFile(page, element);
   // Its link brings all of it back.
-  await expect.poll(() => page.url()).toContain("#v1:");
+  await element.locator('.says [data-field="a"]').fill("6");
+  await expect.poll(() => element.evaluate(({ report }) => report.missing)).toEqual([]);
+  await expect.poll(() => element.evaluate(({ link }) => location.hash === `#${link}`)).toBe(true);
   await page.reload();
   await drawn(element);
   // What reads workbooks would have to be fetched.
@@ -390,7 +392,7 @@ test("copartition.html teaches without a network, and the folder beside it says 
   await context.setOffline(true);
   const { element, outside } = await openFile(page);
   await drawn(element);
-  await page.getByRole("link", { name: "Lessons" }).click();
+  await (await menu(page, "examples")).locator('[data-act="lessons"]').click();
   await expect(page.locator(".ask h2")).toHaveText("Which partition do they go to?");
   await page.keyboard.press("3");
   await expect(page.locator("[data-answer] .compared")).toHaveText("Correct.");
@@ -403,18 +405,16 @@ test("copartition.html teaches without a network, and the folder beside it says 
 
 test("copartition.html has every panel in both languages", FULL, async ({ page }) => {
   const { element, outside } = await openFile(page);
-  const tabs = element.locator('[role="tab"]');
-  await expect(tabs).toHaveCount(8);
+  const panels = ["mapping", "producer", "alignment", "load", "consumers", "plan", "trace", "redis"];
   for (const lang of ["id", "en"]) {
-    await page.locator(`button[data-field="lang"][data-value="${lang}"]`).click();
+    await (await menu(page, "settings")).locator(`button[data-field="lang"][data-value="${lang}"]`).click();
     await expect(page.locator("html")).toHaveAttribute("lang", lang);
     const said = new Set();
-    for (const tab of await tabs.all()) {
-      await tab.click();
-      await expect(tab).toHaveAttribute("aria-selected", "true");
+    for (const id of panels) {
+      await panel(page, id);
       said.add(await element.evaluate((element) => element.sentence));
     }
-    expect(said.size).toBe(8);
+    expect(said.size).toBe(panels.length);
   }
   expect(outside()).toEqual([]);
 });
