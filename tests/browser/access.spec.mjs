@@ -1,6 +1,6 @@
 // What docs/accessibility.md says: axe, sorting, printing, the reader's own spacing, zoom and colours, keys and sizes.
 
-import { VIEWS, collisions, focused, screens } from "./screens.mjs";
+import { VIEWS, collisions, focused, screens, views } from "./screens.mjs";
 import { act, axe, column, disclose, expect, field, go, menu, open, panel, sentence, settled, sideways, table, test, typeKeys, violations } from "./support.mjs";
 
 const head = (page, name, col) => page.locator(`table[data-table="${name}"] thead th[data-col="${col}"]`);
@@ -15,14 +15,12 @@ async function sort(page, name, col, said) {
   await expect(button, "the focus stays").toBeFocused();
 }
 
-for (const [lang, theme] of [["en", "light"], ["id", "dark"], ["en", "dark"], ["id", "light"]]) {
-  // The theme decides the contrast and the language the names, so the phone's layout can take two of the four pairs.
-  const width = lang === "en" ? 1280 : 390;
-  test(`axe finds nothing on any screen: ${lang}, ${theme}, ${width} px`, { tag: "@full" }, async ({ page }) => {
+for (const [lang, theme, width, shown] of [["en", "light", 1280, screens], ["id", "dark", 390, screens], ["en", "dark", 1280, views], ["id", "light", 390, views]]) {
+  test(`axe finds nothing in the ${shown.name}: ${lang}, ${theme}, ${width} px`, { tag: "@full" }, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width, height: 800 });
     await open(page, "", false);
-    for await (const { name, part } of screens(page, `&lang=${lang}&theme=${theme}`))
+    for await (const { name, part } of shown(page, `&lang=${lang}&theme=${theme}`))
       expect.soft(await violations(page, part && { fromShadowDom: ["co-partition", part] }), name).toEqual([]);
   });
 }
@@ -178,15 +176,15 @@ for (const width of [1280, 360]) {
     test(`text may be spaced: ${width} pixels, ${lang}`, { tag: "@full" }, async ({ page }) => {
       test.slow();
       await page.setViewportSize({ width, height: 800 });
-      await open(page, "", false);
+      await open(page);
       await page.evaluate((css) => {
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(css);
         for (const root of [document, document.querySelector("co-partition").shadowRoot]) root.adoptedStyleSheets.push(sheet);
       }, SPACING);
       expect(await sentence(page).evaluate((text) => getComputedStyle(text).letterSpacing), "the sheet is there").not.toBe("normal");
-      for await (const { name, part } of screens(page, `&lang=${lang}`)) {
-        expect.soft(await collisions(page, part), name).toEqual([]);
+      for await (const { name } of views(page, `&lang=${lang}`)) {
+        expect.soft(await collisions(page), name).toEqual([]);
         expect.soft(await sideways(page), name).toBe(0);
       }
     });

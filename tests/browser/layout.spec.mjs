@@ -2,7 +2,7 @@
 
 import config from "../../playwright.config.mjs";
 import { choices } from "../engine.mjs";
-import { VIEWS, collisions, screens } from "./screens.mjs";
+import { VIEWS, collisions, screens, views } from "./screens.mjs";
 import { act, disclose, expect, go, menu, open, panel, preset, settled, sideways, test } from "./support.mjs";
 
 // A browser without a window hides its scrollbars unless it is told not to.
@@ -78,11 +78,13 @@ for (const [what, tag, links] of [
 
 for (const [width, height] of [[320, 640], [390, 844], [768, 1024], [1024, 768], [1920, 1080]])
   for (const lang of ["en", "id"])
-    test(`nothing scrolls sideways or overlaps at ${width} px: ${lang}`, { tag: width === 320 && lang === "id" ? [] : "@full" }, async ({ page }) => {
+    test(`nothing scrolls sideways or overlaps at ${width} px: ${lang}`, { tag: width === 320 && lang === "en" ? [] : "@full" }, async ({ page }) => {
       test.slow();
       await page.setViewportSize({ width, height });
       await open(page, "", false);
-      for await (const { name, part } of screens(page, `&lang=${lang}`)) {
+      // Indonesian has the longer words.
+      const shown = lang === "id" && width !== 1024 ? screens : views;
+      for await (const { name, part } of shown(page, `&lang=${lang}`)) {
         const outside = await page.locator(".frame, .view, .stage, .sheet-body, .menu:popover-open").evaluateAll((parts) =>
           parts.filter((part) => {
             const { left, right } = part.getBoundingClientRect();

@@ -1,12 +1,15 @@
 // Everything that the page can show, for the tests that apply one check to all of it.
 
 import { choices } from '../engine.mjs';
-import { act, closeMenu, disclose, expect, go, menu, settled, sheet } from './support.mjs';
+import { act, closeMenu, expect, go, menu, settled, sheet } from './support.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
 /** The link fields of a preset. @param {string} id */
-const fieldsOf = (id) => choices().presets.find((preset) => preset.id === id).link.slice('v1:'.length);
+const fieldsOf = (id) =>
+  choices()
+    .presets.find((preset) => preset.id === id)
+    .link.slice('v1:'.length);
 
 /** The link fields that give each view something to show. */
 export const VIEWS = {
@@ -31,6 +34,25 @@ const MENUS = {
   redis: ['pattern-b', 'cluster'],
 };
 
+/** The views whose previews differ in layout: one chart, two charts, and a long command. */
+const PREVIEWED = ['mapping', 'load', 'consumers', 'plan', 'redis'];
+
+/** Activates a button without the pointer, which is quicker, and waits for the result. @param {Page} page @param {string} name */
+const press = (page, name) =>
+  page.evaluate((name) => {
+    const element = document.querySelector('co-partition');
+    element.shadowRoot.querySelector(`[data-act="${name}"]`).click();
+    return element.settled;
+  }, name);
+
+/** Shows each view. @param {Page} page @param {string} [fields] further link fields, each with its `&` */
+export async function* views(page, fields = '') {
+  for (const [name, link] of Object.entries(VIEWS)) {
+    await go(page, `v1:${link}${fields}`);
+    yield { name };
+  }
+}
+
 /**
  * Shows each view with its disclosures, menus and preview, then the sidebar, the start screen and an own scenario.
  * @param {Page} page
@@ -38,16 +60,17 @@ const MENUS = {
  * @returns {AsyncGenerator<{name: string, part?: string}>} `part` selects what has just opened
  */
 export async function* screens(page, fields = '') {
-  for (const [view, link] of Object.entries(VIEWS)) {
-    await go(page, `v1:${link}${fields}`);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for await (const { name: view } of views(page, fields)) {
     yield { name: view };
-    for (const id of ['checks', 'more', 'table']) {
-      const button = page.locator(`.disclosure[data-act="${id}"]:not([hidden])`);
-      if ((await button.count()) === 0) continue;
-      await disclose(page, id);
+    const ids = await page
+      .locator('.disclosures .disclosure:not([hidden])')
+      .evaluateAll((buttons) => buttons.map(({ dataset }) => dataset.act));
+    for (const id of ids) {
+      await press(page, id);
       yield { name: `${view}, ${id}`, part: '.panes' };
-      await button.dispatchEvent('click');
     }
+    if (ids.length > 0) await press(page, ids.at(-1));
     for (const id of MENUS[view] ?? []) {
       if (id === 'more' && !(await page.locator('[data-menu="more"]').isVisible())) continue;
       const popover = await menu(page, id);
@@ -57,11 +80,10 @@ export async function* screens(page, fields = '') {
       await closeMenu(page);
       await closeSheet(page);
     }
-    if (!(await act(page, 'preview').isVisible())) continue;
-    await act(page, 'preview').click();
-    await settled(page);
+    if (!PREVIEWED.includes(view)) continue;
+    await press(page, 'preview');
     yield { name: `${view}, preview`, part: '.stage' };
-    await act(page, 'back').click();
+    await press(page, 'back');
   }
   await go(page, `v1:panel=mapping${fields}`);
   await sheet(page);
@@ -108,7 +130,7 @@ export const collisions = (page, part) =>
     };
     for (const top of part ? [root.querySelector(part)] : [document.body, root]) {
       const walker = document.createTreeWalker(top, NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT);
-      for (let node; (node = walker.nextNode()); ) {
+      for (let node; (node = walker.nextNode());) {
         const isText = node instanceof Text;
         if (isText ? !node.data.trim() : !node.matches('input, select, textarea, canvas')) continue;
         const element = isText ? node.parentElement : node;

@@ -53,8 +53,8 @@ test("a key is added, several when several lines are pasted, and a table when it
   await expect(add).toHaveValue("");
   await paste(add, "ADRO\t5\nBRIS\t6\n");
   const keys = page.locator(".keylist li .name");
-  // The example's keys go; the typed one stays.
-  await expect(keys).toHaveText(["BBNI", "BRIS", "ADRO"]);
+  // An own scenario inherits nothing from the example.
+  await expect(keys).toHaveText(["BRIS", "ADRO"]);
   await field(page, "a").fill("6");
 
   // A few cells of a spreadsheet.
@@ -171,6 +171,9 @@ test("a menu opens by keyboard, and Escape or a choice gives the focus back to i
     await expect(button).toBeFocused();
     await expect(button).toHaveAttribute("aria-expanded", "false");
   }
+  // The page's own link is part of the menu.
+  await (await menu(page, "settings")).locator('[data-act="keep"]').press("Tab");
+  await expect(page.locator("#help")).toBeFocused();
   await page.locator('[data-menu="examples"]').press("Enter");
   for (const key of ["Tab", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
