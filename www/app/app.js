@@ -70,6 +70,10 @@ export class App {
       command: () => this.#redis.command,
     });
     this.#tabs = new Tabs(plan.edit, this.#view, signal);
+    const openPanel = (/** @type {string} */ panel) => {
+      this.#tabs.follow(panel);
+      actions.edit('panel', panel);
+    };
     this.#answer = new Answer(context, parts.sentence, adopt, [status.warnings, parts.notice.element]);
     this.#controls = new Controls(context, plan, () => this.#redis.command);
     this.#comparison = new Comparison(context);
@@ -77,8 +81,8 @@ export class App {
       panes,
       row,
       element: opened,
-    } = (this.#disclosures = new Disclosures(context, legend.element, () => this.#refresh()));
-    this.#fix = new FixBar(context, () => this.#tabs.focus());
+    } = (this.#disclosures = new Disclosures(context, legend.element, () => this.#refresh(), openPanel));
+    this.#fix = new FixBar(context, () => this.#tabs.focus(), openPanel);
 
     const main = el('div', { class: 'main-chart' }, this.#comparison.after, parts.instead, plan.playback);
     this.#charts.append(this.#comparison.element, main, parts.help);

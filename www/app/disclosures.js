@@ -41,8 +41,9 @@ export class Disclosures {
    * @param {import('../element/controller.js').Context} context
    * @param {HTMLElement} legend
    * @param {() => void} onOpen renders what has been opened
+   * @param {(panel: string) => void} openPanel
    */
-  constructor({ actions, signal }, legend, onOpen) {
+  constructor({ signal }, legend, onOpen, openPanel) {
     this.#onOpen = onOpen;
     this.#buttons = IDS.map((id) => {
       const pane = Object.assign(this.panes[id], { id: freshId(), className: 'pane', hidden: true });
@@ -50,7 +51,7 @@ export class Disclosures {
       setAttribute(toggle, 'aria-controls', pane.id);
       return toggle;
     });
-    this.#trace = button('link under', 'trace', () => actions.edit('panel', 'trace'), signal);
+    this.#trace = button('link under', 'trace', () => openPanel('trace'), signal);
     const unfold = () => setAttribute(this.#details, 'aria-expanded', String(this.#details.ariaExpanded !== 'true'));
     this.#details = button('disclosure details', 'details', unfold, signal);
     setAttribute(this.#details, 'aria-expanded', 'false');

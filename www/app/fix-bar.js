@@ -22,6 +22,7 @@ function instructions({ command, isLine }, words) {
 export class FixBar {
   #actions;
   #refocus;
+  #openPanel;
   /** @type {Now | null} */
   #now = null;
   /** @type {Fix[]} */
@@ -30,16 +31,28 @@ export class FixBar {
   #chosen = '';
   /** Whether such a fix shows its risks. */
   #isExpanded = false;
+  /** Paper has no preview, so the command is printed with the bar. */
+  #isPrinted = false;
   /** @type {Fix | null} */
   shown = null;
   element = el('section', { class: 'fix', part: 'fix' });
   /** Advice, and what other panels found. */
   also = el('div', { class: 'also' });
 
-  /** @param {import('../element/controller.js').Context} context @param {() => void} refocus takes the focus if its button has gone */
-  constructor({ actions, signal }, refocus) {
+  /**
+   * @param {import('../element/controller.js').Context} context
+   * @param {() => void} refocus takes the focus if its button has gone
+   * @param {(panel: string) => void} openPanel
+   */
+  constructor({ actions, signal }, refocus, openPanel) {
     this.#actions = actions;
     this.#refocus = refocus;
+    this.#openPanel = openPanel;
+    const print = (/** @type {Event} */ { type }) => {
+      this.#isPrinted = type === 'beforeprint';
+      if (this.#now) this.update(this.#now);
+    };
+    for (const type of ['beforeprint', 'afterprint']) addEventListener(type, print, { signal });
     for (const part of [this.element, this.also])
       part.addEventListener('click', ({ target }) => this.#click(/** @type {Element} */ (target).closest('button')), {
         signal,
@@ -59,8 +72,7 @@ export class FixBar {
       case 'copy':
         return void this.#copy(pressed, now);
       case 'panel':
-        this.#refocus();
-        return actions.edit('panel', pressed.value);
+        return this.#openPanel(pressed.value);
       case 'risks':
         this.#isExpanded = !this.#isExpanded;
         return this.update(now);
@@ -134,7 +146,7 @@ export class FixBar {
       ),
       ...(canPreview ? [button('preview', words.text('page.preview'))] : expand),
     );
-    if (canPreview) return [head];
+    if (canPreview && !this.#isPrinted) return [head];
     return [head, instructions(fix, words), ...(isExpanded ? [this.#risks(fix, now), ...this.#others(fix, now)] : [])];
   }
 

@@ -33,14 +33,18 @@ export class Menu {
     const toggle = (/** @type {Event} */ event) => {
       this.#isOpen = /** @type {ToggleEvent} */ (event).newState === 'open';
       setAttribute(this.button, 'aria-expanded', String(this.#isOpen));
-      if (!this.#isOpen) return;
+      if (!this.#isOpen) {
+        // Inside a shadow root, the browser does not return the focus by itself.
+        if (this.popover.matches(':focus-within')) this.button.focus({ preventScroll: true });
+        return;
+      }
       if (!this.#content) this.popover.append((this.#content = build(this)).element);
       if (this.#now) this.#content.update(this.#now);
       this.#place();
     };
     this.popover.addEventListener('beforetoggle', toggle, { signal });
-    const leave = (/** @type {FocusEvent} */ { relatedTarget }) =>
-      relatedTarget instanceof Node && !this.element.contains(relatedTarget) && this.close();
+    const leave = (/** @type {FocusEvent} */ { relatedTarget: next }) =>
+      next instanceof Element && !this.element.contains(next.assignedSlot ?? next) && this.close();
     this.element.addEventListener('focusout', leave, { signal });
   }
 

@@ -25,6 +25,8 @@ export class Tabs {
   /** @type {Map<string, HTMLButtonElement>} */
   #tabs = new Map();
   #selected = 'mapping';
+  /** The panel whose tab takes the focus once it is shown. */
+  #awaited = '';
 
   /** @param {import('../ui/controls.js').Edit} edit @param {HTMLElement} panel @param {AbortSignal} signal */
   constructor(edit, panel, signal) {
@@ -68,6 +70,11 @@ export class Tabs {
     this.focus();
   }
 
+  /** Moves the focus to a panel that is about to open, since the button that opens it goes away. @param {string} panel */
+  follow(panel) {
+    this.#awaited = panel;
+  }
+
   focus() {
     this.#tabs.get(this.#selected)?.focus({ preventScroll: true });
   }
@@ -87,6 +94,8 @@ export class Tabs {
       setAttribute(tab, 'tabindex', isSelected ? 0 : -1);
       if (isSelected) setAttribute(this.#panel, 'aria-labelledby', tab.id);
     }
+    if (this.#awaited === report.settings.panel) this.#tabs.get(this.#selected)?.focus();
+    this.#awaited = '';
     this.#more.update(now, words.text('page.more'));
   }
 }

@@ -8,6 +8,9 @@ import { Menu, button, setting } from './menu.js';
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/controller.js').Context} Context */
 
+/** Each language by its own name. @type {Record<string, string>} */
+const LANGUAGES = { en: 'English', id: 'Indonesia' };
+
 /** @param {Context} context @param {Menu} menu @returns {import('./menu.js').Content} */
 function settings({ actions, choices, signal }, menu) {
   const language = new Choice('lang', choices.langs, actions.edit, signal);
@@ -21,7 +24,7 @@ function settings({ actions, choices, signal }, menu) {
     element: el('div', {}, ...rows.map((row) => row.element), el('hr'), redo, keep, el('slot', { name: 'settings' })),
     update({ state, report, words, before }) {
       ['page.language', 'page.theme'].forEach((id, row) => setText(rows[row].label, words.text(id)));
-      language.update(words.lang, words.text('page.language'), (id) => id.toUpperCase());
+      language.update(words.lang, words.text('page.language'), (id) => LANGUAGES[id]);
       theme.update(report.settings.theme, words.text('page.theme'), (id) => words.text(`page.${id}`));
       setText(redo, words.text('page.redo'));
       setAttribute(redo, 'aria-disabled', String(state.future.length === 0));
