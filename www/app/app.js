@@ -21,6 +21,9 @@ import { Toolbar } from './toolbar.js';
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/engine.js').Pick} Pick */
 
+/** What a view is about: another panel or example starts at its top. @param {Now} now */
+const subjectOf = ({ report, state }) => `${report.settings.panel} ${state.scenario.example?.id}`;
+
 export class App {
   #context;
   #parts;
@@ -154,7 +157,7 @@ export class App {
   update(now) {
     const parts = this.#parts;
     const { report, words, preview } = now;
-    const previous = parts.now?.report.settings.panel;
+    const previous = parts.now;
     const drawn = preview ? { ...now, report: preview.report, said: preview.said } : now;
     const wasStart = this.element.hasAttribute('data-start');
     const isStart = isBlank(report) && !this.#sidebar.keys.isEditing;
@@ -177,7 +180,7 @@ export class App {
     this.#fix.update(now);
     parts.fix = this.#fix.shown;
     if (report.observed || this.#observed) this.#showObserved();
-    if (previous !== report.settings.panel && previous !== undefined) this.#view.scrollTop = 0;
+    if (previous && subjectOf(previous) !== subjectOf(now)) this.#view.scrollTop = 0;
     if (this.#asksNext || (wasStart && !isStart && report.keys.distinct > 0)) this.#focusMissing(report.missing[0]);
   }
 

@@ -9,7 +9,7 @@ import { Menu, button, setting } from './menu.js';
 /** @typedef {import('../element/controller.js').Context} Context */
 
 /** Each language by its own name. @type {Record<string, string>} */
-const LANGUAGES = { en: 'English', id: 'Indonesia' };
+const LANGUAGES = { en: 'English', id: 'Bahasa Indonesia' };
 
 /** @param {Context} context @param {Menu} menu @returns {import('./menu.js').Content} */
 function settings({ actions, choices, signal }, menu) {
