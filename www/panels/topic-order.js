@@ -9,13 +9,15 @@ const topicId = (index) => ['a', 'b'][index] ?? `t${index + 1}`;
 /** @param {string} id */
 const indexOf = (id) => (id.startsWith('t') ? Number(id.slice(1)) - 1 : Number(id === 'b'));
 
-/** Every topic of a report. @param {Report} report @returns {{id: string, name: string, partitions: number, client: string, format: string}[]} */
+/** Every topic of a report, in link order; the report groups them by set. @param {Report} report @returns {{id: string, name: string, partitions: number, client: string, format: string}[]} */
 export function topicsOf({ topics, settings }) {
   const pair = [
     { id: 'a', ...settings.a },
     { id: 'b', ...settings.b },
   ];
-  return topics.length > 0 ? topics : pair.slice(0, settings.topics);
+  return topics.length > 0
+    ? [...topics].sort((one, other) => indexOf(one.id) - indexOf(other.id))
+    : pair.slice(0, settings.topics);
 }
 
 /** @param {Actions} actions @param {(order: number[]) => number[]} change */
