@@ -18,6 +18,8 @@ export class RedisCommand {
   /** Until the user chooses a server, the first typed command goes to the newest. The default command has one reply on all. */
   #isServerOpen = true;
   #isServerChosen = false;
+  /** The example's key, while the command is about it and its patterns. @type {string | null} */
+  #exampleKey = null;
 
   /** @param {import('../element/controller.js').Context} context @param {import('../figure/table-view.js').TableView} answers */
   constructor({ choices, actions: { edit }, signal }, answers) {
@@ -25,6 +27,8 @@ export class RedisCommand {
     this.#answers = answers;
     /** @type {typeof edit} */
     const type = (field, text) => {
+      // A command without the example's key is about keys of its own.
+      if (this.#exampleKey && text && !text.includes(this.#exampleKey)) edit('redis.keys', 'literal');
       if (this.#isServerOpen) edit('redis.server', choices.newestRedis);
       edit(field, text);
     };
@@ -52,9 +56,12 @@ export class RedisCommand {
   /** @param {Now} now */
   update(now) {
     const { report, words, draft, issue, table } = now;
-    const { tags, literalKeys } = report.settings;
+    const { tags, literalKeys, exampleKeys } = report.settings;
     const { command } = report.redis;
     const field = 'redis.command';
+    const key = report.keys.rows[0]?.key ?? '';
+    const hasExamplePatterns = exampleKeys && !/[:&]redis\.(a|b|more|keys)=/.test(report.link);
+    this.#exampleKey = hasExamplePatterns && (command.text === '' || command.text.includes(key)) ? key : null;
     this.#isServerOpen =
       command.standard && command.server === this.#choices.redisServers[0].id && !this.#isServerChosen;
     this.#text.update({
