@@ -113,6 +113,10 @@ export class App {
     };
     this.#charts.addEventListener('click', chooseFile, { signal });
     this.element.addEventListener('keydown', escape, { signal });
+    // A message moves to the notice when its field goes out of sight, with a popover or the key editor.
+    const showNotice = () => this.#showNotice();
+    this.element.addEventListener('toggle', showNotice, { signal, capture: true });
+    this.#sidebar.keys.element.addEventListener('click', showNotice, { signal });
     addEventListener('beforeprint', () => this.#disclosures.show('table'), { signal });
   }
 
@@ -174,14 +178,16 @@ export class App {
     parts.fix = this.#fix.shown;
     if (report.observed || this.#observed) this.#showObserved();
     if (previous !== report.settings.panel && previous !== undefined) this.#view.scrollTop = 0;
-    if (this.#asksNext || (wasStart && !isStart && report.keys.distinct > 0)) this.#focusMissing(report.missing[0]);
+    if (this.#asksNext || (wasStart && !isStart && report.settings.isOwn)) this.#focusNeeded(report);
   }
 
-  /** @param {string | undefined} field */
-  #focusMissing(field) {
+  /** Focuses the field that the answer needs next. Keys come first, except in Plan and Redis. @param {Now['report']} report */
+  #focusNeeded({ keys, missing, settings: { panel } }) {
     this.#asksNext = false;
+    const hasKeys = keys.distinct > 0;
+    const field = hasKeys || panel === 'plan' ? missing[0] : panel === 'redis' && 'redis.command';
     /** @type {HTMLElement | null} */
-    const input = this.#answer.element.querySelector(`[data-field="${field}"]`);
+    const input = this.#view.querySelector(`[data-field="${field}"]`);
     (input ?? this.#entry.input).focus();
   }
 
@@ -202,7 +208,7 @@ export class App {
 
   /** Updates what is beside and below the chart. Closed disclosures cost nothing. */
   updateRest() {
-    const { now, tables, notice } = this.#parts;
+    const { now, tables } = this.#parts;
     if (!now) return;
     const { report, said, words } = now;
     const [{ panel }, { open, panes }] = [report.settings, this.#disclosures];
@@ -226,7 +232,12 @@ export class App {
       ...(panel !== 'redis' && isComputed && report.topics.length > 0 ? ['topics'] : []),
     ];
     if (open === 'table') tables.update(now, extra);
-    notice.update(now, this.element, this.#context.choices.maxLinkRows);
+    this.#showNotice();
+  }
+
+  #showNotice() {
+    const { now, notice } = this.#parts;
+    if (now) notice.update(now, this.element, this.#context.choices.maxLinkRows);
   }
 
   /** Input has paused. @param {Now | null} now the report with longer tables, if there is one */
