@@ -1,6 +1,6 @@
 // What people type that is wrong, odd, huge or hostile: the nearest picture, a sentence beside the field, nothing lost.
 
-import { column, expect, field, go, open, panel, sentence, settled, table, test, typeKeys } from "./support.mjs";
+import { act, closeMenu, column, expect, field, go, menu, open, panel, sentence, settled, table, test, typeKeys } from "./support.mjs";
 
 /** The sentence beside a field. */
 const issue = (page, id) =>
@@ -26,7 +26,7 @@ test("what cannot be is named beside its field, keeps the nearest, and stays as 
     await expect(await issueOf(page, "a")).toHaveText(said);
     await expect(count).toHaveValue(typed);
     await expect(count).toHaveAttribute("aria-invalid", "true");
-    await expect(page.locator('[data-light="count"]')).toContainText(partitions.toLocaleString("en"));
+    await expect(sentence(page)).toContainText(`market-updates has ${partitions.toLocaleString("en")} partition`);
   }
   // Another change does not take the typed text away.
   await field(page, "b").fill("9");
@@ -34,12 +34,18 @@ test("what cannot be is named beside its field, keeps the nearest, and stays as 
   await count.fill("6");
   await expect(await issueOf(page, "a")).toBeHidden();
 
+  await menu(page, "topic-a");
   await field(page, "a.name").fill("market updates");
   await expect(await issueOf(page, "a.name")).toContainText("Use 1 to 249 letters, digits");
-  await expect(page.locator(".fix .summary")).toContainText("market-updates");
+  // The message stays in sight when its field does not.
+  await closeMenu(page);
+  await expect(page.locator(".answer > .issue")).toContainText("Use 1 to 249 letters, digits");
+  await expect(sentence(page)).toContainText("market-updates");
   await panel(page, "redis");
+  await menu(page, "pattern-a");
   await field(page, "redis.a").fill("market:");
   await expect(await issueOf(page, "redis.a")).toContainText("must contain <key>");
+  await menu(page, "cluster");
   await field(page, "masters").fill("2");
   await expect(await issueOf(page, "masters")).toContainText("needs at least 3 masters");
   expect(await column(page, "masters", "slots")).toEqual(["0–8191", "8192–16383"]);
@@ -80,7 +86,7 @@ test("odd keys and wrong weights are shown, routed, told apart and said", async 
     box.value = "a\ud800b,1\n";
     box.dispatchEvent(new Event("input", { bubbles: true }));
   });
-  await expect(page.locator(".keys > .issue")).toContainText("Line 1 has an unpaired surrogate, which the Java client encodes as “?”.");
+  await expect(page.locator(".editor > .issue")).toContainText("Line 1 has an unpaired surrogate, which the Java client encodes as “?”.");
   const [lone] = await table(page, "mapping");
   expect([lone.a, lone.b]).toEqual([plain.a, plain.b]);
   expect(lone.key).toBe("a\\xed\\xa0\\x80b");
@@ -90,27 +96,29 @@ test("odd keys and wrong weights are shown, routed, told apart and said", async 
   await typeKeys(page, text);
   const weights = Object.fromEntries((await table(page, "mapping")).map((row) => [row.key, row.weight]));
   expect(weights).toEqual({ c: "1,000,000,000", e: "5", b: "1", "f,abc": "1", "h,1": "2", '"g': "1", d: "0.123", a: "0" });
-  const said = page.locator(".keys > .issue");
+  const said = page.locator(".editor > .issue");
   for (const part of ["Line 1 has a negative weight", "Line 2: “NaN” is not a valid weight", "Line 3 exceeds the maximum weight", "Line 4: weight rounded", "Line 6: no number after the comma", "Line 7 has an unclosed quote", "Line 8 has several commas"])
     await expect(said).toContainText(part);
   await expect(page.locator('textarea[data-field="rows"]')).toHaveValue(text);
+  await act(page, "edit").click();
+  await expect(page.locator(".answer > .issue")).toContainText("Line 1 has a negative weight");
 });
 
 test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async ({ page }) => {
   test.slow();
-  await open(page, "v1:b=12");
+  await open(page, "v1:origin=own&a=6&b=12&join=keyed");
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
   await expect(sentence(page)).toContainText("of 100,000 keys have matching partitions", { timeout: 15_000 });
   await expect(page.locator(".side .more").filter({ visible: true }).first()).toHaveText("99,000 more");
   await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
-  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:b=12&data=100000&assumed=a,a.client,b.client,members,masters");
+  await expect.poll(() => new URL(page.url()).hash).toMatch(/^#v1:origin=own&.*data=100000/);
   await panel(page, "load");
-  const keys = (await table(page, "load")).filter((row) => row.topic === "market-updates").map((row) => Number(row.keys.replace(/,/g, "")));
+  const keys = (await table(page, "load")).filter((row) => row.topic === "my-topic").map((row) => Number(row.keys.replace(/,/g, "")));
   expect(keys.reduce((sum, count) => sum + count)).toBe(100_000);
-  await expect(page.locator(".keys > .issue")).toContainText("Too many lines to edit as text.");
+  await expect(page.locator(".editor > .hint")).toContainText("Too many lines to edit as text.");
   // Without what the tab keeps of them, as when somebody else opens the link.
   await open(page, "v1:b=12&data=100000");
-  await expect(page.locator(".keys > .issue")).toContainText("The original 100,000 keys did not fit in the link.");
+  await expect(page.locator(".answer > .issue")).toContainText("The original 100,000 keys did not fit in the link.");
 });
 
 test("thousands of partitions become groups and say so", { tag: "@full" }, async ({ page }) => {
@@ -162,6 +170,7 @@ test("a link with more keys than a link is written with keeps them", async ({ pa
   await expect.poll(async () => (await column(page, "mapping", "key")).length).toBe(1_000);
   // And over a reload, when the address no longer has them.
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a=7&b=6&data=5000");
+  await menu(page, "share");
   await expect(page.locator("#note")).toHaveText("Keys not in the link; kept on reload");
   await page.reload();
   await expect(sentence(page)).toContainText("of 5,000 keys");
@@ -171,9 +180,9 @@ test("long names and numbers stay readable where they stand", { tag: "@full" }, 
   await open(page, `v1:a=10000&b=10000&a.name=${"x".repeat(249)}&rows=${"k".repeat(3000)},2`);
   for (const id of ["mapping", "alignment", "load", "redis"]) {
     await panel(page, id);
-    const cut = await page.locator(".sentence").evaluate((sentence) => {
-      const next = document.querySelector("co-partition").shadowRoot.querySelector(".tabrow");
-      return sentence.getBoundingClientRect().bottom > next.getBoundingClientRect().top + 1;
+    const cut = await page.locator(".view").evaluate((view) => {
+      const [sentence, next] = [".sentence", ".charts"].map((part) => view.querySelector(part).getBoundingClientRect());
+      return sentence.bottom > next.top + 1 || view.scrollWidth > view.clientWidth;
     });
     expect(cut, id).toBe(false);
   }

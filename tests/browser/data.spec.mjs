@@ -1,7 +1,7 @@
 // Files of keys: read beside the page, or in slices on its own thread where workers are refused; nothing is loaded before.
 
 import { readFileSync } from "node:fs";
-import { expect, field, open, panel, sentence, test } from "./support.mjs";
+import { act, expect, field, open, panel, sentence, test } from "./support.mjs";
 
 /** Reads a pasted text and a large file in the page, and cancels one. */
 async function readFiles(page) {
@@ -80,7 +80,7 @@ for (const [how, refuse] of [
 }
 
 test("records by partition are opened like a file, and another count says what it takes", async ({ page }) => {
-  await open(page, "v1:a=12");
+  await open(page, "v1:a=12", false);
   const pairs = "v1:a=6&b=8,b,records\n0,0,30\n0,2,50\n5,5,20\n";
   await page.locator('input[type="file"]').first().setInputFiles({ name: "pairs.csv", mimeType: "text/csv", buffer: Buffer.from(pairs) });
   await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
@@ -119,7 +119,7 @@ test("a page that was written with many keys has them all, and its counts can be
 
 test("a file with more keys than the open text field holds is not written out for it", async ({ page }) => {
   await open(page, "", false);
-  await page.getByRole("button", { name: "Paste or open" }).click();
+  await act(page, "edit").click();
   await page.evaluate(async () => {
     const { View } = await import("./pkg/copartition.js");
     const { rows } = View.prototype;
@@ -131,7 +131,7 @@ test("a file with more keys than the open text field holds is not written out fo
   });
   const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('[data-act="file"]').click()]);
   await dialog.setFiles({ name: "keys.txt", mimeType: "text/plain", buffer: Buffer.from(Array.from({ length: 60_000 }, (_, nth) => `order-${nth}\n`).join("")) });
-  await expect(sentence(page)).toContainText("60,000");
+  await expect(page.locator(".keys > header .summary")).toHaveText("60,000");
   await expect(page.locator('textarea[data-field="rows"]')).toBeHidden();
   expect(await page.evaluate(() => window.written)).toBe(0);
 });
@@ -147,12 +147,12 @@ test("records pasted anywhere set what was assumed and nothing else, in one undo
   }, String(records));
   await expect.poll(settings).toMatchObject({ exampleKeys: false, a: { partitions: 12, client: expect.stringContaining("librdkafka") } });
   await page.getByRole("button", { name: "Undo" }).click();
-  await expect.poll(settings).toMatchObject({ exampleKeys: true, a: { partitions: 6 } });
+  await expect.poll(settings).toMatchObject({ exampleKeys: true, a: { partitions: 6 }, b: { partitions: 24 } });
   await expect(page.locator(".datain")).toBeHidden();
 
-  await panel(page, "producer");
+  await open(page, "v1:origin=own&b=24&join=keyed&rows=&assumed=a,a.client,b.client&panel=producer", false);
   const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('[data-file-for="b"]').click()]);
   await dialog.setFiles({ name: "b.tsv", mimeType: "text/plain", buffer: records });
-  await expect.poll(settings).toMatchObject({ a: { partitions: 12 }, b: { partitions: 24, client: expect.stringContaining("librdkafka") } });
-  expect((await settings()).assumed).toContain("a");
+  await expect.poll(settings).toMatchObject({ b: { partitions: 24, client: expect.stringContaining("librdkafka") } });
+  expect((await settings()).assumed).toEqual(["a", "a.client"]);
 });

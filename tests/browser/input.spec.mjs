@@ -19,6 +19,7 @@ const stored = (page) =>
     return JSON.stringify([location.href, link, report, history.state, { ...sessionStorage }, { ...localStorage }]);
   });
 
+const keyCount = (page) => page.locator('.keys > header .summary');
 const settings = (page) => page.evaluate(() => document.querySelector('co-partition').report.settings);
 
 test('unrecognised text is kept without a verdict, and becomes keys on request', async ({ page }) => {
@@ -36,7 +37,8 @@ test('unrecognised text is kept without a verdict, and becomes keys on request',
   await axe(page, 'co-partition');
 
   await page.getByRole('button', { name: 'Use each line as a key' }).click();
-  await expect(sentence(page)).toContainText('3 keys');
+  await expect(keyCount(page)).toHaveText('3');
+  await expect(sentence(page)).toBeVisible();
   await expect(page.locator('.unrecognised')).toBeHidden();
 });
 
@@ -63,7 +65,7 @@ test('a secret is neither displayed nor stored, wherever it is pasted', async ({
 test('a link has only the columns in use', async ({ page }) => {
   await open(page, '', false);
   await paste(page, readFileSync(new URL('../input/cases/hidden-columns-1.csv', import.meta.url), 'utf8'));
-  await expect(sentence(page)).toContainText('3 keys');
+  await expect(keyCount(page)).toHaveText('3');
   expect(await stored(page)).not.toMatch(/FAKETOK|mail\.example/);
   await page.locator('.candidates').getByRole('button', { name: 'email' }).click();
   await expect.poll(() => stored(page)).toContain('mail.example');

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 
-import { axe, expect, settled, sideways, test } from "./support.mjs";
+import { act, axe, expect, menu, settled, sideways, test } from "./support.mjs";
 
 const read = (name) => JSON.parse(readFileSync(new URL(`../../${name}`, import.meta.url), "utf8"));
 const { lessons, steps } = read("www/lesson/lessons.json");
@@ -281,7 +281,8 @@ test("once the page is open, lessons and panels need no network", { tag: "@sourc
   await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("/page/ahead.js")));
   await page.evaluate(() => import("/page/ahead.js").then(({ loadAhead }) => loadAhead()));
   await context.setOffline(true);
-  await page.getByRole("link", { name: "Lessons" }).click();
+  await menu(page, "examples");
+  await act(page, "lessons").click();
   await expect(page.locator(".ask h2")).toBeVisible();
   await press(page, "PageDown");
   await expect(page.locator("[data-answer] h2")).toContainText("partition 0");
@@ -289,7 +290,7 @@ test("once the page is open, lessons and panels need no network", { tag: "@sourc
   await page.goBack();
   await page.getByRole("button", { name: "Share" }).click();
   await expect(page.getByRole("button", { name: "Save SVG" })).toBeVisible();
-  await page.getByRole("button", { name: "Bahasa Indonesia" }).click();
+  await (await menu(page, "settings")).locator('[data-value="id"]').click();
   await expect(page.locator(".says")).toContainText("Hanya 1 dari 10");
   await context.setOffline(false);
   // Browsers ask for the icon anew with each address.

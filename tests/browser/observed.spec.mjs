@@ -36,7 +36,10 @@ test('a group description and recorded kcat output name the hot key and the prod
   await page.getByRole('button', { name: 'Remove Keys' }).click();
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'hot-partition');
   await page.getByRole('button', { name: 'Remove Consumer group pay' }).click();
-  await expect(verdict(page)).toHaveAttribute('data-verdict', 'count-differs');
+  // Nothing is left, and the example does not come back.
+  await expect(page.locator('.sources')).toBeHidden();
+  await expect(verdict(page)).toHaveAttribute('data-verdict', 'no-keys');
+  expect(await page.locator('.stage').innerText()).not.toMatch(/merchant|BBCA/);
 });
 
 test('topics and what-ifs can be selected, and other pastes go where they belong', async ({ page }) => {

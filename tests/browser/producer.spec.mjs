@@ -1,6 +1,6 @@
 // Who wrote a topic: somebody pastes what kcat prints, and reads the client's name.
 
-import { expect, open, settled, table, test } from "./support.mjs";
+import { act, expect, open, settled, table, test } from "./support.mjs";
 
 /** Where Sarama's default partitioner puts a key: FNV-1a, signed, the remainder without its sign. */
 function sarama(key, partitions) {
@@ -22,10 +22,11 @@ async function paste(page, text) {
 }
 
 test("pasted lines of kcat name the client, the reason and the line that mends the join", async ({ page }) => {
-  await open(page, "v1:b=6&b.name=payments", false);
+  await open(page, "v1:origin=own&b=6&b.name=payments&join=keyed&rows=&assumed=a,a.client", false);
   await paste(page, kcat);
   await expect(page.locator("[role='tab'][aria-selected='true']")).toHaveText("Producer");
   await expect(page.locator(".sentence")).toContainText("matches Sarama’s partitioner: 50 of 50 records");
+  await act(page, "preview").click();
   await expect(page.locator(".fix code")).toContainText("sarama.NewMurmur2Partitioner");
   // The link has all of it.
   await expect.poll(() => page.evaluate(() => document.querySelector("co-partition").link)).toContain("a.seen=");
@@ -39,7 +40,7 @@ test("pasted lines of kcat name the client, the reason and the line that mends t
 });
 
 test("where a topic was raised, a course of time shows when, and marks what fits neither count", async ({ page }) => {
-  await open(page, "v1:a=12&b=12", false);
+  await open(page, "", false);
   const records = Array.from({ length: 400 }, (_, at) => {
     const key = keys[at % 50];
     const partition = at === 90 ? (sarama(key, 6) + 1) % 6 : sarama(key, at < 160 ? 6 : 12);

@@ -1,6 +1,6 @@
 // The user's own topics and Redis keys, from a fresh page.
 
-import { axe, expect, open, test } from './support.mjs';
+import { act, axe, disclose, expect, field, menu, open, test, verdict } from './support.mjs';
 
 const headline = (page) => page.locator('co-partition .says strong');
 const report = (page) => page.locator('co-partition').evaluate((element) => element.report);
@@ -10,38 +10,33 @@ async function addKey(page, key) {
   await page.keyboard.press('Enter');
 }
 
-test('one key in one topic takes four actions, and what is assumed is named', async ({ page }) => {
+test('with one key in one topic, no view mentions the example or a join', async ({ page }) => {
   await open(page, '', false);
+  await act(page, 'new').click();
   await addKey(page, 'user-42');
-  await page.getByRole('button', { name: 'Remove the example keys' }).click();
-  await expect(page.locator('.assumed')).toContainText(
-    'two topics; market-updates (6 partitions, Java); notifications',
-  );
-  await expect(page.locator('#name')).toBeEmpty();
-  await page.getByRole('button', { name: 'I have only one topic' }).click();
-  await page.locator('input[data-field="a"]').fill('12');
-  await expect(headline(page)).toHaveText('user-42 goes to partition 4.');
-  await expect(page.locator('.assumed span')).toHaveText('Assumed from the example: my-topic (Java).');
+  await field(page, 'a').fill('12');
+  await expect(headline(page)).toHaveText('user-42 goes to partition 4');
   await expect(page.getByRole('option', { name: /^user-42 / })).toBeVisible();
   expect(await report(page)).toMatchObject({ settings: { b: null }, load: { b: null }, alignment: null });
   await axe(page);
 
-  await page.locator('.tablebutton').click();
+  await disclose(page, 'table');
   for (const tab of await page.getByRole('tab').all()) {
     await tab.click();
     await expect(tab).toHaveAttribute('aria-selected', 'true');
-    for (const part of ['section.answer', '.fix', '.figure', '.side']) {
-      expect(await page.locator(part).innerText()).not.toMatch(/market|notif|BBCA|both topics|(a|the) join/i);
-    }
+    expect(await page.locator('.stage').innerText()).not.toMatch(/market|notif|BBCA|both topics|(a|the) join/i);
   }
 });
 
-test('Confirm accepts the values that the open panel names, and no others', async ({ page }) => {
-  await open(page, 'v1:rows=ada;bo&panel=plan&assumed=topics,a,b.client,members,masters', false);
-  await expect(page.locator('.assumed span')).toContainText('consumers');
-  await page.getByRole('button', { name: 'Confirm' }).click();
-  await expect(page.locator('.assumed')).toBeHidden();
-  expect((await report(page)).settings.assumed).toEqual(['topics', 'b.client', 'masters']);
+test('an added topic lacks its count, and is joined only on request', async ({ page }) => {
+  await open(page, 'v1:origin=own&topics=1&a=6&rows=ada;bo;cy', false);
+  await act(page, 'add-topic').click();
+  await expect(field(page, 'b')).toHaveValue('');
+  await field(page, 'b').fill('8');
+  await expect(verdict(page)).not.toHaveAttribute('data-verdict', 'missing-value');
+  await expect(verdict(page)).not.toHaveAttribute('data-tone', 'off');
+  await page.getByLabel('Joined by key').check();
+  await expect(verdict(page)).toHaveAttribute('data-verdict', 'count-differs');
 });
 
 test('topics are added, compared and removed by keyboard', async ({ page }) => {
@@ -49,14 +44,18 @@ test('topics are added, compared and removed by keyboard', async ({ page }) => {
   await page.getByRole('button', { name: 'Add a topic' }).press('Enter');
   await expect(headline(page)).toHaveText('notifications is not co-partitioned with the other 2 topics.');
   await axe(page);
-  const compare = page.getByRole('button', { name: 'Compare and edit notifications as B' });
-  await compare.press('Enter');
-  await expect(page.locator('input[data-field="b"]')).toHaveValue('8');
-  await expect(compare).toBeFocused();
+  /** Presses an item in a topic's menu. */
+  const choose = async (topic, name) => {
+    await page.locator('.topic-list').getByRole('button', { name: topic }).press('Enter');
+    await page.locator('.menu:popover-open').getByRole('button', { name }).press('Enter');
+    await expect(act(page, 'add-topic')).toBeFocused();
+  };
+  await choose('notifications', 'Compare and edit notifications as B');
+  await expect(field(page, 'b')).toHaveValue('8');
   expect((await report(page)).evidence.b.observed).toBe(1);
-  await page.locator('.overview').getByRole('button', { name: 'Remove notifications' }).press('Enter');
-  await expect(page.locator('.overview')).toBeHidden();
-  await page.getByRole('button', { name: 'Remove market-updates' }).press('Enter');
+  await choose('notifications', 'Remove notifications');
+  await expect(page.locator('[data-menu^="topic-"]')).toHaveCount(2);
+  await choose('market-updates', 'Remove market-updates');
   await expect(page).toHaveURL(/#v1:topics=1&a.name=topic-3&a.client=kcat$/);
 });
 
@@ -64,9 +63,10 @@ test('the Redis panel hashes a typed key or command as it is', async ({ page }) 
   await open(page, 'v1:panel=redis', false);
   await page.locator('[data-field="redis.command"]').fill('MGET a b');
   await expect(page.locator('.keylist .name')).toHaveText(['a', 'b']);
-  await open(page, 'v1:panel=redis', false);
+  await act(page, 'new').click();
+  await page.locator('[data-question="redis"]').click();
   await addKey(page, 'session:9f8a');
   await expect(headline(page)).toHaveText('session:9f8a is in slot 12296, on master 2.');
-  await page.getByRole('button', { name: 'pair patterns' }).click();
+  await (await menu(page, 'cluster')).getByRole('button', { name: 'pair patterns' }).click();
   await expect(page.locator('.keylist b')).toHaveText(['5263', '11884']);
 });
