@@ -29,7 +29,7 @@ function linkNote() {
   return inAddress.length > READABLE ? 'page.longLink' : '';
 }
 
-/** Brings the page up to date with the element's link. */
+/** Brings the page up to date with the element's link. @returns {Promise<void>} */
 async function follow() {
   const { link, lesson } = element;
   const theme = valueOf(link, 'theme');
@@ -41,7 +41,8 @@ async function follow() {
 
   // If the language cannot be loaded, the next change tries again.
   const words = await loadWords(valueOf(link, 'lang') || root.lang).catch(() => null);
-  if (!words || link !== element.link) return;
+  if (!words) return;
+  if (link !== element.link) return follow();
   root.lang = words.lang;
   document.title = words.text('page.title');
   document.querySelector('header')?.setAttribute('lang', words.lang);
