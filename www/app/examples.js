@@ -32,7 +32,7 @@ export function examples({ choices, actions, signal }, menu) {
       item.addEventListener(type, () => setText(question, item.getAttribute('aria-description') ?? ''), { signal });
     return { preset, item };
   });
-  const titles = new Map(COLUMNS.flat().map((group) => [group, el('h3')]));
+  const titles = new Map(COLUMNS.flat().map((group) => [group, el('h3', { 'aria-level': 2 })]));
   const section = (/** @type {string} */ group) => [
     titles.get(group) ?? '',
     ...items.filter(({ preset }) => groupOf(preset) === group).map(({ item }) => item),

@@ -45,9 +45,13 @@ export class Toolbar {
     this.#new = button('ghost', 'new', startOver, signal);
     this.#undo = button('ghost square', 'undo', () => actions.send({ type: 'undo' }, 'link'), signal);
     this.#undo.append(sign('undo'));
+    const title = el('h2', { class: 'hidden' });
     const sharing = () => ({
-      element: el('div', {}, share.element, el('slot', { name: 'share' })),
-      update: () => void share.toggle(true),
+      element: el('div', {}, title, share.element, el('slot', { name: 'share' })),
+      update(/** @type {Now} */ { words }) {
+        setText(title, words.text('share.title'));
+        share.toggle(true);
+      },
     });
     const menus = (this.#menus = {
       examples: new Menu('examples', 'ghost', (menu) => examples(context, menu), signal),
