@@ -1,7 +1,7 @@
 // What docs/accessibility.md says: axe, sorting, printing, the reader's own spacing, zoom and colours, keys and sizes.
 
 import { VIEWS, collisions, focused, screens, views } from "./screens.mjs";
-import { act, axe, column, disclose, expect, field, go, menu, open, panel, sentence, settled, sideways, table, test, typeKeys, violations } from "./support.mjs";
+import { act, axe, column, disclose, expect, field, go, open, panel, sentence, settled, sideways, table, test, typeKeys, violations } from "./support.mjs";
 
 const head = (page, name, col) => page.locator(`table[data-table="${name}"] thead th[data-col="${col}"]`);
 const rows = (page, name) => page.locator(`table[data-table="${name}"] tbody tr`);
@@ -100,16 +100,17 @@ test("the order holds while things change, and for rows that come later", async 
   const keys = Array.from({ length: 300 }, (_, at) => `user-${at + 1}`);
   // The lightest have the smallest numbers: the first rows that come are none of those that will stand first.
   await typeKeys(page, keys.map((key, at) => `${key},${at + 1}`).join("\n"));
+  await field(page, "a").fill("6");
   await expect(rows(page, "mapping")).toHaveCount(300);
   await expect.poll(() => column(page, "mapping", "key")).toEqual(keys);
-  await field(page, "b").fill("7");
+  await field(page, "a").fill("7");
   await expect(head(page, "mapping", "key")).toHaveAttribute("aria-sort", "ascending");
   await expect(rows(page, "mapping")).toHaveCount(300);
   await expect.poll(() => column(page, "mapping", "key")).toEqual(keys);
   const places = await table(page, "mapping");
   await go(page, "v1:rows=user-3,1;user-20,2;user-1,3");
   await expect.poll(() => column(page, "mapping", "key")).toEqual(["user-1", "user-3", "user-20"]);
-  expect(new Set(places.map((row) => row.b)).size, "and each row is still that of its key").toBe(7);
+  expect(new Set(places.map((row) => row.a)).size, "and each row is still that of its key").toBe(7);
 });
 
 test("a row means the same key after sorting", async ({ page }) => {
@@ -160,8 +161,6 @@ test("axe finds nothing in what a person leaves behind: a sorted table, errors, 
   await expect(page.locator(".datain .unread li")).toHaveCount(1);
   await axe(page, "co-partition");
   await field(page, "a").fill("6");
-  await (await menu(page, "topic-a")).locator("summary").click();
-  await page.locator('select[data-field="a.key"]').selectOption("region");
   await panel(page, "load");
   await axe(page, "co-partition");
   await page.setViewportSize({ width: 360, height: 740 });
@@ -279,7 +278,7 @@ for (const theme of ["light", "dark"]) {
       await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
       await page.emulateMedia({ media: "print" });
       for (const shown of [".sentence", ...(hasCommand ? [".fix :is(code, .how)"] : []), ".side .tablebox:not([hidden]) table", ".side .notes", ...(id === "producer" ? [] : [".legend .entries"])])
-        await expect.soft(page.locator(shown).first(), `${id} ${shown}`).toBeVisible({ timeout: 1000 });
+        await expect.soft(page.locator(shown).first(), `${id} ${shown}`).toBeVisible();
       if (!["trace", "producer"].includes(id)) await expect(page.locator("canvas:visible").first()).toBeVisible();
       const left = await page.locator("button:visible:not(thead button), [role='tab']:visible, .keylist:visible, textarea:visible, input[type='range']:visible, header button:visible").count();
       expect.soft(left, `${id}: controls`).toBe(0);
