@@ -1,0 +1,205 @@
+// The page's state and its transitions, against the real engine and reader.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+import { bytesOf } from '../../www/element/engine.js';
+import { detect, look, read } from '../../www/keys/read.js';
+import { fromLink, linkOf, typedKeys } from '../../www/state/scenario.js';
+import { INITIAL, active, update } from '../../www/state/state.js';
+import { Language, Session, choices } from '../engine.mjs';
+
+// The reader fetches its module by a file URL here.
+globalThis.fetch = async (url) => new Response(readFileSync(url));
+
+const file = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
+const english = new Language('en', file('../../www/pkg/en.json'));
+const { presets } = choices();
+const presetLink = (id) => presets.find((preset) => preset.id === id).link;
+
+/** Evaluates a link in a session that has seen nothing else. */
+function evaluate(link, rows = null) {
+  const session = new Session();
+  session.give(rows);
+  const view = session.evaluate(link, 48);
+  const result = { report: view.report(), said: view.say(english), keys: view.rows() };
+  view.free();
+  session.free();
+  return result;
+}
+
+/** A page without a DOM: every action is followed by the engine's answer. */
+class Page {
+  state = INITIAL;
+  #clock = 0;
+
+  constructor(link = 'v1:') {
+    this.do({ type: 'restore', scenario: fromLink(link) });
+  }
+
+  /** Dispatches actions in one task, well after the previous ones. */
+  do(...actions) {
+    this.#clock += 5000;
+    for (const action of actions) this.state = update(this.state, { at: this.#clock, ...action });
+    for (let isDetecting = true; isDetecting;) {
+      const { scenario } = this.state;
+      const asked = linkOf(scenario);
+      Object.assign(this, evaluate(asked, scenario.data.rows));
+      isDetecting = scenario.detect !== null;
+      this.state = update(this.state, { type: 'settle', asked, report: this.report, presets });
+    }
+    return this;
+  }
+
+  get text() {
+    return new TextDecoder().decode(typedKeys(this.state.scenario) ?? this.keys);
+  }
+
+  get keyNames() {
+    return this.report.keys.rows.map(({ key }) => key);
+  }
+
+  type(line) {
+    return this.do({ type: 'add', line, keys: this.text });
+  }
+
+  preview() {
+    const fix = this.said.verdict.fixes.find(({ set }) => set.length > 0);
+    return fix ? this.do({ type: 'preview', fix: fix.id, fields: fix.set }) : this;
+  }
+}
+
+const edit = (field, text) => ({ type: 'edit', field, text });
+const lines = (text, keys = null) => ({ type: 'paste-lines', lines: text, keys });
+const output = async (text) => ({ type: 'paste-output', text: (await detect(new Blob([text]))).value });
+
+/** The two actions of importing records with partitions. */
+async function records(text) {
+  const blob = new Blob([text]);
+  const { proposal, sight } = await look(blob, {});
+  const { bytes, keyFormat, seen } = await read(blob, { ...proposal, sight }, Infinity, () => {});
+  return [
+    { type: 'paste-table', table: bytes, key: '', format: keyFormat, hasRecords: true },
+    { type: 'records', topic: 'a', records: seen, name: '' },
+  ];
+}
+
+const offsets = await output(file('../observed/cases/kcat-offsets.txt'));
+const group = await output(file('../observed/cases/group-lag-1.txt'));
+const sample = await records(file('../observed/kcat-partition-0.txt'));
+const FIVE = 'k1\nk2\nk3\nk4\nk5\n';
+
+test('pasted keys inherit nothing from an example, not even an applied fix', () => {
+  const page = new Page(presetLink('hot-region')).preview().do({ type: 'apply' });
+  assert.equal(page.report.keys.distinct, 20);
+  page.do(lines(FIVE, page.text));
+  assert.equal(page.report.link, new Page('v1:panel=load').do(lines(FIVE)).report.link);
+  assert.deepEqual([page.report.keys.distinct, page.report.missing, page.state.scenario.example], [5, ['a'], null]);
+});
+
+test('a typed key joins the example and is pinned, until the user takes it to an own topic', () => {
+  const page = new Page().type('cust-88213,5');
+  const pinned = page.report.keys.rows.find(({ id }) => id === page.report.settings.pin);
+  assert.deepEqual([page.report.keys.distinct, pinned.key], [11, 'cust-88213']);
+  assert.equal(page.state.scenario.example.id, 'six-against-eight');
+  page.do({ type: 'adopt' });
+  assert.deepEqual([page.keyNames, page.report.settings.topics, page.report.missing], [['cust-88213'], 1, ['a']]);
+  assert.deepEqual(page.do(edit('a', '24')).report.missing, []);
+  assert.deepEqual(page.do(edit('a', '')).report.missing, ['a']);
+});
+
+test('replaced keys take their records with them, and outlive the sources', () => {
+  const page = new Page().do(offsets).do(...sample);
+  assert.match(JSON.stringify(page.report.observed.findings), /hot-key/);
+  page.do(lines(FIVE));
+  assert.equal(page.report.evidence.a, null);
+  assert.doesNotMatch(JSON.stringify([page.said, page.report.link]), /merchant/);
+  page.do({ type: 'append', text: 'observed.remove=0' });
+  assert.deepEqual([page.report.observed, page.keyNames], [undefined, ['k1', 'k2', 'k3', 'k4', 'k5']]);
+});
+
+test('a lesson never writes to the scenario below it, apart from its language', () => {
+  const page = new Page().do(lines(FIVE));
+  const { link } = page.report;
+  page.do({ type: 'lesson', link: 'v1:lesson=puzzles&a.salt=4&rows=BBCA' }, edit('a', '9'));
+  assert.match(linkOf(active(page.state)), /lesson=puzzles.*a=9/);
+  assert.equal(page.do({ type: 'close' }).report.link, link);
+  page.do({ type: 'restore', scenario: fromLink('v1:lesson=partitions&lang=id') }).do({ type: 'close' });
+  assert.deepEqual([page.report.settings.lang, page.keyNames.length], ['id', 5]);
+});
+
+test('after Undo the example is an example again', () => {
+  const page = new Page().type('mine').do(offsets).do({ type: 'undo' });
+  assert.equal(page.state.scenario.example.added, 'mine\n');
+  assert.equal(page.do(offsets).report.link, new Page().do(offsets).report.link);
+  assert.deepEqual(page.keyNames, []);
+});
+
+test('a preview changes nothing until it is applied, which is one undo step', () => {
+  const page = new Page(presetLink('crossslot')).preview();
+  assert.deepEqual([page.state.overlay.kind, page.report.settings.tags], ['preview', false]);
+  assert.equal(page.do(edit('panel', 'load')).state.overlay, null);
+  page.do({ type: 'undo' }).preview().do({ type: 'apply' });
+  assert.equal(page.report.settings.tags, true);
+  assert.equal(page.do({ type: 'undo' }).report.link, presetLink('crossslot'));
+});
+
+test('quick edits of one field are one undo step, and the language is none', () => {
+  const page = new Page();
+  for (const at of [0, 500, 1000]) page.do({ ...edit('a', String(7 + at / 500)), at });
+  page.do(edit('lang', 'id'));
+  assert.equal(page.state.past.length, 1);
+  assert.equal(page.do({ type: 'undo' }).report.link, 'v1:lang=id');
+  assert.equal(page.do({ type: 'redo' }).report.link, 'v1:a=9&lang=id');
+});
+
+test('the history keeps only a few large key lists', () => {
+  let { state } = new Page();
+  for (let step = 0; step < 20; step += 1)
+    state = update({ ...state, step: null }, { type: 'type', keys: new Uint8Array(2_000_000) });
+  assert.equal(state.past.length, 8);
+});
+
+test('after random actions the report depends only on the link, and Undo restores it exactly', () => {
+  for (let seed = 1; seed <= 12; seed += 1) {
+    let word = seed;
+    const random = (below) => (((word = (Math.imul(word, 1_664_525) + 1_013_904_223) >>> 0) / 2 ** 32) * below) | 0;
+    const one = (all) => all[random(all.length)];
+    const page = new Page();
+    const edits = ['a=3', 'a=', 'a=x', 'b=12', 'members=5', 'a.salt=4', 'a.client=sarama', 'join=keyed', 'tags=on'];
+    const choose = [
+      () => [edit(...one(edits).split('='))],
+      () => [edit('panel', one(['mapping', 'load', 'consumers', 'plan', 'redis', 'trace']))],
+      () => [{ type: 'open', link: one(presets).link }],
+      () => [{ type: one(['new', 'adopt']) }],
+      () => [page.report.settings.columns.some(Boolean) ? lines('k\n') : { type: 'add', line: 'k', keys: page.text }],
+      () => [lines(FIVE)],
+      () => [{ type: 'type', keys: bytesOf('x,3\ny\n') }],
+      () => [one([offsets, group])],
+      () => sample,
+      () => (page.preview().state.overlay ? [{ type: 'apply' }] : [{ type: 'new' }]),
+    ];
+    const reports = [];
+    for (let step = 0; step < 16; step += 1) {
+      const before = [page.report, page.state.scenario.example];
+      const actions = one(choose)();
+      const where = `seed ${seed}, step ${step}, ${actions[0].type}`;
+      if (random(4) === 0 && !page.state.overlay)
+        page.do({ type: 'lesson', link: 'v1:lesson=puzzles&a=2' }, edit('a.salt', '8')).do({ type: 'close' });
+      reports.push(before);
+      page.do(...actions);
+      assert.ok(page.report.linkComplete, where);
+      assert.deepEqual({ ...page.report, issues: [] }, evaluate(page.report.link).report, where);
+      if (before[1] && actions[0].type.startsWith('paste-')) {
+        const fromDefault = new Page(`v1:panel=${before[0].settings.panel}`).do(...actions);
+        assert.equal(page.report.link, fromDefault.report.link, where);
+      }
+    }
+    for (const [report, example] of reports.reverse()) {
+      page.do({ type: 'undo' });
+      assert.deepEqual([page.report, page.state.scenario.example], [report, example], `seed ${seed}`);
+    }
+    assert.deepEqual(page.state.past, []);
+  }
+});
