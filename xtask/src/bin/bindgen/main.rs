@@ -1,8 +1,10 @@
 //! Writes a module with its JavaScript and its types, for browsers and for Node: `bindgen MODULE FOLDER NAME [reset]`.
 
-use std::error::Error;
+use std::{error::Error, fs, path::Path};
 
 use wasm_bindgen_cli_support::Bindgen;
+
+mod order;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let args: Vec<String> = std::env::args().skip(1).collect();
@@ -12,7 +14,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     // An engine that has aborted is started anew.
     bindgen.reset_state_function(options == ["reset"]);
     // Who loads a module says where it is: a second address in it would have bundlers look for a file that is not there.
-    bindgen.omit_default_module_path(true).remove_name_section(true).remove_producers_section(true);
+    bindgen.omit_default_module_path(true);
     bindgen.generate(folder)?;
+    let wasm = Path::new(folder).join(format!("{name}_bg.wasm"));
+    fs::write(&wasm, order::by_name(&fs::read(&wasm)?)?)?;
     Ok(())
 }

@@ -1,0 +1,81 @@
+//! Sorts a module's functions by name, and removes the names.
+//!
+//! wasm-bindgen orders functions by size. By name, similar code is within gzip's 32 KB window, which makes the download smaller.
+
+use std::{convert::Infallible, error::Error};
+
+use wasm_encoder::{
+    CodeSection, FunctionSection, Module,
+    reencode::{self, Reencode},
+};
+use wasmparser::{CodeSectionReader, CustomSectionReader, FunctionSectionReader, KnownCustom, Name, Parser, Payload};
+
+type Reencoded<T = ()> = Result<T, reencode::Error>;
+
+struct Order {
+    /// The positions of the module's own functions, in their new order.
+    sorted: Vec<usize>,
+    /// The new index of each function. Imports come first, and keep theirs.
+    indexes: Vec<u32>,
+}
+
+pub fn by_name(wasm: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
+    let (mut imports, mut own, mut names) = (0, 0, Vec::new());
+    for payload in Parser::new(0).parse_all(wasm) {
+        match payload? {
+            Payload::ImportSection(section) => {
+                for import in section.into_imports() {
+                    imports += usize::from(matches!(import?.ty, wasmparser::TypeRef::Func(_)));
+                }
+            }
+            Payload::FunctionSection(section) => own = section.count() as usize,
+            Payload::CustomSection(section) => {
+                let KnownCustom::Name(subsections) = section.as_known() else { continue };
+                names = vec![""; imports + own];
+                for subsection in subsections {
+                    let Name::Function(functions) = subsection? else { continue };
+                    for function in functions {
+                        let function = function?;
+                        names[function.index as usize] = function.name;
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    let mut sorted: Vec<_> = (0..own).collect();
+    // A name ends in a hash, which says nothing about the code.
+    sorted.sort_by_key(|position| names.get(imports + position).and_then(|name| name.rsplitn(2, "::h").last()));
+    let mut indexes: Vec<_> = (0..(imports + own) as u32).collect();
+    for (new, old) in sorted.iter().enumerate() {
+        indexes[imports + old] = (imports + new) as u32;
+    }
+    let mut module = Module::new();
+    Order { sorted, indexes }.parse_core_module(&mut module, Parser::new(0), wasm)?;
+    Ok(module.finish())
+}
+
+impl Reencode for Order {
+    type Error = Infallible;
+
+    fn function_index(&mut self, function: u32) -> Reencoded<u32> {
+        Ok(self.indexes[function as usize])
+    }
+
+    fn parse_function_section(&mut self, out: &mut FunctionSection, section: FunctionSectionReader) -> Reencoded {
+        let types = section.into_iter().collect::<Result<Vec<_>, _>>()?;
+        for position in &self.sorted {
+            out.function(types[*position]);
+        }
+        Ok(())
+    }
+
+    fn parse_code_section(&mut self, out: &mut CodeSection, section: CodeSectionReader) -> Reencoded {
+        let bodies = section.into_iter().collect::<Result<Vec<_>, _>>()?;
+        self.sorted.clone().into_iter().try_for_each(|position| self.parse_function_body(out, bodies[position].clone()))
+    }
+
+    fn parse_custom_section(&mut self, _: &mut Module, _: CustomSectionReader) -> Reencoded {
+        Ok(())
+    }
+}
