@@ -106,6 +106,11 @@ impl Maker<'_> {
         self.voice.words.text(id)
     }
 
+    /// A consumer's name: "consumer 0" for people, and its id in CSV.
+    pub(super) fn consumer(&self, member: u32) -> String {
+        self.voice.plain("consumer.name", &[("n", member.to_string().into())])
+    }
+
     /// A column whose head is the message `table.ID`.
     pub(super) fn text(&self, id: &str) -> SaidColumn {
         self.text_as(id, &format!("table.{id}"))

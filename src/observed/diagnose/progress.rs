@@ -152,7 +152,9 @@ impl<'a> Reader<'a> {
     /// A finding with `topic`, the partitions as `list`, their `consumers`, and their `lag` now and `before`.
     pub fn finding(&self, id: &'static str) -> super::Finding {
         let part = self.in_worst_topic();
-        let mut consumers: Vec<_> = part.0.iter().filter_map(|position| Some(position.consumer? as usize)).collect();
+        // Owners are stored from 1, and named from 0.
+        let mut consumers: Vec<_> =
+            part.0.iter().filter_map(|position| (position.consumer? as usize).checked_sub(1)).collect();
         consumers.order_by(Ord::cmp);
         consumers.dedup();
         let partitions: Vec<_> = part.0.iter().map(|position| position.partition).collect();

@@ -225,7 +225,7 @@ impl Observations<'_> {
         columns.extend(view.columns.iter().map(|one| column(&one.id, true)));
         let mut rows = Vec::new();
         for row in part.start..part.end.min(view.labels.len()) {
-            let label = &*view.labels[row];
+            let label = &*self.label(view, row)?;
             let mut cells = Vec::from([if matches!(view.of, "key" | "tag") { Text::key(label) } else { label.into() }]);
             cells.extend(view.columns.iter().map(|column| self.cell(&column.id, column.values[row]).into()));
             let is_hot =
@@ -242,7 +242,7 @@ impl Observations<'_> {
 
     fn mark(&self, pick: &Pick) -> Option<Text> {
         let (&Pick::Count { count }, view) = (pick, self.diagnosis.views.first()?) else { return None };
-        let label = format!("{} {}", self.word("unit", view.of), view.labels.get(count as usize)?);
+        let label = format!("{} {}", self.word("unit", view.of), self.label(view, count as usize)?);
         let values = view.columns.iter().map(|column| {
             format!("{}: {}", self.word("unit", &column.id), self.cell(&column.id, column.values[count as usize]))
         });
@@ -253,8 +253,15 @@ impl Observations<'_> {
         self.voice.words.with(&["observed.by.", view.of].concat(), &[("topic", &self.topic(&self.diagnosis.topic))], 0)
     }
 
+    /// The name of a row. Consumers are shown from 0, but numbered from 1 in JSON and CSV.
+    fn label(&self, view: &View, row: usize) -> Option<String> {
+        let label = view.labels.get(row)?;
+        Some(if view.of == "consumer" && !self.voice.words.is_plain() { row.to_string() } else { label.clone() })
+    }
+
     fn cell(&self, id: &str, value: Option<u64>) -> String {
-        match value {
+        let is_shown_from_zero = id == "consumer" && !self.voice.words.is_plain();
+        match value.and_then(|value| value.checked_sub(is_shown_from_zero.into())) {
             None => NOTHING.into(),
             Some(value) if matches!(id, "slot" | "consumer") => value.to_string(),
             Some(value) => self.voice.words.weight(value as f64),

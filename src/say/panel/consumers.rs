@@ -163,7 +163,7 @@ fn consumers(maker: &Maker) -> SaidTable {
     let partitions = |of: &[u32]| if is_shared { maker.word("table.any") } else { runs(of) };
     maker.table(columns.into_iter().flatten(), &report.consumers.rows, report.consumers.more, |row| {
         let cells = [
-            Some(format!("m{}", row.member)),
+            Some(maker.consumer(row.member)),
             Some(partitions(&row.a)),
             Some(partitions(&row.b)),
             has_total.then(|| words.count(row.partitions)),

@@ -160,7 +160,7 @@ const STEPS: [(&str, Option<&str>, Step); 13] = [
         let shard = at.partition.and_then(|partition| Some((partition, id_of(partition, &topic.shards)?)));
         shard.map_or_else(|| maker.place(at.partition, at.way), |(partition, id)| format!("{partition} ({id})").into())
     }),
-    ("member", None, |_, Side { at, .. }| code(at.member.map(|member| format!("m{member}")))),
+    ("member", None, |maker, Side { at, .. }| or_nothing(at.member.map(|member| maker.consumer(member))).into()),
 ];
 
 impl Side<'_> {

@@ -28,7 +28,7 @@ const BETTER: f64 = 0.85;
 fn check(case: &Case) -> Vec<Outcome> {
     let Some(assignment @ Assignment { group, now, metric, .. }) = &case.assignment else { return Vec::new() };
     let (held, load) = (Stats::of(&group.held), Stats::of(&now.load));
-    let out = Finding::new("unbalanced").stats(load).number("top", load.top as u64 + 1).unit(metric.id());
+    let out = Finding::new("unbalanced").stats(load).unit(metric.id());
     let out = out.count("members", group.held.len() as u64).count("partitions", held.total);
     if !group.is_complete && (!group.lists_idle || group.idle.is_none()) {
         return vec![Outcome::Undecided(out.named("no-assignment"), Step::Describe)];
