@@ -34,7 +34,8 @@ export function actionsOf(controller) {
       if (FIELDS.includes(field)) host.removeAttribute(field);
     }
     if (fields.includes('link')) {
-      host.removeAttribute('panel');
+      // Pasted output opens its own panel, unless the host page has set one.
+      if (action.type !== 'paste-output') host.removeAttribute('panel');
       pointer.held = null;
     }
     controller.notice = '';

@@ -25,13 +25,20 @@ export function loadWords(lang) {
   const id = known(lang);
   let words = loaded.get(id);
   if (!words) {
-    words = outOf(`pkg/${id}.json`, load(`pkg/${id}.json`).then(async (answer) => new Words(id, await answer.text())));
+    words = outOf(`pkg/${id}.json`, load(`pkg/${id}.json`).then(async (answer) => new Words(id, await withIds(await answer.text()))));
     words.then(() => spoken.add(id), () => {});
     // What failed may be asked for once more.
     words.catch(() => loaded.delete(id));
     loaded.set(id, words);
   }
   return words;
+}
+
+/** A single-file page has a translation as a list in the order of the English messages. @param {string} json */
+async function withIds(json) {
+  if (!json.startsWith('[')) return json;
+  const [ids, messages] = [Object.keys(JSON.parse((await loadWords('en')).json)), JSON.parse(json)];
+  return JSON.stringify(Object.fromEntries(ids.map((id, index) => [id, messages[index]])));
 }
 
 export class Words {

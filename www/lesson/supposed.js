@@ -170,14 +170,14 @@ function group({ settings, consumers }, { width, height }) {
   const counts = [settings.a.partitions, settings.topics === 1 ? 0 : settings.b.partitions];
   const members = consumers.present.slice(0, LANES_WITH_TEXT);
   const side = width < NARROW ? 56 : 88;
-  const column = (/** @type {string[]} */ names, /** @type {number} */ left, /** @type {string} */ look) => {
+  const column = (/** @type {string[]} */ names, /** @type {number} */ left, /** @type {string} */ look, across = side) => {
     const lane = Math.min((height - 16) / names.length, 64);
     const top = (height - lane * names.length) / 2;
-    return names.flatMap((name, at) => [box(left, top + at * lane + 2, side, lane - 4, look), label(left + side / 2, top + (at + 0.5) * lane, name, 'number', 'middle')]);
+    return names.flatMap((name, at) => [box(left, top + at * lane + 2, across, lane - 4, look), label(left + across / 2, top + (at + 0.5) * lane, name, 'number', 'middle')]);
   };
   return [
     ...column(numbers(counts[0]).slice(0, LANES_WITH_TEXT), 1, 'lane'),
-    ...column(members.map((member) => `m${member}`), (width - side) / 2, 'maybebox'),
+    ...column(members.map((member) => `consumer ${member}`), (width - 2 * side) / 2, 'maybebox', 2 * side),
     ...column(numbers(counts[1]).slice(0, LANES_WITH_TEXT), width - side - 1, 'lane'),
   ];
 }

@@ -45,7 +45,8 @@ pub fn by_name(wasm: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
     }
     let mut sorted: Vec<_> = (0..own).collect();
     // A name ends in a hash, which says nothing about the code.
-    sorted.sort_by_key(|position| names.get(imports + position).and_then(|name| name.rsplitn(2, "::h").last()));
+    let path = |name: &&str| name.trim_start_matches(['<', '&']).rsplitn(2, "::h").last().map(str::to_owned);
+    sorted.sort_by_cached_key(|position| names.get(imports + position).and_then(path));
     let mut indexes: Vec<_> = (0..(imports + own) as u32).collect();
     for (new, old) in sorted.iter().enumerate() {
         indexes[imports + old] = (imports + new) as u32;
