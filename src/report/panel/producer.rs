@@ -13,10 +13,7 @@ pub(super) const MODEL: PanelModel =
 
 /// The charts of the records, or without records the possible causes of missing keys.
 fn analyze<'a>(&Context { scenario, budget, .. }: &'a Context) -> Sliced<Option<Section<'a>>> {
-    if scenario.single
-        || (scenario.is_own && scenario.join == Join::None)
-        || evidence::identify(scenario, budget)?.iter().any(Option::is_some)
-    {
+    if !scenario.compares_topics() || evidence::identify(scenario, budget)?.iter().any(Option::is_some) {
         return Ok(Some(Box::new(|report| evidence::add_details(scenario, &mut report.evidence))));
     }
     let causes = evidence::causes::report(scenario, budget)?;
