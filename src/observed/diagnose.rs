@@ -147,6 +147,18 @@ impl Case<'_> {
         (Spread::of(topic, sample.as_ref()), sample)
     }
 
+    /// Replaces a finding's request for a sample with the commonest key of that sample, once the user has given it.
+    fn use_sample(&self, finding: &mut Finding) {
+        let Some(&Step::Sample(partition)) = finding.steps.first() else { return };
+        let topic = finding.topic.as_ref().and_then(|name| self.seen.topic(name));
+        let Some(sample) = topic.and_then(|topic| (self.context.sample)(topic, partition)) else { return };
+        finding.steps.remove(0);
+        if let Some(key) = &sample.key {
+            let found = core::mem::take(finding).remark("sampled-key").key("key", key);
+            *finding = found.share("keyShare", sample.key_records, sample.records);
+        }
+    }
+
     /// Whether the topics are known to be joined.
     fn is_joined(&self) -> bool {
         self.context.is_joined || self.seen.join_error.is_some()
@@ -157,7 +169,10 @@ impl Diagnosis {
     pub(crate) fn new(observed: &Observed, context: &Context) -> Self {
         let seen = Observations::merge(observed, context.has_layout.then_some(&context.cluster));
         let case = Case { seen: &seen, context, assignment: Assignment::of(&seen) };
-        let (findings, checks) = rules::run(&case);
+        let (mut findings, checks) = rules::run(&case);
+        for finding in findings.iter_mut().filter(|finding| finding.panel == "consumers") {
+            case.use_sample(finding);
+        }
         let selected = seen.topic(&observed.topic).filter(|_| !observed.topic.is_empty());
         let worst = || findings.iter().find_map(|finding| seen.topic(finding.topic.as_ref()?));
         let topic = selected.or_else(worst).or(seen.topics.first());

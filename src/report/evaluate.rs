@@ -37,7 +37,7 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
         analyze(&scenario, issues, options, budget)?
     };
     report.missing = report.missing_in(report.panel());
-    if !report.missing.is_empty() {
+    if !report.missing.is_empty() || report.needs_wider_sample(report.panel()) {
         report.verdict.fixes.clear();
         return Ok(report);
     }

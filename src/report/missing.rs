@@ -1,4 +1,4 @@
-//! The values that a panel needs, and which of them the user's own scenario has not set.
+//! What a panel needs before it can answer: values that the user's own scenario has not set, or records from more than one partition.
 
 use alloc::vec::Vec;
 
@@ -47,6 +47,28 @@ impl Report {
         let count = if field == "a" { settings.a.partitions } else { settings.b.partitions };
         let is_bound = self.coverage(field).is_some_and(|seen| seen.least_count == count || seen.count == Some(count));
         settings.is_own && !is_bound && settings.assumed.iter().any(|assumed| assumed == field)
+    }
+
+    /// Whether a panel needs the traffic of the whole topic, and the keys are a sample of one partition.
+    pub(crate) fn needs_wider_sample(&self, panel: Panel) -> bool {
+        let weighs_traffic = match panel {
+            Panel::Plan | Panel::Lag => true,
+            Panel::Consumers => self.settings.join == Join::None.id(),
+            _ => false,
+        };
+        weighs_traffic
+            && self.observations().is_none()
+            && self.biased_sample().is_some_and(|(_, coverage)| coverage.partitions == 1)
+    }
+
+    /// Whether this is an own scenario with several topics that the user has not joined.
+    pub(crate) fn is_unjoined(&self) -> bool {
+        self.settings.is_own && !self.is_single() && self.settings.join == Join::None.id()
+    }
+
+    /// Whether this is an own scenario with one key in one topic.
+    pub(crate) fn is_lookup(&self) -> bool {
+        self.settings.is_own && self.is_single() && self.keys.distinct == 1 && !self.keys.counted
     }
 
     fn coverage(&self, topic: &str) -> Option<&super::evidence::Coverage> {

@@ -77,6 +77,7 @@ pub(crate) fn answer(report: &Report, panel: Panel) -> Answer {
             diagnosis.lead(panel.id()).map_or(Answer::NEEDS_KEYS, |&Finding { id, tone, .. }| Answer { id, tone })
         }
         None if !report.missing_in(panel).is_empty() => Answer::unknown("missing-value"),
+        None if report.needs_wider_sample(panel) => Answer::unknown("partial-sample"),
         None => (model(panel).answer)(report),
     }
 }

@@ -7,16 +7,14 @@ use alloc::{
 
 use super::{Piece, SaidNext, Sentence, Text, Voice, shorten::cut};
 use crate::{
-    report::{Report, missing::MEMBERS},
+    report::{Report, TopicSettings, missing::MEMBERS},
     scenario::Panel,
 };
 
 impl Voice<'_> {
     /// The key of an own scenario that has one key and one topic.
     pub(super) fn only_key(&self) -> Option<&str> {
-        let Report { settings, keys, .. } = self.report;
-        let is_lookup = settings.is_own && self.report.is_single() && keys.distinct == 1 && !keys.counted;
-        keys.rows.iter().find_map(|row| row.key.as_deref()).filter(|_| is_lookup)
+        self.report.keys.rows.iter().find_map(|row| row.key.as_deref()).filter(|_| self.report.is_lookup())
     }
 
     /// A headline that the partition count and the client complete.
@@ -29,6 +27,33 @@ impl Voice<'_> {
         self.only_key().filter(|_| self.panel != Panel::Redis && self.report.settings.literal_keys)?;
         let slot = self.report.redis.spoken.as_ref()?.keys.first()?.slot;
         Some(SaidNext { panel: Panel::Redis.id(), text: self.plain("own.slot", &[("slot", slot.to_string().into())]) })
+    }
+
+    /// How the keys compare in topics that are not joined, and how to have the join checked.
+    pub(super) fn unjoined(&self) -> Sentence {
+        let Report { alignment, keys, .. } = self.report;
+        let values = [("n", alignment.keys_together.into()), ("m", alignment.keys.into())];
+        let lead = match keys.rows.iter().find(|row| row.key.is_some()) {
+            _ if keys.counted => self.say("own.unjoined.records", &[("share", self.share(alignment.share_weight))]),
+            Some(only) if keys.distinct == 1 => self.pinned(only),
+            _ => self.say_of("own.unjoined", &values, alignment.keys_together),
+        };
+        Sentence::new(lead, self.with_others(self.say("own.unjoined.rest", &[])))
+    }
+
+    /// Whether the charts and tables of an own scenario would be empty.
+    pub(super) fn is_blank(&self) -> bool {
+        let Report { alignment, answer, change, load, settings, .. } = self.report;
+        let is_blank = match self.panel {
+            Panel::Mapping => load.a.keys + load.b.keys == 0,
+            Panel::Alignment => alignment.keys == 0,
+            Panel::Change => change.as_ref().is_none_or(|change| change.held.alignment.keys == 0),
+            Panel::Trace => self.report.trace.is_none(),
+            // The assignment needs no keys.
+            Panel::Consumers => false,
+            _ => matches!(answer.id, "no-keys" | "needs-keys" | "no-model"),
+        };
+        is_blank && settings.is_own && self.report.observations().is_none()
     }
 
     /// Gives a headline every value that its panel needs as an editable piece, whether it is set or not.
@@ -48,13 +73,22 @@ impl Voice<'_> {
                     self.plural("a", a.partitions),
                 )
             }
-            panel => Text::join(report.needed(panel).into_iter().map(|field| self.field(field))),
+            Panel::Consumers if report.topics.is_empty() => self.group_counts(),
+            panel => match &report.needed(panel)[..] {
+                ["a", "b"] if report.topics.is_empty() => return self.with_counts(sentence),
+                fields => Text::join(fields.iter().map(|field| self.field(field))),
+            },
         };
         Sentence { counts, ..sentence }
     }
 
+    /// Whether the partition count of topic A or B is only a placeholder.
+    pub(super) fn has_no_count(&self, topic: &TopicSettings) -> bool {
+        self.report.is_unset(if core::ptr::eq(topic, &raw const self.report.settings.a) { "a" } else { "b" })
+    }
+
     /// The number that selects a noun's form. An empty field takes the plural.
-    fn plural(&self, field: &str, value: u32) -> u32 {
+    pub(super) fn plural(&self, field: &str, value: u32) -> u32 {
         if self.report.is_unset(field) { 0 } else { value }
     }
 

@@ -215,7 +215,7 @@ impl Voice<'_> {
 
     /// The notes on the pair, unless the answer is about one topic or about another pair.
     pub(super) fn pair_notes(&self, notes: impl FnOnce() -> Vec<Note>) -> Vec<Note> {
-        if self.report.is_single() || self.report.verdict.id == "topics-differ" {
+        if self.report.is_single() || self.report.is_unjoined() || self.report.verdict.id == "topics-differ" {
             writers::notes(self).collect()
         } else {
             notes()

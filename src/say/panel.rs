@@ -22,6 +22,7 @@ mod lag;
 mod load;
 mod mapping;
 mod missing;
+mod one_partition;
 mod plan;
 mod producer;
 mod redis;
@@ -103,14 +104,20 @@ impl Voice<'_> {
     fn text(&self) -> &'static PanelText {
         match self.report.observations() {
             Some(_) => &cluster_output::TEXT,
-            None if self.is_incomplete() => &missing::TEXT,
+            None if !self.report.missing_in(self.panel).is_empty() => &missing::TEXT,
+            None if self.report.needs_wider_sample(self.panel) => &one_partition::TEXT,
             None => text(self.panel),
         }
     }
 
-    /// Whether the panel needs a value that is not set.
+    /// What the panel shows besides its answer: nothing where its charts and tables would be empty.
+    fn details(&self) -> &'static PanelText {
+        if self.is_blank() { &DEFAULT } else { self.text() }
+    }
+
+    /// Whether the panel asks for input instead of answering.
     fn is_incomplete(&self) -> bool {
-        !self.report.missing_in(self.panel).is_empty()
+        !self.report.missing_in(self.panel).is_empty() || self.report.needs_wider_sample(self.panel)
     }
 
     /// The open panel's answer, with its checks and fixes.
@@ -206,7 +213,7 @@ impl Voice<'_> {
     /// # Ok::<(), &str>(())
     /// ```
     pub fn measures(&self) -> Vec<SaidMeasure> {
-        let mut measures = (self.text().measures)(self);
+        let mut measures = (self.details().measures)(self);
         measures.retain(|measure| !self.report.keys.counted || !matches!(measure.id, "keys" | "chance"));
         measures
     }
@@ -221,13 +228,13 @@ impl Voice<'_> {
     /// assert_eq!((legend[0].swatch, legend[0].text.as_str()), ("level", "same partition"));
     /// ```
     pub fn legend(&self) -> Vec<LegendEntry> {
-        (self.text().legend)(self).into_iter().flatten().collect()
+        (self.details().legend)(self).into_iter().flatten().collect()
     }
 
     /// The ids of the open panel's tables, the chart's own table first. [`table`](Self::table) also accepts `topics`, `load-choices` and
     /// `redis-command`.
     pub fn tables(&self) -> &'static [&'static str] {
-        (self.text().tables)(self)
+        (self.details().tables)(self)
     }
 
     /// The table with this id, from any panel; `None` if there is none. While cluster output is shown, only its own tables are available.
@@ -336,7 +343,6 @@ impl Voice<'_> {
     /// assert_eq!(said.tables, ["mapping"]);
     /// ```
     pub fn all(&self) -> Said {
-        let text = self.text();
         let has_topics = self.panel != Panel::Redis || !self.report.settings.literal_keys;
         Said {
             sentence: self.sentence(),
@@ -345,7 +351,7 @@ impl Voice<'_> {
             verdict: self.verdict(),
             issues: self.report.issues.iter().map(|issue| self.issue(issue)).collect(),
             topics: self.shown_topics().filter(|_| has_topics).map(|(_, topic, _)| self.written_by(topic)).collect(),
-            charts: (text.charts)(self),
+            charts: (self.details().charts)(self),
             legend: self.legend(),
             measures: self.measures(),
             tables: self.tables(),

@@ -6,7 +6,7 @@ use super::{Sentence, Text, Voice, words::Value};
 use crate::report::{TopicSettings, evidence::Coverage};
 
 impl Voice<'_> {
-    fn coverage_values(&self, topic: &TopicSettings, coverage: &Coverage) -> Vec<(&'static str, Value)> {
+    pub(super) fn coverage_values(&self, topic: &TopicSettings, coverage: &Coverage) -> Vec<(&'static str, Value)> {
         Vec::from([
             ("topic", self.name(topic).into()),
             ("n", coverage.partitions.into()),
@@ -40,7 +40,7 @@ impl Voice<'_> {
         let mut sentences = Vec::new();
         for (id, topic, found) in self.seen().into_iter().filter(|_| self.report.observations().is_none()) {
             let values = self.coverage_values(topic, &found.coverage);
-            if found.coverage.is_partial(topic.partitions) && !is_headline {
+            if found.coverage.is_partial(topic.partitions) && !is_headline && !self.has_no_count(topic) {
                 sentences.push(self.say("sample.partial", &values));
                 let has_top = found.coverage.top_share >= 0.5 && found.coverage.partitions == 1;
                 sentences.extend(has_top.then(|| self.say("sample.top", &values)));

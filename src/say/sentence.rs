@@ -218,7 +218,11 @@ impl Voice<'_> {
         let values =
             [topic_a, topic_b, ("a", self.settable("a", a.partitions)), ("b", self.settable("b", b.partitions))];
         Sentence {
-            counts: if *topics > 2 { Text::default() } else { self.say_of("say.counts", &values, a.partitions) },
+            counts: if *topics > 2 {
+                Text::default()
+            } else {
+                self.say_of("say.counts", &values, self.plural("a", a.partitions))
+            },
             ..sentence
         }
     }

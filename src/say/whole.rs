@@ -105,8 +105,7 @@ impl Voice<'_> {
             .as_ref()
             .filter(|plan| plan.current.is_none() && TopicId::named(plan.of).select(&settings.a, &settings.b) == topic);
         let count = new.map_or(topic.partitions, |plan| plan.recommended.count);
-        let field = if core::ptr::eq(topic, &settings.a) { "a" } else { "b" };
-        let is_unset = self.report.is_unset(field) && (new.is_none() || !self.report.missing.is_empty());
+        let is_unset = self.has_no_count(topic) && (new.is_none() || !self.report.missing.is_empty());
         let partitions = if is_unset { self.say("own.noCount", &[]) } else { self.some("say.partitions", count) };
         let values = [
             ("topic", topic.name.clone().into()),

@@ -81,6 +81,11 @@ impl Scenario {
         self.single
     }
 
+    /// Whether there are two topics to compare. In the user's own scenario they must be joined.
+    pub(crate) fn compares_topics(&self) -> bool {
+        !self.single && (!self.is_own || self.join != Join::None)
+    }
+
     /// Whether a value is only a placeholder: the scenario is the user's own, and does not set it.
     pub(crate) fn lacks(&self, value: Assumed) -> bool {
         self.is_own && self.assumed.contains(&value)

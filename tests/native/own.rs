@@ -1,7 +1,7 @@
 //! The user's own scenario (`origin=own`): it guesses no value, and joins no topics by itself.
 #![cfg(all(feature = "say", feature = "data"))]
 
-use std::fs;
+use std::{fmt::Write, fs};
 
 use copartition::{
     observed::import::{Import, read},
@@ -10,7 +10,10 @@ use copartition::{
     scenario::{Lang, Panel, TopicId, link},
 };
 
-use crate::preview::{apply, open};
+use crate::{
+    golden::golden,
+    preview::{apply, open},
+};
 
 const NEW: &str = "v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters";
 
@@ -86,7 +89,7 @@ fn one_key_is_asked_about_and_then_answered() {
     assert_eq!(fields(&said.sentence.counts), "of [a=] partitions, written by [a.client=Java].");
     assert_eq!(said.verdict.fixes[0].command, "kafka-topics.sh --bootstrap-server localhost:9092 --describe");
     let [Piece::Set { set, .. }] = said.sentence.rest.pieces() else { panic!("no shortcut") };
-    assert!(say(&apply(&asked, set)).sentence.counts.plain().ends_with("6 partitions. topic-2 has 8 partitions."));
+    assert!(say(&apply(&asked, set)).sentence.counts.plain().ends_with("6 partitions; topic-2 has 8."));
     assert_eq!(apply(&asked, set).settings.join, "keyed");
 
     let answered = say(&own("rows=cust-88213&a=24&pin=cust-88213"));
@@ -144,5 +147,123 @@ fn nothing_that_is_said_depends_on_a_placeholder() {
             });
             assert_eq!(one, other, "{topics}, {}", panel.id());
         }
+    }
+}
+
+/// The fields of a kcat sample, as the page sets them.
+fn records(file: &str, partition: Option<&str>) -> String {
+    let text = fs::read_to_string(format!("tests/observed/{file}")).unwrap();
+    let cells = || text.lines().map(|line| line.split('\t').collect::<Vec<_>>());
+    let rows: Vec<_> = cells().map(|cells| cells[1].to_owned()).collect();
+    let seen: Vec<_> = cells()
+        .map(|cells| [cells[1], partition.unwrap_or(cells[2]), cells[3], cells[3], cells[4], cells[4]].join("+"))
+        .collect();
+    format!("rows={}&a.seen={}", rows.join(";"), seen.join(";"))
+}
+
+/// Each kind of input with a name, as a canonical link.
+fn inputs() -> Vec<(&'static str, String)> {
+    let keys = "rows=acme,60;globex,9;initech,8;umbrella,7;hooli,6&a=6&members=3";
+    let add = |link: &str, fields: &str| open(&format!("{link}&{fields}")).link;
+    let group = add(NEW, &pasted("kafka/hotlag-describe-1.txt"));
+    let sampled = add(&group, &records("kcat-partition-0.txt", None));
+    // The same records, as if they were read from the group's hot partition.
+    let hot = add(&group, &records("kcat-partition-0.txt", Some("3")));
+    let all = format!("{}&a=12&members=3", records("kafka/fewkeys-sampleall-1.txt", None));
+    vec![
+        ("nothing", add(NEW, "a=6&members=3")),
+        ("one key", add(NEW, "rows=cust-88213&a=24&members=3")),
+        ("keys", add(NEW, keys)),
+        ("keys, joined", add(NEW, &format!("{keys}&b=8&join=keyed"))),
+        ("keys, not joined", add(NEW, &format!("{keys}&b=8"))),
+        ("keys, three topics", add(NEW, &format!("{keys}&b=6&t3=8&join=keyed"))),
+        ("keys, three topics, not joined", add(NEW, &format!("{keys}&b=6&t3=8"))),
+        ("records", add(NEW, &all)),
+        ("records, not joined", add(NEW, &format!("{all}&b=8"))),
+        ("group", group),
+        ("group and one partition", sampled),
+        ("group and its hot partition", hot),
+        ("group of several topics", add(NEW, &pasted("cases/group-many-topics-1.txt"))),
+        ("keys, custom partitioner", add(NEW, &format!("{keys}&b=6&join=keyed&a.client=custom&b.client=custom"))),
+        ("topic description", add(NEW, &pasted("cases/topics-describe-1.txt"))),
+        ("configuration", add(NEW, &pasted("../input/cases/config-spring-1.properties"))),
+        ("Redis output", add(NEW, &pasted("cases/cluster-check-1.txt"))),
+    ]
+}
+
+#[test]
+fn every_panel_answers_every_kind_of_input_or_says_what_to_add() {
+    let (mut out, languages) = (String::new(), [Lang::En, Lang::Id].map(Words::of));
+    for (name, link) in inputs() {
+        writeln!(out, "{name}").unwrap();
+        for panel in Panel::ALL {
+            let (report, case) = (open(&format!("{link}&panel={}", panel.id())), format!("{name}, {}", panel.id()));
+            let [english, indonesian] = languages.each_ref().map(|words| Voice::new(&report, words).all());
+            for Said { sentence, .. } in [&english, &indonesian] {
+                let text = sentence.plain() + &sentence.counts.plain();
+                assert!(
+                    !sentence.lead.is_empty() && !text.contains(['{', '}']) && !text.contains("own."),
+                    "{case}: {text}"
+                );
+            }
+            let Said { sentence, verdict, charts, tables, assumed, .. } = english;
+            let text = [&sentence.lead, &sentence.counts, &sentence.rest, &assumed].map(fields).join(" | ");
+            let charts: Vec<_> = charts.iter().map(|chart| chart.id).collect();
+            // The assignment needs no keys, and Load charts a partial sample under its caveat.
+            let lacks_data = match verdict.id {
+                "no-keys" => *panel != Panel::Consumers,
+                "partial-sample" => *panel != Panel::Load,
+                id => ["needs-keys", "missing-value", "nothing-seen", "no-model"].contains(&id),
+            };
+            let says_how = !sentence.rest.is_empty() || !verdict.fixes.is_empty() || verdict.advice.is_some();
+            assert!(!lacks_data || (charts.is_empty() && says_how), "{case}: {text}");
+            if !charts.is_empty() {
+                let table = Voice::new(&report, &languages[0]).first_table(1);
+                assert!(table.is_some_and(|table| !table.rows.is_empty()), "{case} has a chart of nothing");
+            }
+            if report.settings.join == "none" {
+                let is_pair_check = |id| ["key", "count", "partitioner", "consumers"].contains(&id);
+                assert!(
+                    !text.contains("oin misses") && !verdict.lights.iter().any(|light| is_pair_check(light.id)),
+                    "{case}"
+                );
+            }
+            let text = text.trim_end_matches([' ', '|']);
+            writeln!(out, "  {}, {} {charts:?} {tables:?}: {text}", panel.id(), verdict.id).unwrap();
+            for step in verdict.fixes.iter().map(|fix| &fix.title).chain(&verdict.advice) {
+                writeln!(out, "    > {step}").unwrap();
+            }
+            for next in &verdict.next {
+                writeln!(out, "    {}: {}", next.panel, next.text).unwrap();
+            }
+        }
+    }
+    golden("said/inputs.en.txt", &out);
+}
+
+#[test]
+fn a_sample_of_the_hot_partition_is_used_and_not_taken_for_the_whole_topic() {
+    let (_, link) = inputs().into_iter().find(|(name, _)| *name == "group and its hot partition").unwrap();
+    let consumers = say(&open(&format!("{link}&panel=consumers")));
+    assert!(consumers.sentence.rest.plain().contains("In the sample, merchant-17 has 79.8%"));
+    assert!(consumers.verdict.fixes.is_empty() && consumers.verdict.next.iter().any(|next| next.panel == "load"));
+    for panel in ["plan", "lag&rate=100&capacity=50", "consumers&observed.view=computed"] {
+        let report = open(&format!("{link}&panel={panel}"));
+        let said = say(&report);
+        assert!(
+            said.verdict.id == "partial-sample" && said.charts.is_empty() && report.panel_fixes.is_empty(),
+            "{panel}"
+        );
+        assert!(said.verdict.fixes[0].command.starts_with("kcat -b localhost:9092 -C -t hot-carts -o"), "{panel}");
+    }
+}
+
+#[test]
+fn topics_that_are_not_joined_get_no_join_verdict() {
+    for (panel, answer) in [("mapping", "placed"), ("alignment", "not-joined")] {
+        let said = say(&own(&format!("rows=BBCA;UNVR&a=6&b=8&panel={panel}")));
+        assert_eq!(said.verdict.id, answer);
+        assert_eq!(said.sentence.lead.plain(), "1 of 2 keys has the same partition number in both topics.");
+        assert!(said.sentence.rest.plain().contains("“Joined by key”") && said.verdict.fixes.is_empty());
     }
 }

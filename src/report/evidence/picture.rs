@@ -76,7 +76,7 @@ pub(super) fn against(scenario: &Scenario, id: TopicId, found: &Found) -> Vec<Ag
     let seen = &scenario.seen[id.index()];
     let other = scenario.side(id.other());
     let own = found.candidates.first().and_then(|best| Some((best.client.clone(), rule(scenario, id, best)?)));
-    let theirs = Tried::of(other).filter(|_| !scenario.single);
+    let theirs = Tried::of(other).filter(|_| scenario.compares_topics());
     let rules = [own, theirs.map(|tried| (other.client.id().to_owned(), tried))];
     if seen.len() > DRAWN {
         return Vec::new();

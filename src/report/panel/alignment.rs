@@ -5,13 +5,16 @@ use alloc::boxed::Box;
 use super::{Answer, Context, PanelModel, Report, Section, Sliced, mapping};
 use crate::report::alignment;
 
-pub(super) const MODEL: PanelModel = PanelModel {
-    analyze,
-    answer: |report| if report.is_single() { Answer::unknown("one-topic") } else { (mapping::MODEL.answer)(report) },
-    offered: mapping::MODEL.offered,
-    is_in_every_report: true,
-    ..super::DEFAULT
-};
+pub(super) const MODEL: PanelModel =
+    PanelModel { analyze, answer, offered: mapping::MODEL.offered, is_in_every_report: true, ..super::DEFAULT };
+
+fn answer(report: &Report) -> Answer {
+    match (mapping::MODEL.answer)(report) {
+        _ if report.is_single() => Answer::unknown("one-topic"),
+        Answer { id: "placed", .. } => Answer::unknown("not-joined"),
+        answer => answer,
+    }
+}
 
 fn analyze<'a>(context: &'a Context) -> Sliced<Option<Section<'a>>> {
     if !context.has_keys() || context.scenario.single {

@@ -24,6 +24,8 @@ fn answer(report: &Report) -> Answer {
         () if settings.assignor == SHARE_GROUP && !is_keyed => Answer::good("members-share"),
         () if settings.assignor == SHARE_GROUP && consumers.keys > 0 => Answer::problem("pairs-shared"),
         () if !is_joined && consumers.idle > 0 => Answer::problem("idle-members"),
+        // One key always has all the load.
+        () if report.is_lookup() && consumers.busiest.is_some() => Answer::good("placed"),
         () if !is_joined && consumers.max_over_mean.is_some_and(|ratio| ratio >= HOT) => Answer::problem("hot-member"),
         () if !is_joined => Answer::good("even-members"),
         () if consumers.keys == 0 => (mapping::MODEL.answer)(report),

@@ -9,10 +9,11 @@ pub(super) const MODEL: PanelModel = PanelModel { answer, offered, ..super::DEFA
 
 fn answer(report: &Report) -> Answer {
     let Report { alignment, settings, verdict, .. } = report;
+    let has_no_join = report.is_single() || report.is_unjoined();
     match verdict.id {
-        _ if report.is_single() && alignment.keys > 0 => Answer::good("placed"),
-        _ if report.is_single() && alignment.undecided > 0 => Answer::unknown("not-computed"),
-        _ if report.is_single() => Answer::NO_KEYS,
+        _ if has_no_join && alignment.keys > 0 => Answer::good("placed"),
+        _ if has_no_join && alignment.undecided > 0 => Answer::unknown("not-computed"),
+        _ if has_no_join => Answer::NO_KEYS,
         "hash-differs" if !is_computed(&settings.a.client) || !is_computed(&settings.b.client) => {
             Answer::unknown("not-computed")
         }

@@ -13,7 +13,7 @@ pub(super) const MODEL: PanelModel =
 
 /// The charts of the records, or without records the possible causes of missing keys.
 fn analyze<'a>(&Context { scenario, budget, .. }: &'a Context) -> Sliced<Option<Section<'a>>> {
-    if scenario.single || evidence::identify(scenario, budget)?.iter().any(Option::is_some) {
+    if !scenario.compares_topics() || evidence::identify(scenario, budget)?.iter().any(Option::is_some) {
         return Ok(Some(Box::new(|report| evidence::add_details(scenario, &mut report.evidence))));
     }
     let causes = evidence::causes::report(scenario, budget)?;
@@ -27,7 +27,7 @@ fn answer(report: &Report) -> Answer {
         0 if found.observed == 0 => Answer::NO_KEYS,
         0 if found.more_keys > 0 => Answer::unknown("few-records"),
         0 => Answer::unknown("no-rule"),
-        1 if report.is_single() => Answer::good("identified"),
+        1 if report.is_single() || report.is_unjoined() => Answer::good("identified"),
         1 if evidence.join.is_some_and(|join| join.keys > 0 && join.apart == 0) => Answer::good("written-alike"),
         1 if found.together == Some(found.observed) && evidence.join.is_none() => Answer::good("written-alike"),
         1 => Answer::problem("written-apart"),

@@ -48,6 +48,9 @@ impl Voice<'_> {
         if alignment.keys == 0 {
             return if alignment.undecided > 0 { self.undecided() } else { self.nothing() };
         }
+        if self.report.is_unjoined() {
+            return self.unjoined();
+        }
         // Today's count may stand behind the others.
         let last = (1..).zip(&alignment.by_count).filter(|(place, row)| row.count == *place).count() as u32;
         let counts: Vec<_> = alignment.all_line_up.iter().filter(|&&count| count <= last).collect();

@@ -11,7 +11,7 @@ use super::{
     LegendEntry, Maker, Panel, PanelText, Pick, Report, SaidLight, SaidMeasure, SaidTable, Sentence, Text, Voice,
 };
 use crate::{
-    report::{KeyRow, load::HOT, panel},
+    report::{KeyRow, load::HOT, missing::MEMBERS, panel},
     say::{
         SaidColumn, SaidRow, names,
         pick::{row_of_partition, runs},
@@ -40,22 +40,11 @@ pub(super) const TEXT: PanelText = PanelText {
 };
 
 fn headline(voice: &Voice) -> Sentence {
-    let Report { settings, consumers, .. } = voice.report;
-    let (a, members) = (settings.a.partitions, consumers.members);
-    let values = [
-        ("members", voice.members()),
-        ("topic", voice.name(&settings.a).into()),
-        ("topics", settings.topics.into()),
-        ("n", consumers.partitions.into()),
-        ("partitions", voice.say_of("say.partitions", &[("n", voice.settable("a", a))], a).into()),
-        ("a", voice.settable("a", a)),
-        ("b", voice.settable("b", settings.b.partitions)),
-    ];
     let sentence = voice.all_assignments(panel::answer(voice.report, Panel::Consumers).id, voice.consumers());
     let pinned = |pin: &KeyRow| {
         Some(Text::join([voice.pinned(pin), voice.readers(pin.member_a, pin.member_b).unwrap_or_default()]))
     };
-    Sentence { counts: voice.say_of("say.counts.consumers", &values, members), ..voice.with_pin(sentence, pinned) }
+    Sentence { counts: voice.group_counts(), ..voice.with_pin(sentence, pinned) }
 }
 
 fn advice(voice: &Voice) -> Option<String> {
@@ -130,11 +119,28 @@ fn mark(voice: &Voice, pick: &Pick) -> Option<Text> {
 }
 
 impl Voice<'_> {
+    /// The group size and the partition counts, as one sentence.
+    pub(in crate::say) fn group_counts(&self) -> Text {
+        let Report { settings, consumers, .. } = self.report;
+        let a = self.settable("a", settings.a.partitions);
+        let partitions = self.say_of("say.partitions", &[("n", a.clone())], self.plural("a", settings.a.partitions));
+        let values = [
+            ("members", self.members()),
+            ("topic", self.name(&settings.a).into()),
+            ("topics", settings.topics.into()),
+            ("n", consumers.partitions.into()),
+            ("partitions", partitions.into()),
+            ("a", a),
+            ("b", self.settable("b", settings.b.partitions)),
+        ];
+        self.say_of("say.counts.consumers", &values, self.plural(MEMBERS, consumers.members))
+    }
+
     /// Whether every member has its part, where no topics are joined; of a share group nobody knows how much.
     fn lights_of_members(&self) -> Vec<SaidLight> {
         let consumers = &self.report.consumers;
         let idle = [("n", consumers.idle.into()), ("m", consumers.members.into())];
-        let is_even = consumers.max_over_mean.map(|ratio| ratio < HOT);
+        let is_even = consumers.max_over_mean.map(|ratio| ratio < HOT).filter(|_| !self.report.is_lookup());
         let even = is_even.map(|is_even| {
             let most = self.plain("light.even.most", &[("share", self.share(consumers.busiest_share))]);
             self.own_light("even", is_even, most, on_or_off(is_even))

@@ -10,7 +10,7 @@ use alloc::{
 use super::{LegendEntry, Note, Panel, PanelText, Report, SaidMeasure, Sentence, Text, Voice};
 use crate::{
     partitioner::{Handling, PartitionCount, Placement, Reduction, Rule, catalog::resolve, key_groups},
-    report::{TopicLoad, TopicSettings, panel},
+    report::{TopicLoad, TopicSettings, is_computed, panel},
     say::{Block, ShareBar, names, table::or_nothing},
     scenario::TopicId,
 };
@@ -118,6 +118,9 @@ impl Voice<'_> {
             if topics.iter().any(|(.., load)| load.random_weight > 0.0) {
                 let rest = self.say("say.load.drawn.rest", &[]);
                 return Sentence::new(self.say("say.load.drawn", &[]), self.with_others(rest));
+            }
+            if topics.iter().any(|(_, topic, _)| !is_computed(&topic.client)) {
+                return self.undecided();
             }
             return Sentence::new(self.say("say.load.nothing", &[]), self.say("say.load.nothing.rest", &[]));
         };

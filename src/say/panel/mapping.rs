@@ -58,6 +58,9 @@ impl Voice<'_> {
         if self.report.is_single() {
             return self.single_topic();
         }
+        if self.report.is_unjoined() {
+            return self.unjoined();
+        }
         let form = match mapping.form {
             "widest" => {
                 let covers = self.share(Some(mapping.covers));

@@ -40,6 +40,7 @@ fn headline(voice: &Voice) -> Sentence {
     let (lead, why) = voice.who(topic, found);
     let other = TopicId::named(side).select(&voice.report.settings.b, &voice.report.settings.a);
     let join = match voice.report.evidence.join {
+        _ if voice.report.is_unjoined() => Text::default(),
         Some(join) if join.keys > 0 => voice.joined(join),
         _ => voice.found_by_join(found, other),
     };
@@ -53,7 +54,10 @@ fn checks(voice: &Voice) -> Vec<SaidLight> {
     let (report, _) = identified(voice.report);
     let lights = voice.report.evidence.verdict.iter().flat_map(|verdict| &verdict.lights);
     // The records do not show who consumes them.
-    lights.filter(|light| light.id != "consumers").map(|light| voice.about(&report).light(light)).collect()
+    lights
+        .filter(|light| light.id != "consumers" && !voice.report.is_unjoined())
+        .map(|light| voice.about(&report).light(light))
+        .collect()
 }
 
 fn fixes(voice: &Voice) -> Vec<SaidFix> {
@@ -76,7 +80,7 @@ fn advice(voice: &Voice) -> Option<String> {
 
 fn tables(voice: &Voice) -> &'static [&'static str] {
     match &voice.seen()[..] {
-        [] if voice.report.is_single() => &[],
+        [] if voice.report.is_single() || voice.report.is_unjoined() => &[],
         [] => &["producer-causes"],
         seen if seen.iter().all(|(.., found)| found.writers().count() == 0) => &["producer"],
         _ => &["producer", "producer-misfits", "producer-change"],
@@ -219,7 +223,7 @@ impl Voice<'_> {
 
     /// How the topic is set otherwise than it was written.
     fn other_settings(&self, topic: &TopicSettings, one: &Candidate) -> Text {
-        let count = (one.partitions != topic.partitions).then(|| {
+        let count = (one.partitions != topic.partitions && !self.has_no_count(topic)).then(|| {
             let values =
                 [("topic", self.name(topic).into()), ("n", one.partitions.into()), ("set", topic.partitions.into())];
             self.say_of("producer.otherCount", &values, one.partitions)

@@ -6,7 +6,7 @@ use super::{Panel, Report, Sentence, Text, Voice};
 use crate::{
     assignor::Assignor,
     report::panel,
-    say::{names, shorten::cut},
+    say::{names, shorten::cut, table::or_nothing},
 };
 
 impl Voice<'_> {
@@ -46,6 +46,11 @@ impl Voice<'_> {
                 return Sentence::new(lead, self.with_others(self.say("say.shared.order", &[])));
             }
             "pairs-shared" => return Sentence::new(self.say("say.shared", &[]), self.with_others(self.split())),
+            "placed" => {
+                let key = self.words.spoken(self.only_key()).into();
+                let values = [("n", or_nothing(consumers.busiest).into()), ("key", key)];
+                return Sentence::new(self.say("own.reader", &values), self.with_others(self.moved()));
+            }
             id @ ("idle-members" | "hot-member" | "even-members") if !self.is_joined() => return self.balance(id),
             _ if keys.distinct == 0 => return self.nothing(),
             _ if consumers.keys == 0 => return self.undecided(),
