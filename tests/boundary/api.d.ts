@@ -3002,6 +3002,9 @@ export interface Answer {
      *
      * - with one topic: `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
      * - with three or more topics: `topics-differ` if the compared pair matches and another topic does not
+     * - in an own scenario whose topics are not joined: as with one topic, but `not-joined` in Alignment
+     * - in an own scenario with one key and one topic: `placed` in Consumers, unless consumers are idle
+     * - `partial-sample` in Plan, in Lag, and in Consumers without a join, if the keys are a sample of one partition
      * - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
      * - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
      */
