@@ -78,7 +78,11 @@ export class ShareBox {
     this.#now = now;
     const { words, report, charts } = now;
     const say = (/** @type {string} */ id) => words.text(`share.${id}`);
-    for (const [id, head] of Object.entries(this.heads)) setText(head, say(`head.${id}`));
+    for (const [id, head] of Object.entries(this.heads)) {
+      setText(head, say(`head.${id}`));
+      // The page's Share menu comes before any second-level heading.
+      setAttribute(head, 'aria-level', now.controls === 'all' ? 2 : null);
+    }
     for (const [id, button] of Object.entries(this.buttons)) setText(button, say(id));
     const what = words.list(givenAway(report.link, now.presets).map((id) => words.text(`gives.${id}`)));
     setText(this.typed, [what && words.text('share.typed', { what }), report.linkComplete ? '' : say('incomplete')].filter(Boolean).join(' '));

@@ -67,6 +67,8 @@ export class EmbedDialog {
       dialog.remove();
     });
     frame.append(dialog);
+    // Closing the Share menu first focuses its button, to which the dialog then returns.
+    /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
     dialog.showModal();
     if (!report.linkComplete) return;
 
