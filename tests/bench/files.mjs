@@ -15,6 +15,8 @@ import { median } from './timing.mjs';
 const DUCKDB = ['duckdb-browser-eh.worker.js', 'duckdb-eh.wasm'];
 const PAGE = '<!doctype html><meta charset="utf-8"><title>Bench</title><input type="file">';
 const BYTES = 100e6;
+/** An own scenario with both partition counts: in an example, a file gets no chart until one is typed. */
+const SCENARIO = '/#v1:origin=own&a=6&b=8&rows=';
 
 /** A dump of a topic: a key on each line, of so many different ones; each comes in turn where they are as many as lines. */
 export async function dump(path, distinct) {
@@ -89,7 +91,7 @@ export async function fileTimes(chrome, rounds) {
         return await result;
       }
       const asked = page.waitForEvent('filechooser');
-      await (way === ours ? page.locator('[data-act="file"]') : input).click();
+      await (way === ours ? page.locator('.entry [data-act="file"]') : input).click();
       // As long as a person looks for the file.
       await page.waitForTimeout(1500);
       await (await asked).setFiles(file);
@@ -106,11 +108,11 @@ export async function fileTimes(chrome, rounds) {
       await dump(file, distinct);
       const taken = { ours: [], dropped: [], theirs: [] };
       for (let round = 0; round < rounds; round++) {
-        const mine = await once('/', ours, file);
+        const mine = await once(SCENARIO, ours, file);
         const other = await once('/theirs.html', theirs, file);
         if (mine.most !== other.most) throw new Error(`${mine.most} of the heaviest key, and ${other.most}`);
         taken.ours.push(mine.taken);
-        taken.dropped.push((await once('/', ours, file, true)).taken);
+        taken.dropped.push((await once(SCENARIO, ours, file, true)).taken);
         taken.theirs.push(other.taken);
       }
       times[name] = { ours: median(taken.ours), dropped: median(taken.dropped), theirs: median(taken.theirs) };

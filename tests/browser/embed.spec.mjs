@@ -200,9 +200,8 @@ test("a matrix of 256 by 256 is one blit", { tag: "@full" }, async ({ page }) =>
       };
     }
   });
-  await open(page, "v1:a=256&b=256&panel=alignment");
-  const keys = Array.from({ length: 3000 }, (_, n) => `user-${n}`).join("\n");
-  await typeKeys(page, keys);
+  const keys = Array.from({ length: 3000 }, (_, n) => `user-${n}`).join(";");
+  await open(page, `v1:a=256&b=256&panel=alignment&rows=${keys}`, false);
   await expect(page.locator(".says")).toContainText("3,000 keys");
   await page.evaluate(() => { window.painted = {}; });
   await page.locator("co-partition").evaluate((element) => element.edit("b", "255"));

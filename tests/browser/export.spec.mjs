@@ -282,7 +282,6 @@ test("a spreadsheet gets no formula, and the page reads the same keys out of its
   await go(page, "v1:rows=other");
   await page.locator('co-partition input[type="file"]').setInputFiles({ name: sheet.name, mimeType: "text/csv", buffer: sheet.bytes });
   await expect(page.locator(".datain .said")).toContainText(`${keys.length} rows`);
-  await page.locator('.says [data-field="a"]').fill("6");
   await expect(page.locator('[data-table="mapping"] tbody th').first()).toHaveText("=1+1");
 });
 
@@ -341,7 +340,7 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
   const frame = await copied(page, act(page, "copy-frame"));
   await page.keyboard.press("Escape");
   await expect(page.locator(".embed-dialog")).toHaveCount(0);
-  await expect(act(page, "embed")).toBeFocused();
+  await expect(opener(page)).toBeFocused();
   const found = await page.evaluate(([code, frame]) => {
     const parse = (html) => new DOMParser().parseFromString(`<!doctype html><body>${html}`, "text/html");
     const [one, other] = [parse(code), parse(frame)];

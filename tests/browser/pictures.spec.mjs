@@ -4,7 +4,7 @@
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 
-import { expect, go, open, settled, test } from "./support.mjs";
+import { act, expect, go, open, settled, test } from "./support.mjs";
 
 const PANELS = ["mapping", "alignment", "load", "consumers", "change", "trace", "redis"];
 /** As they open, records that were seen, and the first with its tables. */
@@ -46,7 +46,7 @@ function geometry() {
     return { x, y: y + scrollY, w: width, h: height };
   };
   const boxes = {};
-  for (const name of ["answer", "lamp", "sentence", "lights", "fix", "tabrow", "figure", "settings", "topics", "charts", "legend", "keys", "side", "steps", "cells", "groupbar", "commands", "ways"]) {
+  for (const name of ["toolbar", "entry", "sheet", "tabrow", "view", "answer", "controls", "charts", "under-chart", "side", "fix", "steps", "cells", "ways"]) {
     const element = [...root.querySelectorAll(`.${name}`)].find(visible);
     if (element) boxes[name] = box(element);
   }
@@ -55,23 +55,21 @@ function geometry() {
   const wrong = [];
   const overlaps = (one, other) => one.x < other.x + other.w - 1 && other.x < one.x + one.w - 1 && one.y < other.y + other.h - 1 && other.y < one.y + one.h - 1;
   // What stays at the foot of a phone lies over the rest on purpose.
-  const areas = ["answer", "fix", "tabrow", "figure", "keys", "side"].filter((name) => boxes[name] && getComputedStyle(root.querySelector(`.${name}`)).position !== "sticky");
+  const areas = ["toolbar", "entry", "sheet", "tabrow", "view", "fix"].filter((name) => boxes[name] && getComputedStyle(root.querySelector(`.${name}`)).position !== "sticky");
   areas.forEach((one, at) => {
     for (const other of areas.slice(at + 1)) if (overlaps(boxes[one], boxes[other])) wrong.push(`${one} and ${other} overlap`);
   });
-  // What follows in the answer and in the figure stands below what comes before it.
-  for (const names of [["sentence", "lights"], ["settings", "charts", "legend"]]) {
-    const column = names.filter((name) => boxes[name]);
-    column.slice(1).forEach((name, at) => {
-      const before = boxes[column[at]];
-      if (boxes[name].y < before.y + before.h - 0.5) wrong.push(`${name} begins above the end of ${column[at]}`);
-    });
-  }
+  // The parts of a view follow each other from top to bottom.
+  const column = ["answer", "controls", "charts", "under-chart", "side"].filter((name) => boxes[name]);
+  column.slice(1).forEach((name, at) => {
+    const before = boxes[column[at]];
+    if (boxes[name].y < before.y + before.h - 0.5) wrong.push(`${name} begins above the end of ${column[at]}`);
+  });
   const charts = Object.keys(boxes).filter((name) => name.startsWith("canvas "));
   charts.forEach((one, at) => {
     for (const other of charts.slice(at + 1)) if (overlaps(boxes[one], boxes[other])) wrong.push(`${one} and ${other} overlap`);
   });
-  for (const [before, after] of [["answer", "tabrow"], ["tabrow", "figure"]]) if (boxes[after].y < boxes[before].y + boxes[before].h - 1) wrong.push(`${after} is not below ${before}`);
+  for (const [before, after] of [["toolbar", "tabrow"], ["tabrow", "view"]]) if (boxes[after].y < boxes[before].y + boxes[before].h - 1) wrong.push(`${after} is not below ${before}`);
 
   // Nothing is wider than the window, but within what scrolls or is cut on purpose.
   const width = document.documentElement.clientWidth;
@@ -88,14 +86,11 @@ function geometry() {
 }
 
 /** What of a box does not depend on the fonts of the machine. */
-function fixed(name, box, width) {
-  const { x, y, w, h } = box;
-  // In the wide layout a picture has the height that the words leave.
-  if (name.startsWith("canvas ")) return width >= 1100 ? { x, w } : { x, w, h };
-  if (["sentence", "lights", "charts", "legend"].includes(name)) return null;
-  // The wide layout is one screen of rows and columns; others grow with their words.
-  if (width >= 1100 && ["answer", "lamp", "fix", "tabrow", "figure", "keys", "side"].includes(name)) return { x, y, w, h };
-  if (name === "tabrow") return { x, w, h };
+function fixed(name, { x, y, w, h }) {
+  if (name === "toolbar") return { y, h };
+  if (name === "tabrow") return { x, y, w, h };
+  if (name === "entry" || name === "view") return { x, y, w };
+  // Text decides the height of the rest, and a chart takes what is left.
   return { x, w };
 }
 
@@ -177,14 +172,17 @@ for (const width of Object.keys(HEIGHTS).map(Number)) {
         const name = `${view}-${width}`;
         const panel = view === "table" ? "mapping" : view;
         await go(page, `${view === "producer" ? "written-by-sarama&" : "v1:"}panel=${panel}&theme=${theme}`);
-        if (view === "table") await page.locator(".tablebutton").click();
+        if (view === "table") {
+          if (await act(page, "details").isVisible()) await act(page, "details").click();
+          await act(page, "table").click();
+        }
         await expect(page.locator(`.frame[data-panel="${panel}"]`)).toBeVisible();
         await settled(page);
         const png = await page.screenshot({ animations: "disabled", caret: "hide" });
         const { boxes, wrong } = await page.evaluate(geometry);
         expect.soft(wrong, `${name}, ${theme}`).toEqual([]);
 
-        const now = Object.fromEntries(Object.entries(boxes).map(([id, box]) => [id, fixed(id, box, width)]).filter(([, box]) => box).map(([id, box]) => [id, rounded(box)]));
+        const now = Object.fromEntries(Object.entries(boxes).map(([id, box]) => [id, rounded(fixed(id, box))]));
         const seen = { ...(await empty.evaluate(shares, { png: url(png), colours })), ...(await page.evaluate(shares, { colours })) };
         const file = new URL(`${name}-${theme}.png`, FOLDER);
         if (BLESS) {
