@@ -256,8 +256,8 @@ test("Undo and Redo go through the steps, and so do Back and Forward, after a re
 });
 
 test("what is kept as before stands below, in the picture and in every panel, until it is let go of", async ({ page }) => {
-  // In a low window the chart has its minimum height, however much is said above it.
-  await page.setViewportSize({ width: 1000, height: 500 });
+  // In a low window that scrolls, the chart has its minimum height however much is said above it.
+  await page.setViewportSize({ width: 880, height: 400 });
   await open(page, "v1:b=6", false);
   await settled(page);
   const level = await picture(page);

@@ -113,7 +113,9 @@ test("what is wrong is told in the server's words where it has some", { tag: "@f
   expect(await page.locator('tr:nth-child(4) [data-col="command"] .hashed').allTextContents()).toEqual(["x", "x"]);
   expect(rows[4].command).toBe("SET ␀{\\xff} 1");
   await type(page, "");
-  await expect(page.locator(".commands")).toContainText("Type a command to check it.");
+  await expect(page.locator(".commands")).toBeHidden();
+  await expect(reply(page)).not.toHaveAttribute("data-mark");
+  await expect(box(page)).toHaveAttribute("placeholder", /^Type a command/);
 });
 
 test("the chosen client library answers, and the link keeps it", { tag: "@full" }, async ({ page }) => {
