@@ -53,6 +53,7 @@ test("on a phone, an example far down the menu opens with its answer in view", a
 test("an article keeps its place when a preset of its figure is chosen", { tag: "@full" }, async ({ page }) => {
   await article(page, { figure: '<co-partition controls="all"></co-partition>', before: 6 });
   await drawn(page.locator("co-partition"));
+  await page.locator("co-partition").evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 150));
   const button = (await menu(page, "examples")).locator('[data-preset="aligned"]');
   const before = await page.evaluate(() => scrollY);
   expect(before).toBeGreaterThan(0);
