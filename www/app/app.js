@@ -21,6 +21,9 @@ import { Toolbar } from './toolbar.js';
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/engine.js').Pick} Pick */
 
+/** What a view is about: another panel or example starts at its top. @param {Now} now */
+const subjectOf = ({ report, state }) => `${report.settings.panel} ${state.scenario.example?.id}`;
+
 export class App {
   #context;
   #parts;
@@ -70,6 +73,10 @@ export class App {
       command: () => this.#redis.command,
     });
     this.#tabs = new Tabs(plan.edit, this.#view, signal);
+    const openPanel = (/** @type {string} */ panel) => {
+      this.#tabs.follow(panel);
+      actions.edit('panel', panel);
+    };
     this.#answer = new Answer(context, parts.sentence, adopt, [status.warnings, parts.notice.element]);
     this.#controls = new Controls(context, plan, () => this.#redis.command);
     this.#comparison = new Comparison(context);
@@ -77,8 +84,8 @@ export class App {
       panes,
       row,
       element: opened,
-    } = (this.#disclosures = new Disclosures(context, legend.element, () => this.#refresh()));
-    this.#fix = new FixBar(context, () => this.#tabs.focus());
+    } = (this.#disclosures = new Disclosures(context, legend.element, () => this.#refresh(), openPanel));
+    this.#fix = new FixBar(context, () => this.#tabs.focus(), openPanel);
 
     const main = el('div', { class: 'main-chart' }, this.#comparison.after, parts.instead, plan.playback);
     this.#charts.append(this.#comparison.element, main, parts.help);
@@ -113,6 +120,10 @@ export class App {
     };
     this.#charts.addEventListener('click', chooseFile, { signal });
     this.element.addEventListener('keydown', escape, { signal });
+    // A message moves to the notice when its field goes out of sight, with a popover or the key editor.
+    const showNotice = () => this.#showNotice();
+    this.element.addEventListener('toggle', showNotice, { signal, capture: true });
+    this.#sidebar.keys.element.addEventListener('click', showNotice, { signal });
     addEventListener('beforeprint', () => this.#disclosures.show('table'), { signal });
   }
 
@@ -150,7 +161,7 @@ export class App {
   update(now) {
     const parts = this.#parts;
     const { report, words, preview } = now;
-    const previous = parts.now?.report.settings.panel;
+    const previous = parts.now;
     const drawn = preview ? { ...now, report: preview.report, said: preview.said } : now;
     const wasStart = this.element.hasAttribute('data-start');
     const isStart = isBlank(report) && !this.#sidebar.keys.isEditing;
@@ -173,15 +184,17 @@ export class App {
     this.#fix.update(now);
     parts.fix = this.#fix.shown;
     if (report.observed || this.#observed) this.#showObserved();
-    if (previous !== report.settings.panel && previous !== undefined) this.#view.scrollTop = 0;
-    if (this.#asksNext || (wasStart && !isStart && report.keys.distinct > 0)) this.#focusMissing(report.missing[0]);
+    if (previous && subjectOf(previous) !== subjectOf(now)) this.#view.scrollTop = 0;
+    if (this.#asksNext || (wasStart && !isStart && report.settings.isOwn)) this.#focusNeeded(report);
   }
 
-  /** @param {string | undefined} field */
-  #focusMissing(field) {
+  /** Focuses the field that the answer needs next. Keys come first, except in Plan and Redis. @param {Now['report']} report */
+  #focusNeeded({ keys, missing, settings: { panel } }) {
     this.#asksNext = false;
+    const hasKeys = keys.distinct > 0;
+    const field = hasKeys || panel === 'plan' ? missing[0] : panel === 'redis' && 'redis.command';
     /** @type {HTMLElement | null} */
-    const input = this.#answer.element.querySelector(`[data-field="${field}"]`);
+    const input = this.#view.querySelector(`[data-field="${field}"]`);
     (input ?? this.#entry.input).focus();
   }
 
@@ -202,7 +215,7 @@ export class App {
 
   /** Updates what is beside and below the chart. Closed disclosures cost nothing. */
   updateRest() {
-    const { now, tables, notice } = this.#parts;
+    const { now, tables } = this.#parts;
     if (!now) return;
     const { report, said, words } = now;
     const [{ panel }, { open, panes }] = [report.settings, this.#disclosures];
@@ -226,7 +239,12 @@ export class App {
       ...(panel !== 'redis' && isComputed && report.topics.length > 0 ? ['topics'] : []),
     ];
     if (open === 'table') tables.update(now, extra);
-    notice.update(now, this.element, this.#context.choices.maxLinkRows);
+    this.#showNotice();
+  }
+
+  #showNotice() {
+    const { now, notice } = this.#parts;
+    if (now) notice.update(now, this.element, this.#context.choices.maxLinkRows);
   }
 
   /** Input has paused. @param {Now | null} now the report with longer tables, if there is one */
