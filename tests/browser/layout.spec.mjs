@@ -40,7 +40,6 @@ test("the first screen has at most 30 controls and 150 words outside the chart",
         withNumbers: count(elements.filter((element) => !element.closest(".keylist")), /[\p{L}\d]/u),
       };
     }, CONTROLS);
-    console.log(lang, controls.length, words.length, withNumbers.length);
     expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(30);
     for (const counted of [words, withNumbers]) expect(counted.length, counted.join(" ")).toBeLessThanOrEqual(150);
     expect(words).toContain("BBCA");

@@ -164,7 +164,7 @@ test("a menu opens by keyboard, and Escape or a choice gives the focus back to i
   for (const name of ["examples", "share", "settings", "topic-b"]) {
     const button = page.locator(`[data-menu="${name}"]`);
     await button.press("Enter");
-    await settled(page);
+    await expect(page.locator(`.${name}-menu button`).first()).toBeVisible();
     await page.keyboard.press("Tab");
     await expect(page.locator(`.${name}-menu:focus-within`)).toBeVisible();
     await page.keyboard.press("Escape");
