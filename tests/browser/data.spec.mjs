@@ -83,6 +83,8 @@ test("records by partition are opened like a file, and another count says what i
   await open(page, "v1:a=12", false);
   const pairs = "v1:a=6&b=8,b,records\n0,0,30\n0,2,50\n5,5,20\n";
   await page.locator('input[type="file"]').first().setInputFiles({ name: "pairs.csv", mimeType: "text/csv", buffer: Buffer.from(pairs) });
+  await expect(page.locator(".origin .tag")).toHaveText("Your scenario");
+  await page.getByLabel("Joined by key").check();
   await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
   await expect(field(page, "a")).toHaveValue("6");
   const issue = page.getByText("These record counts were computed with 6.");
@@ -150,9 +152,9 @@ test("records pasted anywhere set what was assumed and nothing else, in one undo
   await expect.poll(settings).toMatchObject({ exampleKeys: true, a: { partitions: 6 }, b: { partitions: 24 } });
   await expect(page.locator(".datain")).toBeHidden();
 
-  await open(page, "v1:origin=own&b=24&join=keyed&rows=&assumed=a,a.client,b.client&panel=producer", false);
+  await open(page, "v1:origin=own&a=6&b=24&join=keyed&rows=&assumed=a.client,b.client&panel=producer", false);
   const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('[data-file-for="b"]').click()]);
   await dialog.setFiles({ name: "b.tsv", mimeType: "text/plain", buffer: records });
-  await expect.poll(settings).toMatchObject({ b: { partitions: 24, client: expect.stringContaining("librdkafka") } });
-  expect((await settings()).assumed).toEqual(["a", "a.client"]);
+  await expect.poll(settings).toMatchObject({ a: { partitions: 6 }, b: { partitions: 24, client: expect.stringContaining("librdkafka") } });
+  expect((await settings()).assumed).toEqual(["a.client"]);
 });

@@ -346,8 +346,9 @@ export class Importer {
     const [previous, isOwn] = [this.#actions.report(), !this.#actions.isExample()];
     const { bytes, keyFormat: format, seen } = table;
     const hasRecords = seen !== undefined;
+    const isCounted = shape.columns[0].name.startsWith('v1:');
     this.#actions.send(
-      { type: 'paste-table', table: bytes, key: key === next.key ? null : key, format, hasRecords },
+      { type: 'paste-table', table: bytes, key: key === next.key ? null : key, format, hasRecords, isCounted },
       'rows',
     );
     if (next.isRedis && next.key === undefined) this.#open('redis');

@@ -19,7 +19,7 @@ import * as scenarios from './scenario.js';
  *   | {type: 'weigh', keys: Uint8Array}
  *   | {type: 'type', keys: Uint8Array | string}
  *   | {type: 'paste-lines', lines: string, keys: string | null}
- *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean}
+ *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean, isCounted?: boolean}
  *   | {type: 'paste-output', text: string}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
  * `text` is encoded link fields. In `add` and `paste-lines`, `keys` is the current keys as text; `null` replaces them.
@@ -41,7 +41,7 @@ function add(scenario, line, keys) {
 }
 
 /** @param {Scenario} scenario @param {Extract<Change, {type: 'paste-table'}>} change */
-function pasteTable(scenario, { table, key, format, hasRecords }) {
+function pasteTable(scenario, { table, key, format, hasRecords, isCounted }) {
   // Records may be another topic's, so those of the first file stay.
   const next = hasRecords ? scenarios.withKeys(scenario, table) : replaceKeys(scenario, table);
   const link = scenarios.linkOf(scenario);
@@ -55,6 +55,15 @@ function pasteTable(scenario, { table, key, format, hasRecords }) {
     const wasBinary = ['hex', 'base64'].includes(valueOf(link, `${id}.format`)) && !scenarios.typedKeys(scenario);
     if (format || wasBinary) fields.push([`${id}.format`, format || 'text']);
   }
+  // Record counts by partition come with both topics' settings.
+  if (isCounted)
+    fields.push([
+      'assumed',
+      valueOf(link, 'assumed')
+        .split(',')
+        .filter((field) => !/^[ab]\b/.test(field))
+        .join(),
+    ]);
   return scenarios.withFields(next, fields);
 }
 
