@@ -50,6 +50,7 @@ test("what is stopped before there is a picture can be tried again", async ({ pa
   await stopAtOnce(page);
   await page.addInitScript(() => { window.isStopping = true; });
   await page.goto(`/#${LARGE}`);
+  await stopped(page);
   await expect(page.getByText("Stopped before a result was available.")).toBeVisible();
   await onSlowMachine(page, 1);
   await page.getByRole("button", { name: "Try again" }).click();
