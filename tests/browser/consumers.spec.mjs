@@ -80,7 +80,7 @@ test("consumers: a group by keyboard alone", async ({ page }) => {
     await expect(next).toBeFocused();
   }
   await page.keyboard.press("Home");
-  await expect(page.locator('table[data-table="consumers"] tr[data-marked] [data-col="member"]')).toHaveText([/\b0$/]);
+  await expect(page.locator('table[data-table="consumers"] tr[data-marked] [data-col="member"]')).toHaveText(["consumer 0"]);
   await rebalance.press("Enter");
   for (const next of [act(page, "join"), select(page, "who"), ...["leave", "restart"].map((id) => act(page, id))]) {
     await page.keyboard.press("Tab");
