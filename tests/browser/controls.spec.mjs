@@ -3,10 +3,16 @@
 import { choices } from '../engine.mjs';
 import { act, expect, menu, open, test } from './support.mjs';
 
-test('a phone shows its tabs, the menu of the others and the key field at once, and a stepper stays under the finger', async ({ page }) => {
+test('a phone shows its tabs, the menu of the others and the key field at once, and a stepper stays under the finger', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '', false);
-  for (const control of [...(await page.getByRole('tab').all()), page.locator('[data-menu="more"]'), page.locator('[data-field="add"]')]) {
+  for (const control of [
+    ...(await page.getByRole('tab').all()),
+    page.locator('[data-menu="more"]'),
+    page.locator('[data-field="add"]'),
+  ]) {
     await expect(control).toBeInViewport({ ratio: 0.99 });
   }
   const plus = page.locator('.end.a .step').last();
@@ -23,7 +29,10 @@ test('a phone shows its tabs, the menu of the others and the key field at once, 
 
 test('selectors have captions, and the picker opens on the most used languages', async ({ page }) => {
   await open(page, '', false);
-  await expect((await menu(page, 'topic-a')).locator('.setting:has(select) > span')).toHaveText(['Client', 'Serializer']);
+  await expect((await menu(page, 'topic-a')).locator('.setting:has(select) > span')).toHaveText([
+    'Client',
+    'Serializer',
+  ]);
   await page.locator('select[data-field="a.client"]').click();
   for (const [index, language] of ['Java', 'Python', 'Go', 'JavaScript', '.NET'].entries()) {
     await expect(page.locator('.clients h3').nth(index)).toContainText(language);

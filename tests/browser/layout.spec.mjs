@@ -137,10 +137,10 @@ test("what is dragged is a number, not the text around it", async ({ page }) => 
 });
 
 test("the end of a rail is dragged to another count, by mouse and by finger", async ({ browser }) => {
-  const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  const context = await browser.newContext({ viewport: { width: 390, height: 660 }, hasTouch: true });
   const page = await context.newPage();
   await open(page, "", false);
-  await page.evaluate(() => scrollTo(0, 300));
+  await page.evaluate(() => scrollTo(0, 200));
   const counts = () => page.evaluate(() => ["a", "b"].map((topic) => document.querySelector("co-partition").report.settings[topic].partitions));
   const middle = async (side) => {
     const { x, y, width, height } = await page.locator(`[data-rail="${side}"]`).boundingBox();
