@@ -1,7 +1,7 @@
 // What docs/accessibility.md says: axe, sorting, printing, the reader's own spacing, zoom and colours, keys and sizes.
 
 import { VIEWS, collisions, focused, screens, views } from "./screens.mjs";
-import { act, axe, column, disclose, expect, field, go, open, panel, sentence, settled, sideways, table, test, typeKeys, violations } from "./support.mjs";
+import { axe, column, disclose, expect, field, go, open, panel, sentence, settled, sideways, table, test, typeKeys, violations } from "./support.mjs";
 
 const head = (page, name, col) => page.locator(`table[data-table="${name}"] thead th[data-col="${col}"]`);
 const rows = (page, name) => page.locator(`table[data-table="${name}"] tbody tr`);
