@@ -66,7 +66,9 @@ export class Answer {
     // The sentence about a pinned key becomes the headline.
     this.#sentence.update(now, preview?.sentence ?? (key ? { counts, lead: rest, rest: lead } : said.sentence));
     setText(this.#assumed, plain(said.assumed));
-    this.#assumed.hidden = said.assumed.length === 0 || preview !== null;
+    // The tag already says that a preset's cluster output is an example.
+    const isTagged = Boolean(now.state.scenario.example?.id && now.report.observed?.shown);
+    this.#assumed.hidden = said.assumed.length === 0 || preview !== null || isTagged;
     this.#showOrigin(now);
   }
 
