@@ -36,6 +36,7 @@ pub const FIELDS: &[&str] = &[
     "t3",
     "t3.name",
     "assumed",
+    "origin",
     "join",
     "rows",
     "columns",

@@ -112,6 +112,7 @@ test('a typed key joins the example and is pinned, until the user takes it to an
 test('replaced keys take their records with them, and outlive the sources', () => {
   const page = new Page().do(offsets).do(...sample);
   assert.match(JSON.stringify(page.report.observed.findings), /hot-key/);
+  assert.equal(page.report.settings.a.client, 'librdkafka-consistent-random');
   page.do(lines(FIVE));
   assert.equal(page.report.evidence.a, null);
   assert.doesNotMatch(JSON.stringify([page.said, page.report.link]), /merchant/);

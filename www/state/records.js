@@ -20,8 +20,13 @@ export function topicFields({ settings, evidence, observed }, side, name) {
 }
 
 /** The client and its key format. @param {Report} report @param {'a' | 'b'} side @returns {Field[]} */
-export function producerFields({ settings, evidence }, side) {
-  const certain = evidence[side]?.candidates.filter((one) => one.certain) ?? [];
+export function producerFields({ settings, evidence, observed }, side) {
+  const { candidates = [], observed: records } = evidence[side] ?? {};
+  // A sample of one partition identifies its client together with the observed partition count.
+  const isSampled = side === 'a' && observed?.findings.some(({ id }) => id === 'sampled-client');
+  const certain = candidates.filter(
+    (one) => one.certain || (isSampled && one.partitions === settings.a.partitions && one.explained === records),
+  );
   // If one producer took over from another, the later one describes the topic.
   const found = certain.find(({ from }) => from) ?? certain[0];
   if (!found || !settings.assumed.includes(`${side}.client`)) return [];
