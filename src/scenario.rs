@@ -29,6 +29,7 @@ pub mod link;
 mod literal;
 pub mod plan;
 pub mod preset;
+pub mod replay;
 pub mod rows;
 pub mod seen;
 mod shards;
@@ -100,6 +101,8 @@ pub struct Scenario {
     pub change: Change,
     /// Inputs of the partition planner.
     pub plan: plan::Plan,
+    /// What the Records panel replays.
+    pub replay: replay::Replay,
     /// The topic to chart when only one topic's load is shown: `Some(true)` for B, `Some(false)` for A, `None` for the one with the hotter
     /// partition.
     pub load_of_b: Option<bool>,
@@ -344,6 +347,8 @@ macro_rules! choice {
     };
 }
 
+use choice;
+
 fn place_of(id: &str, ids: &[&str]) -> Option<usize> {
     ids.iter().position(|one| *one == id)
 }
@@ -372,6 +377,8 @@ choice! {
         Plan = "plan",
         /// Do the consumers keep up?
         Lag = "lag",
+        /// What happens to each record when a join misses, or when a resize breaks the order?
+        Records = "records",
     }
 }
 
@@ -464,6 +471,7 @@ impl Default for Scenario {
             join: Join::default(),
             change: Change::default(),
             plan: plan::Plan::default(),
+            replay: replay::Replay::default(),
             load_of_b: None,
             consumers: Consumers::default(),
             share_group: false,

@@ -36,13 +36,16 @@ Examples:
     copartition a=12 b=12 t3=12 t3.client=kcat --expect aligned < /dev/null
 
 Common fields:
-  panel=NAME          What to report: mapping (default), producer, alignment,
-                      load, consumers, plan, change, lag, trace or redis
+  panel=NAME          What to report: mapping (default), records, producer,
+                      alignment, load, consumers, plan, change, lag, trace or
+                      redis
   a.name=TOPIC        Topic name; a, b, t3, t4 and so on are the topics
   a.format=ID         Key serializer (see `copartition list formats`)
   t3=N                Partition count of a third topic
   assignor=ID         Partition assignor (see `copartition list assignors`)
   change=N            New partition count, for panel=change
+  story=resize        With panel=records, replay a resize instead of a join
+  lookup=STORE        The join's store: consumer (default), partition or global
   redis.keys=literal  Hash the keys as they are, for panel=redis
 
 Exit status:

@@ -29,7 +29,7 @@ pub fn subject(panel: Panel) -> Subject {
 /// Whether the open panel depends on the number of consumers, and whether on their assignor.
 pub fn uses_group(scenario: &Scenario) -> (bool, bool) {
     match scenario.view.panel {
-        Panel::Consumers | Panel::Plan | Panel::Lag => (true, true),
+        Panel::Consumers | Panel::Plan | Panel::Lag | Panel::Records => (true, true),
         Panel::Mapping => (!scenario.is_single(), false),
         panel => (panel == Panel::Trace, false),
     }
@@ -48,6 +48,7 @@ pub fn chart(scenario: &Scenario) -> Option<Chart> {
         Panel::Load => Some(Chart::Load),
         Panel::Consumers => Some(Chart::Consumers),
         Panel::Redis => Some(Chart::Slots),
+        Panel::Records => Some(Chart::Records),
         Panel::Plan => Some(Chart::Plan),
         Panel::Lag => scenario.plan.rate.and(scenario.plan.capacity).map(|_| Chart::Lag),
         _ => None,

@@ -96,6 +96,7 @@ fn shared(context: &Context, comparison: Option<&Comparison>, mut issues: Vec<Is
         agreement: Agreement::default(),
         change: None,
         plan: None,
+        records: None,
         link,
         link_complete,
         issues,

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::Report;
-use crate::scenario::{Join, Panel, TopicId};
+use crate::scenario::{Join, Panel, TopicId, replay::Story};
 
 /// The link field of the group size.
 pub(crate) const MEMBERS: &str = "members";
@@ -26,11 +26,18 @@ impl Report {
                 Panel::Plan | Panel::Lag => self.plan.as_ref().is_some_and(|plan| {
                     if plan.of == id.id() { plan.current.and(self.coverage(plan.of)).is_some() } else { is_keyed }
                 }),
+                Panel::Records => self.records.as_ref().is_some_and(|records| match records.story {
+                    Story::Join => is_compared && is_joined,
+                    Story::Resize => records.of == id.id(),
+                }),
                 Panel::Redis => false,
             }
         };
         let counts = (0..self.settings.topics as usize).map_while(TopicId::new).filter(needs).map(TopicId::id);
-        counts.chain(matches!(panel, Panel::Consumers | Panel::Plan | Panel::Lag).then_some(MEMBERS)).collect()
+        let mut fields: Vec<_> = counts.collect();
+        let is_replayed = panel == Panel::Records && !fields.is_empty();
+        fields.extend((is_replayed || matches!(panel, Panel::Consumers | Panel::Plan | Panel::Lag)).then_some(MEMBERS));
+        fields
     }
 
     /// The fields that a panel needs and that have only a placeholder.

@@ -19,6 +19,7 @@ mod load;
 mod mapping;
 pub(crate) mod plan;
 pub(crate) mod producer;
+mod records;
 mod redis;
 mod trace;
 
@@ -67,6 +68,7 @@ pub(super) fn model(panel: Panel) -> &'static PanelModel {
         Panel::Redis => &redis::MODEL,
         Panel::Plan => &plan::MODEL,
         Panel::Lag => &lag::MODEL,
+        Panel::Records => &records::MODEL,
     }
 }
 

@@ -75,6 +75,7 @@ impl Voice<'_> {
             }
             Panel::Consumers if report.topics.is_empty() => self.group_counts(),
             panel => match &report.needed(panel)[..] {
+                ["a", "b", MEMBERS] if panel == Panel::Records && report.topics.is_empty() => self.group_counts(),
                 ["a", "b"] if report.topics.is_empty() => return self.with_counts(sentence),
                 fields => Text::join(fields.iter().map(|field| self.field(field))),
             },

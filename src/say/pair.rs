@@ -33,7 +33,12 @@ impl Voice<'_> {
     pub(super) fn missed(&self) -> Text {
         match self.report.alignment.share_weight {
             Some(share) if share < 1.0 && self.report.settings.join == "keyed" => {
-                self.say("say.missed", &[("share", self.share(Some(1.0 - share)))])
+                // With other key bytes, a matching partition does not make a lookup hit.
+                let is_exact = self.report.verdict.same_bytes || !self.broken().contains(&"key");
+                self.say(
+                    if is_exact { "say.missed" } else { "say.missed.atLeast" },
+                    &[("share", self.share(Some(1.0 - share)))],
+                )
             }
             _ => Text::default(),
         }

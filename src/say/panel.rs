@@ -25,6 +25,7 @@ mod missing;
 mod one_partition;
 mod plan;
 mod producer;
+mod records;
 mod redis;
 mod trace;
 
@@ -84,6 +85,7 @@ fn text(panel: Panel) -> &'static PanelText {
         Panel::Redis => &redis::TEXT,
         Panel::Plan => &plan::TEXT,
         Panel::Lag => &lag::TEXT,
+        Panel::Records => &records::TEXT,
     }
 }
 

@@ -49,6 +49,7 @@ impl Voice<'_> {
             Panel::Change => preview.change(),
             Panel::Plan => preview.plan(),
             Panel::Lag => preview.lag().or_else(|| preview.plan()),
+            Panel::Records => preview.records(),
             Panel::Redis => preview.redis(),
         };
         sentence.unwrap_or_else(|| preview.checks())
@@ -196,6 +197,16 @@ impl Preview<'_> {
         let lead = self.compare("growth", Unit::Number, &growth)?;
         let capacity = self.write(Unit::Number, self.reports[1].plan.as_ref()?.capacity);
         Some(Sentence::new(lead, self.rest("rate", Unit::Number, &busiest, &[("capacity", capacity.into())])))
+    }
+
+    /// The rate, and the step's own headline after the fix.
+    fn records(&self) -> Option<Sentence> {
+        let missed = |report: &Report| {
+            let records = report.records.as_ref()?;
+            Some(records.miss_share?.of(records.lookup))
+        };
+        let lead = self.compare("misses", Unit::Share, &missed)?;
+        Some(Sentence::new(lead, self.voice.about(self.reports[1]).sentence().lead))
     }
 
     fn redis(&self) -> Option<Sentence> {

@@ -44,6 +44,7 @@ const fn reported(id: &'static str, source: &'static str, link: &'static str) ->
 pub const ALL: &[Preset] = &[
     own("six-against-eight", "v1:"),
     own("aligned", "v1:b=6"),
+    own("one-consumer", "v1:members=1&panel=records"),
     own("other-key", "v1:b=6&b.key=user&workload=ticks"),
     own("wrong-client", "v1:b=6&b.client=confluent-kafka-python"),
     own(
@@ -60,6 +61,7 @@ pub const ALL: &[Preset] = &[
     ),
     own("shop-orders", "v1:a=3&a.name=orders&b=3&b.name=payments&workload=orders&panel=load"),
     own("more-partitions", "v1:b=6&panel=change"),
+    own("resize-order", "v1:topics=1&a.name=market-updates&change=8&story=resize&panel=records"),
     own("how-many-partitions", "v1:topics=1&a.name=quotes&plan.keys=stable&members=4&panel=plan"),
     own(
         "growing-lag",

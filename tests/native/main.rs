@@ -22,6 +22,7 @@ mod pasted;
 mod plan;
 mod preview;
 mod properties;
+mod records;
 mod redis_report;
 mod said_tables;
 mod scenarios;

@@ -35,6 +35,7 @@ fn links() -> Vec<String> {
         "v1:panel=alignment&b=6&b.client=sarama-hash",
         "v1:panel=trace&b=6&b.format=uuid&join=global",
         "v1:rows=",
+        "v1:panel=records&records.step=3",
         "v1:b=6&assignor=share&panel=consumers",
         "v1:a=2&b=2&join=none&members=4&panel=consumers",
         "v1:panel=change&change=7",

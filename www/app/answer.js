@@ -1,5 +1,6 @@
 // The answer: whose scenario it is, the headline with its sign, one sentence, and any caveats.
 
+import { signOf } from '../records/timeline.js';
 import { settingsOf } from '../state/scenario.js';
 import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
@@ -61,7 +62,9 @@ export class Answer {
     const problem = MISMATCH.test(id) ? 'off' : 'hot';
     const ofAnswer = LOOKUPS.includes(id) ? '' : tone === 'off' ? problem : tone;
     const ofKey = key && (key.linesUp === null ? '' : key.linesUp ? 'on' : 'off');
-    setSign(this.#verdict, preview ? '' : (ofKey ?? ofAnswer));
+    const { records } = now.report;
+    const ofStep = records && said.charts.length > 0 ? signOf(records, records.step) : undefined;
+    setSign(this.#verdict, preview ? '' : (ofKey ?? ofStep ?? ofAnswer));
     const { counts, lead, rest } = said.sentence;
     // The sentence about a pinned key becomes the headline.
     this.#sentence.update(now, preview?.sentence ?? (key ? { counts, lead: rest, rest: lead } : said.sentence));

@@ -51,7 +51,7 @@ export class App {
   constructor(context) {
     const { actions, signal } = (this.#context = context);
     const parts = (this.#parts = new Parts(context, true));
-    const { frame, plan, legend, tables } = parts;
+    const { frame, plan, records, legend, tables } = parts;
     this.element = frame;
     this.announcer = parts.announcer;
     const { status } = (this.#entry = new Entry(context, frame));
@@ -87,7 +87,8 @@ export class App {
     } = (this.#disclosures = new Disclosures(context, legend.element, () => this.#refresh(), openPanel));
     this.#fix = new FixBar(context, () => this.#tabs.focus(), openPanel);
 
-    const main = el('div', { class: 'main-chart' }, this.#comparison.after, parts.instead, plan.playback);
+    const main = el('div', { class: 'main-chart' }, this.#comparison.after, parts.instead);
+    main.append(records.counts, plan.playback, records.playback, records.controls);
     this.#charts.append(this.#comparison.element, main, parts.help);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);

@@ -5,7 +5,7 @@ import { Menu, button } from './menu.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
-const TABS = ['mapping', 'producer', 'alignment', 'load', 'consumers', 'plan', 'trace', 'redis'];
+const TABS = ['mapping', 'records', 'producer', 'alignment', 'load', 'consumers', 'plan', 'trace', 'redis'];
 /** The panels of the Plan tab. */
 export const PLAN_VIEWS = ['plan', 'change', 'lag'];
 

@@ -1,7 +1,7 @@
 // What views can ask for. Each action becomes a change of the state, with whatever it needs from the engine.
 
 import { weighed } from '../keys/weights.js';
-import { EMPTY } from '../state/scenario.js';
+import { EMPTY, STEP } from '../state/scenario.js';
 import { linkField } from './engine.js';
 import { pinnedBytes } from './link.js';
 import { DRAW, WORK } from './loop.js';
@@ -28,7 +28,7 @@ export function actionsOf(controller) {
 
   /** Dispatches a change by the user. @param {import('../state/state.js').Action} action @param {string[]} fields for `cp-change` */
   function send(action, ...fields) {
-    if (fields.some((field) => field !== 'pin')) store.untouched ??= store.asked();
+    if (fields.some((field) => field !== 'pin' && field !== STEP)) store.untouched ??= store.asked();
     for (const field of fields) {
       store.changed.add(field);
       if (FIELDS.includes(field)) host.removeAttribute(field);
@@ -60,7 +60,7 @@ export function actionsOf(controller) {
       const isTable = session.report?.settings.columns.some((column) => column !== '');
       return send({ type: 'workload', id: text, keys: isTable ? null : (session.view?.rows() ?? null) }, field);
     }
-    send({ type: 'edit', field, text }, field);
+    send({ type: 'edit', field, text, place: session.report?.records?.place }, field);
     const [topic, setting] = field.split('.');
     const format = setting === 'client' && session.view?.formatFor(topic, text);
     if (format) edit(`${topic}.format`, format);
@@ -81,7 +81,7 @@ export function actionsOf(controller) {
     // The keys of one topic have other ids than rows that have a key for each topic.
     const id = report.change && report.keys.byRow ? null : keyOf(next);
     pointer.held = id === null ? next : null;
-    if (view && (id !== null || report.settings.pin !== null)) send({ type: 'append', text: view.pin(id) }, 'pin');
+    if (view && (id !== null || /[:&]pin=/.test(report.link))) send({ type: 'append', text: view.pin(id) }, 'pin');
     else loop.ask(WORK, true);
     if (next === pinned) return;
     const key = shownIn(report).keys.rows.find((row) => row.id === keyOf(next))?.key ?? null;
@@ -114,7 +114,13 @@ export function actionsOf(controller) {
       if (session.view) send({ type: 'append', text: session.view.see(side, id, partition) }, 'seen');
     },
     /** @param {{id: string, set: Field[]}} fix */
-    preview: ({ id, set }) => send({ type: 'preview', fix: id, fields: set }),
+    preview({ id, set }) {
+      const records = session.report?.records;
+      // A fix is previewed at the same step of a replay.
+      send({ type: 'preview', fix: id, fields: records?.steps ? [...set, [STEP, String(records.step)]] : set });
+    },
+    /** Goes to a step of the replay, or of its preview. @param {number} step */
+    seek: (step) => send({ type: 'seek', step }, ...(store.preview ? [] : [STEP])),
     apply: () => send({ type: 'apply' }, ...(store.preview?.fields.map(([field]) => field) ?? [])),
     closePreview: () => send({ type: 'close' }),
     /** @param {string} name */

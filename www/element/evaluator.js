@@ -5,7 +5,7 @@ import { ALL_ROWS, FIRST_ROWS } from './session.js';
 import { Working } from './working.js';
 
 /** Changing only these fields moves no mark in a chart. */
-const STILL = ['link', 'panel', 'pin', 'by', 'slots', 'lang', 'theme'];
+const STILL = ['link', 'panel', 'pin', 'by', 'slots', 'records.step', 'lang', 'theme'];
 
 export class Evaluator {
   #store;

@@ -1,6 +1,7 @@
 // The panel of each preset, so that its height can be reserved before the engine loads. A test compares it with the engine's list.
 
 const PRESETS = {
+  records: ['one-consumer', 'resize-order'],
   producer: ['written-by-sarama'],
   trace: [
     'missing-mask',

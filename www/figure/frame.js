@@ -26,7 +26,7 @@ export class Frame {
   /** @param {import('../element/controller.js').Context} context */
   constructor(context) {
     const parts = (this.#parts = new Parts(context, false));
-    const { frame, plan, sentence, legend, share, tables } = parts;
+    const { frame, plan, records, sentence, legend, share, tables } = parts;
     this.#maxLinkRows = context.choices.maxLinkRows;
     this.element = frame;
     this.announcer = parts.announcer;
@@ -37,7 +37,8 @@ export class Frame {
     cards.below.append(plan.results);
     sentence.element.append(this.#assumed);
     legend.element.append(legend.hint, legend.measure.element, share.button);
-    this.#charts.append(parts.instead, plan.playback, this.#below, parts.help);
+    this.#charts.append(parts.instead, records.counts, plan.playback, records.playback, records.controls);
+    this.#charts.append(this.#below, parts.help);
     this.#figure.append(
       sentence.element,
       parts.notice.element,

@@ -3,6 +3,7 @@
 import { fieldsOf } from '../element/link.js';
 import { partsOf } from '../panels/panels.js';
 import { PlanHost } from '../plan/host.js';
+import { RecordsHost } from '../records/host.js';
 import { Share } from '../share/share.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
 import { Announcer } from './announcer.js';
@@ -31,7 +32,8 @@ export class Parts {
   constructor(context, isPage) {
     const { actions, charts, choices, working, signal } = (this.#context = context);
     this.announcer = new Announcer(signal);
-    this.area = new ChartArea(context, () => this.plan.time);
+    this.area = new ChartArea(context, () => this.#time);
+    this.records = new RecordsHost(context, () => this.area.draw());
     /** @type {PlanHost} */
     this.plan = new PlanHost(choices, actions.edit, () => this.area.draw(), signal);
     const { edit } = this.plan;
@@ -45,7 +47,7 @@ export class Parts {
       say,
       height: (chart, width) => charts.height(chart, width),
       picture: (chart, canvas, width, height, ratio, dark) =>
-        charts.picture(chart, canvas, { width, height, ratio, time: this.plan.time }, dark),
+        charts.picture(chart, canvas, { width, height, ratio, time: this.#time }, dark),
       shown: () => this.#shown(),
     };
     this.share = new Share(sharing, signal);
@@ -65,6 +67,11 @@ export class Parts {
       if (id !== undefined) actions.saw(side === 'b' ? 'b' : 'a', Number(id), input.value);
     };
     this.instead.addEventListener('change', saw, { signal });
+  }
+
+  /** The second of the lag model or the step of a replay, while one is playing. @returns {number | undefined} */
+  get #time() {
+    return this.plan.time ?? this.records.time;
   }
 
   /** Handles buttons that are made anew with each report. Tables listen for their own. @param {Element} target */
@@ -136,6 +143,7 @@ export class Parts {
     for (const [name, value] of Object.entries(attributes)) setAttribute(this.frame, name, value);
     this.help.hidden = true;
     this.plan.update(now, now.issue);
+    this.records.update(drawn);
     this.legend.update(drawn);
     const { figure } = partsOf(drawn.report);
     patch(this.instead, figure ? [figure(drawn)] : []);

@@ -83,7 +83,9 @@ export class Address {
     // What was typed and could not be taken changes no link.
     if (this.#due === null && `${link} ${id}` === this.#said) return;
     const now = performance.now();
-    const isNew = step || this.#wasStep || now - this.#changed > SETTLED;
+    // Playing a replay updates the address, and adds no entries.
+    const isSeek = fields.every((field) => field === 'records.step');
+    const isNew = !isSeek && (step || this.#wasStep || now - this.#changed > SETTLED);
     this.#changed = now;
     this.#wasStep = step;
     if (isNew) this.#write();

@@ -1,16 +1,16 @@
 // What each panel has beside its sentence, charts and tables, which the engine knows.
 
+import { resizeLink } from './change-bar.js';
 import { answers, clientTables } from './clients.js';
 import { strip } from './consumers.js';
 import { ways } from './load.js';
-import { brokenOrder } from './order.js';
 import { producer } from './producer.js';
 import { steps } from './trace.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /**
  * @typedef {object} Panel
- * @property {'topics' | 'redis' | 'consumers' | 'change' | 'load' | 'plan'} cards which settings stand above the charts
+ * @property {'topics' | 'redis' | 'consumers' | 'change' | 'load' | 'plan' | 'records'} cards which settings stand above the charts
  * @property {(now: Now) => Node} [figure] what stands there in place of charts
  * @property {(now: Now) => Node | null} [below] what stands under the charts
  * @property {(now: Now) => Node | null} [tables] what stands behind the tables that the engine knows
@@ -23,7 +23,8 @@ export const PANELS = {
   alignment: { cards: 'topics' },
   load: { cards: 'load', below: ways },
   consumers: { cards: 'consumers', below: strip },
-  change: { cards: 'change', below: brokenOrder },
+  change: { cards: 'change', below: resizeLink },
+  records: { cards: 'records' },
   plan: { cards: 'plan' },
   lag: { cards: 'plan' },
   trace: { cards: 'topics', figure: steps, below: answers, tables: clientTables },

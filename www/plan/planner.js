@@ -4,7 +4,7 @@ import { KeyedBy } from '../panels/keyed-by.js';
 import { Choice, NumberField, Select, TextField } from '../ui/controls.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
 import { blocks, nodes } from '../ui/said.js';
-import { Player } from './player.js';
+import { LagPlayback } from './lag-playback.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
@@ -79,7 +79,7 @@ export class Planner {
     controls.replaceChildren(el('div', { class: 'groupbar' }, ...parts, ...issues.map(({ element }) => element)));
 
     this.results = results;
-    this.player = new Player(playback.parentElement ?? playback, edit, redraw, signal);
+    this.player = new LagPlayback(playback.parentElement ?? playback, edit, redraw, signal);
     playback.append(this.player.element);
     const play = () => {
       this.player.playOnOpen();

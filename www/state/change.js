@@ -7,7 +7,7 @@ import * as scenarios from './scenario.js';
 /** @typedef {import('./scenario.js').Scenario} Scenario */
 /** @typedef {import('./scenario.js').Field} Field */
 /**
- * @typedef {{type: 'edit', field: string, text: string}
+ * @typedef {{type: 'edit', field: string, text: string, place?: string}
  *   | {type: 'set', fields: Field[]}
  *   | {type: 'append', text: string}
  *   | {type: 'workload', id: string, keys: Uint8Array | null}
@@ -22,7 +22,8 @@ import * as scenarios from './scenario.js';
  *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean, isCounted?: boolean}
  *   | {type: 'paste-output', text: string}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
- * `text` is encoded link fields. In `add` and `paste-lines`, `keys` is the current keys as text; `null` replaces them.
+ * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
+ * In `add` and `paste-lines`, `keys` is the current keys as text; `null` replaces them.
  */
 
 /** A typed line's key, without its weight. @param {string} line */
@@ -31,12 +32,28 @@ const keyOf = (line) => line.replace(/[,\t] *[\d.]+ *$/, '').trim();
 /** @param {Scenario} scenario @param {Uint8Array | string} keys */
 const replaceKeys = (scenario, keys) => scenarios.withKeys(scenarios.withoutRecords(scenario), keys);
 
+/** Fields that leave a replay's place alone. */
+const NAVIGATION = ['panel', ...scenarios.PREFERENCES];
+
+/** Lets a replay choose its own step again: the pinned key's lookup, or the first miss. @param {Scenario} scenario */
+const rewound = (scenario) =>
+  valueOf(scenarios.linkOf(scenario), scenarios.STEP) === ''
+    ? scenario
+    : scenarios.withLinkText(scenario, `${scenarios.STEP}=`);
+
+/** Another story or key starts a replay anew, and any other setting keeps its place. @param {Scenario} scenario @param {Extract<Change, {type: 'edit'}>} change */
+function edit(scenario, { field, text, place }) {
+  if (field === 'story' || field === 'pin') return scenarios.edited(rewound(scenario), field, text);
+  const held = place && !NAVIGATION.includes(field) ? scenarios.withLinkText(scenario, place) : scenario;
+  return scenarios.edited(held, field, text);
+}
+
 /** A typed key joins an example, where it is pinned. @param {Scenario} scenario @param {string} line @param {string} keys */
 function add(scenario, line, keys) {
   const { example } = scenario;
   const next = scenarios.withKeys(scenario, `${keys}${line}\n`);
   if (!example) return next;
-  const pinned = scenarios.withLinkText(next, linkField('pin', keyOf(line)));
+  const pinned = scenarios.withLinkText(rewound(next), linkField('pin', keyOf(line)));
   return { ...pinned, example: { ...example, added: `${example.added}${line}\n` } };
 }
 
@@ -71,11 +88,11 @@ function pasteTable(scenario, { table, key, format, hasRecords, isCounted }) {
 export function changed(scenario, change) {
   switch (change.type) {
     case 'edit':
-      return scenarios.edited(scenario, change.field, change.text);
+      return edit(scenario, change);
     case 'set':
       return scenarios.withFields(scenario, change.fields);
     case 'append':
-      return scenarios.withLinkText(scenario, change.text);
+      return scenarios.withLinkText(/^pin=./.test(change.text) ? rewound(scenario) : scenario, change.text);
     case 'workload':
       return scenarios.withWorkload(scenario, change.id, change.keys);
     case 'rearrange':

@@ -35,6 +35,8 @@ export const EMPTY = 'v1:';
 export const BLANK = 'v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters';
 /** Preferences, which outlive a scenario. */
 export const PREFERENCES = ['lang', 'theme'];
+/** The link field with the step of a replay. */
+export const STEP = 'records.step';
 /** The counts that an own scenario can leave open. */
 const COUNT = /^(a|b|t\d+|members)$/;
 /** The first bytes of a table from the file reader. */
@@ -166,8 +168,8 @@ export function typedKeys({ data }) {
   return rows && !begins(rows, TABLE) ? rows : null;
 }
 
-/** A link's settings, whichever panel it opens. @param {string} link */
-export const settingsOf = (link) => fieldsOf(link.replace(/(?<=[:&])panel=\w*/, ''));
+/** A link's settings, whichever panel and step it opens. @param {string} link */
+export const settingsOf = (link) => fieldsOf(link.replace(/(?<=[:&])(panel|records\.step)=\w*/g, ''));
 
 /** @param {Report} report @param {readonly Preset[]} presets @returns {Example | null} */
 function exampleOf({ link, settings }, presets) {

@@ -2,7 +2,7 @@
 
 import { valueOf } from '../element/link.js';
 import { changed } from './change.js';
-import { EMPTY, PREFERENCES, fromLink, linkOf, settled, withFields, withPreferencesOf } from './scenario.js';
+import { EMPTY, PREFERENCES, STEP, fromLink, linkOf, settled, withFields, withPreferencesOf } from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
 /** @typedef {import('./change.js').Change} Change */
@@ -23,6 +23,7 @@ import { EMPTY, PREFERENCES, fromLink, linkOf, settled, withFields, withPreferen
  *   | {type: 'secure', keys: Uint8Array}
  *   | {type: 'settle', asked: string, report: import('../element/engine.js').Report, presets: readonly import('./scenario.js').Preset[]}
  *   | {type: 'preview', fix: string, fields: import('./scenario.js').Field[]}
+ *   | {type: 'seek', step: number}
  *   | {type: 'lesson', link: string}
  *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number}} Action
  * `at` is the time in milliseconds. `restore` is a link from outside, and `revert` abandons a change that cannot be computed.
@@ -79,6 +80,15 @@ function restore(state, scenario) {
   return leavesLesson ? { ...state, overlay: null } : commit(state, scenario, '', 0);
 }
 
+/** Moving through a replay is no undo step, and keeps a preview open. @param {State} state @param {number} step @returns {State} */
+function seek(state, step) {
+  const { scenario, overlay } = state;
+  /** @type {import('./scenario.js').Field} */
+  const field = [STEP, String(step)];
+  if (overlay?.kind !== 'preview') return { ...state, scenario: withFields(scenario, [field]) };
+  return { ...state, overlay: { ...overlay, fields: [...overlay.fields.filter(([name]) => name !== STEP), field] } };
+}
+
 /** @param {State} state @param {Action} action @returns {State} */
 export function update(state, action) {
   const { scenario, overlay, past, future, step } = state;
@@ -97,6 +107,8 @@ export function update(state, action) {
       };
     case 'preview':
       return { ...state, overlay: { kind: 'preview', fix: action.fix, fields: action.fields } };
+    case 'seek':
+      return seek(state, action.step);
     case 'apply':
       if (overlay?.kind !== 'preview') return state;
       return commit({ ...state, step: null }, withFields(scenario, overlay.fields), '', 0);

@@ -6,7 +6,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::value::{choice, flag, number, pattern};
+use super::value::{choice, flag, number, optional_number, pattern};
 use crate::{
     assignor::Assignor,
     partitioner::PartitionCount,
@@ -17,6 +17,7 @@ use crate::{
         Panel, Redis, Scenario, Theme,
         consumers::{MAX_MEMBERS, SHARE_GROUP},
         issue, layout, partitions, plan,
+        replay::{MAX_BACKLOG, Rollout, Store, Story},
     },
 };
 
@@ -28,7 +29,8 @@ const ALL_SLOTS: [u16; 2] = [0, SLOTS - 1];
 pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Vec<Issue>) {
     let bytes = decode(value);
     let text = &*String::from_utf8_lossy(&bytes);
-    let Scenario { join, change, plan, load_of_b, consumers, share_group, literal_keys, redis, view, .. } = scenario;
+    let Scenario { join, change, plan, replay, load_of_b, consumers, share_group, literal_keys, redis, view, .. } =
+        scenario;
     match field {
         "change" if text.is_empty() => change.count = None,
         "change" => {
@@ -41,6 +43,20 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         "plan.keys" => flag(field, text, ["changing", "stable"], &mut plan.stable_keys, issues),
         "plan.topic" => flag(field, text, ["existing", "new"], &mut plan.new_topic, issues),
         "lag.history" => plan.read_history(field, text, issues),
+        "story" => {
+            let found = Story::from_id(text).map(|story| replay.story = story);
+            choice(field, text, found, replay.story.id(), issues);
+        }
+        "lookup" => {
+            let found = Store::from_id(text).map(|store| replay.store = Some(store));
+            choice(field, text, found, replay.store.unwrap_or_default().id(), issues);
+        }
+        "rollout" => {
+            let found = Rollout::from_id(text).map(|rollout| replay.rollout = rollout);
+            choice(field, text, found, replay.rollout.id(), issues);
+        }
+        "backlog" => optional_number(field, text, MAX_BACKLOG, &mut replay.backlog, issues),
+        "records.step" => optional_number(field, text, u32::MAX, &mut replay.step, issues),
         "load.of" if text.is_empty() => *load_of_b = None,
         "load.of" => flag(field, text, ["a", "b"], load_of_b.get_or_insert_default(), issues),
         "join" => {

@@ -45,6 +45,15 @@ pub(super) fn number(field: &str, text: &str, (least, most): (u32, u32), before:
     kept
 }
 
+/// A number from 0 that an empty text unsets. A text that is no number changes nothing.
+pub(super) fn optional_number(field: &str, text: &str, most: u32, kept: &mut Option<u32>, issues: &mut Vec<Issue>) {
+    let known = issues.len();
+    let value = (!text.is_empty()).then(|| number(field, text, (0, most), kept.unwrap_or(0), issues));
+    if issues.get(known).is_none_or(|issue| issue.code != "not-a-number") {
+        *kept = value;
+    }
+}
+
 pub(super) fn pattern(field: &str, text: &str, kept: &mut String, most: usize, issues: &mut Vec<Issue>) {
     if text.len() > most {
         issue::tell(issues, field, "too-long", text, kept);

@@ -16,7 +16,10 @@ use super::{
 use crate::{
     partitioner::PartitionCount,
     percent::encode,
-    scenario::{Lang, Measure, Panel, Scenario, Theme, layout, plan},
+    scenario::{
+        Lang, Measure, Panel, Scenario, Theme, layout, plan,
+        replay::{Replay, Rollout, Store, Story},
+    },
 };
 
 /// Writes a scenario as its shortest link. The flag is false if rows or observed records were omitted for exceeding [`MAX_ROWS`].
@@ -80,6 +83,7 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     out.put("plan.keys", "stable", !scenario.plan.stable_keys);
     out.put("plan.topic", "new", !scenario.plan.new_topic);
     out.text("lag.history", &scenario.plan.history_text(), "");
+    write_replay(&mut out, &scenario.replay);
     out.text("load.of", scenario.load_of_b.map_or("", |of_b| if of_b { "b" } else { "a" }), "");
     let (consumers, usual) = (&scenario.consumers, &standard.consumers);
     out.number("members", consumers.members, usual.members);
@@ -118,6 +122,15 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     // In an own scenario, the topics that `topics` adds are assumed unless this field says otherwise.
     out.put("assumed", &assumed, assumed.is_empty() && !(scenario.is_own && scenario.topic_count() > 2));
     (out.link, complete)
+}
+
+fn write_replay(out: &mut Fields, Replay { story, store, rollout, backlog, step }: &Replay) {
+    out.text("story", story.id(), Story::default().id());
+    out.text("lookup", store.map(Store::id).unwrap_or_default(), "");
+    out.text("rollout", rollout.id(), Rollout::default().id());
+    for (field, number) in [("backlog", backlog), ("records.step", step)] {
+        out.put(field, &number.unwrap_or(0).to_string(), number.is_none());
+    }
 }
 
 /// The commands of a link, and whether they are short enough for one.

@@ -1,0 +1,269 @@
+//! The replay of a resize: the order in which one key's records are read when a topic with a backlog gets more partitions.
+//!
+//! The key has three records. Version 2 is the last unread record of its old partition, version 1 is the first, and version 3 is sent after
+//! the resize. In each turn the consumers read one record from every partition, in partition order, and write it to one shared store.
+
+use alloc::{format, string::String, vec, vec::Vec};
+use serde::Serialize;
+
+use super::{Event, EventKind, EventOutcome, MAX_KEYS, RecordsReport, Route, Row};
+use crate::{
+    cache::Sliced,
+    observed::{Diagnosis, diagnose::ObservedTopic},
+    order::{OrderBy, descending},
+    report::{
+        Places,
+        consumers::{self, Owners},
+        label, weight,
+    },
+    scenario::{Scenario, link, replay::Rollout},
+};
+
+/// The version of the record that is sent after the resize.
+pub(crate) const NEWEST: u32 = 3;
+
+/// A resize of a topic with a backlog, as it affects the order of one key's records.
+///
+/// The key has three records: versions 1 and 2 are sent before the resize, and version 3 after it. The consumers read one record from every
+/// partition per turn and write to one shared store. That is one possible order, not a prediction.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Resize {
+    /// The rollout that the events follow.
+    pub rollout: Rollout,
+    /// The [label](label()) of the followed key: the pinned one, or else the heaviest that ends up stale, or the heaviest that moves.
+    pub key: String,
+    /// The key's partition before and after the resize.
+    pub partitions: [u32; 2],
+    /// The number of unread records in all partitions.
+    pub backlog: u64,
+    /// The number of unread records in each old partition. Unless it is observed, the backlog is divided like the traffic.
+    pub lag: Vec<u64>,
+    /// Whether `lag` comes from a pasted group description.
+    pub is_observed: bool,
+    /// The result of each rollout, in the order of [`Rollout::ALL`].
+    pub orders: Vec<ReadOrder>,
+    /// The seconds until the lag is zero while producers pause; `None` without a consumer capacity.
+    pub drain_seconds: Option<f64>,
+    /// The same while producers keep sending; `None` without a rate and a capacity, or if a consumer would never catch up.
+    pub catch_up_seconds: Option<f64>,
+    /// Whether the rate exceeds or equals a consumer's capacity.
+    pub is_overloaded: bool,
+    /// The consumer of each partition, before and after the resize.
+    #[serde(skip)]
+    pub(crate) owners: Owners,
+    /// The followed key, and the others that fill the backlog.
+    #[serde(skip)]
+    pub(crate) followed: Candidate,
+    #[serde(skip)]
+    pub(crate) others: Vec<Candidate>,
+}
+
+/// The order in which the followed key's three records are read under one rollout.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ReadOrder {
+    /// The rollout.
+    pub rollout: Rollout,
+    /// The versions 1 to 3, in the order they are read. The last one stays in the store.
+    pub versions: [u32; 3],
+    /// The turn in which each of `versions` is read; 0 if it was read before the replay starts.
+    pub turns: [u64; 3],
+    /// Whether the stored value ends up older than the newest record.
+    pub is_stale: bool,
+}
+
+/// A key with a fixed partition before and after the resize.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Candidate {
+    pub id: Option<u32>,
+    pub key: String,
+    /// The link field that pins it.
+    pin: String,
+    pub routes: [Route; 2],
+}
+
+impl Candidate {
+    pub(crate) fn route_of(&self, version: u32) -> &Route {
+        &self.routes[usize::from(version == NEWEST)]
+    }
+
+    fn order(&self, lag: &[u64], rollout: Rollout) -> ReadOrder {
+        let [before, after] =
+            self.routes.each_ref().map(|route| lag.get(route.partition as usize).copied().unwrap_or(0));
+        let waits_for = if rollout == Rollout::Now { after } else { lag.iter().copied().max().unwrap_or(0) };
+        let mut reads = [(1, u64::from(before > 1)), (2, before), (NEWEST, waits_for.saturating_add(1))];
+        reads.order_by_key(|&(version, turn)| (turn, self.route_of(version).partition, version));
+        let (versions, turns) = (reads.map(|(version, _)| version), reads.map(|(_, turn)| turn));
+        ReadOrder { rollout, versions, turns, is_stale: versions[2] != NEWEST }
+    }
+}
+
+impl Resize {
+    /// The result of the rollout that the events follow.
+    pub fn order(&self) -> &ReadOrder {
+        &self.orders[self.rollout as usize]
+    }
+}
+
+/// What a resize needs from the keys. The backlog is added last, because it may come from the diagnosis.
+pub(in crate::report) struct Input<'a> {
+    scenario: &'a Scenario,
+    candidates: Vec<Candidate>,
+    pinned: Option<Candidate>,
+    rejected_key: Option<String>,
+    /// The traffic of each old partition.
+    weights: Vec<u64>,
+    owners: Owners,
+}
+
+impl<'a> Input<'a> {
+    /// `None` unless the topic grows.
+    pub fn new(places: &Places<'a>) -> Sliced<Option<Self>> {
+        let Places { scenario, budget, .. } = *places;
+        let (id, (topic, count)) = (scenario.change.topic(), scenario.changed());
+        if count <= topic.partitions {
+            return Ok(None);
+        }
+        let mut grown = scenario.clone();
+        id.select(&mut grown.a, &mut grown.b).partitions = count;
+        let owners_in = |scenario| consumers::owners(scenario, budget).map(|[a, b]| id.select(a, b));
+        let owners = [owners_in(scenario)?, owners_in(&grown)?];
+        let candidate = |row: Row| {
+            let key = row.keys[id.index()]?;
+            let route = |topic, owners| Route::new(topic, Some(key), owners, 0).filter(|route| route.is_fixed);
+            let name = row.id.and_then(|id| scenario.rows.name(id as usize));
+            let routes = [route(topic, &owners[0])?, route(grown.side(id), &owners[1])?];
+            Some(Candidate { id: row.id, key: label(key), pin: link::pin(name.as_deref().or(Some(key))), routes })
+        };
+        let mut candidates: Vec<Candidate> = Vec::new();
+        for one in Row::heaviest(places).into_iter().filter_map(candidate) {
+            if candidates.iter().all(|other| other.routes != one.routes) {
+                candidates.push(one);
+            }
+            if candidates.len() == MAX_KEYS {
+                break;
+            }
+        }
+        let mut weights = vec![0_u64; topic.partitions.get() as usize];
+        for spot in places.spots.iter() {
+            if let Some(sum) = id.select(spot.a, spot.b).and_then(|partition| weights.get_mut(partition as usize)) {
+                *sum = sum.saturating_add(spot.weight);
+            }
+        }
+        let pinned = Row::pinned(places).and_then(candidate);
+        let rejected_key = Row::pinned(places).filter(|_| pinned.is_none()).and_then(Row::label);
+        Ok(Some(Self { scenario, candidates, pinned, rejected_key, weights, owners }))
+    }
+
+    pub fn replay(self, diagnosis: Option<&Diagnosis>, records: &mut RecordsReport) {
+        let Self { scenario, mut candidates, pinned, rejected_key, weights, owners } = self;
+        let (topic, _) = scenario.changed();
+        let is_topic = |seen: &&ObservedTopic| seen.name.is_empty() || seen.name == topic.name;
+        let observed = diagnosis.and_then(|diagnosis| diagnosis.topics.iter().find(is_topic));
+        let observed = observed.filter(|seen| seen.lag.len() == weights.len() && scenario.replay.backlog.is_none());
+        let lag = observed.map_or_else(
+            || divide(scenario.replay.backlog.unwrap_or((topic.partitions.get() * 3).div_ceil(2).max(3)), &weights),
+            |seen| seen.lag.iter().map(|lag| lag.unwrap_or(0)).collect(),
+        );
+        let find = |test: &dyn Fn(&Candidate) -> bool| candidates.iter().find(|one| test(one)).cloned();
+        let followed = pinned
+            .or_else(|| find(&|one| one.order(&lag, Rollout::Now).is_stale))
+            .or_else(|| find(&|one| one.routes[0].partition != one.routes[1].partition))
+            .or_else(|| find(&|_| true));
+        let Some(followed) = followed else { return };
+        candidates.retain(|other| other.routes != followed.routes);
+        let readers: Vec<_> = match observed.filter(|seen| !seen.consumers.is_empty()) {
+            Some(seen) => seen.consumers.iter().map(|number| number.and_then(|n| (n as u32).checked_sub(1))).collect(),
+            None => owners[0].clone(),
+        };
+        let (drain_seconds, catch_up_seconds) = seconds_to_drain(scenario, &lag, &weights, &readers);
+        let resize = Resize {
+            rollout: scenario.replay.rollout,
+            key: followed.key.clone(),
+            partitions: followed.routes.each_ref().map(|route| route.partition),
+            backlog: lag.iter().fold(0, |sum, lag| sum.saturating_add(*lag)),
+            is_observed: observed.is_some(),
+            orders: Rollout::ALL.iter().map(|rollout| followed.order(&lag, *rollout)).collect(),
+            drain_seconds,
+            catch_up_seconds: catch_up_seconds.filter(|seconds| seconds.is_finite()),
+            is_overloaded: catch_up_seconds.is_some_and(f64::is_infinite),
+            others: candidates,
+            lag,
+            owners,
+            followed,
+        };
+        records.play(events(&resize), scenario.replay.step);
+        records.place = format!("{}&{}", records.place, resize.followed.pin);
+        (records.resize, records.rejected_key) = (Some(resize), rejected_key);
+    }
+}
+
+/// Divides records among partitions in proportion to their weights, by the largest remainder.
+fn divide(records: u32, weights: &[u64]) -> Vec<u64> {
+    let total = weights.iter().map(|weight| u128::from(*weight)).sum::<u128>().max(1);
+    let scaled = || weights.iter().map(|weight| u128::from(*weight) * u128::from(records));
+    let mut parts: Vec<_> = scaled().map(|part| (part / total) as u64).collect();
+    let missing = u64::from(records) - parts.iter().sum::<u64>();
+    for index in descending(scaled().map(|part| (part % total) as u64)).into_iter().take(missing as usize) {
+        parts[index as usize] += 1;
+    }
+    parts
+}
+
+/// The time that the slowest consumer needs for its backlog: while producers pause, and while they send. It is infinite if it never ends.
+fn seconds_to_drain(
+    scenario: &Scenario,
+    lag: &[u64],
+    weights: &[u64],
+    readers: &[Option<u32>],
+) -> (Option<f64>, Option<f64>) {
+    let [rate, capacity] = [scenario.plan.rate, scenario.plan.capacity].map(|rate| Some(weight(rate?.thousandths())));
+    let total = weights.iter().map(|weight| *weight as f64).sum::<f64>().max(1.0);
+    // Each consumer's backlog, and its share of the traffic.
+    let mut loads = vec![(0.0, 0.0); readers.iter().flatten().max().map_or(0, |last| *last as usize + 1)];
+    for ((reader, lag), weight) in readers.iter().zip(lag).zip(weights) {
+        // Nobody drains a partition without a consumer.
+        let Some(reader) = reader else { return (None, None) };
+        loads[*reader as usize].0 += *lag as f64;
+        loads[*reader as usize].1 += *weight as f64 / total;
+    }
+    let slowest = |capacity: f64, rate: f64| {
+        let seconds = |&(lag, share): &(f64, f64)| match capacity - rate * share {
+            spare if spare > 0.0 => lag / spare,
+            _ => f64::INFINITY,
+        };
+        loads.iter().map(seconds).fold(0.0, f64::max)
+    };
+    (
+        capacity.map(|capacity| slowest(capacity, 0.0)),
+        capacity.zip(rate).map(|(capacity, rate)| slowest(capacity, rate)),
+    )
+}
+
+fn events(resize: &Resize) -> Vec<Event> {
+    let ReadOrder { versions, turns, is_stale, .. } = *resize.order();
+    let record = |kind, version| {
+        let route = resize.followed.route_of(version);
+        // Added partitions cause a rebalance before the replay reads anything.
+        let owners = &resize.owners[usize::from(version == NEWEST || resize.rollout == Rollout::Now)];
+        let consumer = consumers::owner(owners, Some(route.partition));
+        Event { value: Some(version), consumer, ..Event::of_record(0, kind, Some(&resize.key), route) }
+    };
+    let mut events = vec![Event::new(0, EventKind::Backlog)];
+    for (index, (version, turn)) in versions.into_iter().zip(turns).enumerate().filter(|(_, (_, turn))| *turn > 0) {
+        let outcome = (index == 2).then_some(if is_stale { EventOutcome::Stale } else { EventOutcome::Newest });
+        events.push(Event { turn: Some(turn), outcome, ..record(EventKind::Read, version) });
+    }
+    let at = if resize.rollout == Rollout::Drain { events.len() - 1 } else { 1 };
+    events.insert(at, Event::new(0, EventKind::Resize));
+    events.insert(at + 1, record(EventKind::Send, NEWEST));
+    for (step, event) in (1..).zip(&mut events) {
+        event.step = step;
+    }
+    events
+}

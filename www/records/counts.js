@@ -1,0 +1,75 @@
+// The steppers of a replay. On a wide chart they take the place of its column titles.
+
+import { NumberField } from '../ui/controls.js';
+import { el, setAttribute, setText } from '../ui/dom.js';
+
+/** @typedef {import('../pkg/copartition.js').RecordsReport} Records */
+/** @typedef {import('../element/now.js').Now} Now */
+
+/** The same limit as in src/scenario/replay.rs. */
+const MAX_BACKLOG = 1e9;
+/** In the order in which they are shown. */
+const FIELDS = { join: ['a', 'members', 'b'], resize: ['a', 'b', 'change', 'backlog', 'members'] };
+
+export class Counts {
+  #choices;
+  #row = el('div');
+  #fields;
+  element = el('div', { class: 'replay-counts' }, this.#row);
+
+  /** @param {import('../element/controller.js').Context} context @param {import('../ui/controls.js').Edit} edit */
+  constructor({ choices, signal }, edit) {
+    this.#choices = choices;
+    this.#fields = FIELDS.resize.map((id) => {
+      const [field, caption] = [new NumberField(id, edit, signal), el('span', { 'aria-hidden': 'true' })];
+      return { id, field, caption, element: el('div', { 'data-count': id }, caption, field.stepper) };
+    });
+    this.element.prepend(...this.#fields.map(({ field }) => field.issue.element));
+  }
+
+  /** A field's value, limit and labels. @param {string} id @param {Records} records @param {Now} now */
+  #describe(id, { of, counts, resize }, { report: { settings, consumers }, words }) {
+    const { name, partitions } = settings[id === 'a' || id === 'b' ? id : of];
+    const caption = id === 'a' || id === 'b' ? name : words.text(`records.field.${id}`);
+    /** @type {Record<string, [value: number, most: number, label: string, steps: string]>} */
+    const others = {
+      members: [consumers.members, this.#choices.maxMembers, 'consumers.membersLabel', 'consumers'],
+      change: [counts[1], this.#choices.maxPartitions, 'change.countOf', 'topic'],
+      backlog: [resize?.backlog ?? 0, MAX_BACKLOG, 'records.field.backlog', 'records'],
+    };
+    const [value, most, label, steps] = others[id] ?? [
+      partitions,
+      this.#choices.maxPartitions,
+      'topic.partitions',
+      'topic',
+    ];
+    const word = (/** @type {string} */ id) => words.text(id, { topic: name });
+    return { caption, value, most, label: word(label), fewer: word(`${steps}.fewer`), more: word(`${steps}.more`) };
+  }
+
+  /** @param {Records} records @param {Now} now */
+  update(records, now) {
+    const { story, of, steps, resize } = records;
+    const { settings, answer } = now.report;
+    const applies = (/** @type {string} */ id) => {
+      if (id === 'change') return true;
+      if (id === 'backlog') return resize?.isObserved === false;
+      // An own scenario has these in its sentence, and a group with rebalances has no single size.
+      return !settings.isOwn && (id === 'members' ? settings.steps === '' : story === 'join' || id === of);
+    };
+    const ids = steps > 0 || answer.id === 'no-growth' ? FIELDS[story].filter(applies) : [];
+    const shown = ids.flatMap((id) => this.#fields.filter((field) => field.id === id));
+    if (this.#row.dataset.fields !== ids.join()) this.#row.replaceChildren(...shown.map(({ element }) => element));
+    this.#row.dataset.fields = ids.join();
+    setAttribute(this.element, 'data-story', story);
+    setAttribute(this.element, 'data-covers', steps > 0 && ids.length > 0);
+    const unit = now.words.label('partitions', {});
+    const counted = story === 'join' ? ['a', 'b'] : ['change'];
+    for (const { id, field, caption, element } of this.#fields) {
+      const { caption: text, ...described } = this.#describe(id, records, now);
+      setText(caption, text);
+      setAttribute(element, 'data-unit', counted.includes(id) && unit);
+      field.update({ ...described, draft: now.draft(id), issue: ids.includes(id) ? now.issue(id) : '' });
+    }
+  }
+}

@@ -1,0 +1,127 @@
+// Plays a replay. The step is in the link; only the time between two steps is kept here.
+
+import { el, patch, setAttribute, sign } from '../ui/dom.js';
+import { Player } from '../ui/player.js';
+import { cells } from './timeline.js';
+import { STILL, durationOf, holdOf } from './timing.js';
+
+/** @typedef {import('../pkg/copartition.js').RecordsReport} Records */
+
+/** @param {string} act @param {string} icon */
+const iconButton = (act, icon) => el('button', { type: 'button', class: 'plain', 'data-act': act }, sign(icon));
+
+export class Playback {
+  /** The time in steps while it differs from the report's step. @type {number | undefined} */
+  time;
+  /** @type {Records | undefined} */
+  #records;
+  /** @type {import('../element/words.js').Words | undefined} */
+  #words;
+  /** The milliseconds until the next step starts. */
+  #wait = 0;
+  /** The step at which to stop. */
+  #last = Infinity;
+  #commit;
+  #redraw;
+  /** @type {Player} */
+  #player;
+  #back = iconButton('back', 'left');
+  #forward = iconButton('forward', 'right');
+  #cells = el('div', { class: 'replay-steps', role: 'group' });
+
+  /** @param {Element} charts @param {(step: number) => void} commit sets the link's step @param {() => void} redraw @param {AbortSignal} signal */
+  constructor(charts, commit, redraw, signal) {
+    this.#commit = commit;
+    this.#redraw = redraw;
+    const { button, slider, clock } = (this.#player = new Player(this, charts, signal));
+    const timeline = el('div', { class: 'timeline' }, this.#cells, clock, slider);
+    this.element = el('div', { class: 'player replay' }, this.#back, button, this.#forward, timeline);
+    const jump = (/** @type {Event} */ { target }) => {
+      const step = /** @type {Element} */ (target).closest('[data-step]')?.getAttribute('data-step');
+      if (step) this.seek(Number(step));
+    };
+    this.#back.addEventListener('click', () => this.seek(Math.ceil(this.#position) - 1), { signal });
+    this.#forward.addEventListener('click', () => this.#advance(), { signal });
+    this.#cells.addEventListener('click', jump, { signal });
+  }
+
+  get #position() {
+    return this.time ?? this.#records?.step ?? 0;
+  }
+
+  /** @param {Records | undefined} records @param {import('../element/words.js').Words} words */
+  update(records, words) {
+    // The step was changed from elsewhere: by Undo, a link, or another key or story.
+    const hasJumped = records?.step !== this.#records?.step && records?.step !== this.time;
+    const isOther = hasJumped || records?.story !== this.#records?.story;
+    [this.#records, this.#words] = [records, words];
+    if (isOther || records?.step === this.time) this.time = undefined;
+    if (isOther) this.#player.setPlaying(false);
+    if (!records) return;
+    patch(this.#cells, cells(records, words));
+    this.render();
+  }
+
+  /** Plays one step. During a step, it completes that one at once. */
+  #advance() {
+    const next = Math.floor(this.#position) + 1;
+    if (this.#player.reducesMotion || this.#player.isPlaying) return this.seek(next);
+    [this.#wait, this.#last] = [0, next];
+    this.#player.setPlaying(next <= (this.#records?.steps ?? 0));
+  }
+
+  start() {
+    const isAtEnd = this.#position === this.#records?.steps;
+    if (isAtEnd) this.#arrive(0);
+    [this.#wait, this.#last] = [isAtEnd ? STILL / 3 : 0, Infinity];
+    return true;
+  }
+
+  /** @param {number} milliseconds */
+  tick(milliseconds) {
+    const [records, { reducesMotion }] = [this.#records, this.#player];
+    const step = Math.floor(this.#position) + 1;
+    if (!records || step > records.steps) return false;
+    this.#wait -= milliseconds;
+    if (this.#wait > 0) return true;
+    this.time = reducesMotion ? step : this.#position + milliseconds / durationOf(records, step);
+    if (this.time < step) {
+      this.#redraw();
+      return true;
+    }
+    this.#arrive(step);
+    this.#wait = reducesMotion ? STILL : holdOf(records, step);
+    return step < Math.min(this.#last, records.steps);
+  }
+
+  /** @param {number} step */
+  seek(step) {
+    this.#arrive(Math.min(Math.max(step, 0), this.#records?.steps ?? 0));
+    this.#player.setPlaying(false);
+  }
+
+  /** @param {number} step */
+  #arrive(step) {
+    this.time = step;
+    this.#commit(step);
+  }
+
+  render() {
+    const [records, words, player] = [this.#records, this.#words, this.#player];
+    if (!records || !words) return;
+    const [step, { steps }] = [Math.floor(this.#position), records];
+    const start = step === steps ? 'player.replay' : 'plan.play';
+    player.show({
+      action: words.text(player.isPlaying ? 'plan.pause' : start),
+      label: words.text('records.steps'),
+      value: step,
+      max: steps,
+      clock: words.text('records.step', { n: step, m: steps }),
+    });
+    setAttribute(this.#cells, 'aria-label', words.text('records.steps'));
+    setAttribute(this.#back, 'aria-label', words.text('player.back'));
+    setAttribute(this.#forward, 'aria-label', words.text('player.forward'));
+    setAttribute(this.#back, 'aria-disabled', this.#position === 0 && 'true');
+    setAttribute(this.#forward, 'aria-disabled', step === steps && 'true');
+  }
+}
