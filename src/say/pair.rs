@@ -34,7 +34,7 @@ impl Voice<'_> {
         match self.report.alignment.share_weight {
             Some(share) if share < 1.0 && self.report.settings.join == "keyed" => {
                 // With other key bytes, a matching partition does not make a lookup hit.
-                let is_exact = self.report.verdict.same_bytes || !self.broken().contains(&"key");
+                let is_exact = share == 0.0 || self.report.verdict.same_bytes || !self.broken().contains(&"key");
                 self.say(
                     if is_exact { "say.missed" } else { "say.missed.atLeast" },
                     &[("share", self.share(Some(1.0 - share)))],

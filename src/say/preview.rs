@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{Sentence, Text, Voice, words::Value};
 use crate::{
-    report::{Report, TopicLoad, TopicSettings},
+    report::{Report, TopicLoad, TopicSettings, records::EventOutcome},
     scenario::{Join, Panel, TopicId},
 };
 
@@ -199,14 +199,18 @@ impl Preview<'_> {
         Some(Sentence::new(lead, self.rest("rate", Unit::Number, &busiest, &[("capacity", capacity.into())])))
     }
 
-    /// The rate, and the step's own headline after the fix.
+    /// The miss rate, and the current lookup after the fix.
     fn records(&self) -> Option<Sentence> {
         let missed = |report: &Report| {
             let records = report.records.as_ref()?;
             Some(records.miss_share?.of(records.lookup))
         };
         let lead = self.compare("misses", Unit::Share, &missed)?;
-        Some(Sentence::new(lead, self.voice.about(self.reports[1]).sentence().lead))
+        let after = self.reports[1].records.as_ref()?;
+        let event = after.event(after.step).filter(|event| event.outcome.is_some());
+        let id = event.map_or("none", |event| if event.outcome == Some(EventOutcome::Miss) { "miss" } else { "hit" });
+        let key = self.voice.words.spoken(event.and_then(|event| event.key.as_deref()));
+        Some(Sentence::new(lead, self.voice.say(&format!("preview.lookup.{id}"), &[("key", key.into())])))
     }
 
     fn redis(&self) -> Option<Sentence> {

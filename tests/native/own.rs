@@ -107,11 +107,11 @@ fn each_panel_asks_for_what_it_needs() {
         let of = |panel: &Panel| own(&format!("rows=x;y&{more}&panel={}", panel.id())).missing.join(",");
         Panel::ALL.iter().map(of).collect::<Vec<_>>().join(" | ")
     };
-    // Mapping, Producer, Alignment, Load, Consumers, Change, Trace, Redis, Plan, Lag.
-    assert_eq!(missing(""), "a |  |  | a | a,members | a | a |  | members | members");
+    // Mapping, Producer, Alignment, Load, Consumers, Change, Trace, Redis, Plan, Lag, Records.
+    assert_eq!(missing(""), "a |  |  | a | a,members | a | a |  | members | members | a,members");
     assert_eq!(
         missing("a=4&members=2&topics=3&join=keyed"),
-        "b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 |  | b,t3 | b,t3"
+        "b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 |  | b,t3 | b,t3 | b,t3"
     );
     let plan = own("rows=x,5;y,3&members=2&panel=plan");
     assert_eq!(

@@ -154,7 +154,7 @@ proptest! {
         let fields = format!("topics=1&a={before}&change={after}&backlog={backlog}&rows={rows}&{group}&rollout={way}{pin}");
         let (scenario, (_, records)) = (link::read(&fields, None).0, replay(&fields));
         let resize = records.resize.as_ref().unwrap();
-        prop_assert_eq!(resize.lag.iter().sum::<u64>(), backlog.into());
+        prop_assert_eq!(resize.lag.iter().sum::<u64>(), u64::from(backlog));
         let grown = Topic { partitions: scenario.changed().1, ..scenario.a.clone() };
         let [old, new] = [&scenario.a, &grown].map(|topic| produce(topic, resize.key.as_bytes()).1);
         prop_assert_eq!(resize.partitions, [old, new]);
@@ -274,7 +274,8 @@ fn variants() -> Vec<String> {
         "lookup=global",
         "b=6&a.salt=2&b.salt=4&lookup=global",
         "a.null=10&join=foreign-key",
-        "columns=from,to&a.key=from&b.key=to&rows=ana,budi,3;budi,ana,2;!null,ana,1&members=1&records.step=4",
+        "columns=from+to&a.key=from&b.key=to&rows=ana+budi,3;budi+ana,2&members=1",
+        "columns=from+to&a.key=from&b.key=to&rows=ana+ana,3;!null+budi&members=1",
         "a=48&b=64&members=12&workload=uniform",
         "a=10000&b=9999&members=1000&lookup=partition&rows=%F0%9F%98%80%F0%9F%98%80-a-rather-long-key;,2",
         "topics=1&change=8&rollout=drain&rate=100&capacity=80",

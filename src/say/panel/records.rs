@@ -19,12 +19,12 @@ pub(super) const TEXT: PanelText = PanelText {
     next: |_| Vec::new(),
     charts: |voice| voice.charts(if story(voice).is_some() { &["records"] } else { &[] }),
     chart_label: |voice, _| voice.label_of(if story(voice) == Some(Story::Resize) { "resize" } else { "join" }),
-    tables: |voice| if story(voice).is_some() { &["records"] } else { &[] },
+    tables: |voice| if story(voice).is_some() { &["replay"] } else { &[] },
     notes,
     subject,
     mark,
     assumed: |voice| voice.assumed_group(),
-    builders: &[("records", events)],
+    builders: &[("replay", events)],
     ..super::DEFAULT
 };
 
@@ -57,6 +57,7 @@ fn without_replay(voice: &Voice) -> Sentence {
     let Some(records) = voice.report.records.as_deref() else { return voice.nothing() };
     let rest = match id {
         "not-computed" => return voice.undecided(),
+        "share-group" if records.story == Story::Resize => voice.say("say.shared.order", &[]),
         "share-group" => voice.say("say.shared.parts", &[]),
         "not-joined" => button("join", "keyed", voice.words.text("records.not-joined.join")),
         "no-growth" => voice.say("records.no-growth.rest", &[("n", records.counts[0].into())]),

@@ -110,6 +110,9 @@ fn rate(voice: &Voice, records: &RecordsReport) -> Text {
 fn caveats(voice: &Voice) -> Text {
     let Report { settings, keys, .. } = voice.report;
     let mut caveats = Vec::from([voice.some("say.leftOut", keys.left_out)]);
+    if voice.report.answer.tone == "luck" && voice.report.consumers.members > 1 {
+        caveats.push(voice.say("records.byLuck", &[]));
+    }
     if settings.a.null_share > 0 {
         let share = voice.share(Some(f64::from(settings.a.null_share) / 100.0));
         caveats.push(voice.say("records.nullValues", &[("share", share), ("topic", voice.name(&settings.a).into())]));

@@ -47,7 +47,7 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) 
         }
         Some(_) => (say("read"), say("read.rest")),
     };
-    Sentence::new(lead, Text::join([rest, drain_time(voice, resize), say("possible")]))
+    Sentence::new(lead, Text::join([rest, drain_time(voice, resize), say(if resize.is_observed { "possible" } else { "example" })]))
 }
 
 fn drain_time(voice: &Voice, resize: &Resize) -> Text {
