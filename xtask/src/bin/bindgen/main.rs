@@ -4,7 +4,9 @@ use std::{error::Error, fs, path::Path};
 
 use wasm_bindgen_cli_support::Bindgen;
 
+mod functions;
 mod order;
+mod panics;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let args: Vec<String> = std::env::args().skip(1).collect();
@@ -17,6 +19,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     bindgen.omit_default_module_path(true);
     bindgen.generate(folder)?;
     let wasm = Path::new(folder).join(format!("{name}_bg.wasm"));
-    fs::write(&wasm, order::by_name(&fs::read(&wasm)?)?)?;
+    let bound = fs::read(&wasm)?;
+    let functions = functions::Functions::read(&bound)?;
+    fs::write(&wasm, order::by_name(&panics::to_traps(&bound, &functions.names)?, &functions)?)?;
     Ok(())
 }

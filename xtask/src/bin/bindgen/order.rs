@@ -8,7 +8,9 @@ use wasm_encoder::{
     CodeSection, FunctionSection, Module,
     reencode::{self, Reencode},
 };
-use wasmparser::{CodeSectionReader, CustomSectionReader, FunctionSectionReader, KnownCustom, Name, Parser, Payload};
+use wasmparser::{CodeSectionReader, CustomSectionReader, FunctionSectionReader, Parser};
+
+use crate::functions::Functions;
 
 type Reencoded<T = ()> = Result<T, reencode::Error>;
 
@@ -19,30 +21,8 @@ struct Order {
     indexes: Vec<u32>,
 }
 
-pub fn by_name(wasm: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
-    let (mut imports, mut own, mut names) = (0, 0, Vec::new());
-    for payload in Parser::new(0).parse_all(wasm) {
-        match payload? {
-            Payload::ImportSection(section) => {
-                for import in section.into_imports() {
-                    imports += usize::from(matches!(import?.ty, wasmparser::TypeRef::Func(_)));
-                }
-            }
-            Payload::FunctionSection(section) => own = section.count() as usize,
-            Payload::CustomSection(section) => {
-                let KnownCustom::Name(subsections) = section.as_known() else { continue };
-                names = vec![""; imports + own];
-                for subsection in subsections {
-                    let Name::Function(functions) = subsection? else { continue };
-                    for function in functions {
-                        let function = function?;
-                        names[function.index as usize] = function.name;
-                    }
-                }
-            }
-            _ => {}
-        }
-    }
+pub fn by_name(wasm: &[u8], Functions { imports, names }: &Functions) -> Result<Vec<u8>, Box<dyn Error>> {
+    let own = names.len() - imports;
     let mut sorted: Vec<_> = (0..own).collect();
     // A name ends in a hash, which says nothing about the code.
     let path = |name: &&str| name.trim_start_matches(['<', '&']).rsplitn(2, "::h").last().map(str::to_owned);
