@@ -6,6 +6,7 @@ use crate::report::Report;
 mod fold;
 mod join;
 mod marks;
+mod producer;
 mod resize;
 
 /// The layouts turn from rows to columns below this width.

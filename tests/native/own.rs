@@ -111,7 +111,7 @@ fn each_panel_asks_for_what_it_needs() {
     assert_eq!(missing(""), "a |  |  | a | a,members | a | a |  | members | members | a,members");
     assert_eq!(
         missing("a=4&members=2&topics=3&join=keyed"),
-        "b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 |  | b,t3 | b,t3 | b,t3"
+        "b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 | b,t3 |  | b,t3 | b,t3 | b"
     );
     let plan = own("rows=x,5;y,3&members=2&panel=plan");
     assert_eq!(

@@ -15,7 +15,7 @@ function groupOf({ id, link, source }) {
   if (panel === 'redis') return 'redis';
   if (source) return 'reports';
   if (panel === 'consumers' || id.startsWith('observed-')) return 'consumers';
-  return ['load', 'change', 'plan', 'lag'].includes(panel) ? 'load' : 'joins';
+  return ['load', 'change', 'plan', 'lag'].includes(panel) || valueOf(link, 'story') === 'resize' ? 'load' : 'joins';
 }
 
 /** @param {import('../element/controller.js').Context} context @param {import('./menu.js').Menu} menu @returns {import('./menu.js').Content} */

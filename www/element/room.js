@@ -20,7 +20,7 @@ const HEIGHTS = {
   change: { basic: [1246, 1085, 1009, 943], none: [858, 826, 773, 773] },
   plan: { basic: [1260, 1190, 880, 740], none: [600, 560, 500, 480] },
   lag: { basic: [1120, 1030, 800, 720], none: [700, 700, 620, 600] },
-  records: { basic: [860, 780, 720, 640], none: [660, 600, 580, 560] },
+  records: { basic: [880, 840, 790, 660], none: [740, 700, 650, 620] },
   trace: { basic: [1160, 945, 827, 534], none: [828, 720, 630, 360] },
   redis: { basic: [936, 884, 784, 576], none: [586, 528, 494, 469] },
   // Its answers take more than its questions: what follows it in an article stays where it is.

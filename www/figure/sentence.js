@@ -58,7 +58,9 @@ export class Sentence {
     setText(this.question, question);
     fill(this.#counts, counts.length > 0 ? [...nodes(counts, handle), ' '] : []);
     fill(this.#outcome, nodes(lead, handle));
-    fill(this.#rest, held === '' ? nodes(rest, handle) : [held]);
+    // Without controls, a button in the sentence is its text.
+    const pieces = rest.map((piece) => (!handle && typeof piece !== 'string' && 'set' in piece ? piece.text : piece));
+    fill(this.#rest, held === '' ? nodes(pieces, handle) : [held]);
     this.headline = plain(lead);
     this.text = [this.headline, held || plain(rest)].filter(Boolean).join(' ');
     this.#before.hidden = now.before === null;

@@ -25,8 +25,8 @@ export class Playback {
   #redraw;
   /** @type {Player} */
   #player;
-  #back = iconButton('back', 'left');
-  #forward = iconButton('forward', 'right');
+  #back = iconButton('previous-step', 'left');
+  #forward = iconButton('next-step', 'right');
   #cells = el('div', { class: 'replay-steps', role: 'group' });
 
   /** @param {Element} charts @param {(step: number) => void} commit sets the link's step @param {() => void} redraw @param {AbortSignal} signal */

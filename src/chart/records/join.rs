@@ -8,7 +8,7 @@ use super::{
     phase,
 };
 use crate::{
-    chart::{number, pen::Pen, scene::Type},
+    chart::{Labels, number, pen::Pen, scene::Type},
     report::{
         Report,
         records::{Cause, Lookup, RecordsReport},
@@ -16,6 +16,7 @@ use crate::{
     scenario::replay::Store,
 };
 
+mod cause;
 mod lanes;
 mod layout;
 mod lookup;
@@ -31,6 +32,7 @@ const IN_LANE: f64 = 0.25;
 struct Join<'a> {
     report: &'a Report,
     records: &'a RecordsReport,
+    labels: &'a Labels,
     layout: Layout,
     moment: Moment,
     /// The row that the step is about, and its position.
@@ -45,7 +47,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, records: &RecordsReport, m
     let lookup = records.lookups.get(index)?;
     let layout = Layout::new(pen.look, report, records.lookup, lookup);
     let progress = if moment.step > 1 { moment.progress } else { 0.0 };
-    let join = Join { report, records, layout, moment, lookup, index, progress };
+    let join = Join { report, records, labels: &pen.look.labels, layout, moment, lookup, index, progress };
     join.titles(pen);
     for group in &join.layout.groups {
         join.lanes(pen, group);
@@ -73,8 +75,8 @@ impl Join<'_> {
 
     /// A row's key in a topic. That of a lookup has a question mark.
     fn key(&self, side: usize, row: &Lookup) -> String {
-        let key = key_text([&row.key, &row.key_b][side].as_deref(), self.layout.key_columns);
-        if side == 1 && row.key_b.is_some() { key + "?" } else { key }
+        let Some(key) = [&row.key, &row.key_b][side] else { return self.labels.no_key().into() };
+        key_text(key, self.layout.key_columns) + if side == 1 { "?" } else { "" }
     }
 
     fn key_and_value(&self, row: &Lookup) -> String {
@@ -98,20 +100,6 @@ impl Join<'_> {
         pen.start_text((0.0, 15.0), Type::STRONG, ink, &a);
         pen.mid_text((pen.look.width / 2.0, 15.0), Type::STRONG, ink, stores);
         pen.end_text((pen.look.width, 15.0), Type::STRONG, ink, &b);
-    }
-
-    fn producers(&self, pen: &mut Pen) {
-        let settings = &self.report.settings;
-        let records =
-            [(Chip::FollowedValue, self.key_and_value(self.lookup)), (Chip::FollowedLookup, self.key(1, self.lookup))];
-        for (side, (topic, (chip, text))) in [&settings.a, &settings.b].into_iter().zip(records).enumerate() {
-            let title = if self.layout.form == Form::Narrow { &topic.name } else { pen.look.labels.producer() };
-            let is_sent = side == 1 || self.lookup.value.is_some();
-            let shows_bytes = self.lookup.cause == Some(Cause::Bytes);
-            let steps = is_sent.then(|| pen.computation(&self.lookup.routes[side], topic.partitions, shows_bytes));
-            let record = if is_sent { (chip, text.as_str()) } else { (Chip::Read, "–") };
-            pen.producer(self.layout.producers[side], title, record, &steps.unwrap_or_default());
-        }
     }
 
     /// The followed value with its route, and the values that are on their way.

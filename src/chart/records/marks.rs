@@ -1,6 +1,6 @@
-//! The marks of a replay: cards, record chips, routes and producers.
+//! The marks of a replay: cards, record chips, routes and verdicts.
 
-use alloc::{format, string::String, vec, vec::Vec};
+use alloc::{string::String, vec, vec::Vec};
 
 use crate::{
     chart::{
@@ -9,7 +9,7 @@ use crate::{
         scene::{Point, Type},
         theme::Rgb,
     },
-    report::{Pick, records::Route},
+    report::Pick,
 };
 
 pub(super) const CHIP_HEIGHT: f64 = 20.0;
@@ -125,9 +125,9 @@ pub(super) fn chip_width(text: &str) -> f64 {
     (Type::KEY.room(number::columns(text)) + 12.0).ceil()
 }
 
-/// A key that is cut to a number of columns, or `null`.
-pub(super) fn key_text(key: Option<&str>, columns: usize) -> String {
-    key.map_or_else(|| "null".into(), |key| if key.is_empty() { "\"\"".into() } else { number::cut(key, columns) })
+/// A key that is cut to a number of columns.
+pub(super) fn key_text(key: &str, columns: usize) -> String {
+    if key.is_empty() { "\"\"".into() } else { number::cut(key, columns) }
 }
 
 impl Pen<'_> {
@@ -219,41 +219,5 @@ impl Pen<'_> {
             self.sign_off((x + 8.0, y), 9.0);
         }
         self.start_text((x + 20.0, y), Type::STRONG, if is_good { self.theme.on } else { self.theme.off }, word);
-    }
-
-    /// A producer with its record, and how it computes the partition. A card that is wider than high has them side by side.
-    pub(super) fn producer(&mut self, rect: Rect, title: &str, (chip, text): (Chip, &str), steps: &[String; 3]) {
-        let (theme, width) = (self.theme, chip_width(text));
-        self.card(rect, theme.surface, Some((1.0, theme.edge)));
-        let [name, input, result] = steps;
-        if rect.width > 2.0 * rect.height {
-            self.chip(Rect::chip(rect.x + 8.0, rect.middle(), width), chip, text);
-            let x = rect.x + width + 18.0;
-            let room = ((rect.right() - x - 4.0) / Type::LABEL.room(1)) as usize;
-            self.start_text((x, rect.y + 13.0), Type::STRONG, theme.ink, &number::cut(title, room));
-            let parts = [name, input, result].map(String::as_str).into_iter().filter(|part| !part.is_empty());
-            self.start_text((x, rect.y + 29.0), Type::LABEL, theme.ink2, &parts.collect::<Vec<_>>().join(" "));
-            return;
-        }
-        let x = rect.center().0;
-        self.mid_text((x, rect.y + 14.0), Type::STRONG, theme.ink, title);
-        self.chip(Rect::chip(x - width / 2.0, rect.y + 35.0, width), chip, text);
-        self.mid_text((x, rect.y + 56.0), Type::LABEL, theme.ink3, name);
-        self.mid_text((x, rect.y + 71.0), Type::KEY, theme.ink2, input);
-        self.mid_text((x, rect.y + 88.0), Type::STRONG, theme.ink, result);
-    }
-
-    /// The lines of [`producer`](Self::producer): the hash and its remainder, or the key's bytes if they are what matters.
-    pub(super) fn computation(&self, route: &Route, count: u32, shows_bytes: bool) -> [String; 3] {
-        let labels = &self.look.labels;
-        let partition = number::fill(labels.partition(), &format!("{}", route.partition));
-        match (&route.bytes, route.hash) {
-            (Some(bytes), _) if shows_bytes => {
-                [labels.bytes().into(), number::cut(&crate::hash::hex(bytes), 10), format!("→ {}", route.partition)]
-            }
-            (_, Some(hash)) => [labels.hash().into(), format!("{hash}"), format!("mod {count} = {}", route.partition)],
-            _ if route.is_fixed => [String::new(), String::new(), partition],
-            _ => [labels.any_partition().into(), String::new(), format!("→ {}", route.partition)],
-        }
     }
 }

@@ -5,11 +5,16 @@ use alloc::{format, string::String, vec::Vec};
 use super::{
     MIN_WIDE, Moment, TITLES,
     fold::{Run, runs},
-    marks::{CHIP_GAP, Chip, Rect, elbow, key_text},
+    marks::{CHIP_GAP, Chip, Rect, elbow, key_text, rounded},
     phase,
+    producer::Computation,
 };
 use crate::{
-    chart::{number, pen::Pen, scene::Type},
+    chart::{
+        number,
+        pen::{OFF_DASH_SHORT, Pen},
+        scene::Type,
+    },
     order::OrderBy,
     report::{
         Report,
@@ -145,7 +150,7 @@ impl Story<'_> {
     fn record(&self, version: u32, width: f64) -> String {
         let columns = ((width - 6.0) / Type::KEY.room(1)) as usize;
         match columns.checked_sub(3).filter(|columns| *columns >= 4) {
-            Some(columns) => format!("{} v{version}", key_text(Some(&self.resize.key), columns)),
+            Some(columns) => format!("{} v{version}", key_text(&self.resize.key, columns)),
             None => format!("v{version}"),
         }
     }
@@ -195,7 +200,7 @@ impl Story<'_> {
         for &turn in self.turns.iter().take(sent).filter(|turn| **turn <= lag && !is_followed(**turn)) {
             let (Some(place), key) = (self.place(*rect, turn), keys.next()) else { continue };
             let columns = ((place.width - 6.0) / Type::KEY.room(1)) as usize;
-            let text = key.map(|key| key_text(Some(&key.key), columns)).unwrap_or_default();
+            let text = key.map(|key| key_text(&key.key, columns)).unwrap_or_default();
             pen.chip(place, if self.turn() >= turn as f64 { Chip::Read } else { Chip::Value }, &text);
             pen.pickable(place, key.and_then(|key| key.id));
         }
@@ -241,10 +246,10 @@ impl Story<'_> {
             let mut line = Vec::from([(lane.x, lane.middle())]);
             if !self.is_narrow && version > 1 {
                 let producer = Rect::new(0.0, queues.y + if is_newest { 114.0 } else { 0.0 }, 96.0, 102.0);
-                let steps = pen.computation(
+                let steps = Computation::of(
                     self.resize.followed.route_of(version),
                     self.records.counts[usize::from(is_newest)],
-                    false,
+                    labels,
                 );
                 let title = if is_newest { labels.sent_after() } else { labels.sent_before() };
                 pen.producer(producer, title, (Chip::FollowedValue, &self.record(version, 82.0)), &steps);
@@ -260,9 +265,9 @@ impl Story<'_> {
         let [older, newer] = [places[1]?, places[2]?];
         if order.is_stale && self.progress(EventKind::Send) >= 1.0 {
             let (from, to) = if older.y < newer.y { (older.bottom(), newer.y) } else { (older.y, newer.bottom()) };
-            let (x, turn) = (older.center().0, to + if older.y < newer.y { -9.0 } else { 9.0 });
+            let (x, turn) = (older.center().0, to + if older.y < newer.y { -13.0 } else { 13.0 });
             let line = [(x, from), (x, turn), (newer.center().0, turn), (newer.center().0, to)];
-            pen.route(&super::marks::rounded(&line, 5.0), 1.0, pen.theme.off, true);
+            pen.dashed(&rounded(&line, 5.0), 2.0, pen.theme.off, OFF_DASH_SHORT);
             // Nothing is queued behind the newest record, so there is room for its note.
             let room = newer.x - queues.x - NUMBER_WIDTH;
             if Type::LABEL.room(number::columns(labels.overtakes())) < room + 10.0 {
@@ -281,7 +286,16 @@ impl Story<'_> {
             pen.card(
                 rect,
                 if is_current { theme.chrome } else { theme.surface },
-                Some((1.0, if is_current { theme.edge } else { theme.line })),
+                Some((
+                    1.0,
+                    if index == 0 {
+                        theme.ink
+                    } else if is_current {
+                        theme.edge
+                    } else {
+                        theme.line
+                    },
+                )),
             );
             let (font, color) = if is_current { (Type::STRONG, theme.ink) } else { (Type::LABEL, theme.ink2) };
             pen.start_text(

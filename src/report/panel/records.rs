@@ -75,13 +75,17 @@ fn is_co_partitioned(report: &Report, store: Store) -> bool {
     report.verdict.lights.iter().all(|light| light.on || (light.id == "consumers" && store == Store::Partition))
 }
 
-/// The fixes of co-partitioning. With a global table, only a failed key check is a cause.
+/// The fixes of co-partitioning that change what the replay shows. While the keys differ, no other fix makes a lookup hit.
 fn offered(report: &Report) -> Vec<&Fix> {
+    let Some(records) = report.records.as_ref().filter(|records| records.story == Story::Join) else {
+        return Vec::new();
+    };
     let has_same_key = report.verdict.lights.iter().any(|light| light.id == "key" && light.on);
-    let helps = report.records.as_ref().is_some_and(|records| match records.lookup {
-        _ if records.story == Story::Resize => false,
-        Store::Global => !has_same_key,
+    let helps = |fix: &&Fix| match records.lookup {
+        _ if report.answer.id == "share-group" => fix.assignor.is_some(),
+        _ if !has_same_key => fix.light == "key",
+        Store::Global => false,
         store => !is_co_partitioned(report, store),
-    });
-    report.verdict.fixes.iter().filter(|_| helps && report.answer.is_problem()).collect()
+    };
+    report.verdict.fixes.iter().filter(|_| report.answer.is_problem()).filter(helps).collect()
 }

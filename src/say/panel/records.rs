@@ -2,7 +2,7 @@
 
 use alloc::{format, string::String, vec, vec::Vec};
 
-use super::{Maker, Note, PanelText, Pick, SaidTable, Sentence, Text, Voice};
+use super::{LegendEntry, Maker, Note, PanelText, Pick, SaidTable, Sentence, Text, Voice};
 use crate::{
     report::records::{Event, EventKind, RecordsReport},
     say::{Piece, SaidRow, table::or_nothing},
@@ -20,6 +20,7 @@ pub(super) const TEXT: PanelText = PanelText {
     charts: |voice| voice.charts(if story(voice).is_some() { &["records"] } else { &[] }),
     chart_label: |voice, _| voice.label_of(if story(voice) == Some(Story::Resize) { "resize" } else { "join" }),
     tables: |voice| if story(voice).is_some() { &["replay"] } else { &[] },
+    legend,
     notes,
     subject,
     mark,
@@ -72,9 +73,19 @@ fn advice(voice: &Voice) -> Option<String> {
         "lookups-miss" if voice.broken().is_empty() && replay(voice)?.miss_share?.global > 0.0 => {
             Some(voice.words.text("records.advice.null"))
         }
+        "lookups-miss" if voice.broken().contains(&"key") => Some(voice.words.text("fix.sameKey")),
         "lookups-miss" => voice.pair_advice(),
         _ => None,
     }
+}
+
+fn legend(voice: &Voice) -> Vec<Option<LegendEntry>> {
+    let ids: &[&str] = match story(voice) {
+        None => &[],
+        Some(Story::Join) => &["value", "lookup", "luck"],
+        Some(Story::Resize) => &["turn"],
+    };
+    ids.iter().map(|id| voice.entry("", &format!("records.legend.{id}"))).collect()
 }
 
 fn notes(voice: &Voice) -> Vec<Note> {

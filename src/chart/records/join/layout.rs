@@ -63,7 +63,7 @@ impl Layout {
             _ => Form::Consumers,
         };
         let (producers, output) = Default::default();
-        let key_columns = if look.width < 860.0 { 6 } else { 9 };
+        let key_columns = if look.width < 320.0 || (MIN_WIDE..860.0).contains(&look.width) { 6 } else { 9 };
         let mut layout = Self { form, groups: groups(report, store, lookup, form), producers, output, key_columns };
         if form == Form::Narrow {
             layout.place_columns(look);
@@ -74,7 +74,8 @@ impl Layout {
     }
 
     fn place_rows(&mut self, &Look { width, height, .. }: &Look) {
-        let producer = if self.key_columns > 6 { 108.0 } else { 88.0 };
+        let height = height - 4.0;
+        let producer = if self.key_columns > 6 { 112.0 } else { 92.0 };
         let (store, gap) = (within(width * 0.34, 264.0, 350.0), if self.form == Form::Stores { 3.0 } else { 7.0 });
         let lane = ((width - store) / 2.0 - producer - 32.0).min(240.0);
         let left = (width - store) / 2.0;

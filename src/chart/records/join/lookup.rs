@@ -53,7 +53,7 @@ impl Join<'_> {
         pen.chip(slot, Chip::Missing, &self.key(1, self.lookup));
         pen.level(slot.right(), rail, slot.middle(), 2.0, off);
         let note = match self.lookup.cause {
-            Some(Cause::NullKey) if self.lookup.key_b.is_none() => labels.no_key(),
+            Some(Cause::NullKey) if self.lookup.key_b.is_none() => "",
             Some(Cause::Key | Cause::Salt) => labels.other_key(),
             Some(Cause::Bytes) => labels.other_bytes(),
             _ => labels.not_here(),

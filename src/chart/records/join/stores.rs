@@ -48,7 +48,15 @@ impl Join<'_> {
         };
         let (font, color) = if group.stores.is_open { (Type::STRONG, theme.ink) } else { (Type::LABEL, theme.ink3) };
         match self.layout.form {
-            Form::Narrow if !group.stores.is_open => return pen.mid_text(rect.center(), font, color, "…"),
+            Form::Narrow if !group.stores.is_open => {
+                let is_one = group.stores.numbers.len() == 1;
+                return pen.mid_text(
+                    rect.center(),
+                    font,
+                    color,
+                    &if is_one { group.stores.range() } else { "…".into() },
+                );
+            }
             Form::Narrow => pen.mid_text((rect.center().0, rect.y + 12.0), font, color, &name),
             Form::Consumers if group.stores.is_open => {
                 pen.start_text((rect.x + 9.0, rect.y + 14.0), font, color, &name)
@@ -71,13 +79,18 @@ impl Join<'_> {
                 }
             }
         }
-        let more = number::fill(labels.more(), &number::count(hidden, labels));
+        let more = number::fill(
+            if self.layout.form == Form::Stores { labels.more() } else { labels.more_values() },
+            &number::count(hidden, labels),
+        );
         match self.layout.form {
             _ if hidden == 0 => {}
             _ if !group.stores.is_open => {
                 pen.end_text((rect.right() - 40.0, rect.middle()), font, color, &number::keys(hidden, labels));
             }
             Form::Consumers => pen.start_text((rect.x + 9.0, rect.y + 29.0), Type::LABEL, theme.ink3, &more),
+            // The note that points at the value takes this place.
+            Form::Stores if self.holds(group)[0] && !self.lookup.hit => {}
             Form::Stores => pen.start_text((end + 4.0, rect.middle()), Type::LABEL, theme.ink3, &more),
             Form::Narrow => {}
         }

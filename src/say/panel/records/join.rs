@@ -95,7 +95,7 @@ fn rate(voice: &Voice, records: &RecordsReport) -> Text {
     let can_resize = records.lookup == Store::Consumer && settings.steps.is_empty();
     let (id, members) = match () {
         () if can_resize && !is_alone && share > shares.global => ("records.rate.alone", 1),
-        () if can_resize && is_alone && shares.partition > share => ("records.rate.several", SEVERAL),
+        () if can_resize && is_alone && share == 0.0 && shares.partition > 0.0 => ("records.rate.several", SEVERAL),
         () => ("records.rate", 0),
     };
     let values = [

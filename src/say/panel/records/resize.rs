@@ -23,7 +23,6 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) 
         ("new", new.to_string().into()),
         ("n", count(resize.backlog)),
         ("lagOld", count(unread(old))),
-        ("lagNew", count(unread(new))),
         ("version", event.and_then(|event| event.value).unwrap_or(0).into()),
         ("turn", count(event.and_then(|event| event.turn).unwrap_or(0))),
         ("consumer", event.and_then(|event| event.consumer).unwrap_or(0).to_string().into()),
@@ -47,7 +46,10 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) 
         }
         Some(_) => (say("read"), say("read.rest")),
     };
-    Sentence::new(lead, Text::join([rest, drain_time(voice, resize), say(if resize.is_observed { "possible" } else { "example" })]))
+    Sentence::new(
+        lead,
+        Text::join([rest, drain_time(voice, resize), say(if resize.is_observed { "possible" } else { "example" })]),
+    )
 }
 
 fn drain_time(voice: &Voice, resize: &Resize) -> Text {
