@@ -8,6 +8,7 @@ import { chromium } from 'playwright-core';
 import { fileTimes } from './files.mjs';
 import { firstPaints } from './paint.mjs';
 import { plan } from './plan.mjs';
+import { replay } from './records.mjs';
 import { tasks } from './tasks.mjs';
 
 const ORIGIN = 'http://localhost';
@@ -41,6 +42,7 @@ export async function browser() {
     paints: (rounds) => firstPaints(chrome, rounds),
     files: (rounds) => fileTimes(chrome, rounds),
     plan: () => plan(chrome),
+    replay: () => replay(chrome),
     tasks: () => tasks(chrome),
     close: () => chrome.close(),
   };

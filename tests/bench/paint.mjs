@@ -1,4 +1,4 @@
-// From the start of a navigation to the first paint, in a new process of the browser each time: the site beside an empty page and the first release.
+// From the start of a navigation to the first paint, in a new process of the browser each time: the site beside an empty page.
 
 import { randomBytes } from 'node:crypto';
 
@@ -65,12 +65,10 @@ async function load(chrome, address, kind) {
 
 /** Median milliseconds of each page: to its first paint, to when it can be changed, of its longest task, and of the first press on Load. */
 export async function firstPaints(chrome, rounds) {
-  const [now, released] = [await serve(OTHERS), await serve({}, 'target/bench/released/dist/site')];
+  const now = await serve(OTHERS);
   const pages = {
     empty: [`${now.origin}/empty`],
-    released: [released.origin, 'site'],
     site: [now.origin, 'site'],
-    again: [released.origin, 'site'],
     bare: [`${now.origin}/bare`, 'phone'],
     phone: [now.origin, 'phone'],
     frame: [`${now.origin}/embed.html#v1:b=12`, 'phone'],
@@ -84,7 +82,7 @@ export async function firstPaints(chrome, rounds) {
       }
     }
   } finally {
-    await Promise.all([now.close(), released.close()]);
+    await now.close();
   }
   const medians = (loads) => Object.fromEntries(Object.keys(loads[0]).map((what) => [what, median(loads.map((times) => times[what]))]));
   return Object.fromEntries(Object.entries(taken).map(([name, loads]) => [name, medians(loads)]));

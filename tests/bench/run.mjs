@@ -48,11 +48,13 @@ const cli = await cliTimes(5);
 const described = [];
 const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [], topics: [] }, {}, {}];
-const planner = {};
+const [planner, replay] = [{}, {}];
 const panels = [];
 try {
   console.log('The planner ...');
   Object.assign(planner, await page.plan());
+  console.log('A replay ...');
+  Object.assign(replay, await page.replay());
   console.log('The panels ...');
   panels.push(...(await page.tasks()));
   console.log('First paints ...');
@@ -282,6 +284,12 @@ The sweep evaluates 256 partition counts for 100,000 weighted keys; both sides h
 Play is timed for five seconds with 64 partitions.
 
 ${table(['ours, ms', 'plain JavaScript, ms', 'longest step, ms', 'Play, frames/s'], [[planner.engine, planner.javascript, planner.longestStep, planner.framesPerSecond].map(number)])}
+
+## Records
+
+The default join is played for 15 seconds on the phone of *First paint*. The target is 60 frames a second.
+
+${table(['frames/s', 'longest frame, ms'], [[replay.framesPerSecond.toFixed(1), number(replay.longest)]])}
 
 ## Longest task
 

@@ -1,7 +1,7 @@
 //! How fast it is beside other programs, all in one run on one machine: only the ratios say something.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use crate::Result;
 use crate::project::{self, cargo, command, root};
@@ -15,7 +15,6 @@ pub fn run() -> Result {
     dist::packages()?;
     let target = root().join("target/bench");
     fs::create_dir_all(&target)?;
-    released(&target.join("released"))?;
     project::run(&mut cargo("build --locked --release --package copartition-cli"))?;
     project::run(command("rustc").args(["--edition", "2024", "-O", "tests/bench/copy.rs", "--out-dir"]).arg(target))?;
     let node = tools::node()?;
@@ -25,15 +24,4 @@ pub fn run() -> Result {
     project::run(
         command(node).arg("tests/bench/run.mjs").env("CHROMIUM", tools::chromium()?).env("DUCKDB", tools::duckdb()?),
     )
-}
-
-/// Builds the site of the first release in a folder, once: loads are timed beside it.
-fn released(folder: &Path) -> Result {
-    if folder.join("dist/site/copartition.html").exists() {
-        return Ok(());
-    }
-    project::wipe(folder)?;
-    project::run(command("git").args(["clone", "--quiet", "--shared", "--no-checkout", "."]).arg(folder))?;
-    project::run(command("git").args(["checkout", "--quiet", "5ba9e55"]).current_dir(folder))?;
-    project::run(cargo("xtask dist").current_dir(folder))
 }
