@@ -287,15 +287,14 @@ test("what is kept as before stands below, in the picture and in every panel, un
   expect(await picture(page)).not.toBe(kept);
 });
 
-test("the order that breaks is shown with a key that moves, and not where none does", async ({ page }) => {
-  await open(page, "v1:panel=change&change=12", false);
+test("a key that moves leads to the replay of the resize", async ({ page }) => {
+  await open(page, "v1:panel=change&change=12&rows=TLKM", false);
   await disclose(page, "more");
-  const order = page.locator(".order");
-  await expect(order).toContainText("seven records with key BBCA");
-  const row = await page.evaluate(() => document.querySelector("co-partition").report.change.held.keys.rows.find(({ key }) => key === "BBCA"));
-  await expect(order.locator(".spot > b")).toHaveText([String(row.a), String(row.b)]);
-  await go(page, "v1:panel=change&change=12&rows=TLKM");
-  await expect(order).toHaveCount(0);
+  const watch = page.getByRole("button", { name: "Watch the order break" });
+  await expect(watch).toHaveCount(0);
+  await go(page, "v1:panel=change&change=12");
+  await watch.click();
+  await expect(page.locator(".says")).toContainText("BBCA v3 overtook v2");
 });
 
 test("a figure asks the question of its preset, until the reader makes it another scenario", async ({ page }) => {

@@ -14,6 +14,8 @@ const fieldsOf = (id) =>
 /** The link fields that give each view something to show. */
 export const VIEWS = {
   mapping: 'panel=mapping',
+  records: 'panel=records',
+  resize: fieldsOf('resize-order'),
   producer: 'panel=producer&a.seen=BBCA+0;ANTM+1;ASII+2',
   alignment: 'panel=alignment',
   load: 'panel=load',

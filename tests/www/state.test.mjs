@@ -204,3 +204,22 @@ test('after random actions the report depends only on the link, and Undo restore
     assert.deepEqual(page.state.past, []);
   }
 });
+
+test('a replay keeps its place while settings change, and starts anew for another key or story', () => {
+  const page = new Page('v1:panel=records');
+  const change = (field, text) => page.do({ ...edit(field, text), place: page.report.records.place }).report.records;
+  assert.equal(change('b', '9').step, 3);
+  assert.equal(page.do({ type: 'append', text: 'pin=UNVR' }).report.records.step, 9);
+  assert.equal(page.do({ type: 'seek', step: 4 }).type('jakarta').report.records.step, 12);
+  page.do({ type: 'open', link: 'v1:records.step=2&panel=records' });
+  assert.equal(change('story', 'resize').step, 6);
+  const { key } = page.report.records.resize;
+  assert.equal(change('change', '7').resize.key, key);
+});
+
+test('moving through a replay is no undo step, and stays inside a preview', () => {
+  const page = new Page('v1:panel=records').do({ type: 'seek', step: 5 });
+  assert.deepEqual([page.report.records.step, page.state.past], [5, []]);
+  page.preview().do({ type: 'seek', step: 6 }, { type: 'seek', step: 7 });
+  assert.deepEqual([page.report.records.step, page.state.overlay.fields.slice(1)], [5, [['records.step', '7']]]);
+});
