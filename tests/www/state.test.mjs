@@ -204,3 +204,25 @@ test('after random actions the report depends only on the link, and Undo restore
     assert.deepEqual(page.state.past, []);
   }
 });
+
+const stepOf = (scenario) => new URLSearchParams(linkOf(scenario).slice(3)).getAll('records.step').at(-1) ?? null;
+
+test('seeking is no undo step, and stays inside a preview', () => {
+  const page = new Page('v1:panel=records');
+  const undoSteps = page.state.past.length;
+  page.do({ type: 'seek', step: 3 });
+  assert.equal(stepOf(page.state.scenario), '3');
+  assert.equal(page.state.past.length, undoSteps);
+
+  page.do({ type: 'preview', fix: 'counts', fields: [['a', '8']] }, { type: 'seek', step: 5 });
+  assert.equal(page.state.overlay.kind, 'preview');
+  assert.deepEqual(page.state.overlay.fields.at(-1), ['records.step', '5']);
+  assert.equal(stepOf(page.state.scenario), '3');
+});
+
+test('a setting keeps the place in a replay, and another key or story rewinds it', () => {
+  const held = () => new Page('v1:panel=records').do({ ...edit('members', 'members=2'), place: 'records.step=4' });
+  assert.equal(stepOf(held().state.scenario), '4');
+  assert.equal(stepOf(held().do(edit('pin', 'pin=AAPL')).state.scenario), null);
+  assert.equal(stepOf(held().do(edit('story', 'story=resize')).state.scenario), null);
+});
