@@ -1,6 +1,8 @@
 //! Client configuration: a `ProducerConfig values:` log, properties, environment variables, YAML, JSON or code.
 //! Only ids of our own catalogs leave this module, never a value of the input.
 
+// Manual: [client configuration](#client-configuration) | partitioner and key serializer of the selected topic, and the assignor
+
 use alloc::{string::String, vec::Vec};
 
 use super::text::{is_one_of, mentions};

@@ -1,5 +1,7 @@
 //! Extracts group, topic, partition, consumer, offsets and lag by field name from metrics, JSON and logs.
 
+// Manual: [logs and metrics](#logs-and-metrics) | lag, offsets and assignments by partition
+
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{clean::Line, kafka::Partitions, text::is_topic};

@@ -22,11 +22,17 @@ const mebibytes = (bytes) => number(bytes / 2 ** 20);
 const table = (head, rows) =>
   [head, head.map((_, nth) => (nth === 0 ? '---' : '--:')), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');
 
+/** The measured and met cells. A miss that would round to its bound is shown as below or above it. */
+function outcome(ratio, bound, met) {
+  const hidden = !met && Math.sign(parseFloat(times(ratio)) - bound) !== Math.sign(ratio - bound);
+  return [hidden ? `${ratio < bound ? '<' : '>'} ${bound} ×` : times(ratio), met ? 'yes' : 'no'];
+}
+
 /** A goal with what was reached; the tables say yes or no. */
 const goals = [];
 function goal(what, least, theirs, ours, resident) {
   const [ratio, without] = [theirs / ours, resident && theirs / resident];
-  goals.push([what, `${least} ×`, times(ratio), ratio >= least ? 'yes' : 'no', without ? times(without) : '']);
+  goals.push([what, `${least} ×`, ...outcome(ratio, least, ratio >= least), without ? times(without) : '']);
 }
 
 function keysTable(rows, ours) {
@@ -99,7 +105,7 @@ const limits = [
   ['page interactive on a phone vs a bare page', 2.5, paints.phone.live / paints.bare.live],
   ['`embed.html#v1:b=12` interactive on a phone vs a bare page', 3, paints.frame.live / paints.bare.live],
   ['a full update with 50 topics vs 2', 5, changes.topics[1].whole / changes.topics[0].whole],
-].map(([what, most, ratio]) => [what, `${most} ×`, times(ratio), ratio <= most ? 'yes' : 'no']);
+].map(([what, most, ratio]) => [what, `${most} ×`, ...outcome(ratio, most, ratio <= most)]);
 
 const picture = (what, theirs, { ours, theirs: taken }) => [
   what,
@@ -155,7 +161,6 @@ and the tables show medians. Their results are checked against each other before
 ## Targets
 
 Speedup over each baseline. Targets include copying the input into WebAssembly memory; the last column excludes it.
-Ratios are compared with their targets before rounding, so a ratio shown as 3.0 × can miss a target of 3 ×.
 
 ${table(['', 'target', 'measured', 'met', 'without the copy'], goals)}
 
@@ -245,10 +250,6 @@ ${table(
 Milliseconds from navigation start, with a fresh browser process, no cache and a local server; 15 loads each. The phone is 390 px wide, with 4× CPU throttling, 9 Mbit/s, 60 ms latency and gzip.
 
 ${paintsTable}
-
-On the phone, the download takes a little over half of the time. In a Chromium trace of the rest, compiling the engine's functions on their first call takes about 30%,
-style and layout 25%, and building the DOM, the report, the text and the chart the remainder. The site requests its scripts after the first paint,
-so that they do not delay it.
 
 ## Files
 

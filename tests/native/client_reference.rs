@@ -57,7 +57,7 @@ fn null_keys(row: &Row) -> String {
     match (row.rule, row.null_key) {
         (Rule::NotComputed, _) => placement(Placement::NotComputed),
         (Rule::IgnoresKey(Placement::Random), _) | (_, Handling::Placed(Placement::Random))
-            if row.client == "librdkafka" =>
+            if row.id.starts_with("librdkafka-") =>
         {
             "sticky".into()
         }

@@ -1,7 +1,7 @@
-//! The diagnostic rules as a whole: their error rates on simulated groups, their commands and their documentation.
+//! The diagnostic rules as a whole: their error rates on simulated groups, and their commands.
 #![cfg(all(feature = "data", feature = "svg"))]
 
-use std::{fmt::Write, fs};
+use std::fs;
 
 use copartition::{
     input::{Input, classify},
@@ -10,7 +10,6 @@ use copartition::{
     scenario::{Lang, link},
 };
 
-use crate::golden;
 use simulator::{HEALTHY, Incident, SICK};
 
 mod simulator;
@@ -71,30 +70,6 @@ fn at_most_one_in_twenty_simulated_groups_is_misjudged() {
         let row = format!("| {name} | {count} of {all} ({:.1}%) |", 100.0 * count as f64 / all as f64);
         assert!(docs.contains(&row), "docs/cluster-output.md lacks {row}\n{alarms:?}\n{misses:?}\n{early_alarms:?}");
     }
-}
-
-#[test]
-fn the_documented_findings_are_those_of_the_rules() {
-    let registry = fs::read_to_string("src/observed/diagnose/rules.rs").unwrap();
-    let mut table = String::from("| rule | finding | condition |\n|---|---|---|\n");
-    for rule in registry.lines().filter_map(|line| line.trim().strip_suffix("::RULE,")) {
-        let source = fs::read_to_string(format!("src/observed/diagnose/rules/{rule}.rs")).unwrap();
-        let docs: Vec<_> = source.lines().map_while(|line| line.strip_prefix("//!")).map(str::trim).collect();
-        let docs = docs.join("\n").replace("\n- `", "\0`").replace('\n', " ").replace("  ", " ");
-        let (about, findings) = docs.split_once('\0').unwrap();
-        writeln!(table, "| **`{}`** | | {} |", rule.replace('_', "-"), about.trim()).unwrap();
-        for (ids, condition) in findings.split('\0').map(|item| item.split_once(": ").unwrap()) {
-            writeln!(table, "| | {ids} | {condition} |").unwrap();
-        }
-        let code = source.split("#[cfg(test)]").next().unwrap();
-        for id in code.split("Finding::new(\"").skip(1).chain(code.split(".named(\"").skip(1)) {
-            let id = id.split('"').next().unwrap();
-            assert!(docs.contains(&format!("`{id}`")), "{rule} does not document {id}");
-        }
-    }
-    let docs = fs::read_to_string("docs/cluster-output.md").unwrap();
-    let (before, rest) = docs.split_at(docs.find("| rule | finding |").unwrap());
-    golden::golden("../docs/cluster-output.md", &format!("{before}{table}\n{}", rest.split_once("\n\n").unwrap().1));
 }
 
 #[test]

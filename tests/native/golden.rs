@@ -13,3 +13,15 @@ pub fn golden(file: &str, now: &str) {
     let told: Vec<_> = differences.map(|(was, now)| format!("was: {was}\nnow: {now}")).collect();
     assert!(was == now, "BLESS=1 writes {file} anew, to be read:\n{}", told.join("\n"));
 }
+
+/// Like [`golden`], for the rows of the table in `docs/{page}` that starts with `header`.
+/// Use it from one test per page, because `BLESS=1` rewrites the whole page.
+pub fn golden_table(page: &str, header: &str, rows: &[String]) {
+    assert!(!rows.is_empty(), "no rows for {header}");
+    let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs").join(page)).unwrap();
+    let (before, table) = text.split_once(&format!("\n| {header} |\n")).expect(header);
+    let (_, after) = table.split_once("\n\n").unwrap();
+    let rule = "---|".repeat(header.split(" | ").count());
+    let rows = rows.join(" |\n| ");
+    golden(&format!("../docs/{page}"), &format!("{before}\n| {header} |\n|{rule}\n| {rows} |\n\n{after}"));
+}

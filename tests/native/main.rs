@@ -15,6 +15,7 @@ mod files;
 mod golden;
 mod input;
 mod load;
+mod manual;
 mod observed;
 mod own;
 mod page;

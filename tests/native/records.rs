@@ -154,7 +154,7 @@ proptest! {
         let fields = format!("topics=1&a={before}&change={after}&backlog={backlog}&rows={rows}&{group}&rollout={way}{pin}");
         let (scenario, (_, records)) = (link::read(&fields, None).0, replay(&fields));
         let resize = records.resize.as_ref().unwrap();
-        prop_assert_eq!(resize.lag.iter().sum::<u64>(), backlog.into());
+        prop_assert_eq!(resize.lag.iter().sum::<u64>(), u64::from(backlog));
         let grown = Topic { partitions: scenario.changed().1, ..scenario.a.clone() };
         let [old, new] = [&scenario.a, &grown].map(|topic| produce(topic, resize.key.as_bytes()).1);
         prop_assert_eq!(resize.partitions, [old, new]);

@@ -136,7 +136,7 @@ proptest! {
         }
     }
 
-    /// Two commands by hand: keys in one slot or not, here or not.
+    /// An `MGET` of keys in one slot or several, sent to their master or another.
     #[test]
     fn keys_of_two_slots_never_go_together(keys in vec(key(), 1..4), cluster in cluster(), node in 0..6_u16) {
         let words: Vec<_> = std::iter::once(b"MGET".to_vec()).chain(keys.iter().cloned()).collect();

@@ -1,5 +1,7 @@
 //! The first sheet of a workbook as CSV, with its cells as people see them. Used by the CLI and, as WebAssembly, by the page.
 
+// Manual: Excel | `.xlsx`: the first sheet with several columns, or else with any cells. Numbers keep their leading zeros; dates become ISO 8601.
+
 mod limits;
 #[cfg(target_arch = "wasm32")]
 mod wasm;

@@ -2,6 +2,8 @@
 //!
 //! The field order is that of Kafka's `DefaultMessageFormatter`.
 
+// Manual: Console consumer | `print.key=true` with partition, offset, timestamp, headers or a JSON value; also `kcat -K` with JSON values
+
 use alloc::{string::ToString, vec::Vec};
 
 use super::{Schema, values::length};

@@ -2,6 +2,8 @@
 //!
 //! The columns are key, partition, offset, timestamp, serialized key size and topic.
 
+// Manual: Application logs | `ConsumerRecord(…)` of the Java client, kafka-python or aiokafka
+
 use alloc::vec::Vec;
 
 use super::{Schema, envelope::several_topics};

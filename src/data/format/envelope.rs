@@ -1,6 +1,10 @@
 //! Kafka records with named fields, as JSON or CSV: `kcat -J`, rpk, Redpanda Console, AKHQ, Kafbat, Confluent downloads,
 //! REST Proxy and Lambda events.
 
+// Manual: `kcat -J`, rpk, Redpanda Console, AKHQ, Kafbat UI, Confluent | JSON or CSV records with `key`, `partition` and `offset`. An omitted key is null.
+// Manual: REST Proxy | Consumed records. Keys of the binary format are decoded from base64.
+// Manual: AWS Lambda | Kafka events, all partitions. Keys are decoded from base64.
+
 use alloc::{string::String, vec::Vec};
 
 use super::Schema;

@@ -1,5 +1,7 @@
 //! Tables as command lines print them: with bars between the columns, or with nothing but blanks under a line of dashes.
 
+// Manual: Query engines | Tables printed by psql, MySQL, Trino, Spark, Flink, ksqlDB, ClickHouse, DuckDB, polars, pandas, sqlcmd and SQLite, including vertical ones (`\G`, `\x`)
+
 use alloc::vec::Vec;
 use core::ops::Range;
 

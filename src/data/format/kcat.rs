@@ -2,6 +2,8 @@
 //!
 //! kcat neither quotes nor escapes, so without a length the fields are split from the right.
 
+// Manual: kcat | `-f` [as above](#exporting-keys-from-kafka), with or without `%K`
+
 use alloc::vec::Vec;
 
 use memchr::{memchr2, memrchr};

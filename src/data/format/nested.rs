@@ -1,5 +1,7 @@
 //! Rows inside a JSON document of any size: [`locate`] finds their path in its start, and [`Seeker`] follows it in the stream.
 
+// Manual: JSON responses | The largest array, or a map of key to count
+
 use alloc::{string::String, vec::Vec};
 
 use super::values::length;

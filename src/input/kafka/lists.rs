@@ -1,5 +1,7 @@
 //! Values by partition without a header: `kafka-get-offsets`, `kcat -Q`, `kafka-log-dirs`, `du`, and lists that people type.
 
+// Manual: `kafka-get-offsets`, `kcat -Q`, `kafka-log-dirs`, a table or list of counts by partition | skew
+
 use alloc::vec::Vec;
 use core::mem::take;
 

@@ -1,5 +1,8 @@
 //! Tables with a header: the views of `kafka-consumer-groups --describe`, `rpk group describe`, and counts by partition.
 
+// Manual: `kafka-consumer-groups --describe`, also with `--members`, `--verbose`, `--state` or `--all-groups`; `rpk group describe` | records and lag by partition and consumer, idle consumers, matching assignors
+// Manual: `kafka-share-groups --describe`, `kafka-streams-groups --describe` | lag by partition
+
 use alloc::{string::String, vec::Vec};
 use core::mem::take;
 

@@ -1,5 +1,8 @@
 //! Topics and partition counts: `kafka-topics --describe`, `kcat -L`, `rpk topic describe`, and the errors of joins.
 
+// Manual: `kafka-topics --describe`, `kcat -L`, `rpk topic list` | partition counts, and which topics could be co-partitioned
+// Manual: co-partitioning errors of Kafka Streams and ksqlDB, and errors about internal topics | the topics, their counts and the fix
+
 use alloc::{string::String, vec::Vec};
 
 use super::partitions::Partitions;

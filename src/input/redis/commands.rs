@@ -1,5 +1,7 @@
 //! Redis commands: `MONITOR` as load, and typed commands, sessions and CROSSSLOT errors as commands to evaluate.
 
+// Manual: a Redis command, a CROSSSLOT error, a session or `SLOWLOG GET` | the keys and slots; if the error has no keys, how to find the command
+
 use alloc::{
     collections::{BTreeMap, BTreeSet},
     string::String,

@@ -1,5 +1,7 @@
 //! Cluster errors other than CROSSSLOT: MOVED, ASK, TRYAGAIN, CLUSTERDOWN, and a script's undeclared key.
 
+// Manual: MOVED, ASK, TRYAGAIN, CLUSTERDOWN and "non local key" errors | the cause and the next step
+
 use crate::{
     input::{pattern::Pattern, text::number},
     observed::Source,

@@ -1,5 +1,7 @@
 //! `INFO keyspace`, and the output of the commands that a Redis diagnosis suggests.
 
+// Manual: `--cluster rebalance`, `INFO commandstats`, counts of hash tags | the planned moves, the rejected commands, the largest tag
+
 use alloc::{format, string::String, vec::Vec};
 
 use super::reports::{MAX_KEYS, push_key};

@@ -1,5 +1,8 @@
 //! Reports of redis-cli, and replies about slots and hot keys.
 
+// Manual: `redis-cli --cluster info` or `check`; `CLUSTER NODES`, `SLOTS` or `SHARDS`; `INFO keyspace` | failed nodes, uncovered and open slots; keys and slots by master
+// Manual: `CLUSTER SLOT-STATS`, `HOTKEYS GET`, `MONITOR`; `redis-cli --bigkeys`, `--memkeys`, `--keystats` or `--hotkeys` | the hot slot, tag or key, and whether resharding can help
+
 use alloc::{string::String, vec::Vec};
 
 use super::state;
