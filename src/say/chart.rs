@@ -82,7 +82,8 @@ impl Voice<'_> {
     }
 
     pub(super) fn label_of(&self, chart: &str) -> String {
-        let Report { settings, change, .. } = self.report;
+        let Report { settings, change, records, .. } = self.report;
+        let chart = records.as_ref().map_or(chart, |records| records.story.id());
         let id = if change.is_some() { format!("chartLabel.change.{chart}") } else { format!("chartLabel.{chart}") };
         let values =
             [("a", self.name(&settings.a).into()), ("b", self.name(&settings.b).into()), ("sentence", "".into())];

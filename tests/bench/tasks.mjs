@@ -6,7 +6,20 @@ import { chromium } from '@playwright/test';
 import { serve } from './server.mjs';
 import { median } from './timing.mjs';
 
-const PANELS = ['mapping', 'records', 'records&story=resize', 'producer', 'alignment', 'load', 'consumers', 'change', 'trace', 'redis', 'plan', 'lag'];
+const PANELS = [
+  'mapping',
+  'records',
+  'records&story=resize',
+  'producer',
+  'alignment',
+  'load',
+  'consumers',
+  'change',
+  'trace',
+  'redis',
+  'plan',
+  'lag',
+];
 const LINK = 'v1:a=48&b=64&rate=9000&capacity=1000';
 const KEYS = 1_000_000;
 const ROUNDS = 3;

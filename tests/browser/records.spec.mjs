@@ -86,6 +86,7 @@ test('a resize compares three rollouts, and a topic that does not grow keeps its
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, 'resize-order', false);
   await expect(sentence(page)).toContainText('BBCA v3 overtook v2');
+  await expect(chart(page)).toHaveAccessibleName(/^Diagram: the unread records/);
   await axe(page);
   for (const name of ['drain first', 'new topic']) {
     await page.getByRole('button', { name }).click();

@@ -58,8 +58,9 @@ export class Counts {
       return !settings.isOwn && (id === 'members' ? settings.steps === '' : story === 'join' || id === of);
     };
     const ids = steps > 0 || answer.id === 'no-growth' ? FIELDS[story].filter(applies) : [];
-    const shown = ids.flatMap((id) => this.#fields.filter((field) => field.id === id));
-    if (this.#row.dataset.fields !== ids.join()) this.#row.replaceChildren(...shown.map(({ element }) => element));
+    // Moving a field would take its focus, so within a story fields are only hidden.
+    const ordered = FIELDS[story].flatMap((id) => this.#fields.filter((field) => field.id === id));
+    if (this.element.dataset.story !== story) this.#row.replaceChildren(...ordered.map(({ element }) => element));
     this.#row.dataset.fields = ids.join();
     setAttribute(this.element, 'data-story', story);
     setAttribute(this.element, 'data-covers', steps > 0 && ids.length > 0);
@@ -67,6 +68,7 @@ export class Counts {
     const counted = story === 'join' ? ['a', 'b'] : ['change'];
     for (const { id, field, caption, element } of this.#fields) {
       const { caption: text, ...described } = this.#describe(id, records, now);
+      element.hidden = !ids.includes(id);
       setText(caption, text);
       setAttribute(element, 'data-unit', counted.includes(id) && unit);
       field.update({ ...described, draft: now.draft(id), issue: ids.includes(id) ? now.issue(id) : '' });

@@ -18,7 +18,7 @@ pub(super) const TEXT: PanelText = PanelText {
     advice,
     next: |_| Vec::new(),
     charts: |voice| voice.charts(if story(voice).is_some() { &["records"] } else { &[] }),
-    chart_label: |voice, _| voice.label_of(if story(voice) == Some(Story::Resize) { "resize" } else { "join" }),
+    chart_label: |voice, chart| voice.label_of(chart),
     tables: |voice| if story(voice).is_some() { &["replay"] } else { &[] },
     legend,
     notes,
