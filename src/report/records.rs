@@ -29,7 +29,7 @@ pub(super) mod join;
 mod misses;
 pub(super) mod resize;
 
-pub use join::{Cause, Lookup};
+pub use join::{Lookup, MissCause};
 pub use misses::MissShare;
 #[cfg(feature = "chart")]
 pub(crate) use resize::NEWEST;

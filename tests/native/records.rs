@@ -12,7 +12,7 @@ use copartition::{
     partitioner::Placement,
     report::{
         Report,
-        records::{Cause, EventKind, EventOutcome, RecordsReport},
+        records::{EventKind, EventOutcome, MissCause, RecordsReport},
     },
     say::{Voice, Words},
     scenario::{
@@ -198,16 +198,16 @@ fn simulate_resize(lag: &[u64], [old, new]: [usize; 2], partitions: usize, rollo
     reads
 }
 
-const CAUSES: [(&str, Cause); 9] = [
-    ("b=8", Cause::Count),
-    ("b=9&pin=TLKM", Cause::Count),
-    ("b=6&b.client=confluent-kafka-python", Cause::Partitioner),
-    ("b=6&b.client=java-round-robin", Cause::Partitioner),
-    ("b=6&a.format=long&rows=1;2;3;5;8", Cause::Bytes),
-    ("b=6&b.key=user&workload=ticks", Cause::Key),
-    ("b=6&b.null=20", Cause::NullKey),
-    ("b=6&a.salt=4&a.salted=hot", Cause::Salt),
-    ("b=6&members=4&assignor=roundrobin", Cause::Assignor),
+const CAUSES: [(&str, MissCause); 9] = [
+    ("b=8", MissCause::Count),
+    ("b=9&pin=TLKM", MissCause::Count),
+    ("b=6&b.client=confluent-kafka-python", MissCause::Partitioner),
+    ("b=6&b.client=java-round-robin", MissCause::Partitioner),
+    ("b=6&a.format=long&rows=1;2;3;5;8", MissCause::Bytes),
+    ("b=6&b.key=user&workload=ticks", MissCause::Key),
+    ("b=6&b.null=20", MissCause::NullKey),
+    ("b=6&a.salt=4&a.salted=hot", MissCause::Salt),
+    ("b=6&members=4&assignor=roundrobin", MissCause::Assignor),
 ];
 
 #[test]

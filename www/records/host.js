@@ -12,8 +12,8 @@ export class RecordsHost {
   /** @type {{bar: Bar, counts: Counts, playback: Playback} | null} */
   #parts = null;
   /** The steppers go directly above the chart, and the player and the row of controls below it. */
-  controls = el('div', { class: 'replay-controls', part: 'controls', hidden: true });
-  counts = el('div', { part: 'controls', hidden: true });
+  controls = el('div', { class: 'replay-controls', hidden: true });
+  counts = el('div', { hidden: true });
   playback = el('div', { hidden: true });
 
   /** @param {import('../element/controller.js').Context} context @param {() => void} redraw */
@@ -42,6 +42,8 @@ export class RecordsHost {
     this.controls.hidden = !records || controls === 'none' || preview !== null;
     this.counts.hidden = this.controls.hidden || report.missing.length > 0;
     this.playback.hidden = !isPlayable;
+    // Other panels have exactly one part of this name.
+    for (const row of [this.controls, this.counts]) row.part.toggle('controls', !row.hidden);
     if (records) this.#parts ??= this.#build();
     this.#parts?.playback.update(isPlayable ? records : undefined, words);
     if (!records) return;

@@ -11,7 +11,7 @@ use crate::{
     chart::{Labels, number, pen::Pen, scene::Type},
     report::{
         Report,
-        records::{Cause, Lookup, RecordsReport},
+        records::{Lookup, MissCause, RecordsReport},
     },
     scenario::replay::Store,
 };

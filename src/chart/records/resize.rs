@@ -243,7 +243,7 @@ impl Story<'_> {
                 pen.chip(place, Chip::FollowedValue, &self.record(version, place.width));
                 pen.pickable(place, self.resize.followed.id);
             }
-            let mut line = Vec::from([(lane.x, lane.middle())]);
+            let mut route = Vec::from([(lane.x, lane.middle())]);
             if !self.is_narrow && version > 1 {
                 let producer = Rect::new(0.0, queues.y + if is_newest { 114.0 } else { 0.0 }, 96.0, 102.0);
                 let steps = Computation::of(
@@ -254,24 +254,25 @@ impl Story<'_> {
                 let title = if is_newest { labels.sent_after() } else { labels.sent_before() };
                 pen.producer(producer, title, (Chip::FollowedValue, &self.record(version, 82.0)), &steps);
                 let bend = producer.right() + if is_newest { 8.0 } else { 4.0 };
-                line = elbow((producer.right(), producer.middle()), bend, line[0]);
-                pen.route(&line, phase(sent, 0.0, 0.5), pen.theme.ink, false);
+                route = elbow((producer.right(), producer.middle()), bend, route[0]);
+                pen.route(&route, phase(sent, 0.0, 0.5), pen.theme.ink, false);
             }
             if let Some(place) = place {
-                line.push(place.center());
-                pen.travelling(&line, sent, Chip::FollowedValue, &self.record(version, place.width));
+                route.push(place.center());
+                pen.travelling(&route, sent, Chip::FollowedValue, &self.record(version, place.width));
             }
         }
-        let [older, newer] = [places[1]?, places[2]?];
+        let [earlier, later] = [places[1]?, places[2]?];
         if order.is_stale && self.progress(EventKind::Send) >= 1.0 {
-            let (from, to) = if older.y < newer.y { (older.bottom(), newer.y) } else { (older.y, newer.bottom()) };
-            let (x, turn) = (older.center().0, to + if older.y < newer.y { -13.0 } else { 13.0 });
-            let line = [(x, from), (x, turn), (newer.center().0, turn), (newer.center().0, to)];
+            let (from, to) =
+                if earlier.y < later.y { (earlier.bottom(), later.y) } else { (earlier.y, later.bottom()) };
+            let (x, turn) = (earlier.center().0, to + if earlier.y < later.y { -13.0 } else { 13.0 });
+            let line = [(x, from), (x, turn), (later.center().0, turn), (later.center().0, to)];
             pen.dashed(&rounded(&line, 5.0), 2.0, pen.theme.off, OFF_DASH_SHORT);
             // Nothing is queued behind the newest record, so there is room for its note.
-            let room = newer.x - queues.x - NUMBER_WIDTH;
+            let room = later.x - queues.x - NUMBER_WIDTH;
             if Type::LABEL.room(number::columns(labels.overtakes())) < room + 10.0 {
-                pen.end_text((newer.x - 6.0, newer.middle()), Type::STRONG, pen.theme.off, labels.overtakes());
+                pen.end_text((later.x - 6.0, later.middle()), Type::STRONG, pen.theme.off, labels.overtakes());
             }
         }
         Some(())

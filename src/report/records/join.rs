@@ -46,7 +46,7 @@ pub struct Lookup {
     /// Whether the lookup returns `value`. That takes the same store and the same key bytes.
     pub hit: bool,
     /// Why the lookup misses; `None` for a hit.
-    pub cause: Option<Cause>,
+    pub cause: Option<MissCause>,
     /// Whether the link pins this row.
     pub is_pinned: bool,
     /// The routes of the value and of the lookup.
@@ -59,7 +59,7 @@ pub struct Lookup {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
-pub enum Cause {
+pub enum MissCause {
     /// One of the two records has no key.
     NullKey,
     /// The topics are keyed by different columns.
@@ -172,18 +172,18 @@ fn rows<'a>(places: &Places<'a>, owners: &Owners, pinned: Option<Row<'a>>) -> Ve
     rows
 }
 
-fn cause(scenario: &Scenario, row: &Row, [value, lookup]: &[Route; 2]) -> Cause {
+fn cause(scenario: &Scenario, row: &Row, [value, lookup]: &[Route; 2]) -> MissCause {
     let Scenario { a, b, .. } = scenario;
     match row.keys {
-        [None, _] | [_, None] => Cause::NullKey,
-        [one, other] if one != other && scenario.columns_of(a) != scenario.columns_of(b) => Cause::Key,
-        [one, other] if one != other => Cause::Salt,
-        _ if value.bytes != lookup.bytes => Cause::Bytes,
-        _ if value.partition == lookup.partition && a.partitions == b.partitions => Cause::Assignor,
-        _ if value.partition == lookup.partition => Cause::Count,
-        _ if a.partitions == b.partitions || !a.partitioner().agrees(b.partitioner()) => Cause::Partitioner,
-        _ if value.is_fixed => Cause::Count,
-        _ => Cause::Partitioner,
+        [None, _] | [_, None] => MissCause::NullKey,
+        [one, other] if one != other && scenario.columns_of(a) != scenario.columns_of(b) => MissCause::Key,
+        [one, other] if one != other => MissCause::Salt,
+        _ if value.bytes != lookup.bytes => MissCause::Bytes,
+        _ if value.partition == lookup.partition && a.partitions == b.partitions => MissCause::Assignor,
+        _ if value.partition == lookup.partition => MissCause::Count,
+        _ if a.partitions == b.partitions || !a.partitioner().agrees(b.partitioner()) => MissCause::Partitioner,
+        _ if value.is_fixed => MissCause::Count,
+        _ => MissCause::Partitioner,
     }
 }
 

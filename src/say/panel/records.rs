@@ -107,12 +107,11 @@ fn subject(voice: &Voice) -> String {
 fn mark(voice: &Voice, pick: &Pick) -> Option<Text> {
     let Pick::Key { id } = *pick else { return None };
     let records = replay(voice)?;
-    let key = match &records.resize {
-        Some(resize) => &resize.others.iter().chain([&resize.followed]).find(|key| key.id == Some(id))?.key,
-        None => {
-            let lookup = records.lookups.iter().find(|lookup| lookup.id == Some(id))?;
-            lookup.key.as_ref().or(lookup.key_b.as_ref())?
-        }
+    let key = if let Some(resize) = &records.resize {
+        &resize.others.iter().chain([&resize.followed]).find(|key| key.id == Some(id))?.key
+    } else {
+        let lookup = records.lookups.iter().find(|lookup| lookup.id == Some(id))?;
+        lookup.key.as_ref().or(lookup.key_b.as_ref())?
     };
     Some(voice.say("records.follow", &[("key", voice.words.spoken(Some(key)).into())]))
 }

@@ -2,7 +2,7 @@
 
 use alloc::{format, string::String};
 
-use super::{Cause, Chip, Join, Pen, Type, layout::Form, number};
+use super::{Chip, Join, MissCause, Pen, Type, layout::Form, number};
 use crate::{
     chart::records::{marks::Rect, producer::Computation},
     hash::hex,
@@ -12,7 +12,7 @@ use crate::{
 
 impl Join<'_> {
     /// The cause of the followed lookup's miss, once it has missed.
-    fn cause(&self) -> Option<Cause> {
+    fn cause(&self) -> Option<MissCause> {
         self.lookup.cause.filter(|_| self.progress >= 1.0)
     }
 
@@ -21,16 +21,16 @@ impl Join<'_> {
         let route = &self.lookup.routes[side];
         let plain = Computation::of(route, topic.partitions, self.labels);
         let name: String = match (self.cause(), resolve(&topic.client).map(|partitioner| partitioner.rule)) {
-            (Some(Cause::Count), _) => return Computation { is_cause: [false, true], ..plain },
-            (Some(Cause::Bytes), _) => {
+            (Some(MissCause::Count), _) => return Computation { is_cause: [false, true], ..plain },
+            (Some(MissCause::Bytes), _) => {
                 let input = number::cut(&hex(route.bytes.as_deref().unwrap_or_default()), 10);
                 let result = format!("→ {}", route.partition);
                 return Computation { name: topic.format.into(), input, result, is_cause: [true, false] };
             }
-            (Some(Cause::Partitioner), Some(Rule::Hash(hash, _))) if route.is_fixed => hash.id().into(),
-            (Some(Cause::Partitioner), _) => plain.name.clone(),
-            (Some(Cause::Key), _) => topic.key.join("+"),
-            (Some(Cause::Salt), _) if topic.salt > 0 => self.labels.salted().into(),
+            (Some(MissCause::Partitioner), Some(Rule::Hash(hash, _))) if route.is_fixed => hash.id().into(),
+            (Some(MissCause::Partitioner), _) => plain.name.clone(),
+            (Some(MissCause::Key), _) => topic.key.join("+"),
+            (Some(MissCause::Salt), _) if topic.salt > 0 => self.labels.salted().into(),
             _ => return plain,
         };
         Computation { name, is_cause: [true, false], ..plain }
@@ -54,13 +54,13 @@ impl Join<'_> {
         let (labels, output) = (self.labels, self.layout.output);
         let name = match self.cause() {
             None => return,
-            Some(Cause::Count) => labels.cause_count(),
-            Some(Cause::Partitioner) => labels.cause_partitioner(),
-            Some(Cause::Bytes) => labels.cause_bytes(),
-            Some(Cause::Key) => labels.cause_key(),
-            Some(Cause::Salt) => labels.cause_salt(),
-            Some(Cause::Assignor) => labels.cause_assignor(),
-            Some(Cause::NullKey) => labels.no_key(),
+            Some(MissCause::Count) => labels.cause_count(),
+            Some(MissCause::Partitioner) => labels.cause_partitioner(),
+            Some(MissCause::Bytes) => labels.cause_bytes(),
+            Some(MissCause::Key) => labels.cause_key(),
+            Some(MissCause::Salt) => labels.cause_salt(),
+            Some(MissCause::Assignor) => labels.cause_assignor(),
+            Some(MissCause::NullKey) => labels.no_key(),
         };
         if self.layout.form == Form::Narrow {
             let text = format!("{}: {}", labels.cause(), name.replace('|', " "));

@@ -88,7 +88,8 @@ impl Layout {
         let gaps = gap * (self.groups.len() - 1) as f64;
         let pitch = ((height - TITLES - gaps) / all).min(if self.form == Form::Stores { 40.0 } else { 52.0 });
         let middle = TITLES.midpoint(height);
-        let mut y = middle - (pitch * all + gaps) / 2.0;
+        let total = pitch * all + gaps;
+        let mut y = middle - total / 2.0;
         for group in &mut self.groups {
             group.rect = Rect::new(left, y, store, pitch * rows(group));
             y += pitch * rows(group) + gap;

@@ -3,7 +3,7 @@
 use alloc::{format, vec};
 
 use super::{
-    Cause, IN_LANE, Join, Pen, Type,
+    IN_LANE, Join, MissCause, Pen, Type,
     layout::{Form, Group},
     phase,
 };
@@ -53,9 +53,9 @@ impl Join<'_> {
         pen.chip(slot, Chip::Missing, &self.key(1, self.lookup));
         pen.level(slot.right(), rail, slot.middle(), 2.0, off);
         let note = match self.lookup.cause {
-            Some(Cause::NullKey) if self.lookup.key_b.is_none() => "",
-            Some(Cause::Key | Cause::Salt) => labels.other_key(),
-            Some(Cause::Bytes) => labels.other_bytes(),
+            Some(MissCause::NullKey) if self.lookup.key_b.is_none() => "",
+            Some(MissCause::Key | MissCause::Salt) => labels.other_key(),
+            Some(MissCause::Bytes) => labels.other_bytes(),
             _ => labels.not_here(),
         };
         let is_together = self.holds(group)[0];
@@ -77,7 +77,7 @@ impl Join<'_> {
         match form {
             _ if self.progress < LINE_GROWN => {}
             Form::Narrow => {
-                pen.mid_text((value.center().0, value.bottom() + 12.0), Type::STRONG, off, &here.replace('|', " "))
+                pen.mid_text((value.center().0, value.bottom() + 12.0), Type::STRONG, off, &here.replace('|', " "));
             }
             Form::Stores => pen.end_text((value.x - 7.0, value.middle()), Type::STRONG, off, &here.replace('|', " ")),
             Form::Consumers => {

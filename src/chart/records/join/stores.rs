@@ -59,7 +59,7 @@ impl Join<'_> {
             }
             Form::Narrow => pen.mid_text((rect.center().0, rect.y + 12.0), font, color, &name),
             Form::Consumers if group.stores.is_open => {
-                pen.start_text((rect.x + 9.0, rect.y + 14.0), font, color, &name)
+                pen.start_text((rect.x + 9.0, rect.y + 14.0), font, color, &name);
             }
             _ => pen.start_text((rect.x + 9.0, rect.middle()), font, color, &name),
         }

@@ -6,7 +6,7 @@ use super::{RecordsReport, Sentence, Text, Voice, button};
 use crate::{
     report::{
         Report,
-        records::{Cause, EventKind, Lookup},
+        records::{EventKind, Lookup, MissCause},
     },
     say::{names, words::Value},
     scenario::{Join, replay::Store},
@@ -44,10 +44,10 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport) -> Sentence {
         (_, None) => (say(&format!("hit.{store}")), say(why_it_hits(voice.report, records.lookup, lookup))),
         (_, Some(cause)) => {
             let lead = match cause {
-                Cause::NullKey if lookup.key_b.is_none() => "null",
-                Cause::NullKey => "nullValue",
-                Cause::Key | Cause::Salt => "key",
-                Cause::Bytes => "bytes",
+                MissCause::NullKey if lookup.key_b.is_none() => "null",
+                MissCause::NullKey => "nullValue",
+                MissCause::Key | MissCause::Salt => "key",
+                MissCause::Bytes => "bytes",
                 _ => store,
             };
             let output = say(if lookup.found.is_some() { "output.other" } else { "output.null" });
@@ -68,15 +68,15 @@ fn why_it_hits(report: &Report, store: Store, lookup: &Lookup) -> &'static str {
     }
 }
 
-fn why_it_misses(voice: &Voice, lookup: &Lookup, cause: Cause, say: &dyn Fn(&str) -> Text) -> Text {
+fn why_it_misses(voice: &Voice, lookup: &Lookup, cause: MissCause, say: &dyn Fn(&str) -> Text) -> Text {
     let settings = &voice.report.settings;
     match cause {
-        Cause::NullKey => Text::default(),
-        Cause::Key | Cause::Salt | Cause::Bytes => voice.other_bytes(),
-        Cause::Count if lookup.a == lookup.b => say("why.divided"),
-        Cause::Count => say("why.count"),
-        Cause::Assignor => say("why.assignor"),
-        Cause::Partitioner => match lookup.routes.iter().position(|route| !route.is_fixed) {
+        MissCause::NullKey => Text::default(),
+        MissCause::Key | MissCause::Salt | MissCause::Bytes => voice.other_bytes(),
+        MissCause::Count if lookup.a == lookup.b => say("why.divided"),
+        MissCause::Count => say("why.count"),
+        MissCause::Assignor => say("why.assignor"),
+        MissCause::Partitioner => match lookup.routes.iter().position(|route| !route.is_fixed) {
             Some(side) => {
                 let client = voice.client([&settings.a, &settings.b][side]);
                 voice.say("records.why.spread", &[("client", client.into())])
