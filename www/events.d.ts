@@ -32,12 +32,15 @@ export interface ErrorDetail {
 declare global {
   interface HTMLElementTagNameMap {
     'co-partition': CoPartition;
+    'co-partition-set': import('./prose/set.js').CoPartitionSet;
+    'co-partition-value': import('./prose/value.js').CoPartitionValue;
   }
 
   interface GlobalEventHandlersEventMap {
     'cp-change': CustomEvent<ChangeDetail>;
     'cp-pin': CustomEvent<PinDetail>;
     'cp-ready': CustomEvent<undefined>;
+    'cp-render': CustomEvent<undefined>;
     'cp-error': CustomEvent<ErrorDetail>;
   }
 }

@@ -11,9 +11,22 @@ export interface CoPartitionAttributes {
   lang?: string;
   theme?: string;
   controls?: string;
+  compact?: boolean;
   static?: boolean;
   step?: number | string | null;
   full?: string | null;
+}
+
+/** The attributes of the inline button: the id of its figure, and the link fields that it sets. */
+export interface CoPartitionSetAttributes {
+  for: string;
+  fields: string;
+}
+
+/** The attributes of the live value: the id of its figure, and a path in that figure's report. */
+export interface CoPartitionValueAttributes {
+  for: string;
+  path: string;
 }
 
 /** The events, by their names. */
@@ -21,6 +34,7 @@ export interface CoPartitionEvents {
   'cp-change': CustomEvent<ChangeDetail>;
   'cp-pin': CustomEvent<PinDetail>;
   'cp-ready': CustomEvent<undefined>;
+  'cp-render': CustomEvent<undefined>;
   'cp-error': CustomEvent<ErrorDetail>;
 }
 
@@ -33,6 +47,10 @@ declare module 'react' {
     interface IntrinsicElements {
       // @ts-ignore React is not installed
       'co-partition': import('react').DetailedHTMLProps<import('react').HTMLAttributes<CoPartition>, CoPartition> & CoPartitionAttributes & CoPartitionListeners;
+      // @ts-ignore React is not installed
+      'co-partition-set': import('react').HTMLAttributes<HTMLElement> & CoPartitionSetAttributes;
+      // @ts-ignore React is not installed
+      'co-partition-value': import('react').HTMLAttributes<HTMLElement> & CoPartitionValueAttributes;
     }
   }
 }
@@ -46,6 +64,10 @@ declare module 'vue' {
       // @ts-ignore Vue is not installed
       $emit: import('vue').EmitFn<{ [Name in keyof CoPartitionEvents]: (event: CoPartitionEvents[Name]) => void }>;
     };
+    // @ts-ignore Vue is not installed
+    'co-partition-set': new () => { $props: import('vue').HTMLAttributes & CoPartitionSetAttributes };
+    // @ts-ignore Vue is not installed
+    'co-partition-value': new () => { $props: import('vue').HTMLAttributes & CoPartitionValueAttributes };
   }
 }
 
@@ -54,5 +76,9 @@ declare module 'svelte/elements' {
   interface SvelteHTMLElements {
     // @ts-ignore Svelte is not installed
     'co-partition': import('svelte/elements').HTMLAttributes<CoPartition> & CoPartitionAttributes & CoPartitionListeners;
+    // @ts-ignore Svelte is not installed
+    'co-partition-set': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionSetAttributes;
+    // @ts-ignore Svelte is not installed
+    'co-partition-value': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionValueAttributes;
   }
 }

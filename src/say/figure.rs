@@ -37,6 +37,12 @@ impl Voice<'_> {
         )
     }
 
+    /// Like [`figure`](Self::figure), with only the headline as its caption, and no table.
+    pub fn compact_figure(&self, picture: &str) -> String {
+        let (lang, headline) = (self.words.lang().id(), html(&self.sentence().lead));
+        format!("<figure lang=\"{lang}\">\n{picture}<figcaption>{headline}</figcaption>\n</figure>\n")
+    }
+
     /// A table, and how many more rows there are.
     fn listed(&self, table: &SaidTable) -> String {
         let heads = table.columns.iter().map(|column| {

@@ -808,6 +808,109 @@ export interface SaidNext {
 }
 
 /**
+ * A replayed row of a join: where its value is stored, and whether its lookup finds it.
+ */
+export interface Lookup {
+    /**
+     * The row's [id](crate::report::KeyRow::id); `None` if it is not in the data.
+     */
+    id: number | null;
+    /**
+     * The [label](label()) of the value's key, in topic A; `None` for a null key.
+     */
+    key: string | null;
+    /**
+     * The label of the key that is looked up, in topic B; `None` for a null key.
+     */
+    keyB: string | null;
+    /**
+     * The value's partition; `None` if it is not fixed. The events then have one possible partition.
+     */
+    a: number | null;
+    /**
+     * The lookup's partition; `None` if it is not fixed.
+     */
+    b: number | null;
+    /**
+     * The number of the consumer that reads partition `a`.
+     */
+    consumerA: number | null;
+    /**
+     * The number of the consumer that reads partition `b`.
+     */
+    consumerB: number | null;
+    /**
+     * The sample value that is stored; `None` if it has no key.
+     */
+    value: number | null;
+    /**
+     * The value that the lookup returns; `None` for `null`. If the topics are keyed differently, it can be another row's.
+     */
+    found: number | null;
+    /**
+     * Whether the lookup returns `value`. That takes the same store and the same key bytes.
+     */
+    hit: boolean;
+    /**
+     * Why the lookup misses; `None` for a hit.
+     */
+    cause: MissCause | null;
+    /**
+     * Whether the link pins this row.
+     */
+    isPinned: boolean;
+}
+
+/**
+ * A resize of a topic with a backlog, as it affects the order of one key's records.
+ *
+ * The key has three records: versions 1 and 2 are sent before the resize, and version 3 after it. The consumers read one record from every
+ * partition per turn and write to one shared store. That is one possible order, not a prediction.
+ */
+export interface Resize {
+    /**
+     * The rollout that the events follow.
+     */
+    rollout: Rollout;
+    /**
+     * The [label](label()) of the followed key: the pinned one, or else the heaviest that ends up stale, or the heaviest that moves.
+     */
+    key: string;
+    /**
+     * The key's partition before and after the resize.
+     */
+    partitions: [number, number];
+    /**
+     * The number of unread records in all partitions.
+     */
+    backlog: number;
+    /**
+     * The number of unread records in each old partition. Unless it is observed, the backlog is divided like the traffic.
+     */
+    lag: number[];
+    /**
+     * Whether `lag` comes from a pasted group description.
+     */
+    isObserved: boolean;
+    /**
+     * The result of each rollout, in the order of [`Rollout::ALL`].
+     */
+    orders: ReadOrder[];
+    /**
+     * The seconds until the lag is zero while producers pause; `None` without a consumer capacity.
+     */
+    drainSeconds: number | null;
+    /**
+     * The same while producers keep sending; `None` without a rate and a capacity, or if a consumer would never catch up.
+     */
+    catchUpSeconds: number | null;
+    /**
+     * Whether the rate exceeds or equals a consumer's capacity.
+     */
+    isOverloaded: boolean;
+}
+
+/**
  * A row of a [`SaidTable`].
  */
 export interface SaidRow {
@@ -1496,6 +1599,11 @@ export interface Against {
 }
 
 /**
+ * How a topic with unread records gets more partitions.
+ */
+export type Rollout = "now" | "drain" | "new-topic";
+
+/**
  * How many of the keys observed in both topics a join would miss.
  */
 export interface JoinSeen {
@@ -1725,6 +1833,44 @@ export interface TopicRow {
      * The settings that differ from those of class 0: any of `key`, `count` (the partition count) and `partitioner`.
      */
     differs: string[];
+}
+
+/**
+ * One thing that happens in a replay. A field that does not apply to its kind is `None`.
+ */
+export interface Event {
+    /**
+     * The step that it belongs to, from 1. All values of a join are sent in step 1.
+     */
+    step: number;
+    /**
+     * What happens.
+     */
+    kind: EventKind;
+    /**
+     * The [label](super::label()) of the record's key.
+     */
+    key: string | null;
+    /**
+     * The record's partition. For a producer that does not use the key, it is one possible partition.
+     */
+    partition: number | null;
+    /**
+     * The number of the consumer that reads the record.
+     */
+    consumer: number | null;
+    /**
+     * The sample value that is stored or found in a join, or the record's version in a resize.
+     */
+    value: number | null;
+    /**
+     * The turn in which a record of a resize is read, from 1. Each turn reads one record from every partition.
+     */
+    turn: number | null;
+    /**
+     * The result of a lookup, or of a read that decides the stored value.
+     */
+    outcome: EventOutcome | null;
 }
 
 /**
@@ -2164,6 +2310,11 @@ export interface Diagnosis {
 }
 
 /**
+ * The first difference between a value and the lookup that misses it.
+ */
+export type MissCause = "null-key" | "key" | "salt" | "bytes" | "partitioner" | "count" | "assignor";
+
+/**
  * The heaviest keys with their partitions, and totals for all keys.
  */
 export interface Keys {
@@ -2298,6 +2449,11 @@ export interface CountRow {
      */
     chance: number | null;
 }
+
+/**
+ * The kind of an [`Event`].
+ */
+export type EventKind = "value" | "lookup" | "backlog" | "resize" | "send" | "read";
 
 /**
  * The layout of the mapping chart, which depends on the number of keys and partitions.
@@ -2659,7 +2815,7 @@ export interface DrawOptions {
      */
     gone: number;
     /**
-     * The second of the lag model to show; its end by default.
+     * The second of the lag model or the step of a replay to show, with fractions. By default, the end or the report's step.
      */
     time?: number;
     /**
@@ -2670,6 +2826,28 @@ export interface DrawOptions {
      * The label of the goal line.
      */
     goalLabel?: string;
+}
+
+/**
+ * The order in which the followed key's three records are read under one rollout.
+ */
+export interface ReadOrder {
+    /**
+     * The rollout.
+     */
+    rollout: Rollout;
+    /**
+     * The versions 1 to 3, in the order they are read. The last one stays in the store.
+     */
+    versions: [number, number, number];
+    /**
+     * The turn in which each of `versions` is read; 0 if it was read before the replay starts.
+     */
+    turns: [number, number, number];
+    /**
+     * Whether the stored value ends up older than the newest record.
+     */
+    isStale: boolean;
 }
 
 /**
@@ -2863,6 +3041,70 @@ export interface Flow {
      */
     records: number;
 }
+
+/**
+ * The replay of the Records panel.
+ *
+ */
+export interface RecordsReport {
+    /**
+     * The story that is replayed.
+     */
+    story: Story;
+    /**
+     * The number of steps played, from 0 to `steps`.
+     */
+    step: number;
+    /**
+     * The number of steps.
+     */
+    steps: number;
+    /**
+     * The link fields that keep the current step and key while other settings change.
+     */
+    place: string;
+    /**
+     * The events in order. Empty if nothing can be replayed; [`Report::answer`](super::Report::answer) then says why.
+     */
+    events: Event[];
+    /**
+     * Whether the link field `pin` can name a key that is not in the data, which is then replayed too.
+     */
+    acceptsKey: boolean;
+    /**
+     * The [label](super::label()) of a pinned key that cannot be replayed, because it is rejected or has no fixed partition.
+     */
+    rejectedKey: string | null;
+    /**
+     * Where the join looks keys up.
+     */
+    lookup: Store;
+    /**
+     * The share of all of topic B's traffic that the join misses, for each kind of store; `None` unless a join is replayed.
+     */
+    missShare: MissShare | null;
+    /**
+     * The replayed keys of a join: the heaviest, a record without a key if topic B has any, and the pinned key.
+     */
+    lookups: Lookup[];
+    /**
+     * The topic that a resize is about: `a` or `b`.
+     */
+    of: 'a' | 'b';
+    /**
+     * That topic's partition count before and after the resize.
+     */
+    counts: [number, number];
+    /**
+     * The followed key and the backlog; `None` unless a resize is replayed.
+     */
+    resize: Resize | null;
+}
+
+/**
+ * The result of an [`Event`].
+ */
+export type EventOutcome = "hit" | "luck" | "miss" | "stale" | "newest";
 
 /**
  * The result of identifying one topic's producers from its observed records.
@@ -3093,6 +3335,10 @@ export interface Report {
      */
     plan?: PlanReport;
     /**
+     * The replay of a join or a resize; absent unless the `records` panel is open.
+     */
+    records?: RecordsReport;
+    /**
      * The partition computation of one key, step by step and for every client; `None` without keys.
      */
     trace: TraceReport | null;
@@ -3141,6 +3387,28 @@ export interface StripRow {
      * The number of consumers without a partition.
      */
     idle: number[];
+}
+
+/**
+ * The shares of topic B's traffic whose lookups miss, each 0 to 1.
+ *
+ * A lookup hits if it reaches the store of its value with the same key bytes. Records with a null key always miss. For a producer that
+ * spreads records regardless of their key, the shares are averages.
+ *
+ */
+export interface MissShare {
+    /**
+     * With [`Store::Consumer`].
+     */
+    consumer: number;
+    /**
+     * With [`Store::Partition`].
+     */
+    partition: number;
+    /**
+     * With [`Store::Global`]. A single consumer misses the same share.
+     */
+    global: number;
 }
 
 /**
@@ -3505,6 +3773,16 @@ export interface Finding {
 }
 
 /**
+ * What the Records panel replays.
+ */
+export type Story = "join" | "resize";
+
+/**
+ * Where a join keeps topic A's values, and so which of them a lookup can find.
+ */
+export type Store = "consumer" | "partition" | "global";
+
+/**
  * Whether the topics are co-partitioned, and the first condition that fails. With one topic, the result is `not-needed`.
  *
  */
@@ -3642,6 +3920,10 @@ export class View {
      * The caption above the open panel's chart; see [`Voice::caption`].
      */
     caption(language: Language, topic: string): string;
+    /**
+     * The same with only the headline as its caption, and no table.
+     */
+    compactFigure(language: Language, picture: string): string;
     /**
      * Exports rows `from..to` of a table as CSV, with the header if `from` is 0. Returns `undefined` past the last row.
      *

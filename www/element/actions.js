@@ -3,6 +3,7 @@
 import { weighed } from '../keys/weights.js';
 import { EMPTY, STEP } from '../state/scenario.js';
 import { linkField } from './engine.js';
+import { formIn } from './form.js';
 import { pinnedBytes } from './link.js';
 import { DRAW, WORK } from './loop.js';
 import { keyOf, shownIn } from './pointer.js';
@@ -66,6 +67,13 @@ export function actionsOf(controller) {
     if (format) edit(`${topic}.format`, format);
   }
 
+  /** Sets fields that are already in link syntax. @param {string} text @returns {void} */
+  function setFields(text) {
+    if (store.restoring) return void store.restoring.then(() => setFields(text));
+    const fields = text.split('&').map((field) => field.split('=')[0]);
+    send({ type: 'append', text, place: session.report?.records?.place }, ...fields);
+  }
+
   /** Opens another scenario. @param {string} link */
   const open = (link) => send({ type: 'open', link }, 'link');
 
@@ -74,7 +82,7 @@ export function actionsOf(controller) {
     const { report, view } = session;
     if (host.static || !report || store.preview) return;
     // In Plan, a click on a count selects it as the new count, and a second click takes it back.
-    if (report.plan && host.controls !== 'none' && pick?.startsWith('count:'))
+    if (report.plan && formIn(host).level !== 'none' && pick?.startsWith('count:'))
       return edit('change', pick === `count:${report.plan.selected?.count}` ? '' : pick.slice('count:'.length));
     const pinned = pointer.pinnedIn(report);
     const next = pick === pinned ? null : pick;
@@ -91,6 +99,7 @@ export function actionsOf(controller) {
   return {
     send,
     edit,
+    setFields,
     open,
     pin,
     /** Points at a mark, or at none. @param {Pick | null} pick */
@@ -123,10 +132,11 @@ export function actionsOf(controller) {
     seek: (step) => send({ type: 'seek', step }, ...(store.preview ? [] : [STEP])),
     apply: () => send({ type: 'apply' }, ...(store.preview?.fields.map(([field]) => field) ?? [])),
     closePreview: () => send({ type: 'close' }),
-    /** @param {string} name */
-    openLesson(name) {
+    /** @param {string} name @param {string} [text] a lesson file */
+    openLesson(name, text = '') {
       const preferences = store.asked().match(/(?<=[:&])(lang|theme)=[^&]*/g) ?? [];
-      controller.showLesson([`${EMPTY}${linkField('lesson', name)}`, ...preferences].join('&'));
+      const own = text ? [linkField('lesson.text', text)] : [];
+      controller.showLesson([`${EMPTY}${linkField('lesson', name)}`, ...own, ...preferences].join('&'));
     },
     /** @param {boolean} on */
     keepBefore: (on) => controller.keepBefore(on),

@@ -83,6 +83,23 @@ export class Charts {
     session.view?.draw(this.#name(chart), canvas, { ...size, ...this.#look, dark, gone });
   }
 
+  /**
+   * Another scenario, for an animation. The caller frees its view.
+   * @param {string} link @returns {import('../share/gif.js').Scene}
+   */
+  scene(link) {
+    const { session } = this.#controller;
+    const view = session.viewOf(link);
+    if (!view) throw new Error('the engine was restarted');
+    const look = this.#look;
+    return {
+      view,
+      report: view.report(),
+      sentence: view.say(session.speech.language).sentence,
+      draw: (chart, canvas, size, gone) => view.draw(this.#name(chart), canvas, { ...size, ...look, gone }),
+    };
+  }
+
   get isDark() {
     const { session, room } = this.#controller;
     const theme = session.report?.settings.theme;

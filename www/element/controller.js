@@ -1,5 +1,6 @@
 // An element's lifecycle, and the path of a change: state → engine → report → view → `cp-change`.
 
+import { Compact } from '../figure/compact.js';
 import { Frame } from '../figure/frame.js';
 import { actionsOf } from './actions.js';
 import { Charts } from './charts.js';
@@ -7,6 +8,7 @@ import { choices } from './engine.js';
 import { Evaluator } from './evaluator.js';
 import { retryButton, showFailure } from './failure.js';
 import { outOf, style } from './files.js';
+import { formIn } from './form.js';
 import { AGAIN, DRAW, Loop, PAINT, WORK } from './loop.js';
 import { nowOf } from './now.js';
 import { Pointer, shownIn } from './pointer.js';
@@ -43,7 +45,7 @@ export class Controller {
   #failure = null;
   /** Resolves once the element's distance from the screen is known. @type {Promise<void> | null} */
   #placed = null;
-  /** What is built, or being built: `app`, `figure` or `lesson`. */
+  /** What is built, or being built: `app`, `figure`, `compact` or `lesson`. */
   #kind = '';
   /** @type {import('../lesson/lesson.js').Lesson | null} */
   #lesson = null;
@@ -56,7 +58,7 @@ export class Controller {
   );
   session = new Session(() => this.loop.ask(DRAW));
   pointer = new Pointer();
-  /** @type {Frame | import('../app/app.js').App | null} */
+  /** @type {Frame | Compact | import('../app/app.js').App | null} */
   view = null;
   notice = '';
   /** Whether the requested language failed to load. */
@@ -160,7 +162,7 @@ export class Controller {
   }
 
   #reserve() {
-    this.room.reserve(this.store.lesson === '' ? this.store.panel : 'lesson', this.host.controls);
+    this.room.reserve(this.store.lesson === '' ? this.store.panel : 'lesson', formIn(this.host));
   }
 
   /** @param {unknown} error */
@@ -173,7 +175,7 @@ export class Controller {
 
   /** @param {number} what how much is out of date @returns {unknown} */
   #turn(what) {
-    const kind = this.store.lesson !== '' ? 'lesson' : this.host.controls === 'all' ? 'app' : 'figure';
+    const kind = this.store.lesson !== '' ? 'lesson' : formIn(this.host).kind;
     if (this.#kind !== '' && this.#kind !== kind) {
       this.#showFallback();
       // A lesson keeps the scenario below it, and with it the keys that only the engine has.
@@ -220,7 +222,8 @@ export class Controller {
       return notice;
     };
     const context = { choices: offered, actions: this.actions, charts: this.charts, working, signal };
-    const view = (this.view ??= module ? new module.App(context) : new Frame(context));
+    const View = module?.App ?? (this.#kind === 'compact' ? Compact : Frame);
+    const view = (this.view ??= new View(context));
     /** @type {(() => unknown)[]} */
     const steps = [
       () => this.#evaluate(),
@@ -314,6 +317,7 @@ export class Controller {
     this.#aborts = 0;
     if (fields.length > 0 || store.preview) view.announcer.say(view.sentence);
     if (fields.length > 0) this.room.tell('cp-change', { link: report.link, complete: report.linkComplete, fields });
+    this.room.tell('cp-render');
   }
 
   /** Adds the long tables once input has paused. */
@@ -323,6 +327,7 @@ export class Controller {
     const isLonger = this.evaluator.complete();
     if (isLonger === AGAIN) return AGAIN;
     view.complete(isLonger ? nowOf(this) : null);
+    if (isLonger) this.room.tell('cp-render');
     // A new view has no hit regions until it has drawn.
     this.#draw();
     // A static figure needs no engine until its width changes.

@@ -13,6 +13,7 @@ const ADDRESSES = {
   'pkg/copartition_bg.wasm': () => new URL('../pkg/copartition_bg.wasm', import.meta.url),
   'pkg/reader_bg.wasm': () => new URL('../pkg/reader_bg.wasm', import.meta.url),
   'pkg/workbook_bg.wasm': () => new URL('../pkg/workbook_bg.wasm', import.meta.url),
+  'pkg/animation_bg.wasm': () => new URL('../pkg/animation_bg.wasm', import.meta.url),
 };
 
 /** @typedef {keyof typeof ADDRESSES} File */

@@ -1,5 +1,6 @@
 // What views are given: the state and the report, with the report's text in the current language.
 
+import { formIn } from './form.js';
 import { ALL_ROWS } from './session.js';
 
 /** @typedef {import('./engine.js').Pick} Pick */
@@ -23,6 +24,7 @@ import { ALL_ROWS } from './session.js';
  * @property {string} notice a message of the element's own
  * @property {string | null} before the headline of the scenario that is kept for comparison
  * @property {string} controls `all`, `basic` or `none`
+ * @property {string[]} fields the link fields that have a control instead; `controls` is then `none`
  * @property {string} named the host page's `preset` attribute
  * @property {boolean} still whether the element is `static`
  * @property {boolean} touched whether the user has changed what the host page gave
@@ -59,7 +61,8 @@ export function nowOf({ host, store, session, pointer, charts, notice, lacksWord
     notice: [issue && words.text(`link.${issue}`), lacksWords && words.text('state.noLanguage'), notice]
       .filter(Boolean)
       .join(' '),
-    controls: host.controls,
+    controls: formIn(host).level,
+    fields: formIn(host).fields,
     named: host.preset,
     still: host.static,
     touched: store.untouched !== null,

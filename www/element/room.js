@@ -26,6 +26,8 @@ const HEIGHTS = {
   // Its answers take more than its questions: what follows it in an article stays where it is.
   lesson: { basic: [1630, 1420, 1140, 850], none: [1630, 1420, 1140, 850] },
 };
+/** The fixed heights of a compact figure. A replay also has its headline and its player. @type {Record<string, Heights>} */
+const COMPACT = { usual: [420, 420, 420, 420], records: [590, 590, 590, 540] };
 /** The form of the full page, whose height depends on its keys: at least so much. */
 const WHOLE = 640;
 /** So far from the screen nothing is loaded, worked out or drawn. */
@@ -115,12 +117,13 @@ export class Room {
     });
   }
 
-  /** Keeps room for a figure, whatever another one took before. @param {string} panel @param {string} controls */
-  reserve(panel, controls) {
+  /** Keeps room for a figure, whatever another one took before. @param {string} panel @param {import('./form.js').Form} form */
+  reserve(panel, { kind, level }) {
     if (this.isTaken) this.#element.style.minHeight = '';
     this.#element.classList.remove('fitted');
-    const form = controls === 'none' ? 'none' : 'basic';
-    const heights = controls === 'all' ? WIDTHS.concat(0).fill(WHOLE) : (HEIGHTS[panel] ?? HEIGHTS.mapping)[form];
+    const figure = (HEIGHTS[panel] ?? HEIGHTS.mapping)[level === 'none' ? 'none' : 'basic'];
+    const compact = panel === 'lesson' ? figure : (COMPACT[panel] ?? COMPACT.usual);
+    const heights = { app: WIDTHS.concat(0).fill(WHOLE), figure, compact }[kind];
     heights.forEach((height, place) => this.#element.style.setProperty(`--room${place}`, `${height}px`));
   }
 

@@ -182,6 +182,11 @@ export class Session {
     if (this.#preview) this.#view?.shareScale(this.#preview);
   }
 
+  /** Evaluates another scenario over the same keys. The caller frees it. @param {string} link */
+  viewOf(link) {
+    return this.isLost ? null : (this.#session?.evaluate(this.#short(link), FIRST_ROWS) ?? null);
+  }
+
   /** The partition of the heaviest key in a scenario that is only asked about. @param {string} link @param {'a' | 'b'} side */
   firstPlace(link, side) {
     const view = this.isLost ? null : this.#session?.evaluate(link, 1);
@@ -202,7 +207,7 @@ export class Session {
     const { language } = this.speech;
     return {
       csv: (id, from, to, forSheets) => view.csv(language, id, from, to, forSheets),
-      figure: (picture) => view.figure(language, picture),
+      figure: (picture, isCompact) => (isCompact ? view.compactFigure(language, picture) : view.figure(language, picture)),
       markdown: (fix) => view.markdown(language, fix),
       free: () => view.free(),
     };

@@ -4,6 +4,7 @@ import { partsOf } from '../panels/panels.js';
 import { Cards } from '../panels/topics.js';
 import { el, setAttribute } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
+import { Fields } from './fields.js';
 import { Foot } from './foot.js';
 import { Parts } from './parts.js';
 import { showContent } from './tables.js';
@@ -14,6 +15,7 @@ import { showContent } from './tables.js';
 export class Frame {
   #parts;
   #cards;
+  #fields;
   #foot;
   #maxLinkRows;
   /** The preset whose question is above the headline. */
@@ -31,6 +33,7 @@ export class Frame {
     this.element = frame;
     this.announcer = parts.announcer;
     const cards = (this.#cards = new Cards(context, plan.edit));
+    this.#fields = new Fields(context, plan.edit);
     const unfold = (/** @type {boolean} */ isOpen) => setAttribute(frame, 'data-open', isOpen);
     this.#foot = new Foot(tables.element.id, unfold, context.actions.reset, context.signal);
     cards.element.append(plan.controls);
@@ -43,6 +46,7 @@ export class Frame {
       sentence.element,
       parts.notice.element,
       cards.element,
+      this.#fields.element,
       this.#charts,
       legend.element,
       cards.below,
@@ -69,6 +73,7 @@ export class Frame {
     parts.fix = [...said.verdict.fixes].sort((one, other) => one.rank - other.rank)[0] ?? null;
     setAttribute(this.#figure, 'aria-label', words.text(`tabs.${panel}`));
     this.#cards.update(now, partsOf(report).cards);
+    this.#fields.update(now, now.fields);
     this.#foot.update(words, now.full, now.touched);
     this.#showSentence(now);
     parts.area.update(now, () => parts.plan.playback);

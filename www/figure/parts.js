@@ -48,6 +48,7 @@ export class Parts {
       height: (chart, width) => charts.height(chart, width),
       picture: (chart, canvas, width, height, ratio, dark) =>
         charts.picture(chart, canvas, { width, height, ratio, time: this.#time }, dark),
+      scene: (link) => charts.scene(link),
       shown: () => this.#shown(),
     };
     this.share = new Share(sharing, signal);

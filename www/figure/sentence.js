@@ -4,23 +4,12 @@ import { ClientSelect } from '../panels/client-select.js';
 import { Select, TextField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { nodes, plain } from '../ui/said.js';
+import { countOf } from './counts.js';
 import { Scrub, fill } from './scrub.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-/** @typedef {import('../element/engine.js').Report} Report */
 
-/** The labels of the counts that are not a topic's. @type {Record<string, string>} */
-const LABELS = { change: 'change.countOf', members: 'consumers.membersLabel', masters: 'redis.mastersLabel' };
 const KEY_SETS = ['stable', 'changing'];
-
-/** A count's value and label, by its link field. @param {string} field @param {Now} now */
-function countOf(field, { report: { settings, change, consumers, topics }, words }) {
-  const topic = topics.find(({ id }) => id === field) ?? (field === 'b' ? settings.b : settings.a);
-  /** @type {Record<string, number | undefined>} */
-  const others = { change: change?.held.settings.b.partitions, members: consumers.members, masters: settings.masters };
-  const label = words.text(LABELS[field] ?? 'topic.partitions', { topic: change?.held.settings.a.name ?? topic.name });
-  return { value: others[field] ?? topic.partitions, label };
-}
 
 export class Sentence {
   #context;
@@ -95,7 +84,7 @@ export class Sentence {
       });
       return select.element;
     }
-    const { value, label } = countOf(field, now);
+    const { value, most, label } = countOf(field, now, choices);
     if (report.settings.isOwn || (controls === 'all' && report.settings.panel === 'plan')) {
       const text = this.#kept(`${field} input`, () => new TextField(field, this.#edit, signal));
       text.update({ value: String(value), draft: draft(field), issue: issue(field), label });
@@ -106,8 +95,6 @@ export class Sentence {
     }
     // Mapping has steppers right below.
     if (controls === 'all' && report.settings.panel === 'mapping') return el('b', {}, words.number(value));
-    const most =
-      field === 'members' ? choices.maxMembers : field === 'masters' ? choices.maxMasters : choices.maxPartitions;
     return this.#kept(field, () => new Scrub(field, this.#edit, signal)).update(value, most, label, words);
   }
 }

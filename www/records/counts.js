@@ -1,13 +1,12 @@
 // The steppers of a replay. On a wide chart they take the place of its column titles.
 
+import { countOf } from '../figure/counts.js';
 import { NumberField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 
 /** @typedef {import('../pkg/copartition.js').RecordsReport} Records */
 /** @typedef {import('../element/now.js').Now} Now */
 
-/** The same limit as in src/scenario/replay.rs. */
-const MAX_BACKLOG = 1e9;
 /** In the order in which they are shown. */
 const FIELDS = { join: ['a', 'members', 'b'], resize: ['a', 'b', 'change', 'backlog', 'members'] };
 
@@ -25,26 +24,6 @@ export class Counts {
       return { id, field, caption, element: el('div', { 'data-count': id }, caption, field.stepper) };
     });
     this.element.prepend(...this.#fields.map(({ field }) => field.issue.element));
-  }
-
-  /** A field's value, limit and labels. @param {string} id @param {Records} records @param {Now} now */
-  #describe(id, { of, counts, resize }, { report: { settings, consumers }, words }) {
-    const { name, partitions } = settings[id === 'a' || id === 'b' ? id : of];
-    const caption = id === 'a' || id === 'b' ? name : words.text(`records.field.${id}`);
-    /** @type {Record<string, [value: number, most: number, label: string, steps: string]>} */
-    const others = {
-      members: [consumers.members, this.#choices.maxMembers, 'consumers.membersLabel', 'consumers'],
-      change: [counts[1], this.#choices.maxPartitions, 'change.countOf', 'topic'],
-      backlog: [resize?.backlog ?? 0, MAX_BACKLOG, 'records.field.backlog', 'records'],
-    };
-    const [value, most, label, steps] = others[id] ?? [
-      partitions,
-      this.#choices.maxPartitions,
-      'topic.partitions',
-      'topic',
-    ];
-    const word = (/** @type {string} */ id) => words.text(id, { topic: name });
-    return { caption, value, most, label: word(label), fewer: word(`${steps}.fewer`), more: word(`${steps}.more`) };
   }
 
   /** @param {Records} records @param {Now} now */
@@ -67,7 +46,7 @@ export class Counts {
     const unit = now.words.label('partitions', {});
     const counted = story === 'join' ? ['a', 'b'] : ['change'];
     for (const { id, field, caption, element } of this.#fields) {
-      const { caption: text, ...described } = this.#describe(id, records, now);
+      const { caption: text, ...described } = countOf(id, now, this.#choices);
       element.hidden = !ids.includes(id);
       setText(caption, text);
       setAttribute(element, 'data-unit', counted.includes(id) && unit);

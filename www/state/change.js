@@ -9,7 +9,7 @@ import * as scenarios from './scenario.js';
 /**
  * @typedef {{type: 'edit', field: string, text: string, place?: string}
  *   | {type: 'set', fields: Field[]}
- *   | {type: 'append', text: string}
+ *   | {type: 'append', text: string, place?: string}
  *   | {type: 'workload', id: string, keys: Uint8Array | null}
  *   | {type: 'rearrange', link: string, order: number[]}
  *   | {type: 'open', link: string}
@@ -46,6 +46,12 @@ function edit(scenario, { field, text, place }) {
   if (field === 'story' || field === 'pin') return scenarios.edited(rewound(scenario), field, text);
   const held = place && !NAVIGATION.includes(field) ? scenarios.withLinkText(scenario, place) : scenario;
   return scenarios.edited(held, field, text);
+}
+
+/** The same for fields in link syntax. @param {Scenario} scenario @param {Extract<Change, {type: 'append'}>} change */
+function append(scenario, { text, place }) {
+  const held = place ? scenarios.withLinkText(scenario, place) : scenario;
+  return scenarios.withLinkText(/(^|&)(story|pin)=[^&]/.test(text) ? rewound(scenario) : held, text);
 }
 
 /** A typed key joins an example, where it is pinned. @param {Scenario} scenario @param {string} line @param {string} keys */
@@ -92,7 +98,7 @@ export function changed(scenario, change) {
     case 'set':
       return scenarios.withFields(scenario, change.fields);
     case 'append':
-      return scenarios.withLinkText(/^pin=./.test(change.text) ? rewound(scenario) : scenario, change.text);
+      return append(scenario, change);
     case 'workload':
       return scenarios.withWorkload(scenario, change.id, change.keys);
     case 'rearrange':

@@ -2,7 +2,7 @@
 {
   const flags = new URLSearchParams(location.search);
   const { dataset } = document.documentElement;
-  const asksForAnother = ['link', 'preset', 'lesson', 'panel', 'lang', 'step'].some((name) => flags.has(name));
+  const asksForAnother = ['link', 'preset', 'lesson', 'panel', 'lang', 'step', 'compact'].some((name) => flags.has(name));
   if (asksForAnother || /^#(?!v1:$)./.test(location.hash)) {
     dataset.linked = dataset.loading = '';
     for (const event of ['cp-ready', 'cp-error']) document.addEventListener(event, () => delete dataset.loading);

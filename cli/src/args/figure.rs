@@ -17,7 +17,7 @@ use crate::nearest::{nearest, plain};
 pub struct Order {
     #[arg(value_name = "PRESET|LINK", required = true, value_parser = source, help = presets())]
     pub scenarios: Vec<Source>,
-    /// Panel to render: mapping, alignment, load, consumers, change, trace (table only) or redis
+    /// Panel to render: mapping, records, alignment, load, consumers, plan, change, lag, trace (table only) or redis
     #[arg(long, value_name = "NAME", value_parser = by_id(Panel::from_id))]
     pub panel: Option<Panel>,
     /// Language of the figure
@@ -32,6 +32,12 @@ pub struct Order {
     /// How the HTML includes the chart
     #[arg(long, value_enum, default_value_t = Picture::File)]
     pub picture: Picture,
+    /// Make a compact figure: the chart and its headline, without the table
+    #[arg(long)]
+    pub compact: bool,
+    /// Controls of the interactive figure: all, basic, none, or link fields such as "a b"
+    #[arg(long, value_name = "CONTROLS")]
+    pub controls: Option<String>,
     /// Omit the <co-partition> element, for example for a feed
     #[arg(long)]
     pub bare: bool,

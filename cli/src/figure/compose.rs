@@ -12,6 +12,8 @@ pub const WIDE: f64 = 692.0;
 pub const NARROW: f64 = 328.0;
 /// Where there is less room than this, the one for a phone is shown.
 const ROOM: u32 = 560;
+/// The chart's height in a compact figure, which leaves three lines of the element's 420 pixels for the headline.
+const COMPACT_HEIGHT: f64 = 340.0;
 
 /// What a figure is asked for.
 #[derive(Clone, Debug)]
@@ -23,6 +25,7 @@ pub struct Asked {
     /// In CSS pixels.
     pub width: Option<f64>,
     pub picture: Picture,
+    pub compact: bool,
 }
 
 /// A file of a figure.
@@ -68,14 +71,16 @@ impl Figure {
             (None, _) => vec![(NARROW, "")],
         };
         let drawn = widths.into_iter().map(|(width, ending)| {
-            let height = chart.height(width);
-            (File { name: format!("{name}{ending}.svg"), text: self.draw(chart, width) }, width, height)
+            let height =
+                if self.asked.compact && chart != Chart::Records { COMPACT_HEIGHT } else { chart.height(width) };
+            (File { name: format!("{name}{ending}.svg"), text: self.draw(chart, width, height) }, width, height)
         });
         drawn.collect()
     }
 
-    fn draw(&self, chart: Chart, width: f64) -> String {
+    fn draw(&self, chart: Chart, width: f64, height: f64) -> String {
         let look = Look {
+            height,
             dark: self.asked.theme == Some(Theme::Dark),
             pin: self.report.settings.pin.and_then(|id| Pick::from_id(&format!("key:{id}"))),
             ..Look::new(chart, width, Voice::new(&self.report, &self.words).labels())
@@ -99,7 +104,7 @@ impl Figure {
             (Picture::Inline, [(file, ..), ..]) => inlined(&file.text, &label),
             (Picture::File, [first, rest @ ..]) => linked(first, rest, &label),
         };
-        voice.figure(&picture)
+        if self.asked.compact { voice.compact_figure(&picture) } else { voice.figure(&picture) }
     }
 }
 

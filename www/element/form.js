@@ -1,0 +1,64 @@
+// The form that an element's attributes ask for: the full page, a figure or a compact figure, and which controls it has.
+
+/** The link fields that `controls` can list; figure/fields.js builds their controls. */
+export const CONTROL_FIELDS = /** @type {const} */ ([
+  ...['a', 'b', 'members', 'masters', 'change', 'backlog'],
+  ...['tags', 'story', 'lookup', 'rollout', 'by', 'join', 'assignor', 'rate', 'capacity', 'pin'],
+  ...['a.client', 'a.format', 'a.key', 'a.salt', 'a.null'],
+  ...['b.client', 'b.format', 'b.key', 'b.salt', 'b.null'],
+]);
+const LEVELS = ['all', 'basic', 'none'];
+
+/**
+ * @typedef {object} Form
+ * @property {'app' | 'figure' | 'compact'} kind
+ * @property {string} level the built-in controls: `all`, `basic` or `none`
+ * @property {string[]} fields the listed fields, which replace the built-in controls
+ * @property {string[]} unknown the listed names that are no such field
+ */
+
+/** @param {{controls: string | null, isCompact: boolean, isStatic: boolean}} attributes @returns {Form} */
+export function formOf({ controls, isCompact, isStatic }) {
+  const isLevel = LEVELS.includes(controls ?? '');
+  const names = isLevel || isStatic ? [] : [...new Set(controls?.split(/[\s,]+/).filter(Boolean))];
+  const isField = (/** @type {string} */ name) => /** @type {readonly string[]} */ (CONTROL_FIELDS).includes(name);
+  const fields = names.filter(isField);
+  const usual = isCompact || fields.length > 0 ? 'none' : 'basic';
+  const level = isStatic ? 'none' : isLevel && controls ? controls : usual;
+  const kind = level === 'all' ? 'app' : isCompact ? 'compact' : 'figure';
+  return { kind, level, fields, unknown: names.filter((name) => !isField(name)) };
+}
+
+/** @param {Element} host */
+export const formIn = (host) =>
+  formOf({
+    controls: host.getAttribute('controls'),
+    isCompact: host.hasAttribute('compact'),
+    isStatic: host.hasAttribute('static'),
+  });
+
+/** The fields of a compact figure with `controls="basic"`: those that its panel is about. @param {import('./engine.js').Report} report */
+export function basicFields({ settings, records }) {
+  if (records) return records.story === 'join' ? ['a', 'members', 'b'] : ['change', 'rollout'];
+  const counts = settings.topics === 1 ? ['a'] : ['a', 'b'];
+  /** @type {Record<string, string[]>} */
+  const others = {
+    consumers: ['members', 'assignor'],
+    change: ['change'],
+    plan: ['members'],
+    lag: ['change', 'members'],
+    redis: ['tags', 'masters'],
+  };
+  return others[settings.panel] ?? counts;
+}
+
+/** The fields that an author is offered for a figure: the basic ones, and others that change its chart. @param {import('./engine.js').Report} report */
+export function offeredFields(report) {
+  const { settings, records } = report;
+  if (settings.panel === 'redis') return basicFields(report);
+  const sides = settings.topics === 1 ? ['a'] : ['a', 'b'];
+  const ofTopics = sides.flatMap((side) => [`${side}.client`, ...(settings.columns.length > 1 ? [`${side}.key`] : [])]);
+  /** @type {Record<string, string[]>} */
+  const others = { load: ['a.salt'], lag: ['rate', 'capacity'], records: records?.story === 'join' ? ['lookup'] : [] };
+  return [...new Set([...basicFields(report), ...sides, ...(others[settings.panel] ?? []), ...ofTopics])];
+}

@@ -1,0 +1,67 @@
+// The value and name of each link field that has a control, and how a change of them is worded.
+
+import { BETWEEN_NAMES } from '../element/engine.js';
+import { CONTROL_FIELDS } from '../element/form.js';
+import { valueOf } from '../element/link.js';
+import { COUNTS, countOf } from './counts.js';
+
+/** @typedef {import('../element/engine.js').Choices} Choices */
+/** @typedef {import('../element/engine.js').Report} Report */
+/** @typedef {Pick<import('../element/now.js').Now, 'report' | 'words' | 'offers'>} Shown */
+/** @typedef {{caption: string, value: string, ids?: readonly string[], name?: (id: string) => string}} Setting */
+
+/** A topic's setting. @param {'a' | 'b'} side @param {string} setting @param {Shown} now @param {Choices} choices @returns {Setting} */
+function topicSetting(side, setting, { report: { settings }, words, offers }, choices) {
+  const { name: topic, client, format, key, salt, nullShare } = settings[side];
+  const label = words.text(`topic.${setting === 'key' ? 'column' : setting}Of`, { topic });
+  const keys = [...new Set([...settings.columns, key.join(BETWEEN_NAMES)])];
+  /** @type {Record<string, Omit<Setting, 'caption'>>} */
+  const values = {
+    client: { value: client, name: (id) => offers.clientNames.get(id)?.title ?? id },
+    format: { value: format, ids: choices.formats, name: (id) => words.text(`format.${id}`) },
+    key: { value: key.join(BETWEEN_NAMES), ids: keys, name: (id) => id.replaceAll(BETWEEN_NAMES, ' + ') },
+    salt: { value: String(salt) },
+    null: { value: String(nullShare) },
+  };
+  return { caption: label, ...values[setting] };
+}
+
+/** @param {string} field @param {Shown} now @param {Choices} choices @returns {Setting} */
+export function settingOf(field, now, choices) {
+  const { report, words } = now;
+  const { settings, records, plan } = report;
+  if (COUNTS.includes(field)) {
+    const { caption, value } = countOf(field, now, choices);
+    const partitions = (/** @type {string} */ n) => words.text('say.partitions', { n: Number(n) }, Number(n));
+    return { caption, value: String(value), name: ['a', 'b', 'change'].includes(field) ? partitions : String };
+  }
+  const [side, setting] = field.split('.');
+  if (side === 'a' || side === 'b') return topicSetting(side, setting, now, choices);
+  /** The caption's message, the value, and the start of the values' messages. @type {Record<string, [string, unknown, string?]>} */
+  const known = {
+    tags: ['redis.tags', settings.tags ? 'on' : 'off', 'redis'],
+    story: ['records.story', records?.story, 'records.story'],
+    lookup: ['records.lookup', records?.lookup, 'records.lookup'],
+    rollout: ['records.rollout', records?.resize?.rollout, 'records.rollout'],
+    by: ['measure.label', settings.by, 'measure'],
+    join: ['topic.join', settings.join, 'join'],
+    assignor: ['consumers.assignor', settings.assignor],
+    rate: ['plan.field.rate', plan?.rate],
+    capacity: ['plan.field.capacity', plan?.capacity],
+    pin: ['records.send', report.keys.rows.find(({ id }) => id === settings.pin)?.key],
+  };
+  const [caption, value, names] = known[field];
+  const name = (/** @type {string} */ id) =>
+    names ? words.text(`${names}.${id}`) : (now.offers.assignorNames.get(id)?.title ?? id);
+  return { caption: words.text(caption), value: String(value ?? ''), ids: choices.joins, name };
+}
+
+/** The fields with a control that differ between two canonical links. @param {string} before @param {string} after */
+export const changedFields = (before, after) =>
+  CONTROL_FIELDS.filter((field) => field !== 'pin' && valueOf(before, field) !== valueOf(after, field));
+
+/** Fields with their values, such as "orders: 8 partitions". @param {string[]} fields @param {Shown} now @param {Choices} choices */
+export function settingsText(fields, now, choices) {
+  const settings = fields.map((field) => settingOf(field, now, choices));
+  return settings.map(({ caption, value, name = String }) => `${caption}: ${name(value)}`).join(', ');
+}

@@ -1,0 +1,55 @@
+// The base of the elements that bind prose to a figure: they find it by the id in `for`, and follow its renders.
+
+/** @typedef {import('../co-partition.js').CoPartition} CoPartition */
+
+/** On a server there are no elements. The class then exists, and does nothing. */
+const Base = /** @type {typeof HTMLElement} */ (globalThis.HTMLElement ?? class {});
+
+/** Resolves once the document is parsed, and a framework has mounted what it renders together. @returns {Promise<unknown>} */
+const parsed = () =>
+  new Promise((resolve) =>
+    document.readyState === 'loading' ? document.addEventListener('DOMContentLoaded', resolve) : setTimeout(resolve),
+  );
+
+export class Bound extends Base {
+  #life = new AbortController();
+  #logged = '';
+
+  connectedCallback() {
+    this.#life = new AbortController();
+    const onRender = (/** @type {Event} */ { target }) => target === this.figure && this.#follow();
+    this.getRootNode().addEventListener('cp-render', onRender, { signal: this.#life.signal });
+    this.attributeChangedCallback();
+  }
+
+  disconnectedCallback() {
+    this.#life.abort();
+  }
+
+  async attributeChangedCallback() {
+    await parsed();
+    if (this.isConnected) this.#follow();
+  }
+
+  /** The figure that `for` names. @returns {CoPartition | null} */
+  get figure() {
+    const root = /** @type {Document | ShadowRoot} */ (this.getRootNode());
+    const found = root.getElementById?.(this.getAttribute('for') ?? '');
+    return found && 'shareLink' in found ? /** @type {CoPartition} */ (found) : null;
+  }
+
+  #follow() {
+    const { figure } = this;
+    if (!figure) this.logError(`no <co-partition> has the id "${this.getAttribute('for') ?? ''}".`);
+    else if (figure.sentence !== '') this.onRender(figure);
+  }
+
+  /** The figure has rendered a report. @param {CoPartition} _figure */
+  onRender(_figure) {}
+
+  /** Tells the page's author of a mistake in the markup, once. @param {string} message */
+  logError(message) {
+    if (this.#logged !== message) console.error(`<${this.localName}>: ${message}`, this);
+    this.#logged = message;
+  }
+}
