@@ -9,6 +9,7 @@ export const loadAhead = () => Promise.allSettled([
   import('../panels/client-picker.js'),
   import('../share/box.js'),
   import('../share/embed-dialog.js'),
+  import('../share/gif.js'),
   import('../keys/read.js').then(({ start }) => start()),
   import('../keys/unpack.js'),
   import('../app/observed-bar.js'),

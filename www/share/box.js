@@ -3,11 +3,15 @@
 import { Choice, copyInto } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
+import { isAlone } from '../element/files.js';
 import { givenAway } from '../element/link.js';
+import { withStep } from '../lesson/draft.js';
+import { stepFor } from '../lesson/values.js';
 import { pageAddress, presetPage, shortAddress, siteOf } from './address.js';
 import { AT_ONCE, csv } from './csv.js';
 import { fileName, maySave, save } from './files.js';
 import { pngBlob, svgText } from './picture.js';
+import { storyOf } from './storyboard.js';
 import { inLine } from './strip.js';
 
 /** @typedef {import('./share.js').Sharing} Sharing */
@@ -23,7 +27,7 @@ export class ShareBox {
   #scale = '2';
   /** @type {Shown | null} */
   #now = null;
-  /** The table that is being written, until another one is wanted or none. */
+  /** The table or GIF that is being written, until another one is wanted or none. */
   #writing = new AbortController();
 
   /**
@@ -48,6 +52,8 @@ export class ShareBox {
       markdown: button('copy-markdown', copies((now) => this.#markdown(now))),
       svg: button('save-svg', () => this.#saveSvg()),
       png: button('save-png', () => this.#savePng()),
+      gif: button('save-gif', () => this.#saveGif()),
+      lesson: button('add-to-lesson', () => stage.openLesson('new', withStep(stepFor(this.#shown.report, this.#shown.words)))),
       exact: button('save-csv', () => this.saveTable(this.table.value, this.#shown)),
       sheet: button('save-sheet', () => this.saveTable(this.table.value, this.#shown, true)),
     };
@@ -58,18 +64,21 @@ export class ShareBox {
     this.chart = el('select');
     this.table = el('select');
     this.typed = el('p', { class: 'hint' });
+    this.story = el('p', { class: 'hint' });
     this.said = el('p', { class: 'hint', hidden: true });
     this.byHand = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
     this.image = el('img', { hidden: true });
-    this.heads = { offline: el('h3'), link: el('h3'), embed: el('h3'), markdown: el('h3'), picture: el('h3'), table: el('h3') };
-    const { link, embed, markdown, svg, png, exact, sheet } = this.buttons;
+    this.heads = { offline: el('h3'), link: el('h3'), embed: el('h3'), markdown: el('h3'), picture: el('h3'), animation: el('h3'), lesson: el('h3'), table: el('h3') };
+    const { link, embed, markdown, svg, png, gif, lesson, exact, sheet } = this.buttons;
     this.offline = el('a', { download: '' });
     const row = (/** @type {HTMLElement} */ head, /** @type {Node[]} */ ...parts) => el('div', { class: 'sharerow' }, head, el('div', {}, ...parts));
     this.picture = row(this.heads.picture, this.chart, svg, png, this.scale.element);
+    this.animation = row(this.heads.animation, gif, this.story);
+    this.lesson = row(this.heads.lesson, lesson);
     this.whole = row(this.heads.offline, this.offline);
     this.element = el('div', {},
-      row(this.heads.link, link, this.typed), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture,
-      row(this.heads.table, this.table, exact, sheet), this.whole,
+      row(this.heads.link, link, this.typed), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture, this.animation,
+      row(this.heads.table, this.table, exact, sheet), this.lesson, this.whole,
       this.said, this.byHand, this.image);
   }
 
@@ -88,6 +97,11 @@ export class ShareBox {
     setText(this.typed, [what && words.text('share.typed', { what }), report.linkComplete ? '' : say('incomplete')].filter(Boolean).join(' '));
     this.typed.hidden = this.typed.textContent === '';
     this.picture.hidden = charts.length === 0;
+    const story = storyOf(now);
+    this.animation.hidden = charts.length === 0 || isAlone();
+    this.buttons.gif.disabled = story === null;
+    setText(this.story, say(`story.${story?.kind ?? 'none'}`));
+    this.lesson.hidden = now.controls !== 'all' || !report.linkComplete || report.missing.length > 0;
     offer(this.chart, charts, say('chart'));
     offer(this.table, now.said.tables.map((id) => ({ id, title: plain(now.table(id)?.caption ?? []) })), say('head.table'));
     const file = offlineFile();
@@ -162,7 +176,7 @@ export class ShareBox {
     return (/** @type {string} */ fragment) => `${text}\n[${NAME}](<${this.#address(fragment)}>)\n`;
   }
 
-  /** What is drawn, and how it is called. @returns {{subject: import('./picture.js').Subject, names: (string | undefined)[]} | null} */
+  /** What is drawn, and how it is called. @returns {{chart: string, subject: import('./picture.js').Subject, names: (string | undefined)[]} | null} */
   #subject() {
     const { report, words, lead, charts, preset, frame } = this.#shown;
     const chart = charts.find(({ id }) => id === this.chart.value) ?? charts[0];
@@ -172,6 +186,7 @@ export class ShareBox {
     const style = getComputedStyle(frame);
     const colour = (/** @type {string} */ name) => style.getPropertyValue(`--cp-${name}`).trim();
     return {
+      chart: id,
       names: [report.settings.panel, id, preset?.id],
       subject: {
         width,
@@ -205,6 +220,26 @@ export class ShareBox {
     const { words } = this.#shown;
     if (!file) this.#answer(words.text('share.tooLarge', { n: `${this.#scale}×` }));
     else if (!this.#save(file, fileName(made.names, 'png'))) this.#show(file, made.subject.said.title);
+  }
+
+  async #saveGif() {
+    const [now, made] = [this.#shown, this.#subject()];
+    const story = storyOf(now);
+    if (!made || !story) return;
+    this.#writing.abort();
+    const writing = (this.#writing = new AbortController());
+    const onProgress = (/** @type {number} */ share) => this.working.goesOn(now.words, now.words.text('share.encoding'), () => writing.abort(), share);
+    this.#answer('');
+    try {
+      const { gifBlob } = await import('./gif.js');
+      const file = await gifBlob({ ...made, story, now, stage: this.#stage, onProgress, signal: writing.signal });
+      if (!file) this.#answer(now.words.text('share.gifTooLarge'));
+      else if (!this.#save(file, fileName(made.names, 'gif'))) this.#show(file, made.subject.said.title);
+    } catch {
+      if (!writing.signal.aborted) this.#answer(now.words.text('share.failed'));
+    } finally {
+      if (this.#writing === writing) this.working.end();
+    }
   }
 
   /** Saves a file, whether it may be; where it may not, that is said. @param {Blob} file @param {string} name */

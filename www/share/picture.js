@@ -22,13 +22,13 @@ const MOST_PIXELS = 2 ** 28;
 /** Whether a browser can make a canvas of a size. @param {number} width @param {number} height */
 export const fits = (width, height) => Math.max(width, height) <= MOST_ACROSS && width * height <= MOST_PIXELS;
 
-/** @param {Subject} subject */
-function laidOut({ said, width, height }) {
+/** @param {Pick<Subject, 'said' | 'width' | 'height'>} subject @param {number} [minTop] */
+export function laidOut({ said, width, height }, minTop) {
   const context = /** @type {CanvasRenderingContext2D} */ (el('canvas').getContext('2d'));
   return layOut(said, width, height, (text, font) => {
     context.font = font;
     return context.measureText(text).width;
-  });
+  }, minTop);
 }
 
 /** The picture as SVG. @param {Subject} subject */
@@ -58,9 +58,14 @@ export function svgText(subject) {
  * @returns {Promise<Blob | null>}
  */
 export async function pngBlob(subject, scale) {
-  const { width, height, left, top, lines } = laidOut(subject);
+  const layout = laidOut(subject);
+  const canvas = fits(layout.width * scale, layout.height * scale) ? painted(subject, layout, scale)?.canvas : null;
+  return canvas ? new Promise((resolve) => canvas.toBlob(resolve, 'image/png')) : null;
+}
+
+/** Draws the chart and its texts on a new canvas. @param {Subject} subject @param {Layout} layout @param {number} scale */
+export function painted(subject, { width, height, left, top, lines }, scale) {
   const { colours } = subject;
-  if (!fits(width * scale, height * scale)) return null;
   const drawn = el('canvas', { width: Math.round(subject.width * scale), height: Math.round(subject.height * scale) });
   subject.draw(drawn, scale);
   const canvas = el('canvas', { width: Math.round(width * scale), height: Math.round(height * scale) });
@@ -75,5 +80,5 @@ export async function pngBlob(subject, scale) {
     context.fillStyle = colours[tone];
     context.fillText(text, x, y);
   }
-  return new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
+  return context;
 }

@@ -25,9 +25,10 @@ const TEXTS = {
  * @param {number} width of the picture
  * @param {number} height of the picture
  * @param {(text: string, font: string) => number} measure the width of a text in a font
+ * @param {number} [minTop] keeps the picture in place while the texts above it change
  * @returns {Layout}
  */
-export function layOut(said, width, height, measure) {
+export function layOut(said, width, height, measure, minTop = 0) {
   /** @type {Line[]} */
   const lines = [];
   let y = MARGIN - 4;
@@ -40,7 +41,7 @@ export function layOut(said, width, height, measure) {
   };
   write('title');
   write('caption');
-  const top = y + 8;
+  const top = Math.max(y + 8, minTop);
   y = top + height + 8;
   write('source');
   return { width: width + 2 * MARGIN, height: y + MARGIN - 6, left: MARGIN, top, lines };

@@ -139,7 +139,7 @@ fn answer(mut stream: &TcpStream, root: &Path) -> io::Result<()> {
     while lines.next().transpose()?.is_some_and(|line| !line.is_empty()) {}
     let (method, target) = first.split_once(' ').unwrap_or_default();
     let target = target.split(' ').next().unwrap_or_default();
-    if ["/pkg/reader", "/pkg/workbook"].iter().any(|module| target.starts_with(module)) {
+    if ["/pkg/reader", "/pkg/workbook", "/pkg/animation"].iter().any(|module| target.starts_with(module)) {
         wait_for_importers();
     }
     let file = || {

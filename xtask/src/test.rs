@@ -154,7 +154,7 @@ fn native() -> Result {
     project::run(&mut cargo("test --locked --profile dev --package xtask"))
 }
 
-/// The library, the CLI and the workbook reader: selected together, they compile the library once.
+/// The library, the CLI, the workbook reader and the GIF encoder: selected together, they compile the library once.
 const NATIVE: &str = "--workspace --exclude xtask --features copartition/svg,copartition/data,copartition/say";
 
 fn native_tests() -> Result<Command> {
