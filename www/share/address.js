@@ -5,6 +5,11 @@ const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 /** @param {string} text */
 const html = (text) => text.replace(/[&<>"]/g, (character) => ENTITIES[character]);
 
+/** @typedef {import('./embed-form.js').Attributes} Attributes */
+
+/** Attributes as HTML, each after a space. @param {Attributes} attributes */
+export const attributesCode = (attributes) => Object.entries(attributes).map(([name, value]) => (value ? ` ${name}="${html(value)}"` : ` ${name}`)).join('');
+
 /** Where the README puts the folder, for a page that came from no server. */
 const NO_SITE = 'copartition/';
 
@@ -40,13 +45,13 @@ export function presetPage(link, presets) {
 
 /**
  * The element, with the sentence and the way to the whole page for readers without scripts.
- * @param {{site: string | null, link: string, sentence: string, name: string}} what
+ * @param {{site: string | null, link: string, attributes?: Attributes, sentence: string, name: string}} what
  */
-export function elementCode({ site, link, sentence, name }) {
+export function elementCode({ site, link, attributes = {}, sentence, name }) {
   const base = site ?? NO_SITE;
   return [
     `<script type="module" src="${html(base)}co-partition-define.js"></script>`,
-    `<co-partition link="${html(link)}">`,
+    `<co-partition link="${html(link)}"${attributesCode(attributes)}>`,
     `  <p>${html(sentence)}</p>`,
     `  <p><a href="${html(`${base}#${link}`)}">${html(name)}</a></p>`,
     '</co-partition>',
@@ -56,10 +61,10 @@ export function elementCode({ site, link, sentence, name }) {
 
 /**
  * The element with a whole figure inside, which stands there until it runs and wherever it cannot.
- * @param {{site: string | null, link: string, figure: string}} what
+ * @param {{site: string | null, link: string, attributes?: Attributes, figure: string}} what
  */
-export const figureCode = ({ site, link, figure }) =>
-  `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>\n<co-partition link="${html(link)}">\n${figure}</co-partition>\n`;
+export const figureCode = ({ site, link, attributes = {}, figure }) =>
+  `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>\n<co-partition link="${html(link)}"${attributesCode(attributes)}>\n${figure}</co-partition>\n`;
 
 /**
  * A lesson in an article. Without scripts it asks as well, and holds the answer behind a fold.
@@ -79,9 +84,12 @@ export const RESIZE_SCRIPT = `<script>addEventListener('message', ({ source, dat
 
 /**
  * The frame, with its height reserved.
- * @param {{site: string | null, link: string, title: string, height: number}} what
+ * @param {{site: string | null, link: string, attributes?: Attributes, title: string, height: number}} what
  */
-export const frameCode = ({ site, link, title, height }) => iframeTag(`${site ?? NO_SITE}embed.html#${link}`, title, height);
+export function frameCode({ site, link, attributes = {}, title, height }) {
+  const query = String(new URLSearchParams(attributes));
+  return iframeTag(`${site ?? NO_SITE}embed.html${query && `?${query}`}#${link}`, title, height);
+}
 
 /** @param {string} src @param {string} title @param {number} height */
 export function iframeTag(src, title, height) {

@@ -1,11 +1,14 @@
-// The embed dialog: a preview, a theme choice, and the ways to put a figure on another page.
+// The embed dialog: a preview, its options, and the ways to put a figure on another page.
 
+import { choices } from '../element/engine.js';
 import { givenAway, toFragment } from '../element/link.js';
 import { roomOf } from '../element/room.js';
-import { Choice, freshId } from '../ui/controls.js';
-import { el } from '../ui/dom.js';
+import { freshId } from '../ui/controls.js';
+import { el, setAttribute } from '../ui/dom.js';
+import { plain } from '../ui/said.js';
 import { RESIZE_SCRIPT, elementCode, figureCode, frameCode, iframeTag, isLocal, siteOf } from './address.js';
 import { copy } from './copy.js';
+import { choiceRow, formRows } from './embed-form.js';
 import { EmbedPreview, WIDTHS } from './embed-preview.js';
 import { NARROW, inlined } from './figure.js';
 import { fileName, maySave, save } from './files.js';
@@ -15,7 +18,7 @@ import { inLine } from './strip.js';
 const NAME = 'Copartition';
 const CHART_WIDTHS = { narrow: NARROW, wide: 608 };
 /** Events that the figure behind the dialog, or its page, would take for its own. */
-const CONTAINED_EVENTS = ['cp-ready', 'cp-change', 'cp-pin', 'cp-error', 'keydown', 'drop'];
+const CONTAINED_EVENTS = ['cp-ready', 'cp-render', 'cp-change', 'cp-pin', 'cp-error', 'keydown', 'drop'];
 
 /** Built for the scenario that is shown, and discarded when it closes. */
 export class EmbedDialog {
@@ -27,6 +30,8 @@ export class EmbedDialog {
   #theme;
   #width = innerWidth < 700 ? 'phone' : 'article';
   #height;
+  /** @type {import('./embed-form.js').Attributes} */
+  #attributes = {};
   #closed = new AbortController();
   #status = el('p', { role: 'status' });
   #code = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
@@ -43,10 +48,10 @@ export class EmbedDialog {
   }
 
   async open() {
-    const { words, frame, report } = this.#shown;
+    const { words, frame, report, said } = this.#shown;
     const title = el('h2', { id: freshId() }, words.text('embed.title'));
     const close = el('button', { type: 'button', class: 'plain' }, words.text('embed.close'));
-    const body = el('div', { class: 'embed-body' }, this.#options());
+    const body = el('div', { class: 'embed-body' });
     const dialog = el(
       'dialog',
       { class: 'embed-dialog', 'aria-labelledby': title.id },
@@ -69,8 +74,10 @@ export class EmbedDialog {
     frame.append(dialog);
     // Closing the Share menu first focuses its button, to which the dialog then returns.
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
+    const isAssumed = said.assumed.length > 0;
+    body.append(isAssumed ? this.#confirmation(dialog) : this.#options(await choices()));
     dialog.showModal();
-    if (!report.linkComplete) return;
+    if (isAssumed || !report.linkComplete) return;
 
     const preview = this.#preview;
     preview.figure.link = this.#link;
@@ -79,16 +86,53 @@ export class EmbedDialog {
     );
     width.append(el('span', { class: 'hint' }, words.text('embed.previewHint')));
     body.prepend(el('div', { class: 'embed-stage' }, width, preview.element));
-    await (this.#height = preview.measure());
+    await this.#setAttributes(this.#attributes);
+  }
+
+  /** Asks the author about values from the example, so that readers are not told about them. @param {HTMLDialogElement} dialog */
+  #confirmation(dialog) {
+    const { said, frame } = this.#shown;
+    const { host } = /** @type {ShadowRoot} */ (frame.getRootNode());
+    const accept = async () => {
+      this.#stage.edit('assumed', '');
+      await /** @type {import('../co-partition.js').CoPartition} */ (host).settled;
+      dialog.close();
+      await new EmbedDialog(this.#stage).open();
+    };
+    return el(
+      'div',
+      { class: 'embed-options' },
+      el('p', {}, plain(said.assumed)),
+      this.#action('accept', 'accept-assumed', accept),
+      this.#action('revise', 'revise-assumed', () => dialog.close()),
+    );
+  }
+
+  /** Previews a size and controls, and measures the height that they need. @param {import('./embed-form.js').Attributes} attributes */
+  async #setAttributes(attributes) {
+    this.#attributes = attributes;
+    this.#showResult('', '');
+    const preview = this.#preview;
+    const measure = () => {
+      setAttribute(preview.figure, 'compact', attributes.compact ?? null);
+      setAttribute(preview.figure, 'controls', attributes.controls ?? null);
+      return preview.measure();
+    };
+    // One measurement at a time, since each resizes the preview.
+    await (this.#height = this.#height.then(measure));
     preview.resize(this.#width);
   }
 
-  #options() {
+  /** @param {import('../element/engine.js').Choices} offered */
+  #options(offered) {
     const { words, report, presets } = this.#shown;
     const what = words.list(givenAway(report.link, presets).map((id) => words.text(`gives.${id}`)));
     return el(
       'div',
       { class: 'embed-options' },
+      ...(report.linkComplete
+        ? formRows(this.#shown, offered, (to) => this.#setAttributes(to), this.#closed.signal)
+        : []),
       this.#choice('page.theme', ['auto', 'light', 'dark'], this.#theme, (theme) => {
         this.#theme = this.#preview.figure.theme = theme;
         this.#showResult('', '');
@@ -110,20 +154,7 @@ export class EmbedDialog {
 
   /** @param {string} label a message ID @param {string[]} values @param {string} initial @param {(value: string) => void} onChange */
   #choice(label, values, initial, onChange) {
-    const { words } = this.#shown;
-    const show = (/** @type {string} */ value) =>
-      choice.update(value, words.text(label), (id) => words.text(`embed.${id}`));
-    const choice = new Choice(
-      label,
-      values,
-      (_, value) => {
-        show(value);
-        onChange(value);
-      },
-      this.#closed.signal,
-    );
-    show(initial);
-    return el('div', { class: 'embed-choice' }, el('b', {}, words.text(label)), choice.element);
+    return choiceRow(this.#shown.words, label, values, initial, onChange, this.#closed.signal);
   }
 
   /** A button with its one-line description. @param {string} id @param {string} act @param {() => void} onClick */
@@ -176,6 +207,7 @@ export class EmbedDialog {
     return elementCode({
       site: this.#site,
       link: await toFragment(this.#link),
+      attributes: this.#attributes,
       sentence: this.#shown.text,
       name: NAME,
     });
@@ -183,13 +215,23 @@ export class EmbedDialog {
 
   async #frameCode() {
     const link = await toFragment(this.#link);
-    return frameCode({ site: this.#site, link, title: this.#title, height: await this.#height }) + RESIZE_SCRIPT;
+    return (
+      frameCode({
+        site: this.#site,
+        link,
+        attributes: this.#attributes,
+        title: this.#title,
+        height: await this.#height,
+      }) + RESIZE_SCRIPT
+    );
   }
 
   async #figureCode() {
     const { dark, report } = this.#shown;
     const figure = this.#staticFigure(this.#chart(NARROW, this.#theme === 'auto' ? dark : this.#theme === 'dark'));
-    return report.linkComplete ? figureCode({ site: this.#site, link: await toFragment(this.#link), figure }) : figure;
+    return report.linkComplete
+      ? figureCode({ site: this.#site, link: await toFragment(this.#link), attributes: this.#attributes, figure })
+      : figure;
   }
 
   /** The panel's first chart as SVG; empty if it has none. @param {number} width @param {boolean} dark */
@@ -206,7 +248,7 @@ export class EmbedDialog {
   /** Summary, charts and table as HTML. @param {string} charts */
   #staticFigure(charts) {
     const whole = this.#stage.whole();
-    const figure = whole?.figure(charts) ?? '';
+    const figure = whole?.figure(charts, 'compact' in this.#attributes) ?? '';
     whole?.free();
     return figure;
   }
@@ -238,6 +280,7 @@ export class EmbedDialog {
     const full = this.#site && !isLocal(this.#site) ? this.#stage.full() : null;
     const content = {
       link: this.#link,
+      attributes: this.#attributes,
       title: this.#title,
       lang: words.lang,
       theme,

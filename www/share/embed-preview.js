@@ -34,6 +34,6 @@ export class EmbedPreview {
       height = Math.max(height, figure.offsetHeight);
     }
     figure.style.visibility = '';
-    return height + SPARE_HEIGHT;
+    return height + (figure.compact ? 0 : SPARE_HEIGHT);
   }
 }

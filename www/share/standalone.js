@@ -1,6 +1,7 @@
 // A self-contained HTML file: a rendered figure, and the scripts and engine of a bundled page that make it interactive.
 
 import { isAlone } from '../element/files.js';
+import { attributesCode } from './address.js';
 import { xml } from './svg.js';
 
 /** @typedef {{scripts: string, scriptPolicy: string}} Runtime */
@@ -52,12 +53,12 @@ export async function loadRuntime(full) {
 }
 
 /**
- * @param {{link: string, title: string, lang: string, theme: string, figure: string, full: string | null}} content `figure` is HTML
+ * @param {{link: string, attributes?: import('./embed-form.js').Attributes, title: string, lang: string, theme: string, figure: string, full: string | null}} content `figure` is HTML
  * @param {Runtime | null} runtime null for a static file
  */
-export function standalonePage({ link, title, lang, theme, figure, full }, runtime) {
+export function standalonePage({ link, attributes = {}, title, lang, theme, figure, full }, runtime) {
   const policy = `default-src 'none'; ${runtime?.scriptPolicy ?? "script-src 'none'"}; style-src 'unsafe-inline'; img-src data: blob:; base-uri 'none'; form-action 'none'`;
-  const attributes = `link="${xml(link)}" lang="${lang}" theme="${theme}"${full ? ` full="${xml(full)}"` : ''}`;
+  const tag = `co-partition link="${xml(link)}"${attributesCode(attributes)} lang="${lang}" theme="${theme}"${full ? ` full="${xml(full)}"` : ''}`;
   return `<!doctype html>
 <html lang="${lang}" data-standalone${theme === 'auto' ? '' : ` data-theme="${theme}"`}>
 <head>
@@ -68,7 +69,7 @@ export function standalonePage({ link, title, lang, theme, figure, full }, runti
 <style>${STYLE}</style>
 </head>
 <body>
-<main>${runtime ? `<co-partition ${attributes}><div class="fallback">${figure}</div></co-partition>` : figure}</main>
+<main>${runtime ? `<${tag}><div class="fallback">${figure}</div></co-partition>` : figure}</main>
 ${runtime?.scripts ?? ''}
 </body>
 </html>
