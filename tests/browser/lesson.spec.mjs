@@ -175,7 +175,7 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
   }
   await expect(page.getByLabel("key format", { exact: true })).toBeDisabled();
   await page.getByRole("button", { name: "Show a solution" }).click();
-  await expect(page.locator(".solution")).toContainText("19, 1.24 ×");
+  await expect(page.locator(".solution")).toContainText("19, 1.24×");
   await page.getByRole("button", { name: "Next puzzle" }).click();
   await page.getByLabel("partitions", { exact: true }).fill("8");
   await expect(page.locator("[data-solved]")).toHaveCount(1);
@@ -190,6 +190,8 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
 test("a trainer's own lesson, made on the page, opens on another machine", async ({ page, browser, context, baseURL }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "/#v1:lesson=new");
+  await page.getByLabel("Question").fill("");
+  await page.getByText("More options").click();
   await page.getByRole("button", { name: "Start lesson" }).click();
   await expect(page.getByText("A step needs a question.")).toBeVisible();
   await page.getByLabel("Lesson title").fill("Our topics");
@@ -198,7 +200,7 @@ test("a trainer's own lesson, made on the page, opens on another machine", async
   await expect(page.getByText("Expected a link that starts with v1:")).toBeVisible();
   await expect(page.getByLabel("Scenario")).toHaveValue("a=4");
   await page.getByLabel("Scenario").fill("https://example.org/#v1:a=4&b=4&rows=x;y;z");
-  await page.getByLabel("Changes").fill("b=5");
+  await page.getByLabel("Changes to try").fill("b=5");
   await page.getByLabel("Takeaway").fill("Ask first.");
   await page.getByLabel("Lesson title").focus();
   await settled(page);
@@ -329,5 +331,6 @@ test("a lesson draft survives reloading and closing until it is discarded", asyn
   }
   page.once("dialog", (dialog) => dialog.accept());
   await page.getByRole("button", { name: "Discard draft" }).click();
-  await expect(page.getByLabel("Question")).toHaveValue("");
+  await expect(page.getByLabel("Lesson title")).toHaveValue("");
+  await expect(page.getByLabel("Question")).toHaveValue(/^How many keys/);
 });

@@ -4,13 +4,16 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { at, written as number } from "../../www/element/paths.js";
 import { Words } from "../../www/element/words.js";
-import { at, compared, figure, filled, guess, guessesFor, isRight, told } from "../../www/lesson/asked.js";
+import { compared, figure, filled, guess, guessesFor, isRight, told } from "../../www/lesson/asked.js";
 import { Unreadable, coursesOf, written } from "../../www/lesson/course.js";
 import { linkOf, placeIn, sameFields, scenariosOf } from "../../www/lesson/place.js";
 import { best, changed, changes, isSolved } from "../../www/lesson/puzzle.js";
 import { supposition } from "../../www/lesson/supposed.js";
-import { Language, Session } from "../engine.mjs";
+import { stepFor } from "../../www/lesson/values.js";
+import { changeName, headline } from "../../www/lesson/view.js";
+import { Language, Session, choices } from "../engine.mjs";
 
 const read = (name) => readFileSync(new URL(`../../${name}`, import.meta.url), "utf8");
 const languages = ["en", "id"].map((lang) => {
@@ -149,7 +152,7 @@ test("the best salt is found by trying, and a second change is one too many", ()
 test("a lesson of one's own is read, or each mistake is named with its place", () => {
   const text = JSON.stringify({ title: "Mine <b>", steps: [{ link: "v1:a=4&b=4", question: "How many?", changes: ["b=5"] }] });
   const { title, steps } = written(text, "own");
-  assert.deepEqual([title, steps[0].question, steps[0].changes[0].text], ["Mine <b>", "How many?", "5"]);
+  assert.deepEqual([title, steps[0].question, steps[0].changes[0].set.get("b")], ["Mine <b>", "How many?", "5"]);
   assert.deepEqual(shown(steps[0], english).right, ["9 or 10"]);
   for (const [given, wrong] of [
     ["{", ["lesson not-json"]],
@@ -176,4 +179,35 @@ test("a link with two topics keeps both in a step that has one", () => {
 test("a question about one topic supposes no second one", () => {
   assert.equal(supposition(work("v1:topics=1"), english.words), "possible partitions");
   assert.match(supposition(work("v1:topics=1&panel=change"), english.words), /stayed the same/);
+});
+
+test("each reveal answers its own question, and each button names its change", () => {
+  const { words, courses } = english;
+  const now = (step) => ({ words, step, reports: shown(step, english).reports, place: { change: step.bet }, choices: choices() });
+  const steps = courses.get("partitions").steps;
+  assert.equal(headline(now(steps[3])), "6 partitions, the same as the first topic.");
+  assert.equal(headline(now(steps[6])), "The busiest partition gets 70% of the traffic.");
+  assert.equal(headline(now(steps[9])), "Idle consumers: 3 of 9.");
+  assert.equal(changeName(now(steps[2]), 1), "7 partitions");
+  const [own] = written('{"steps": [{"link": "v1:", "question": "?", "changes": ["b=7"]}]}', "own").steps;
+  assert.equal(changeName(now(own), 1), "notifications: 7 partitions");
+  for (const step of [...steps, ...courses.get("sizing").steps])
+    for (const change of step.changes.keys()) assert.match(changeName(now(step), change + 1), /^[^=]*[a-z][^=]*$/);
+});
+
+test("a solved puzzle never shows its limit as the result", () => {
+  const { puzzle, link } = english.courses.get("puzzles").steps[0];
+  const report = work(link);
+  for (const value of [1.44, 1.494, 1.496, 1.5]) {
+    report.load.a.maxOverMean = value;
+    assert.equal(isSolved(puzzle, report, link, link), number(value, "ratio", english.words) !== "1.5×");
+  }
+});
+
+test("every view is captured as a step with several guesses, of which one is right", () => {
+  for (const panel of choices().panels) for (const topics of [1, 2]) {
+    const captured = stepFor(work(`v1:panel=${panel}&topics=${topics}&lang=id`), english.words);
+    const { guesses, right } = shown(written(JSON.stringify({ steps: [captured] }), "own").steps[0], english);
+    assert.ok(guesses.length > 1 && right.length === 1 && !captured.link.includes("lang"), `${panel}, ${topics}`);
+  }
 });

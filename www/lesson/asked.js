@@ -1,5 +1,7 @@
 // What a step asks, and which guess is right: all of it is read from the report of the engine, nothing is written down.
 
+import { at, kindOf, written } from '../element/paths.js';
+
 /** @typedef {import('../element/engine.js').Report} Report */
 /** @typedef {import('../element/words.js').Words} Words */
 /** @typedef {{value: unknown, of: number | null, kind: 'count' | 'share' | 'ratio' | 'other'}} Figure a number of the report, or an id */
@@ -11,25 +13,10 @@
  * @property {string} [is] an id, or with `!` before it any other
  */
 
-/** Parts of the report that are shares of a whole, and those that are so many times the mean, by the end of their name. */
-const SHARES = /(share|shareKeys|shareWeight|chance|busiestSlot|busiestMaster|movedKeys|movedWeight|gini)$/i;
-const RATIOS = /(maxOverMean|ratioA|ratioB)$/;
 /** So many guesses are made where a step has none. */
 const PARTS = 4;
-
-/** What stands at a place of the report, such as `load.a.busiestShare` or `keys.rows.0.key`. @param {unknown} report @param {string} path */
-export function at(report, path) {
-  /** @type {any} */
-  let found = report;
-  for (const name of path.trim().split('.')) {
-    if (found === null || found === undefined || !Object.hasOwn(Object(found), name)) return undefined;
-    found = found[name];
-  }
-  return found;
-}
-
-/** @param {string} path @returns {Figure['kind']} */
-const kindOf = (path) => (SHARES.test(path) ? 'share' : RATIOS.test(path) ? 'ratio' : 'count');
+/** The bounds of the guesses for a multiple of the mean. */
+const RATIOS = [1, 1.25, 1.5, 2];
 
 /** A figure by its name: a place of the report, or one `of` another. @param {Report} report @param {string} name @returns {Figure} */
 export function figure(report, name) {
@@ -37,12 +24,6 @@ export function figure(report, name) {
   const value = at(report, path);
   const of = whole === undefined ? null : at(report, whole);
   return { value, of: typeof of === 'number' ? of : null, kind: typeof value === 'number' ? kindOf(path.trim()) : 'other' };
-}
-
-/** A number as it is written. @param {number} value @param {Figure['kind']} kind @param {Words} words */
-export function written(value, kind, words) {
-  if (kind === 'share') return words.share(value, 1);
-  return kind === 'ratio' ? `${words.number(Math.round(value * 100) / 100)} ×` : words.number(value);
 }
 
 /** What a figure comes to; nothing where it is an id, which the sentence says better. @param {Figure} figure @param {Words} words */
@@ -87,6 +68,10 @@ function ranged(from, to, kind, words) {
  */
 export function guessesFor(lines, figure, words) {
   if (lines?.length) return lines.map((line) => guess(line, words));
+  if (figure.kind === 'ratio') return RATIOS.map((from, index) => {
+    const to = RATIOS[index + 1] ?? Infinity;
+    return { from, to, text: to < Infinity ? ranged(from, to, 'ratio', words) : words.text('lesson.over', { n: written(from, 'ratio', words) }) };
+  });
   const whole = figure.kind === 'share' ? 100 : figure.of ?? 0;
   const each = figure.kind === 'share' ? whole / PARTS : Math.ceil((whole + 1) / PARTS);
   /** @type {Guess[]} */

@@ -1,167 +1,169 @@
-// A lesson of one's own, written on the page. All of it stands in the link: nothing typed is lost, and what is copied opens anywhere.
+// The lesson editor. The draft is in the link and in local storage, so nothing typed is lost.
 
-import { fromFragment } from '../element/link.js';
 import { save } from '../share/files.js';
 import { copyInto } from '../ui/controls.js';
-import { el, patch } from '../ui/dom.js';
+import { el, setText } from '../ui/dom.js';
 import { OWN, flaws } from './course.js';
-import { restoreDraft, saveDraft } from './draft.js';
-import { button } from './view.js';
+import { parseDraft, restoreDraft, saveDraft } from './draft.js';
+import { FormField, action } from './form-field.js';
+import { ASKING } from './place.js';
+import { StepEditor } from './step-editor.js';
+import { stepFor } from './values.js';
 
-/** @typedef {import('../element/words.js').Words} Words */
-/** @typedef {{link: string, question: string, figure: string, guesses: string[], changes: string[], take: string}} Draft */
-
-/** What can be asked for here, by the words that it has; a file may name any other place of the report. */
-const FIGURES = {
-  together: 'alignment.keysTogether of alignment.keys',
-  busiest: 'load.a.busiestShare',
-  skew: 'load.a.maxOverMean',
-  consumers: 'consumers.keysTogether of consumers.keys',
-  idle: 'consumers.idle of consumers.members',
-  moved: 'change.held.alignment.keysApart of change.held.alignment.keys',
-  slots: 'redis.together of redis.pairs',
-};
-/** Fields that have a text a line. */
-const LISTS = ['guesses', 'changes'];
-
-/** @returns {Draft} */
-const blank = () => ({ link: 'v1:', question: '', figure: FIGURES.together, guesses: [], changes: [], take: '' });
+/** @typedef {import('./step-editor.js').Draft} Draft */
+/** @typedef {import('./step-editor.js').Tools} Tools */
 
 export class Composer {
   #lesson;
-  /** @type {{title: string, steps: any[]}} */
-  #draft = { title: '', steps: [blank()] };
-  /** @type {Words | null} */
-  #words = null;
-  /** Whether somebody has tried to use it: only then an empty field is a mistake. */
-  #isAsked = false;
+  #newChart;
+  #tools;
+  #draft = parseDraft('');
+  /** @type {Map<Draft, StepEditor>} */
+  #editors = new Map();
+  /** Whether the author has tried to use the lesson. Only then is an empty question an error. */
+  #isSubmitted = false;
   /** The draft as the link last had it. @type {string | null} */
   #linked = null;
   #isSaved = true;
 
-  /** @param {import('./lesson.js').Lesson} lesson */
-  constructor(lesson) {
+  #heading = el('h2', { tabindex: -1 });
+  #hint = el('p', { class: 'why' });
+  #title = new FormField(el('input', { type: 'text' }), (title, isFinal) => {
+    this.#draft.title = title;
+    this.#edited(isFinal);
+  });
+  #steps = el('div', { class: 'steps-list' });
+  #nextHint = el('p', { class: 'why' });
+  #issue = el('p', { class: 'issue', role: 'alert' });
+  #open = el('span');
+  #buttons = {
+    add: action(() => this.#add(this.#draft.steps.at(-1)?.link ?? 'v1:')),
+    other: action(() => this.#leave()),
+    start: action(() => this.#isValid() && this.#play(this.#text), '', true),
+    copy: action((button) => this.#isValid() && this.#copy(button)),
+    save: action(() => this.#isValid() && this.#download()),
+    discard: action(() => this.#discard()),
+  };
+
+  /** @param {import('./lesson.js').Lesson} lesson @param {() => import('../co-partition.js').CoPartition} newChart @param {Tools} tools */
+  constructor(lesson, newChart, tools) {
     this.#lesson = lesson;
-    this.element = el('section', { class: 'compose' });
-    this.element.addEventListener('input', (event) => this.#take(event));
-    this.element.addEventListener('change', (event) => this.#take(event));
-    this.element.addEventListener('click', (event) => this.#press(event));
+    this.#newChart = newChart;
+    this.#tools = tools;
+    const file = el('input', { type: 'file', accept: '.json,application/json' });
+    file.addEventListener('change', async () => {
+      const text = await file.files?.[0]?.text();
+      file.value = '';
+      // The player reports what is wrong with a file.
+      if (text !== undefined) this.#play(text);
+    });
+    const { add, other, start, copy, save, discard } = this.#buttons;
+    this.element = el('section', { class: 'compose' }, this.#heading, this.#hint, this.#title.element, this.#steps);
+    this.element.append(
+      el('div', { class: 'ways' }, add, other),
+      this.#nextHint,
+      this.#issue,
+      el('div', { class: 'ways' }, start, copy, save, el('label', { class: 'plain open' }, this.#open, file), discard),
+    );
   }
 
-  /** @param {string} text the draft, as the link has it @param {Words} words */
-  show(text, words) {
-    this.#words = words;
-    if (text !== this.#linked) this.#read(this.#linked === null || text === '' ? restoreDraft(text) : text);
+  /** @param {string} text the draft, as the link has it @param {Tools} tools */
+  show(text, tools) {
+    this.#tools = tools;
+    const isNew = text !== this.#linked;
+    if (isNew) this.#draft = parseDraft(this.#linked === null || text === '' ? restoreDraft(text) : text);
+    if (this.#draft.steps.length === 0) this.#draft.steps.push(stepFor(tools.evaluate('v1:'), tools.words));
     this.#linked = text;
-    const wrong = flaws(this.#draft).filter(({ code }) => this.#isAsked || code !== 'no-question');
-    const why = (/** @type {string} */ where) => wrong.filter((one) => one.where === where).map(({ code, given }) => words.text(`lesson.bad.${code}`, { given })).join(' ');
-    const say = (/** @type {string} */ id, /** @type {Record<string, number>} */ values = {}) => words.text(`lesson.make.${id}`, values);
-    patch(this.element, [
-      el('h2', { tabindex: -1 }, say('head')), el('p', { class: 'why' }, say(this.#isSaved ? 'autosave' : 'hint')),
-      field('title', say('title'), el('input', { type: 'text', value: this.#draft.title }), why('title')),
-      ...this.#draft.steps.map((step, at) => stepFields(step, at, say, why)),
-      el('div', { class: 'ways' }, button('add', { class: 'plain' }, say('add')), button('discard', { class: 'plain' }, say('discard'))),
-      el('div', { class: 'ways' },
-        button('start', { class: 'plain first' }, say('start')), button('copy', { class: 'plain' }, say('copy')), button('save', { class: 'plain' }, say('save')),
-        el('label', { class: 'plain open' }, say('open'), el('input', { type: 'file', accept: '.json,application/json' }))),
-    ]);
-    // But for the field in which somebody writes, which is taken once it is left.
-    for (const box of /** @type {NodeListOf<HTMLInputElement>} */ (this.element.querySelectorAll('input[type="text"]:not(:focus)'))) box.value = box.getAttribute('value') ?? '';
-    for (const box of /** @type {NodeListOf<HTMLTextAreaElement>} */ (this.element.querySelectorAll('textarea:not(:focus)'))) box.value = box.textContent ?? '';
+    this.#render();
+    // The last step is the one that was just added.
+    if (isNew && this.#editors.size > 1) requestAnimationFrame(() => this.#steps.lastElementChild?.scrollIntoView());
   }
 
-  /** @param {string} text */
-  #read(text) {
-    try {
-      const { title = '', steps } = JSON.parse(text);
-      if (Array.isArray(steps)) this.#draft = { title, steps };
-    } catch {
-      // Nothing was written yet.
+  #render() {
+    const { words } = this.#tools;
+    const say = (/** @type {string} */ id) => words.text(`lesson.make.${id}`);
+    const issues = flaws(this.#draft).filter(({ code }) => this.#isSubmitted || code !== 'no-question');
+    const issueAt = (/** @type {string} */ place) =>
+      issues
+        .flatMap(({ where, code, given }) => (where === place ? [words.text(`lesson.bad.${code}`, { given })] : []))
+        .join(' ');
+    const old = this.#editors;
+    this.#editors = new Map(this.#draft.steps.map((step) => [step, old.get(step) ?? this.#editorOf(step)]));
+    // Moving an element would restart its chart, so editors are only appended and removed.
+    for (const [step, { element }] of old) if (!this.#editors.has(step)) element.remove();
+    for (const [index, editor] of [...this.#editors.values()].entries()) {
+      editor.update(index + 1, (field) => issueAt(`${index + 1}.${field}`));
+      if (!editor.element.parentNode) this.#steps.append(editor.element);
     }
+    for (const [id, button] of Object.entries(this.#buttons)) setText(button, say(id));
+    this.#title.update(say('title'), this.#draft.title, issueAt('title'));
+    setText(this.#heading, say('head'));
+    setText(this.#hint, say(this.#isSaved ? 'autosave' : 'hint'));
+    setText(this.#nextHint, say('otherHint'));
+    setText(this.#issue, issueAt('steps'));
+    setText(this.#open, say('open'));
+  }
+
+  /** @param {Draft} step */
+  #editorOf(step) {
+    const remove = () => {
+      this.#draft.steps = this.#draft.steps.filter((other) => other !== step);
+      this.#edited(true);
+      this.#buttons.add.focus();
+    };
+    const edited = (/** @type {boolean} */ isFinal) => this.#edited(isFinal);
+    return new StepEditor(step, this.#newChart(), () => this.#tools, edited, remove);
   }
 
   get #text() {
     return JSON.stringify(this.#draft);
   }
 
-  /** @param {Event} event */
-  async #take({ target, type }) {
-    const box = /** @type {HTMLInputElement} */ (target);
-    if (box.type === 'file') {
-      if (type === 'input') return;
-      const text = await box.files?.[0]?.text();
-      box.value = '';
-      // Played as it is: what is wrong in it is said there, with its place.
-      if (text !== undefined) this.#lesson.go({ lesson: OWN, own: text, step: 1, guess: null, change: 0 });
-      return;
-    }
-    const [name, at] = (box.closest('[data-field]')?.getAttribute('data-field') ?? '').split('.').reverse();
-    if (at === undefined) this.#draft.title = box.value;
-    else {
-      const lines = box.value.split('\n').map((line) => line.trim()).filter(Boolean);
-      this.#draft.steps[Number(at)][name] = name === 'link' ? await scenario(box.value) : LISTS.includes(name) ? lines : box.value.trim();
-    }
-    if (type === 'input') this.#save();
-    else this.#keep();
-  }
-
-  #save() {
+  /** Every keystroke is saved, and a finished edit also goes into the link. @param {boolean} isFinal */
+  #edited(isFinal) {
     this.#isSaved = saveDraft(this.#text, this.#linked ?? '');
-  }
-
-  #keep() {
-    this.#save();
+    if (!isFinal) return;
     this.#linked = this.#text;
     this.#lesson.write(this.#text);
   }
 
-  /** @param {Event} event */
-  #press({ target }) {
-    const pressed = /** @type {HTMLButtonElement | null} */ (target instanceof Element ? target.closest('button[data-do]') : null);
-    const act = pressed?.dataset.do;
-    if (!pressed || !act || !this.#words) return;
-    if (act === 'add') this.#draft.steps.push(blank());
-    else if (act === 'discard') {
-      if (!confirm(this.#words.text('lesson.make.confirmDiscard'))) return;
-      this.#draft = { title: '', steps: [] };
-      this.#isAsked = false;
-    } else if (act === 'remove') this.#draft.steps.splice(Number(pressed.dataset.step), 1);
-    else {
-      this.#isAsked = true;
-      if (flaws(this.#draft).length > 0) this.show(this.#linked ?? '', this.#words);
-      else if (act === 'start') this.#lesson.go({ lesson: OWN, own: this.#text, step: 1, guess: null, change: 0 });
-      else if (act === 'save') save(new Blob([JSON.stringify(this.#draft, null, 2)], { type: 'application/json' }), 'lesson.json');
-      else if (act === 'copy') copyInto(pressed, this.#words, () => this.#lesson.address({ lesson: OWN, own: this.#text, step: 1 }));
-      return;
-    }
-    if (this.#draft.steps.length === 0) this.#draft.steps.push(blank());
-    this.#keep();
+  /** @param {string} link */
+  #add(link) {
+    this.#draft.steps.push(stepFor(this.#tools.evaluate(link), this.#tools.words));
+    this.#edited(true);
   }
-}
 
-/** A link out of what was pasted: a whole address, or either form of a link. @param {string} text */
-async function scenario(text) {
-  const fragment = text.trim().replace(/^[^#]*#/, '');
-  return (await fromFragment(fragment)).text;
-}
+  /** Returns to the page, where the author sets up the next scenario. */
+  #leave() {
+    this.#edited(false);
+    this.#lesson.close();
+  }
 
-/** @param {string} name @param {string} label @param {HTMLElement} box @param {string} wrong */
-const field = (name, label, box, wrong) => {
-  if (wrong) box.setAttribute('aria-invalid', 'true');
-  return el('label', { 'data-field': name }, el('span', {}, label), box, ...(wrong ? [el('span', { class: 'issue', role: 'alert' }, wrong)] : []));
-};
+  #discard() {
+    if (!confirm(this.#tools.words.text('lesson.make.confirmDiscard'))) return;
+    this.#draft = parseDraft('');
+    this.#isSubmitted = false;
+    this.#edited(true);
+  }
 
-/**
- * @param {Draft} step @param {number} at
- * @param {(id: string, values?: Record<string, number>) => string} say
- * @param {(where: string) => string} why
- */
-function stepFields(step, at, say, why) {
-  const wrong = (/** @type {string} */ name) => why(`${at + 1}.${name}`);
-  const one = (/** @type {'link' | 'question' | 'take'} */ name) => field(`${at}.${name}`, say(name), el('input', { type: 'text', value: step[name] ?? '', spellcheck: 'false' }), wrong(name));
-  const many = (/** @type {'guesses' | 'changes'} */ name) => field(`${at}.${name}`, say(name), el('textarea', { rows: 3, spellcheck: 'false' }, (step[name] ?? []).join('\n')), wrong(name));
-  const figures = el('select', {}, ...Object.entries(FIGURES).map(([id, place]) => el('option', { value: place, selected: place === step.figure }, say(id))));
-  return el('fieldset', {}, el('legend', {}, say('step', { n: at + 1 })),
-    one('link'), one('question'), field(`${at}.figure`, say('figure'), figures, wrong('figure')), many('guesses'), many('changes'), one('take'),
-    button('remove', { class: 'plain', 'data-step': at }, say('remove')));
+  #isValid() {
+    this.#isSubmitted = true;
+    this.#render();
+    /** @type {HTMLElement | null} */ (this.element.querySelector('[aria-invalid]'))?.focus();
+    return flaws(this.#draft).length === 0;
+  }
+
+  /** @param {string} own */
+  #play(own) {
+    this.#lesson.go({ lesson: OWN, own, step: 1, ...ASKING });
+  }
+
+  /** @param {HTMLButtonElement} button */
+  #copy(button) {
+    return copyInto(button, this.#tools.words, () => this.#lesson.address({ lesson: OWN, own: this.#text, step: 1 }));
+  }
+
+  #download() {
+    save(new Blob([JSON.stringify(this.#draft, null, 2)], { type: 'application/json' }), 'lesson.json');
+  }
 }

@@ -12,6 +12,8 @@ import { fieldsIn } from './place.js';
  * @property {string} question
  * @property {string} figure a place of the report, see asked.js
  * @property {string} result what each change comes to
+ * @property {string} answer the headline that answers the question, where the engine's does not
+ * @property {string} shows link fields for the revealed figure alone, such as another panel
  * @property {number} bet the change after which the figure is asked for; 0 for none
  * @property {string[]} guesses
  * @property {Change[]} changes
@@ -78,9 +80,9 @@ export function coursesOf(all, said) {
 }
 
 /** @param {any} given @returns {Step} */
-function stepOf({ link = 'v1:', lead = '', question = '', figure = FIGURE, result = figure, bet = 0, guesses = [], changes = [], texts = [], take = '' }) {
+function stepOf({ link = 'v1:', lead = '', question = '', figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, guesses = [], changes = [], texts = [], take = '' }) {
   return {
-    link, lead, question, figure, result, bet, guesses, take,
+    link, lead, question, figure, result, answer, shows, bet, guesses, take,
     changes: changes.map((/** @type {any} */ change, /** @type {number} */ at) => changeOf(change, texts[at])),
   };
 }
@@ -89,11 +91,11 @@ function stepOf({ link = 'v1:', lead = '', question = '', figure = FIGURE, resul
 function changeOf(change, text) {
   if (typeof change === 'string') {
     const set = fieldsIn(change);
-    return { set, type: null, text: text ?? [...set.values()][0] ?? '' };
+    return { set, type: null, text: text ?? '' };
   }
   if ('type' in change) return { set: new Map(), type: change.type, text: text ?? '' };
   const set = new Map(Object.entries(change).map(([name, value]) => [name, name === 'rows' ? value : linkField('', value).slice(1)]));
-  return { set, type: null, text: text ?? Object.values(change)[0] };
+  return { set, type: null, text: text ?? '' };
 }
 
 /** A lesson by its name in a link; a name with `.json` is a file beside the page. @param {import('./place.js').Place} place @param {string} lang @returns {Promise<Course>} */
@@ -142,7 +144,7 @@ export function flaws(given) {
       return [
         ...(typeof step.question === 'string' && step.question.trim() !== '' ? [] : [bad('question', 'no-question')]),
         ...(typeof step.link === 'string' && /^#?v1:/.test(step.link) ? [] : [bad('link', 'not-a-link')]),
-        ...['lead', 'figure', 'result', 'take'].filter((field) => !isText(step[field])).map((field) => bad(field, 'not-text')),
+        ...['lead', 'figure', 'result', 'answer', 'shows', 'take'].filter((field) => !isText(step[field])).map((field) => bad(field, 'not-text')),
         ...['guesses', 'changes', 'texts'].filter((field) => !areTexts(step[field])).map((field) => bad(field, 'not-texts')),
       ];
     }),

@@ -2,6 +2,9 @@
 
 const KEY = 'copartition:lesson-draft';
 
+/** The draft while storage is blocked or full. It lasts as long as the page. @type {string | null} */
+let unsaved = null;
+
 /**
  * @param {string} text the draft as JSON
  * @param {string} base the draft in the URL that it was edited from
@@ -9,7 +12,9 @@ const KEY = 'copartition:lesson-draft';
  */
 export function saveDraft(text, base) {
   try {
-    localStorage.setItem(KEY, JSON.stringify({ text, base }));
+    unsaved = JSON.stringify({ text, base });
+    localStorage.setItem(KEY, unsaved);
+    unsaved = null;
     return true;
   } catch {
     return false;
@@ -19,9 +24,27 @@ export function saveDraft(text, base) {
 /** The saved draft, unless the URL has an unrelated one. @param {string} linked the draft in the URL, or '' @returns {string} */
 export function restoreDraft(linked) {
   try {
-    const { text, base } = JSON.parse(localStorage.getItem(KEY) ?? '');
+    const { text, base } = JSON.parse(unsaved ?? localStorage.getItem(KEY) ?? '');
     return linked === '' || linked === base ? text : linked;
   } catch {
     return linked;
   }
+}
+
+/** @param {string} text @returns {{title: string, steps: import('./step-editor.js').Draft[]}} an empty draft if the text is none */
+export function parseDraft(text) {
+  try {
+    const { title = '', steps } = JSON.parse(text);
+    return { title, steps: steps.map((/** @type {object} */ step) => ({ link: 'v1:', ...step })) };
+  } catch {
+    return { title: '', steps: [] };
+  }
+}
+
+/** Appends a step to the saved draft, and returns that as JSON. @param {import('./step-editor.js').Draft} step */
+export function withStep(step) {
+  const { title, steps } = parseDraft(restoreDraft(''));
+  const text = JSON.stringify({ title, steps: [...steps, step] });
+  saveDraft(text, text);
+  return text;
 }

@@ -29,7 +29,8 @@ export function topicHeadings({ settings, change }, words, offers) {
 }
 
 /** Whether a step's answer depends on the keys' traffic. @param {import('./course.js').Step} step */
-export const isAboutTraffic = ({ figure, result }) => [figure, result].some((path) => /^load\.|weight/i.test(path));
+export const isAboutTraffic = ({ figure, result }) =>
+  [figure, result].some((path) => /^load\.|weight|missShare/i.test(path));
 
 /** The first keys with their shares of the traffic. @param {Report} report @param {Words} words */
 export function weights({ keys }, words) {

@@ -2,7 +2,7 @@
 //
 // Where one is stands in the link alone (place.js): what is done writes another link, and `show` follows it.
 
-import { linkField } from '../element/engine.js';
+import { choices, linkField } from '../element/engine.js';
 import { style } from '../element/files.js';
 import { toFragment } from '../element/link.js';
 import { FIRST_ROWS, Session } from '../element/session.js';
@@ -23,7 +23,7 @@ import * as view from './view.js';
 /** @typedef {import('./place.js').Place} Place */
 /** @typedef {import('./course.js').Course} Course */
 /** @typedef {import('../element/words.js').Words} Words */
-/** @typedef {{words: Words, place: Place, course: Course}} Open */
+/** @typedef {{words: Words, place: Place, course: Course, choices: import('../element/engine.js').Choices}} Open */
 
 /** What is shown to a room is laid out for this many pixels, and enlarged. */
 const ROOM = { width: 960, height: 540 };
@@ -59,7 +59,7 @@ export class Lesson {
     this.floor = el('div', { class: 'floor' }, this.talk, this.#side.element, this.foot);
     this.element = el('div', { class: 'frame lesson', part: 'frame', hidden: true }, this.top, this.floor);
     // The figure inside is an element as any other; what it tells is not the page's to hear.
-    for (const event of ['cp-ready', 'cp-change', 'cp-pin', 'cp-error']) this.element.addEventListener(event, (inner) => inner.stopPropagation());
+    for (const event of ['cp-ready', 'cp-render', 'cp-change', 'cp-pin', 'cp-error']) this.element.addEventListener(event, (inner) => inner.stopPropagation());
     this.element.addEventListener('click', (event) => this.#press(event), { signal });
     this.element.addEventListener('submit', (event) => this.#type(event), { signal });
     this.element.addEventListener('input', ({ target }) => this.#attempts.set(/** @type {HTMLInputElement} */ (target)), { signal });
@@ -107,7 +107,7 @@ export class Lesson {
     const place = placeIn(asked);
     place.lesson ||= host.getAttribute('lesson') ?? '';
     const root = /** @type {ShadowRoot} */ (host.shadowRoot);
-    const [words] = await Promise.all([loadWords(store.language), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
+    const [words, offered] = await Promise.all([loadWords(store.language), choices(), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
     const all = await courses(words.lang);
     const [course, wrong] = place.lesson === NEW ? [{ name: NEW, title: '', steps: [] }, null]
       : await courseOf(place, words.lang).then((course) => [course, null], (error) => [null, error]);
@@ -121,7 +121,7 @@ export class Lesson {
     this.#scale();
     try {
       if (wrong) throw wrong;
-      await this.#open({ words, place, course }, asked, theme, [...all.values()]);
+      await this.#open({ words, place, course, choices: offered }, asked, theme, [...all.values()]);
     } catch (error) {
       this.#refuse(error, words, [...all.values()]);
     }
@@ -134,7 +134,7 @@ export class Lesson {
     const { words, place, course } = now;
     const { step } = this;
     this.top.replaceChildren(...view.top(now, this.#isWhole, all));
-    if (place.lesson === NEW) await this.#compose(words);
+    if (place.lesson === NEW) await this.#compose(now, theme);
     else if (step) this.#teach({ ...now, step }, asked, theme);
     else {
       this.#side.clear();
@@ -155,13 +155,15 @@ export class Lesson {
     this.#stage.store.dispatch({ type: 'lesson', link: linkOf(place, this.#scenarios[place.change], asked) });
     const isOpen = place.guess !== null || step.puzzle !== undefined;
     if (figure(reports[0], step.figure).value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
-    if (step.puzzle) this.#attempts.show({ words, step, link: this.#scenarios[0], report: reports[0], begun: this.evaluate(step.link), isLast: place.step === now.course.steps.length, offers: this.#session.speech.offers });
-    else this.talk.replaceChildren(place.guess === null ? view.question({ ...now, reports }) : view.answer({ ...now, reports }, this.sentence(this.#scenarios[place.change])));
+    const { offers } = this.#session.speech;
+    const drawn = `${this.#scenarios[place.change]}${step.shows && `&${step.shows}`}`;
+    if (step.puzzle) this.#attempts.show({ words, step, link: this.#scenarios[0], report: reports[0], begun: this.evaluate(step.link), isLast: place.step === now.course.steps.length, offers });
+    else this.talk.replaceChildren(place.guess === null ? view.question({ ...now, reports }) : view.answer({ ...now, reports, offers }, this.sentence(drawn)));
     const shown = isOpen ? reports[place.change] : questionReport(step, reports);
     const goal = step.puzzle?.goals.find((goal) => goal.figure?.endsWith('maxOverMean'))?.below;
-    if (isOpen) this.#side.answer(shown, this.#scenarios[place.change], words, theme, goal);
+    if (isOpen) this.#side.answer(step.shows ? this.evaluate(drawn) : shown, drawn, words, theme, goal);
     else this.#side.ask(shown, words);
-    this.#side.showGivens(step, shown, words, this.#session.speech.offers);
+    this.#side.showGivens(step, shown, words, offers);
   }
 
   /** Works a scenario out. @param {string} link */
@@ -175,13 +177,14 @@ export class Lesson {
     return /** @type {import('../element/engine.js').View} */ (this.#session.view).say(this.#session.speech.language).sentence;
   }
 
-  /** @param {Words} words */
-  async #compose(words) {
+  /** @param {Open} now @param {string} theme */
+  async #compose({ words, choices }, theme) {
     const { Composer } = await import('./compose.js');
-    this.#composer ??= new Composer(this);
+    const tools = { words, choices, theme, offers: this.#session.speech.offers, evaluate: (/** @type {string} */ link) => this.evaluate(link) };
+    this.#composer ??= new Composer(this, () => this.#side.newFigure(), tools);
     this.#side.clear();
     if (this.#composer.element.parentNode !== this.talk) this.talk.replaceChildren(this.#composer.element);
-    this.#composer.show(this.#place.own, words);
+    this.#composer.show(this.#place.own, tools);
   }
 
   /** Says what is wrong with a lesson, and offers the others. @param {unknown} error @param {Words} words @param {Course[]} all */
@@ -281,7 +284,7 @@ export class Lesson {
   #press({ target }) {
     if (this.isBlank) return this.blank(false);
     // A click advances the presentation, except in a puzzle, where it would discard the attempt.
-    const isOnControl = target instanceof Element && target.closest('button, form');
+    const isOnControl = target instanceof Element && target.closest('button, form, .drawn[data-panel="records"]');
     if (this.#place.presents && !isOnControl && !this.step?.puzzle) return this.next();
     const pressed = /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest('button[data-do]') : null);
     /** @type {Record<string, () => void>} */

@@ -1,7 +1,8 @@
 // What a puzzle shows: its goals as they stand, the settings, and all tries on one scale.
 
 import { el, sign } from '../ui/dom.js';
-import { figure, filled, written } from './asked.js';
+import { written } from '../element/paths.js';
+import { figure, filled } from './asked.js';
 import { best, changes, isMet, isSolved, valueIn } from './puzzle.js';
 import { button } from './view.js';
 

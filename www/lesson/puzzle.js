@@ -52,7 +52,8 @@ export function isMet({ figure: name, below, is, all, keeps }, report, link, sta
   const { value, of } = figure(report, name ?? '');
   if (is !== undefined) return value === is;
   if (all) return value === of;
-  return typeof value === 'number' && below !== undefined && value < below;
+  // A value that is displayed as the limit is not below it.
+  return typeof value === 'number' && below !== undefined && Math.round(value * 100) / 100 < below;
 }
 
 /** Whether all is reached with no more changes than are allowed. @param {Puzzle} puzzle @param {Report} report @param {string} link @param {string} start */

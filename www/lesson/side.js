@@ -45,8 +45,15 @@ export class Side {
 
   /** @param {import('./course.js').Step} step @param {Report} report @param {Words} words @param {import('../element/engine.js').Offers} offers */
   showGivens(step, report, words, offers) {
-    this.heads.replaceChildren(...topicHeadings(report, words, offers));
+    // A replay names its topics itself.
+    const isReplay = this.#figure !== null && this.drawn.dataset.panel === 'records';
+    this.heads.replaceChildren(...(isReplay ? [] : topicHeadings(report, words, offers)));
     this.weights.replaceChildren(...(isAboutTraffic(step) ? weights(report, words) : []));
+  }
+
+  /** An element of the host's class, whatever its tag. */
+  newFigure() {
+    return new (/** @type {typeof import('../co-partition.js').CoPartition} */ (this.#host.constructor))();
   }
 
   #draw() {
@@ -59,7 +66,7 @@ export class Side {
     const { panel } = report.settings;
     setAttribute(this.drawn, 'data-panel', panel);
     const isNew = this.#figure === null;
-    const figure = (this.#figure ??= new (/** @type {typeof import('../co-partition.js').CoPartition} */ (this.#host.constructor))());
+    const figure = (this.#figure ??= this.newFigure());
     figure.controls = 'none';
     // Of a change one picture is enough; the other has the answer to every count.
     setAttribute(figure, 'data-first', panel === 'change');

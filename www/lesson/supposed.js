@@ -1,7 +1,7 @@
 // What people suppose, dotted, where the answer will stand: partitions, members and the keys of the first topic, and nothing that a guess is about.
 
 import { NARROW, lanesIn } from '../figure/rails.js';
-import { at } from './asked.js';
+import { at } from '../element/paths.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
 /** @typedef {import('../element/words.js').Words} Words */
@@ -49,8 +49,8 @@ const DRAWINGS = {
 const ONE_TOPIC = { kind: 'fan', draw: ({ keys, settings }, size) => fan(keys.rows.slice(0, FAN_KEYS).map(({ key }) => key ?? ''), numbers(settings.a.partitions), size) };
 
 /** @param {Report} report */
-function drawingOf({ settings, change }) {
-  const drawing = DRAWINGS[settings.panel] ?? DRAWINGS.mapping;
+function drawingOf({ settings, change, records }) {
+  const drawing = DRAWINGS[records?.story === 'join' ? 'consumers' : settings.panel] ?? DRAWINGS.mapping;
   return drawing.kind === 'lines' && settings.topics === 1 && !change ? ONE_TOPIC : drawing;
 }
 

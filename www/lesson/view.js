@@ -1,9 +1,11 @@
 // What a lesson shows beside its figure. All of it is made anew for each place: a button says what it does in `data-do`, and one listener hears them all.
 
+import { changedFields, settingsText } from '../figure/settings.js';
 import { el, sign } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 import { compared, figure, filled, guessesFor, isRight, told } from './asked.js';
 import { NEW } from './course.js';
+import { valueAt } from './values.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
 /** @typedef {import('../element/words.js').Words} Words */
@@ -15,6 +17,7 @@ import { NEW } from './course.js';
  * @property {import('./course.js').Step} step
  * @property {Report[]} reports of the question, and after each of its changes
  */
+/** @typedef {Now & {offers: import('../element/engine.js').Offers, choices: import('../element/engine.js').Choices}} Revealed */
 
 /** Up to so many are shown as cells to count. */
 const CELLS = 12;
@@ -55,18 +58,38 @@ export function question(now) {
     button('next', { class: 'quiet' }, words.text('lesson.skip')));
 }
 
-/** The answer beside the guess, what can be changed, and what to take home. @param {Now} now @param {import('../pkg/copartition.js').Sentence} sentence what the engine says */
+/** The answer to the step's own question; empty where the engine's headline gives it. @param {Now} now */
+export function headline(now) {
+  const { words, step, place: { change }, reports } = now;
+  if (change === step.bet && step.answer) return say(now, step.answer);
+  const path = change === step.bet ? step.figure : step.result;
+  const [id, value] = [`lesson.answer.${valueAt(path)?.id}`, told(figure(reports[change], path), words)];
+  return words.has(id) && value ? words.text(id, { value }) : '';
+}
+
+/** A change's button: the author's text, or else the settings that it makes. @param {Revealed} now @param {number} at from 1 */
+export function changeName(now, at) {
+  const { step, reports, choices } = now;
+  const { text, set } = step.changes[at - 1];
+  const fields = changedFields(reports[0].link, reports[at].link);
+  return say(now, text, at) || settingsText(fields, { ...now, report: reports[at] }, choices) || [...set].map((field) => field.join('=')).join(', ');
+}
+
+/** The answer beside the guess, what can be changed, and what to take home. @param {Revealed} now @param {import('../pkg/copartition.js').Sentence} sentence what the engine says */
 export function answer(now, { lead, rest }) {
   const { words, step, place, course } = now;
   const isLast = place.change >= step.changes.length || step.changes[place.change]?.type !== null;
+  const own = headline(now);
+  // The engine's headline explains a value, but not an answer that the author has written.
+  const why = own === '' ? rest : step.answer && place.change === step.bet ? [] : lead;
   const next = words.text(place.step < course.steps.length ? 'lesson.next' : 'lesson.end');
   return el('section', { class: 'found', 'data-answer': true },
     el('p', { class: 'lead' }, say(now, step.question)),
-    el('h2', { tabindex: -1 }, ...whole(lead)),
-    el('p', { class: 'why' }, ...whole(rest)),
+    el('h2', { tabindex: -1 }, ...whole(own ? [own] : lead)),
+    el('p', { class: 'why' }, ...whole(why)),
     ...(place.change === step.bet ? comparison(now) : []),
     ...(step.changes.length > 0 ? [changes(now)] : []),
-    el('div', { class: 'take', 'data-last': isLast }, el('p', {}, words.text('lesson.take')), el('strong', {}, say(now, step.take))),
+    step.take && el('div', { class: 'take', 'data-last': isLast }, el('p', {}, words.text('lesson.take')), el('strong', {}, say(now, step.take))),
     el('div', { class: 'ways' },
       button('back', { class: 'plain', 'aria-label': words.text('lesson.back') }, sign('left')),
       button('step', { class: isLast ? 'plain first' : 'plain' }, next, sign('right'))));
@@ -95,7 +118,7 @@ const markedChoice = (text, isCorrect, isChosen, words) => el('li', { 'data-corr
 /** Keys that line up, and those that do not. @param {number} on @param {number} of */
 const signs = (on, of) => el('span', { class: 'counted', 'aria-hidden': 'true' }, ...Array.from({ length: of }, (_, at) => sign(at < on ? 'on' : 'off')));
 
-/** One thing to change, in one or several goes: what each came to is shown once it was made. @param {Now} now */
+/** One thing to change, in one or several goes: what each came to is shown once it was made. @param {Revealed} now */
 function changes(now) {
   const { words, step, place, reports } = now;
   const result = (/** @type {number} */ change) => told(figure(reports[change], step.result), words);
@@ -106,10 +129,10 @@ function changes(now) {
     el('ol', {}, ...(step.bet > 0 || result(0) === '' ? [] : [el('li', {}, button('change', { 'data-change': 0, 'aria-pressed': place.change === 0 ? 'true' : 'false' }, el('b', {}, words.text('lesson.now')), el('span', {}, result(0))))]), ...goes));
 }
 
-/** @param {Now} now @param {import('./course.js').Change} change @param {number} at @param {(change: number) => string} result */
+/** @param {Revealed} now @param {import('./course.js').Change} change @param {number} at @param {(change: number) => string} result */
 function go(now, change, at, result) {
   const { words, place, reports } = now;
-  const text = say(now, change.text, at);
+  const text = changeName(now, at);
   if (change.type !== null) {
     const typed = place.change === at ? reports[at].keys.rows[0]?.key ?? '' : '';
     return el('li', { class: 'typed' }, el('form', { 'data-do': 'type' },

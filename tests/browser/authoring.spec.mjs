@@ -1,0 +1,71 @@
+// What an author makes by clicking: a lesson, and the form of an embedded figure.
+
+import { act, axe, copiesOnlyAtPress, expect, menu, open, panel, settled, test } from './support.mjs';
+
+const button = (scope, name) => scope.getByRole('button', { name });
+
+async function capture(page) {
+  await menu(page, 'share');
+  await act(page, 'add-to-lesson').click();
+  await expect(page.locator('.compose fieldset').last().locator('canvas').first()).toBeVisible();
+  return page.locator('.compose fieldset').last();
+}
+
+test('a two-step lesson with own keys needs no syntax', async ({ page }) => {
+  await open(page, 'v1:a=4&b=5&a.name=rides&b.name=fares&rows=oslo,6;bergen,3;bodo,1', false);
+  const first = await capture(page);
+  await first.locator('input[data-field="b"]').fill('4');
+  await button(first, 'Add as a change to try').click();
+  await expect(first.locator('.recorded li')).toContainText(['fares: 4 partitions → 3 of 3']);
+  await expect(first.locator('input[data-field="b"]')).toHaveValue('5');
+  await button(page, 'Add another view').click();
+  await panel(page, 'load');
+  const second = await capture(page);
+  await second.getByLabel('Value to guess').selectOption({ label: 'idle consumers' });
+  await expect(second.getByLabel('Question')).toHaveValue('How many consumers are idle?');
+  await second.locator('input[data-field="members"]').fill('7');
+  await button(second, 'Ask about this instead').click();
+  await expect(second).toContainText('Correct answer: 2 of 7');
+  await axe(page, 'co-partition');
+
+  await button(page, 'Start lesson').click();
+  await button(page, 'Skip to the answer').click();
+  await button(page, 'fares: 4 partitions').click();
+  await expect(page.locator('[data-answer] h2')).toHaveText('All 3 keys have matching partitions.');
+  await button(page, 'Next question').click();
+  await button(page, 'Skip to the answer').click();
+  await expect(page.locator('[data-answer] h2')).toHaveText('Idle consumers: 2 of 7.');
+});
+
+test('a draft from 2e7c920 opens whole', async ({ page }) => {
+  const step = { link: 'v1:a=12', lead: 'L', question: 'Q', figure: 'load.a.gini', guesses: ['0-9%'], take: 'T' };
+  const draft = { title: 'Old', steps: [{ ...step, changes: ['rows=x'], texts: ['X'], bet: 1 }] };
+  const saved = JSON.stringify({ text: JSON.stringify(draft), base: '' });
+  await page.addInitScript((saved) => localStorage.setItem('copartition:lesson-draft', saved), saved);
+  await open(page, '', false);
+  await capture(page);
+  await expect(page.getByLabel('Value to guess').first()).toHaveValue('load.a.gini');
+  const { text } = JSON.parse(await page.evaluate(() => localStorage.getItem('copartition:lesson-draft')));
+  expect(JSON.parse(text)).toEqual({ ...draft, steps: [...draft.steps, expect.objectContaining({ link: 'v1:' })] });
+});
+
+test('the embed dialog asks about assumed values, and previews a size and controls', async ({ page }) => {
+  await open(page, 'v1:rows=x;y&assumed=b', false);
+  await copiesOnlyAtPress(page);
+  await menu(page, 'share');
+  await act(page, 'embed').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('Assumed from the example');
+  await expect(act(page, 'copy-frame')).toHaveCount(0);
+  await act(page, 'accept-assumed').click();
+  await button(dialog, 'Compact').click();
+  await button(dialog, 'Choose').click();
+  await dialog.getByRole('checkbox', { name: 'market-updates', exact: true }).uncheck();
+  await expect(dialog.locator('[data-control]')).toHaveCount(1);
+  await settled(page);
+  await axe(page, 'co-partition');
+  await act(page, 'copy-frame').click();
+  await expect(dialog.locator('textarea')).toHaveValue(/\?compact=&amp;controls=b#v1:rows=x;y" .* height="420"/);
+  await act(page, 'copy-element').click();
+  await expect(dialog.locator('textarea')).toHaveValue(/<co-partition link="v1:rows=x;y" compact controls="b">/);
+});

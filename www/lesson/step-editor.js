@@ -1,0 +1,174 @@
+// One step in the lesson editor: its chart, the value to guess, its texts and its changes.
+
+import { linkField } from '../element/engine.js';
+import { offeredFields } from '../element/form.js';
+import { fromFragment } from '../element/link.js';
+import { changedFields, settingOf, settingsText } from '../figure/settings.js';
+import { el, setAttribute, setText } from '../ui/dom.js';
+import { figure, told } from './asked.js';
+import { FormField, action } from './form-field.js';
+import { fieldsIn, linkWith } from './place.js';
+import { VALUES, valueAt, valuesOf } from './values.js';
+
+/** @typedef {import('../element/engine.js').Report} Report */
+/**
+ * A step as a lesson file has it. Fields without a control are kept as they are.
+ * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], texts?: string[], bet?: number, take?: string}} Draft
+ */
+/**
+ * @typedef {object} Tools
+ * @property {import('../element/words.js').Words} words
+ * @property {import('../element/engine.js').Offers} offers
+ * @property {import('../element/engine.js').Choices} choices
+ * @property {string} theme
+ * @property {(link: string) => Report} evaluate
+ */
+
+/** The fields that are typed. A list has one item per line. */
+const TEXTS = /** @type {const} */ (['lead', 'question', 'take', 'link']);
+const LISTS = /** @type {const} */ (['guesses', 'changes']);
+
+/** @param {string} link @param {string} fields */
+const withFields = (link, fields) => linkWith(new Map([...fieldsIn(link), ...fieldsIn(fields)]));
+
+export class StepEditor {
+  #step;
+  #onEdit;
+  #tools;
+  #chart;
+  /** The link that the chart was given last. */
+  #given = '';
+  #value = new FormField(el('select'), (path) => this.#chooseValue(path));
+  #fields;
+  #legend = el('legend');
+  #answer = el('p', { class: 'why' });
+  #changes = el('ul', { class: 'recorded' });
+  #pending = el('div', { class: 'pending', role: 'status' });
+  #summary = el('summary');
+  #remove;
+
+  /**
+   * @param {Draft} step edited in place @param {import('../co-partition.js').CoPartition} chart @param {() => Tools} tools
+   * @param {(isFinal: boolean) => void} onEdit @param {() => void} onRemove
+   */
+  constructor(step, chart, tools, onEdit, onRemove) {
+    this.#step = step;
+    this.#chart = chart;
+    this.#tools = tools;
+    this.#onEdit = onEdit;
+    const fields = (this.#fields = Object.fromEntries([
+      ...TEXTS.map((name) => [name, this.#field(name, el('input', { type: 'text' }))]),
+      ...LISTS.map((name) => [name, this.#field(name, el('textarea', { rows: 3, spellcheck: 'false' }))]),
+    ]));
+    this.#remove = action(onRemove);
+    chart.compact = true;
+    chart.addEventListener('cp-render', () => this.#showPending());
+    const [lead, question, take, link, guesses, changes] = [...TEXTS, ...LISTS].map((name) => fields[name].element);
+    const advanced = el('details', {}, this.#summary, lead, guesses, changes, link);
+    const texts = el('div', {}, this.#value.element, this.#answer, question, take, advanced, this.#remove);
+    this.element = el('fieldset', {}, this.#legend, el('div', {}, chart, this.#pending, this.#changes), texts);
+  }
+
+  /** @param {(typeof TEXTS)[number] | (typeof LISTS)[number]} name @param {HTMLInputElement | HTMLTextAreaElement} input */
+  #field(name, input) {
+    return new FormField(input, async (text, isFinal) => {
+      const lines = text.split('\n').map((line) => line.trim());
+      if (name === 'guesses' || name === 'changes') this.#step[name] = lines.filter(Boolean);
+      // A whole URL and a compressed link are accepted too.
+      else if (name === 'link') this.#step.link = (await fromFragment(text.trim().replace(/^[^#]*#/, ''))).text;
+      else this.#step[name] = text.trim();
+      this.#onEdit(isFinal);
+    });
+  }
+
+  /** Asks about another value, in a panel that shows it. A question that the author wrote stays. @param {string} path */
+  #chooseValue(path) {
+    const [step, { words, evaluate }, value] = [this.#step, this.#tools(), valueAt(path)];
+    const old = valueAt(step.figure ?? VALUES[0].path);
+    if (!value || value === old) return;
+    if (!step.question || (old && step.question === words.text(`lesson.question.${old.id}`)))
+      step.question = words.text(`lesson.question.${value.id}`);
+    step.figure = path;
+    const { panel } = evaluate(step.link).settings;
+    if (!value.panels.includes(panel)) step.link = withFields(step.link, `panel=${value.panels[0]}`);
+    if (value.id === 'missed') step.link = withFields(step.link, 'story=join');
+    this.#onEdit(true);
+  }
+
+  /** Fields with their values in a report, and the value to guess there. @param {string[]} fields @param {Report} report */
+  #describe(fields, report) {
+    const { words, offers, choices } = this.#tools();
+    const result = told(figure(report, this.#step.figure ?? VALUES[0].path), words);
+    return [settingsText(fields, { report, words, offers }, choices), result].filter(Boolean).join(' → ');
+  }
+
+  /** Offers to keep what the author has changed in the chart. */
+  #showPending() {
+    const [step, tools, report] = [this.#step, this.#tools(), this.#chart.report];
+    const fields = report ? changedFields(tools.evaluate(step.link).link, report.link) : [];
+    const say = (/** @type {string} */ id) => tools.words.text(`lesson.make.${id}`);
+    if (!report || fields.length === 0) return this.#pending.replaceChildren(el('p', { class: 'why' }, say('record')));
+    const valueOf = (/** @type {string} */ field) => settingOf(field, { ...tools, report }, tools.choices).value;
+    const change = fields.map((field) => linkField(field, valueOf(field))).join('&');
+    const keep = (/** @type {Partial<Draft>} */ edit) => {
+      Object.assign(step, edit);
+      this.#given = '';
+      this.#onEdit(true);
+      this.#value.input.focus({ preventScroll: true });
+    };
+    this.#pending.replaceChildren(
+      el('b', {}, this.#describe(fields, report)),
+      action(() => keep({ changes: [...(step.changes ?? []), change] }), say('addChange'), true),
+      action(() => keep({ link: withFields(step.link, change) }), say('startHere')),
+    );
+  }
+
+  /** @param {number} index */
+  #removeChange(index) {
+    const step = this.#step;
+    for (const list of [step.changes, step.texts]) list?.splice(index, 1);
+    if (step.bet && step.bet > index) step.bet -= 1;
+    this.#onEdit(true);
+    this.#value.input.focus({ preventScroll: true });
+  }
+
+  /** @param {number} number from 1 @param {(field: string) => string} issueOf */
+  update(number, issueOf) {
+    const [step, chart, { words, theme, evaluate }] = [this.#step, this.#chart, this.#tools()];
+    const say = (/** @type {string} */ id, values = {}) => words.text(`lesson.make.${id}`, values);
+    const report = evaluate(step.link);
+    setAttribute(chart, 'lang', words.lang);
+    chart.dataset.panel = report.settings.panel;
+    chart.theme = theme;
+    chart.controls = offeredFields(report).join(' ');
+    if (this.#given !== step.link) chart.link = this.#given = step.link;
+
+    const path = step.figure ?? VALUES[0].path;
+    const options = new Map(valuesOf(report).map(({ id, path }) => [path, say(id)]));
+    if (!options.has(path)) options.set(path, path);
+    this.#value.input.replaceChildren(...[...options].map(([value, name]) => el('option', { value }, name)));
+    const asked = figure(step.bet ? evaluate(withFields(step.link, step.changes?.[step.bet - 1] ?? '')) : report, path);
+    const issue = asked.value === undefined ? words.text('lesson.bad.no-figure', { given: path }) : issueOf('figure');
+    this.#value.update(say('figure'), path, issue);
+    this.#value.input.value = path;
+    setText(this.#answer, told(asked, words) && say('answer', { value: told(asked, words) }));
+
+    for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
+    for (const name of LISTS) this.#fields[name].update(say(name), [step[name] ?? []].flat().join('\n'), issueOf(name));
+    // An error must not be hidden in the closed section.
+    this.element.querySelector('details:has([aria-invalid])')?.setAttribute('open', '');
+    const rows = (step.changes ?? []).map((change, index) => {
+      const after = evaluate(withFields(step.link, change));
+      const fields = changedFields(report.link, after.link);
+      const text = fields.length > 0 ? this.#describe(fields, after) : change;
+      const remove = action(() => this.#removeChange(index), '×');
+      remove.ariaLabel = say('removeChange', { change: text });
+      return el('li', {}, el('span', {}, text), remove);
+    });
+    this.#changes.replaceChildren(...rows);
+    this.#changes.ariaLabel = words.text('lesson.change');
+    setText(this.#legend, say('step', { n: number }));
+    setText(this.#summary, say('advanced'));
+    setText(this.#remove, say('remove'));
+  }
+}
