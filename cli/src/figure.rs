@@ -2,6 +2,8 @@
 
 mod compose;
 #[cfg(test)]
+mod essay_tests;
+#[cfg(test)]
 mod tests;
 
 use std::collections::BTreeMap;
@@ -50,9 +52,16 @@ impl Order {
             Source::Preset(id, link) => ("preset", *id, *link),
             Source::Link(link) => ("link", link.as_str(), link.as_str()),
         };
-        let &Self { panel, lang, theme, width, picture, .. } = self;
-        let figure =
-            Figure::new(Asked { link: link.to_owned(), panel, lang, theme, width: width.map(f64::from), picture });
+        let &Self { panel, lang, theme, width, picture, compact, .. } = self;
+        let figure = Figure::new(Asked {
+            link: link.to_owned(),
+            panel,
+            lang,
+            theme,
+            width: width.map(f64::from),
+            picture,
+            compact,
+        });
         for issue in figure.issues() {
             eprintln!("warning: {}", terminal::escape(&format!("{}: {}", issue.field, issue.text)));
         }
@@ -64,6 +73,8 @@ impl Order {
             panel.map(|panel| ("panel", panel.id())),
             lang.map(|lang| ("lang", lang.id())),
             theme.map(|theme| ("theme", theme.id())),
+            self.controls.as_deref().map(|controls| ("controls", controls)),
+            compact.then_some(("compact", "")),
         ];
         let set = set.into_iter().flatten().map(|(name, value)| format!(" {name}=\"{}\"", escape(value)));
         figure.files(name, &format!("<co-partition{}>\n", set.collect::<String>()), "</co-partition>\n")

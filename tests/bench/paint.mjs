@@ -21,7 +21,10 @@ const SETTLED = 1500;
 /** In a page, before its own scripts. */
 function watch() {
   addEventListener('cp-ready', () => performance.mark('ready'));
-  window.longest = 0;
+  window.longest = window.shift = 0;
+  new PerformanceObserver((shifts) => {
+    for (const { value } of shifts.getEntries()) window.shift += value;
+  }).observe({ type: 'layout-shift' });
   new PerformanceObserver((tasks) => {
     window.longest = Math.max(window.longest, ...tasks.getEntries().map(({ duration }) => duration));
   }).observe({ type: 'longtask' });
@@ -55,9 +58,10 @@ async function load(chrome, address, kind) {
     if (kind) await tab.waitForTimeout(SETTLED);
     const names = ['first-paint', ...(kind ? ['ready'] : [])];
     await tab.waitForFunction((names) => names.every((name) => performance.getEntriesByName(name).length > 0), names, { polling: 200 });
-    const [longest, paint, live] = await tab.evaluate((names) => [window.longest, ...names.map((name) => performance.getEntriesByName(name)[0].startTime)], names);
+    const [longest, shift, paint, live] = await tab.evaluate((names) => [window.longest, window.shift, ...names.map((name) => performance.getEntriesByName(name)[0].startTime)], names);
     if (kind === 'site' && await tab.locator('.fallback svg').count() === 0) throw new Error(`${address} has no chart in its first paint`);
-    return { paint, live, longest, press: kind === 'site' ? await tab.evaluate(pressLoad) : undefined };
+    const engines = await tab.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.wasm')).length);
+    return { paint, live, longest, shift, engines, press: kind === 'site' ? await tab.evaluate(pressLoad) : undefined };
   } finally {
     await context.close();
   }
@@ -71,6 +75,7 @@ export async function firstPaints(chrome, rounds) {
     site: [now.origin, 'site'],
     bare: [`${now.origin}/bare`, 'phone'],
     phone: [now.origin, 'phone'],
+    essay: [`${now.origin}/essay/index.html`, 'phone'],
     frame: [`${now.origin}/embed.html#v1:b=12`, 'phone'],
   };
   const taken = Object.fromEntries(Object.keys(pages).map((name) => [name, []]));

@@ -106,6 +106,7 @@ for (const [name, keys, least] of [['few', '100,000 distinct keys', 3], ['many',
 const limits = [
   ['page interactive on a phone vs a bare page', 2.5, paints.phone.live / paints.bare.live],
   ['`embed.html#v1:b=12` interactive on a phone vs a bare page', 3, paints.frame.live / paints.bare.live],
+  ['the essay\'s first figure on a phone vs `embed.html`', 1, paints.essay.live / paints.frame.live],
   ['a full update with 50 topics vs 2', 5, changes.topics[1].whole / changes.topics[0].whole],
 ].map(([what, most, ratio]) => [what, `${most} ×`, ...outcome(ratio, most, ratio <= most)]);
 
@@ -148,6 +149,7 @@ const paintsTable = table(
     bare: 'phone: a bare page whose script fetches 300 KB',
     phone: 'phone: the site',
     frame: 'phone: `embed.html#v1:b=12`',
+    essay: 'phone: the essay',
   }).map(([name, said]) => [said, ...['paint', 'live', 'longest', 'press'].map((what) => (paints[name][what] ? number(paints[name][what]) : ''))]),
 );
 
@@ -252,6 +254,8 @@ ${table(
 Milliseconds from navigation start, with a fresh browser process, no cache and a local server; 15 loads each. The phone is 390 px wide, with 4× CPU throttling, 9 Mbit/s, 60 ms latency and gzip.
 
 ${paintsTable}
+
+While it loads, the essay has a cumulative layout shift of ${paints.essay.shift.toFixed(3)}. Engine downloads: ${paints.essay.engines}.
 
 ## Files
 

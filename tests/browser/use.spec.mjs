@@ -152,7 +152,7 @@ test("everything by keyboard alone", async ({ page }) => {
   await expect(sentence(page)).toContainText("misses 96% of the traffic");
   const tab = page.locator('[role="tab"][aria-selected="true"]');
   await tab.focus();
-  for (const next of ["alignment", "load", "consumers", "plan", "redis", "mapping"]) {
+  for (const next of ["records", "alignment", "load", "consumers", "plan", "redis", "mapping"]) {
     await page.keyboard.press("ArrowRight");
     await expect(page.locator(`[role="tab"][data-panel="${next}"]`)).toBeFocused();
     await expect(page.locator(`[data-side="${next}"]`)).toBeVisible();
@@ -173,7 +173,7 @@ test("a menu opens by keyboard, and Escape or a choice gives the focus back to i
   }
   // The page's own link is part of the menu.
   await (await menu(page, "settings")).locator('[data-act="keep"]').press("Tab");
-  await expect(page.locator("#help")).toBeFocused();
+  await expect(page.locator("#essay")).toBeFocused();
   await page.locator('[data-menu="examples"]').press("Enter");
   for (const key of ["Tab", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
