@@ -212,7 +212,8 @@ impl Gatherer {
         (table.into_format(key, format), seen.map(|seen| seen.into_format(0, format)))
     }
 
-    /// Reads binary keys of eight bytes as the numbers that `LongSerializer` wrote. [`Table::key_format`] says whether it did.
+    /// Decodes keys as the numbers that `LongSerializer` wrote, if every key has eight bytes and at least one is not printable UTF-8.
+    /// It is off by default. [`Table::key_format`] says whether the keys were decoded.
     #[must_use]
     pub fn decoding_longs(self, decodes_longs: bool) -> Self {
         Self { decodes_longs, ..self }

@@ -46,7 +46,7 @@ pub struct KeyRow {
     pub key: Option<String>,
     /// The label of the row's key in topic B, if the topics are keyed differently and that key is not null.
     pub key_b: Option<String>,
-    /// The key's weight.
+    /// The key's traffic in the input's own unit, such as records or bytes; 1 for a key that is listed once without a weight.
     pub weight: f64,
     /// Its share of [`Keys::weight`]; `None` for the null key and skipped keys.
     pub share: Option<f64>,
@@ -95,7 +95,7 @@ pub struct Mapping {
     pub bands: u32,
     /// The number of pairs of partitions that have keys.
     pub pairs: u32,
-    /// The share of the traffic, or of the keys, that the rendered bands cover.
+    /// The share that the rendered bands cover: of the traffic, or of the keys if the link has `by=keys`.
     pub covers: f64,
 }
 

@@ -20,7 +20,7 @@ mod difference;
 mod load;
 mod tags;
 
-pub use command::{CommandReport, CommandRow, Word};
+pub use command::{CommandReport, CommandRow, MAX_COMMANDS, MAX_WORDS, Word};
 pub use difference::DifferenceRow;
 use load::Slots;
 pub use load::{MasterRow, SlotRow, TagRow};

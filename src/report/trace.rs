@@ -54,7 +54,7 @@ pub struct TraceSide {
     pub dividend: Option<f64>,
     /// The divisor, usually the partition count; `None` if the partitioner uses hash ranges.
     pub divisor: Option<f64>,
-    /// The signed remainder, or the quotient for a partitioner that uses it; `None` for unequal hash ranges.
+    /// The result of the division, before a negative one is mapped to a partition; `None` if shards have unequal hash ranges.
     pub remainder: Option<i32>,
     /// The partition; `None` if the key has no fixed partition.
     pub partition: Option<u32>,

@@ -192,7 +192,7 @@ export interface SlotRow {
      */
     share: number | null;
     /**
-     * The [`label()`] of the heaviest key that has a Redis key in the slot.
+     * The [`label()`] of the slot's heaviest key, before a pattern is applied: `BBCA` for `market:BBCA`.
      */
     key: string;
 }
@@ -278,7 +278,7 @@ export interface KeyRow {
      */
     keyB: string | null;
     /**
-     * The key's weight.
+     * The key's traffic in the input's own unit, such as records or bytes; 1 for a key that is listed once without a weight.
      */
     weight: number;
     /**
@@ -2478,7 +2478,7 @@ export interface Mapping {
      */
     pairs: number;
     /**
-     * The share of the traffic, or of the keys, that the rendered bands cover.
+     * The share that the rendered bands cover: of the traffic, or of the keys if the link has `by=keys`.
      */
     covers: number;
 }
@@ -3311,7 +3311,7 @@ export interface Report {
      */
     panelFixes: Fix[];
     /**
-     * The layout of the mapping chart.
+     * The layout of the chart that connects each key's partition in topic A to its partition in topic B. The partitions are in [`Self::keys`].
      */
     mapping: Mapping;
     /**
@@ -3615,7 +3615,7 @@ export interface TraceSide {
      */
     divisor: number | null;
     /**
-     * The signed remainder, or the quotient for a partitioner that uses it; `None` for unequal hash ranges.
+     * The result of the division, before a negative one is mapped to a partition; `None` if shards have unequal hash ranges.
      */
     remainder: number | null;
     /**

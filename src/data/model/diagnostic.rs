@@ -30,7 +30,7 @@ pub enum Code {
     BrokenJson,
     /// A JSON row differs in type from the first rows: a scalar among objects, an object among scalars, or text after the array.
     OtherJson,
-    /// A line in or around a printed table is not one of its rows.
+    /// A line of a printed table, such as psql's, is neither a row nor a part of its frame. The line is skipped.
     NotARow,
     /// A value in a text file has a NUL byte.
     NulByte,

@@ -48,7 +48,7 @@ pub struct SlotRow {
     pub keys: u32,
     /// The slot's share of the load.
     pub share: Option<f64>,
-    /// The [`label()`] of the heaviest key that has a Redis key in the slot.
+    /// The [`label()`] of the slot's heaviest key, before a pattern is applied: `BBCA` for `market:BBCA`.
     pub key: String,
 }
 
