@@ -8,6 +8,7 @@ async function capture(page) {
   await menu(page, 'share');
   await act(page, 'add-to-lesson').click();
   await expect(page.locator('.compose fieldset').last().locator('canvas').first()).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Create a lesson', exact: true })).toBeFocused();
   return page.locator('.compose fieldset').last();
 }
 

@@ -75,8 +75,13 @@ export class Composer {
     if (this.#draft.steps.length === 0) this.#draft.steps.push(stepFor(tools.evaluate('v1:'), tools.words));
     this.#linked = text;
     this.#render();
-    // The last step is the one that was just added.
-    if (isNew && this.#editors.size > 1) requestAnimationFrame(() => this.#steps.lastElementChild?.scrollIntoView());
+    if (isNew) requestAnimationFrame(() => this.#enter());
+  }
+
+  /** Takes the focus from the page that the editor replaced, and shows the step that was just added. */
+  #enter() {
+    if (!this.element.matches(':focus-within')) this.#heading.focus({ preventScroll: true });
+    if (this.#editors.size > 1) this.#steps.lastElementChild?.scrollIntoView();
   }
 
   #render() {

@@ -1,6 +1,7 @@
 // The values that the editor offers to ask about. A lesson file may name any other path of the report.
 
 import { at } from '../element/paths.js';
+import { linkWith, scenarioIn } from './place.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
 /**
@@ -40,7 +41,6 @@ export function stepFor(report, words) {
   const known = valuesOf(report).filter(({ path }) => typeof at(report, path.split(' of ')[0]) === 'number');
   const shown = known.find(({ panels }) => panels.includes(report.settings.panel));
   const { id, path } = shown ?? known[0] ?? VALUES[0];
-  const fields = report.link.slice('v1:'.length).split('&');
-  const link = `v1:${fields.filter((field) => !/^(lang|theme)=/.test(field)).join('&')}`;
+  const link = linkWith(scenarioIn(report.link));
   return { link, question: words.text(`lesson.question.${id}`), figure: path, guesses: [], changes: [], take: '' };
 }

@@ -1,9 +1,8 @@
 // What an animated export shows: which story the page has to tell, and the shots of each.
 
-import { linkField } from '../element/engine.js';
 import { changedFields } from '../figure/settings.js';
 import { STILL, durationOf, holdOf } from '../records/timing.js';
-import { STEP, settingsOf } from '../state/scenario.js';
+import { STEP, fromLink, linkOf, settingsOf } from '../state/scenario.js';
 
 /**
  * @typedef {object} Shot One frame.
@@ -68,14 +67,12 @@ function change(kind, before, after) {
  */
 export function storyOf({ report, state: { scenario, overlay, past }, fix }) {
   const { link, records, plan, settings } = report;
-  const withFields = (/** @type {[string, string][]} */ fields) =>
-    [link, ...fields.map(([field, text]) => linkField(field, text))].join('&');
-  const previewed = overlay?.kind === 'preview' ? withFields(overlay.fields) : null;
+  const previewed = overlay?.kind === 'preview' ? linkOf(fromLink(link), overlay.fields) : null;
   if (records) return records.steps > 0 ? replay(link, records) : null;
   if (settings.panel === 'lag') return plan?.lag ? lag(link, plan.lag.phases.at(-1)?.until ?? 0) : null;
   if (previewed) return change('fix', link, previewed);
   const last = past.filter((earlier) => settingsOf(earlier.link) !== settingsOf(link)).at(-1);
   if (last?.data === scenario.data && changedFields(last.link, link).length > 0)
     return change('change', `${last.link}&panel=${settings.panel}`, link);
-  return fix?.set.length ? change('fix', link, withFields(fix.set)) : null;
+  return fix?.set.length ? change('fix', link, linkOf(fromLink(link), fix.set)) : null;
 }
