@@ -49,6 +49,15 @@ test("odd keys of 2,000 characters survive the address bar and a reload", async 
   expect([await table(page, "mapping"), await link(page)]).toEqual(before);
 });
 
+test("Back restores the field that has the focus", async ({ page }) => {
+  await open(page);
+  await field(page, "b").fill("12");
+  await expect.poll(() => hash(page)).toContain("b=12");
+  await page.goBack();
+  await expect(field(page, "b")).toBeFocused();
+  await expect(field(page, "b")).toHaveValue("8");
+});
+
 test("Back undoes what was done step by step, and Forward does it again", async ({ page }) => {
   await open(page);
   await panel(page, "load");

@@ -2,6 +2,7 @@
 
 import { Compact } from '../figure/compact.js';
 import { Frame } from '../figure/frame.js';
+import { stopTyping } from '../ui/controls.js';
 import { actionsOf } from './actions.js';
 import { Charts } from './charts.js';
 import { choices } from './engine.js';
@@ -114,6 +115,7 @@ export class Controller {
   restore(link, beside) {
     const restored = this.store.restore(link, beside, () => {
       this.pointer.held = null;
+      stopTyping(this.#root);
       if (this.#failure) return this.connect();
       // The same panel keeps its height.
       if (!this.room.isTaken || this.store.panel !== this.session.report?.settings.panel) this.#reserve();

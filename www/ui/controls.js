@@ -6,6 +6,14 @@ import { enterAt, oneStop } from './one-stop.js';
 
 /** @typedef {(field: string, text: string) => void} Edit */
 
+/** Fields whose text the user has typed. @type {WeakSet<Element>} */
+const typed = new WeakSet();
+
+/** Lets the focused field show a value that was not typed, as after Back. @param {ShadowRoot} root */
+export function stopTyping({ activeElement }) {
+  if (activeElement) typed.delete(activeElement);
+}
+
 /**
  * Shows a value in a field, but never over what is being typed into it.
  * @param {HTMLInputElement | HTMLTextAreaElement} input
@@ -14,16 +22,19 @@ import { enterAt, oneStop } from './one-stop.js';
 export function showIn(input, shown) {
   input.dataset.shown = shown;
   const root = /** @type {Document | ShadowRoot} */ (input.getRootNode());
-  if (root.activeElement !== input && input.value !== shown) input.value = shown;
+  const isTyping = root.activeElement === input && typed.has(input);
+  if (!isTyping && input.value !== shown) input.value = shown;
 }
 
 /**
- * Lets a field show its value again once it is left.
+ * Keeps what is typed into a field, and shows its value again once it is left.
  * @param {HTMLInputElement | HTMLTextAreaElement} input
  * @param {AbortSignal} signal
  */
 export function settleOnBlur(input, signal) {
+  input.addEventListener('input', () => typed.add(input), { signal });
   input.addEventListener('blur', () => {
+    typed.delete(input);
     if (input.dataset.shown !== undefined && input.value !== input.dataset.shown) input.value = input.dataset.shown;
   }, { signal });
 }
