@@ -81,10 +81,11 @@ fn shared(context: &Context, comparison: Option<&Comparison>, mut issues: Vec<Is
     let (link, link_complete) = link::write(scenario);
     let no_owners = Default::default();
     let owners = if scenario.lacks(Assumed::Consumers) { &no_owners } else { &consumers.owners };
+    let all_match = alignment.keys > 0 && alignment.undecided == 0 && alignment.keys_apart == 0;
     places.tell(&mut issues);
     Ok(Report {
-        evidence: evidence::report(scenario, found, &alignment, &consumers, *rows, budget)?,
-        verdict: verdict::report(scenario, &alignment, &consumers, budget)?,
+        evidence: evidence::report(scenario, found, &consumers, *rows, budget)?,
+        verdict: verdict::report(scenario, all_match, Some(&consumers), budget)?,
         keys: keys::report(context, owners, mapping.form == "lines")?,
         redis: redis::report(scenario, None, 0..0, budget)?,
         observed,

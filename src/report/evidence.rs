@@ -7,7 +7,7 @@ use alloc::{borrow::ToOwned, collections::BTreeMap, rc::Rc, string::String, vec:
 
 use serde::Serialize;
 
-use super::{AlignmentReport, ConsumersReport, Verdict, label, verdict};
+use super::{ConsumersReport, Verdict, label, verdict};
 use crate::{
     cache::{Budget, Job, Sliced},
     key::Format,
@@ -169,7 +169,6 @@ const MANY: usize = 200_000;
 pub(super) fn report(
     scenario: &Scenario,
     [mut a, mut b]: [Option<Found>; 2],
-    alignment: &AlignmentReport,
     consumers: &ConsumersReport,
     listed: usize,
     budget: &Budget,
@@ -184,7 +183,12 @@ pub(super) fn report(
         }
         mark_alike(written, id, &mut found.candidates);
     }
-    let verdict = taken.filter(|_| !scenario.single).map(|taken| verdict::report(&taken, alignment, consumers, budget));
+    let all_match = [&a, &b].into_iter().flatten().all(|found| found.together == Some(found.observed));
+    let verdict = taken.filter(|_| !scenario.single).map(|taken| {
+        // The assignment was computed for the configured topics.
+        let is_as_configured = taken.a == scenario.a && taken.b == scenario.b;
+        verdict::report(&taken, all_match, is_as_configured.then_some(consumers), budget)
+    });
     let [seen_a, seen_b] = &scenario.seen;
     Ok(Evidence { verdict: verdict.transpose()?, join: join(seen_a, seen_b), causes: Vec::new(), a, b })
 }

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 pub use super::fix::Fix;
 use super::{
-    AlignmentReport, ConsumersReport,
+    ConsumersReport,
     conditions::{Conditions, is_needed, same_format, write_alike},
     fix::pair,
 };
@@ -62,17 +62,17 @@ pub struct Light {
     pub needed: bool,
 }
 
+/// `all_match` is whether every key has the same partition in both topics. `consumers` is `None` if the assignment is unknown.
 pub(super) fn report(
     scenario: &Scenario,
-    alignment: &AlignmentReport,
-    consumers: &ConsumersReport,
+    all_match: bool,
+    consumers: Option<&ConsumersReport>,
     budget: &Budget,
 ) -> Sliced<Verdict> {
     let Scenario { a, b, rows, .. } = scenario;
     let same_bytes = same_format(scenario, a, b) || write_alike(rows, &[a.written(), b.written()], budget)?;
     let lights = lights(scenario, consumers);
     let off = |light: &&Light| light.needed && !light.on;
-    let all_line_up = alignment.keys > 0 && alignment.undecided == 0 && alignment.keys_apart == 0;
     let differs = |id| lights.iter().filter(off).any(|light| light.id == id);
     let [count, bytes, hash, parted] = ["count", "key", "partitioner", "consumers"].map(differs);
     let id = match scenario.join {
@@ -83,7 +83,7 @@ pub(super) fn report(
                 "aligned"
             }
         }
-        Join::Keyed if all_line_up => "aligned-by-luck",
+        Join::Keyed if all_match => "aligned-by-luck",
         _ if bytes && !scenario.keyed_alike() => "key-differs",
         Join::Keyed if count => "count-differs",
         _ if bytes => "bytes-differ",
@@ -92,7 +92,8 @@ pub(super) fn report(
     };
     // Where keys do not match, an assignor would help only those that match by chance; a share group has to go regardless.
     let needs_assignor = scenario.share_group || matches!(id, "parted-consumers" | "aligned-by-luck" | "not-needed");
-    let fixes = pair::propose(scenario, consumers.keeper.filter(|_| needs_assignor && has_group(scenario)));
+    let keeper = consumers.and_then(|consumers| consumers.keeper);
+    let fixes = pair::propose(scenario, keeper.filter(|_| needs_assignor && has_group(scenario)));
     Ok(Verdict { id, lights, fixes, same_bytes })
 }
 
@@ -101,14 +102,11 @@ fn has_group(scenario: &Scenario) -> bool {
     scenario.share_group || !scenario.lacks(Assumed::Consumers)
 }
 
-fn lights(scenario: &Scenario, consumers: &ConsumersReport) -> Vec<Light> {
+fn lights(scenario: &Scenario, consumers: Option<&ConsumersReport>) -> Vec<Light> {
     let Conditions([columns, bytes, count, partitioner]) = Conditions::of(scenario);
-    let one_consumer = consumers.lined_up_parted == 0 && !scenario.share_group;
+    let one_consumer = consumers.is_none_or(|consumers| consumers.lined_up_parted == 0) && !scenario.share_group;
+    let checks_group = scenario.share_group || (consumers.is_some() && has_group(scenario));
     [("key", columns && bytes), ("count", count), ("partitioner", partitioner), ("consumers", one_consumer)]
-        .map(|(id, on)| Light {
-            id,
-            on,
-            needed: is_needed(id, scenario.join) && (id != "consumers" || has_group(scenario)),
-        })
+        .map(|(id, on)| Light { id, on, needed: is_needed(id, scenario.join) && (id != "consumers" || checks_group) })
         .into()
 }

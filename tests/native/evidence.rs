@@ -52,6 +52,21 @@ fn writers(found: &Found) -> Vec<(&str, u32, u32)> {
 }
 
 #[test]
+fn the_verdict_is_that_of_the_identified_settings() {
+    let keys = keys(200, 7);
+    let verdict = |link: &str, client: &str, count: u32| {
+        let (mut scenario, _) = link::read(link, None);
+        scenario.seen[0] = Rc::new(of(&keys, |_, key| place(client, key, count)));
+        report(&scenario, Vec::new()).evidence.verdict.unwrap().id
+    };
+    // As configured, every key matches.
+    assert_eq!(verdict("v1:a=6&b=6", "confluent-kafka-python", 6), "hash-differs");
+    assert_eq!(verdict("v1:a=8&b=8", "java", 6), "count-differs");
+    // As configured, the range assignor separates matching partitions.
+    assert_eq!(verdict("v1:a=3&b=12&rows=BBCA;BBRI;TLKM;ASII;UNVR;GOTO;BMRI;ANTM", "java", 12), "aligned");
+}
+
+#[test]
 fn nothing_seen_is_nothing_found() {
     let evidence = report(&Scenario::default(), Vec::new()).evidence;
     assert_eq!((evidence.a, evidence.b, evidence.verdict), (None, None, None));
