@@ -48,52 +48,69 @@ pub use group::{Assignment, Group, Held, Member, Partition, Topic};
 #[doc(alias = "partition.assignment.strategy", alias = "assignment strategy", alias = "balancer")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assignor {
-    /// Java's `RangeAssignor`.
+    /// Java's `RangeAssignor`: each topic is split into contiguous ranges, one per subscriber. Id: `range`.
     Range,
     /// Java's `CooperativeStickyAssignor`. The result is what the group leader sends, so a partition that changes owner is unassigned for
-    /// one rebalance.
+    /// one rebalance. Id: `cooperative-sticky`.
     CooperativeSticky,
-    /// Java's `StickyAssignor`.
+    /// Java's `StickyAssignor`: balances the number of partitions per member, and keeps partitions with their owner where it can. Id:
+    /// `sticky`.
     Sticky,
-    /// Java's `RoundRobinAssignor`.
+    /// Java's `RoundRobinAssignor`: the partitions of all topics, sorted by topic name, go to the subscribed members in turn. Id:
+    /// `roundrobin`.
     RoundRobin,
-    /// The server-side `uniform` assignor of the consumer protocol (KIP-848), before Kafka 4.1.
+    /// The server-side `uniform` assignor of the consumer protocol (KIP-848), before Kafka 4.1. Id: `uniform`.
     ///
     /// Which member gets which partitions depends on the hash order of the member ids and [topic ids](Topic::id).
     Uniform,
-    /// The server-side `uniform` assignor since Kafka 4.1: a member that already owns one partition more than the others keeps it.
+    /// The server-side `uniform` assignor since Kafka 4.1: a member that already owns one partition more than the others keeps it. Id:
+    /// `uniform-4.1`.
     UniformSince4_1,
-    /// The server-side `range` assignor of the consumer protocol (KIP-848).
+    /// The server-side `range` assignor of the consumer protocol (KIP-848): like [`Assignor::Range`], but it ignores racks. Id:
+    /// `range-server`.
     RangeServer,
-    /// `roundRobin` of `KafkaJS` since 1.13.0.
+    /// `roundRobin` of `KafkaJS` since 1.13.0: the partitions of the leader's topics go to all members in turn, whatever they subscribe to.
+    /// Id: `kafkajs`.
     KafkaJs,
-    /// `roundRobin` of `KafkaJS` before 1.13.0.
+    /// `roundRobin` of `KafkaJS` before 1.13.0: like [`Assignor::KafkaJs`], but each topic starts again with the first member. Id:
+    /// `kafkajs-1.12`.
     KafkaJsBefore1_13,
-    /// Sarama's `range`.
+    /// Sarama's `range`: each topic is split into one range per subscriber, with partitions in the order of [`Topic::order`]. Id:
+    /// `sarama-range`.
     SaramaRange,
-    /// Sarama's `roundrobin`.
+    /// Sarama's `roundrobin`: partitions go to the subscribed members in turn, sorted as text, so `orders-10` precedes `orders-2`. Id:
+    /// `sarama-roundrobin`.
     SaramaRoundRobin,
-    /// kafka-go's `RangeGroupBalancer`.
+    /// kafka-go's `RangeGroupBalancer`: one range per subscriber and topic. Boundaries are rounded down, so the longer ranges are not the
+    /// first, unlike in Java. Id: `kafka-go-range`.
     KafkaGoRange,
-    /// kafka-go's `RoundRobinGroupBalancer`.
+    /// kafka-go's `RoundRobinGroupBalancer`: each topic's partitions go to its subscribers in turn, starting again with the first. Id:
+    /// `kafka-go-roundrobin`.
     KafkaGoRoundRobin,
-    /// `range` of kafka-python 3.
+    /// `range` of kafka-python 3: ranges as in Java, but if static and dynamic members alternate in [`Group::members`], only the last run
+    /// of each kind gets partitions. Id: `kafka-python-range`.
     KafkaPythonRange,
-    /// `roundrobin` of kafka-python 3.
+    /// `roundrobin` of kafka-python 3. It skips the same members as [`Assignor::KafkaPythonRange`], and throws if the member whose turn it
+    /// is does not subscribe to the topic. Id: `kafka-python-roundrobin`.
     KafkaPythonRoundRobin,
-    /// `roundrobin` of `@platformatic/kafka`.
+    /// `roundrobin` of `@platformatic/kafka`: the partitions of the leader's topics go to all members in turn, whatever they subscribe to.
+    /// Id: `platformatic-roundrobin`.
     PlatformaticRoundRobin,
-    /// librdkafka's `cooperative-sticky`. The result is what the group leader sends, as for [`Assignor::CooperativeSticky`].
+    /// librdkafka's `cooperative-sticky`. The result is what the group leader sends, as for [`Assignor::CooperativeSticky`]. Id:
+    /// `librdkafka-cooperative-sticky`.
     LibrdkafkaCooperativeSticky,
-    /// franz-go's `cooperative-sticky`. The result is what the group leader sends, as for [`Assignor::CooperativeSticky`].
+    /// franz-go's `cooperative-sticky`. The result is what the group leader sends, as for [`Assignor::CooperativeSticky`]. Id:
+    /// `franz-go-cooperative-sticky`.
     ///
     /// The real leader processes topics in random order; this model uses the order of [`Group::topics`].
     FranzGoCooperativeSticky,
-    /// franz-go's `sticky`, with topics processed in the order of [`Group::topics`].
+    /// franz-go's `sticky`, with topics processed in the order of [`Group::topics`]. Id: `franz-go-sticky`.
     FranzGoSticky,
     /// `cooperative-sticky` of `@platformatic/kafka`. The result is what the group leader sends, as for [`Assignor::CooperativeSticky`].
+    /// Id: `platformatic-cooperative-sticky`.
     PlatformaticCooperativeSticky,
     /// This crate's co-partitioning assignor: partitions with the same number go to the same member, if one subscribes to all their topics.
+    /// Id: `copartition`.
     ///
     /// Within that constraint it balances the load by [`Topic::weights`] and keeps partitions with their current owner where it can.
     Copartition,
@@ -109,7 +126,9 @@ impl Assignor {
     /// ```
     pub const ALL: [Self; catalog::ROWS.len()] = catalog::assignors();
 
-    /// The assignor's id in links and reports: ASCII, and stable across releases.
+    /// The assignor's id, such as `range` or `cooperative-sticky`; each variant of [`Assignor`] states its own.
+    ///
+    /// Scenarios and reports name an assignor by this id, and [`Assignor::from_id`] parses it. Ids are ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::assignor::Assignor::CooperativeSticky.id(), "cooperative-sticky");

@@ -36,6 +36,8 @@ pub struct Counted {
 
 /// Counts the keys in each partition, for the partitioner `row` and a partition count. Allocates four bytes per partition.
 ///
+/// `lines` has one serialized key per line; see the [module](self) for line endings. A repeated key is counted each time.
+///
 /// ```
 /// use copartition::{bulk, partitioner::{JAVA, PartitionCount}};
 ///
@@ -65,6 +67,8 @@ pub fn partitions(row: &Partitioner, lines: &[u8], count: PartitionCount) -> Cou
 }
 
 /// Counts the keys in each Redis Cluster hash slot. The result has 16384 entries, indexed by slot.
+///
+/// `lines` has one key per line; see the [module](self) for line endings. A repeated key is counted each time.
 ///
 /// ```
 /// use copartition::{bulk, redis};

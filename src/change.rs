@@ -13,7 +13,7 @@ use crate::{
     partitioner::{PartitionCount, Partitioner},
 };
 
-/// The number and weight of the keys that move to another partition when the partition count changes.
+/// The number and traffic of the keys that move to another partition when the partition count changes, as returned by [`moved`].
 ///
 /// ```
 /// use copartition::change::{Moved, moved};
@@ -23,17 +23,19 @@ use crate::{
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Moved {
-    /// The total number of keys.
+    /// The number of keys passed to [`moved`], whether they move or not.
     pub keys: u64,
-    /// The total weight of all keys, in the caller's unit.
+    /// The total traffic of all keys: the sum of the weights passed to [`moved`], in their unit, such as records.
     pub weight: u64,
     /// The number of keys whose partition changes.
     pub keys_moved: u64,
-    /// The total weight of the keys whose partition changes.
+    /// The traffic of the keys whose partition changes, in the unit of `weight`.
     pub weight_moved: u64,
 }
 
 /// Counts the keys that move, given one `(old partition, new partition, weight)` per key. Sums saturate at `u64::MAX`.
+///
+/// The weight is the key's traffic in any unit, such as records. Get the partitions from [`Partitioner::place`] at both partition counts.
 ///
 /// ```
 /// assert_eq!(copartition::change::moved([]).keys, 0);

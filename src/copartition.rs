@@ -3,6 +3,10 @@
 //! Compute each key's partition in both topics with [`Partitioner::place`], and pass the [`Pair`]s to [`align`]. A key *matches* if the two
 //! numbers are equal; in co-partitioned topics every key matches. Sums saturate at `u64::MAX`, and shares are 0 to 1.
 //!
+//! This module needs no feature. Its result, [`Alignment`], is four sums over pairs that you compute; [`align`] has a complete example.
+//! With the feature `report`, `report::report` computes the pairs from a scenario instead. Its result has a verdict, fixes, and a
+//! different, more detailed type: `report::AlignmentReport`.
+//!
 //! Source: the definition above; no client computes this.
 //!
 //! Check: of one key in partitions 0 and 0 and one in partitions 1 and 7, half match.
@@ -17,7 +21,7 @@ use crate::{
     partitioner::{PartitionCount, Partitioner, Reduction, Rule},
 };
 
-/// One key's partition in each of two topics, and its weight.
+/// One key's partition in each of two topics, and its traffic: the input of [`align`], [`reach`] and [`matrix`].
 ///
 /// ```
 /// let bbca = copartition::copartition::Pair { a: 0, b: 2, weight: 34 };
@@ -29,11 +33,18 @@ pub struct Pair {
     pub a: u32,
     /// The key's partition in topic B, from 0.
     pub b: u32,
-    /// The key's traffic in any unit, such as records; may be 0.
+    /// The key's traffic in any unit, such as records; may be 0. Use 1 to count every key equally.
     pub weight: u64,
 }
 
-/// The number and weight of the keys that match in two topics, as returned by [`align`] and [`reach`].
+/// The result of a co-partitioning check with [`align`] or [`reach`]: how many keys match in two topics, and their traffic.
+///
+/// A key matches if it has the same partition number in both topics or, for [`reach`], the same consumer. With [`align`], co-partitioned
+/// topics give `keys_together == keys`; a small sample of keys can also match by [`chance`].
+///
+/// This is not `report::AlignmentReport`, the type of a report's `alignment` field (feature `report`). That one is computed from a
+/// scenario, and adds the partition matrix and the matches at other partition counts. Its `keys` and `keys_together` mean the same as those
+/// from [`align`].
 ///
 /// ```
 /// use copartition::copartition::Alignment;
@@ -45,13 +56,13 @@ pub struct Pair {
 #[doc(alias = "matching keys")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Alignment {
-    /// The total number of keys.
+    /// The number of keys compared, matching or not: one per [`Pair`].
     pub keys: u64,
-    /// The total weight of all keys, in the unit of [`Pair::weight`].
+    /// The total traffic of all keys: the sum of [`Pair::weight`], in its unit.
     pub weight: u64,
     /// The number of matching keys: those with the same partition number in both topics or, for [`reach`], the same consumer.
     pub keys_together: u64,
-    /// The total weight of the matching keys.
+    /// The traffic of the matching keys, in the unit of [`Pair::weight`]; at most `weight`.
     pub weight_together: u64,
 }
 
@@ -65,7 +76,7 @@ impl Alignment {
         share(self.keys_together, self.keys)
     }
 
-    /// The matching keys' share of the total weight, 0 to 1; `None` if the total weight is 0.
+    /// The matching keys' share of the traffic ([`Pair::weight`]), 0 to 1; `None` if the total is 0.
     ///
     /// ```
     /// assert_eq!(copartition::copartition::Alignment::default().share_weight(), None);
@@ -79,7 +90,31 @@ fn share(part: u64, whole: u64) -> Option<f64> {
     (whole > 0).then(|| part as f64 / whole as f64)
 }
 
-/// Counts the keys that have the same partition number in both topics, and sums their weight.
+/// Checks two topics for co-partitioning: counts the keys that have the same partition number in both, and sums their traffic.
+///
+/// Pass one [`Pair`] per distinct key; duplicates are counted again. To compute the pairs, look up each topic's producer in the
+/// [`catalog`](crate::partitioner::catalog):
+///
+/// ```
+/// use copartition::copartition::{Pair, align};
+/// use copartition::partitioner::{PartitionCount, Placement, catalog::resolve};
+///
+/// let six = PartitionCount::new(6).ok_or("1 or more")?;
+/// let java = resolve("java").ok_or("unknown client")?;
+/// let python = resolve("confluent-kafka-python").ok_or("unknown client")?;
+/// let pairs = ["BBCA"].into_iter().filter_map(|key| {
+///     match (java.place(Some(key.as_bytes()), six), python.place(Some(key.as_bytes()), six)) {
+///         (Placement::At(a), Placement::At(b)) => Some(Pair { a, b, weight: 1 }),
+///         _ => None,
+///     }
+/// });
+///
+/// // The partition counts are equal, but the partitioners differ: the key is in partitions 0 and 2.
+/// assert_eq!(align(pairs).share_keys(), Some(0.0));
+/// # Ok::<(), &str>(())
+/// ```
+///
+/// With known partitions:
 ///
 /// ```
 /// use copartition::copartition::{Pair, align};
@@ -147,7 +182,7 @@ pub struct Cell {
     pub b: u32,
     /// The number of keys in this cell, at least 1.
     pub keys: u64,
-    /// The total weight of those keys; may be 0.
+    /// The traffic of those keys: the sum of [`Pair::weight`], in its unit; may be 0.
     pub weight: u64,
 }
 

@@ -50,49 +50,52 @@ pub use xxh32::xxh32;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HashFn {
-    /// [`murmur2()`], used by the Java producer.
+    /// [`murmur2()`], used by the Java producer. Id: `murmur2`.
     Murmur2,
-    /// [`murmur2_kafkajs1()`]: the murmur2 of `KafkaJS` 1, which differs from Java's because it uses double-precision arithmetic.
+    /// [`murmur2_kafkajs1()`]: the murmur2 of `KafkaJS` 1, which differs from Java's because it uses double-precision arithmetic. Id:
+    /// `murmur2-kafkajs-1`.
     Murmur2Kafkajs1,
-    /// [`murmur2_signed_tail()`]: the murmur2 of ruby-kafka, which differs from Java's because it reads the trailing bytes as signed.
+    /// [`murmur2_signed_tail()`]: the murmur2 of ruby-kafka, which differs from Java's because it reads the trailing bytes as signed. Id:
+    /// `murmur2-signed-tail`.
     Murmur2SignedTail,
-    /// [`crc32()`], used by librdkafka's default partitioner.
+    /// [`crc32()`], used by librdkafka's default partitioner. Id: `crc32`.
     Crc32,
-    /// [`crc32::of_low_bytes`], used by no-kafka.
+    /// [`crc32::of_low_bytes`], used by no-kafka. Id: `crc32-low-bytes`.
     Crc32LowBytes,
-    /// [`fnv1a()`], used by Sarama.
+    /// [`fnv1a()`], used by Sarama. Id: `fnv1a`.
     Fnv1a,
-    /// [`xxh32()`], used by the Rust crate `kafka`.
+    /// [`xxh32()`], used by the Rust crate `kafka`. Id: `xxh32`.
     Xxh32,
-    /// [`sha1()`], used by pykafka.
+    /// [`sha1()`], used by pykafka. Id: `sha1`.
     Sha1,
-    /// [`md5()`], used by Kinesis.
+    /// [`md5()`], used by Kinesis. Id: `md5`.
     Md5,
-    /// [`md5::sum`], used by kaffe.
+    /// [`md5::sum`], used by kaffe. Id: `md5-sum`.
     Md5Sum,
-    /// [`phash2::binary`], used by brod for a binary key.
+    /// [`phash2::binary`], used by brod for a binary key. Id: `phash2-binary`.
     Phash2Binary,
-    /// [`phash2::list`], used by brod for a key that is a list of bytes.
+    /// [`phash2::list`], used by brod for a key that is a list of bytes. Id: `phash2-list`.
     Phash2List,
-    /// [`java_string()`], used by Spring Cloud Stream, kafka-node and Pulsar's `JavaStringHash`.
+    /// [`java_string()`], used by Spring Cloud Stream, kafka-node and Pulsar's `JavaStringHash`. Id: `java-string`.
     JavaString,
-    /// [`murmur3()`], used by Pulsar's `Murmur3_32Hash`.
+    /// [`murmur3()`], used by Pulsar's `Murmur3_32Hash`. Id: `murmur3`.
     Murmur3,
-    /// [`key_group()`], used by Flink.
+    /// [`key_group()`], used by Flink. Id: `key-group`.
     KeyGroup,
-    /// [`lookup3()`], used by Azure Event Hubs.
+    /// [`lookup3()`], used by Azure Event Hubs. Id: `lookup3`.
     Lookup3,
-    /// [`lookup3::of_chars`], used by the Python client of Azure Event Hubs.
+    /// [`lookup3::of_chars`], used by the Python client of Azure Event Hubs. Id: `lookup3-chars`.
     Lookup3Chars,
-    /// [`seahash()`], used by Materialize.
+    /// [`seahash()`], used by Materialize. Id: `seahash`.
     SeaHash,
-    /// [`boost()`], used by Pulsar's C++ client when built with Boost 1.82 or later.
+    /// [`boost()`], used by Pulsar's C++ client when built with Boost 1.82 or later. Id: `boost`.
     Boost,
-    /// [`boost::before_1_81`], used by Pulsar's C++ client when built with Boost 1.80 or earlier.
+    /// [`boost::before_1_81`], used by Pulsar's C++ client when built with Boost 1.80 or earlier. Id: `boost-before-1.81`.
     BoostBefore181,
-    /// [`java_string::of_signed_bytes`], the `JavaStringHash` of Pulsar's C++ client. It equals Java's for ASCII keys.
+    /// [`java_string::of_signed_bytes`], the `JavaStringHash` of Pulsar's C++ client. It equals Java's for ASCII keys. Id:
+    /// `java-string-signed-bytes`.
     JavaStringSignedBytes,
-    /// [`lookup3::signed_tail`], used by the Java client of Azure Event Hubs.
+    /// [`lookup3::signed_tail`], used by the Java client of Azure Event Hubs. Id: `lookup3-signed-tail`.
     Lookup3SignedTail,
 }
 
@@ -129,7 +132,8 @@ impl HashFn {
         Self::Lookup3SignedTail,
     ];
 
-    /// The hash function's id in links and reports: ASCII, and stable across releases.
+    /// The hash function's id, such as `murmur2` or `crc32`; each variant of [`HashFn`] states its own. Ids are ASCII, and stable across
+    /// releases.
     ///
     /// ```
     /// assert_eq!(copartition::hash::HashFn::Murmur2.id(), "murmur2");

@@ -26,6 +26,8 @@ pub use list::list;
 ///
 /// Schema Registry formats hold the schema id. They start with the magic byte 0 and that id in four big-endian bytes.
 ///
+/// The default is [`Format::Text`]. Serialize a key with [`Format::bytes`].
+///
 /// ```
 /// use copartition::key::Format;
 ///
@@ -35,78 +37,85 @@ pub use list::list;
 #[doc(alias = "serializer", alias = "key.serializer")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Format {
-    /// A UTF-8 string: `StringSerializer` with its default encoding.
+    /// A UTF-8 string: `StringSerializer` with its default encoding. Id: `text`.
     #[default]
     Text,
-    /// A UTF-8 string with a trailing line feed, as `echo` writes it.
+    /// A UTF-8 string with a trailing line feed, as `echo` writes it. Id: `text-newline`.
     TextNewline,
-    /// A UTF-8 string with a trailing space.
+    /// A UTF-8 string with a trailing space. Id: `text-space`.
     TextSpace,
-    /// A JSON string, quoted and escaped as by `JSON.stringify`.
+    /// A JSON string, quoted and escaped as by `JSON.stringify`. Id: `json`.
     Json,
-    /// The Schema Registry header, followed by the UTF-8 string without further encoding.
+    /// The Schema Registry header, followed by the UTF-8 string without further encoding. The value is the schema id. Id:
+    /// `schema-registry`.
     SchemaRegistry(u32),
-    /// A 16-bit big-endian integer: `ShortSerializer`.
+    /// A 16-bit big-endian integer: `ShortSerializer`. Id: `short`.
     Short,
-    /// A 32-bit big-endian integer: `IntegerSerializer`.
+    /// A 32-bit big-endian integer: `IntegerSerializer`. Id: `integer`.
     Integer,
-    /// A 64-bit big-endian integer: `LongSerializer`.
+    /// A 64-bit big-endian integer: `LongSerializer`. Id: `long`.
     Long,
-    /// A 32-bit big-endian floating-point number: `FloatSerializer`.
+    /// A 32-bit big-endian floating-point number: `FloatSerializer`. Id: `float`.
     Float,
-    /// A 64-bit big-endian floating-point number: `DoubleSerializer`.
+    /// A 64-bit big-endian floating-point number: `DoubleSerializer`. Id: `double`.
     Double,
-    /// `true` or `false` as one byte: `BooleanSerializer`.
+    /// `true` or `false` as one byte: `BooleanSerializer`. Id: `boolean`.
     Boolean,
-    /// A UUID as a lower-case string: `UUIDSerializer`.
+    /// A UUID as a lower-case string: `UUIDSerializer`. Id: `uuid`.
     Uuid,
-    /// Raw bytes, given as hex digits.
+    /// Raw bytes, given as hex digits. Id: `hex`.
     Hex,
-    /// Raw bytes, given as base64.
+    /// Raw bytes, given as base64. Id: `base64`.
     Base64,
-    /// A big-endian UTF-16 string with a byte order mark: `StringSerializer` with `serializer.encoding=UTF-16`.
+    /// A big-endian UTF-16 string with a byte order mark: `StringSerializer` with `serializer.encoding=UTF-16`. Id: `utf-16`.
     Utf16,
-    /// A big-endian UTF-16 string without a byte order mark.
+    /// A big-endian UTF-16 string without a byte order mark. Id: `utf-16be`.
     Utf16Be,
-    /// A little-endian UTF-16 string without a byte order mark.
+    /// A little-endian UTF-16 string without a byte order mark. Id: `utf-16le`.
     Utf16Le,
-    /// An ISO-8859-1 string. Other characters become `?`.
+    /// An ISO-8859-1 string. Other characters become `?`. Id: `iso-8859-1`.
     Latin1,
-    /// An ASCII string. Other characters become `?`.
+    /// An ASCII string. Other characters become `?`. Id: `us-ascii`.
     Ascii,
-    /// An Avro `string` with the Schema Registry header. A record with a single string field has the same bytes.
+    /// An Avro `string` with the Schema Registry header. A record with a single string field has the same bytes. The value is the schema
+    /// id. Id: `avro-string`.
     AvroString(u32),
-    /// An Avro string in the union `["null", "string"]`, with the Schema Registry header.
+    /// An Avro string in the union `["null", "string"]`, with the Schema Registry header. The value is the schema id. Id: `avro-nullable`.
     AvroNullable(u32),
-    /// An Avro `int` or `long` with the Schema Registry header. A record with a single such field has the same bytes.
+    /// An Avro `int` or `long` with the Schema Registry header. A record with a single such field has the same bytes. The value is the
+    /// schema id. Id: `avro-long`.
     AvroLong(u32),
-    /// An Avro record of string fields, with the Schema Registry header. Separate the fields with [`framed::BETWEEN`].
+    /// An Avro record of string fields, with the Schema Registry header. Separate the fields with [`framed::BETWEEN`]. The value is the
+    /// schema id. Id: `avro-record`.
     AvroRecord(u32),
-    /// A JSON string with the Schema Registry header, as a JSON Schema serializer writes it.
+    /// A JSON string with the Schema Registry header, as a JSON Schema serializer writes it. The value is the schema id. Id: `json-schema`.
     JsonSchema(u32),
-    /// A Protobuf message with the string in field 1, with the Schema Registry header. The message is the first in its schema.
+    /// A Protobuf message with the string in field 1, with the Schema Registry header. The message is the first in its schema. The value is
+    /// the schema id. Id: `protobuf`.
     Protobuf(u32),
-    /// A JSON array of one string, such as `["BBCA"]`: the key of a `CockroachDB` changefeed.
+    /// A JSON array of one string, such as `["BBCA"]`: the key of a `CockroachDB` changefeed. Id: `json-array`.
     JsonArray,
-    /// A JSON array of one 64-bit integer, such as `[42]`.
+    /// A JSON array of one 64-bit integer, such as `[42]`. Id: `json-array-number`.
     JsonArrayNumber,
-    /// A JSON object with the string field `id`, such as `{"id":"BBCA"}`: what Debezium writes with schemas disabled.
+    /// A JSON object with the string field `id`, such as `{"id":"BBCA"}`: what Debezium writes with schemas disabled. Id: `json-id`.
     JsonId,
-    /// A JSON object with the 64-bit integer field `id`, such as `{"id":42}`.
+    /// A JSON object with the 64-bit integer field `id`, such as `{"id":42}`. Id: `json-id-number`.
     JsonIdNumber,
-    /// A JSON string as Jackson writes it: characters above U+FFFF are escaped.
+    /// A JSON string as Jackson writes it: characters above U+FFFF are escaped. Id: `json-java`.
     JsonJava,
-    /// A string inserted into a template, which a scenario sets per topic. [`Format::bytes`] has no template and treats it as
-    /// [`Format::Text`].
+    /// A string inserted into a template, such as Debezium's JSON envelope with a schema. Id: `pattern`.
+    ///
+    /// The template is a per-topic setting of a scenario (`scenario::Topic::pattern`, feature `report`). [`Format::bytes`] has no template
+    /// and treats this format as [`Format::Text`].
     #[doc(alias = "template")]
     Pattern,
-    /// A 32-bit little-endian integer.
+    /// A 32-bit little-endian integer. Id: `integer-le`.
     IntegerLe,
-    /// A 64-bit little-endian integer.
+    /// A 64-bit little-endian integer. Id: `long-le`.
     LongLe,
-    /// A UUID as 16 bytes, in the order of its text form.
+    /// A UUID as 16 bytes, in the order of its text form. Id: `uuid-bytes`.
     UuidBytes,
-    /// A UUID as the 16 bytes of .NET's `Guid`, in which the first three groups are little-endian.
+    /// A UUID as the 16 bytes of .NET's `Guid`, in which the first three groups are little-endian. Id: `uuid-dotnet`.
     UuidDotnet,
 }
 
@@ -157,7 +166,10 @@ impl Format {
         Self::Ascii,
     ];
 
-    /// The format's id in links and reports: ASCII, and stable across releases. It does not include the schema id.
+    /// The format's id, such as `text`, `long` or `avro-string`; each variant of [`Format`] states its own.
+    ///
+    /// Scenarios and reports name a format by this id, and [`Format::from_id`] parses it. It does not include the schema id. Ids are ASCII,
+    /// and stable across releases.
     ///
     /// ```
     /// use copartition::key::Format;
@@ -375,7 +387,8 @@ pub enum KeyError {
 }
 
 impl KeyError {
-    /// The error's code in reports: ASCII, and stable across releases.
+    /// The error's code in reports: `key-not-a-number`, `key-out-of-range`, `key-not-a-boolean`, `key-not-a-uuid`, `key-not-hex` or
+    /// `key-not-base64`, in the order of the variants. Codes are ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::key::KeyError::NotANumber.code(), "key-not-a-number");

@@ -4,6 +4,8 @@
 //! [`PartitionCount`]. A partitioner is data: a hash function, a [`Reduction`] to the partition count, and the handling of null and empty
 //! keys. A null key is `None`, and the empty key is `Some(b"")`.
 //!
+//! The [`catalog`] lists the common client ids, such as `java`, `confluent-kafka-python`, `kafkajs-2` and `sarama-hash`.
+//!
 //! Check: with [`JAVA`], `BBCA` goes to partition 0 of 6 and to partition 2 of 8.
 
 use core::num::NonZeroU32;
@@ -29,7 +31,8 @@ pub use trace::Trace;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Partitioner {
-    /// The partitioner's id in links and reports: ASCII, and stable across releases.
+    /// The id of the partitioner's [`catalog`] entry, such as `java` or `librdkafka-consistent-random`. Ids are ASCII, and stable across
+    /// releases.
     pub id: &'static str,
     /// How a key is mapped to a partition.
     pub rule: Rule,
@@ -213,9 +216,9 @@ enum Hashed<'a> {
 #[doc(alias = "strategy")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// The key is hashed, and the hash is reduced to a partition.
+    /// The key is hashed with this function, and the hash is mapped to a partition with this reduction.
     Hash(HashFn, Reduction),
-    /// The key is ignored, and every record gets this placement.
+    /// The key is ignored, and every record gets this [`Placement`], such as round-robin or always partition 0.
     IgnoresKey(Placement),
     /// The partition cannot be computed: the partitioner is custom code, or its hash differs between processes.
     NotComputed,
@@ -272,14 +275,15 @@ impl Takes {
 pub enum Handling {
     /// The key is hashed. A null key is hashed as the empty key.
     Hashed,
-    /// This fixed value is used as the key's hash.
+    /// The key is not hashed: this fixed 32-bit value is used as its hash, so all such records go to one partition.
     HashedAs(u32),
-    /// The key is not hashed, and the record gets this placement.
+    /// The key is not hashed, and the record gets this [`Placement`], such as sticky, random or rejected.
     Placed(Placement),
 }
 
 impl Handling {
-    /// The handling's id in reports: ASCII, and stable across releases. For [`Handling::Placed`], it is the placement's id.
+    /// The handling's id in reports: `hashed`, `hashed-as` or, for [`Handling::Placed`], the [placement's id](Placement::id). Ids are
+    /// ASCII, and stable across releases.
     ///
     /// ```
     /// use copartition::partitioner::{Handling, Placement};
@@ -305,7 +309,7 @@ impl Handling {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Placement {
-    /// This partition, from 0.
+    /// The record always goes to the partition with this number, from 0.
     At(u32),
     /// A random partition, chosen again for each record or batch.
     ///
@@ -313,14 +317,14 @@ pub enum Placement {
     Random,
     /// Sticky partitioning: a random partition, kept until a batch is full.
     Sticky,
-    /// Each partition in turn.
+    /// Round-robin: records go to each partition in turn, regardless of their key.
     RoundRobin,
     /// No partition: the client rejects the key.
     #[doc(alias = "rejected")]
     Refused,
     /// No partition: the client accepts only strings, and the key is not valid UTF-8.
     NotText,
-    /// A partition that this crate cannot compute.
+    /// The partition cannot be computed from the key: for example, custom code or the application selects it.
     NotComputed,
 }
 
@@ -336,7 +340,8 @@ impl Placement {
         matches!(self, Self::Random | Self::Sticky | Self::RoundRobin)
     }
 
-    /// The placement's id in reports: ASCII, and stable across releases. It does not include the partition number.
+    /// The placement's id in reports: `at`, `random`, `sticky`, `round-robin`, `refused`, `not-text` or `not-computed`, after the variants
+    /// of [`Placement`]. It does not include the partition number. Ids are ASCII, and stable across releases.
     ///
     /// ```
     /// use copartition::partitioner::Placement;

@@ -1,4 +1,5 @@
-//! `SplitMix64`, the pseudorandom number generator of the seeded workloads. It gives the same sequence on every platform.
+//! `SplitMix64`, the pseudorandom number generator behind the synthetic workloads of [`simulate`](crate::simulate). It gives the same
+//! sequence on every platform.
 //!
 //! - Source: Guy L. Steele, Doug Lea, Christine H. Flood, "Fast splittable pseudorandom number generators", OOPSLA 2014; the reference code
 //!   `splitmix64.c` by Sebastiano Vigna.

@@ -33,9 +33,9 @@ pub enum Workload {
     Uniform(u32),
 }
 
-/// The number of distinct customers in [`Workload::Orders`].
+/// The number of distinct customers in [`Workload::Orders`]. They are `customer-1` to `customer-199`, all equally likely.
 pub const CUSTOMERS: u32 = 199;
-/// The number of distinct users in [`Workload::Ticks`].
+/// The number of distinct users in [`Workload::Ticks`]. They are `user-1` to `user-1000`, all equally likely.
 pub const USERS: u32 = 1_000;
 /// The regions with their per cent.
 const REGIONS: [(&str, u32); 5] = [("jakarta", 70), ("bandung", 10), ("surabaya", 8), ("medan", 7), ("makassar", 5)];
@@ -46,7 +46,7 @@ const FIRST_ORDER: u32 = 1_000_000;
 /// The weight of the first rank under Zipf's law; the others are rounded parts of it.
 const FIRST_RANK: f64 = 1_000_000.0;
 impl Workload {
-    /// The [id](Self::id) of every kind of workload.
+    /// The [id](Self::id) of every kind of workload: `orders`, `ticks` and `uniform`.
     pub const IDS: [&'static str; 3] = ["orders", "ticks", "uniform"];
 
     /// The workload's id, without its parameter: `orders`, `ticks` or `uniform`.

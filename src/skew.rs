@@ -1,6 +1,7 @@
 //! Partition skew: the load on each partition of a topic, and measures of its imbalance.
 //!
-//! Per-partition sums saturate at `u64::MAX`, and shares are 0 to 1.
+//! Build a [`Load`] with [`load`]. A key's *weight* is its traffic in any unit, such as records or bytes. Per-partition sums saturate at
+//! `u64::MAX`, and shares are 0 to 1.
 //!
 //! Source: the definition given with each measure; no client computes them.
 //!
@@ -12,7 +13,7 @@ use core::iter::repeat_n;
 
 use crate::{order::ascending, partitioner::PartitionCount};
 
-/// The load on one partition: its number of keys and their total weight.
+/// The load on one partition: its number of keys and their total traffic.
 ///
 /// ```
 /// assert_eq!(copartition::skew::PartitionLoad::default().keys, 0);
@@ -21,11 +22,11 @@ use crate::{order::ascending, partitioner::PartitionCount};
 pub struct PartitionLoad {
     /// The number of keys in the partition.
     pub keys: u64,
-    /// The total weight of those keys, in the caller's unit; may be 0.
+    /// The traffic of those keys: the sum of the weights passed to [`load`], in their unit, such as records; may be 0.
     pub weight: u64,
 }
 
-/// Sums the load on each partition, given one `(partition, weight)` per key.
+/// Sums the load on each partition, given one `(partition, weight)` per key. The weight is the key's traffic in any unit, such as records.
 ///
 /// Keys with a partition of `count` or higher are skipped. The result takes 16 bytes per partition.
 ///
@@ -50,7 +51,9 @@ pub fn load(count: PartitionCount, placed: impl IntoIterator<Item = (u32, u64)>)
     Load { partitions }
 }
 
-/// The load on every partition of a topic, with measures of skew.
+/// The load on every partition of a topic, with measures of skew. Build it with [`load`].
+///
+/// A partition's *weight* is its traffic, in the unit of [`PartitionLoad::weight`].
 ///
 /// ```
 /// use copartition::skew::{Load, PartitionLoad};

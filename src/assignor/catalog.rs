@@ -17,7 +17,7 @@ use super::Assignor;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The assignor.
+    /// The assignment strategy that this entry describes; each is in exactly one entry.
     pub assignor: Assignor,
     /// The clients that provide it, starting with the one whose implementation this crate follows.
     pub users: &'static [User],
@@ -36,14 +36,14 @@ pub struct Row {
 pub struct User {
     /// The client's official name, or `broker` for a server-side assignor of the consumer protocol (KIP-848).
     pub client: &'static str,
-    /// The client's name for the assignor.
+    /// The client's name for the assignor, such as `RangeAssignor` or `cooperative-sticky`.
     pub name: &'static str,
-    /// The client versions that assign as this crate does, in the notation of
+    /// The client versions that assign as this crate does, such as `2.16.0` or `>= 3.5.0`, in the notation of
     /// [`Row::versions`](crate::partitioner::catalog::Row::versions).
     pub versions: &'static str,
     /// The client versions in which this assignor is the default, in the same notation; `None` if it must be configured.
     pub default_in: Option<&'static str>,
-    /// The setting or line of code that selects the assignor.
+    /// The setting or line of code that selects the assignor, such as `partition.assignment.strategy=range`.
     pub config: &'static str,
 }
 

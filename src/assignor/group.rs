@@ -32,7 +32,7 @@ pub struct Group {
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Topic {
-    /// The topic name.
+    /// The topic name. Many assignors process topics in the order of their names.
     pub name: String,
     /// The partition count; 0 if the topic has no partitions or is unknown to the cluster.
     pub partitions: u32,
@@ -59,7 +59,7 @@ pub struct Topic {
 #[doc(alias = "consumer")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Member {
-    /// The member id, unique in the group.
+    /// The member id, unique in the group. Many assignors sort members by it, so it affects which partitions a member gets.
     pub id: String,
     /// The subscribed topics, as indexes into [`Group::topics`], in subscription order and without duplicates.
     pub subscriptions: Vec<u32>,
@@ -69,7 +69,7 @@ pub struct Member {
     pub generation: Option<i32>,
     /// The `group.instance.id` of a static member; `None` for a dynamic member.
     pub instance_id: Option<String>,
-    /// The consumer's `client.rack`, if set.
+    /// The consumer's `client.rack`; `None` if it is not set. Rack-aware assignors compare it with [`Topic::racks`].
     pub rack: Option<String>,
 }
 
@@ -100,9 +100,9 @@ pub struct Partition {
 #[doc(alias = "assigned partition")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Held {
-    /// The partition.
+    /// The assigned topic partition.
     pub partition: Partition,
-    /// The member's index in [`Group::members`].
+    /// The index in [`Group::members`] of the member that the partition is assigned to.
     pub member: u32,
 }
 
@@ -152,6 +152,8 @@ impl Group {
     }
 
     /// The group after a rebalance: each member owns the partitions that `assigned` gave it, and the generation is incremented.
+    ///
+    /// Every member gets the highest generation in the group plus 1, or 0 if all members are new.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group};

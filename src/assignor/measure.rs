@@ -9,7 +9,8 @@ use alloc::{vec, vec::Vec};
 
 use super::{Assignment, Assignor, Group, Partition};
 
-/// Counts of matching partitions (those with the same number) in two topics, and of those that share a consumer.
+/// Counts of matching partitions (those with the same number) in two topics, and of those that share a consumer, as returned by
+/// [`Assignment::numbers`].
 ///
 /// ```
 /// use copartition::assignor::measure::Numbers;
@@ -20,13 +21,13 @@ use super::{Assignment, Assignor, Group, Partition};
 #[doc(alias = "matching partitions")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Numbers {
-    /// The number of partition numbers that are assigned in both topics.
+    /// The number of matching pairs: partition numbers that are assigned in both topics. At most the smaller partition count.
     pub both: u32,
-    /// How many of those are assigned to the same member in both topics.
+    /// The number of matching pairs whose two partitions are assigned to the same member; at most `both`.
     pub together: u32,
 }
 
-/// A partition whose owner changes in a rebalance.
+/// A partition whose owner changes in a rebalance, as returned by [`Assignment::moves`].
 ///
 /// ```
 /// use copartition::assignor::{Partition, measure::Move};
@@ -36,11 +37,11 @@ pub struct Numbers {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Move {
-    /// The partition.
+    /// The topic partition that changes owner.
     pub partition: Partition,
-    /// The index of the previous owner; `None` if no current member owned the partition.
+    /// The previous owner's index in [`Group::members`]; `None` if no current member owned the partition.
     pub from: Option<u32>,
-    /// The index of the new owner; `None` if the partition is left unassigned.
+    /// The new owner's index in [`Group::members`]; `None` if the partition is left unassigned.
     pub to: Option<u32>,
 }
 
@@ -57,9 +58,9 @@ pub struct Move {
 pub struct Cooperative {
     /// The first assignment, in which partitions that change owner are unassigned.
     pub first: Assignment,
-    /// The partitions that the first assignment revokes from their owners.
+    /// The partitions that the first assignment revokes from their owners, sorted by topic, then by number; empty if there are none.
     pub revoked: Vec<Move>,
-    /// The second assignment; `None` if nothing was revoked, because no second rebalance follows.
+    /// The final assignment, from the rebalance that follows the revocation; `None` if nothing was revoked, in which case `first` is final.
     pub second: Option<Assignment>,
 }
 
@@ -110,6 +111,8 @@ impl Assignment {
     }
 
     /// The load of each member, in the order of [`Group::members`]: the sum of `weight` over its partitions.
+    ///
+    /// `weight` returns a partition's traffic in any unit; `&|_| 1` counts partitions.
     ///
     /// ```
     /// use copartition::assignor::{Assignor, Group};

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use super::KeyError;
 use crate::hash::hex_digit;
 
-/// Decodes pairs of hex digits, in upper or lower case, without separators or a prefix.
+/// Decodes pairs of hex digits, in upper or lower case, without separators or a prefix. Returns [`KeyError::NotHex`] for any other text.
 ///
 /// ```
 /// use copartition::key::{KeyError, encoded::hex};
@@ -23,7 +23,7 @@ pub fn hex(text: &[u8]) -> Result<Vec<u8>, KeyError> {
     if rest.is_empty() { Ok(out) } else { Err(KeyError::NotHex) }
 }
 
-/// Decodes base64 in the standard or URL-safe alphabet, with full padding or none.
+/// Decodes base64 in the standard or URL-safe alphabet, with full padding or none. Returns [`KeyError::NotBase64`] for any other text.
 ///
 /// Unused trailing bits must be 0, so that texts that differ only in those bits do not decode to the same key.
 ///

@@ -13,7 +13,8 @@ use super::number::signed;
 
 /// Parses a 32-bit float and returns its IEEE 754 bits.
 ///
-/// Returns [`KeyError::OutOfRange`] if the number overflows, or if it is non-zero and would round to 0.
+/// Returns [`KeyError::OutOfRange`] if the number overflows, or if it is non-zero and would round to 0. Returns [`KeyError::NotANumber`] if
+/// the text does not have the [accepted syntax](self).
 ///
 /// ```
 /// use copartition::key::{KeyError, float::float_bits};
@@ -31,7 +32,7 @@ pub fn float_bits(text: &[u8]) -> Result<u32, KeyError> {
     Ok(number.to_bits())
 }
 
-/// Parses a 64-bit double and returns its IEEE 754 bits. It rejects overflow and underflow as [`float_bits`] does.
+/// Parses a 64-bit double and returns its IEEE 754 bits. It rejects invalid text, overflow and underflow as [`float_bits`] does.
 ///
 /// ```
 /// use copartition::key::{KeyError, float::double_bits};

@@ -6,6 +6,8 @@ use super::KeyError;
 
 /// Parses a signed 16-bit decimal integer, as for `ShortSerializer`.
 ///
+/// Returns [`KeyError::NotANumber`] unless the text is ASCII digits with an optional sign, and [`KeyError::OutOfRange`] on overflow.
+///
 /// ```
 /// use copartition::key::{KeyError, number::short};
 ///
@@ -18,6 +20,8 @@ pub fn short(text: &[u8]) -> Result<i16, KeyError> {
 
 /// Parses a signed 32-bit decimal integer, as for `IntegerSerializer`.
 ///
+/// Returns [`KeyError::NotANumber`] unless the text is ASCII digits with an optional sign, and [`KeyError::OutOfRange`] on overflow.
+///
 /// ```
 /// use copartition::key::{KeyError, number::integer};
 ///
@@ -29,6 +33,8 @@ pub fn integer(text: &[u8]) -> Result<i32, KeyError> {
 }
 
 /// Parses a signed 64-bit decimal integer, as for `LongSerializer`.
+///
+/// Returns [`KeyError::NotANumber`] unless the text is ASCII digits with an optional sign, and [`KeyError::OutOfRange`] on overflow.
 ///
 /// ```
 /// use copartition::key::{KeyError, number::long};

@@ -8,7 +8,8 @@ use crate::hash::hex_digit;
 
 /// Normalizes a UUID to the string that Java prints: lower case, with each group zero-padded.
 ///
-/// Short groups are accepted, as in Java. Groups with too many digits are rejected, whereas Java would truncate them.
+/// Short groups are accepted, as in Java. Groups with too many digits are rejected, whereas Java would truncate them. The only error is
+/// [`KeyError::NotAUuid`].
 ///
 /// Source: `apache/kafka` 4.0, `UUIDSerializer.java`; `java.util.UUID.fromString`.
 ///
@@ -38,6 +39,8 @@ pub fn text(text: &[u8]) -> Result<[u8; 36], KeyError> {
 
 /// Parses a UUID into 16 big-endian bytes, as in Java's `ByteBuffer`, Python's `UUID.bytes` and Go's `[16]byte`.
 ///
+/// Returns [`KeyError::NotAUuid`] for a text that [`text()`] rejects.
+///
 /// ```
 /// use copartition::key::uuid::bytes;
 ///
@@ -50,6 +53,8 @@ pub fn bytes(text: &[u8]) -> Result<[u8; 16], KeyError> {
 }
 
 /// Parses a UUID into the 16 bytes of .NET's `Guid.ToByteArray()`, in which the first three groups are little-endian.
+///
+/// Returns [`KeyError::NotAUuid`] for a text that [`text()`] rejects.
 ///
 /// Source: `dotnet/runtime`, `Guid.cs`, and Python's `UUID.bytes_le`, which gives the same.
 ///

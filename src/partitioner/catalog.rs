@@ -1,9 +1,48 @@
 //! The partitioner catalog: every client and partitioner that this crate knows.
 //!
-//! Each partitioner is a [`Row`]. A product or binding that is built on a catalogued client is an [`Alias`] of that client's rows.
-//! [`resolve`] looks up either by id.
+//! Pass a client id to [`resolve`] to get its [`Partitioner`].
 //!
-//! Source: each client's own code. `tests/vectors/clients/README.md` says which versions were run and how.
+//! # Common client ids
+//!
+//! | Client, with its default partitioner | Id | Hash | Same partitions as Java |
+//! |---|---|---|---|
+//! | Java producer | `java` | murmur2 | yes |
+//! | Kafka Streams, Kafka Connect, Spring Kafka | `kafka-streams`, `kafka-connect`, `spring-kafka` | murmur2 | yes |
+//! | librdkafka | `librdkafka-consistent-random` | CRC-32 | no |
+//! | Confluent's Python and Go clients | `confluent-kafka-python`, `confluent-kafka-go` | CRC-32 | no |
+//! | Confluent's .NET client | `confluent-kafka-dotnet` | CRC-32 | no |
+//! | kcat, node-rdkafka, rust-rdkafka | `kcat`, `node-rdkafka`, `rust-rdkafka` | CRC-32 | no |
+//! | kafka-python, aiokafka | `kafka-python`, `aiokafka` | murmur2 | yes |
+//! | `KafkaJS` 2 | `kafkajs-2` | murmur2 | yes |
+//! | `KafkaJS` 1 | `kafkajs-1` | a murmur2 variant | no |
+//! | Sarama | `sarama-hash` | FNV-1a | no |
+//! | franz-go | `franz-go` | murmur2 | yes |
+//! | kafka-go | `kafka-go-round-robin` | none: ignores the key | no |
+//!
+//! The last column is for keys that are neither null nor empty. Other partitioners of a client have their own ids, such as
+//! `librdkafka-murmur2-random` and `kafka-go-murmur2`; [`offers`] lists them. The id `custom` stands for an application's own partitioner,
+//! whose partitions cannot be computed.
+//!
+//! # All client ids
+//!
+//! Each partitioner is a [`Row`] in [`ROWS`]. A product or binding that is built on a catalogued client is an [`Alias`] in [`ALIASES`], and
+//! refers to that client's rows. [`resolve`] accepts the id of either, and `alias/row` for a product's other partitioners, such as
+//! `kcat/librdkafka-murmur2-random`.
+//!
+//! ```
+//! use copartition::partitioner::catalog::{ALIASES, ROWS};
+//!
+//! for row in ROWS {
+//!     println!("{}: {} {}, {}", row.id, row.client, row.versions, row.name);
+//! }
+//! for alias in ALIASES {
+//!     println!("{}: {}", alias.id, alias.client);
+//! }
+//! ```
+//!
+//! # Sources
+//!
+//! The entries follow each client's own code. In the repository, `tests/vectors/clients/README.md` says which versions were run and how.
 //!
 //! To add a client, add a row to the file for its language or kind, and its vectors to `tests/vectors/clients`; a test reports what is
 //! missing. A row can inherit the fields that it shares with another.
@@ -53,6 +92,8 @@ const PARTS: &[&[Row]] = &[
 
 /// Every catalog entry, in display order: Kafka clients first, and each client's newest version first.
 ///
+/// Products that are built on these clients, such as `kafka-streams`, are in [`ALIASES`] instead.
+///
 /// ```
 /// use copartition::partitioner::catalog::ROWS;
 ///
@@ -71,7 +112,8 @@ pub const ROWS: &[Row] = &rows();
 /// ```
 pub const ALL: &[Partitioner] = &partitioners();
 
-/// The date, as `YYYY-MM-DD`, on which `cargo xtask newest` last compared the newest client releases with the catalog.
+/// The date, as `YYYY-MM-DD`, on which the catalog was last compared with the newest client releases. Later releases may behave
+/// differently.
 ///
 /// ```
 /// assert!(copartition::partitioner::catalog::COMPARED.starts_with("20"));
@@ -99,7 +141,7 @@ pub const NAMES: &[(&str, &str)] = &[
     ("spring-cloud-stream", "Spring Cloud Stream"),
 ];
 
-/// The Kafka partitioners: [`ALL`] without the other systems, which are at its end.
+/// The partitioners that write to Kafka: [`ALL`] without those of other systems ([`Group::NotKafka`]), which are at its end.
 ///
 /// ```
 /// use copartition::partitioner::catalog::KAFKA;
@@ -114,7 +156,9 @@ pub(crate) fn is_kafka(client: &str) -> bool {
     resolve(client).is_none_or(|chosen| KAFKA.iter().any(|row| row.id == chosen.id))
 }
 
-/// The partitioner with this row id, or `None` if there is none. Ids are case-sensitive. To accept alias ids too, use [`resolve`].
+/// The partitioner with this [`Row::id`], such as `java` or `sarama-hash`, or `None` if there is none. Ids are case-sensitive.
+///
+/// To also accept the ids of products and bindings, such as `confluent-kafka-python`, use [`resolve`].
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, catalog::find};
@@ -126,7 +170,7 @@ pub fn find(id: &str) -> Option<&'static Partitioner> {
     ALL.iter().find(|row| row.id == id)
 }
 
-/// The catalog entry with this id, or `None` if there is none.
+/// The catalog entry with this [`Row::id`], or `None` if there is none. The id of an [`Alias`] gives `None`; see [`Alias::row`].
 ///
 /// ```
 /// use copartition::partitioner::catalog::row;

@@ -23,36 +23,40 @@ use crate::hash::Digest;
 #[doc(alias = "modulo")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reduction {
-    /// Clears the sign bit, then takes the remainder: Java's `toPositive(hash) % partitions`.
+    /// Clears the sign bit, then takes the remainder: Java's `toPositive(hash) % partitions`. Id: `mask`.
     #[doc(alias = "toPositive")]
     Mask,
-    /// Clears the sign bit, replaces 0 with 1, then takes the remainder, as kafka-node does.
+    /// Clears the sign bit, replaces 0 with 1, then takes the remainder, as kafka-node does. Id: `mask-one-for-zero`.
     MaskOneForZero,
-    /// Takes the remainder of the unsigned hash: `hash % partitions`.
+    /// Takes the remainder of the unsigned hash: `hash % partitions`. Id: `unsigned`.
     Unsigned,
-    /// Takes the remainder of the signed hash, then its absolute value: `abs(hash % partitions)`.
+    /// Takes the remainder of the signed hash, then its absolute value: `abs(hash % partitions)`. Id: `remainder-then-abs`.
     RemainderThenAbs,
-    /// Takes the absolute value of the signed hash, then the remainder. Gives the same partitions as [`Reduction::RemainderThenAbs`].
+    /// Takes the absolute value of the signed hash, then the remainder. Gives the same partitions as [`Reduction::RemainderThenAbs`]. Id:
+    /// `abs-then-remainder`.
     AbsThenRemainder,
-    /// Like [`Reduction::AbsThenRemainder`], but uses 0 for `i32::MIN`, whose absolute value does not fit in 32 bits.
+    /// Like [`Reduction::AbsThenRemainder`], but uses 0 for `i32::MIN`, whose absolute value does not fit in 32 bits. Id: `abs-or-zero`.
     AbsOrZero,
-    /// Reads the low 16 bits as a signed integer, takes the remainder, then its absolute value.
+    /// Reads the low 16 bits as a signed integer, takes the remainder, then its absolute value. Id: `low-16-then-abs`.
     Low16ThenAbs,
-    /// Reads the low 16 bits as a signed integer and takes the floored remainder, which is never negative, like Python's `%`.
+    /// Reads the low 16 bits as a signed integer and takes the floored remainder, which is never negative, like Python's `%`. Id:
+    /// `low-16-floored`.
     Low16Floored,
-    /// Takes the remainder of the full-width hash, read as an unsigned integer.
+    /// Takes the remainder of the full-width hash, read as an unsigned integer. Id: `big-integer`.
     BigInteger,
     /// Splits the 128-bit hash space into one equal range per partition, as Kinesis does for shards. The last range includes any leftover
-    /// values.
+    /// values. Id: `range`.
     Range,
-    /// Maps the hash to a Flink key group as [`Reduction::AbsOrZero`] does, then to the subtask `group * parallelism / groups`.
+    /// Maps the hash to a Flink key group as [`Reduction::AbsOrZero`] does, then to the subtask `group * parallelism / groups`. Id:
+    /// `key-group`.
     ///
     /// The partition count is the parallelism, and [`key_groups`] gives the number of groups.
     KeyGroup,
 }
 
 impl Reduction {
-    /// The reduction's id in links and reports: ASCII, and stable across releases.
+    /// The reduction's id, such as `mask` or `unsigned`; each variant of [`Reduction`] states its own. Ids are ASCII, and stable across
+    /// releases.
     ///
     /// ```
     /// assert_eq!(copartition::partitioner::Reduction::Mask.id(), "mask");

@@ -22,7 +22,7 @@ use crate::hash::Digest;
 pub struct Trace<'a> {
     /// The bytes that are hashed; `None` if the client uses a fixed hash value for this key.
     pub hashed: Option<&'a [u8]>,
-    /// The hash.
+    /// The hash of the key at its full width, before sign handling; or the fixed value if `hashed` is `None`.
     pub digest: Digest,
     /// The dividend: the hash after sign handling. `None` if the full-width hash is divided.
     pub signed: Option<i64>,
@@ -30,6 +30,6 @@ pub struct Trace<'a> {
     pub divisor: u128,
     /// The remainder of the division, which may be negative. For hash ranges, the index of the range instead.
     pub remainder: i64,
-    /// The partition, from 0.
+    /// The resulting partition, from 0: the one that [`Partitioner::place`](super::Partitioner::place) returns.
     pub partition: u32,
 }

@@ -49,14 +49,18 @@ pub use reason::Reason;
 pub struct Answer {
     /// The kind of reply: accepted, queued, redirected, or a specific error.
     pub reason: Reason,
-    /// The error or redirection in the server's wording; empty if there is none.
+    /// The error or redirection in the server's wording, such as `MOVED 12355 127.0.0.1:7002`; empty if the command is executed or queued.
     pub text: String,
     /// The hash slot of the first key; `None` if the command was not routed by a key.
     pub slot: Option<Slot>,
-    /// For `MOVED` and `ASK`, the index of the target master in [`Cluster::masters`].
+    /// For `MOVED` and `ASK`, the index of the target master in [`Cluster::masters`]; `None` for other replies, or if the target is
+    /// unknown.
     pub master: Option<u16>,
     /// The keys that caused the reply: for `CROSSSLOT`, the first key and the first one in another slot; for `TRYAGAIN`, the keys that this
     /// node lacks; for other routing errors and redirections, the first key.
+    ///
+    /// Otherwise empty, except that it has the first key for `MIGRATE` on a migrating slot, and for a command accepted on an importing
+    /// slot.
     pub keys: Vec<KeyAt>,
 }
 
@@ -75,9 +79,9 @@ pub struct Answer {
 #[doc(alias = "key position")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyAt {
-    /// The index of the command on the connection, from 0.
+    /// The index of the key's command among those passed to [`Connection::send`], from 0. For `EXEC`, it refers to a queued command.
     pub command: u32,
-    /// The index of the argument in that command; 0 is the command name.
+    /// The index of the key among that command's arguments; 0 is the command name.
     pub word: u32,
 }
 

@@ -25,7 +25,7 @@ use crate::order;
 pub struct Change {
     /// The resulting cluster, with each master's slot ranges in ascending order.
     pub after: Cluster,
-    /// The slot migrations, in execution order.
+    /// The slot migrations, in execution order; empty if nothing moves.
     pub moves: Vec<Move>,
     /// Whether redis-cli stopped early with `ERR Please use SETSLOT only with masters.`
     ///

@@ -30,30 +30,35 @@ pub use slots::{SlotRule, cluster_key_slot, sent};
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Client {
-    /// The client's id, which is stable across releases.
+    /// The client's id: `redis-py`, `valkey-py`, `coredis`, `ioredis`, `iovalkey`, `node-redis`, `valkey-glide` or `redis-rs`. Ids are
+    /// stable across releases.
     pub id: &'static str,
     /// The client's name and the tested version, such as `ioredis 6.0.0`.
     pub name: &'static str,
     /// The commands that the client splits by slot, separated by spaces. Includes methods such as `mget_nonatomic`, which split a command
-    /// that is otherwise not split.
+    /// that is otherwise not split. Empty if it splits none.
     pub splits: &'static str,
-    /// The error that the client raises for any other cross-slot command, as `class: message`; `None` if it sends the command.
+    /// The error that the client raises for a cross-slot command that is not in `splits`, as `class: message`; `None` if it sends the
+    /// command.
     ///
     /// In the message, `%` is a placeholder for the command name and `#` for its keys.
     pub refuses: Option<&'static str>,
-    /// The prefix with which the client reports the server's `CROSSSLOT` error, such as `ReplyError: CROSSSLOT`.
+    /// The prefix with which the client reports the server's `CROSSSLOT` error, such as `ReplyError: CROSSSLOT`. Empty for a client that
+    /// rejects cross-slot commands itself.
     pub crossslot: &'static str,
     /// How the client handles a pipeline whose keys are in several slots.
     pub pipeline: Batch,
     /// How the client handles a `MULTI`/`EXEC` transaction whose keys are in several slots.
     pub transaction: Batch,
-    /// The package that computes the client's slots, as named in the test vectors; may be empty.
+    /// The package and version that compute the client's slots, such as `cluster-key-slot 1.1.2`; empty if `slots` is [`SlotRule::Server`].
     pub keyslot: &'static str,
     /// How the client computes a key's slot.
     pub slots: SlotRule,
 }
 
 /// How a client handles a pipeline or transaction whose keys are in several slots.
+///
+/// An error in a variant is the text that the client raises, as `class: message`.
 ///
 /// ```
 /// use copartition::redis::client::{Batch, Client};
@@ -62,11 +67,12 @@ pub struct Client {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Batch {
-    /// Not tested.
+    /// The client's behaviour was not recorded, so predictions give [`Outcome::Unknown`].
     Unknown,
     /// Each command is sent to the node that owns its key.
     Split,
-    /// All commands are sent to the first command's node. Its `MOVED` redirections are raised as errors of this class.
+    /// All commands are sent to the first command's node, and its `MOVED` redirections are raised as errors. The value is the error's class
+    /// name.
     FirstNode(&'static str),
     /// All commands are sent to one node. The client raises this error if the keys belong to several nodes; otherwise the server decides.
     OneNode(&'static str),
@@ -76,7 +82,8 @@ pub enum Batch {
     Never(&'static str),
 }
 
-/// The result of sending a command, pipeline or transaction through a client library.
+/// The result of sending a command, pipeline or transaction through a client library, as predicted by [`Client::command`],
+/// [`Client::pipeline()`] and [`Client::transaction()`].
 ///
 /// ```
 /// use copartition::redis::client::{Client, Outcome};
@@ -86,9 +93,9 @@ pub enum Batch {
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It is sent unchanged to one node. Its keys, if any, are in one slot or, for a pipeline, on one node.
+    /// The request is sent unchanged to one node. Its keys, if any, are in one slot or, for a pipeline, on one node.
     Whole,
-    /// It is split by slot, and the parts may go to several nodes.
+    /// The request is split by slot, and the parts may go to several nodes, so it is not atomic.
     Split,
     /// The client raises this error, either without sending anything or after giving up on redirections.
     #[doc(alias = "client error")]
@@ -96,12 +103,12 @@ pub enum Outcome {
     /// The server returns an error or a redirection, which the client reports with this message.
     #[doc(alias = "server error")]
     Passed(String),
-    /// Not tested with this client.
+    /// No prediction: this client's handling of such a pipeline or transaction was not recorded.
     Unknown,
 }
 
 impl Client {
-    /// The client with this id, or `None` if there is none.
+    /// The client with this [id](Self::id), such as `redis-py` or `ioredis`, or `None` if there is none. [`ALL`] lists the clients.
     ///
     /// ```
     /// use copartition::redis::client::Client;

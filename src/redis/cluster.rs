@@ -20,7 +20,7 @@ use super::{SLOTS, Slot, created_ranges};
 pub struct Cluster {
     /// The masters. All other types refer to a master by its index in this list.
     pub masters: Vec<Master>,
-    /// The open slots: those in the migrating or importing state.
+    /// The open slots: those in the migrating or importing state. Empty unless a slot migration is unfinished.
     #[doc(alias = "migrating")]
     pub open: Vec<OpenSlot>,
     /// The `cluster-require-full-coverage` setting: if `true`, one unowned slot takes the whole cluster down.
@@ -42,7 +42,7 @@ pub struct Cluster {
 pub struct Master {
     /// The `host:port` used in redirections, such as `127.0.0.1:7000`, or the node id if the address is unknown.
     pub address: String,
-    /// The slot ranges that the master owns, in input order.
+    /// The slot ranges that the master owns, not necessarily sorted; empty if it owns no slots.
     pub ranges: Vec<RangeInclusive<u16>>,
 }
 
@@ -57,11 +57,12 @@ pub struct Master {
 #[doc(alias = "migrating", alias = "importing")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OpenSlot {
-    /// The slot.
+    /// The hash slot that is being migrated.
     pub slot: Slot,
-    /// The index of the source master, on which the slot is `MIGRATING`, if known.
+    /// The index in [`Cluster::masters`] of the source master, on which the slot is `MIGRATING`; `None` if unknown.
     pub from: Option<u16>,
-    /// The index of the target master, on which the slot is `IMPORTING` or which the source names as its target, if known.
+    /// The index in [`Cluster::masters`] of the target master, on which the slot is `IMPORTING` or which the source names as its target;
+    /// `None` if unknown.
     pub to: Option<u16>,
 }
 

@@ -42,11 +42,11 @@ pub struct Command {
     pub container: &'static str,
     /// The lower-case name, such as `get` or `encoding`.
     pub name: &'static str,
-    /// The number of words, including the command name, as `COMMAND` reports it. A negative arity `-n` means at least `n`.
+    /// The number of arguments, including the command name, as `COMMAND` reports it. A negative arity `-n` means at least `n`.
     pub arity: i8,
-    /// Which arguments are keys.
+    /// Which arguments are keys. [`Command::positions`] applies this to a call.
     pub keys: Keys,
-    /// Whether this entry is absent from Redis 7.0.
+    /// Whether this entry is absent from Redis 7.0: the command was added or changed in a later Redis or in Valkey. See [`Command::is_of`].
     pub newer: bool,
     /// The servers that know it, a bit each by discriminant.
     servers: u8,
@@ -63,11 +63,11 @@ pub struct Command {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Found {
-    /// The command, or the subcommand that the second word names.
+    /// The command exists; this is its table entry, or that of the subcommand that its first argument names.
     Command(Command),
     /// The command does not exist.
     UnknownCommand,
-    /// The first word is a command with subcommands, but the second word is not one of them.
+    /// The command has subcommands, as `CONFIG` does, but its first argument is not one of them.
     UnknownSubcommand,
 }
 
@@ -97,7 +97,7 @@ fn table() -> impl Iterator<Item = Command> {
 
 /// Looks up the command that `words` starts with, ignoring case: first in Redis 7.0, then in the other supported servers.
 ///
-/// An empty list gives [`Found::UnknownCommand`].
+/// `words` is the command name followed by its arguments. An empty list gives [`Found::UnknownCommand`].
 ///
 /// ```
 /// use copartition::redis::command::{Found, Keys, find};
@@ -116,6 +116,8 @@ pub fn find(words: &[Vec<u8>]) -> Found {
 }
 
 /// Looks up the command that `words` starts with in one server's command table, ignoring case.
+///
+/// `words` is the command name followed by its arguments.
 ///
 /// ```
 /// use copartition::redis::{command::{Found, find_on}, server::Server};
@@ -174,6 +176,7 @@ impl Command {
     /// assert!(get.takes(2) && !get.takes(1) && !get.takes(3));
     /// # Ok::<(), &str>(())
     /// ```
+    #[doc(alias = "check arity")]
     pub fn takes(&self, words: usize) -> bool {
         let number = usize::from(self.arity.unsigned_abs());
         if self.arity < 0 { words >= number } else { words == number }
@@ -186,6 +189,8 @@ impl Command {
     }
 
     /// The indexes of the keys in `words`, in the order in which the cluster checks them.
+    ///
+    /// `words` is the command name, at index 0, followed by its arguments.
     ///
     /// The list is empty if the keys cannot be determined: if `numkeys` is not a number, is below 1 or exceeds the remaining arguments; if
     /// an odd number of arguments follows `STREAMS`; or if `MIGRATE` has both a key and `KEYS`. Such a command is not routed to a slot, and

@@ -1,8 +1,8 @@
-//! Commands in what people paste: a session with its prompts, `MONITOR`, `SLOWLOG GET`, a call of `redis-cli`, one in a program, or
-//! the error that it came to.
+//! Extracts Redis commands from pasted text: a redis-cli session with its prompts, the output of `MONITOR` or `SLOWLOG GET`, a `redis-cli`
+//! shell command, a client call in source code, or a client's cross-slot error.
 //!
-//! Lines that are typed into redis-cli stay what [`typed`] makes of them: others count only where the text has one of
-//! these forms, and then the replies between them are no commands.
+//! Plain command lines are split as [`typed`] splits them. If the text has one of the forms above, the replies between its commands are
+//! skipped.
 
 mod call;
 mod error;
@@ -19,7 +19,10 @@ use super::{
 /// So many lines that are commands make a text one of commands.
 const DECIDING: usize = 50;
 
-/// Extracts the Redis commands from typed or pasted text.
+/// Extracts the Redis commands from typed or pasted text. The [module](self) lists the recognized forms.
+///
+/// The commands are in input order, each with the number of its line. Text in no recognized form is split as by [`typed::lines`], so the
+/// result can include unknown commands.
 ///
 /// ```
 /// use copartition::redis::pasted::commands;

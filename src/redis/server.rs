@@ -4,6 +4,9 @@
 
 /// A Redis or Valkey server version whose replies were recorded. The default is Redis 7.0.
 ///
+/// It selects the command table and error messages for [`Connection::on`](super::answer::Connection::on) and
+/// [`find_on`](super::command::find_on). Comparisons follow the order of the variants, which is not the order of release.
+///
 /// ```
 /// use copartition::redis::{answer::{Connection, Reason}, cluster::Cluster, server::Server, typed::words};
 ///
@@ -16,23 +19,23 @@
 #[doc(alias = "version")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Server {
-    /// Redis 7.0.
+    /// Redis 7.0, recorded from 7.0.15; the default.
     #[default]
     Redis7_0,
-    /// Redis 7.4.
+    /// Redis 7.4, recorded from 7.4.1.
     Redis7_4,
-    /// Redis 8.2, with its bundled modules.
+    /// Redis 8.2 with its bundled modules, recorded from 8.2.3.
     Redis8_2,
-    /// Valkey 8.1.
+    /// Valkey 8.1, recorded from 8.1.8.
     Valkey8_1,
-    /// Valkey 9.1.
+    /// Valkey 9.1, recorded from 9.1.2.
     Valkey9_1,
-    /// Redis 8.8. Its module commands are assumed to be those of 8.2.
+    /// Redis 8.8, recorded from 8.8.0. Its module commands are assumed to be those of 8.2.
     Redis8_8,
 }
 
 impl Server {
-    /// Every server, in display order.
+    /// Every supported server version: Redis first, then Valkey, each from oldest to newest.
     ///
     /// ```
     /// use copartition::redis::server::Server;
@@ -44,11 +47,12 @@ impl Server {
 
     /// The newest supported Redis version.
     ///
-    /// The web page uses it for typed commands unless the link or the user selects another. A link without a server still means
-    /// [`Server::default`].
+    /// It is not the default: a new [`Connection`](super::answer::Connection), and a scenario that names no server, use Redis 7.0.
+    /// Copartition's web page preselects it for commands that a user types.
     pub const NEWEST: Self = Self::Redis8_8;
 
-    /// The server's id in links and reports: ASCII, and stable across releases.
+    /// The server's id in scenarios and reports: `redis-7.0`, `redis-7.4`, `redis-8.2`, `redis-8.8`, `valkey-8.1` or `valkey-9.1`. Ids are
+    /// ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::redis::server::Server::Valkey9_1.id(), "valkey-9.1");

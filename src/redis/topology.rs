@@ -13,7 +13,7 @@ use alloc::{string::String, vec::Vec};
 use super::bytes::{cut, integer, parts};
 use super::cluster::{Cluster, Master, OpenSlot};
 use super::{SLOTS, Slot};
-/// A problem found while parsing a topology.
+/// A problem that [`read`] found while parsing a topology.
 ///
 /// ```
 /// use copartition::redis::topology::{Issue, read};
@@ -23,7 +23,7 @@ use super::{SLOTS, Slot};
 #[doc(alias = "diagnostic")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Issue {
-    /// The line number, from 1.
+    /// The line of the parsed text that has the problem, from 1. It is 1 for `no-master`.
     pub line: u32,
     /// The kind of problem: one of [`CODES`].
     pub code: &'static str,

@@ -27,7 +27,7 @@ pub const INVALID: &str = "Invalid argument(s)";
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// The line number, from 1.
+    /// The line number in the input text, from 1. Blank lines are counted.
     pub number: u32,
     /// The command name followed by its arguments, never empty; `None` if the quoting is invalid (see [`INVALID`]).
     pub words: Option<Vec<Vec<u8>>>,

@@ -1,4 +1,6 @@
-//! Products that are built on a catalogued client, such as bindings, agents and frameworks. They refer to that client's rows.
+//! Products that are built on a client of the partitioner catalog, such as bindings, agents and frameworks.
+//!
+//! Each is an [`Alias`] that refers to the catalog entries ([`Row`]s) of that client. [`ALIASES`] lists them.
 
 use alloc::{format, string::String};
 
@@ -19,27 +21,29 @@ pub use super::aliases::ALIASES;
 #[doc(alias = "product", alias = "binding")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Alias {
-    /// The product's id in links and reports: ASCII, and stable across releases. It differs from every row id.
+    /// The product's client id, such as `kafka-streams` or `kcat`, for [`resolve`](super::resolve). It differs from every [`Row::id`]. Ids
+    /// are ASCII, and stable across releases.
     pub id: &'static str,
-    /// The product's official name.
+    /// The product's display name, such as `Kafka Streams`.
     pub client: &'static str,
-    /// Whether its behaviour was verified by running it, instead of by reading its source or documentation.
+    /// Whether the product's partitioning was verified by running it, instead of by reading its source or documentation.
     pub run: bool,
-    /// Whether the first of `offers` is its default partitioner.
+    /// Whether the first of `offers` is the product's default partitioner. If `false`, it must be configured.
     pub has_default: bool,
-    /// The partitioners that it supports; never empty.
+    /// The partitioners that the product supports; never empty. The product's id alone selects the first.
     pub offers: &'static [Offer],
-    /// The text before and after an [`Offer::word`] in the setting that selects it; `None` if there is no such setting.
+    /// The text before and after an [`Offer::word`] in the setting that selects a partitioner, such as `("-X partitioner=", "")`; `None` if
+    /// there is no such setting. [`Alias::config()`] joins the parts.
     pub config: Option<(&'static str, &'static str)>,
-    /// Its handling of null keys, if that differs from the row's.
+    /// How the product partitions records with a null key; `None` if it does as its client library does ([`Row::null_key`]).
     pub null_key: Option<Handling>,
-    /// Its handling of empty keys, if that differs from the row's.
+    /// How the product partitions records with an empty key; `None` if it does as its client library does ([`Row::empty_key`]).
     pub empty_key: Option<Handling>,
-    /// Its default key format.
+    /// How the product serializes keys by default: [`Format::Text`] for most. See also [`stock_format`].
     pub format: Format,
 }
 
-/// A partitioner that an [`Alias`] supports.
+/// A partitioner that a product ([`Alias`]) supports, with the product's name for it.
 ///
 /// ```
 /// use copartition::partitioner::catalog::{Offer, row};
@@ -51,12 +55,13 @@ pub struct Alias {
 pub struct Offer {
     /// The id of the partitioner's catalog [`Row`].
     pub row: &'static str,
-    /// The product's name for the partitioner, as written in its configuration; may be empty.
+    /// The product's name for the partitioner, as written in its configuration, such as `murmur2_random`; empty if it has none.
     pub word: &'static str,
 }
 
 impl Alias {
-    /// The catalog entry of an offer, with this product's name and its handling of null and empty keys. `None` if the row id is unknown.
+    /// The catalog entry of one of this product's partitioners, with the product's name and its handling of null and empty keys. `None` if
+    /// [`Offer::row`] is unknown.
     ///
     /// The entry's versions are `?` and it has no setting; get that from [`Alias::config()`].
     ///
@@ -82,7 +87,7 @@ impl Alias {
         })
     }
 
-    /// The setting or line of code that selects an offer in this product; `None` if there is no such setting.
+    /// The setting or line of code that selects one of this product's partitioners; `None` if there is no such setting.
     ///
     /// ```
     /// use copartition::partitioner::catalog::ALIASES;
@@ -111,9 +116,12 @@ pub fn writes(id: &str) -> Format {
     ALIASES.iter().find(|alias| alias.id == name).map_or(Format::Text, |alias| alias.format)
 }
 
-/// The key format to set when a user picks this client, where its stock configuration differs from [`writes`].
+/// The key format that a client writes with the configuration it ships with, if that differs from [`writes`]; otherwise `None`.
 ///
-/// Links without a format keep meaning [`writes`]. Source: `apache/kafka`, `config/connect-distributed.properties`.
+/// Only `debezium` and `debezium-server` have one: [`Format::Pattern`], for JSON with a schema. Use it to preselect a format when a user
+/// picks the client. A scenario that names no format still uses [`writes`].
+///
+/// Source: `apache/kafka`, `config/connect-distributed.properties`.
 ///
 /// ```
 /// use copartition::{key::Format, partitioner::catalog::stock_format};

@@ -12,8 +12,14 @@ use super::{ALIASES, ALL, COUNT, Handling, Partitioner, Placement, ROWS, find};
 
 /// The partitioner for a client id, or `None` if the id is unknown.
 ///
-/// The id is a row id, an alias id (for the alias's first offer), or `alias/row` for another row that the alias offers. The alias's
-/// handling of null and empty keys is applied.
+/// The [catalog](super) lists the common ids, and shows how to list all. Ids are case-sensitive, and have three forms:
+///
+/// - a partitioner's [`Row::id`](super::Row::id), such as `java`, `kafkajs-2` or `sarama-hash`;
+/// - a product's [`Alias::id`](super::Alias::id), such as `kafka-streams` or `confluent-kafka-python`, for its first partitioner, which is
+///   usually its default;
+/// - `alias/row`, such as `kcat/librdkafka-murmur2`, for any partitioner that the product supports.
+///
+/// A product's own handling of null and empty keys is applied. The result's `id` is always that of the row.
 ///
 /// ```
 /// use copartition::partitioner::{Handling, JAVA, Placement, catalog::resolve};
@@ -37,10 +43,10 @@ pub fn resolve(id: &str) -> Option<Partitioner> {
     Some(row)
 }
 
-/// The other partitioners that the same installation of a client supports, in catalog order.
+/// The other partitioners that a client can be configured to use without changing its version. `id` is a client id, as for [`resolve`].
 ///
-/// If the client's default changed in some release, rows for versions on the other side of that release are excluded. The list is empty for
-/// an unknown id.
+/// They are in catalog order or, for a product, in the order of [`Alias::offers`](super::Alias::offers). If the client's default changed in
+/// some release, entries for versions on the other side of that release are excluded. The list is empty for an unknown id.
 ///
 /// ```
 /// use copartition::partitioner::catalog::offers;
@@ -63,9 +69,11 @@ pub fn offers(id: &str) -> Vec<&'static Partitioner> {
     ALL.iter().zip(SAME).filter(|&(row, of)| row.id != id && fits(of)).map(|(row, _)| row).collect()
 }
 
-/// The client id that selects `row` in the client `id`: `alias/row` for an alias, otherwise the row id.
+/// The id to pass to [`resolve`] for the client `id` configured with the partitioner `row`, usually one of its [`offers`].
 ///
-/// It does not check that the client supports that row.
+/// It is `alias/row` if the client is an [`Alias`](super::Alias), and otherwise the partitioner's own id.
+///
+/// It does not check that the client supports that partitioner.
 ///
 /// ```
 /// use copartition::partitioner::{JAVA, catalog::offered_as};

@@ -14,13 +14,13 @@ use crate::partitioner::{Handling, Partitioner, Rule, Takes};
 #[doc(alias = "catalog entry")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The partitioner's id in links and reports: ASCII, and stable across releases.
+    /// The partitioner's id, such as `java` or `sarama-hash`, for [`resolve`](super::resolve). Ids are ASCII, and stable across releases.
     pub id: &'static str,
-    /// The client's official name or package name; see [`NAMES`](super::NAMES).
+    /// The client's official name or package name, such as `Java` or `kafkajs`; see [`NAMES`](super::NAMES). Empty for `custom`.
     pub client: &'static str,
-    /// The client's name for the partitioner.
+    /// The client's name for the partitioner, such as `murmur2_random` or `RoundRobinPartitioner`. Empty for `custom`.
     pub name: &'static str,
-    /// Whether the client writes to Kafka.
+    /// Whether the client writes to Kafka or to another system, such as Pulsar. Unrelated to consumer groups.
     pub group: Group,
     /// The client versions that this entry describes: `2.16.0`, `>= 2.0.0`, `< 2.0.0`, `<= 1.1.0`, or an inclusive range such as
     /// `1.22.1 – 1.60.1`; `?` if unknown.
@@ -29,7 +29,7 @@ pub struct Row {
     pub versions: &'static str,
     /// The versions in which this partitioner is the default, in the notation of `versions`; `None` if it must be configured.
     pub default_in: Option<&'static str>,
-    /// The setting or line of code that selects the partitioner; `None` if there is none.
+    /// The setting or line of code that selects the partitioner, such as `partitioner=murmur2_random`; `None` if there is none.
     pub config: Option<&'static str>,
     /// How a key is mapped to a partition.
     pub rule: Rule,
@@ -39,7 +39,7 @@ pub struct Row {
     pub null_key: Handling,
     /// How a record with an empty (zero-length) key is partitioned.
     pub empty_key: Handling,
-    /// How the partitioner deviates from the behaviour it was meant to have, if it does.
+    /// The known bug that makes the partitioner incompatible with the one it was meant to match; `None` if none is known.
     pub flaw: Option<Flaw>,
 }
 
@@ -74,7 +74,7 @@ pub enum Group {
 }
 
 impl Group {
-    /// The category's id in reports: ASCII, and stable across releases.
+    /// The category's id in reports: `kafka` or `not-kafka`. Ids are ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::partitioner::catalog::Group::NotKafka.id(), "not-kafka");
@@ -113,7 +113,8 @@ pub enum Flaw {
 }
 
 impl Flaw {
-    /// The flaw's id in reports: ASCII, and stable across releases.
+    /// The flaw's id in reports: `no-mask`, `abs`, `no-sign`, `arithmetic`, `signed-bytes` or `key-cut`, after the variants of [`Flaw`].
+    /// Ids are ASCII, and stable across releases.
     ///
     /// ```
     /// assert_eq!(copartition::partitioner::catalog::Flaw::NoMask.id(), "no-mask");

@@ -16,7 +16,8 @@ macro_rules! reasons {
             /// Every kind of reply.
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
-            /// The reason's id, which is stable across releases.
+            /// The reason's id: the name of its variant in kebab case, such as `runs`, `cross-slot` or `try-again`. Ids are stable across
+            /// releases.
             ///
             /// ```
             /// assert_eq!(copartition::redis::answer::Reason::CrossSlot.id(), "cross-slot");
@@ -42,11 +43,11 @@ reasons! {
     Scattered = "scattered" "",
     /// `QUEUED`: the command is queued until `EXEC`.
     Queued = "queued" "",
-    /// The command does not exist.
+    /// `ERR unknown command`: the simulated server version has no such command.
     UnknownCommand = "unknown-command" "",
-    /// The command has no such subcommand.
+    /// `ERR unknown subcommand`: the command exists, but has no such subcommand.
     UnknownSubcommand = "unknown-subcommand" "",
-    /// The command has the wrong number of arguments.
+    /// `ERR wrong number of arguments`: the command has too few or too many.
     WrongArity = "wrong-arity" "",
     /// The command is not allowed between `MULTI` and `EXEC`.
     NotInTransaction = "not-in-transaction" "ERR Command not allowed inside a transaction",
@@ -66,8 +67,8 @@ reasons! {
     Ask = "ask" "ASK",
     /// `MOVED`: another master owns the slot.
     Moved = "moved" "MOVED",
-    /// The command, or one of its options, is not allowed in cluster mode.
+    /// The command, or one of its options, is not allowed in cluster mode, such as `SWAPDB`.
     NotInCluster = "not-in-cluster" "",
-    /// The arguments are invalid, regardless of the stored data.
+    /// The arguments are invalid regardless of the stored data, such as a `numkeys` that is not a number.
     InvalidArguments = "invalid-arguments" "",
 }

@@ -15,7 +15,7 @@ use crate::redis::{SLOTS, Slot, slot};
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SlotRule {
-    /// The same as the server.
+    /// The client computes the same [`slot()`] as the server.
     Server,
     /// The same as the server, except that a lone surrogate in a JavaScript string is hashed as three WTF-8 bytes but sent as U+FFFD.
     JavaScript,
