@@ -11,24 +11,27 @@ use crate::{
 
 /// A matrix of the share of keys that two partitioners send to different partitions.
 ///
-/// Partitioners that agree on every possible key form one class. Only Kafka partitioners that hash the key are included.
+/// Partitioners that agree on every possible key form one class. Only Kafka partitioners that hash the key are included. The lists are
+/// empty if [`report_listing`](super::report_listing) skipped the comparison.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Agreement {
-    /// The number of keys compared: the heaviest, at most [`MAX_KEYS`].
+    /// The number of keys compared: those with the most traffic, at most [`MAX_KEYS`].
     pub keys: u32,
-    /// The catalog ids of the partitioners in each class. The Java client's class is first, and the others are in catalog order.
+    /// The rows and columns of the matrix: for each class of compatible partitioners, their ids in the [`catalog`]. The Java client's class
+    /// is first, and the others are in catalog order.
     pub classes: Vec<Vec<&'static str>>,
-    /// For each pair of classes, the share of keys on which they disagree; `None` if there is no key that both hash.
+    /// For each pair of classes, the share of keys that they send to different partitions, 0 to 1; `None` if there is no key that both
+    /// hash.
     ///
-    /// The matrix is square and in row-major order. Entries below the diagonal use topic A's key format and partition count, and those
-    /// above it use topic B's. The diagonal is 0.
+    /// The entry of a pair is at `row * classes.len() + column`. Entries below the diagonal use topic A's key format and partition count,
+    /// and those above it use topic B's. The diagonal is 0.
     #[doc(alias = "disagreement")]
     pub elsewhere: Vec<Option<f64>>,
 }
 
-/// The maximum number of keys compared.
+/// The maximum number of keys on which an [`Agreement`] compares partitioners. Those with the most traffic are used.
 pub const MAX_KEYS: usize = 1_000;
 
 pub(super) fn report(scenario: &Scenario, places: &Places) -> Agreement {

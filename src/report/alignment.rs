@@ -1,4 +1,4 @@
-//! How many keys have matching partitions, at the current partition counts and at other counts of topic B.
+//! How many keys have the same partition number in topics A and B, at the current partition counts and at other counts of topic B.
 
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -12,48 +12,59 @@ use crate::{
     scenario::{Measure, Scenario, Topic, TopicId, Written, partitions},
 };
 
-/// The keys and the traffic that match: those with the same partition number in topics A and B.
+/// How many of a scenario's keys, and how much traffic, *match*: have the same partition number in topics A and B.
+///
+/// This is the type of [`Report::alignment`](super::Report::alignment). It is not
+/// [`copartition::Alignment`](crate::copartition::Alignment), which has only the four totals that [`align`](crate::copartition::align)
+/// returns for partitions that you computed yourself, without a scenario. This type has the key counts as `u32` and the shares as fields,
+/// and adds the partition matrix and other partition counts.
+///
+/// All given keys can match by chance, so use the [`Verdict`](super::Verdict) to tell whether the topics are co-partitioned. With one
+/// topic, topic B repeats topic A.
 #[doc(alias = "matching keys")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct AlignmentReport {
-    /// The number of distinct keys with a fixed partition in both topics.
+    /// The number of distinct keys with a fixed partition in both topics: `keys_together` plus `keys_apart`.
     pub keys: u32,
-    /// The number of keys without a fixed partition in at least one topic, because its client does not hash them.
+    /// The number of keys without a fixed partition in at least one topic, as with a round-robin partitioner. They are not in `keys`.
     pub undecided: u32,
-    /// The share of traffic expected to match if a client ignores keys and spreads records evenly; `None` if neither client does.
+    /// The share of traffic expected to match, 0 to 1, if a client ignores keys and spreads records evenly; `None` if neither client does.
     pub expected: Option<f64>,
-    /// The number of matching keys.
+    /// The number of `keys` that have the same partition number in both topics.
     pub keys_together: u32,
-    /// The number of `keys` that do not match.
+    /// The number of `keys` that have different partition numbers in the two topics, and that a join by key would miss.
     #[doc(alias = "mismatched")]
     pub keys_apart: u32,
-    /// The share of `keys` that match.
+    /// `keys_together` divided by `keys`, 0 to 1; `None` if `keys` is 0.
     pub share_keys: Option<f64>,
-    /// The matching keys' share of the weight.
+    /// The matching keys' share of the traffic ([weight](super::KeyRow::weight)) of `keys`, 0 to 1; `None` if that is 0.
     pub share_weight: Option<f64>,
-    /// The share of arbitrary keys expected to match; `None` if it is undefined. See [`chance_between`].
+    /// The share of arbitrary keys expected to match with these settings, 0 to 1; `None` if it is undefined. See [`chance_between`].
     pub chance: Option<f64>,
-    /// The expected share if both topics use the same hash, as `[numerator, denominator]`: the smaller partition count, and the least
-    /// common multiple of both.
+    /// The share of arbitrary keys expected to match if both topics use the same hash, as `[numerator, denominator]`: the smaller partition
+    /// count, and the least common multiple of both. For 6 and 8 partitions it is `[6, 24]`.
     pub chance_of: [u32; 2],
-    /// The pairs of partitions that have keys, heaviest first. [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
+    /// The pairs of a partition in topic A and one in topic B that have keys, most traffic first. [`report`](super::report()) lists at most
+    /// [`MAX_ROWS`](super::MAX_ROWS).
     pub rows: Vec<CellRow>,
     /// The number of pairs not listed in `rows`.
     pub more: u32,
-    /// The number of adjacent partitions merged into each row and column of the matrix: 1 for up to [`MAX_CELLS`] partitions.
+    /// The number of adjacent partitions merged into each partition number of `rows` and `cells`: 1 for up to [`MAX_CELLS`] partitions.
     pub group: u32,
-    /// The matches at other partition counts of topic B, and at its current count. Empty with one topic.
+    /// The matches at other partition counts of topic B, and at its current count, in ascending order.
     ///
-    /// The counts run from 1 to twice topic A's count, but at least to 16 and at most to 128.
+    /// The counts run from 1 to twice topic A's count, but at least to 16 and at most to 128. Empty with one topic, for
+    /// [record counts by partition](super::Keys::counted), and if [`report_listing`](super::report_listing) skipped it.
     pub by_count: Vec<CountRow>,
-    /// The partition counts in `by_count` at which every key matches.
+    /// The partition counts of topic B, among those in `by_count`, at which every given key has the same partition in both topics.
     pub all_line_up: Vec<u32>,
-    /// Every pair of partitions that has keys, sorted by topic A's partition, then B's. Weights are in thousandths.
+    /// Every pair of partitions that has keys, sorted by topic A's partition, then B's. Weights are in thousandths of a key's
+    /// [weight](super::KeyRow::weight).
     #[serde(skip)]
     pub cells: Vec<Cell>,
-    /// The total weight of `keys`, in thousandths.
+    /// The total [weight](super::KeyRow::weight) of `keys`, in thousandths: 1,000 for one key of weight 1.
     #[serde(skip)]
     pub total: u64,
 }
@@ -67,39 +78,40 @@ pub struct CellRow {
     pub a: u32,
     /// The partition in topic B; the first of them if partitions are merged.
     pub b: u32,
-    /// The number of keys.
+    /// The number of distinct keys in this pair of partitions, at least 1.
     pub keys: u32,
-    /// The total weight of those keys.
+    /// The traffic of those keys: their total [weight](super::KeyRow::weight).
     pub weight: f64,
-    /// Their share of the weight of all cells.
+    /// Their share of the traffic of all cells, 0 to 1; `None` if that is 0.
     pub share: Option<f64>,
 }
 
-/// The keys that would match if topic B had a given partition count.
+/// The keys that would have the same partition number in topics A and B if topic B had a given partition count.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CountRow {
     /// The partition count of topic B.
     pub count: u32,
-    /// The number of keys that would match.
+    /// The number of keys that would have the same partition number in both topics.
     pub keys: u32,
-    /// The share of keys that would match.
+    /// `keys` divided by [`AlignmentReport::keys`], 0 to 1; `None` if that is 0.
     pub share_keys: Option<f64>,
-    /// Those keys' share of the weight.
+    /// Those keys' share of the traffic ([weight](super::KeyRow::weight)), 0 to 1; `None` without traffic.
     pub share_weight: Option<f64>,
-    /// The share of arbitrary keys expected to match; see [`AlignmentReport::chance`].
+    /// The share of arbitrary keys expected to match at this count, 0 to 1; `None` if it is undefined. See [`chance_between`].
     pub chance: Option<f64>,
 }
 
-/// The maximum number of rows or columns in the partition matrix. With more partitions, adjacent ones are merged.
+/// The maximum number of rows or columns in the matrix of topic A's and topic B's partitions. With more partitions, adjacent ones are
+/// [merged](AlignmentReport::group).
 pub const MAX_CELLS: u32 = 256;
 /// "Every count" goes at least so far, and at most to [`MAX_COUNTS`].
 const MIN_COUNTS: u32 = 16;
 const MAX_COUNTS: u32 = 128;
 
 impl AlignmentReport {
-    /// A cell's share of the traffic or of the keys; 0 if the total is 0.
+    /// The share of the traffic or of the keys that one of the [`cells`](Self::cells) has, 0 to 1; 0 if the total is 0.
     pub fn share_of(&self, cell: &Cell, measure: Measure) -> f64 {
         match measure {
             Measure::Traffic => share(cell.weight, self.total),
@@ -108,7 +120,7 @@ impl AlignmentReport {
         .unwrap_or(0.0)
     }
 
-    /// The cells sorted by traffic or by number of keys, largest first. Ties are sorted by topic A's partition, then B's.
+    /// The [`cells`](Self::cells) sorted by traffic or by number of keys, largest first. Ties are sorted by topic A's partition, then B's.
     pub fn widest(&self, measure: Measure) -> Vec<&Cell> {
         let order = descending(self.cells.iter().map(|cell| match measure {
             Measure::Traffic => cell.weight,

@@ -1,40 +1,88 @@
-//! The result of the open panel, as a machine-readable id and a severity.
+//! The answer to the question that a scenario selects (its [panel](crate::scenario::Panel)), as a machine-readable id and a severity.
 
 use serde::Serialize;
 
-/// The result of the open panel. In contrast, [`Verdict`](super::Verdict) is always about co-partitioning.
+/// The answer to the question that the scenario selects (its [panel](crate::scenario::Panel)), as an id and a severity.
+///
+/// In contrast, [`Verdict`](super::Verdict) is always about co-partitioning. For the answer as a sentence, use `say::Voice::sentence`.
 #[doc(alias = "result")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
-    /// The id of the result. Its values depend on the panel:
+    /// The id of the result. Its values depend on the selected [panel](crate::scenario::Panel).
     ///
-    /// - Load: `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, `small-sample`, `partial-sample`, `one-partition-sample`, or
-    ///   `drawn-load` if the producers spread records regardless of their key
-    /// - Consumers: `pairs-together` (matching partitions share a consumer), `pairs-parted` (they do not) or `idle-members`. For topics
-    ///   that are not joined, `even-members`, `hot-member` or `idle-members`. For a share group, `pairs-shared`, or `members-share` if
-    ///   sharing partitions is harmless
-    /// - Change: `keys-stay` or `keys-move`
-    /// - Plan: `keep-count`, `increase-count`, `create-topic` or `no-count`; without enough keys, `even-spread` or `small-sample`
-    /// - Lag: `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without a rate and a capacity
-    /// - Producer: `written-alike` or `written-apart` if the client is identified; otherwise `several-writers`, `few-records`, `no-rule`
-    ///   (no known partitioner fits) or `nothing-seen` (no observed partitions)
-    /// - Redis: `one-slot`, `uneven-masters` or `crossslot`. For the user's commands, `answered`, `crossslot`, `undeclared-key` or
-    ///   `refused`. For literal keys, `placed`, `hot-tag`, `uneven-masters` or `even-masters`
-    /// - other panels: the id of the verdict, or `not-computed` if a client's partitioner is not simulated
+    /// Mapping, Alignment and Trace:
+    ///
+    /// - the [id of the verdict](super::Verdict::id), or `not-computed` if a client's partitioner is not simulated
+    /// - with one topic: `placed` (the keys' partitions are computed), and `one-topic` in Alignment
+    ///
+    /// Load:
+    ///
+    /// - `even-load`, or the [cause of the skew](super::load::verdict()): `hot-key`, `hot-partition` or `too-few-keys`
+    /// - `drawn-load`: the producers spread records regardless of their key
+    /// - `small-sample`, `partial-sample`, `one-partition-sample`: the keys cannot show the skew, because they are too few, are a sample
+    ///   that omits or truncates partitions, or appear to come from one partition
+    ///
+    /// Consumers:
+    ///
+    /// - `pairs-together`, `pairs-parted`: one consumer reads each key in both topics, or not
+    /// - `idle-members`: a consumer has no partition
+    /// - `even-members`, `hot-member`: without a join, the load is balanced, or a consumer has at least [`HOT`](super::load::HOT) times the
+    ///   mean
+    /// - `pairs-shared`, `members-share`: a share group, which breaks a join by key, or is harmless without one
+    ///
+    /// Change:
+    ///
+    /// - `keys-stay`, `keys-move`: no key changes its partition, or some do
+    ///
+    /// Plan:
+    ///
+    /// - the [recommended action](super::plan::PlanReport::action): `keep-count`, `increase-count`, `create-topic` or `no-count`
+    /// - `even-spread`, `small-sample`: no key has a known partition, or there are too few keys
+    ///
+    /// Lag:
+    ///
+    /// - `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`: there is no lag, or it clears, does not clear, or increases
+    /// - `no-model`: the record rate or the consumer capacity is not known, or the group is a share group
+    ///
+    /// Producer:
+    ///
+    /// - `written-alike`, `written-apart`: one client is identified, and the records' partitions match those in the other topic, or not
+    /// - `identified`: one client is identified, and there is one topic
+    /// - `several-writers`: several producers are identified
+    /// - `few-records`, `no-rule`, `nothing-seen`: there are too few keys, no known partitioner fits, or no record has a known partition
+    ///
+    /// Redis:
+    ///
+    /// - for key patterns: `one-slot` if the Redis keys built from each key share a slot, `uneven-masters` if they do but a master has at
+    ///   least twice the mean load, otherwise `crossslot`
+    /// - for the user's commands: `answered` (all are accepted), `crossslot`, `undeclared-key` (a script accesses a key outside the slot of
+    ///   its declared keys) or `refused` (any other error)
+    /// - for [literal keys](super::Settings::literal_keys): `even-masters`, `uneven-masters`, `hot-tag` (one hash tag causes the imbalance)
+    ///   or `placed` (too few keys to judge)
+    ///
+    /// Records:
+    ///
+    /// - `lookups-hit`, `lookups-miss`: every lookup of the join finds its key, or not; `lookups-hit-by-luck` if they do although a check
+    ///   fails
+    /// - `stale-value`: after a partition count change, an older record of a key overwrites a newer one; otherwise `order-kept`, or
+    ///   `order-by-luck` if the key moved and nothing ensured the order
+    /// - nothing is simulated: `share-group`, `not-joined`, `no-growth` (the partition count does not increase) or `not-computed`
     ///
     /// Special cases:
     ///
-    /// - with one topic: `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
-    /// - with three or more topics: `topics-differ` if the compared pair matches and another topic does not
-    /// - in an own scenario whose topics are not joined: as with one topic, but `not-joined` in Alignment
-    /// - in an own scenario with one key and one topic: `placed` in Consumers, unless consumers are idle
-    /// - `partial-sample` in Plan, in Lag, and in Consumers without a join, if the keys are a sample of one partition
-    /// - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
     /// - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
+    /// - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
+    /// - `partial-sample` in Plan, in Lag, and in Consumers without a join, if the keys are a sample of one partition
+    /// - with three or more topics: `topics-differ` if topics A and B match and another topic does not
+    /// - in a scenario that was [started from nothing](crate::scenario::Scenario::is_own): topics that are not joined are answered as one
+    ///   topic, but `not-joined` in Alignment; one key in one topic is `placed` in Consumers, unless consumers are idle
+    /// - if the answer comes from [cluster output](super::Report::observations): the id of a
+    ///   [`Finding`](crate::observed::diagnose::Finding), or `needs-keys` if there is none for the panel
     pub id: &'static str,
-    /// The severity: `on` for no problem, `luck` for a result that only looks right, `off` for a problem, or `random` if undetermined.
+    /// The severity: `on` for no problem, `luck` for a risk or a result that is right only by chance, `off` for a problem, or `random` if
+    /// undetermined.
     #[doc(alias = "severity", alias = "status")]
     pub tone: &'static str,
 }

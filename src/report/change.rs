@@ -6,6 +6,8 @@ use serde::Serialize;
 use super::Report;
 
 /// The effect of changing a topic's partition count: which keys move, and the resulting load.
+///
+/// The topic and the new count are set in [`Scenario::change`](crate::scenario::Scenario::change).
 #[doc(alias = "resize")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -16,12 +18,15 @@ pub struct ChangeReport {
     /// Whether the new partition count is a multiple of the old one. With `hash % count`, a key's new partition then determines its old
     /// one.
     pub keeps_remainders: bool,
-    /// A report that compares the topic before the change, as topic A, with the topic after it, as topic B. Matching keys do not move.
+    /// A report that compares the topic before the change, as topic A, with the topic after it, as topic B. For example,
+    /// `held.alignment.keys_apart` is the number of keys that move, and `held.load.b` is the new load.
     ///
     /// Its own `change` is `None`, and its consumer and Redis sections are not meaningful.
     #[doc(alias = "before and after")]
     pub held: Box<Report>,
-    /// The effect of each candidate partition count, including the new one.
+    /// The effect of each candidate partition count, including the new one, in ascending order.
+    ///
+    /// The counts run from 1 to twice the current count, but at least to 16 and at most to 128.
     pub curve: Vec<CurveRow>,
 }
 
@@ -32,12 +37,13 @@ pub struct ChangeReport {
 pub struct CurveRow {
     /// The new partition count.
     pub count: u32,
-    /// The share of keys that would move to another partition; `None` without keys.
+    /// The share of keys that would move to another partition, 0 to 1; `None` if no key has a fixed partition.
     pub moved_keys: Option<f64>,
-    /// Those keys' share of the weight.
+    /// The moving keys' share of the traffic ([weight](super::KeyRow::weight)), 0 to 1; `None` without traffic.
     pub moved_weight: Option<f64>,
-    /// The skew: the busiest partition's load divided by the mean load.
+    /// The skew at this count: the busiest partition's load divided by the mean load. 1 is even; `None` without load.
     pub max_over_mean: Option<f64>,
-    /// The share of keys, or of [rows](super::Keys::by_row), that would match between topics A and B; `None` with one topic.
+    /// The share of keys, or of [rows](super::Keys::by_row), that would then have the same partition number in the scenario's topics A and
+    /// B, 0 to 1. `None` with one topic, or if no key has a fixed partition in both.
     pub together: Option<f64>,
 }

@@ -1,7 +1,8 @@
 //! Identifies a topic's producer by testing the catalog's partitioners against the partitions of observed records.
 //!
-//! A candidate *explains* a record if it computes the partition in which the record was observed. As evidence, a key counts once per
-//! partition, however many records it has there. Records with a null or empty key are counted separately.
+//! *Observed* records are those read from a real topic together with their partition ([`Scenario::seen`]). A [`Candidate`] *explains* a
+//! record if it computes the partition in which the record was observed, and is *certain* if that fit is too good to be chance. As
+//! evidence, a key counts once per partition, however many records it has there. Records with a null or empty key are counted separately.
 
 use alloc::{borrow::ToOwned, collections::BTreeMap, rc::Rc, string::String, vec::Vec};
 
@@ -37,26 +38,31 @@ use picture::{against, key_places, mark_alike};
 use rules::Tried;
 use work::{Fits, Pass};
 
-/// The producers identified from the observed records of topics A and B.
+/// The producers of topics A and B, identified from *observed* records: keys with the partition in which they were actually found
+/// ([`Scenario::seen`]).
 #[doc(alias = "producer identification")]
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Evidence {
-    /// The result for topic A; `None` if it has no observed records.
+    /// The producers identified for topic A; `None` if it has no observed records.
     pub a: Option<Found>,
-    /// The result for topic B; `None` if it has no observed records.
+    /// The producers identified for topic B; `None` if it has no observed records.
     pub b: Option<Found>,
-    /// How the keys observed in both topics would join; `None` unless both have observed records, or above 200,000 observations in one.
+    /// How many of the keys observed in both topics a join would miss. `None` unless both have observed records, or if one has more than
+    /// 200,000 distinct pairs of key and partition.
     pub join: Option<JoinSeen>,
-    /// The co-partitioning verdict with the identified clients, key formats and partition counts; `None` with one topic, or if no producer
-    /// was identified.
+    /// The co-partitioning verdict with the identified clients, key formats and partition counts in place of the configured ones; `None`
+    /// with one topic, or if no producer was identified.
     pub verdict: Option<Verdict>,
-    /// Possible causes of missing join results; empty unless the Producer panel is open and there are no observed records.
+    /// Possible causes of missing join results, smallest loss first. Empty unless the [Producer panel](crate::scenario::Panel::Producer) is
+    /// selected and there are two topics to compare, neither with observed records.
     pub causes: Vec<Cause>,
 }
 
-/// The result of identifying one topic's producers from its observed records.
+/// The result of identifying one topic's producers from the partitions in which its records were observed.
+///
+/// A [`Candidate`] *explains* a record if it computes that partition. Start with [`now`](Self::now), the current producer.
 #[doc(alias = "identification")]
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -64,42 +70,54 @@ pub struct Evidence {
 pub struct Found {
     /// The number of observed records with a non-empty key.
     pub observed: u32,
-    /// The number of distinct pairs of key and partition among them.
+    /// The number of distinct pairs of key and partition among the `observed` records.
     pub keys: u32,
     /// The number of observed records with a null or empty key.
     pub no_key: u32,
     /// The possible producers, best first.
     ///
-    /// [Certain](Candidate::certain) ones come first, ordered by how many of the remaining records each explains. Others follow for
-    /// comparison.
+    /// Up to three [certain](Candidate::certain) ones come first, each the best fit for the records that those before it do not explain. Up
+    /// to eight others follow for comparison.
     pub candidates: Vec<Candidate>,
-    /// The number of records that no certain candidate explains. If none is certain, those that the first candidate does not explain.
+    /// The number of `observed` records that are not in the partition that any [certain](Candidate::certain) candidate computes. If none is
+    /// certain, those that the first candidate does not explain.
     pub unexplained: u32,
-    /// The unexplained records, as at most [`MAX_ROWS`](super::MAX_ROWS) pairs of key and partition; empty if no candidate is certain.
+    /// The `unexplained` records, as at most [`MAX_ROWS`](super::MAX_ROWS) pairs of key and partition; empty if no candidate is
+    /// [certain](Candidate::certain).
     pub misfits: Vec<Misfit>,
-    /// The number of tested combinations that explain every record. Those that the observed keys cannot distinguish count once.
+    /// How many of the `tried` combinations compute the observed partition of every key, in a sample of at most 512 keys. Partitioners that
+    /// those keys cannot distinguish count once.
     pub fitting: u32,
-    /// The observed partitions of the heaviest keys; empty unless the Producer panel is open.
+    /// The observed partitions of the scenario's 50 keys with the most traffic, sorted by id. Keys that were not observed are omitted.
+    ///
+    /// Empty unless the [Producer panel](crate::scenario::Panel::Producer) is selected, and if there are more than 20,000 pairs of key and
+    /// partition.
     pub places: Vec<KeySeen>,
     /// The number of combinations tested: partitioners × key formats × partition counts.
     pub tried: u32,
-    /// The number of records that a wrong partitioner explains on average.
+    /// The number of `observed` records that a wrong partitioner would put in the right partition by chance, on average. It is the baseline
+    /// for [`Candidate::explained`].
     pub by_chance: f64,
-    /// The number of additional distinct keys that could make a candidate certain; 0 if one already is, or if more would not help.
+    /// The number of additional distinct keys that could make a candidate [certain](Candidate::certain); 0 if one already is, or if more
+    /// would not help.
     pub more_keys: u32,
-    /// The number of records whose partition matches the one computed for their key in the other topic; `None` if that cannot be computed.
+    /// The number of `observed` records whose partition equals the one computed for their key in the other topic.
     ///
-    /// The other topic's identified producer is used if there is one, otherwise its settings.
+    /// The other topic's identified producer is used if there is one, otherwise its settings. `None` with one topic, or if the other topic
+    /// does not hash keys, has a key pattern or has unequal hash ranges.
     pub together: Option<u32>,
-    /// Chart data that compares the observed partitions with those of the first candidate, and then of the other topic.
+    /// Chart data that compares the observed partitions with those that the first candidate computes, and then with those of the other
+    /// topic's producer.
     ///
-    /// Empty unless the Producer panel is open, and with too many partitions or records to chart.
+    /// Empty unless the [Producer panel](crate::scenario::Panel::Producer) is selected, and above 20,000 pairs of key and partition. A
+    /// comparison with more than 24 partitions is omitted.
     pub against: Vec<Against>,
-    /// The records that each certain candidate explains over time; `None` unless several are certain and timestamps are known.
+    /// The records that each [certain](Candidate::certain) candidate explains over time; `None` unless several are certain and timestamps
+    /// are known.
     pub course: Option<Course>,
     /// A key that would distinguish the remaining candidates; `None` if none is needed or none was found.
     pub telling: Option<Telling>,
-    /// The partitions that the records come from.
+    /// How many partitions the records come from, and the partition count that they imply.
     pub coverage: Coverage,
 }
 
@@ -108,29 +126,32 @@ pub struct Found {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Candidate {
-    /// The client id. The topic's configured client is preferred if it fits equally well.
+    /// The client's id in the [catalog](crate::partitioner::catalog). The topic's configured client is preferred if it fits equally well.
     pub client: String,
-    /// The id of the key format.
+    /// The [id of the key format](crate::key::Format::id) with which it serializes keys.
     pub format: &'static str,
-    /// The partition count with which it produced the records.
+    /// The partition count with which it produced the records. It can differ from the configured one, as after an increase.
     pub partitions: u32,
-    /// The number of records in the partition that this candidate computes.
+    /// How many of the [`Found::observed`] records are in the partition that this candidate computes for their key.
     pub explained: u32,
-    /// Its share of the records that exactly one certain candidate explains; `None` unless it is one of several certain candidates.
+    /// Its share of the records that only one `certain` candidate explains, 0 to 1; `None` unless it is one of several certain candidates.
     pub share: Option<f64>,
-    /// Whether the probability of such a fit by chance, over all tested combinations, is below 1 in 1,000.
+    /// Whether it is identified as a producer: the probability of such a fit by chance, over all tested combinations, is below 1 in 1,000.
+    /// If false, it is listed only for comparison.
     pub certain: bool,
-    /// Whether its partitioner, key format and partition count agree with those of the other topic.
+    /// Whether its partitioner, key format and partition count agree with those of the other topic of the pair A and B; false with one
+    /// topic.
     pub as_other: bool,
     /// The catalog ids of the partitioners that the observed keys cannot distinguish from this one, including its own.
     pub alike: Vec<&'static str>,
-    /// Its first record after it replaced another producer; `None` if it replaced none.
+    /// The position of its first record after it replaced another producer; `None` if it replaced none. A replacement is detected only
+    /// between exactly two `certain` candidates.
     pub from: Option<Moment>,
-    /// Its last record before another producer replaced it; `None` if none did.
+    /// The position of its last record before another producer replaced it; `None` if no replacement was detected.
     pub to: Option<Moment>,
 }
 
-/// The observed records of one key and partition that no identified producer explains.
+/// The records of one key that were found in a partition that no identified producer computes for that key.
 #[doc(alias = "unexplained")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -138,24 +159,25 @@ pub struct Candidate {
 pub struct Misfit {
     /// The key's [`label()`].
     pub key: String,
-    /// The observed partition.
+    /// The partition in which the records were found.
     pub partition: u32,
     /// The number of records of this key in that partition.
     pub records: u32,
     /// Their first timestamp, in milliseconds since the Unix epoch; `None` if unknown.
     pub time: Option<f64>,
-    /// The partition that each certain candidate computes for the key; `None` if it computes none.
+    /// The partition that each [certain](Candidate::certain) candidate computes for the key, in the order of [`Found::candidates`]; `None`
+    /// if it computes none.
     pub expected: Vec<Option<u32>>,
 }
 
-/// How many of the keys observed in both topics a join would miss.
+/// How many keys a join would miss, judged by the partitions in which their records were actually found in topics A and B.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct JoinSeen {
-    /// The number of keys observed in both topics.
+    /// The number of distinct keys that have records in both topics.
     pub keys: u32,
-    /// The number of those keys that were never observed under the same partition number in both.
+    /// How many of `keys` were never found under the same partition number in both topics. A join misses those.
     pub apart: u32,
 }
 
@@ -382,7 +404,8 @@ fn join(a: &Seen, b: &Seen) -> Option<JoinSeen> {
 }
 
 impl Found {
-    /// The current producer: of several, the one that took over, or else the one with the most records. `None` if none is certain.
+    /// The current producer: of the [certain](Candidate::certain) candidates, the one that replaced another, or else the best fit. `None`
+    /// if none is certain.
     pub fn now(&self) -> Option<&Candidate> {
         let mut certain = self.candidates.iter().filter(|one| one.certain);
         certain.clone().find(|one| one.from.is_some()).or_else(|| certain.next())

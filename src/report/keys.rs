@@ -7,28 +7,30 @@ use serde::Serialize;
 use super::{AlignmentReport, consumers, context::Context, label, load, placed, share, weight};
 use crate::{cache::Sliced, scenario::Scenario};
 
-/// The heaviest keys with their partitions, and totals for all keys.
+/// The scenario's keys with their partitions, and totals for all keys. The *heaviest* keys are those with the most
+/// [traffic](KeyRow::weight).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Keys {
-    /// The heaviest keys, heaviest first, with ties in input order. The row of the null key, if any, is last.
+    /// The keys, most traffic first, with ties in input order. The row of the null key, if any, is last.
     ///
     /// [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
     pub rows: Vec<KeyRow>,
-    /// The number of rows not listed in `rows`.
+    /// The number of keys omitted from `rows`; 0 if it is complete.
     pub more: u32,
-    /// Whether the report counts rows rather than keys, because the topics are keyed differently or the data is
-    /// [`counted`](Self::counted).
+    /// Whether the report's key counts are counts of rows instead of distinct keys. That is so if topics A and B have different key columns
+    /// or salts, where a row is a pair of keys, and if the data is [`counted`](Self::counted).
     pub by_row: bool,
     /// The number of distinct keys, excluding the null key and skipped keys.
     pub distinct: u32,
     /// The number of keys skipped because the key format of topic A or B rejects them.
     #[doc(alias = "skipped")]
     pub left_out: u32,
-    /// The total weight of all keys, excluding the null key and skipped keys.
+    /// The total traffic ([`KeyRow::weight`]) of all keys, excluding the null key and skipped keys.
     pub weight: f64,
-    /// The total weight of the rows with a null key.
+    /// The traffic of the input rows with a null key, in the unit of [`KeyRow::weight`]; 0 if there are none. It excludes a topic's
+    /// [`null_share`](super::TopicSettings::null_share).
     #[doc(alias = "null keys")]
     pub no_key_weight: f64,
     /// Whether the rows are record counts by partition instead of keys; see [`Table::counted`](crate::scenario::Table::counted).
@@ -42,73 +44,83 @@ pub struct Keys {
 pub struct KeyRow {
     /// The key's id, as used by [`Pick`](super::Pick): its zero-based index in [`Scenario::rows`].
     pub id: u32,
-    /// The key's [`label()`]; `None` for the null key.
+    /// The key as its [`label()`]; `None` for the null key, and for [record counts](Keys::counted) without a key.
     pub key: Option<String>,
-    /// The label of the row's key in topic B, if the topics are keyed differently and that key is not null.
+    /// The [`label()`] of the key in topic B, if the topics have different key columns or salts; otherwise, or if that key is null, `None`.
     pub key_b: Option<String>,
     /// The key's traffic in the input's own unit, such as records or bytes; 1 for a key that is listed once without a weight.
     pub weight: f64,
-    /// Its share of [`Keys::weight`]; `None` for the null key and skipped keys.
+    /// Its share of the traffic of all keys ([`Keys::weight`]), 0 to 1; `None` for the null key, for skipped keys and without traffic.
     pub share: Option<f64>,
-    /// Its partition in topic A; `None` if it has no fixed partition.
+    /// Its partition in topic A, from 0; `None` if it has no fixed partition, in which case [`way_a`](Self::way_a) says why.
     pub a: Option<u32>,
-    /// Its partition in topic B; `None` if it has no fixed partition.
+    /// Its partition in topic B, from 0; `None` if it has no fixed partition, in which case [`way_b`](Self::way_b) says why.
     pub b: Option<u32>,
     /// How topic A's client places the key, as the id of a [`Placement`](crate::partitioner::Placement).
     ///
     /// `at` means a fixed partition. The others are `random`, `sticky`, `round-robin`, `refused`, `not-text`, `not-computed`, and
-    /// `left-out` for a skipped key.
+    /// `left-out` for a key that the key format of topic A or B rejects.
     #[doc(alias = "placement")]
     pub way_a: &'static str,
     /// How topic B's client places the key; see [`way_a`](Self::way_a).
     pub way_b: &'static str,
-    /// The number of the consumer that reads the key in topic A; `None` without a fixed partition or consumer, and for the null key.
+    /// The [number](super::MemberRow::member) of the consumer that reads the key in topic A.
+    ///
+    /// `None` without a fixed partition, for the null key, for a share group, and while the group size is not set.
     pub member_a: Option<u32>,
     /// The number of the consumer that reads the key in topic B; see [`member_a`](Self::member_a).
     pub member_b: Option<u32>,
-    /// Whether the key's partitions match; `None` with one topic, for the null key, or if either partition is not fixed.
+    /// Whether the key has the same partition number in topics A and B; `None` with one topic, for the null key, or if either partition is
+    /// not fixed.
     #[doc(alias = "matches")]
     pub lines_up: Option<bool>,
-    /// A colour index by the key's rank, 0 to 4; `None` unless it is one of the heaviest keys.
+    /// The index of the key's colour in charts: its rank by traffic, 0 to 4. `None` for all other keys, and if [`Keys::by_row`] is true.
+    ///
+    /// The buckets of a salted key have the colour of the unsalted key.
     #[doc(alias = "colour")]
     pub hue: Option<u8>,
-    /// The exact [bytes that pin the row](crate::scenario::Table::name), since two labels can look alike. Set only if the mapping chart
-    /// has one line per key, and never serialized.
+    /// The key's [exact bytes](crate::scenario::Table::name), to select it with [`View::pin`](crate::scenario::View::pin), since two labels
+    /// can look alike.
+    ///
+    /// `None` for the null key, and unless [`Mapping::form`] is `lines`. Never serialized.
     #[serde(skip)]
     pub name: Option<Vec<u8>>,
 }
 
-/// The layout of the mapping chart, which depends on the number of keys and partitions.
+/// The layout of the mapping chart, which connects each key's partition in topic A to its partition in topic B.
+///
+/// The layout depends on the number of keys and partitions. A *band* stands for all keys with the same pair of partitions.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Mapping {
     /// The kind of layout. The first that applies is used:
     ///
-    /// - `partitions`: one topic
-    /// - `matrix`: more than [`MAX_LANES`] partitions
+    /// - `partitions`: the partitions of the only topic
+    /// - `matrix`: a grid of topic A's by topic B's partitions, if either has more than [`MAX_LANES`]
     /// - `lines`: one line per key, for up to [`MAX_LINES`] keys
-    /// - `bands`: one band per pair of partitions, for up to 24 partitions
+    /// - `bands`: one band per pair of partitions, for up to 24 partitions per topic
     /// - `widest`: the [`MAX_BANDS`] largest bands
     pub form: &'static str,
-    /// The number of bands rendered.
+    /// The number of bands rendered, one per pair of partitions; 0 unless `form` is `bands` or `widest`.
     pub bands: u32,
-    /// The number of pairs of partitions that have keys.
+    /// The number of pairs of a partition in topic A and one in topic B that have keys: the length of [`AlignmentReport::cells`].
     pub pairs: u32,
-    /// The share that the rendered bands cover: of the traffic, or of the keys if the link has `by=keys`.
+    /// The share that the rendered bands cover, 0 to 1: of the traffic or of the keys, as [`Settings::by`](super::Settings::by) says. 0
+    /// without bands.
     pub covers: f64,
 }
 
-/// The maximum number of keys for which the mapping chart has one line per key.
+/// The maximum number of keys for which the [mapping chart](Mapping) has one line per key. More keys are grouped by pair of partitions.
 pub const MAX_LINES: u32 = 40;
 
 /// Past so many partitions only the widest bands are drawn.
 const MAX_LANES_WITH_ALL_BANDS: u32 = 24;
 
-/// The maximum number of bands in the mapping chart with more than 24 partitions.
+/// The maximum number of bands (pairs of partitions) in the [mapping chart](Mapping) if a topic has more than 24 partitions.
 pub const MAX_BANDS: usize = 40;
 
-/// The partition count above which the mapping chart is a matrix.
+/// The partition count of topic A or B above which the [mapping chart](Mapping) is a matrix instead of lines or bands.
 pub const MAX_LANES: u32 = 64;
 
 pub(super) fn report(context: &Context, owners: &[Vec<Option<u32>>; 2], named: bool) -> Sliced<Keys> {

@@ -19,7 +19,9 @@ const MAX_KEYS: usize = 50_000;
 const MIN_SAMPLE: u64 = 20;
 
 impl Report {
-    /// The diagnosis, if the open panel shows observations rather than values computed from keys.
+    /// The diagnosis of cluster output, if [`answer`](Self::answer) is based on it; `None` if the answer is computed from keys.
+    ///
+    /// [`observed`](Self::observed) has the diagnosis in both cases.
     pub fn observations(&self) -> Option<&Diagnosis> {
         self.observed.as_deref().filter(|diagnosis| diagnosis.shown)
     }

@@ -8,72 +8,78 @@ use crate::{
     scenario::{Scenario, Topic, layout, link, preset},
 };
 
-/// A scenario's settings as plain, serializable values.
+/// The settings that a report was computed with, as plain, serializable values. To change them, edit the [`Scenario`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub struct Settings {
-    /// The first topic.
+    /// The settings of topic A, the first of the two compared topics.
     pub a: TopicSettings,
-    /// The second topic.
+    /// The settings of topic B, the second of the two compared topics; a copy of `a` if there is one topic.
     pub b: TopicSettings,
-    /// The number of topics.
+    /// The number of topics, at least 1. With three or more, [`Report::topics`](super::Report::topics) lists them.
     pub topics: u32,
-    /// Whether the scenario is the user's own (`origin=own`) rather than an example or derived from one.
+    /// Whether the user started the scenario from nothing (`origin=own` in a link) rather than from an example; see [`Scenario::is_own`].
     pub is_own: bool,
-    /// The link fields whose values are left over from an example.
+    /// The settings that the user has not provided and that still have an example's value, as
+    /// [link fields](crate::scenario::Assumed::field) such as `a`, `a.client` or `members`.
     pub assumed: Vec<String>,
-    /// Whether the keys are the default ones, a preset's, or generated.
+    /// Whether the keys are an example's rather than the user's: the default ones, those of a [`preset`], or generated.
     pub example_keys: bool,
-    /// Whether Redis keys are hashed as typed.
+    /// Whether the keys are hashed as complete Redis keys, instead of being inserted into `pattern_a` and `pattern_b`.
     pub literal_keys: bool,
-    /// Whether the key set is declared stable. If not, a list of unique keys is a sample.
+    /// Whether the user declared that the same keys keep occurring, as tenants do and order ids do not. If false, a list of unique keys is
+    /// treated as a sample.
     #[serde(skip)]
     pub stable_keys: bool,
-    /// The names of the data's columns. A plain list of keys has one column, whose name is empty.
+    /// The names of the input table's columns. A plain list of keys has one column, whose name is empty.
     pub columns: Vec<String>,
-    /// The generated workload: `orders`, `ticks` or `uniform`; empty if the data was given.
+    /// The id of the [`Workload`](crate::simulate::Workload) that generated the keys: `orders`, `ticks` or `uniform`; empty if the keys
+    /// were given.
     pub workload: &'static str,
-    /// The number of events to generate.
+    /// The number of events (records) that `workload` generates; 120 by default. Unused if `workload` is empty.
     pub events: u32,
-    /// The seed of the generated workload.
+    /// The random seed of `workload`; 7 by default. Unused if `workload` is empty.
     pub seed: u32,
-    /// The Zipf exponent of the `ticks` workload.
+    /// The Zipf exponent of the `ticks` workload, from 0 (even) to 3; 1 by default. Unused by other workloads.
     pub zipf: f64,
-    /// The number of distinct keys in the `uniform` workload.
+    /// The number of distinct keys in the `uniform` workload; 100 by default. Unused by other workloads.
     pub uniform_keys: u32,
     /// The kind of [`Join`](crate::scenario::Join): `keyed`, `global`, `foreign-key` or `none`.
     pub join: &'static str,
-    /// The id of the group's assignor; `share` for a share group.
+    /// The [id](crate::assignor::Assignor::id) of the consumer group's assignor, such as `range`; `share` for a share group.
     pub assignor: &'static str,
-    /// The group's membership changes in link syntax, such as `join;leave:1`.
+    /// The consumer group's [membership changes](crate::scenario::consumers::Step), separated by `;`, such as `join;leave:1;restart:0`. The
+    /// numbers identify consumers. Empty if there are none.
     pub steps: String,
-    /// The number of `steps` applied.
+    /// How many of `steps` are applied, from the first; 0 for the initial assignment.
     pub step: u32,
     /// The number of Redis masters, unless `layout` overrides it.
     pub masters: u16,
-    /// The explicit cluster topology in link syntax; empty if there is none.
+    /// The slot ranges of the Redis masters, one `address@ranges` per line; empty if slots are assigned as by `redis-cli --cluster create`.
     pub layout: String,
-    /// Whether hash tags are on.
+    /// Whether the key is wrapped in braces as a Redis hash tag when it is inserted into a pattern, as in `market:{BBCA}`.
     pub tags: bool,
-    /// The pattern of the Redis keys for topic A's keys.
+    /// The pattern of the Redis keys for topic A's keys, such as `market:<key>`; just `<key>` if `literal_keys` is true.
     pub pattern_a: String,
-    /// The pattern of the Redis keys for topic B's keys; empty for literal keys.
+    /// The pattern of the Redis keys for topic B's keys, such as `notif:<key>`; empty if `literal_keys` is true.
     pub pattern_b: String,
-    /// The first and last Redis slot shown.
+    /// The first and last Redis slot that the chart shows, inclusive; `[0, 16383]` by default.
     pub slots: [u16; 2],
-    /// The additional Redis key patterns, joined with `;`.
+    /// The Redis key patterns beyond `pattern_a` and `pattern_b`, joined with `;`; empty if there are none.
     pub more_patterns: String,
-    /// The open panel's id.
+    /// The id of the selected [`Panel`](crate::scenario::Panel), the question that the report answers: its name in lower case, such as
+    /// `mapping`.
     pub panel: &'static str,
-    /// What charts measure: `traffic` or `keys`.
+    /// What charts measure: `traffic` (the keys' [weight](super::KeyRow::weight)) or `keys` (the number of distinct keys).
     pub by: &'static str,
-    /// The language's id; `None` for the user's preferred language.
+    /// The language of messages and chart labels: `en` (English) or `id` (Indonesian); `None` for the user's preferred language.
     pub lang: Option<&'static str>,
-    /// The theme's id.
+    /// The colour theme of the web page: `auto`, `light` or `dark`.
     pub theme: &'static str,
-    /// The pinned key's [id](super::KeyRow::id); `None` if no key is pinned.
+    /// The [id](super::KeyRow::id) of the key that is selected for highlighting and tracing; `None` if there is none, or it is not among
+    /// the keys.
     pub pin: Option<u32>,
 }
 
@@ -86,23 +92,25 @@ pub struct TopicSettings {
     pub name: String,
     /// The partition count.
     pub partitions: u32,
-    /// The open Kinesis shards in link syntax; empty if their hash ranges are equal or the client does not use ranges.
+    /// The open shards of a Kinesis stream, such as `0:3,1:7,2:b,3:f`: each shard's number and the end of its hash range, in hex without
+    /// trailing `f`s. Empty if the ranges are equal or the client does not use ranges.
     pub shards: String,
     /// The producer's client id, which [`resolve`] maps to its partitioner.
     pub client: String,
-    /// The id of the key format.
+    /// The [id of the key format](crate::key::Format::id), which says how the producer serializes keys.
     pub format: &'static str,
-    /// The schema id, used only by Schema Registry formats.
+    /// The Schema Registry schema id that precedes the key's bytes; 1 by default. Used only by Schema Registry formats.
     pub schema: u32,
-    /// The key template, used only by the format `pattern`.
+    /// The key template, in which `<key>` stands for the key and `<topic>` for the topic name. Used only by the format `pattern`.
     pub pattern: String,
-    /// The percentage of records with a null key, in addition to any in the rows.
+    /// The percentage of records with a null key, 0 to 99, in addition to any null keys in the input.
     pub null_share: u8,
-    /// The names of the key columns.
+    /// The names of the [input columns](Settings::columns) that form the record key; empty for
+    /// [record counts by partition](super::Keys::counted).
     pub key: Vec<String>,
-    /// The number of salt buckets; 0 for no salt.
+    /// The number of salt buckets over which a key is spread by appending `-0`, `-1` and so on; 0 for no salt.
     pub salt: u32,
-    /// Which keys are salted: `all` or `hot`.
+    /// Which keys are salted: `all`, or `hot` for those with more traffic than the mean partition. Unused if `salt` is 0.
     pub salted: &'static str,
 }
 

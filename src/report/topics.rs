@@ -9,24 +9,25 @@ use crate::{
     scenario::{Scenario, Topic, TopicId},
 };
 
-/// One of three or more topics, with its class of co-partitioned topics.
+/// One topic of a scenario with three or more, and its *class*: the group of topics with which it is co-partitioned.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TopicRow {
-    /// The prefix of the topic's link fields; see [`TopicId::id`].
+    /// The topic's [id](TopicId::id) by position in the scenario: `a`, `b`, `t3` and so on. It is also the prefix of its link fields.
     pub id: &'static str,
     /// The topic's name.
     pub name: String,
     /// The topic's partition count.
     pub partitions: u32,
-    /// The id of its client.
+    /// The id of its producer's client, which determines the partitioner; see the [catalog](crate::partitioner::catalog).
     pub client: String,
-    /// The id of its key format.
+    /// The [id of the key format](crate::key::Format::id), which says how its producer serializes keys.
     pub format: &'static str,
     /// The index of the topic's class. Topics in the same class are co-partitioned, and class 0 is the largest.
     pub class: u32,
-    /// The settings that differ from those of class 0: any of `key`, `count` (the partition count) and `partitioner`.
+    /// The settings that differ from those of class 0, the largest group of co-partitioned topics: any of `key` (key columns, salt or key
+    /// format), `count` (the partition count) and `partitioner`. Empty in class 0.
     pub differs: Vec<&'static str>,
 }
 
@@ -84,7 +85,7 @@ pub(super) fn extend_verdict(report: &mut Report) {
     }
 }
 
-/// The parts of a serialised [`Report`] that describe topic B or the pair, as dotted paths in which `*` is every item of a
+/// The parts of a serialized [`Report`] that describe topic B or the pair, as dotted paths in which `*` is every item of a
 /// list. With one topic they repeat topic A in Rust, whose types are fixed, and are `null` in the CLI's JSON and the element's `report`.
 pub const SECOND_TOPIC: &[&str] = &[
     "settings.b",

@@ -1,4 +1,4 @@
-//! The co-partitioning verdict, its checks and its fixes.
+//! Whether two topics are co-partitioned: the [`Verdict`], its checks and its fixes.
 
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -14,35 +14,57 @@ use crate::{
     scenario::{Assumed, Join, Scenario},
 };
 
-/// Whether the topics are co-partitioned, and the first condition that fails. With one topic, the result is `not-needed`.
+/// Whether the topics are co-partitioned, and the first condition that fails.
+///
+/// Topics are co-partitioned if they have the same key bytes, partition count and partitioner. For a [join by key](Join::Keyed), which is
+/// the default, read [`id`](Self::id) as follows:
+///
+/// - **Co-partitioned:** `aligned` and `parted-consumers`, and no other id.
+/// - **Not co-partitioned:** `key-differs`, `count-differs`, `bytes-differ`, `hash-differs`, `topics-differ`, and also `aligned-by-luck`.
+///
+/// With another kind of join, only that join's own conditions decide the id. If they hold, and with no join or one topic, the id is
+/// `not-needed`, which does not say whether the topics are co-partitioned.
+///
+/// # The reason as a sentence
+///
+/// The `say` module (feature `say`) describes a report in words. With `let voice = Voice::new(&report, &Words::of(Lang::En))`,
+/// `voice.sentence().plain()` is the headline, and each of `voice.verdict().lights` has the `reason` why its check passes or fails. Both
+/// describe the selected [panel](crate::scenario::Panel); the default, Mapping, is about co-partitioning.
 #[doc(alias = "co-partitioned")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Verdict {
-    /// The result:
+    /// The result. Only `aligned` and `parted-consumers` mean that the topics are co-partitioned.
     ///
-    /// - `aligned`: the topics are co-partitioned, and matching partitions share a consumer
-    /// - `parted-consumers`: they are co-partitioned, but matching partitions are on different consumers
-    /// - `aligned-by-luck`: they are not co-partitioned, although every given key matches
+    /// - `aligned`: the topics are co-partitioned, and the `consumers` check passes or is not [needed](Light::needed)
+    /// - `parted-consumers`: they are co-partitioned, but the group assigns equal partition numbers to different consumers, or is a share
+    ///   group
+    /// - `aligned-by-luck`: they are not co-partitioned, although every given key has the same partition in both; other keys may not
     /// - `key-differs`: the key columns or salts differ
     /// - `count-differs`: the partition counts differ
-    /// - `bytes-differ`: the key formats differ
-    /// - `hash-differs`: the partitioners differ
-    /// - `topics-differ`: topics A and B are co-partitioned, but another topic is not
-    /// - `not-needed`: the [kind of join](Join) does not need co-partitioning, and its own conditions hold
+    /// - `bytes-differ`: the key formats (serializers) differ
+    /// - `hash-differs`: the partitioners differ, or one does not hash keys or is not simulated; for a foreign-key join, topic B's differs
+    ///   from Java's default
+    /// - `topics-differ`: topics A and B are co-partitioned, but another topic is not; see [`Report::outliers`](super::Report::outliers)
+    /// - `not-needed`: there is one topic, or the [kind of join](Join) does not need co-partitioning and its own conditions hold
+    ///
+    /// If several apply, `aligned-by-luck` to `hash-differs` take precedence in this order. [`lights`](Self::lights) has every check.
     pub id: &'static str,
-    /// The checks, in the order `key`, `count`, `partitioner`, `consumers`.
+    /// The four checks with their results, in the order `key`, `count`, `partitioner`, `consumers`. The first three are the conditions of
+    /// co-partitioning.
     #[doc(alias = "checks")]
     pub lights: Vec<Light>,
-    /// The verified fixes, in a stable order. Show them by [`Fix::rank`].
+    /// The changes that would fix a failing check, in a stable order. Show them by [`Fix::rank`].
+    ///
+    /// Empty if none is needed or known, for `topics-differ`, and while a value is [missing](super::Report::missing).
     pub fixes: Vec<Fix>,
-    /// Whether the two key formats write identical bytes for every given key.
+    /// Whether topics A and B have the same key format, or two formats that write identical bytes for every given key.
     #[serde(skip)]
     pub same_bytes: bool,
 }
 
-/// One check of co-partitioning, and whether it passes.
+/// One check of a [`Verdict`], such as equal partition counts, and whether it passes. It is a problem if it is `needed` and not `on`.
 #[doc(alias = "check", alias = "condition")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -52,13 +74,18 @@ pub struct Light {
     ///
     /// - `key`: the key columns, salts and key formats are the same
     /// - `count`: the partition counts are equal
-    /// - `partitioner`: the partitioners agree; for a foreign-key join, topic B's agrees with Java's default
-    /// - `consumers`: one consumer reads each matching key in both topics, which a share group never ensures
+    /// - `partitioner`: the partitioners [agree](crate::partitioner::Partitioner::agrees); for a foreign-key join, topic B's agrees with
+    ///   Java's default
+    /// - `consumers`: each key with the same partition number in both topics is read by one consumer, which a share group never ensures
     pub id: &'static str,
     /// Whether the check passes.
     #[doc(alias = "passed")]
     pub on: bool,
-    /// Whether the kind of join requires this check. `consumers` is not required while an own scenario has no group size.
+    /// Whether the [kind of join](Join) requires this check: a join by key requires all, a global table `key`, and a foreign-key join
+    /// `partitioner`.
+    ///
+    /// `consumers` is not required while a scenario that was [started from nothing](crate::scenario::Scenario::is_own) has no group size,
+    /// except for a share group.
     pub needed: bool,
 }
 

@@ -22,17 +22,18 @@ use crate::{
 pub struct StripRow {
     /// The assignor's [id](Assignor::id).
     pub assignor: &'static str,
-    /// The share of keys that one consumer reads in both topics.
+    /// For each group size, the share of keys that one consumer reads in both topics, 0 to 1; `None` if no key has a fixed partition in
+    /// both.
     pub keys: Vec<Option<f64>>,
-    /// Those keys' share of the weight.
+    /// For each group size, the share of the traffic that those keys have, 0 to 1; `None` without traffic.
     pub traffic: Vec<Option<f64>>,
-    /// The busiest consumer's share of the load.
+    /// For each group size, the busiest consumer's share of the group's traffic, 0 to 1; `None` without traffic.
     pub busiest: Vec<Option<f64>>,
-    /// The number of consumers without a partition.
+    /// For each group size, the number of consumers without a partition.
     pub idle: Vec<u32>,
 }
 
-/// The largest group size for which assignors are compared.
+/// The largest number of consumers for which assignors are compared, and so the length of each list in a [`StripRow`].
 pub const SIZES: u32 = 12;
 
 /// The assignor of the same client that deals every topic in the same way, so that equal counts stay together whatever the

@@ -19,22 +19,25 @@ use crate::{
 };
 
 /// A possible cause of missing join results: one setting in which topic B could differ from topic A, and the share of keys then missed.
+///
+/// It is a hypothesis, measured on generated keys. Compare it with the share of results that the real join loses.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Cause {
     /// How many keys the join misses, as a category:
     ///
-    /// - `none`, `third`, `half`, `two-thirds` or `all`
+    /// - `none` or `all`
+    /// - `third`, `half` or `two-thirds`: within 5 percentage points of that share
     /// - `some` or `most`: another share below or above half
-    /// - `chance`: all but those that match by chance
+    /// - `chance`: all but those that match by chance, about one in the partition count
     /// - `beyond-ascii`: only keys with non-ASCII characters
     pub missing: &'static str,
-    /// The share of keys missed, 0 to 1. For `beyond-ascii`, it is a share of the non-ASCII keys.
+    /// The share of keys missed with the first of `values`, 0 to 1. For `beyond-ascii`, it is a share of the non-ASCII keys.
     pub share: f64,
-    /// The setting that differs: `client`, `format` or `count` (the partition count).
+    /// The setting that differs: `client` (the partitioner), `format` (the key serializer) or `count` (the partition count).
     pub kind: &'static str,
-    /// The values of that setting with this effect: client ids, key format ids or partition counts.
+    /// Topic B's values of that setting that have this effect: ids in the [`catalog`], [key format ids](Format::id) or partition counts.
     pub values: Vec<String>,
 }
 

@@ -7,7 +7,8 @@ use serde::Serialize;
 use super::work::Pass;
 use crate::scenario::Seen;
 
-/// A histogram of observed records over time, in at most 60 intervals of equal length.
+/// A histogram of a topic's observed records over time, in at most 60 intervals of equal length. It shows when each of several identified
+/// producers was active.
 #[doc(alias = "timeline")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -17,7 +18,7 @@ pub struct Course {
     pub from: f64,
     /// The length of each interval, in milliseconds.
     pub step: f64,
-    /// The intervals, in chronological order.
+    /// The intervals, in chronological order and without gaps: the one at index `i` starts at `from + i * step`.
     pub slices: Vec<Slice>,
 }
 
@@ -30,7 +31,8 @@ pub struct Slice {
     /// The number of records in the interval. Only the first and last record of each key and partition count, since only their timestamps
     /// are known.
     pub records: u32,
-    /// How many of those records each certain candidate explains.
+    /// For each [certain](super::Candidate::certain) candidate, in the order of [`Found::candidates`](super::Found::candidates), how many
+    /// of `records` are in the partition that it computes. A record can count for several.
     pub explained: Vec<u32>,
 }
 

@@ -8,27 +8,30 @@ use crate::{report::label, scenario::Seen};
 /// With fewer records, a partition is often empty by chance.
 const MIN_RECORDS: u64 = 20;
 
-/// The partitions that the observed records come from.
+/// How much of a topic a sample of its records covers: the number of partitions, the partition count that it implies, and its top key.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Coverage {
-    /// The number of partitions with a record.
+    /// The number of partitions with at least one record in the sample.
     pub partitions: u32,
-    /// The highest observed partition plus one: the topic has at least this many.
+    /// The highest partition number in the sample plus one: the topic has at least this many partitions.
     pub least_count: u32,
-    /// The partition count that the keys prove; `None` if they prove none.
+    /// The partition count inferred from the keys: the largest at which one partitioner computes their observed partitions, or else that of
+    /// an identified producer. `None` if neither gives a count of at least `least_count`.
     pub count: Option<u32>,
-    /// The number of records per partition at which the sample was cut off, as by `kcat -o -1000`; `None` if it was not.
+    /// The number of records per partition at which the sample appears to be cut off, as by `kcat -o -1000`; otherwise `None`.
+    ///
+    /// It is detected if the largest number of records in a partition is a multiple of 100, and several partitions have it.
     pub cap: Option<u32>,
     /// The key with the most records in one partition, as [`label()`] shows it; `None` for the null key.
     pub top_key: Option<String>,
-    /// The partition with those records of `top_key`.
+    /// The partition in which `top_key` has the most records.
     pub top_partition: u32,
-    /// The key's share of the records of that partition, from 0 to 1.
+    /// The share of the records in `top_partition` that have `top_key`, 0 to 1.
     pub top_share: f64,
-    /// The number of records, with or without a key.
+    /// The number of records in the sample, with or without a key.
     pub records: u32,
 }
 
@@ -58,8 +61,8 @@ impl Coverage {
         }
     }
 
-    /// Whether fewer than `partitions` partitions have a record. Always false below 20 records, where a partition is often empty by
-    /// chance.
+    /// Whether the sample misses a partition of a topic whose partition count is `partitions`. Always false below 20 records, where a
+    /// partition is often empty by chance.
     pub fn is_partial(&self, partitions: u32) -> bool {
         self.partitions < partitions && u64::from(self.records) >= MIN_RECORDS
     }

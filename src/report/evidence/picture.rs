@@ -10,36 +10,36 @@ use crate::{
     scenario::{Client, Scenario, TopicId, partitions},
 };
 
-/// Chart data that compares the observed partitions of records with those that one client computes.
+/// Chart data that compares the partitions in which records were actually found with those that one client computes for their keys.
 #[doc(alias = "comparison")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Against {
-    /// The client id.
+    /// The id of the client whose partitioner is compared; see the [catalog](crate::partitioner::catalog).
     pub client: String,
-    /// The number of records in the partition that the client computes.
+    /// The number of records that were found in the partition that the client computes for their key.
     pub explained: u32,
     /// The number of partitions on each side of the chart, at most 24.
     pub lanes: u32,
-    /// The records, grouped by observed and computed partition.
+    /// The records, grouped and sorted by observed partition, then by computed partition. Records with a null or empty key are omitted.
     pub flows: Vec<Flow>,
 }
 
-/// The records with one combination of observed and computed partition.
+/// The records that were found in one partition, and for whose keys the client of an [`Against`] computes the same or another one.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Flow {
-    /// The observed partition.
+    /// The partition in which the records were found.
     pub seen: u32,
-    /// The partition that the client computes.
+    /// The partition that [`Against::client`] computes for their keys; equal to `seen` if the client explains them.
     pub computed: u32,
-    /// The number of records.
+    /// The number of records with this pair of partitions.
     pub records: u32,
 }
 
-/// The observed partition of a key.
+/// The partition in which a key's records were actually found, as opposed to the one computed for it.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]

@@ -8,6 +8,8 @@ use super::{super::label, rules::Tried};
 use crate::scenario::Scenario;
 
 /// A key whose partition would distinguish the remaining candidate producers.
+///
+/// Find or produce a record with this key, and look up its partition in [`places`](Self::places).
 #[doc(alias = "distinguishing key")]
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
@@ -17,7 +19,7 @@ pub struct Telling {
     pub key: String,
     /// Whether the key is in the scenario's data, so that its record can be looked up. If false, a test record must be produced.
     pub is_there: bool,
-    /// The key's possible partitions, each with the clients that compute it.
+    /// The key's possible partitions, at least two, each with the clients that compute it.
     pub places: Vec<TellingPlace>,
 }
 
@@ -26,9 +28,9 @@ pub struct Telling {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TellingPlace {
-    /// The partition.
+    /// The partition to which `clients` send the key.
     pub partition: u32,
-    /// The client ids.
+    /// The ids in the [catalog](crate::partitioner::catalog) of the candidate clients that send the key to `partition`.
     pub clients: Vec<&'static str>,
 }
 

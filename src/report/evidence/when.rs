@@ -15,18 +15,19 @@ pub struct Moment {
     /// The timestamp of the boundary record, in milliseconds since the Unix epoch; `None` if timestamps are unknown or show no clear
     /// boundary.
     pub time: Option<f64>,
-    /// The offset of the boundary in each partition in which it can be determined.
+    /// The offset of the boundary record in each partition in which it can be determined, sorted by partition; empty if offsets are
+    /// unknown.
     pub offsets: Vec<PartitionOffset>,
 }
 
-/// An offset in a partition.
+/// The offset in one partition at which a producer's records end or begin; part of a [`Moment`].
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct PartitionOffset {
-    /// The partition.
+    /// The partition number, from 0.
     pub partition: u32,
-    /// The offset.
+    /// The Kafka offset of the producer's last or first record in that partition. It is a whole number.
     pub offset: f64,
 }
 
