@@ -1,6 +1,7 @@
-//! Fixes as data: the edits that a printed command causes, its preconditions and its risks.
+//! Suggested configuration changes, as data: the settings that each one edits, its preconditions, its risks and its measured effect.
 //!
-//! One module per problem proposes fixes. Each proposal is applied to a copy of the scenario and offered only if the problem improves.
+//! Each [`Fix`] is applied to a copy of the scenario and offered only if the problem improves. Fixes for co-partitioning are in
+//! [`Verdict::fixes`](super::Verdict::fixes), and all others in [`Report::panel_fixes`](super::Report::panel_fixes).
 
 use alloc::{
     format,
@@ -22,55 +23,148 @@ mod verify;
 pub(super) use verify::{LIMIT, Trial, is_lower};
 pub use verify::{Metrics, Outcome};
 
-/// A verified change that fixes a problem: the settings to edit, with its preconditions, risks and measured effect.
+/// A suggested change to topics, producers, consumers or Redis keys, with its preconditions, risks and measured effect.
+///
+/// It has been verified on a copy of the scenario. Fixes for co-partitioning are in [`Verdict::fixes`](super::Verdict::fixes), and all
+/// others in [`Report::panel_fixes`](super::Report::panel_fixes).
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Fix {
-    /// The kind of fix:
+    /// The kind of fix. For co-partitioning:
     ///
-    /// - partition count: `more-partitions`, `new-topic`, or `repartition` in Kafka Streams
-    /// - partitioner: `client`, `both-clients` if both producers change, or `ascii` if the result is right for ASCII keys only
-    /// - key: `column` or `format`
-    /// - consumer group: `assignor`
-    /// - only in [`Report::panel_fixes`](super::Report::panel_fixes): `key`, `salt` and `rollout`; for Redis `tags`, `split` and `bullmq`;
-    ///   for Plan and Lag `create-topic` and the [ids of their options](super::plan::PlanOption::id)
+    /// - `more-partitions`: add partitions to a topic; also offered for skew
+    /// - `new-topic`: replace a topic with one that has fewer partitions
+    /// - `repartition`: repartition a topic in Kafka Streams
+    /// - `client`: change the partitioner of one topic's producer
+    /// - `both-clients`: set the producers of both topics to partitioners that agree with Java's default
+    /// - `ascii`: like `client`, but the partitions match for ASCII keys only
+    /// - `column`: key a topic by the other topic's key column
+    /// - `format`: serialize a topic's keys as the other topic does
+    /// - `assignor`: change the consumer group's assignor
+    ///
+    /// For skew and capacity:
+    ///
+    /// - `key`: use other key columns
+    /// - `salt`: append a bucket number to keys, to spread each over several partitions
+    /// - `rollout`: change the partition count of a topic in use, and of the topics joined with it
+    /// - `create-topic`: create the planned topic
+    /// - `salt-all`, `consumers`, `dedicated`: see [`PlanOption::id`](super::plan::PlanOption::id)
+    ///
+    /// For Redis:
+    ///
+    /// - `tags`: add hash tags to the keys
+    /// - `split`: send one command per slot
+    /// - `bullmq`: put a hash tag in the key prefix of a `BullMQ` queue
     pub id: &'static str,
-    /// The [id of the check](super::Light::id) that it fixes, or `load`, `change`, `plan` or `slot`.
+    /// The problem that it fixes: a failed [co-partitioning check](super::Light::id) (`key`, `count`, `partitioner` or `consumers`), or
+    /// `load` (partition skew), `change` (keys that a new partition count moves), `plan` (capacity) or `slot` (`CROSSSLOT` in Redis).
     #[doc(alias = "check")]
     #[serde(skip)]
     pub light: &'static str,
-    /// The topic that changes, `a` or `b`; empty for a fix of the consumer group or of Redis.
+    /// The topic that the fix is for, `a` or `b`; empty for a fix of the consumer group or of Redis. `edits` may change other topics too.
     pub side: &'static str,
-    /// The new partition count, if it changes.
+    /// The partition count after the fix; `None` if the fix sets none.
     pub partitions: Option<u32>,
-    /// The new client id, if the partitioner changes. The catalog has its setting.
+    /// The [catalog](crate::partitioner::catalog) id of the producer's new client and partitioner. The catalog has its setting.
+    ///
+    /// `None` unless `id` is `client`, `both-clients` or `ascii`.
     pub client: Option<String>,
-    /// The id of the new key format, if it changes. See [`Format::line`](crate::key::Format::line).
+    /// The id of the new key format (serializer); `None` unless `id` is `format`. [`Format::line`](crate::key::Format::line) has its
+    /// setting.
     pub format: Option<&'static str>,
-    /// The id of the new assignor, if it changes. The catalog has its setting.
+    /// The id of the new assignor; `None` unless `id` is `assignor`. The [catalog](crate::assignor::catalog) has its setting.
     pub assignor: Option<&'static str>,
-    /// The id of the client that consumers are assumed to use, where the assignor does not identify it.
+    /// For an `assignor` fix, the id of the client library that the consumers are assumed to use, which is that of a producer.
+    ///
+    /// `None` for other fixes, and if no such assumption is made.
     pub library: Option<String>,
-    /// The command to run; empty where the catalog has the setting or there is none.
+    /// The text to run or paste: shell commands for `localhost`, one per line, ksqlDB statements, Redis commands or client code.
+    ///
+    /// Empty if there is none, as when the fix only changes `client`, `format` or `assignor`.
     pub command: String,
-    /// The ids of the checks that still fail after the fix.
+    /// The [co-partitioning checks](super::Light::id) that fail both before and after the fix: any of `key`, `count` and `partitioner`.
+    ///
+    /// An `ascii` fix does not list `partitioner`.
     pub leaves: Vec<&'static str>,
     /// Display order: lower is safer. Ranks need not be consecutive or distinct.
     pub rank: u32,
-    /// The link fields that the fix changes, with unencoded values. A newline separates key columns.
+    /// The scenario settings that the fix changes, as `[name, value]` of [link](crate::scenario::link) fields, such as `["a", "8"]`.
+    ///
+    /// Values are not percent-encoded, and a newline separates key columns. Empty for `dedicated`, which a scenario cannot express.
     pub edits: Vec<[String; 2]>,
-    /// The ids of its preconditions.
+    /// The ids of its preconditions; empty if there are none.
+    ///
+    /// - `drained`: producers are stopped and the lag is zero
+    /// - `joined-count`: the partition count is higher than requested, because a joined topic cannot shrink
+    /// - `both-clients`: the other topic's producer changes too
+    /// - `ksql-stream`: a ksqlDB stream exists on the topic
+    /// - `assigner`: Copartition's own assigner is added to the consumers
+    /// - `library`: the consumers use the client in [`library`](Self::library)
+    /// - `version`: the client is recent enough to have the partitioner
+    /// - `murmur-gem`: the Ruby gem `digest-murmurhash` is installed
+    /// - `cockroachdb`, `fluentd`, `materialize`, `spring-cloud-stream`, `watermill`: that producer needs a certain version or further
+    ///   setup
+    /// - `bullmq`: the queue is drained, and all of its clients get the new prefix
     pub requires: Vec<&'static str>,
-    /// The ids of its risks.
+    /// The ids of its risks and side effects. `say::SaidFix::risks` has them as sentences.
+    ///
+    /// Partition count:
+    ///
+    /// - `irreversible`: added partitions cannot be removed
+    /// - `offset-reset`: consumers with `auto.offset.reset=latest` can skip records in new partitions
+    /// - `old-records`: existing records are not moved, which can break per-key ordering and compaction
+    /// - `moved-keys`: existing records are not moved, which can break per-key ordering; for systems other than Kafka
+    /// - `streams-state`: Kafka Streams state needs a reset
+    /// - `topic-config`, `empty-topic`: the new topic needs the old one's configuration, and its records
+    /// - `internal-topic`: Kafka Streams adds an internal topic
+    ///
+    /// Keys and partitioners:
+    ///
+    /// - `every-producer`, `deserializers`: every producer, or every consumer's deserializer, must change
+    /// - `leaves-murmur2`: the topic no longer uses the partitioner that Kafka Streams and ksqlDB expect
+    /// - `ascii-only`: the partitions match for ASCII keys only
+    /// - `new-stream`: ksqlDB writes a new topic, which the consumers must switch to
+    /// - `key-order`: existing records keep their keys, and ordering is then per new key
+    /// - `salt-order`, `salt-join`: salted keys lose their ordering, and a join needs the same bucket on both sides
+    /// - `null-keys`: a salt does not move null keys
+    ///
+    /// Consumer group:
+    ///
+    /// - `rolling-restart`: the consumers restart one by one with both assignors, then again without the old one
+    /// - `full-restart`: all consumers must stop before any starts with the new assignor
+    /// - `broker-assignor`: the broker selects the assignor, so partitions can move at the first restart
+    /// - `share-group`: without the share group, consumers beyond the partition count are idle
+    ///
+    /// Redis:
+    ///
+    /// - `renamed-keys`: stored keys must be migrated to their new names
+    /// - `kept-key`: the same, except for the key inside the hash tag, which keeps its name and slot
+    /// - `one-slot`: the keys of a hash tag share one slot, which cannot be split
+    /// - `script`: a script may build further keys without the hash tag
+    /// - `not-atomic`: the operation is no longer atomic
+    ///
+    /// `not-measured` means that the scenario is too large to compute [`outcome`](Self::outcome).
     pub risks: Vec<&'static str>,
-    /// Whether it can be undone.
+    /// Whether it can be undone; `false` if it adds partitions to an existing topic.
     pub reversible: bool,
-    /// The metrics that get worse: `key`, `matches`, `skipped`, `load-a`, `load-b`, `consumers`, `idle`, `consumer-load` or `master`.
+    /// The ids of what gets worse with the fix. Loads count as worse only if they differ by more than 10%.
+    ///
+    /// - `key`: the topics may then salt different keys
+    /// - `matches`: fewer keys have the same partition in both topics
+    /// - `skipped`: a key format rejects more keys
+    /// - `load-a`, `load-b`: the busiest partition of topic A or B has more load
+    /// - `consumers`: matching partitions are then on different consumers
+    /// - `idle`: more consumers have no partition
+    /// - `consumer-load`: the busiest consumer has more load
+    /// - `master`: the busiest Redis master has more load
     pub worsens: Vec<&'static str>,
     /// The names of the topics, other than A and B, that are co-partitioned with a changed topic before the fix but not after it.
     pub breaks: Vec<String>,
-    /// The measured effect. `None` for Redis, for very large scenarios, and for large ones in a report with short lists.
+    /// The metrics before and after the fix.
+    ///
+    /// `None` for Redis, for a topic that does not exist yet, without `edits`, if only record counts per partition are known, for very
+    /// large scenarios, and for large ones in a [preview](super::report_listing).
     pub outcome: Option<Outcome>,
 }
 
@@ -107,7 +201,7 @@ impl Fix {
         self.risks.extend(risks.into_iter().filter_map(|(risk, applies)| applies.then_some(risk)));
     }
 
-    /// The value that the fix gives to a link field.
+    /// The value that [`edits`](Self::edits) gives to a [link](crate::scenario::link) field such as `b.client`; `None` if it is not edited.
     pub fn value(&self, field: &str) -> Option<&str> {
         self.edits.iter().find(|[name, _]| name == field).map(|[_, value]| value.as_str())
     }

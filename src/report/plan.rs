@@ -44,38 +44,48 @@ use sweep::Sweep;
 /// The relative rounding error that is tolerated when a rate is compared with a capacity.
 pub(crate) const EPSILON: f64 = 1e-9;
 
-/// A partition plan. Shares are fractions of all records of the topic.
+/// The recommended partition count for one topic, with the load at every candidate count. It is [`Report::plan`](super::Report::plan).
+///
+/// Shares are fractions of all records of the topic, 0 to 1. An *even share* is 1 ÷ the number of consumers.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct PlanReport {
-    /// The id of the planned topic.
+    /// The planned topic, `a` or `b`, as selected by [`Scenario::change`].
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(type = "'a' | 'b'"))]
     pub of: &'static str,
-    /// The topic's rate in records per second, if given.
+    /// The records per second written to the topic; `None` if the scenario does not give it.
     pub rate: Option<f64>,
-    /// The capacity of one consumer in records per second, if given.
+    /// The records per second that one consumer can process; `None` if the scenario does not give it.
     pub capacity: Option<f64>,
-    /// Capacity ÷ rate: the largest share that one consumer can handle.
+    /// `capacity` ÷ `rate`: the largest share of the records that one consumer can process. It can exceed 1, and is `None` without both.
     pub capacity_share: Option<f64>,
-    /// Rate ÷ capacity, rounded up: the consumers that an even spread needs.
+    /// `rate` ÷ `capacity`, rounded up: the number of consumers needed if the load were even. `None` without both.
     pub min_consumers: Option<u32>,
-    /// Whether the same keys keep occurring, like tenants, rather than changing, like order ids.
+    /// Whether the scenario says that the same keys keep occurring, like tenants, rather than changing, like order ids.
+    ///
+    /// Partition counts are compared on the given keys if so, and otherwise on [random key sets](PlanRow::other_keys) with the same
+    /// traffic.
     pub stable_keys: bool,
-    /// The load at every candidate partition count, in ascending order.
+    /// The load at every candidate partition count, consecutive and ascending. It includes the current count.
     pub by_count: Vec<PlanRow>,
     /// The lower bound on the busiest consumer's share at any partition count: the larger of the heaviest key's share and an even share.
     #[doc(alias = "lower bound")]
     pub floor: f64,
-    /// The heaviest key; `None` if that is the null key, or without keys.
+    /// The key with the most traffic, escaped for display; `None` if that is the null key, or no key has a fixed partition.
     pub heaviest_key: Option<String>,
-    /// The heaviest key's share, or that of its largest bucket if it is salted.
+    /// The heaviest key's share of all records, or that of its largest bucket if it is salted. 0 for a share group, which can split a key.
     pub heaviest_share: f64,
     /// The share of records that the producer spreads evenly, such as those with a null key.
     pub spread_share: f64,
-    /// The largest acceptable share: the capacity, or without one [`HOT`] times an even share.
+    /// The largest acceptable share of the records for one consumer: `capacity_share`, or without it [`HOT`] ÷ the number of consumers.
     pub limit: f64,
-    /// The recommended action: `keep-count`, `increase-count`, `create-topic`, or `no-count` if no partition count is enough.
+    /// The recommended action:
+    ///
+    /// - `keep-count`: keep the current partition count
+    /// - `increase-count`: add partitions, up to the [`recommended`](Self::recommended) count
+    /// - `create-topic`: create the new topic with that count
+    /// - `no-count`: no partition count keeps the busiest consumer within [`limit`](Self::limit); see [`options`](Self::options)
     pub action: &'static str,
     /// The reason for the recommendation:
     ///
@@ -89,43 +99,50 @@ pub struct PlanReport {
     /// - `even-spread`: no key has a known partition
     /// - `share-group`: the consumers form a share group
     pub reason: &'static str,
-    /// The recommended count. If no count is enough, the one that comes closest.
+    /// The recommended partition count and its load. If `action` is `no-count`, the count that comes closest.
     pub recommended: Outcome,
-    /// The current count; `None` for a new topic.
+    /// The current partition count and its load; `None` for a new topic, or if the count is unknown.
     pub current: Option<Outcome>,
-    /// The count in the link field `change`, if set.
+    /// The partition count that the scenario proposes in [`Change::count`], and its load; `None` if it proposes none.
     pub selected: Option<Outcome>,
-    /// For changing keys, the count that would be recommended for stable keys, if it is clearly better.
+    /// The partition count that would be recommended if [`stable_keys`](Self::stable_keys) were set.
+    ///
+    /// `None` if it is set, or unless that count is enough and gives the busiest consumer clearly less load than `recommended`.
     pub if_stable: Option<Outcome>,
-    /// The joined topics, which need the same partition count.
+    /// The topics that are joined with this one by key, and so need the same partition count; empty without such a join.
     #[doc(alias = "joined topics")]
     pub followers: Vec<Follower>,
-    /// The alternatives to more partitions, if a consumer exceeds 80% of its capacity or no count is enough.
+    /// The alternatives to more partitions. Empty unless a consumer exceeds 80% of its capacity or no partition count is enough.
     pub options: Vec<PlanOption>,
-    /// The lag model at the selected count, or else the current or recommended one. Only in the `lag` panel.
+    /// The simulated consumer lag at the `selected` partition count, or else at the `current` or `recommended` one.
+    ///
+    /// `None` unless the scenario selects [`Panel::Lag`](crate::scenario::Panel::Lag) and has a rate and a capacity, and for a share group.
     pub lag: Option<LagReport>,
 }
 
-/// The benefit and cost of one partition count.
+/// The result of one partition count in a [`PlanReport`]: the busiest consumer's load, and the number of keys that move.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Outcome {
     /// The partition count.
     pub count: u32,
-    /// The group size. Only the even-spread formula recommends one that differs from the scenario's.
+    /// The number of consumers in the group.
+    ///
+    /// It is the scenario's, except that a recommendation with the [reason](PlanReport::reason) `even-spread` or `small-sample` can add
+    /// some.
     pub consumers: u32,
-    /// The busiest consumer's share.
+    /// The busiest consumer's share of all records of the topic, 0 to 1.
     pub share: f64,
     /// The busiest consumer's rate divided by its capacity; above 1, lag grows. `None` without a rate and a capacity.
     pub utilization: Option<f64>,
-    /// The busiest consumer's share with one consumer fewer.
+    /// Like [`share`](Self::share), with one consumer fewer; `None` if there is only one.
     pub one_fewer_share: Option<f64>,
-    /// The busiest consumer's share with one consumer more.
+    /// Like [`share`](Self::share), with one consumer more.
     pub one_more_share: f64,
-    /// The number of keys whose partition changes.
+    /// The number of `keys` whose partition differs between the current partition count and this one; 0 for a new topic.
     pub moved_keys: u32,
-    /// The number of keys that have a fixed partition.
+    /// The number of distinct keys that have a fixed partition. Each bucket of a salted key counts as a key.
     pub keys: u32,
 }
 
@@ -134,23 +151,23 @@ pub struct Outcome {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 pub struct Follower {
-    /// The topic's [id](TopicId::id).
+    /// The topic's [id](TopicId::id) in the scenario: `a`, `b`, or `t3` and up.
     pub id: &'static str,
     /// The topic's name.
     pub name: String,
-    /// The id of the client that produces to the topic.
+    /// The [catalog](crate::partitioner::catalog) id of the client that produces to the topic.
     pub client: String,
     /// The topic's current partition count.
     pub partitions: u32,
 }
 
 impl PlanReport {
-    /// Whether any candidate partition count is enough.
+    /// Whether any candidate partition count is enough, that is, [`action`](Self::action) is not `no-count`.
     pub fn has_recommendation(&self) -> bool {
         self.action != "no-count"
     }
 
-    /// The load at a partition count; `None` if it is not a candidate.
+    /// The entry of [`by_count`](Self::by_count) for a partition count; `None` if it is not a candidate.
     pub fn row(&self, count: u32) -> Option<&PlanRow> {
         self.by_count.iter().find(|row| row.count == count)
     }

@@ -35,48 +35,61 @@ pub use misses::MissShare;
 pub(crate) use resize::NEWEST;
 pub use resize::{ReadOrder, Resize};
 
-/// The maximum number of keys in a replay, apart from the pinned one.
+/// The maximum number of keys in a replay, apart from a key that [`View::pin`](crate::scenario::View::pin) selects.
 pub const MAX_KEYS: usize = 10;
 /// The replayed keys are chosen from this many of the heaviest, so that the search ends even if none has a partition.
 const MAX_CANDIDATES: usize = 1_000;
 
-/// The replay of the Records panel.
+/// A simulation of a few records, step by step: a join of topics A and B, or a resize (an increase of a topic's partition count).
+///
+/// It is [`Report::records`](super::Report::records), and its settings are in [`Replay`](crate::scenario::replay::Replay).
 #[doc(alias = "replay")]
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RecordsReport {
-    /// The story that is replayed.
+    /// Whether a join or a resize is replayed.
     pub story: Story,
-    /// The number of steps played, from 0 to `steps`.
+    /// The current position, from 0 to `steps`: the events up to and including this step have happened.
+    ///
+    /// See [`Replay::step`](crate::scenario::replay::Replay::step) for the default.
     pub step: u32,
-    /// The number of steps.
+    /// The number of steps, which is the [`Event::step`] of the last event; 0 without events.
     pub steps: u32,
-    /// The link fields that keep the current step and key while other settings change.
+    /// The [link](crate::scenario::link) fields that keep the current step and key while other settings change, such as `records.step=3`.
+    ///
+    /// Empty if nothing is replayed.
     pub place: String,
     /// The events in order. Empty if nothing can be replayed; [`Report::answer`](super::Report::answer) then says why.
     pub events: Vec<Event>,
-    /// Whether the link field `pin` can name a key that is not in the data, which is then replayed too.
+    /// Whether [`View::pin`](crate::scenario::View::pin) can name a key that is not in the input, which is then replayed too.
+    ///
+    /// `false` if the topics are keyed differently, or all keys are salted.
     pub accepts_key: bool,
-    /// The [label](super::label()) of a pinned key that cannot be replayed, because it is rejected or has no fixed partition.
+    /// The key in [`View::pin`](crate::scenario::View::pin), escaped for display, if it cannot be replayed because it is rejected or has no
+    /// fixed partition.
     pub rejected_key: Option<String>,
-    /// Where the join looks keys up.
+    /// The kind of state store in which the join keeps topic A's values and looks keys up.
     pub lookup: Store,
     /// The share of all of topic B's traffic that the join misses, for each kind of store; `None` unless a join is replayed.
     pub miss_share: Option<MissShare>,
-    /// The replayed keys of a join: the heaviest, a record without a key if topic B has any, and the pinned key.
+    /// The replayed keys of a join in lookup order; empty unless a join is replayed.
+    ///
+    /// They are the keys with the most traffic, a record with a null key if topic B has any, and the key in
+    /// [`View::pin`](crate::scenario::View::pin). See [`MAX_KEYS`].
     pub lookups: Vec<Lookup>,
-    /// The topic that a resize is about: `a` or `b`.
+    /// The topic whose partition count a resize changes: `a` or `b`.
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(type = "'a' | 'b'"))]
     pub of: &'static str,
-    /// That topic's partition count before and after the resize.
+    /// The partition count of topic `of`, as `[before, after]` the resize.
     pub counts: [u32; 2],
-    /// The followed key and the backlog; `None` unless a resize is replayed.
+    /// The backlog, and the order in which one key's records are read; `None` unless a resize is replayed.
     pub resize: Option<Resize>,
 }
 
-/// One thing that happens in a replay. A field that does not apply to its kind is `None`.
+/// One event in the replay of a join or a resize, as listed in [`RecordsReport::events`]. A field that does not apply to its kind is
+/// `None`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
@@ -86,55 +99,55 @@ pub struct Event {
     pub step: u32,
     /// What happens.
     pub kind: EventKind,
-    /// The [label](super::label()) of the record's key.
+    /// The record's key, [escaped for display](super::label()); `None` for a null key, and for an event without a record.
     pub key: Option<String>,
     /// The record's partition. For a producer that does not use the key, it is one possible partition.
     pub partition: Option<u32>,
-    /// The number of the consumer that reads the record.
+    /// The number of the consumer that reads the record, from 0.
     pub consumer: Option<u32>,
-    /// The sample value that is stored or found in a join, or the record's version in a resize.
+    /// In a join, the made-up value that is stored or found; `None` if a lookup finds nothing. In a resize, the record's version, 1 to 3.
     pub value: Option<u32>,
-    /// The turn in which a record of a resize is read, from 1. Each turn reads one record from every partition.
+    /// For [`EventKind::Read`], the polling round in which the record is read, from 1. Each round reads one record from every partition.
     pub turn: Option<u64>,
-    /// The result of a lookup, or of a read that decides the stored value.
+    /// The result of a join's lookup, or of the last read of a resize, which decides the stored value.
     pub outcome: Option<EventOutcome>,
 }
 
-/// The kind of an [`Event`].
+/// The kind of an [`Event`]. A join has `Value` and `Lookup` events. The others belong to a [`Resize`], which follows one key's records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum EventKind {
-    /// A record of topic A is sent, read and stored under its key.
+    /// In a join, a record of topic A is produced and consumed, and its value is stored under its key.
     Value,
-    /// A record of topic B is sent and read, and looks its key up.
+    /// In a join, a record of topic B is produced and consumed, and its key is looked up among topic A's values.
     Lookup,
-    /// The backlog is waiting in the partitions.
+    /// The first event of a resize: unread records are waiting in the old partitions.
     Backlog,
     /// The topic gets its new partition count, or the new topic is created.
     Resize,
-    /// The followed key's newest record is sent.
+    /// After a resize, the newest record (version 3) of [`Resize::key`] is produced.
     Send,
-    /// A record of the followed key is read, and overwrites the stored value.
+    /// In a resize, a record of [`Resize::key`] is consumed, and overwrites the stored value.
     Read,
 }
 
-/// The result of an [`Event`].
+/// The result of an [`Event`]: of a lookup in a join (`Hit`, `Luck`, `Miss`), or of the last read in a resize (`Stale`, `Newest`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum EventOutcome {
-    /// The lookup finds its value.
+    /// The join's lookup finds the value that topic A has for the key.
     Hit,
     /// The lookup finds its value only because one consumer happens to read two different partitions.
     Luck,
-    /// The lookup does not find its value.
+    /// The join's lookup does not find its value; [`Lookup::cause`] says why.
     Miss,
-    /// An older record overwrites a newer one.
+    /// After a resize, the key's records are read out of order, so an older one overwrites the newest.
     Stale,
-    /// The last record to be read is the newest.
+    /// After a resize, the key's newest record is read last, so the stored value is correct.
     Newest,
 }
 
@@ -150,7 +163,7 @@ impl Event {
 }
 
 impl EventKind {
-    /// The kind's id, as in JSON.
+    /// The variant's name in lower case, as in JSON, such as `lookup`.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Value => "value",
@@ -164,7 +177,7 @@ impl EventKind {
 }
 
 impl EventOutcome {
-    /// The outcome's id, as in JSON.
+    /// The variant's name in lower case, as in JSON, such as `miss`.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Hit => "hit",
@@ -177,7 +190,7 @@ impl EventOutcome {
 }
 
 impl RecordsReport {
-    /// The settings of the topic that a resize is about.
+    /// The settings of the resized topic, [`of`](Self::of). Pass the [`Report::settings`](super::Report::settings) of the same report.
     pub fn topic<'a>(&self, settings: &'a Settings) -> &'a TopicSettings {
         TopicId::named(self.of).select(&settings.a, &settings.b)
     }

@@ -1,7 +1,8 @@
-//! The slots and masters of a scenario's keys in a Redis Cluster, with and without hash tags.
+//! The slots and masters of a scenario's keys in a Redis Cluster, with and without hash tags. Start at [`RedisReport`].
 //!
-//! A *pair* is the Redis keys built from one key, one per key pattern; there are usually two. A multi-key command on a pair fails with
-//! `CROSSSLOT` unless all of its keys are in one slot.
+//! A *pair* is the Redis keys built from one input key, one per key pattern; there are usually two, such as `market:BBCA` and `notif:BBCA`
+//! for `BBCA`. A multi-key command on a pair fails with `CROSSSLOT` unless all of its keys are in one slot.
+//! [Literal keys](Scenario::has_literal_keys) are hashed as typed, without a pattern, so each "pair" is then a single Redis key.
 
 use alloc::{string::String, vec::Vec};
 use core::ops::Range;
@@ -26,19 +27,22 @@ use load::Slots;
 pub use load::{MasterRow, SlotRow, TagRow};
 pub use tags::HotTag;
 
-/// The slots, masters and load of the Redis keys, and the replies to commands.
+/// The slots, masters and load of the Redis keys, and the replies to commands. It is [`Report::redis`](super::Report::redis).
+///
+/// A *pair* is the Redis keys built from one input key, one per key pattern, such as `market:BBCA` and `notif:BBCA` for `BBCA`. With
+/// [literal keys](Scenario::has_literal_keys) it is the input key alone. *Heaviest* means with the most traffic.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct RedisReport {
-    /// The number of pairs: one per distinct key, each with one Redis key per pattern.
+    /// The number of [pairs](crate::report::redis): one per distinct input key, each with one Redis key per pattern.
     pub pairs: u32,
-    /// The number of pairs whose keys are in one slot, with the current hash tag setting.
+    /// The number of `pairs` whose keys are all in one slot, with the current hash tag setting, [`Redis::tags`].
     #[doc(alias = "same slot")]
     pub together: u32,
-    /// The number of pairs in one slot without hash tags.
+    /// The number of `pairs` whose keys are all in one slot if no hash tags are added.
     pub together_plain: u32,
-    /// The number of pairs in one slot with each key as its hash tag.
+    /// The number of `pairs` whose keys are all in one slot if the input key is the hash tag, as in `market:{BBCA}`; 0 for literal keys.
     pub together_tagged: u32,
     /// The number of pairs whose keys are on one master but in different slots. These still fail with `CROSSSLOT`.
     pub same_master_only: u32,
@@ -50,49 +54,52 @@ pub struct RedisReport {
     pub xor: Option<u16>,
     /// An example redis-cli `MGET` with hash tags, for the heaviest pair that needs no escaping; `None` if tags are on or do not help.
     pub fix: Option<String>,
-    /// The heaviest pairs, heaviest first.
+    /// The heaviest pairs, heaviest first, up to the report's row limit.
     pub rows: Vec<RedisRow>,
     /// The number of pairs after those in `rows`.
     pub more: u32,
-    /// The number of pairs in the chart, at most [`MAX_DRAWN`].
+    /// The number of pairs that the slot chart shows: `pairs`, but at most [`MAX_DRAWN`].
     pub drawn: u32,
-    /// The example pair of the headline and the default command; `None` without pairs.
+    /// The pair that serves as the example in the report's text and in the default `MGET` command; `None` without pairs.
     ///
-    /// It is the pinned pair, otherwise the heaviest that spans slots, otherwise the heaviest.
+    /// It is the pair that [`View::pin`](crate::scenario::View::pin) selects, otherwise the heaviest that spans slots, otherwise the
+    /// heaviest.
     #[doc(alias = "example")]
     pub spoken: Option<RedisRow>,
-    /// The XOR of a pair's slots for the five most common key lengths; empty with hash tags, different suffixes or more than two patterns.
+    /// The XOR of a pair's slots for up to five key lengths, most common first.
+    ///
+    /// Empty with hash tags, literal keys, patterns with different suffixes, or more than two patterns.
     pub differences: Vec<DifferenceRow>,
-    /// The masters, with their slots and load.
+    /// All masters with their slots and load, in the order of [`MasterRow::master`].
     pub masters: Vec<MasterRow>,
     /// Up to five of the busiest slots, busiest first. A slot cannot be split across masters.
     pub slots: Vec<SlotRow>,
-    /// The effect of each hash tag strategy; empty for literal keys.
+    /// The effect of each hash tag strategy, in the order listed at [`TagRow::id`]; empty for literal keys.
     pub tags: Vec<TagRow>,
-    /// The number of slots that have keys.
+    /// The number of the 16,384 slots that have at least one key, with the current hash tag setting.
     pub slots_used: u32,
-    /// The heaviest hash tags of literal keys.
+    /// Up to five hash tags with the most traffic, heaviest first; empty unless the keys are [literal](Scenario::has_literal_keys).
     pub hot_tags: Vec<HotTag>,
     /// The replies to the scenario's commands.
     pub command: CommandReport,
 }
 
-/// A pair: the Redis keys built from one key, with their slots and masters.
+/// A *pair*: the Redis keys built from one input key, such as `market:BBCA` and `notif:BBCA`, with their slots and masters.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct RedisRow {
-    /// The key's [id](super::KeyRow::id).
+    /// The input key's zero-based index in [`Scenario::rows`].
     pub id: u32,
-    /// The key's [`label()`].
+    /// The input key before a pattern is applied, [escaped for display](label()): `BBCA` for `market:BBCA`.
     pub key: String,
     /// The Redis keys, one per pattern: those of topics A and B, then any others.
     pub keys: Vec<RedisKey>,
-    /// The slot of each Redis key with the opposite hash tag setting.
+    /// The slot of each of `keys` if [`Redis::tags`] were toggled: with hash tags if they are off, and without if they are on.
     pub other_slots: Vec<u16>,
-    /// The label of each Redis key with the opposite hash tag setting.
+    /// Each of `keys` if [`Redis::tags`] were toggled, escaped for display: `market:{BBCA}` for `market:BBCA`, or the reverse.
     pub other_keys: Vec<String>,
-    /// The zero-based master of the first of `other_slots`; `None` if the slot is unassigned.
+    /// The zero-based index of the master that owns the first of `other_slots`; `None` if the slot is unassigned.
     pub other_master: Option<u16>,
     /// Whether all keys are in one slot, so that one command can use them.
     #[doc(alias = "same slot")]
@@ -101,16 +108,16 @@ pub struct RedisRow {
     pub one_master: bool,
 }
 
-/// A Redis key, split around the part that is hashed, with its slot and master. Each part is a [`label()`].
+/// A Redis key, split around the part that is hashed, with its slot and master. Each part is [escaped for display](label()).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct RedisKey {
-    /// The text before the hashed part.
+    /// The text up to and including the `{` of the hash tag; empty without a hash tag.
     pub before: String,
     /// The hashed part: the content of the hash tag, or else the whole key.
     pub hashed: String,
-    /// The text after the hashed part.
+    /// The text from the `}` of the hash tag on; empty without a hash tag.
     pub after: String,
     /// The hash slot, 0 to 16383.
     pub slot: u16,
@@ -279,7 +286,7 @@ impl RedisKey {
     }
 }
 
-/// The maximum number of pairs in the slot chart.
+/// The maximum number of input keys whose Redis keys the slot chart shows; see [`RedisReport::drawn`].
 pub const MAX_DRAWN: usize = 14;
 /// A line to copy is looked for among so many of the heaviest keys.
 const LOOKED_AT: usize = 100;

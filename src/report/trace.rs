@@ -10,27 +10,33 @@ use crate::{
     scenario::{Scenario, Topic},
 };
 
-/// The computation of one key's partition, step by step, in topics A and B.
+/// The computation of one key's partition, step by step, in topics A and B. It is [`Report::trace`](super::Report::trace).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TraceReport {
-    /// The [id](super::KeyRow::id) of the traced key: the pinned key, or else the heaviest.
-    pub id: u32,
-    /// The key's [`label()`].
-    pub key: String,
-    /// The label of the row's key in topic B, if the topics are keyed differently.
-    pub key_b: Option<String>,
-    /// The steps in topic A.
-    pub a: TraceSide,
-    /// The steps in topic B.
-    pub b: TraceSide,
-    /// The first step at which the topics differ; `None` if there is none.
+    /// The traced key's zero-based index in [`Scenario::rows`].
     ///
-    /// The steps are `bytes`, `hash`, `sign`, `divisor` (the partition count or hash ranges) and `member` (the consumer).
+    /// It is the key that [`View::pin`](crate::scenario::View::pin) selects, or else the one with the most traffic.
+    pub id: u32,
+    /// The traced key, [escaped for display](label()).
+    pub key: String,
+    /// The same record's key in topic B, escaped for display; `None` unless the topics have different key columns or salts.
+    pub key_b: Option<String>,
+    /// The steps from the key to its partition in topic A.
+    pub a: TraceSide,
+    /// The steps from the key to its partition in topic B.
+    pub b: TraceSide,
+    /// The first step at which topics A and B differ; `None` if there is none. The steps are, in order:
+    ///
+    /// - `bytes`: the serialized key
+    /// - `hash`: the hash function, or whether the key is hashed at all
+    /// - `sign`: the hash after sign handling
+    /// - `divisor`: the partition count or the hash ranges
+    /// - `member`: the consumer that reads the partition
     #[doc(alias = "diverges")]
     pub parts_at: Option<&'static str>,
-    /// The key's partitions under every partitioner, in catalog order; empty if a key format rejects the key.
+    /// The key's partitions under every partitioner, in the order of [`ALL`]; empty if a key format rejects the key.
     pub clients: Vec<ClientRow>,
 }
 
@@ -42,40 +48,50 @@ pub struct TraceReport {
 pub struct TraceSide {
     /// The first [`MAX_BYTES`] bytes of the serialized key, in hex; `None` if the key format rejects the key.
     pub bytes: Option<String>,
-    /// The length of the serialized key, in bytes.
+    /// The full length of the serialized key, in bytes; 0 if the key format rejects the key.
     pub length: u32,
-    /// The hash, in hex.
+    /// The hash of the serialized key, in hex; empty if the key is not hashed.
     pub hex: String,
     /// The hash as an unsigned integer, if it has 32 bits.
     pub unsigned: Option<u32>,
     /// The hash as a signed integer, if it has 32 bits.
     pub signed: Option<i32>,
-    /// The hash after sign handling, which is then divided; `None` if the whole of a wider hash is divided.
+    /// The integer that is divided: the hash after sign handling, such as masking the sign bit.
+    ///
+    /// `None` if the key is not hashed, or if the whole of a hash wider than 32 bits is divided.
     pub dividend: Option<f64>,
-    /// The divisor, usually the partition count; `None` if the partitioner uses hash ranges.
+    /// The integer that the hash is divided by: the partition count, or the number of key groups in Flink.
+    ///
+    /// `None` if the key is not hashed, or the partitioner uses hash ranges.
     pub divisor: Option<f64>,
-    /// The result of the division, before a negative one is mapped to a partition; `None` if shards have unequal hash ranges.
+    /// The remainder of the division, before a negative one is mapped to a partition. For hash ranges, the index of the range.
+    ///
+    /// `None` if the key is not hashed, or shards have unequal hash ranges.
     pub remainder: Option<i32>,
-    /// The partition; `None` if the key has no fixed partition.
+    /// The key's partition, from 0; `None` if the key does not determine one, and `way` then says why.
     pub partition: Option<u32>,
-    /// How the client places the key; see [`KeyRow::way_a`](super::KeyRow::way_a).
+    /// How the client chooses the partition: `at` for a fixed one. See [`KeyRow::way_a`](super::KeyRow::way_a) for the other values.
+    #[doc(alias = "placement")]
     pub way: &'static str,
-    /// The number of the consumer that reads the partition.
+    /// The number of the consumer that reads the partition, from 0; `None` without a fixed partition or a known consumer.
+    #[doc(alias = "consumer")]
     pub member: Option<u32>,
 }
 
-/// The partitions to which one partitioner sends the traced key.
+/// The partitions to which one client's partitioner would send the key of a [`TraceReport`], in topics A and B.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ClientRow {
-    /// The partitioner's catalog id.
+    /// The partitioner's id in the [catalog](crate::partitioner::catalog), such as `java`.
+    #[doc(alias = "partitioner")]
     pub row: &'static str,
     /// The partition with topic A's key format and partition count; `None` if it is not fixed.
     pub a: Option<u32>,
     /// The partition with topic B's key format and partition count; `None` if it is not fixed.
     pub b: Option<u32>,
-    /// How the partitioner places the key in topic A; see [`KeyRow::way_a`](super::KeyRow::way_a).
+    /// How it chooses the partition in topic A: `at` for a fixed one. See [`KeyRow::way_a`](super::KeyRow::way_a) for the other values.
+    #[doc(alias = "placement")]
     pub way: &'static str,
 }
 

@@ -15,26 +15,28 @@ use crate::{
     scenario::{Assumed, Consumers, Join, Scenario, Topic, TopicId, View, keyed::REKEY_COST, link},
 };
 
-/// The metrics that are compared before and after a fix. Shares are fractions from 0 to 1.
+/// The co-partitioning and load metrics that are compared before and after a [`Fix`].
+///
+/// Shares are fractions from 0 to 1, and `None` if their total is 0.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Metrics {
-    /// The share of keys with the same partition in both topics.
+    /// The share of keys with the same partition number in topics A and B, of the keys that have a fixed partition in both.
     pub matches: Option<f64>,
-    /// The share of keys that a key format rejects.
+    /// The share of distinct keys that the key format (serializer) of topic A or B rejects.
     pub skipped: Option<f64>,
-    /// The busiest partition's share of the load, in topics A and B.
+    /// The busiest partition's share of its topic's traffic, as `[topic A, topic B]`.
     pub busiest: [Option<f64>; 2],
-    /// The number of keys whose matching partitions are on different consumers.
+    /// The number of keys that have the same partition number in both topics, but are read by two different consumers.
     pub split: u32,
     /// The number of consumers without a partition.
     pub idle: u32,
-    /// The busiest consumer's share of the load.
+    /// The busiest consumer's share of the consumer group's traffic.
     pub busiest_consumer: Option<f64>,
 }
 
-/// The measured effect of a fix.
+/// The measured effect of a [`Fix`]: the same metrics without it and with it.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct Outcome {
@@ -45,7 +47,7 @@ pub struct Outcome {
 }
 
 impl Metrics {
-    /// Extracts the metrics from a report.
+    /// Extracts the metrics from a report. They equal [`Outcome::before`] of that report's fixes.
     pub fn of(report: &Report) -> Self {
         Self::new(&report.alignment, &report.load, &report.consumers, report.keys.left_out)
     }

@@ -1,4 +1,4 @@
-//! Alternative keys, and the load that each would put on topics A and B.
+//! Alternative record keys (other columns, or a salt), and the partition skew that each would cause in topics A and B.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
@@ -10,42 +10,45 @@ use crate::{
     skew,
 };
 
-/// An alternative choice of key columns and salt, and the resulting skew of topics A and B.
+/// A choice of key columns and salt, and the skew that topics A and B would have with it.
+///
+/// A salt appends a bucket number to a key, to spread it over several partitions. The rows are in
+/// [`LoadReport::choices`](super::LoadReport::choices).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ChoiceRow {
-    /// The names of the key columns.
+    /// The names of the input columns whose values form the record key.
     pub key: Vec<String>,
-    /// The number of salt buckets; 0 for no salt.
+    /// The number of buckets that a salted key is split into; 0 for no salt.
     pub salt: u32,
-    /// Which keys are salted: `all` or `hot`.
+    /// Which keys are salted: `all`, or `hot` for those with more than the mean load of a partition. It is `all` without a salt.
     pub salted: &'static str,
     /// The topics that currently use this key: `a`, `b`, `both`, or empty for neither.
     pub now: &'static str,
-    /// The number of distinct keys in topic A.
+    /// The number of distinct non-null keys in topic A with this choice. Each salt bucket counts as a key.
     pub keys: u32,
     /// The load of topic A's busiest partition divided by the mean load, without null keys; `None` if no load has a fixed partition.
     pub ratio_a: Option<f64>,
     /// Like [`ratio_a`](Self::ratio_a), for topic B.
     pub ratio_b: Option<f64>,
-    /// The busiest partition's share of topic A's load, without null keys.
+    /// The busiest partition's share of topic A's load, 0 to 1, without null keys; `None` if no load has a fixed partition.
     pub busiest_a: Option<f64>,
     /// Like [`busiest_a`](Self::busiest_a), for topic B.
     pub busiest_b: Option<f64>,
-    /// The skew of topic A as the Load panel would show it, including null keys that go to one partition.
+    /// The skew of topic A with this choice. Unlike `ratio_a` and `busiest_a`, it includes null keys that all go to one partition.
     pub a: Skew,
     /// Like [`a`](Self::a), for topic B.
     pub b: Skew,
 }
 
-/// How uneven a topic's load is. Both fields are `None` if no load has a fixed partition.
+/// How unevenly a topic's traffic is spread over its partitions. Both fields are `None` if no traffic has a fixed partition.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct Skew {
     /// The busiest partition's load divided by the mean load; 1 is even.
     pub ratio: Option<f64>,
-    /// The busiest partition's share of the load.
+    /// The busiest partition's share of the topic's load, 0 to 1.
     pub busiest: Option<f64>,
 }
 
@@ -55,14 +58,14 @@ impl Skew {
     }
 }
 
-/// The load with twice the partition count, as one of the Load panel's options.
+/// A topic's load with twice its partition count and the same key. It is [`LoadReport::count_choice`](super::LoadReport::count_choice).
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct CountChoice {
-    /// The partition count.
+    /// Twice the current partition count, at most [`MAX_PARTITIONS`](crate::scenario::MAX_PARTITIONS).
     pub count: u32,
-    /// The busiest partition's share at that count.
+    /// The busiest partition's share of the records with a fixed partition at that count, 0 to 1.
     pub busiest_share: f64,
 }
 

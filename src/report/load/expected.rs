@@ -1,4 +1,6 @@
-//! The expected load of a generated workload, per partition and per key.
+//! The mean load per key and per partition under the distribution of a [generated workload](Scenario::drawn), free of sampling noise.
+//!
+//! The results are in [`HeavyKey::expected`](super::HeavyKey::expected) and [`PartitionRow::expected`](super::PartitionRow::expected).
 
 use alloc::{vec, vec::Vec};
 
@@ -12,7 +14,10 @@ const WHOLE: f64 = 1e9;
 /// For more different keys than this nothing is worked out: it would take longer than the draw.
 const MOST: usize = 20_000;
 
-/// The expected number of records of each key in a generated workload.
+/// The mean number of records of each key under the distribution of a [generated workload](Scenario::drawn).
+///
+/// It is an intermediate result with no public constructor or methods. Read the values from
+/// [`HeavyKey::expected`](super::HeavyKey::expected) and [`PartitionRow::expected`](super::PartitionRow::expected).
 pub struct Expected {
     /// The keys; none where each of them is the only one of its kind.
     keys: Vec<(Vec<u8>, f64)>,

@@ -18,15 +18,17 @@ const TRIALS: usize = 100;
 const MIN_CELLS: u32 = 512;
 const MIN_CELLS_PER_CONSUMER: u32 = 16;
 
-/// The busiest consumer's share of all records over random key sets with the same weights.
+/// The range of the busiest consumer's share of all records, if the keys were replaced by random ones with the same traffic each.
+///
+/// It is estimated from 100 trials with a fixed seed, and shows how much of the skew at a partition count is due to chance.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 pub struct Band {
-    /// The 10th percentile.
+    /// The 10th percentile of the busiest consumer's share, 0 to 1.
     pub low: f64,
-    /// The mean.
+    /// The mean of the busiest consumer's share, 0 to 1.
     pub mean: f64,
-    /// The 90th percentile.
+    /// The 90th percentile of the busiest consumer's share, 0 to 1.
     pub high: f64,
 }
 

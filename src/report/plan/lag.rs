@@ -22,48 +22,54 @@ const HORIZON: u32 = 120;
 /// The animation shows at most this many partitions, those with the highest rate.
 const MAX_DRAWN: usize = 64;
 
-/// The result of the lag model. Lag is in records, and rates are in records per second.
+/// The simulated consumer lag of one topic over time. It is [`PlanReport::lag`](super::PlanReport::lag).
+///
+/// Lag is in records, and rates are in records per second. The simulation starts without lag, applies the changes of settings in
+/// [`Plan::history`](crate::scenario::plan::Plan::history), and ends 120 seconds after the last.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct LagReport {
-    /// The periods of constant settings; the last has those of the scenario.
+    /// The periods between changes of settings, in time order. The last has the scenario's current settings, so there is at least one.
     pub phases: Vec<LagPhase>,
-    /// The total lag at each second, from 0.
+    /// The total lag of all partitions in records, indexed by the second since the start.
     pub by_second: Vec<f64>,
-    /// The lag of each partition at the end.
+    /// The lag in records at the end of the simulation, indexed by partition.
     pub by_partition: Vec<f64>,
-    /// The rate that the busiest consumer receives in the last phase.
+    /// The records per second that arrive for the busiest consumer in the last phase.
     pub busiest_rate: f64,
-    /// The rate at which lag grows behind the overloaded consumers in the last phase.
+    /// The records per second by which lag grows in the last phase, summed over the overloaded consumers; 0 if all keep up.
     pub growth: f64,
-    /// Seconds from the last change until no lag is left; `None` if that never happens.
+    /// The seconds from the start of the last phase until no lag is left: 0 if there is none, and `None` if that never happens.
     pub drain_seconds: Option<f64>,
-    /// The last second at which a further change can be recorded; 0 if the history is full.
+    /// The latest second at which a further change of settings can be added to the history: [`LAST_CHANGE`], or 0 if the history already
+    /// has [`MAX_CHANGES`] entries.
     pub last_change: u32,
-    /// The partitions that the animation shows.
+    /// The partitions that `frames` covers and the lag chart shows: the at most 64 with the highest rate in any phase, highest first.
     #[serde(skip)]
     pub drawn: Vec<u32>,
-    /// The lag of the `drawn` partitions at each second.
+    /// The lag per second and partition: `frames[second][i]` is the lag of partition `drawn[i]`, in records.
     #[serde(skip)]
     pub frames: Vec<Vec<f64>>,
 }
 
-/// A period of constant settings.
+/// A period of the lag simulation in which the partition count, consumers, rate, capacity and key stay the same.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 pub struct LagPhase {
-    /// The second at which it ends.
+    /// The end of the period, in seconds since the start of the simulation. It begins where the previous one ends, or at 0.
     pub until: u32,
-    /// The period's settings, encoded as in the link field `lag.history`.
+    /// The period's [`Phase`] as text: `partitions,consumers,rate,capacity,salt,all|hot`, then the zero-based index of each key column.
+    ///
+    /// An entry of the [link](crate::scenario::link) field `lag.history` is `until`, a comma and this text.
     pub settings: String,
     /// The capacity of one consumer, in records per second.
     #[serde(skip)]
     pub capacity: f64,
-    /// The rate of each partition, in records per second.
+    /// The records per second written to each partition, indexed by partition.
     #[serde(skip)]
     pub rates: Vec<f64>,
-    /// The partitions of each consumer.
+    /// The partitions assigned to each consumer, indexed by consumer. An idle consumer's list is empty.
     #[serde(skip)]
     pub consumers: Vec<Vec<u32>>,
 }

@@ -20,26 +20,34 @@ use crate::{
 /// Salting all keys is tried if salting hot keys is not enough, up to this many salted rows. Many keys gain nothing from it.
 const MAX_SALTED_ROWS: usize = 20_000;
 
-/// An alternative to adding partitions, and its result.
+/// A way to relieve the busiest consumer other than adding partitions, and its result. See
+/// [`PlanReport::options`](super::PlanReport::options).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct PlanOption {
-    /// The kind of option: `key`, `salt` (hot keys), `salt-all`, `consumers`, or `dedicated` (one extra partition and consumer for the
-    /// heaviest key).
+    /// The kind of option:
+    ///
+    /// - `key`: use another column as the record key
+    /// - `salt`: append a bucket number to the hot keys, to spread each over several partitions
+    /// - `salt-all`: the same for all keys
+    /// - `consumers`: add consumers
+    /// - `dedicated`: give the heaviest key an extra partition and consumer of its own
     pub id: &'static str,
-    /// The columns of the key.
+    /// The names of the input columns that form the record key with this option.
     pub key: Vec<String>,
-    /// The number of salt buckets; 0 for no salt.
+    /// The number of buckets that a salted key is split into; 0 for no salt.
     pub salt: u32,
-    /// The partition count.
+    /// The partition count with this option, which may exceed the current one. It includes a `dedicated` partition.
     pub count: u32,
-    /// The group size.
+    /// The number of consumers in the group with this option. It includes a `dedicated` consumer.
     pub consumers: u32,
-    /// The busiest consumer's share of all records.
+    /// The busiest consumer's share of all records with this option, 0 to 1.
     pub share: f64,
-    /// Whether `share` is within [`PlanReport::limit`](super::PlanReport::limit). For changing keys, that must also hold for 9 of 10 other
-    /// key sets.
+    /// Whether `share` is within [`PlanReport::limit`](super::PlanReport::limit), or within 80% of it if a partition count is enough too.
+    ///
+    /// Unless the keys are [stable](super::PlanReport::stable_keys), that must also hold for 9 of 10 random key sets, and `dedicated` is
+    /// never enough.
     pub enough: bool,
 }
 

@@ -19,22 +19,27 @@ use crate::{
 /// From this many unique keys per consumer, chance moves a consumer's share by only about 3%.
 const LARGE_SAMPLE: usize = 1000;
 
-/// The load at one partition count.
+/// The load on the busiest partition and consumer at one candidate partition count. Shares are fractions from 0 to 1.
+///
+/// A record has a *fixed partition* unless the producer sends it at random or round-robin. The rows are in
+/// [`PlanReport::by_count`](super::PlanReport::by_count).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct PlanRow {
     /// The partition count.
     pub count: u32,
-    /// The busiest partition's share of the records with a fixed partition, as in the Load panel. Without any, an even spread is assumed.
+    /// The busiest partition's share of the records with a fixed partition. Without any, it is 1 ÷ `count`.
     pub busiest_partition_share: f64,
-    /// The busiest consumer's share of the records with a fixed partition, as in the Consumers panel.
+    /// The busiest consumer's share of the records with a fixed partition. Without any, or in a share group, it is `total_consumer_share`.
     pub busiest_consumer_share: f64,
     /// The busiest partition's share of all records, including those that the client spreads evenly, such as null keys.
     pub total_partition_share: f64,
-    /// The busiest consumer's share of all records. This is the value that must stay within the capacity.
+    /// The busiest consumer's share of all records. It must stay within [`PlanReport::capacity_share`](super::PlanReport::capacity_share).
     pub total_consumer_share: f64,
-    /// The range of the busiest consumer's share over random key sets with the same weights.
+    /// The range of `total_consumer_share` if the keys were replaced by random ones with the same traffic each.
+    ///
+    /// All three values equal `total_consumer_share` if the keys have no effect, as with a round-robin partitioner or a share group.
     pub other_keys: Band,
 }
 

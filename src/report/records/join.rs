@@ -19,42 +19,43 @@ const FIRST_VALUE: u32 = 11;
 /// The step of the first lookup.
 const FIRST_LOOKUP: u32 = 2;
 
-/// A replayed row of a join: where its value is stored, and whether its lookup finds it.
+/// One key in the replay of a join: where topic A's value is stored, and whether topic B's record finds it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Lookup {
-    /// The row's [id](crate::report::KeyRow::id); `None` if it is not in the data.
+    /// The key's zero-based index in [`Scenario::rows`]; `None` for the record with a null key, and for a pinned key that is not in the
+    /// input.
     pub id: Option<u32>,
-    /// The [label](label()) of the value's key, in topic A; `None` for a null key.
+    /// The key of the record in topic A, [escaped for display](label()); `None` for a null key.
     pub key: Option<String>,
-    /// The label of the key that is looked up, in topic B; `None` for a null key.
+    /// The key of the record in topic B, which is looked up, escaped for display; `None` for a null key.
     pub key_b: Option<String>,
-    /// The value's partition; `None` if it is not fixed. The events then have one possible partition.
+    /// The partition of the record in topic A; `None` for a null key, or if it is not fixed. The events then have one possible partition.
     pub a: Option<u32>,
-    /// The lookup's partition; `None` if it is not fixed.
+    /// The partition of the record in topic B; `None` if it is not fixed, as with a round-robin partitioner.
     pub b: Option<u32>,
-    /// The number of the consumer that reads partition `a`.
+    /// The number of the consumer that reads partition `a`, from 0; `None` if `a` is.
     pub consumer_a: Option<u32>,
-    /// The number of the consumer that reads partition `b`.
+    /// The number of the consumer that reads partition `b`, from 0; `None` if `b` is.
     pub consumer_b: Option<u32>,
-    /// The sample value that is stored; `None` if it has no key.
+    /// The made-up value of topic A's record, a number that only tells the keys apart; `None` for a null key, which stores nothing.
     pub value: Option<u32>,
-    /// The value that the lookup returns; `None` for `null`. If the topics are keyed differently, it can be another row's.
+    /// The value that the lookup returns; `None` if it finds nothing. If the topics are keyed differently, it can be another key's `value`.
     pub found: Option<u32>,
     /// Whether the lookup returns `value`. That takes the same store and the same key bytes.
     pub hit: bool,
     /// Why the lookup misses; `None` for a hit.
     pub cause: Option<MissCause>,
-    /// Whether the link pins this row.
+    /// Whether this is the key that [`View::pin`](crate::scenario::View::pin) selects.
     pub is_pinned: bool,
     /// The routes of the value and of the lookup.
     #[serde(skip)]
     pub(crate) routes: [Route; 2],
 }
 
-/// The first difference between a value and the lookup that misses it.
+/// Why a join's [`Lookup`] misses: the first difference between the record in topic A and the one in topic B.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
@@ -64,11 +65,11 @@ pub enum MissCause {
     NullKey,
     /// The topics are keyed by different columns.
     Key,
-    /// The topics salt the key differently.
+    /// The topics salt the key differently, so the two records have different bucket suffixes.
     Salt,
-    /// The key is serialized to different bytes.
+    /// The two producers serialize the key to different bytes.
     Bytes,
-    /// The producers choose partitions differently.
+    /// The two producers' partitioners disagree, or do not partition by key.
     Partitioner,
     /// The partition counts differ. Even a matching partition number can then be on two consumers.
     Count,

@@ -19,7 +19,7 @@ use crate::{
 /// The work of serializing a row's two keys, relative to hashing one.
 const COMPARE_COST: usize = 3;
 
-/// The shares of topic B's traffic whose lookups miss, each 0 to 1.
+/// The share of topic B's traffic for which a join finds no value from topic A, for each kind of state store. Each is 0 to 1.
 ///
 /// A lookup hits if it reaches the store of its value with the same key bytes. Records with a null key always miss. For a producer that
 /// spreads records regardless of their key, the shares are averages.
@@ -28,16 +28,16 @@ const COMPARE_COST: usize = 3;
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[non_exhaustive]
 pub struct MissShare {
-    /// With [`Store::Consumer`].
+    /// The share that misses if each consumer keeps the values of all its partitions in one map ([`Store::Consumer`]).
     pub consumer: f64,
-    /// With [`Store::Partition`].
+    /// The share that misses with one store per partition number, as in Kafka Streams ([`Store::Partition`]).
     pub partition: f64,
-    /// With [`Store::Global`]. A single consumer misses the same share.
+    /// The share that misses if every consumer has all values ([`Store::Global`]). A single consumer misses the same share.
     pub global: f64,
 }
 
 impl MissShare {
-    /// The share for a kind of store.
+    /// The share of topic B's traffic that misses with this kind of store, 0 to 1.
     pub const fn of(&self, store: Store) -> f64 {
         match store {
             Store::Consumer => self.consumer,

@@ -22,7 +22,7 @@ use crate::{
 /// The version of the record that is sent after the resize.
 pub(crate) const NEWEST: u32 = 3;
 
-/// A resize of a topic with a backlog, as it affects the order of one key's records.
+/// How an increase of the partition count affects the order of one key's records, while the consumers have a backlog.
 ///
 /// The key has three records: versions 1 and 2 are sent before the resize, and version 3 after it. The consumers read one record from every
 /// partition per turn and write to one shared store. That is one possible order, not a prediction.
@@ -31,25 +31,30 @@ pub(crate) const NEWEST: u32 = 3;
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Resize {
-    /// The rollout that the events follow.
+    /// How the partitions are added in [`RecordsReport::events`].
     pub rollout: Rollout,
-    /// The [label](label()) of the followed key: the pinned one, or else the heaviest that ends up stale, or the heaviest that moves.
+    /// The key whose records are followed, [escaped for display](label()).
+    ///
+    /// It is the key in [`View::pin`](crate::scenario::View::pin). Otherwise it is one of the [`MAX_KEYS`] with the most traffic: the first
+    /// that is read out of order under [`Rollout::Now`], or else the first that changes partition, or else the first.
     pub key: String,
-    /// The key's partition before and after the resize.
+    /// The key's partition, as `[before, after]` the resize.
     pub partitions: [u32; 2],
-    /// The number of unread records in all partitions.
+    /// The number of unread records when the resize starts: the sum of `lag`.
     pub backlog: u64,
-    /// The number of unread records in each old partition. Unless it is observed, the backlog is divided like the traffic.
+    /// The number of unread records when the resize starts, indexed by old partition.
+    ///
+    /// Unless `is_observed`, it is [`Replay::backlog`](crate::scenario::replay::Replay::backlog) divided in proportion to the traffic.
     pub lag: Vec<u64>,
-    /// Whether `lag` comes from a pasted group description.
+    /// Whether `lag` comes from a real consumer group, such as from the output of `kafka-consumer-groups --describe`.
     pub is_observed: bool,
-    /// The result of each rollout, in the order of [`Rollout::ALL`].
+    /// The order in which the key's records are read under each way to add the partitions, in the order of [`Rollout::ALL`].
     pub orders: Vec<ReadOrder>,
-    /// The seconds until the lag is zero while producers pause; `None` without a consumer capacity.
+    /// The seconds until the lag is zero while producers pause; `None` without a consumer capacity, or if a partition has no consumer.
     pub drain_seconds: Option<f64>,
-    /// The same while producers keep sending; `None` without a rate and a capacity, or if a consumer would never catch up.
+    /// The seconds until the lag is zero while producers keep sending; `None` without `drain_seconds` or a rate, or if `is_overloaded`.
     pub catch_up_seconds: Option<f64>,
-    /// Whether the rate exceeds or equals a consumer's capacity.
+    /// Whether records arrive for some consumer at least as fast as it can process them; `false` without `drain_seconds` or a rate.
     pub is_overloaded: bool,
     /// The consumer of each partition, before and after the resize.
     #[serde(skip)]
@@ -61,19 +66,23 @@ pub struct Resize {
     pub(crate) others: Vec<Candidate>,
 }
 
-/// The order in which the followed key's three records are read under one rollout.
+/// The order in which the three records of [`Resize::key`] are read, for one way to add the partitions.
+///
+/// Versions 1 and 2 are produced before the resize, and version 3 after it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ReadOrder {
-    /// The rollout.
+    /// The way to add the partitions that gives this order.
     pub rollout: Rollout,
     /// The versions 1 to 3, in the order they are read. The last one stays in the store.
     pub versions: [u32; 3],
-    /// The turn in which each of `versions` is read; 0 if it was read before the replay starts.
+    /// The polling round in which each of `versions` is read, from 1; 0 if it was read before the replay starts.
+    ///
+    /// Each round reads one record from every partition.
     pub turns: [u64; 3],
-    /// Whether the stored value ends up older than the newest record.
+    /// Whether an older record overwrites the newest, that is, the last of `versions` is not 3.
     pub is_stale: bool,
 }
 
@@ -104,7 +113,7 @@ impl Candidate {
 }
 
 impl Resize {
-    /// The result of the rollout that the events follow.
+    /// The entry of [`orders`](Self::orders) for the selected [`rollout`](Self::rollout).
     pub fn order(&self) -> &ReadOrder {
         &self.orders[self.rollout as usize]
     }

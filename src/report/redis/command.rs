@@ -24,23 +24,25 @@ use crate::{
 
 mod fixes;
 
-/// The simulated replies of a Redis Cluster to a list of commands.
+/// The simulated replies of a Redis Cluster to the commands in [`Redis::command`]. No server is contacted.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CommandReport {
-    /// The commands as the user entered them, or else the default command: an `MGET` of the example keys.
+    /// The commands as the user entered them, one per line.
+    ///
+    /// The default is an `MGET` of the [example keys](super::RedisReport::spoken), or empty if there are none or the keys are literal.
     pub text: String,
     /// Whether `text` is the default command, because the user entered none.
     #[doc(alias = "default")]
     pub standard: bool,
     /// The index of the master that receives every command, from 0. `None` sends each to the master that owns its first key.
     pub node: Option<u16>,
-    /// The id of the client library that sends the commands; empty for redis-cli.
+    /// The id of the [`Client`] library that sends the commands, such as `ioredis`; empty for redis-cli.
     pub client: &'static str,
-    /// The id of the simulated Redis or Valkey version.
+    /// The [id](Server::id) of the simulated Redis or Valkey version, such as `valkey-9.1`.
     pub server: &'static str,
-    /// One row per non-blank line, at most [`MAX_COMMANDS`].
+    /// The commands with their replies, one per non-blank line of `text`, at most [`MAX_COMMANDS`].
     pub rows: Vec<CommandRow>,
     /// The number of further non-blank lines, which are not evaluated.
     pub more: u32,
@@ -55,11 +57,13 @@ pub struct CommandReport {
     /// `None` if that is unnecessary or unsafe; see [`by_entity`](crate::redis::tag::by_entity).
     #[doc(alias = "fixed")]
     pub mended: Option<String>,
-    /// The keys that the checks describe: those of the first rejected command or transaction, or else of the first that has keys.
+    /// The keys of the first rejected command or transaction, or else of the first that has keys; empty if none has.
     #[serde(skip)]
     pub keys: Vec<RedisKey>,
-    /// The fixes for the user's commands. They are also in [`Report::panel_fixes`](crate::report::Report::panel_fixes) while the Redis
-    /// panel is open.
+    /// The suggested rewrites of commands whose keys span slots: add hash tags, or send one command per slot.
+    ///
+    /// For commands that the user entered, they are also in [`Report::panel_fixes`](crate::report::Report::panel_fixes) if the scenario
+    /// selects [`Panel::Redis`](crate::scenario::Panel::Redis).
     #[serde(skip)]
     pub fixes: Vec<Fix>,
     /// Whether the command that [`keys`](Self::keys) belong to can be sent once per key, with the results combined by the application.
@@ -72,7 +76,7 @@ pub struct CommandReport {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CommandRow {
-    /// The command's line number in the text, from 1.
+    /// The command's line number in [`CommandReport::text`], from 1.
     pub line: u32,
     /// The command name and arguments, at most [`MAX_WORDS`]. Empty if the line has unbalanced quotes.
     #[doc(alias = "arguments")]
@@ -84,21 +88,23 @@ pub struct CommandRow {
     /// The distinct hash slots of the keys in order of appearance, at most [`MAX_WORDS`]. For an unknown command, every argument counts as
     /// a key.
     pub slots: Vec<u16>,
-    /// The index of the master that receives the command, from 0; `None` if any master can.
+    /// The index of the master that receives the command, from 0: [`CommandReport::node`], or else the owner of the first key's slot.
+    ///
+    /// `None` if there is neither, as for a command without keys, or if the line is not sent.
     pub asked: Option<u16>,
-    /// The reason for the reply: the id of a [`Reason`], or `not-sent` if redis-cli rejects the line.
+    /// The kind of reply: the id of a [`Reason`], such as `runs` or `cross-slot`, or `not-sent` if redis-cli rejects the line.
     pub reason: &'static str,
-    /// The error message of the server or of redis-cli; empty if there is no error.
+    /// The error or redirection message of the server, or the error of redis-cli; empty if there is none.
     pub text: String,
-    /// The hash slot of the first key that the server checked.
+    /// The hash slot of the first key that the server checked; `None` if the command is not routed by a key.
     pub slot: Option<u16>,
-    /// The index of the master that the reply redirects to, from 0.
+    /// The index of the master that a `MOVED` or `ASK` reply redirects to, from 0; `None` for other replies.
     pub master: Option<u16>,
-    /// The keys that cause the reply, at most two.
+    /// The keys that cause the error or redirection, at most two. For `CROSSSLOT`, the first key and the first one in another slot.
     pub blamed: Vec<Word>,
     /// Whether the command runs a script or function. The server routes these by their declared keys only.
     pub script: bool,
-    /// A key that the script's text accesses without declaring it, in another slot than the declared keys.
+    /// The first key that an `EVAL` script accesses outside the slot of its declared keys; `None` if its text shows none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undeclared: Option<Word>,
     /// Whether it is part of a transaction whose keys are in several slots.
@@ -106,7 +112,8 @@ pub struct CommandRow {
     pub splits_transaction: bool,
     /// Whether it only asks for a key's slot: `CLUSTER KEYSLOT`, or a bare key.
     pub lookup: bool,
-    /// The ids of the oldest Redis and Valkey versions that have the command, if the selected server does not.
+    /// The [ids](Server::id) of the oldest Redis and Valkey versions that have the command, if the simulated server does not; otherwise
+    /// empty.
     pub available_on: Vec<&'static str>,
     /// How the client library handles the command:
     ///
@@ -132,23 +139,23 @@ pub struct CommandRow {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Word {
-    /// The text before the hashed part.
+    /// The text of a key up to and including the `{` of its hash tag, or the whole of an argument that is not a key.
     pub before: String,
-    /// The hashed part: the hash tag, or else the whole key.
+    /// The hashed part of a key: the content of the hash tag, or else the whole key. Empty if the argument is not a key.
     pub hashed: String,
-    /// The text after the hashed part.
+    /// The text of a key from the `}` of its hash tag on; empty without a hash tag.
     pub after: String,
-    /// The key's hash slot; `None` if the argument is not a key.
+    /// The key's hash slot, 0 to 16383; `None` if the argument is not a key.
     pub slot: Option<u16>,
-    /// The index of the master that owns the slot, from 0.
+    /// The index of the master that owns the key's slot, from 0; `None` if the argument is not a key, or the slot is unassigned.
     pub master: Option<u16>,
     /// Whether this key causes the error. Redirections (MOVED and ASK) do not set it on a command's `words`.
     pub blamed: bool,
 }
 
-/// The maximum number of commands that are evaluated.
+/// The maximum number of Redis commands that are evaluated. Further lines are only counted, in [`CommandReport::more`].
 pub const MAX_COMMANDS: usize = lookup::MAX_COMMANDS;
-/// The maximum number of words listed per command, including its name.
+/// The maximum length of [`CommandRow::words`], which has a command's name and arguments, and of [`CommandRow::slots`].
 pub const MAX_WORDS: usize = 24;
 
 /// A command on its way: its row, its words, and which of them are keys.

@@ -13,18 +13,22 @@ use crate::{
     scenario::{PLACEHOLDER, Redis},
 };
 
-/// The XOR of a pair's two slots, which is the same for all keys of one length that have no braces.
+/// How the slots of two Redis keys differ if they are built from one input key with two prefixes, as `market:BBCA` and `notif:BBCA` are.
+///
+/// CRC16 is linear, so the XOR of the two slots is the same for all input keys of one length that have no braces.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct DifferenceRow {
-    /// The key length in bytes, without the pattern.
+    /// The length of the input key in bytes, without the pattern: 4 for `market:BBCA`.
     pub bytes: u32,
-    /// The number of keys with this length.
+    /// The number of input keys with this length.
     pub keys: u32,
-    /// The XOR of the two slots; 0 means that they are always equal.
+    /// The XOR of the two slots. 0 means that they are always equal; any other value, that they never are.
     pub xor: u16,
-    /// The share of pairs that would be on one master if keys of this length were spread evenly over all slots.
+    /// The share of input keys, 0 to 1, whose two Redis keys would be on one master if keys of this length were spread evenly over all
+    /// slots.
+    #[doc(alias = "same master")]
     pub kept: f64,
 }
 

@@ -19,7 +19,7 @@ use crate::{
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct MasterRow {
-    /// The master's zero-based index.
+    /// The master's zero-based index in [`Cluster::masters`] and in [`RedisReport::masters`].
     pub master: u16,
     /// Its `host:port`, as in a `MOVED` reply.
     pub address: String,
@@ -27,15 +27,16 @@ pub struct MasterRow {
     pub ranges: Vec<[u16; 2]>,
     /// The number of slots that it owns.
     pub slots: u32,
-    /// The number of Redis keys on it. Each key of the scenario gives one Redis key per pattern.
+    /// The number of Redis keys on it. Each distinct input key gives one Redis key per key pattern.
     pub keys: u32,
-    /// Its share of the load. Every Redis key of a pair has the weight of the pair's key.
+    /// Its share of the traffic of all Redis keys, 0 to 1; `None` if there is no traffic.
     pub share: Option<f64>,
-    /// Its load: the total weight of its Redis keys.
+    /// Its traffic in the input's unit, such as requests or bytes. Each Redis key counts with the full traffic of the input key it is built
+    /// from.
     pub weight: f64,
 }
 
-/// A hash slot and its load.
+/// One of the busiest hash slots and its load, as listed in [`RedisReport::slots`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
@@ -46,33 +47,36 @@ pub struct SlotRow {
     pub master: Option<u16>,
     /// The number of Redis keys in the slot.
     pub keys: u32,
-    /// The slot's share of the load.
+    /// The slot's share of the traffic of all Redis keys, 0 to 1; `None` if there is no traffic.
     pub share: Option<f64>,
-    /// The [`label()`] of the slot's heaviest key, before a pattern is applied: `BBCA` for `market:BBCA`.
+    /// The input key with the most traffic in the slot, [escaped for display](label()) and without its pattern: `BBCA` for `market:BBCA`.
     pub key: String,
 }
 
-/// The effect of one hash tag strategy on pairs, slots and load.
+/// The effect of one hash tag strategy: whether related Redis keys share a slot, and how evenly the load is spread.
+///
+/// Related keys are those built from one input key, such as `market:BBCA` and `notif:BBCA`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct TagRow {
-    /// The strategy:
+    /// The strategy, named after what becomes the hash tag:
     ///
     /// - `none`: no hash tag
-    /// - `key`: the whole key
-    /// - `part`: the key up to its first `:`, `-`, `.`, `_`, `/` or `|`
+    /// - `key`: the whole input key
+    /// - `part`: the input key up to its first `:`, `-`, `.`, `_`, `/` or `|`
     /// - `one`: the same tag for all keys
     pub id: &'static str,
-    /// An example tag; empty for `none`, and for `part` if no key has a separator.
+    /// An example tag, without braces; empty for `none`, and for `part` if no key has a separator.
     pub example: String,
-    /// The number of pairs whose keys are in one slot.
+    /// The number of input keys whose Redis keys are all in one slot, out of [`RedisReport::pairs`].
+    #[doc(alias = "same slot")]
     pub together: u32,
-    /// The number of slots that have keys.
+    /// The number of the 16,384 slots that have at least one key with this strategy.
     pub slots: u32,
-    /// The busiest slot's share of the load.
+    /// The busiest slot's share of all traffic, 0 to 1; `None` if there is no traffic.
     pub busiest_slot: Option<f64>,
-    /// The busiest master's share of the load.
+    /// The busiest master's share of all traffic, 0 to 1; `None` if there is no traffic.
     pub busiest_master: Option<f64>,
 }
 

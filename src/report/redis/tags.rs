@@ -10,20 +10,21 @@ use crate::{
     scenario::{Table, Weight},
 };
 
-/// A hash tag and its load.
+/// One of the hash tags with the most traffic in the given Redis keys, as listed in
+/// [`RedisReport::hot_tags`](super::RedisReport::hot_tags).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct HotTag {
-    /// The tag with its braces.
+    /// The tag with its braces, escaped for display, such as `{user:1}`.
     pub tag: String,
-    /// Its slot.
+    /// The hash slot of all keys with this tag, 0 to 16383.
     pub slot: u16,
     /// The zero-based index of the slot's master; `None` if the slot is unassigned.
     pub master: Option<u16>,
     /// The number of keys with this tag.
     pub keys: u32,
-    /// Those keys' share of the load.
+    /// The share of the cluster's traffic that the keys with this tag have, 0 to 1; `None` if there is no traffic.
     pub share: Option<f64>,
 }
 
