@@ -1,4 +1,7 @@
-//! Output of Kafka and Redis tools, and its diagnosis.
+//! The parsed output of tools such as `kafka-consumer-groups`, `kafka-get-offsets` and `redis-cli`, and its diagnosis.
+//!
+//! `input::classify` converts the text to fields of a [link](crate::scenario::link). Parsing the link stores them in an [`Observed`], and
+//! [`Report::observed`](crate::report::Report::observed) has the [`Diagnosis`].
 //!
 //! ```text
 //! text ──input::classify──▶ link fields ──▶ Observed ──merge──▶ typed observations ──rules──▶ Diagnosis

@@ -1,8 +1,9 @@
 //! The input of a report: topics, keys, a consumer group and a Redis Cluster, with a default for every setting.
 //!
-//! Parse a [`Scenario`] from a [`link`], optionally with keys as [`rows`] of text, or change the fields of [`Scenario::default`]. Parsing
-//! never fails: it returns the closest valid scenario, and an [`Issue`] for each value that it corrected or skipped. Pass both to
-//! [`report`](crate::report::report()).
+//! Parse a [`Scenario`] from its text form, a [`link`], optionally with keys as [`rows`] of text. Parsing never fails: it returns the
+//! closest valid scenario, and an [`Issue`] for each value that it corrected or skipped. Pass both to [`report`](crate::report::report()).
+//!
+//! To build one without link text, change the fields of [`Scenario::default`]; [`Scenario`] has an example.
 
 use alloc::{
     rc::Rc,
@@ -56,8 +57,9 @@ pub use written::Written;
 
 /// All inputs of a report: topics, keys, a consumer group, a Redis Cluster and display settings.
 ///
-/// The default has ten weighted keys and two topics, of 6 and 8 partitions, both written by the Java client. After changing
-/// [`data`](Self::data) or a topic's [`keyed`](Topic::keyed), call [`choose`](Self::choose).
+/// The default has ten weighted keys and two topics, of 6 and 8 partitions, both written by the Java client and read by three consumers.
+/// Parse a scenario with [`link::read`], or change the default's fields. After changing [`data`](Self::data), the number of topics or a
+/// topic's [`keyed`](Topic::keyed), call [`choose`](Self::choose).
 ///
 /// ```
 /// use copartition::scenario::Scenario;
@@ -65,91 +67,121 @@ pub use written::Written;
 /// assert_eq!((scenario.a.partitions.get(), scenario.b.partitions.get()), (6, 8));
 /// assert_eq!(scenario.rows.len(), 10);
 /// ```
+///
+/// This checks two topics for co-partitioning without link text. The client ids are in the [`catalog`](crate::partitioner::catalog).
+///
+/// ```
+/// use copartition::{partitioner::PartitionCount, report::report, scenario::{Client, Scenario, rows}};
+///
+/// let mut scenario = Scenario::default();
+/// scenario.a.name = "orders".into();
+/// scenario.b.partitions = PartitionCount::new(6).ok_or("a topic has at least one partition")?;
+/// scenario.b.client = Client::from_id("confluent-kafka-python").ok_or("unknown client")?;
+///
+/// let (keys, mut issues) = rows::read(b"BBCA\nUNVR\n");
+/// scenario.data = keys.into();
+/// scenario.choose(None, &mut issues);
+/// assert_eq!(report(&scenario, issues).verdict.id, "hash-differs");
+/// # Ok::<(), &str>(())
+/// ```
 #[doc(alias = "configuration")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
-    /// The input table with all of its columns, as given or generated.
+    /// The keys or records with all of their columns, as given or generated. Every topic takes its keys from this table. Call
+    /// [`choose`](Self::choose) after replacing it.
     pub data: Rc<Table>,
     /// The parameters that generated `data`; `None` if the data was given.
     #[doc(alias = "generated")]
     pub drawn: Option<Drawn>,
-    /// The distinct keys and their weights, in order of first occurrence. [`Scenario::choose`] derives them from `data`.
+    /// The distinct record keys and their traffic, in order of first occurrence. [`Scenario::choose`] derives them from `data`.
     ///
-    /// If topics A and B are keyed differently, each row has two keys: topic A's, then topic B's.
+    /// If topics A and B have different key columns or salts, each row has two keys: topic A's, then topic B's.
     #[doc(alias = "keys")]
     pub rows: Rc<Table>,
-    /// The first topic.
+    /// Topic A: the first of the two topics that are compared. The default is `market-updates`, with 6 partitions.
     pub a: Topic,
-    /// The second topic. Ignored if the scenario has [one topic](Self::single).
+    /// Topic B: the topic that A is compared with. The default is `notifications`, with 8 partitions. Ignored if the scenario has [one
+    /// topic](Self::single).
     pub b: Topic,
-    /// The third and later topics.
+    /// The third and later topics; empty by default. See [`set_topic_count`](Self::set_topic_count).
     pub others: Vec<OtherTopic>,
-    /// Whether topic A is the only topic.
+    /// Whether topic A is the only topic (link field `topics=1`); `false` by default. See [`set_topic_count`](Self::set_topic_count).
     pub single: bool,
-    /// Whether the user started this scenario from nothing. Its [assumed](Self::assumed) counts are then placeholders, which no answer
-    /// uses; see [`Report::missing`](crate::report::Report::missing).
+    /// Whether the user started from an empty scenario rather than an example (link field `origin=own`); `false` by default.
+    ///
+    /// The partition counts and the group size in [`assumed`](Self::assumed) are then placeholders: a report that needs one lists it in
+    /// [`Report::missing`](crate::report::Report::missing) instead of answering.
     pub is_own: bool,
-    /// Settings that are left over from an example.
+    /// The settings that the user has not given, and that still have a default or an example's value. Empty by default: every setting
+    /// counts as given.
     pub assumed: Vec<Assumed>,
-    /// Whether Redis keys are hashed as typed; `None` for the default, see [`Scenario::has_literal_keys`].
+    /// Whether each key is a complete Redis key (`Some(true)`), or is first inserted into the key patterns of [`redis`](Self::redis)
+    /// (`Some(false)`). `None` is the default of [`Scenario::has_literal_keys`].
     pub literal_keys: Option<bool>,
-    /// The partitions in which records of topic A and of topic B were observed.
+    /// Keys of real records with the partitions that they were read from, for topic A and topic B. They identify the partitioner that wrote
+    /// them. Empty by default.
     pub seen: [Rc<Seen>; 2],
-    /// The kind of join, which decides whether the topics must be co-partitioned.
+    /// The kind of join, which decides whether the topics must be co-partitioned. The default is [`Join::Keyed`].
     pub join: Join,
-    /// A proposed partition count for topic A or B.
+    /// A proposed partition count for topic A or B, to see which keys would move. The default doubles topic A's.
     pub change: Change,
-    /// Inputs of the partition planner.
+    /// The throughput figures from which a partition count is recommended and consumer lag is forecast. None are set by default.
     pub plan: plan::Plan,
-    /// What the Records panel replays.
+    /// The settings of the record-by-record simulation of a join or a partition count increase, which [`Panel::Records`] selects.
     pub replay: replay::Replay,
     /// The topic to chart when only one topic's load is shown: `Some(true)` for B, `Some(false)` for A, `None` for the one with the hotter
     /// partition.
     pub load_of_b: Option<bool>,
-    /// The consumer group that subscribes to all topics.
+    /// The consumer group that subscribes to all topics. The default is three consumers with the range assignor.
     pub consumers: Consumers,
     /// Whether the group is a share group, in which several consumers read one partition at once. The assignor is then ignored.
     pub share_group: bool,
     /// The Redis Cluster, its key patterns and its commands.
     pub redis: Redis,
-    /// The selected panel and the display settings.
+    /// The question that the report answers, and the display settings.
     pub view: View,
-    /// Pasted output of Kafka and Redis tools.
+    /// The parsed output of tools such as `kafka-consumer-groups` and `redis-cli`, which the report diagnoses. Empty by default.
     pub observed: Rc<crate::observed::Observed>,
 }
 
-/// A topic and its producer: name, partition count, client, key format and key columns.
+/// A topic and its producer: name, partition count, client, key format and key columns. [`Topic::default_for`] has the defaults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Topic {
-    /// A legal topic name, see [`is_topic_name`].
+    /// The topic name, which must satisfy [`is_topic_name`].
     pub name: String,
     /// The partition count, 1 to [`MAX_PARTITIONS`].
     pub partitions: PartitionCount,
     /// The shards of a Kinesis stream whose hash ranges are unequal; otherwise the default.
     pub shards: Shards,
-    /// The producer's client, which determines the partitioner.
+    /// The producer's client library, which determines the partitioner; Java by default. Set it with [`Client::from_id`].
     pub client: Client,
-    /// The key format (serializer), which turns a key's text into bytes. A Schema Registry format has the id in [`Topic::schema`].
+    /// The key format (serializer), which turns a key's text into bytes; [`Format::Text`] by default.
+    ///
+    /// Parsing a link applies the client's [default format](Client::writes) and [`schema`](Self::schema). Assigning those fields does not
+    /// change this one.
     pub format: Format,
-    /// The schema id that Schema Registry formats put before the key, 1 to [`MAX_SCHEMA`].
+    /// The schema id for Schema Registry formats, 1 to [`MAX_SCHEMA`]; 1 by default. Parsing a link copies it into
+    /// [`format`](Self::format), whose id is the one that is serialized.
     pub schema: u32,
-    /// The key template of [`Format::Pattern`]. [`PLACEHOLDER`] is replaced with the key, and [`OWN_NAME`] with the topic name.
+    /// The key template of [`Format::Pattern`], which other formats ignore; [`DEBEZIUM`] by default. [`PLACEHOLDER`] is replaced with the
+    /// key, and [`OWN_NAME`] with the topic name.
     pub pattern: String,
-    /// The percentage of records with a null key, 0 to [`MAX_NULL_SHARE`]. These are in addition to any null keys in the rows.
+    /// The percentage of records with a null key, 0 (the default) to [`MAX_NULL_SHARE`]. These are in addition to any null keys in
+    /// [`Scenario::rows`].
     pub null_share: u8,
-    /// The columns and the salt that form the record key.
+    /// The columns of [`Scenario::data`] and the salt that form the record key. The default is the first column, unsalted.
     pub keyed: Keyed,
 }
 
-/// The parameters of a generated workload. The same parameters generate the same data on every platform.
+/// The parameters of a generated workload, which stands in for real keys. The same parameters generate the same data on every platform.
 #[doc(alias = "generated", alias = "synthetic")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Drawn {
-    /// The kind of events.
+    /// The kind of records to generate, which decides the columns and the distribution of keys.
     pub workload: Workload,
-    /// The number of events, 1 to [`MAX_EVENTS`].
+    /// The number of records to generate, 1 to [`MAX_EVENTS`]. The default in a link is 120.
     pub events: u32,
-    /// The seed of the random number generator.
+    /// The seed of the random number generator. The default in a link is 7.
     pub seed: u32,
 }
 
@@ -170,18 +202,18 @@ impl Drawn {
     }
 }
 
-/// A proposed partition count for topic A or B.
+/// A proposed partition count for topic A or B, which [`Panel::Change`] compares with the current one. The default doubles topic A's.
 #[doc(alias = "resize")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Change {
     /// The new partition count; `None` for twice the current count, up to [`MAX_PARTITIONS`].
     pub count: Option<PartitionCount>,
-    /// Whether topic B changes rather than topic A.
+    /// Whether the new count is for topic B rather than topic A, the default. It also selects the topic of the [`Plan`](plan::Plan).
     pub of_b: bool,
 }
 
 impl Change {
-    /// The topic that changes.
+    /// The topic whose partition count changes: A or B.
     pub const fn topic(self) -> TopicId {
         if self.of_b { TopicId::B } else { TopicId::A }
     }
@@ -244,44 +276,48 @@ impl Topic {
 /// The Redis Cluster of a scenario: its masters, its key patterns and the commands to evaluate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Redis {
-    /// The number of masters, 1 to [`MAX_MASTERS`]. Slots are assigned as by `redis-cli --cluster create`.
+    /// The number of masters, 1 to [`MAX_MASTERS`]; 3 by default. Slots are assigned as by `redis-cli --cluster create`.
     pub masters: u16,
-    /// An explicit cluster topology, which overrides `masters`.
+    /// The masters and slot ranges of a real cluster, which override `masters`; `None` by default.
     #[doc(alias = "topology")]
     pub layout: Option<Cluster>,
-    /// Whether to wrap the key in braces as a hash tag, so that the rest of a pattern is not hashed.
+    /// Whether to wrap the key in braces as a hash tag, so that the rest of a pattern is not hashed: `market:{BBCA}`. `false` by default.
     #[doc(alias = "hash tags")]
     pub tags: bool,
-    /// The pattern of the Redis keys for topic A's keys, such as `market:<key>`. [`PLACEHOLDER`] is replaced with the key.
+    /// The template that turns each of topic A's keys into a Redis key; `market:<key>` by default. [`PLACEHOLDER`] is replaced with the
+    /// key. Patterns are ignored with [literal keys](Scenario::has_literal_keys).
     pub pattern_a: String,
-    /// The pattern of the Redis keys for topic B's keys.
+    /// The template that turns each of topic B's keys into a Redis key, like [`pattern_a`](Self::pattern_a); `notif:<key>` by default.
     pub pattern_b: String,
-    /// The patterns of further keys of the same multi-key command, at most [`MAX_MORE_PATTERNS`].
+    /// Templates like [`pattern_a`](Self::pattern_a) for further keys of the same multi-key command, at most [`MAX_MORE_PATTERNS`]. Empty
+    /// by default.
     pub more_patterns: Vec<String>,
     /// The commands to evaluate, in redis-cli syntax. `None` means `MGET` of the [example pair](crate::report::RedisReport::spoken).
     pub command: Option<Vec<u8>>,
-    /// The zero-based index of the master that receives the commands. `None` means the owner of the first key, as in a cluster client.
+    /// The master that receives the commands, as a zero-based index into the masters of [`cluster`](Self::cluster). `None` or an index out
+    /// of range means the owner of the first key, as in a cluster client.
     pub node: Option<u16>,
-    /// The client library that sends the commands; `None` for redis-cli.
+    /// The Redis client library that sends the commands, from [`redis::client::Client::from_id`]; `None`, the default, for redis-cli.
     pub client: Option<&'static redis::client::Client>,
-    /// The server product and version that replies.
+    /// The Redis or Valkey version whose replies are simulated; Redis 7.0 by default.
     pub server: redis::server::Server,
 }
 
-/// The selected panel and the display settings. They decide what a report includes and shows, not where keys go.
+/// The question that a report answers, and the display settings. They decide what a report includes and shows, not where keys go.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// The selected ("open") panel: the question that the report answers.
+    /// The question that the report answers, also called the open panel. The default is [`Panel::Mapping`].
     pub panel: Panel,
     /// Whether charts measure traffic or keys; `None` for the panel's default. See [`View::by`].
     pub measure: Option<Measure>,
-    /// The first and last Redis slot to show, spanning at least [`MIN_SLOTS`]; `None` for all slots.
+    /// The first and last Redis slot to show, inclusive, within 0 to 16,383 and spanning at least [`MIN_SLOTS`]; `None` for all slots.
     pub slots: Option<[u16; 2]>,
-    /// The pinned (selected) key, which is highlighted and traced. See [`Table::name`].
+    /// The selected key, which charts highlight and [`Panel::Trace`] explains; `None` for no selection. It is the key's text before
+    /// serialization, as [`Table::name`] returns it.
     pub pin: Option<Vec<u8>>,
-    /// The language; `None` for the user's preferred language.
+    /// The language of messages and chart labels; `None` leaves the choice to the application.
     pub lang: Option<Lang>,
-    /// The colour theme.
+    /// The colour theme of the web page; [`Theme::Auto`] by default.
     pub theme: Theme,
 }
 
@@ -293,25 +329,25 @@ pub const MAX_SCHEMA: u32 = i32::MAX as u32;
 pub const MAX_NULL_SHARE: u8 = 99;
 /// The maximum number of Redis masters in a scenario.
 pub const MAX_MASTERS: u16 = 1_000;
-/// The maximum number of generated events.
+/// The maximum number of generated records, in [`Drawn::events`].
 pub const MAX_EVENTS: u32 = 100_000;
-/// The maximum Zipf exponent, in hundredths: 300 means 3.0.
+/// The maximum Zipf exponent of [`Workload::Ticks`], in hundredths: 300 means 3.0.
 pub const MAX_ZIPF: u16 = 300;
-/// The maximum number of distinct keys in the uniform workload.
+/// The maximum number of distinct keys of [`Workload::Uniform`].
 pub const MAX_KEYS: u32 = 10_000;
-/// The placeholder for the key in a Kafka or Redis key pattern.
+/// The placeholder for the key in a key template, such as [`Topic::pattern`] or [`Redis::pattern_a`].
 pub const PLACEHOLDER: &str = "<key>";
 /// The placeholder for the topic name in [`Topic::pattern`].
 #[doc(alias = "topic placeholder")]
 pub const OWN_NAME: &str = "<topic>";
-/// The default key pattern: Debezium's JSON key, with schemas enabled, for a table whose primary key is an integer `id`.
+/// The default of [`Topic::pattern`]: Debezium's JSON key, with schemas enabled, for a table whose primary key is an integer `id`.
 ///
 /// Debezium names the key schema after the topic, followed by `.Key`.
 pub const DEBEZIUM: &str = "{\"schema\":{\"type\":\"struct\",\"fields\":[{\"type\":\"int32\",\"optional\":false,\"field\":\"id\"}],\
     \"optional\":false,\"name\":\"<topic>.Key\"},\"payload\":{\"id\":<key>}}";
 /// The minimum number of slots in [`View::slots`].
 pub const MIN_SLOTS: u16 = 16;
-/// The maximum number of Redis key patterns in addition to those of topics A and B.
+/// The maximum number of Redis key templates in [`Redis::more_patterns`].
 pub const MAX_MORE_PATTERNS: usize = 6;
 
 /// One choice out of a few, each with the id that stands in links for ever.
@@ -334,7 +370,7 @@ macro_rules! choice {
 
             const IDS: &[&str] = &[$($id),+];
 
-            /// The stable id used in links and HTML attributes.
+            /// The stable id used in links and reports: the variant's name in lower case, with `-` between words.
             pub const fn id(self) -> &'static str {
                 Self::IDS[self as usize]
             }
@@ -354,36 +390,39 @@ fn place_of(id: &str, ids: &[&str]) -> Option<usize> {
 }
 
 choice! {
-    /// The question that a report answers. Each is one panel of the web page.
+    /// The question that a report answers, set in [`View::panel`] or the link field `panel`. The default is [`Mapping`](Self::Mapping).
+    ///
+    /// Each question is one panel of the web page, and the selected one is called the open panel.
     #[doc(alias = "question")]
     Panel {
         /// Which partition does each key go to in each topic?
         Mapping = "mapping",
-        /// Which client produced the observed records?
+        /// Which client's partitioner wrote the records in [`Scenario::seen`]?
         Producer = "producer",
-        /// How many keys have matching partitions, and is that by chance?
+        /// How many keys have the same partition number in topics A and B, and is that by chance?
         Alignment = "alignment",
         /// Is a partition hot, and is a hot key the cause?
         Load = "load",
         /// Does one consumer read a key's partitions in both topics?
         Consumers = "consumers",
-        /// Which keys move when the partition count changes?
+        /// Which keys move when the partition count changes as in [`Scenario::change`]?
         Change = "change",
         /// How is one key's partition computed, and where would other clients send it?
         Trace = "trace",
         /// Are these Redis keys in one slot, so that one command can use them?
         Redis = "redis",
-        /// How many partitions does the topic need?
+        /// How many partitions does the topic need, given its keys, its consumers and [`Scenario::plan`]?
         Plan = "plan",
-        /// Do the consumers keep up?
+        /// Do the consumers keep up, or does their lag grow at the rates in [`Scenario::plan`]?
         Lag = "lag",
-        /// What happens to each record when a join misses, or when a resize breaks the order?
+        /// What happens to each record when a join misses, or when adding partitions breaks the order of a key? See [`Scenario::replay`].
         Records = "records",
     }
 }
 
 choice! {
-    /// The kind of join between the topics, which decides the conditions of co-partitioning that apply.
+    /// The kind of join between the topics, which decides the conditions of co-partitioning that apply. The default is
+    /// [`Keyed`](Self::Keyed).
     Join {
         /// A join of streams or tables by record key. It needs co-partitioned topics.
         Keyed = "keyed",
@@ -398,11 +437,11 @@ choice! {
 }
 
 choice! {
-    /// What a chart measures: traffic or distinct keys.
+    /// What a chart measures: traffic or distinct keys. Set it in [`View::measure`] or the link field `by`.
     Measure {
-        /// The total weight of the keys.
+        /// Each key counts with its [`Weight`], such as its number of records.
         Traffic = "traffic",
-        /// The number of distinct keys.
+        /// Each distinct key counts once, whatever its traffic.
         Keys = "keys",
     }
 }
@@ -420,11 +459,11 @@ choice! {
 choice! {
     /// The colour theme of the web page.
     Theme {
-        /// Follows the embedding page or the system setting.
+        /// Follows the embedding page or the system setting. This is the default.
         Auto = "auto",
-        /// Light.
+        /// Dark text on a light background, whatever the system setting.
         Light = "light",
-        /// Dark.
+        /// Light text on a dark background, whatever the system setting.
         Dark = "dark",
     }
 }
@@ -494,8 +533,8 @@ impl Default for Scenario {
 }
 
 impl View {
-    /// The measure in effect: [`measure`](Self::measure) if set, otherwise keys in the Alignment and Consumers panels and traffic in the
-    /// others.
+    /// Whether charts measure traffic or keys: [`measure`](Self::measure) if set, otherwise keys for [`Panel::Alignment`] and
+    /// [`Panel::Consumers`], and traffic for the other questions.
     pub fn by(&self) -> Measure {
         let counts_keys = matches!(self.panel, Panel::Alignment | Panel::Consumers);
         let usual = if counts_keys { Measure::Keys } else { Measure::Traffic };

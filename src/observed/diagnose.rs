@@ -1,4 +1,57 @@
-//! Runs the diagnostic rules over the observations, and builds the tables that the open panel shows.
+//! The diagnosis of the output of Kafka and Redis tools: hot partitions, lag, idle consumers, join errors and Redis Cluster problems.
+//!
+//! [`Report::observed`](crate::report::Report::observed) has the [`Diagnosis`]. Each rule that applies to the output gives one [`Check`],
+//! and may give [`Finding`]s.
+//!
+//! # Rules and findings
+//!
+//! These are the values of [`Check::rule`], each with its values of [`Finding::id`]. A snapshot is one run of a command that prints offsets
+//! or lag. The thresholds are heuristics, which `docs/cluster-output.md` in the repository lists in full.
+//!
+//! - **`join-error`**: a Kafka Streams or ksqlDB co-partitioning error, where the partition counts differ (`count-differs`), are not given
+//!   (`count-unknown`) or are equal now (`counts-equal`).
+//! - **`internal-topic`**: a changelog or repartition topic has the wrong partition count (`internal-topic`).
+//! - **`group-state`**: the group is `rebalancing`, has `no-consumers`, commits without members (`manual-assignment`), has `unassigned`
+//!   partitions, or is a `share-group`.
+//! - **`stuck`**: a committed offset did not move between two snapshots although records were waiting (`stuck`), or did not move for what
+//!   may be a harmless reason (`still-offset`).
+//! - **`commits`**: a partition has a consumer and records, but no committed offset (`never-committed`).
+//! - **`producers`**: sampled records match several partitioners (`several-writers`) or one (`sampled-client`).
+//! - **`sampled-keys`**: a sample of the busiest partition shows a `hot-key`, `null-keys`, `few-keys`, `sticky-batches` of records without
+//!   a key, or no dominant key (`many-keys`, or `compacted-sample` if compaction may hide one).
+//! - **`load`**: the busiest partition has under 1.2 times the mean (`even-load`), under 1.5 times (`mild-skew`), more (`hot-partition`) or
+//!   nearly everything (`one-partition`). Some partitions have no or few records (`empty-partitions`, `starved-partitions`), every second
+//!   one has few (`alternating`), or the last ones seem `added-later`. Batching or chance may explain the skew (`uneven-batches`,
+//!   `few-records`), or the output lacks data (`partial-table`, `single-partition`, `start-offsets`).
+//! - **`idle`**: consumers have no partition (`idle-members`), even though others have several (`idle-by-assignor`), or the range assignor
+//!   could use no further consumers (`range-limit`).
+//! - **`balance`**: the consumers' loads are `unbalanced`, similar (`even-members`), or cannot be judged (`no-assignment`,
+//!   `balance-undecided`).
+//! - **`lag-trend`**, for two snapshots: lag is not shrinking on some consumers (`slow-consumer`), on hot partitions (`hot-lag`) or on most
+//!   consumers (`group-behind`). Otherwise the group is `catching-up` or `keeps-up`, or the output cannot tell (`lag-undecided`).
+//! - **`lag`**, for one snapshot: lag is high on some consumers (`slow-consumer`), on hot partitions (`hot-lag`), overall (`group-behind`)
+//!   or on the only listed partition (`partition-lag`). Otherwise it is moderate (`lag-undecided`) or low (`little-lag`).
+//! - **`streams-join`**: a Kafka Streams application reads topics with different partition counts, and does not check them (`silent-join`).
+//! - **`co-location`**: equal partition numbers of topics with equal counts are on different consumers (`pairs-parted`, or
+//!   `healthy-unless-joined` if no other rule found anything).
+//! - **`config`**: client configuration names a partitioner that `ignores-keys`, another `partitioner`, only an assignor
+//!   (`consumer-config`), or neither (`config`).
+//! - **`counts`**: there is `one-topic`, or none, some or all topics have equal partition counts (`no-counts-equal`, `some-counts-equal`,
+//!   `counts-equal`).
+//! - **`cluster-state`**: a Redis master with slots has failed (`master-down`), slots have no master (`slots-uncovered`) or are migrating
+//!   (`open-slots`), a master has no slots (`empty-master`), or a node without slots has failed (`failed-node`).
+//! - **`redis-errors`**: the error of that name (`crossslot`, `moved`, `ask`, `tryagain`, `clusterdown`, `non-local-key`), or another error
+//!   (`command-failed`).
+//! - **`redis-keys`**: whether a key is large (`big-key`, `no-big-key`) or busy (`hot-redis-key`, `no-hot-key`), the busiest keys share a
+//!   hash tag (`hot-tag`), or too little was recorded (`little-traffic`).
+//! - **`redis-tags`**: whether one hash tag has a fifth of a master's keys (`big-tag`, `no-big-tag`).
+//! - **`redis-slots`**: whether one slot has a fifth of the load (`hot-slot`, `even-slots`), or there is too `little-data`.
+//! - **`redis-masters`**: one master has 1.25 times the mean (`uneven-masters`; `uneven-slots` if its slots explain that, `uneven-keys` if
+//!   they are unknown), none has (`even-masters`), or the balance is not judged (`layout`).
+//! - **`redis-follow-ups`**: whether `INFO commandstats` has rejected calls (`rejected-commands`, `none-rejected`), and whether
+//!   `redis-cli --cluster rebalance` moves slots (`rebalance-plan`, `no-rebalance`).
+//!
+//! The finding `healthy` belongs to no rule: it comes first if a complete description of a consumer group shows no problem.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
@@ -27,42 +80,69 @@ use spread::Spread;
 pub(crate) use step::Step;
 pub(crate) use view::View;
 
-/// The findings in pasted cluster output, and the values that they rest on.
+/// The findings in the output of Kafka and Redis tools, and the values that they rest on. It is in
+/// [`Report::observed`](crate::report::Report::observed); start with [`findings`](Self::findings).
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Diagnosis {
-    /// The kind of each source, and its group, if any.
+    /// One `[kind, consumer group]` for each parsed piece of output, in the order added. The group is empty if it names none.
+    ///
+    /// - Kafka: `group` (a consumer group description), `offsets`, `log-dirs`, `counts` (by partition), `topics` (descriptions), `config`
+    ///   (of a client), `sample` (a read that returned no records), and the errors `streams`, `ksql` and `internal-topic`.
+    /// - Redis: `command`, `crossslot`, `redis-error` (any other error), `layout` (slot ranges), `masters` (keys by master), `tags` (keys
+    ///   by hash tag), `lfu` (`redis-cli --hotkeys`), `hotkeys` (`HOTKEYS GET`), and, named after their commands, `slot-stats`, `bigkeys`,
+    ///   `memkeys`, `monitor`, `keyspace`, `commandstats` and `rebalance`.
     pub sources: Vec<[String; 2]>,
-    /// The names of all consumer groups.
+    /// The names of all consumer groups in the output, in order of first occurrence.
     pub groups: Vec<String>,
-    /// The group that is diagnosed.
+    /// The name of the consumer group that is diagnosed: [`Observed::group`], or else the one with the most lag on one topic. Empty if the
+    /// output names no group.
     pub group: String,
-    /// The topic that is shown.
+    /// The name of the topic whose partitions are shown: [`Observed::topic`], or else the one with the most serious finding, or else the
+    /// first. Empty if the output names no topic.
     pub topic: String,
-    /// The topics of that group and of sources without a group, by name.
+    /// The topics of the diagnosed group and of output without a group, sorted by name. Internal topics (`__…`) are skipped if there are
+    /// others.
     pub topics: Vec<ObservedTopic>,
-    /// The number of consumers; `null` if unknown.
+    /// The number of consumers in the diagnosed group; `None` if unknown. Idle consumers count only if the output includes them, as
+    /// `kafka-consumer-groups --describe --members` does.
     pub members: Option<u32>,
-    /// The number of listed consumers without a partition; `null` if unknown.
+    /// How many of [`members`](Self::members) have no partition; `None` if unknown. It is 0 if the output lists only consumers with
+    /// partitions.
     pub idle: Option<u32>,
-    /// The seconds between the last two snapshots; `null` if unknown.
+    /// The seconds between the last two snapshots of offsets and lag, from [`Observed::interval`] or from `date` lines in the output;
+    /// `None` if unknown.
     pub interval: Option<u64>,
-    /// The assignors that give exactly the observed assignment, of those that do not depend on the group's history.
+    /// The [ids](crate::assignor::Assignor::id) of the assignors that give exactly the observed assignment. Empty if none does, or if the
+    /// assignment is incomplete or that of Kafka Streams.
+    ///
+    /// Only `range`, `roundrobin`, `sarama-range`, `kafka-go-range` and `kafka-go-roundrobin` are tried. Sticky assignors depend on the
+    /// group's history.
     pub assignors: Vec<&'static str>,
-    /// The Redis masters.
+    /// The Redis Cluster masters in the output, with their numbers of keys and slots; empty if it describes none.
     pub masters: Vec<ObservedMaster>,
-    /// The findings: problems first, and a cause before its symptoms.
+    /// What the rules concluded: problems first, then risks, then the rest, and a cause before its symptoms. A finding can also say that
+    /// nothing is wrong, so check its [`tone`](Finding::tone).
     pub findings: Vec<Finding>,
-    /// The outcome of each rule that applies to the output.
+    /// The outcome of each [rule](crate::observed::diagnose) that applies to the output, in the order in which they ran.
     pub checks: Vec<Check>,
-    /// Whether the open panel shows observations, and not values computed from keys.
+    /// Whether the report answers the selected [question](crate::scenario::Panel) from the tool output, rather than by hashing the
+    /// scenario's keys.
+    ///
+    /// It does if there are no keys or Redis commands to evaluate, or if a finding answers the question and [`Observed::computed`] is not
+    /// set.
     pub shown: bool,
-    /// Whether the open panel could show either.
+    /// Whether both the tool output and the scenario's keys can answer the selected [question](crate::scenario::Panel), so that
+    /// [`Observed::computed`] chooses between them.
     pub switchable: bool,
-    /// Whether the user also gave keys.
+    /// Whether the scenario has keys in addition to the tool output: [`Scenario::data`](crate::scenario::Scenario::data) is not empty.
     pub has_keys: bool,
-    /// The assignor and the group size that are compared with the observed assignment, as link values; `null` if none can be.
+    /// The assignor id and the number of consumers that are simulated for comparison with the real assignment: [`Observed::assignor`] and
+    /// [`Observed::members`] as text, each empty if it is not set.
+    ///
+    /// `None` unless the question is [`Panel::Consumers`](crate::scenario::Panel::Consumers) and the output has a complete assignment that
+    /// can be simulated.
     pub what_if: Option<[String; 2]>,
     /// Decides which tool and settings the next steps name.
     #[serde(skip)]
@@ -195,14 +275,15 @@ impl Diagnosis {
         Self { groups: seen.groups, group: seen.group_name, topics: seen.topics, masters: seen.redis.masters, ..out }
     }
 
-    /// Whether the output was truncated, or could also be read as keys.
+    /// Whether the findings may rest on incomplete input: lines or groups were skipped, masters are missing, a scan was unfinished, a
+    /// sample had no records, or lines that were read as counts could also be keys.
     pub fn is_incomplete(&self) -> bool {
         ["skipped", "limit", "group-limit", "guessed", "masters-missing", "unfinished", "no-records"]
             .iter()
             .any(|id| self.has_caveat(id))
     }
 
-    /// Whether pasted configuration left the producer's partitioner open, because its library could not be identified.
+    /// Whether the input has client configuration whose library could not be identified, so that its partitioner is unknown.
     pub fn has_unknown_library(&self) -> bool {
         self.has_caveat("unknown-library")
     }
@@ -211,7 +292,9 @@ impl Diagnosis {
         self.caveats.iter().any(|caveat| caveat.id == id)
     }
 
-    /// The first finding of a panel, given by its id. In Load, it is the first about the selected topic.
+    /// The first finding whose [`Finding::panel`] is `panel`, such as `load`, `consumers` or `redis`; `None` if there is none.
+    ///
+    /// For `load`, only findings about [`topic`](Self::topic) count.
     pub fn lead(&self, panel: &str) -> Option<&Finding> {
         self.findings
             .iter()

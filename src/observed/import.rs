@@ -1,27 +1,31 @@
-//! The earlier interface of [`input::classify`](crate::input::classify), which tells more kinds of input apart.
+//! Classifies text as keys, records or the output of Kafka and Redis tools.
+//!
+//! Prefer [`input::classify`](crate::input::classify), which this module wraps and which distinguishes more kinds of input.
 
 use alloc::string::String;
 
 pub use crate::input::{HEAD_BYTES, MAX_BYTES};
 use crate::input::{Input, Rows, classify};
 
-/// The classification of pasted text or a file.
+/// The kind of content that [`read`] found in a text or file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Import {
-    /// Cluster output, client configuration or Redis commands, as fields to append to a link.
+    /// Output of a Kafka or Redis tool, client configuration or Redis commands. The string has `field=value` pairs to append to a
+    /// [link](crate::scenario::link), after `v1:` or `&`.
     Fields(String),
-    /// Text that has neither keys nor observations, as the id of the message that says so.
+    /// Text that is neither keys nor supported tool output, such as prose or a stack trace. The string is the [id of the
+    /// message](crate::input::TextKind::message_id) that says so, such as `observed.unsupported.prose`.
     Unsupported(&'static str),
-    /// Logged records of the topic with this name, for the key reader.
+    /// Kafka records that name their topic; the string is that name. Parse the input with [`data`](crate::data).
     Records(String),
-    /// Keys that look like those of Redis.
+    /// Redis keys: they have hash tags, or redis-cli printed them. Parse the input with [`data`](crate::data).
     RedisKeys,
-    /// Other keys or records, for the key reader.
+    /// Any other list or table of keys or records. Parse the input with [`data`](crate::data).
     Keys,
 }
 
-/// Reads pasted text or a file.
+/// Classifies the bytes of a text or file, and converts tool output to link fields. It never fails, and ignores input beyond [`MAX_BYTES`].
 ///
 /// ```
 /// use copartition::observed::import::{Import, read};

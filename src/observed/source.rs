@@ -21,22 +21,30 @@ const KINDS: &str = "group offsets log-dirs counts topics streams ksql config cr
 const FIELDS: &str = "group members held assignor client format note count end records bytes lag owner master slots key total error command move \
     start time compacted type expected failed open";
 
-/// Everything that was pasted, and which part of it is shown.
+/// The parsed output of Kafka and Redis tools, and which part of it to diagnose. The default has no output.
+///
+/// To add output, parse a [link](crate::scenario::link) with the fields that `input::classify` returns for it. The [module
+/// documentation](crate::observed) has an example.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Observed {
     /// In the order in which they were added.
     pub(crate) sources: Vec<Source>,
-    /// The selected consumer group; empty for the first one.
+    /// The name of the consumer group to diagnose. If it is empty or not in the output, the group with the most lag on one topic is
+    /// diagnosed.
     pub group: String,
-    /// The selected topic; empty for the one with the most serious finding.
+    /// The name of the topic whose partitions are shown. If it is empty or not in the output, the topic with the most serious finding is
+    /// shown.
     pub topic: String,
-    /// A group size to compare with the observed one; 0 for none.
+    /// A number of consumers to simulate with the observed traffic, for comparison with the real assignment; 0 keeps the group's size.
     pub members: u32,
-    /// An assignor to compare with the observed assignment.
+    /// An assignor to simulate with the observed traffic, for comparison with the real assignment; `None` keeps the group's, or uses range
+    /// if that is unknown.
     pub assignor: Option<Assignor>,
-    /// The seconds between the last two snapshots; 0 to take them from pasted `date` lines, if any.
+    /// The seconds between the last two runs of the command that gave offsets and lag; 0 to take them from `date` lines in the output, if
+    /// any.
     pub interval: u32,
-    /// Whether panels show what is computed from keys even if they have observations.
+    /// Whether to answer from the scenario's keys even where the tool output has an answer too; `false` by default. See
+    /// [`Diagnosis::shown`](super::Diagnosis::shown).
     pub computed: bool,
 }
 
@@ -135,7 +143,7 @@ impl Source {
 }
 
 impl Observed {
-    /// Whether nothing was pasted.
+    /// Whether there is no tool output, whatever the other fields are.
     pub fn is_empty(&self) -> bool {
         self.sources.is_empty()
     }

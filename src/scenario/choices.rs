@@ -13,33 +13,34 @@ use crate::{
     simulate::Workload,
 };
 
-/// The valid ids and numeric limits of link fields, for building a user interface. Lists are in display order.
+/// The valid ids and numeric limits of [`link`] fields, for building a user interface. [`Choices::all`] returns them. Lists are in display
+/// order.
 #[doc(alias = "limits")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Choices {
-    /// The ids of [`Panel`].
+    /// The values of the link field `panel`: the ids of the questions that a report can answer, see [`Panel`].
     pub panels: Vec<&'static str>,
-    /// The ids of [`Lang`].
+    /// The values of the link field `lang`: `en` and `id`, see [`Lang`].
     pub langs: Vec<&'static str>,
-    /// The ids of [`Theme`].
+    /// The values of the link field `theme`: `auto`, `light` and `dark`, see [`Theme`].
     pub themes: Vec<&'static str>,
-    /// The ids of [`Measure`].
+    /// The values of the link field `by`, which selects what charts measure: `traffic` and `keys`, see [`Measure`].
     pub measures: Vec<&'static str>,
-    /// The ids of [`Join`].
+    /// The values of the link field `join`: `keyed`, `global`, `foreign-key` and `none`, see [`Join`].
     pub joins: Vec<&'static str>,
-    /// The ids of the key formats.
+    /// The values of link fields such as `a.format`: the ids of the key serializers, see [`Format::id`].
     pub formats: Vec<&'static str>,
-    /// The ids of the key formats that put a schema id in the key.
+    /// Those of [`formats`](Self::formats) that put a Schema Registry schema id in the key.
     pub schema_formats: Vec<&'static str>,
-    /// The ids of the generated workloads.
+    /// The values of the link field `workload`, which generates keys: `orders`, `ticks` and `uniform`, see [`Workload`].
     pub workloads: Vec<&'static str>,
-    /// The Redis client libraries.
+    /// The Redis client libraries that the link field `redis.client` accepts.
     pub redis_clients: Vec<Named>,
-    /// The Redis server versions, oldest first for each product.
+    /// The Redis and Valkey versions that the link field `redis.server` accepts, oldest first for each product.
     pub redis_servers: Vec<Named>,
-    /// The id of the default Redis server.
+    /// The id of [`Server::NEWEST`], the newest Redis version in `redis_servers`. A link without a server means Redis 7.0 instead.
     pub newest_redis: &'static str,
     /// The example scenarios.
     pub presets: Vec<PresetChoice>,
@@ -51,28 +52,28 @@ pub struct Choices {
     pub max_masters: u16,
     /// The maximum number of consumers in a group.
     pub max_members: u32,
-    /// The maximum number of group membership changes.
+    /// The maximum number of consumer joins, leaves and restarts in [`Consumers::steps`](super::Consumers::steps).
     pub max_steps: u32,
-    /// The maximum number of additional Redis key patterns.
+    /// The maximum number of Redis key templates in [`Redis::more_patterns`](super::Redis::more_patterns).
     pub max_more_patterns: u32,
-    /// The minimum number of slots shown.
+    /// The minimum number of Redis slots in the range that a chart zooms to, [`View::slots`](super::View::slots).
     pub min_slots: u16,
-    /// The maximum number of salt buckets.
+    /// The maximum number of buckets that salting splits a key into, [`Keyed::salt`](super::Keyed::salt).
     pub max_salt: u32,
-    /// The maximum length of a link's rows, in characters.
+    /// The maximum length of the keys that are written to a link, in characters: [`link::MAX_ROWS`].
     pub max_link_rows: u32,
     /// The maximum length of a link's Redis commands, and of its cluster topology, in characters.
     pub max_link_text: u32,
 }
 
-/// An option's id and its display name, which is not translated.
+/// A Redis client library or server version in [`Choices`]: its id and its display name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Named {
-    /// The id used in links.
+    /// The value of the link field `redis.client` or `redis.server`, such as `ioredis` or `redis-7.0`.
     pub id: &'static str,
-    /// The display name.
+    /// The name to show to users. It is not translated.
     pub name: &'static str,
 }
 
@@ -81,9 +82,9 @@ pub struct Named {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct PresetChoice {
-    /// The preset's id.
+    /// The example's id, such as `hot-region`, which [`link::read`] accepts in place of a link.
     pub id: &'static str,
-    /// The link that defines the scenario.
+    /// The scenario in text form, for [`link::read`].
     pub link: &'static str,
     /// The GitHub issue that it reproduces, as `owner/repository#number`; `None` for this project's own examples.
     pub source: Option<&'static str>,

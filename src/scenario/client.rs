@@ -27,6 +27,8 @@ pub struct Client {
 impl Client {
     /// Looks up a client by its case-sensitive id, as [`catalog::resolve`] does; `None` if the id is unknown.
     ///
+    /// The ids are those of [`catalog::ROWS`] (partitioners) and [`catalog::ALIASES`] (products and bindings).
+    ///
     /// ```
     /// use copartition::scenario::Client;
     ///
@@ -54,8 +56,10 @@ impl Client {
         catalog::writes(&self.id)
     }
 
-    /// The format to set when a user replaces this client, where one of the two has a [stock format](catalog::stock_format).
-    /// A format that the user chose is left alone.
+    /// The key format that a user interface should select when this client is replaced by the one with the id `picked`.
+    ///
+    /// Returns `None`, for no change, unless one of the two clients has a [stock format](catalog::stock_format) and the topic's `current`
+    /// format is this client's default or stock format.
     pub fn format_after_picking(&self, current: Format, picked: &str) -> Option<Format> {
         let [old, new] = [self.id(), picked].map(catalog::stock_format);
         let is_default = current == self.writes() || Some(current) == old;

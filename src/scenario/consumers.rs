@@ -10,7 +10,7 @@ use crate::assignor::Assignor;
 
 /// The maximum number of consumers in a group.
 pub const MAX_MEMBERS: u32 = 1_000;
-/// The maximum number of membership changes.
+/// The maximum number of consumer joins, leaves and restarts in [`Consumers::steps`].
 pub const MAX_STEPS: usize = 40;
 
 /// The value of the link field `assignor` that selects a [share group](super::Scenario::share_group).
@@ -28,11 +28,12 @@ pub const SHARE_GROUP: &str = "share";
 pub struct Consumers {
     /// The initial number of consumers, 1 to [`MAX_MEMBERS`]. They are numbered from 0.
     pub members: u32,
-    /// The partition assignment strategy.
+    /// The partition assignment strategy; [`Assignor::Range`] by default. A [share group](super::Scenario::share_group) ignores it.
     pub assignor: Assignor,
     /// The membership changes in order, at most [`MAX_STEPS`]. Each causes a rebalance.
     pub steps: Vec<Step>,
-    /// The number of `steps` to apply; 0 for the initial assignment.
+    /// How many of `steps`, from the first, have happened when the group is evaluated; 0 for the initial assignment. A link applies all of
+    /// them by default.
     pub step: usize,
 }
 

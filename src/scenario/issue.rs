@@ -1,32 +1,66 @@
-//! Diagnostics for invalid input, by link field.
+//! Diagnostics for invalid input. Parsing never fails: each value that it corrects or skips gives an [`Issue`].
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 /// An invalid input value, and the value that was used instead.
 ///
-/// It has no message text; [`code`](Self::code) selects the message in `say`.
+/// It has no message text: [`CODES`] explains each [`code`](Self::code), and the feature `say` turns it into a sentence.
 #[doc(alias = "diagnostic", alias = "error")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Issue {
-    /// The link field, such as `a` or `rows`; `link` for the link as a whole.
+    /// The [link](super::link) field with the invalid value, such as `a` or `rows`; `link` for the link as a whole.
     pub field: String,
-    /// The kind of issue: one of [`CODES`].
+    /// The kind of issue, such as `too-large`. [`CODES`] explains each.
     pub code: &'static str,
-    /// The invalid value, truncated after 40 characters.
+    /// The invalid value, truncated with `…` after 40 characters. It is the first one if there are several, and empty for some codes.
     pub given: String,
-    /// The value used instead, as text; empty if there is none.
+    /// The value used instead, as text; empty if there is none. For `too-many` and `too-many-topics`, it is the limit.
     #[doc(alias = "fallback")]
     pub kept: String,
-    /// The number of lines, parts or values affected.
+    /// The number of lines or values that this issue stands for, at least 1. Repeated issues with one field and code may be merged.
     pub count: u32,
-    /// Up to five of the affected line numbers, from 1; empty if the issue is not about lines.
+    /// Up to five of the affected line numbers, or positions in a link's `;`-separated list, from 1. Empty for an issue about a single
+    /// value.
     pub lines: Vec<u32>,
 }
 
-/// Every value of [`Issue::code`]. Each has a message in every language.
+/// The values of [`Issue::code`]. Each has a message in every language.
+///
+/// | code | meaning |
+/// |---|---|
+/// | `unknown-field`, `unknown-version` | the link has an unknown field, which is ignored, or an unknown version, which is read as `v1` |
+/// | `not-a-number`, `not-a-choice` | the value is not a number, or not one of the field's ids; the previous value stays |
+/// | `not-whole`, `too-small`, `too-large` | the number was truncated to an integer, or clamped to its range |
+/// | `not-a-topic-name` | the name is not a legal Kafka topic name |
+/// | `too-many`, `too-many-topics` | a list, or the number of topics, exceeds its limit |
+/// | `not-a-pair` | `pair` does not name two different topics |
+/// | `no-placeholder`, `too-long`, `not-a-pattern` | a key template lacks `<key>`, or is too long; the last is either, in `redis.more` |
+/// | `not-a-step` | a consumer join, leave or restart is malformed or impossible, and was skipped |
+/// | `damaged-link` | a row in the link has an invalid weight or the wrong number of columns |
+/// | `rows-not-in-link`, `seen-not-in-link` | the keys or observed records did not fit in the link, and were not passed with it |
+/// | `not-in-link` | the Redis commands or topology are used, but too long to be written to a link |
+/// | `weight-not-a-number`, `weight-negative` | a key's weight was replaced with 1, or with 0 |
+/// | `weight-too-large`, `weight-rounded` | a key's weight was capped, or rounded to three decimals |
+/// | `comma-in-key`, `many-commas` | a comma was read as part of a key: no number follows it, or the line has several |
+/// | `open-quote`, `header-skipped` | an unclosed quote was read as part of a key; the first line was skipped as a header |
+/// | `lone-surrogate` | a key has an unpaired UTF-16 surrogate, which the Java client encodes as `?` |
+/// | `key-not-a-number`, `key-out-of-range` | a numeric key format rejected a key, which was skipped |
+/// | `key-not-a-boolean`, `key-not-a-uuid`, `key-not-hex`, `key-not-base64` | the named key format rejected a key, which was skipped |
+/// | `no-column` | the data has no such key column |
+/// | `too-many-rows` | salting was turned off, because it would give more than a million keys |
+/// | `counted` | the data has [counts by partition](super::Table::counted) instead of keys, so the topic's settings cannot change |
+/// | `not-a-partition` | an observed record's partition is not a number from 0 to 9,999 |
+/// | `not-shards`, `shards-apart` | no open Kinesis shards were found, or their hash ranges have a gap or an overlap |
+/// | `two-masters` | there are fewer than the 3 masters that redis-cli needs to create a cluster |
+/// | `not-slots` | `slots` is not a range of at least 16 slots within 0 to 16,383 |
+/// | `no-master`, `unreadable-line`, `bad-slots`, `too-many-masters` | see [`topology::CODES`](crate::redis::topology::CODES) |
+/// | `slots-unowned`, `slots-twice` | some slots of the Redis topology have no master, or several |
+///
+/// Four more codes occur but are not in this list: `not-a-rate` (an invalid `rate` or `capacity`), `not-a-phase` (an invalid entry of
+/// `lag.history`), and `observed-damaged` and `observed-too-long` (cluster output that was skipped).
 pub const CODES: &[&str] = &[
     "counted",
     "not-a-number",
@@ -86,12 +120,12 @@ const ALIKE_NAMED: usize = 8;
 const GIVEN_SHOWN: usize = 40;
 
 impl Issue {
-    /// Creates an issue about one value of a field.
+    /// Creates an issue about one value of a link field. `given` is the invalid value, and `kept` is the value used instead.
     pub fn new(field: &str, code: &'static str, given: &str, kept: impl Into<String>) -> Self {
         Self { field: field.into(), code, given: shorten(given), kept: kept.into(), count: 1, lines: Vec::new() }
     }
 
-    /// Creates an issue about one line of a field. Lines are numbered from 1.
+    /// Like [`new`](Self::new), for one line of a field. Lines are numbered from 1.
     pub fn line(field: &str, code: &'static str, given: &str, kept: impl Into<String>, line: u32) -> Self {
         Self { lines: [line].into(), ..Self::new(field, code, given, kept) }
     }

@@ -1,6 +1,6 @@
 //! The record key of a topic: columns of the data, optionally followed by a salt.
 //!
-//! All topics' records come from the same rows, so a row has two keys if topics A and B are keyed differently.
+//! Every topic takes its keys from [`Scenario::data`], so a row has two keys if topics A and B have different key columns or salts.
 
 use alloc::{
     rc::Rc,
@@ -23,13 +23,14 @@ use crate::{
 #[doc(alias = "key columns", alias = "salting")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keyed {
-    /// The names of the key columns, whose values are joined with [`BETWEEN`]. Empty means the first column of the data.
+    /// The names of the columns of [`Scenario::data`] that form the key, joined in this order with [`BETWEEN`]. Empty means the first
+    /// column.
     pub columns: Vec<String>,
-    /// The number of salt buckets, 2 to [`MAX_SALT`]; 0 for no salt.
+    /// The number of salt buckets that a key is split into, 2 to [`MAX_SALT`]; 0 (the default) or 1 for no salt.
     ///
-    /// Salting appends `-0`, `-1` and so on to a key, and divides its weight evenly among the buckets.
+    /// Salting appends `-0`, `-1` and so on to a key, and divides its traffic evenly among these keys.
     pub salt: u32,
-    /// Whether to salt only hot keys: those whose weight exceeds the mean load of a partition.
+    /// Whether to salt only hot keys: those with more traffic than the mean of a partition. By default every non-null key is salted.
     pub hot_only: bool,
 }
 
@@ -49,7 +50,7 @@ pub(crate) fn is_hot(weight: Weight, total: u64, partitions: PartitionCount) -> 
     weight.thousandths().saturating_mul(partitions.get().into()) > total
 }
 
-/// The maximum number of salt buckets.
+/// The maximum number of buckets that salting splits a key into, in [`Keyed::salt`].
 pub const MAX_SALT: u32 = 64;
 /// The separator between the columns of a composite key.
 #[doc(alias = "separator")]

@@ -1,20 +1,37 @@
-//! Parses and writes links, the text form of a scenario. Any text parses to a scenario.
+//! Parses and writes links: the text form of a [`Scenario`], which is also the fragment of the web page's URL. Any text parses.
 //!
 //! ```text
 //! v1:a=6&b=12&rows=BBCA,24;BBRI,18&panel=alignment
 //! ```
 //!
-//! A link is `v1:` followed by `field=value` pairs, separated by `&`. The main fields are:
+//! A link is `v1:` followed by `field=value` pairs, separated by `&`, with percent-encoded values. [`read`] parses one. These fields
+//! describe topics for a co-partitioning check:
 //!
-//! - `a`, `b`: the partition counts of topics A and B
-//! - `a.name`, `a.client`, `a.format`: a topic's name, [client id](crate::partitioner::catalog) and [key format](crate::key::Format::id),
-//!   and likewise for `b`
-//! - `rows`: the keys, as `key` or `key,weight`, separated by `;` and percent-encoded
-//! - `members`, `assignor`: the size and the assignor of the consumer group
-//! - `panel`: the [question](super::Panel) to answer
+//! | field | value | default |
+//! |---|---|---|
+//! | `a`, `b` | partition count of topic A and of topic B, 1 to 10,000 | 6, 8 |
+//! | `a.name`, `b.name` | topic name | `market-updates` (`my-topic` if alone), `notifications` |
+//! | `a.client`, `b.client` | the producer's client id, such as `java`, `sarama-hash` or `confluent-kafka-python` | `java` |
+//! | `a.format`, `b.format` | [key format id](crate::key::Format::id), such as `long` or `avro-string` | the client's, mostly `text` |
+//! | `a.schema`, `b.schema` | schema id of a Schema Registry key format | 1 |
+//! | `topics` | number of topics, 1 to 200 | 2 |
+//! | `t3` to `t200` | partition count of a further topic; adds it, as do `t3.name`, `t3.client` and so on | 6, `topic-3`, `java` |
+//! | `pair` | two topic ids or names, such as `a,t3`, that become A and B, the pair compared key by key | `a,b` |
+//! | `join` | [kind of join](super::Join): `keyed`, `global`, `foreign-key` or `none` | `keyed` |
+//! | `members` | number of consumers in the group, 1 to 1,000 | 3 |
+//! | `assignor` | [assignor id](crate::assignor::Assignor::id), such as `roundrobin`; `share` for a share group | `range` |
+//! | `rows` | keys, as `key` or `key,weight`, separated by `;`; the weight is the key's traffic, 1 if omitted | ten stock symbols |
+//! | `panel` | the [question](super::Panel) to answer, such as `alignment`, `load` or `consumers` | `mapping` |
 //!
-//! Fields with their default value are omitted, so the default scenario is `v1:`. Fields may be in any order. If one is repeated, the last
-//! valid value wins. The id of a [`preset`] can replace `v1:`.
+//! The client ids are listed in [`partitioner::catalog`](crate::partitioner::catalog): partitioners in
+//! [`ROWS`](crate::partitioner::catalog::ROWS), and the products and bindings built on them in
+//! [`ALIASES`](crate::partitioner::catalog::ALIASES).
+//!
+//! An unknown field or an invalid value gives an [`Issue`] rather than an error, so check that the list is empty. To do without link text,
+//! change the fields of [`Scenario::default`]; [`Scenario`] has an example.
+//!
+//! Fields with their default value can be omitted, so the default scenario is `v1:`. If a field is repeated, the last valid value wins. The
+//! id of a [`preset`] can replace `v1:`.
 //!
 //! `docs/links.md` in the repository lists every field and the compatibility guarantees. It also describes `v1z:`, the compressed form
 //! that the web page uses for long links.
@@ -48,7 +65,8 @@ pub use write::{write, write_whole};
 
 /// How a link begins.
 pub(super) const VERSION: &str = "v1:";
-/// The maximum length of a link's rows, in characters. Longer rows are omitted from the link.
+/// The maximum length of the keys (`rows`), and of each topic's observed records (`a.seen`), that [`write()`] puts in a link, in characters
+/// after percent-encoding. Longer values are omitted when writing, but accepted when parsing.
 ///
 /// A thousand UUIDs fit. Compressed by the web page, a link with a thousand keys has 3,000 to 8,000 characters for most kinds of key, and
 /// 27,000 for UUIDs.
@@ -69,7 +87,8 @@ const LAYOUT: &[u8] = b"-._~:/@,>";
 
 /// Parses a link into a scenario, with an [`Issue`] for each value that was corrected or skipped.
 ///
-/// `lines`, if given, are keys in the format of [`rows::read`], and replace the link's own rows.
+/// `lines`, if given, are keys in the format of [`rows::read`], and replace the link's own keys. The [module
+/// documentation](crate::scenario::link) lists the main fields.
 ///
 /// ```
 /// use copartition::scenario::{Scenario, link};
@@ -84,7 +103,7 @@ pub fn read(link: &str, lines: Option<&[u8]>) -> (Scenario, Vec<Issue>) {
     read_with(link, lines.map(rows::read).map(|(table, issues)| (Rc::new(table), issues)), None)
 }
 
-/// Like [`read`], with a table that is already parsed and the issues from parsing it.
+/// Like [`read`], with keys that are already parsed. `given` is a table that replaces the link's keys, and the issues from parsing it.
 ///
 /// `before` is the previous scenario, if any. Results derived from the same data are reused from it.
 pub fn read_with(
@@ -100,7 +119,9 @@ pub fn read_beside(link: &str, given: &Given, before: Option<&Scenario>) -> (Sce
     read_all(link, given, &[], before)
 }
 
-/// Like [`read_beside`], with the observed records of the third and later topics, for fields such as `t3.seen=*`.
+/// Like [`read_beside`], with the observed records of the third and later topics.
+///
+/// `other_records[0]` belongs to topic `t3`, and is used only if the link has the placeholder `t3.seen=*`.
 pub fn read_all(
     link: &str,
     given: &Given,
@@ -195,14 +216,16 @@ pub fn read_all(
     (scenario, issues)
 }
 
-/// The link field that pins (selects) a key; `None` clears the pin.
+/// Formats the link field `pin=KEY`, which selects a key to highlight and trace: see [`View::pin`](super::View::pin). `None` or an empty
+/// key clears the selection. Append the result to a link after `&`.
 pub fn pin(key: Option<&[u8]>) -> String {
     format!("pin={}", encode(key.unwrap_or_default(), PLAIN))
 }
 
-/// The link field `TOPIC.seen` with the observations of `seen`, and with `key` observed in `partition` only.
+/// Formats the link field `TOPIC.seen`, which lists the partitions that keys were read from: those of `seen`, but with `key` in `partition`
+/// only.
 ///
-/// `topic` is a [topic id](super::TopicId::id), such as `a`. An empty `partition` removes the key's observations.
+/// `topic` is a [topic id](super::TopicId::id), such as `a`. `partition` is a number as text; an empty one removes the key.
 ///
 /// ```
 /// use copartition::scenario::{Seen, link};

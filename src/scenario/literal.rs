@@ -6,7 +6,9 @@ use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
 use crate::{cache::Budget, redis::lookup};
 
 impl Scenario {
-    /// Whether Redis keys are hashed as typed. That is the default with one topic, and in the user's [own](Self::is_own) scenario.
+    /// Whether each key is hashed as a complete Redis key, rather than first inserted into templates such as [`Redis::pattern_a`].
+    ///
+    /// Unless [`literal_keys`](Self::literal_keys) decides, it is `true` with one topic or if [`is_own`](Self::is_own) is set.
     pub fn has_literal_keys(&self) -> bool {
         self.literal_keys.unwrap_or(self.single || self.is_own)
     }

@@ -1,4 +1,6 @@
-//! Inputs of the partition planner and the lag model, and their link fields.
+//! Inputs of the partition planner, which recommends a partition count, and of the lag model, which simulates consumer lag by the second.
+//!
+//! [`Panel::Plan`](super::Panel::Plan) and [`Panel::Lag`](super::Panel::Lag) select them.
 
 use alloc::{
     format,
@@ -8,42 +10,49 @@ use alloc::{
 
 use super::{Issue, MAX_PARTITIONS, Weight, consumers::MAX_MEMBERS, issue, keyed::MAX_SALT, weight::Wrong};
 
-/// The last second at which the lag model accepts a change.
+/// The latest time at which the settings of a lag simulation can change, in simulated seconds from its start. See [`Plan::history`].
 pub const LAST_CHANGE: u32 = 600;
-/// The maximum number of changes in one run of the lag model.
+/// The maximum number of setting changes in one lag simulation: the maximum length of [`Plan::history`].
 pub const MAX_CHANGES: usize = 40;
 
-/// Inputs of the planner. It plans the topic that [`Change`](super::Change) names.
+/// The throughput and key behaviour from which a partition count is recommended and consumer lag is simulated.
+///
+/// It applies to the topic that [`Change::of_b`](super::Change::of_b) selects, by default A. The default has no rates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
-    /// Records per second written to the topic.
+    /// Records per second written to the topic; `None` if unknown. The lag simulation needs both this and `capacity`.
     pub rate: Option<Weight>,
-    /// Records per second that one consumer can process.
+    /// Records per second that one consumer can process; `None` if unknown. The recommendation considers throughput only if `rate` is set
+    /// too.
     pub capacity: Option<Weight>,
-    /// Whether the same keys keep occurring (tenants, regions) rather than being replaced (orders, sessions).
+    /// Whether the same keys keep occurring (tenants, regions) rather than being replaced (orders, sessions); `false` by default.
     pub stable_keys: bool,
-    /// Whether the topic is yet to be created, so that its partition count is no lower limit.
+    /// Whether the topic is yet to be created, so that fewer partitions than its current count can be recommended; `false` by default.
     pub new_topic: bool,
-    /// Earlier settings of the lag model, each with the second at which it ended. The scenario's own settings follow.
+    /// Earlier settings of the lag simulation, each with the simulated second at which it ended. The scenario's current settings follow.
+    ///
+    /// Seconds ascend from 1 to [`LAST_CHANGE`], in at most [`MAX_CHANGES`] entries. The list is empty by default, and is ignored if the
+    /// partition count ever decreases.
     pub history: Vec<(u32, Phase)>,
 }
 
-/// The settings that can change while the lag model runs.
+/// The settings of a topic and its consumers during one period of a lag simulation. See [`Plan::history`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Phase {
-    /// The partition count.
+    /// The topic's partition count in this period, 1 to [`MAX_PARTITIONS`].
     pub partitions: u32,
-    /// The group size.
+    /// The number of consumers in the group, 1 to [`MAX_MEMBERS`].
     pub consumers: u32,
-    /// See [`Plan::rate`].
+    /// Records per second written to the topic.
     pub rate: Weight,
-    /// See [`Plan::capacity`].
+    /// Records per second that one consumer can process.
     pub capacity: Weight,
-    /// Salt buckets; 0 for none.
+    /// The number of buckets that salting splits a key into, up to [`MAX_SALT`]; 0 or 1 for no salt.
     pub salt: u32,
-    /// Whether only hot keys are salted.
+    /// Whether only hot keys are salted, as in [`Keyed::hot_only`](super::Keyed::hot_only).
     pub hot_only: bool,
-    /// Zero-based positions of the key's columns.
+    /// The columns that form the record key, as zero-based indexes into the columns of [`Scenario::data`](super::Scenario::data). Empty
+    /// means the first column.
     pub columns: Vec<u32>,
 }
 
@@ -81,7 +90,7 @@ impl Phase {
     }
 }
 
-/// Parses records per second: a number from 0.001 to one billion. Commas, spaces or underscores may separate thousands.
+/// Parses records per second: a number from 0.001 to one billion, or else `None`. Commas, spaces or underscores may separate thousands.
 ///
 /// ```
 /// use copartition::scenario::{Weight, plan::parse_rate};

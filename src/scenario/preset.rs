@@ -1,12 +1,13 @@
 //! Example scenarios. Each is an ordinary link, so it has only settings that a user can make.
 
-/// A named example scenario.
+/// A named example scenario, such as a hot partition or two clients with different partitioners. [`ALL`] lists them.
 #[doc(alias = "example")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Preset {
-    /// The preset's id, which [`link::read`](super::link::read) accepts in place of a link. It also selects the localized title.
+    /// The preset's id, such as `hot-region`, which [`link::read`](super::link::read) accepts in place of a link. It also selects the
+    /// localized title.
     pub id: &'static str,
-    /// The link that defines the scenario.
+    /// The scenario in text form, for [`link::read`](super::link::read).
     pub link: &'static str,
     /// The GitHub issue that it reproduces, as `owner/repository#number`; `None` for this project's own examples.
     pub source: Option<&'static str>,
@@ -40,7 +41,7 @@ const fn reported(id: &'static str, source: &'static str, link: &'static str) ->
     Preset { id, link, source: Some(source) }
 }
 
-/// Every preset, in display order. The first is the default scenario.
+/// Every example scenario, in display order. The first is the default scenario.
 pub const ALL: &[Preset] = &[
     own("six-against-eight", "v1:"),
     own("aligned", "v1:b=6"),

@@ -1,4 +1,5 @@
-//! The settings of the Records panel, which replays a join or a resize record by record.
+//! The settings of a record-by-record simulation of a join or a partition count increase. [`Panel::Records`](super::Panel::Records) selects
+//! it.
 
 use serde::Serialize;
 
@@ -7,39 +8,47 @@ use super::{choice, place_of};
 /// The maximum number of unread records in [`Replay::backlog`].
 pub const MAX_BACKLOG: u32 = 1_000_000_000;
 
-/// What the Records panel replays, and how far.
+/// The settings of the record-by-record simulation that [`Panel::Records`](super::Panel::Records) selects: what is simulated, and up to
+/// which step. The default is a join.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Replay {
-    /// The story to replay. A scenario with one topic always replays [`Story::Resize`].
+    /// Whether a join (the default) or a partition count increase is simulated. With one topic it is always [`Story::Resize`].
     pub story: Story,
-    /// Where a join looks keys up. `None` means a global table for [`Join::Global`](super::Join::Global), and otherwise consumer memory.
+    /// Where [`Story::Join`] looks keys up. `None` means [`Store::Global`] for [`Join::Global`](super::Join::Global), and otherwise
+    /// [`Store::Consumer`].
     #[doc(alias = "lookup")]
     pub store: Option<Store>,
-    /// How the topic gets its new partition count, which is in [`Change`](super::Change).
+    /// How the topic gets the partition count of [`Change`](super::Change) in [`Story::Resize`]. The default is [`Rollout::Now`].
     pub rollout: Rollout,
-    /// The number of unread records when the topic grows. `None` means the observed lag, or else 1.5 records per partition.
+    /// The total consumer lag, in records, when the topic grows in [`Story::Resize`]; at most [`MAX_BACKLOG`].
+    ///
+    /// `None` means the lag in the scenario's [cluster output](super::Scenario::observed), or else 1.5 records per partition, and at least
+    /// 3.
     pub backlog: Option<u32>,
-    /// The number of steps played. `None` means the pinned key's lookup, the first miss or stale value, or else the end.
+    /// The number of simulation steps that have been played, capped at the last.
+    ///
+    /// `None` stops at the lookup of the [selected key](super::View::pin) in a join, or else at the first missed lookup or stale value, or
+    /// else at the end.
     pub step: Option<u32>,
 }
 
 choice! {
-    /// What the Records panel replays.
+    /// What is simulated record by record: a join, which is the default, or a partition count increase. Set it in [`Replay::story`].
     #[derive(Serialize)]
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
     #[serde(rename_all = "kebab-case")]
     #[non_exhaustive]
     Story {
-        /// Topic A's records are stored by key, and each record of topic B looks its key up.
+        /// A join: consumers store topic A's records by key, and look up the key of each record of topic B.
         Join = "join",
-        /// A topic gets more partitions while its consumers have a backlog.
+        /// A topic gets more partitions while its consumers have lag, so that a key's records may be processed out of order.
         Resize = "resize",
     }
 }
 
 choice! {
-    /// Where a join keeps topic A's values, and so which of them a lookup can find.
+    /// Where the consumers of a simulated join keep topic A's values, and so which of them a lookup can find. Set it in [`Replay::store`].
     #[derive(Serialize)]
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
     #[serde(rename_all = "kebab-case")]
@@ -55,13 +64,13 @@ choice! {
 }
 
 choice! {
-    /// How a topic with unread records gets more partitions.
+    /// How a topic with unread records gets more partitions in the simulation. Set it in [`Replay::rollout`].
     #[derive(Serialize)]
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
     #[serde(rename_all = "kebab-case")]
     #[non_exhaustive]
     Rollout {
-        /// Partitions are added at once.
+        /// Partitions are added at once, while the old ones still have unread records. This is the default.
         Now = "now",
         /// Producers pause until the lag is zero, and partitions are added then.
         Drain = "drain",

@@ -1,7 +1,9 @@
 //! Parses and writes lists of keys, one per line: `key`, `key,weight`, or `key` and `weight` separated by a tab.
 //!
-//! A key can be quoted as in CSV, and may then contain commas and line breaks. An empty field is a null key, and `""` is the empty key.
-//! CSV crates drop that distinction, which is why this module has its own parser.
+//! The [weight](Weight) is the key's traffic, such as its number of records.
+//!
+//! A key can be quoted as in CSV, and may then contain commas and line breaks. An empty field is a null key, and `""` is the empty key. CSV
+//! crates drop that distinction, which is why this module has its own parser.
 
 use alloc::{
     borrow::Cow,

@@ -13,7 +13,9 @@ const LAST_TIME: u64 = 253_402_300_799_999;
 /// How bytes begin that have more than rows.
 const MAGIC: &[u8] = b"CPG1";
 
-/// The observed records of a topic, aggregated by key and partition. They are used to identify the producer's partitioner.
+/// Keys of real records with the partitions that they were read from, aggregated by key and partition.
+///
+/// Put them in [`Scenario::seen`](super::Scenario::seen) to identify the partitioner that wrote a topic.
 ///
 /// ```
 /// use copartition::scenario::Seen;
@@ -26,19 +28,19 @@ const MAGIC: &[u8] = b"CPG1";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seen(Table);
 
-/// The observed records of one key in one partition.
+/// The records of one key that were read from one partition: an entry of [`Seen`].
 #[doc(alias = "observation")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sighting<'a> {
-    /// The key; `None` for a null key.
+    /// The record key as it was read; `None` for a null key.
     pub key: Option<&'a [u8]>,
-    /// The partition, below [`MAX_PARTITIONS`].
+    /// The zero-based partition that the records were read from, below [`MAX_PARTITIONS`].
     pub partition: u32,
-    /// The number of records, at least 1.
+    /// The number of records with this key in this partition, at least 1.
     pub records: u32,
-    /// The first and last offset, if known.
+    /// The lowest and highest offset of these records; `None` if unknown.
     pub offsets: Option<[u64; 2]>,
-    /// The first and last timestamp, in milliseconds since the Unix epoch, if known.
+    /// The earliest and latest timestamp of these records, in milliseconds since the Unix epoch; `None` if unknown.
     pub times: Option<[u64; 2]>,
 }
 
@@ -99,12 +101,12 @@ impl Seen {
         self.0.is_empty()
     }
 
-    /// Iterates over the observations in input order.
+    /// Iterates over the distinct pairs of key and partition, in order of first occurrence.
     pub fn iter(&self) -> impl Iterator<Item = Sighting<'_>> {
         (0..self.len()).filter_map(|row| self.at(row))
     }
 
-    /// The observation at this zero-based index; `None` if it is out of range.
+    /// The pair of key and partition at this zero-based position in [`iter`](Self::iter); `None` if it is out of range.
     pub fn at(&self, row: usize) -> Option<Sighting<'_>> {
         let table = &self.0;
         let pair = |column| Some([digits(table.cell(row, column)?)?, digits(table.cell(row, column + 1)?)?]);
@@ -224,18 +226,23 @@ fn digits(text: &[u8]) -> Option<u64> {
     text.iter().try_fold(0_u64, |sum, byte| byte.is_ascii_digit().then(|| sum * 10 + u64::from(byte - b'0')))
 }
 
-/// Data that is passed alongside a link because it may be too long for one: rows and observed records.
+/// Data that is passed to [`link::read_beside`](super::link::read_beside) because it may be too long for a link: keys and observed records.
+/// The default has neither.
 #[doc(alias = "attachment")]
 #[derive(Clone, Debug, Default)]
 pub struct Given {
-    /// The table that replaces the link's rows, with the issues from parsing it.
+    /// The table that replaces the link's keys, with the issues from parsing it; `None` to use the link's.
     pub rows: Option<(Rc<Table>, Vec<Issue>)>,
-    /// The observed records of topic A and of topic B.
+    /// The observed records of topic A and of topic B. Each is used only if the link has the placeholder `a.seen=*` or `b.seen=*`, which
+    /// may be followed by a count.
     pub seen: [Option<Rc<Seen>>; 2],
 }
 
 impl Given {
-    /// The observed records of the third and later topics. In the [bytes](Self::from_bytes) they follow the rows, each as a length and a table.
+    /// Decodes the observed records of the third and later topics, for [`link::read_all`](super::link::read_all).
+    ///
+    /// In the [bytes](Self::from_bytes) they follow the rows, each as a little-endian 32-bit length and a table. An absent or invalid table
+    /// gives `None`, and input that does not start with `CPG1` gives an empty list.
     pub fn other_records(bytes: &[u8]) -> Vec<Option<Rc<Seen>>> {
         let size =
             |length: &[u8; 4]| Some(u32::from_le_bytes(*length)).filter(|size| *size < u32::MAX).unwrap_or(0) as usize;

@@ -14,6 +14,9 @@ use crate::{
 /// A partition number is an index in that order. The shards apply only with a Kinesis partitioner and a partition count equal to their
 /// number. Any other count has equal ranges, as after `UpdateShardCount`.
 ///
+/// Set them with a link field such as `a.shards`: the JSON of `aws kinesis list-shards`, or each shard's number and the end of its range,
+/// in hex without trailing `f`s.
+///
 /// ```
 /// use copartition::{partitioner::Placement, scenario::link};
 ///
@@ -39,7 +42,8 @@ struct Shard {
 pub(super) type Wrong = (&'static str, String);
 
 impl Shards {
-    /// The partition of a record with this serialized key, under the partitioner `row`. Uses the shards' ranges if they apply.
+    /// The partition of a record with this serialized key (`None` for a null key) among `count` shards, under the partitioner `row`. Uses
+    /// the shards' ranges if they apply, and otherwise the partitioner's own rule.
     pub fn place(&self, row: &Partitioner, key: Option<&[u8]>, count: PartitionCount) -> Placement {
         match row.digest(key) {
             Ok(digest) => Placement::At(self.reduce(row, digest, count)),
@@ -47,7 +51,8 @@ impl Shards {
         }
     }
 
-    /// The partition for a key's hash, in `0..count`. Uses the shards' ranges if they apply.
+    /// The partition, in `0..count`, for a key's hash under the partitioner `row`. Uses the shards' ranges if they apply, and otherwise the
+    /// partitioner's own rule.
     pub fn reduce(&self, row: &Partitioner, digest: Digest, count: PartitionCount) -> u32 {
         match self.of(row, count) {
             [] => row.reduce(digest, count),

@@ -15,7 +15,8 @@ use crate::{
     order::{Sorting, ascending},
 };
 
-/// A table of weighted rows, whose columns can serve as record keys. Each cell is a byte string or null.
+/// A table of keys or records, whose columns can serve as record keys. Each cell is a byte string or null, and each row has a [`Weight`]:
+/// its traffic, such as a number of records.
 ///
 /// ```
 /// use copartition::scenario::{Table, Weight};
@@ -64,7 +65,7 @@ impl PartialEq for Derived {
 
 impl Eq for Derived {}
 
-/// A key and its weight.
+/// A key and its traffic. Collect an iterator of these to build a [`Table`] with one column.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     /// The key's text as bytes; `None` for a null key.
@@ -79,7 +80,7 @@ pub struct Row {
 const NULL: u32 = 1 << 31;
 /// How a table begins that comes as bytes.
 const MAGIC: &[u8] = b"CPT1";
-/// The maximum number of columns in a parsed table.
+/// The maximum number of columns in a [`Table`] that is parsed from a link or from bytes.
 pub const MAX_COLUMNS: usize = 8;
 
 impl Table {
@@ -135,12 +136,12 @@ impl Table {
         self.cells.get(begin as usize..end as usize)
     }
 
-    /// The weight of a row; 0 if the row is out of range.
+    /// The traffic of the row at this zero-based index; 0 if it is out of range.
     pub fn weight(&self, row: usize) -> Weight {
         self.weights.get(row).copied().unwrap_or_default()
     }
 
-    /// The row indexes, heaviest first, with ties in input order. The order is computed once and cached.
+    /// The zero-based row indexes by descending weight, with ties in input order. The order is computed once and cached.
     pub fn by_weight(&self) -> &[u32] {
         Budget::unlimited(|budget| self.sort(budget))
     }
@@ -167,12 +168,13 @@ impl Table {
         &self.derived.cache
     }
 
-    /// Iterates over the first cell and the weight of each row.
+    /// Iterates over each row's first cell (`None` if null) and weight. In a table with one column, these are the keys and their traffic.
     pub fn rows(&self) -> impl Iterator<Item = (Option<&[u8]>, Weight)> {
         (0..self.len()).map(|row| (self.cell(row, 0), self.weight(row)))
     }
 
-    /// The bytes that identify a row when it is pinned: its key, or its two keys joined with [`BETWEEN`]. `None` if it has only null keys.
+    /// The value of [`View::pin`](super::View::pin) that selects the row at this zero-based index: its key, or its first two cells joined
+    /// with [`BETWEEN`]. `None` if those are all null.
     pub fn name(&self, row: usize) -> Option<Cow<'_, [u8]>> {
         let first = self.cell(row, 0);
         if self.columns.len() < 2 {

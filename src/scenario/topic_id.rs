@@ -3,7 +3,8 @@
 /// The maximum number of topics in a scenario.
 pub const MAX_TOPICS: usize = 200;
 
-/// A topic's position in a scenario. Topics A and B are the pair that the charts compare.
+/// A topic's position in a [`Scenario`](super::Scenario). The first two, A and B, are the pair that a report compares key by key. The
+/// default is A.
 ///
 /// ```
 /// use copartition::scenario::TopicId;
@@ -32,24 +33,24 @@ static NUMBERED: [[u8; 4]; MAX_TOPICS] = {
 };
 
 impl TopicId {
-    /// The first topic.
+    /// The first topic, [`Scenario::a`](super::Scenario::a). Its id is `a`.
     pub const A: Self = Self(0);
-    /// The second topic.
+    /// The second topic, [`Scenario::b`](super::Scenario::b). Its id is `b`.
     pub const B: Self = Self(1);
-    /// The compared pair.
+    /// Topics A and B, the pair that a report compares key by key.
     pub const PAIR: [Self; 2] = [Self::A, Self::B];
 
-    /// The topic at this zero-based position, below [`MAX_TOPICS`].
+    /// The topic at this zero-based position; `None` unless it is below [`MAX_TOPICS`].
     pub fn new(index: usize) -> Option<Self> {
         (index < MAX_TOPICS).then_some(Self(index as u8))
     }
 
-    /// The zero-based position.
+    /// The topic's zero-based position in the scenario: 0 for A, 1 for B, 2 for `t3`.
     pub const fn index(self) -> usize {
         self.0 as usize
     }
 
-    /// The prefix of the topic's link fields: `a`, `b`, then `t3` to `t200`.
+    /// The topic's id in reports, and the prefix of its link fields: `a`, `b`, then `t3` to `t200`.
     pub fn id(self) -> &'static str {
         match self {
             Self::A => "a",
@@ -58,7 +59,7 @@ impl TopicId {
         }
     }
 
-    /// Parses an [id](Self::id).
+    /// Parses `a`, `b`, or `t3` to `t200`; `None` for any other text, including `t1` and `t2`.
     pub fn from_id(id: &str) -> Option<Self> {
         match id {
             "a" => Some(Self::A),

@@ -4,32 +4,34 @@ use alloc::{borrow::Cow, format, rc::Rc, vec::Vec};
 
 use super::{Client, DEBEZIUM, Format, Join, Keyed, MAX_TOPICS, Scenario, Seen, Shards, Topic, TopicId, partitions};
 
-/// The third or a later topic.
+/// The third or a later topic of a scenario, in [`Scenario::others`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OtherTopic {
-    /// Its settings.
+    /// The topic's name, partition count and producer settings.
     pub topic: Topic,
-    /// The partitions in which its records were observed.
+    /// Keys of real records of this topic, with the partitions that they were read from; empty if there are none.
     pub seen: Rc<Seen>,
 }
 
-/// A setting that still has an example's value, although the keys are the user's.
+/// A setting that the user has not given, and that still has a default or an example's value. [`Scenario::assumed`] lists them.
+///
+/// Answers name these settings as assumptions. Setting the value later in a link removes it from the list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assumed {
-    /// A topic's partition count.
+    /// The partition count of this topic was not given.
     Partitions(TopicId),
-    /// A topic's client.
+    /// The producer's client of this topic, and so its partitioner, was not given.
     Client(TopicId),
-    /// That there is a second topic.
+    /// Topic B is left over from an example: the user has not said that there is a second topic.
     Topics,
-    /// The number of consumers.
+    /// The number of consumers in the group was not given.
     Consumers,
-    /// The number of Redis masters.
+    /// The number of Redis masters was not given.
     Masters,
 }
 
 impl Assumed {
-    /// The link field that sets the value.
+    /// The name of the [link](super::link) field that sets the value, such as `a`, `b.client`, `topics`, `members` or `masters`.
     pub fn field(self) -> Cow<'static, str> {
         match self {
             Self::Partitions(topic) => topic.id().into(),
@@ -54,7 +56,9 @@ impl Assumed {
 }
 
 impl Topic {
-    /// The default settings of the topic at this position.
+    /// The default settings of the topic at this position: the Java client, text keys from the first column, and no null keys.
+    ///
+    /// Topic A is `market-updates` with 6 partitions, B is `notifications` with 8, and the others are `topic-3` and so on with 6.
     pub fn default_for(id: TopicId) -> Self {
         let (name, count) = match id {
             TopicId::A => ("market-updates".into(), 6),
@@ -96,7 +100,7 @@ impl Scenario {
         if self.single { 1 } else { (2 + self.others.len()).min(MAX_TOPICS) }
     }
 
-    /// All topics in order.
+    /// Iterates over the topics with their ids: A, then B unless A is the only topic, then the [others](Self::others).
     ///
     /// ```
     /// use copartition::scenario::link;
@@ -109,7 +113,7 @@ impl Scenario {
         (0..).map_while(|index| TopicId::new(index).and_then(|id| Some((id, self.topic(id)?))))
     }
 
-    /// A topic, if the scenario has it.
+    /// The topic with this id; `None` if the scenario has fewer topics.
     pub fn topic(&self, id: TopicId) -> Option<&Topic> {
         self.entry(id).map(|(topic, _)| topic)
     }
@@ -133,7 +137,8 @@ impl Scenario {
         (&mut other.topic, &mut other.seen)
     }
 
-    /// Removes the last topics, or appends topics with default settings.
+    /// Sets the number of topics, clamped to the range 1 to [`MAX_TOPICS`]. Removes the last topics, or appends topics with [default
+    /// settings](Topic::default_for).
     pub fn set_topic_count(&mut self, count: usize) {
         self.single = count < 2;
         self.others.truncate(count.saturating_sub(2));
@@ -141,7 +146,8 @@ impl Scenario {
         self.others.extend(added.map(|id| OtherTopic { topic: Topic::default_for(id), seen: Rc::default() }));
     }
 
-    /// Keeps these topics, in this order: the first two become the compared pair. Call [`Scenario::choose`] afterwards.
+    /// Keeps only these topics, in this order: the first two become A and B. Ids that the scenario does not have are skipped. Call
+    /// [`Scenario::choose`] afterwards.
     ///
     /// ```
     /// use copartition::scenario::{Scenario, TopicId};

@@ -4,7 +4,8 @@ use alloc::vec::Vec;
 
 /// The traffic of a key, in records or any other unit, as a fixed-point number with three decimals.
 ///
-/// One input row weighs 0 to [`Weight::MAX`]. The sum of up to a million such weights fits in 64 bits.
+/// It also holds rates in records per second. One input row weighs 0 (the default) to [`Weight::MAX`]. The sum of up to a million such
+/// weights fits in 64 bits.
 #[doc(alias = "traffic")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Weight(u64);
@@ -36,7 +37,7 @@ impl Weight {
         Self(thousandths)
     }
 
-    /// The weight in thousandths.
+    /// The weight multiplied by 1,000, which is exact: 2,500 for a weight of 2.5.
     pub const fn thousandths(self) -> u64 {
         self.0
     }

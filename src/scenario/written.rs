@@ -5,7 +5,7 @@ use alloc::{borrow::Cow, string::String};
 use super::Redis;
 use crate::key::{Format, KeyError, text};
 
-/// A key serializer: a key format and, if it has one, its pattern.
+/// A key serializer: a key format and, if it has one, its template. [`Topic::written`](super::Topic::written) returns a topic's.
 ///
 /// ```
 /// use copartition::scenario::Scenario;
@@ -16,9 +16,9 @@ use crate::key::{Format, KeyError, text};
 #[doc(alias = "serializer")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {
-    /// The key format.
+    /// The key format, which turns a key's text into the bytes that are hashed.
     pub format: Format,
-    /// The pattern of [`Format::Pattern`]; empty for other formats.
+    /// The key template of [`Format::Pattern`], in which every `<key>` is replaced with the key; empty for other formats.
     pub pattern: String,
 }
 

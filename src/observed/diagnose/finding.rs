@@ -12,19 +12,22 @@ use crate::observed::stats::Stats;
 /// The most items that a sentence lists.
 const MAX_LISTED: usize = 8;
 
-/// What one diagnostic rule concluded from cluster output.
+/// What a diagnostic rule concluded from the output of a Kafka or Redis tool. It is not always a problem: see [`tone`](Self::tone).
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct Finding {
-    /// The kind of finding, such as `hot-partition`. `docs/cluster-output.md` lists them all.
+    /// The kind of finding, such as `hot-partition`. The [module documentation](crate::observed::diagnose) explains each.
     pub id: &'static str,
-    /// The id of the panel that shows it.
+    /// The id of the [question](crate::scenario::Panel) that it answers: `mapping` (partition counts), `producer`, `load`, `consumers` or
+    /// `redis`.
     pub panel: &'static str,
-    /// `off` for a problem, `luck` for a risk, `on` for no problem in what was checked, `random` if the output cannot tell.
+    /// The severity: `off` for a problem, `luck` for a risk that harms only some applications, `on` for no problem in what was checked,
+    /// `random` if the output cannot tell.
     pub tone: &'static str,
-    /// `certain` if the output shows it, `likely` if it is the usual cause, `possible` if several causes fit.
+    /// How sure a problem is: `certain` if the output shows it, `likely` if it is the usual cause, `possible` if several causes fit. It is
+    /// always `certain` unless [`tone`](Self::tone) is `off`.
     pub confidence: &'static str,
-    /// The topic that it is about.
+    /// The name of the topic that it is about, which is empty if the output does not name it. `None` if it is not about one topic.
     pub topic: Option<String>,
     /// The id of its message, which differs from `id` where a finding has several wordings.
     #[serde(skip)]

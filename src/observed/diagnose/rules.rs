@@ -85,14 +85,15 @@ enum Confidence {
     Conditional,
 }
 
-/// The outcome of one diagnostic rule.
+/// The outcome of one diagnostic rule on the output of a Kafka or Redis tool, in [`Diagnosis::checks`](super::Diagnosis::checks).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[non_exhaustive]
 pub struct Check {
-    /// The rule's id, as in `docs/cluster-output.md`.
+    /// The rule, such as `load`, `lag` or `cluster-state`. The [module documentation](crate::observed::diagnose) explains each.
     pub rule: &'static str,
-    /// `problem`, `risk`, `undecided` or `clear`; over several topics, the first of these that occurs.
+    /// The result: `problem`, `risk` (harmful only in some applications), `undecided` (the output cannot tell) or `clear` (no problem
+    /// found). If the rule has several results, such as one per topic, it is the first of these that occurs.
     pub outcome: &'static str,
 }
 

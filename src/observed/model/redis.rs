@@ -12,15 +12,15 @@ use crate::{
 /// The most metrics by slot that are read from a link.
 const MAX_METRICS: usize = 8;
 
-/// An observed Redis master.
+/// A Redis Cluster master, as the output of `redis-cli --cluster info`, `INFO keyspace` or `CLUSTER NODES` describes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct ObservedMaster {
     /// `host:port`, or `#1`, `#2`, … for a node whose address is unknown.
     pub address: String,
-    /// The number of keys; `null` if unknown.
+    /// The number of keys stored on this master; `None` if the output does not have it.
     pub keys: Option<u64>,
-    /// The number of slots; `null` if unknown.
+    /// The number of hash slots that this master owns, of 16,384; `None` if the output does not have it.
     pub slots: Option<u64>,
 }
 

@@ -12,37 +12,45 @@ use crate::observed::{
 /// Two snapshots show the current load if they differ by this many records per partition.
 const MIN_RECENT: u64 = 10;
 
-/// An observed topic. Lists are by partition, have `null` for an unknown value, and are absent if nothing is known.
+/// A topic's offsets, sizes, lag and consumers, as the output of Kafka's tools gives them.
+///
+/// Lists are indexed by partition and have `None` for an unknown value. A list that the output does not have is empty, and absent in JSON.
+/// A snapshot is one run of a command that prints offsets or lag.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ObservedTopic {
     /// The topic name; empty if the output does not have it.
     pub name: String,
-    /// The stated partition count, or the highest partition number plus one; `null` if unknown.
+    /// The partition count that the output states, or the highest partition number plus one; `None` if unknown.
     pub partitions: Option<u32>,
-    /// Record counts, or the latest end offsets.
+    /// By partition, the latest end offset (which includes deleted records), or the record count if the output has counts. Empty if it has
+    /// neither.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub records: Vec<Option<u64>>,
-    /// The records written between the last two snapshots.
+    /// By partition, the number of records written between the last two snapshots of end offsets. Empty without two comparable snapshots.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub recent: Vec<Option<u64>>,
-    /// End offsets minus earliest offsets. Absent unless records have been deleted.
+    /// By partition, the end offset minus the earliest offset. Empty unless the output has both and some records have been deleted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub retained: Vec<Option<u64>>,
-    /// The size of the largest replica, in bytes.
+    /// By partition, the size of the largest replica in bytes, as from `kafka-log-dirs`. Empty if the output has no sizes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub bytes: Vec<Option<u64>>,
-    /// The group's lag, in records.
+    /// By partition, the latest lag of the diagnosed consumer group, in records. Empty if the output has no lag.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub lag: Vec<Option<u64>>,
-    /// The group's lag in the earlier snapshot.
+    /// By partition, the group's lag in the snapshot before that of [`lag`](Self::lag), in records. Empty without two snapshots.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub lag_before: Vec<Option<u64>>,
-    /// The assigned consumer's number, from 1; 0 for none.
+    /// By partition, the assigned consumer, numbered from 1 in the order of the consumer ids; 0 if it is unassigned. Empty if the output
+    /// has no assignment, and for a share group.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub consumers: Vec<Option<u64>>,
-    /// The busiest partition ÷ the mean, by the first known of `recent`, `retained`, `records` and `bytes`; `null` without any.
+    /// The load of the busiest partition divided by the mean: 1 is even. `None` if the output has no measure of load.
+    ///
+    /// Load is `recent` if that averages at least 10 records per partition, or else the first non-empty of `retained`, `records` and
+    /// `bytes`.
     pub skew: Option<f64>,
     /// Whether `records` are end offsets.
     #[serde(skip)]

@@ -22,7 +22,8 @@ use crate::{
     },
 };
 
-/// Writes a scenario as its shortest link. The flag is false if rows or observed records were omitted for exceeding [`MAX_ROWS`].
+/// Writes a scenario as its shortest link, and returns whether that is complete. The flag is `false` if keys or observed records were
+/// omitted for exceeding [`MAX_ROWS`].
 ///
 /// ```
 /// use copartition::scenario::{Scenario, link};
