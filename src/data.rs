@@ -1,7 +1,10 @@
-//! Reads keys from files and tool output into distinct rows with weights.
+//! Reads keys from files and tool output, such as CSV, JSON or kcat's, into distinct rows with weights.
 //!
-//! [`sniff()`] (or [`look`], without options) finds the format and the column roles from the start of the input. A [`Gatherer`]
-//! then reads all of it, in chunks cut anywhere. Rejected rows are counted under a [`Code`], and [`warnings()`] lists what is ambiguous.
+//! A row is the values of the selected columns, usually only the key. Its [weight](crate::scenario::Weight) is its traffic: the number of
+//! times it occurs, or the sum of a weight column such as `count`. [`read`] parses a whole input in one call.
+//!
+//! [`sniff()`] (or [`look`], without options) finds the format and the column roles from the start of the input. A [`Gatherer`] then reads
+//! all of it, in chunks cut anywhere. Rejected rows are counted under a [`Code`], and [`warnings()`] lists what is ambiguous.
 //!
 //! Each module imports only those before it: `model`, `text`, `table`, `format`, `sniff`, `aggregate`.
 //!
@@ -50,7 +53,8 @@ pub(crate) fn to_utf8(input: &[u8]) -> alloc::borrow::Cow<'_, [u8]> {
     text::decode::Decoder::new(Encoding::of(input)).feed(input)
 }
 
-/// Parses a whole input with the detected format and columns. Returns its distinct keys and a summary of how it was read.
+/// Parses a whole input with the detected format and columns. Returns its distinct keys and a summary of how it was read. It never fails:
+/// problems are in [`Table::notes`].
 ///
 /// ```
 /// use copartition::data::read;

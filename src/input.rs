@@ -35,36 +35,42 @@ use keys::Sample;
 use output::Output;
 pub use unrecognised::{TextKind, Unrecognised};
 
-/// The number of bytes to classify first. [`Input::needs_rest`] says whether the rest of a longer input matters.
+/// The number of leading bytes to pass to [`classify`] first: 64 KiB. [`Input::needs_rest`] says whether the rest of a longer input
+/// matters.
 pub const HEAD_BYTES: usize = 64 << 10;
-/// [`classify`] ignores input beyond this many bytes, and the diagnosis says so.
+/// The most bytes that [`classify`] reads: 32 MiB. It ignores the rest, and the diagnosis of cluster output then says so.
 pub const MAX_BYTES: usize = 32 << 20;
 
-/// The class of an input.
+/// What a pasted text or a file contains, as detected by [`classify`].
+///
+/// Three variants hold [link fields](crate::scenario::link): `field=value` pairs joined by `&`. Append them to `v1:`, or to an existing
+/// link after `&`, and parse the result with [`link::read`](crate::scenario::link::read).
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Input {
-    /// A list or table of keys, for [`data::sniff`](crate::data::sniff()).
+    /// A list or table of keys. Parse it with [`data::read`](crate::data::read) or [`data::sniff`](crate::data::sniff()).
     Keys(Rows),
-    /// Kafka records as a tool prints or logs them, also for `data::sniff`.
+    /// Kafka records as a tool such as kcat prints or logs them. Parse them like [`Input::Keys`].
     Records(Rows),
-    /// Output of a Kafka or Redis tool, logs or metrics, as fields to append to a link.
+    /// Output of a Kafka or Redis tool such as `kafka-consumer-groups`, logs or metrics, as [link fields](crate::scenario::link). The
+    /// report of that link has the [diagnosis](crate::report::Report::observed).
     ClusterOutput(String),
-    /// The settings of a Kafka client, as link fields.
+    /// The settings of a Kafka client, such as producer properties, as [link fields](crate::scenario::link).
     Configuration(String),
-    /// Redis commands, as link fields.
+    /// Redis commands, as [link fields](crate::scenario::link).
     RedisCommand(String),
-    /// Text that must not be hashed or stored unless the user asks for it.
+    /// Any other text, such as source code. It may be confidential, so do not hash or store it as keys unless the user asks for that.
     Unrecognised(Unrecognised),
 }
 
-/// What is known about keys or records before they are parsed.
+/// What [`classify`] found out about keys or records, before [`data`](crate::data) parses them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Rows {
-    /// The text to parse in place of the input, if a tool's output had to be extracted from it.
+    /// The text to parse in place of the input, if the keys or records had to be extracted, for example from a quotation; `None` to parse
+    /// the input itself.
     pub extracted: Option<String>,
-    /// The topic that the records name.
+    /// The topic name in logged `ConsumerRecord(…)` lines; `None` for other input, or if the lines name several topics.
     pub topic: Option<String>,
     /// Whether the keys are Redis keys: they have hash tags, or redis-cli printed them.
     pub is_redis: bool,
@@ -73,7 +79,8 @@ pub struct Rows {
 }
 
 impl Input {
-    /// Whether an input longer than [`HEAD_BYTES`] has to be classified again, up to [`MAX_BYTES`].
+    /// Whether this result for the first [`HEAD_BYTES`] of a longer input is provisional. If so, call [`classify`] again with up to
+    /// [`MAX_BYTES`].
     pub fn needs_rest(&self) -> bool {
         match self {
             Self::Keys(rows) | Self::Records(rows) => {

@@ -1,4 +1,6 @@
 //! Hit testing and keyboard navigation for the marks of a rendered chart.
+//!
+//! A *mark* is an element that can be selected, such as a key's line or a partition's bar. A [`Pick`] identifies it.
 
 use alloc::vec::Vec;
 
@@ -7,7 +9,10 @@ use crate::report::Pick;
 /// Lines are hit so many CSS pixels beside them.
 const REACH: f64 = 8.0;
 
-/// The hit regions of a rendered chart, in reading order. Coordinates are CSS pixels from the chart's top left corner.
+/// The hit regions of a rendered chart, in reading order. Returned by [`draw`](super::draw).
+///
+/// Each region belongs to a *mark*, such as a key's line or a partition's bar, which a [`Pick`] identifies. Coordinates are CSS pixels from
+/// the chart's top left corner.
 #[doc(alias = "hit regions")]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Hits {
@@ -34,7 +39,7 @@ pub(super) enum Shape {
     Line(Vec<(f64, f64)>, f64),
 }
 
-/// A keyboard navigation step from one mark to another.
+/// A keyboard navigation step for [`Hits::step`], from one mark of a chart, such as a key's line or a partition's bar, to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     /// To the next mark in reading order.
@@ -52,7 +57,7 @@ pub enum Step {
 }
 
 impl Step {
-    /// The step with this id: `next`, `previous`, `up`, `down`, `first` or `last`.
+    /// The step with this id: `next`, `previous`, `up`, `down`, `first` or `last`; `None` for any other.
     pub fn from_id(id: &str) -> Option<Self> {
         Some(match id {
             "next" => Self::Next,

@@ -6,13 +6,15 @@ use plotters_backend::{BackendColor, BackendCoord, DrawingBackend, DrawingErrorK
 
 use super::theme::Rgb;
 
-/// A plotters backend that can also render a heat map ([`Heat`]) and a dashed line, each in one call.
+/// A plotters backend that can also render a heat map ([`Heat`]) and a dashed line, each in one call. With the `svg` feature, plotters'
+/// `SVGBackend` implements it.
 #[doc(alias = "backend")]
 pub trait Surface: DrawingBackend {
-    /// Renders a heat map without smoothing. Cells differ in size by at most one backend unit.
+    /// Renders a heat map without smoothing. Cells differ in size by at most one [backend unit](super::UNIT).
     fn heat(&mut self, heat: &Heat) -> Result<(), DrawingErrorKind<Self::ErrorType>>;
 
-    /// Fills the rectangle between two corners with dashes, from left to right. `dash` is `[dash length, gap length]` in backend units.
+    /// Fills the rectangle between two corners with dashes, from left to right. `dash` is `[dash length, gap length]` in
+    /// [backend units](super::UNIT).
     ///
     /// The default implementation renders one rectangle per dash.
     fn dashes(
@@ -38,13 +40,13 @@ pub(super) fn each_dash<DB: DrawingBackend>(
     starts.try_for_each(|x| backend.draw_rect((x, from.1), (to.0.min(x + on), to.1), &color, true))
 }
 
-/// A heat map: a low-resolution bitmap that is scaled up to fill a rectangle.
+/// A heat map for [`Surface::heat`]: a low-resolution bitmap that is scaled up to fill a rectangle.
 #[doc(alias = "heat map", alias = "heatmap")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heat {
-    /// The upper left corner, in backend units.
+    /// The rectangle's upper left corner as `(x, y)`, in [backend units](super::UNIT).
     pub place: (i32, i32),
-    /// Width and height, in backend units.
+    /// The rectangle's `(width, height)`, in [backend units](super::UNIT).
     pub size: (i32, i32),
     /// The number of cells per row.
     pub columns: u32,
@@ -60,7 +62,8 @@ impl Heat {
         (self.cells.len() as u32).checked_div(self.columns).unwrap_or(0)
     }
 
-    /// The offset at which cell number `cell` starts when `cells` cells span `length`, rounded to a multiple of `step`.
+    /// The offset at which the zero-based `cell` starts when `cells` cells span `length`, rounded to a multiple of `step`. The result,
+    /// `length` and `step` have the same unit.
     ///
     /// Rounding the edges to whole pixels avoids seams between cells.
     pub fn edge(cell: u32, cells: u32, length: f64, step: f64) -> f64 {

@@ -19,7 +19,8 @@ impl Rgb {
     }
 }
 
-/// The colour palette of a theme. Fields are named after the style sheet's custom properties.
+/// The colour palette of the charts, which [`Look::dark`] and [`Look::forced`] select. Fields are named after the custom properties of the
+/// web page's style sheet.
 #[doc(alias = "palette")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Theme {
@@ -27,43 +28,43 @@ pub struct Theme {
     pub surface: Rgb,
     /// The secondary background: behind bars, partitions and empty cells.
     pub chrome: Rgb,
-    /// The background of lanes and tracks.
+    /// The background of recessed areas, such as a partition's lane.
     pub sunken: Rgb,
-    /// Hairlines.
+    /// The colour of thin lines.
     pub line: Rgb,
-    /// Stronger hairlines, and dimmed marks.
+    /// The colour of stronger thin lines, and of dimmed elements.
     pub line2: Rgb,
     /// Outlines of interactive elements, and neutral bars.
     pub edge: Rgb,
-    /// Primary text and marks: numbers, rails and the focus ring.
+    /// The colour of primary text and shapes, such as numbers and the focus ring.
     pub ink: Rgb,
-    /// Secondary text.
+    /// The colour of secondary text, between `ink` and `ink3` in contrast.
     pub ink2: Rgb,
     /// The lowest-contrast text: labels and units.
     pub ink3: Rgb,
     /// The problem colour: mismatched keys, hot partitions and rejected commands.
     pub off: Rgb,
-    /// A faint background tint of `off`.
+    /// A faint background tint of the problem colour, `off`.
     pub off_tint: Rgb,
-    /// A stronger background tint of `off`.
+    /// A stronger background tint of the problem colour, `off`.
     pub off_mid: Rgb,
-    /// Text on an `off` background.
+    /// The colour of text on a background in the problem colour, `off`.
     pub text_on_off: Rgb,
     /// The success colour: matching keys, and partitions that share a consumer.
     pub on: Rgb,
-    /// A faint background tint of `on`.
+    /// A faint background tint of the success colour, `on`.
     pub on_tint: Rgb,
-    /// A stronger background tint of `on`.
+    /// A stronger background tint of the success colour, `on`.
     pub on_mid: Rgb,
-    /// Text on an `on` background.
+    /// The colour of text on a background in the success colour, `on`.
     pub text_on_on: Rgb,
-    /// A colour for each of the five heaviest keys. The built-in charts do not use them.
+    /// A colour for each of the five keys with the most traffic. The built-in charts do not use them.
     pub hues: [Rgb; 5],
     /// The colour of narrow load bars, and of the keys that have no segment of their own.
     pub rest: Rgb,
-    /// Text on each of the `hues`.
+    /// The colour of text on each of the `hues`, in the same order.
     pub hue_text: [Rgb; 5],
-    /// Text on a `rest` background.
+    /// The colour of text on a `rest` background.
     pub rest_text: Rgb,
 }
 
@@ -170,7 +171,8 @@ impl Theme {
         }
     }
 
-    /// The colours that the style sheet also defines, as `(name, [red, green, blue])`. Names omit the `--cp-` prefix.
+    /// The colours that the web page's style sheet also defines, as `(name, [red, green, blue])`. A name such as `off-tint` is that of the
+    /// CSS custom property without its `--cp-` prefix.
     pub const fn tokens(&self) -> [(&'static str, [u8; 3]); 23] {
         [
             ("surface", self.surface.bytes()),

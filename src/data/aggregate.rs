@@ -23,7 +23,10 @@ use key::KeyDecoder;
 use observed::Sighted;
 pub use warnings::warnings;
 
-/// A streaming parser that aggregates an input into distinct rows and sums their weights. Chunks may be split at any byte.
+/// A streaming parser that aggregates a file of keys into distinct rows and sums their [`Weight`]s.
+///
+/// Create it from a detected [`Shape`], [`feed`](Self::feed) it the whole input from the first byte, and call [`finish`](Self::finish).
+/// Chunks may be split at any byte.
 ///
 /// ```
 /// use copartition::data::{Choice, Gatherer, look};
@@ -168,7 +171,7 @@ impl Gatherer {
         self
     }
 
-    /// Parses the next chunk of the input.
+    /// Parses the next chunk of the input, which may end anywhere. It never fails: problems are recorded in [`Table::notes`].
     pub fn feed(&mut self, chunk: &[u8]) {
         self.reader.feed(&self.decoder.feed(chunk), &mut self.picker);
         if let Some(size) = self.size {
@@ -187,9 +190,10 @@ impl Gatherer {
         self.finish_seeing().0
     }
 
-    /// Like [`finish`](Self::finish), and also returns the observed records, or `None` if no record has a partition.
+    /// Like [`finish`](Self::finish), and also returns the partitions that the records were read from, with one row per key and partition.
     ///
-    /// The second table has the columns that [`Seen::new`](crate::scenario::Seen::new) expects.
+    /// That table is `None` if no record has a partition, or the parser was not given a [`Sight`]. It has the columns that
+    /// [`Seen::new`](crate::scenario::Seen::new) expects.
     pub fn finish_seeing(mut self) -> (Table, Option<Table>) {
         let (rest, cut) = self.decoder.finish();
         self.reader.feed(&rest, &mut self.picker);

@@ -16,14 +16,16 @@ pub use schema::{Choice, Column, Doubt, Shape, Sight};
 pub(crate) use schema::{Dialect, JsonPath, KeyCoding, Mark, Row, Style, values};
 pub use warning::{Setting, Warning, WarningKind};
 
-/// The number of leading bytes that normally decide the format.
+/// The number of leading bytes of an input that [`sniff`](crate::data::sniff()) normally reads to detect the format: 256 KiB.
 pub const HEAD: usize = 1 << 18;
 
-/// The most bytes that sniffing reads. It goes past [`HEAD`] only when the first row does.
+/// The most bytes that [`sniff`](crate::data::sniff()) reads: 1.25 MiB. It goes past [`HEAD`] only when the first row does.
 pub const SNIFF_LIMIT: usize = ROW_LIMIT + HEAD;
 
-/// The maximum size of a row in bytes: 1 MiB, about Kafka's default message size limit.
+/// The maximum size of an input row in bytes: 1 MiB, about Kafka's default message size limit. A longer row is rejected with
+/// [`Code::RowTooLong`].
 pub const ROW_LIMIT: usize = 1 << 20;
 
-/// The maximum size in bytes of a quoted row that spans several lines. Beyond it, a quote is treated as unclosed.
+/// The maximum size in bytes of a quoted input row that spans several lines: 64 KiB. Beyond it, a quote is treated as unclosed
+/// ([`Code::OpenQuote`]).
 pub const SPAN_LIMIT: usize = 1 << 16;

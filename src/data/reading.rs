@@ -10,10 +10,10 @@ use super::{
     table::Table,
 };
 
-/// A column that was read, by index and name.
+/// An input column that a [`Reading`] refers to, by index and name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ReadColumn {
-    /// The zero-based index of the column.
+    /// The zero-based index of the column in [`Shape::columns`].
     pub place: u32,
     /// The column's name; empty if the input has none.
     pub name: String,
@@ -33,28 +33,33 @@ pub struct ReadColumn {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Reading {
-    /// The tool that printed the input, such as `psql` or `kcat`, or else the id of its format, such as `comma`.
+    /// The tool that printed the input, if it was recognized, or else the [id of its format](crate::data::Form::id), such as `comma`.
+    ///
+    /// - Kafka tools: `kcat`, `console-consumer`, `rpk`, `redpanda-console`, `akhq`, `kafbat`, `confluent`, `rest-proxy`, `lambda`
+    /// - query engines: `psql`, `mysql`, `clickhouse`, `duckdb`, `spark`, `flink`, `ksqldb`, `polars`, `pandas`
+    /// - other tools: `redis-cli`, `uniq`
+    /// - binary files, which are not read: `workbook`, `compressed`, `columnar`
     pub form: String,
-    /// The key columns.
+    /// The selected columns, usually only the key's, in the order of [`Choice::columns`]; empty if the input has no columns.
     pub key: Vec<ReadColumn>,
-    /// The weight column; `None` if each row counts once.
+    /// The column with each row's [weight](crate::scenario::Weight), such as a record count; `None` if each row counts once.
     pub weight: Option<ReadColumn>,
-    /// The column with each record's partition, if any.
+    /// The column with the partition that each record was read from; `None` if there is none.
     pub partition: Option<ReadColumn>,
     /// The number of columns in the input.
     pub columns: u32,
-    /// The number of rows read.
+    /// The number of input rows read, including duplicates and excluding rejected rows.
     pub rows: u32,
     /// The number of banner lines skipped, such as a tool's titles and row counts.
     #[doc(alias = "skipped")]
     pub passed: u32,
-    /// The number of rows rejected.
+    /// The number of input rows rejected. [`Table::notes`] has the reasons.
     #[doc(alias = "rejected")]
     pub unread: u32,
     /// The number of rows whose key the printing tool truncated, so that the computed partition is unreliable.
     #[doc(alias = "truncated")]
     pub cut: u32,
-    /// Set if the weight column may hold partition numbers instead. Only the user can tell.
+    /// The weight column, if it may hold partition numbers instead of record counts; otherwise `None`. Only the user can tell.
     pub doubt: Option<Doubt>,
 }
 

@@ -32,7 +32,11 @@ use roles::Chosen;
 /// The number of rows kept for display.
 const PREVIEW_ROWS: usize = 8;
 
-/// Finds the format and the column roles from the first [`SNIFF_LIMIT`](super::SNIFF_LIMIT) bytes of the input.
+/// Detects the format of a file of keys, and its key, weight and partition columns, from its first [`SNIFF_LIMIT`](super::SNIFF_LIMIT)
+/// bytes.
+///
+/// `options` override the detection. It fails only if they name a column that the input does not have. Pass the result to
+/// [`Gatherer::new`](super::Gatherer::new).
 ///
 /// ```
 /// use copartition::data::{Options, sniff};
@@ -54,7 +58,7 @@ pub fn sniff(head: &[u8], options: &Options) -> Result<Shape, UnknownColumn> {
     Ok(sniffer.finish(options, chosen))
 }
 
-/// Detects the format and the column roles from the start of an input: [`sniff()`] without options.
+/// Detects the format of a file of keys, and its key, weight and partition columns, from its start: [`sniff()`] without options.
 ///
 /// ```
 /// use copartition::data::{Form, look};

@@ -14,7 +14,7 @@ use hash::{Hasher, same};
 use late::Late;
 use places::Places;
 
-/// The maximum size of [`Table::to_bytes`], in bytes. Rows that would exceed it are rejected.
+/// The maximum size of [`Table::to_bytes`], in bytes: 256 MiB. Rows that would exceed it are rejected with [`Code::TableFull`].
 pub const TABLE_LIMIT: usize = 1 << 28;
 
 /// So many numbers are written at once.
@@ -23,20 +23,23 @@ const PIECE: usize = 1 << 13;
 /// Marks the end of a null.
 pub(super) const NULL: u32 = 1 << 31;
 
-/// The result of parsing an input: its distinct rows with their summed weights, and diagnostics.
+/// The result of parsing a file of keys: its distinct rows with their summed weights, and diagnostics.
+///
+/// A row has one cell per selected column, usually only the key. Its [`Weight`] is the number of times it occurs, or the sum of its values
+/// in the weight column.
 ///
 /// See [the module's example](super). To use the rows in a scenario, pass [`to_bytes`](Self::to_bytes) to
 /// [`scenario::Table::from_bytes`](crate::scenario::Table::from_bytes).
 #[derive(Clone, Debug, Default)]
 pub struct Table {
-    /// The column names; a name is empty if the input has none.
+    /// The names of the selected columns, in the order of each row's cells; a name is empty if the input has none.
     pub names: Vec<String>,
-    /// The number of input rows read, including duplicates.
+    /// The number of input rows read, including duplicates and excluding rejected rows.
     pub rows_read: u32,
-    /// The number of input rows rejected.
+    /// The number of input rows rejected. `notes` has the reasons.
     #[doc(alias = "rejected")]
     pub rows_unread: u32,
-    /// The diagnostics, in order of first occurrence.
+    /// The problems in the input, one entry per [`Code`], in order of first occurrence; empty if there are none.
     pub notes: Vec<Note>,
     /// The number of banner lines skipped, such as a tool's titles and row counts.
     #[doc(alias = "skipped")]
@@ -79,7 +82,7 @@ impl Table {
         self.weights.is_empty()
     }
 
-    /// The total weight of all rows, at most 10^15.
+    /// The total weight of all rows, at most 10^15. Without a weight column it is the number of records.
     pub const fn total(&self) -> Weight {
         self.total
     }
@@ -232,7 +235,8 @@ impl Table {
         matches!(self.key_format, Some(Format::Hex))
     }
 
-    /// The key format that restores the original bytes of binary keys that were rewritten as hex digits or numbers; otherwise `None`.
+    /// The key format that restores the original bytes of binary keys that were rewritten as hex digits ([`Format::Hex`]) or numbers
+    /// ([`Format::Long`]); `None` if the keys were not rewritten.
     pub const fn key_format(&self) -> Option<Format> {
         self.key_format
     }

@@ -12,17 +12,17 @@ use crate::redis::{
     pasted,
 };
 
-/// Text that gets no verdict.
+/// Text in which [`classify`](super::classify) found no keys, records, cluster output, client settings or Redis commands to analyze.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Unrecognised {
     /// What the text seems to be.
     pub kind: TextKind,
-    /// Whether it contains a password, token or private key, and so should not be displayed.
+    /// Whether the text seems to contain a password, token or private key, and so should not be displayed.
     pub has_secret: bool,
 }
 
-/// What unrecognised text seems to be.
+/// What [`Unrecognised`] text seems to be, so that an error message can name it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TextKind {
@@ -40,11 +40,11 @@ pub enum TextKind {
     Metrics,
     /// An error or stack trace.
     StackTrace,
-    /// A table or report of an admin tool.
+    /// A table or report of an admin tool that cannot be diagnosed, such as a list of ACLs or Redis's `INFO`.
     AdminOutput,
-    /// A Copartition link.
+    /// A Copartition [link](crate::scenario::link), the text form of a scenario, with or without the web page's URL.
     Link,
-    /// None of the others.
+    /// Text that is none of the other kinds.
     Other,
 }
 
@@ -63,7 +63,7 @@ impl TextKind {
         Self::Other,
     ];
 
-    /// The id of the message that names the kind and says what to provide instead.
+    /// The id of the localized message that names the kind and says what to provide instead. Look it up in `say::Words`.
     pub const fn message_id(self) -> &'static str {
         match self {
             Self::Code => "observed.unsupported.code",

@@ -6,28 +6,45 @@ use serde::Serialize;
 use super::Voice;
 use crate::report::{Report, TopicSettings};
 
-/// A statistic shown below a chart, with its label.
+/// A statistic about the load on partitions or consumers, formatted and labelled. Returned by [`Voice::measures`].
 #[doc(alias = "statistic", alias = "metric")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidMeasure {
     /// The statistic's stable id.
+    ///
+    /// In the Load panel, per topic:
+    ///
+    /// - `verdict`: whether the load is even, in words
+    /// - `ratio`: the busiest partition's load divided by the mean
+    /// - `busiest`: that partition's share and number
+    /// - `idle`, `keys`: the numbers of empty partitions and of distinct keys
+    /// - `deviation`, `chance`: the coefficient of variation of the load, and the one expected for keys of equal weight
+    /// - `gini`: the Gini coefficient of the load
+    ///
+    /// In the Consumers panel:
+    ///
+    /// - `numbers`: how many partition numbers are assigned to the same consumer in both topics
+    /// - `keys`, `traffic`: the share of keys and of traffic that one consumer reads in both topics
+    /// - `ratio`: the busiest consumer's load divided by the mean
+    /// - `idle`: the number of idle consumers
     pub id: &'static str,
-    /// The localized label.
+    /// The statistic's localized name, such as "empty partitions".
     pub label: String,
-    /// The formatted values: one for each of topics A and B, or a single one.
+    /// The formatted values, such as `2 of 8`. The Load panel has topic A's, then topic B's if there is one; the Consumers panel has one.
     pub values: Vec<String>,
 }
 
-/// An entry of a chart's legend.
+/// An entry of a chart's legend. Returned by [`Voice::legend`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct LegendEntry {
-    /// The CSS classes of the swatch; empty if the entry is about the whole chart.
+    /// The symbol to show before the text, as space-separated CSS classes of the web page, such as `level` (a horizontal line), `dashed` or
+    /// `fair` (the line at the mean). Empty if the entry is about the whole chart and has no symbol.
     pub swatch: &'static str,
-    /// The localized explanation.
+    /// The localized meaning of the symbol, such as "same partition".
     pub text: String,
 }
 
@@ -36,9 +53,9 @@ pub struct LegendEntry {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidChart {
-    /// The chart's id, as given by `Chart::id`.
+    /// The chart's id, such as `mapping` or `load`. Pass it to `chart::Chart::from_id` to render the chart.
     pub id: &'static str,
-    /// The title; `None` if the headline serves as one.
+    /// The localized title; `None` if the [headline](super::Sentence) serves as one.
     pub title: Option<String>,
     /// The text alternative for screen readers.
     #[doc(alias = "alt text")]

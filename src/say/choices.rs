@@ -38,46 +38,48 @@ pub struct SaidGroup {
     pub options: Vec<SaidOption>,
 }
 
-/// An option in a menu.
+/// An option of a [`SaidGroup`] in a menu: a value and its localized label.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidOption {
-    /// The value to set, such as a client or assignor id for a link.
+    /// The value that the option selects: a [client id](crate::partitioner::catalog) for the [link field](crate::scenario::link) `a.client`
+    /// or `b.client`, an id for the field `assignor`, or the answer to the group's question.
     pub id: String,
     /// The label. That of a partitioner or assignor names its client, and marks the client's default.
     pub text: String,
 }
 
-/// The short display names of a partitioner in the catalog.
+/// The short display names of a partitioner in the [catalog](crate::partitioner::catalog). Returned by [`client_names`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ClientName {
-    /// The partitioner's catalog id.
+    /// The id of the partitioner's row in the [catalog](crate::partitioner::catalog), such as `java`.
     pub id: &'static str,
     /// The client's name, with versions if they matter; empty for a custom partitioner.
     pub client: String,
-    /// The partitioner's name; empty if it is the client's only default.
+    /// The client's own name for the partitioner, such as `RoundRobinPartitioner`; empty if it is the client's only default.
     pub chosen: String,
-    /// The client's name followed by `chosen`.
+    /// The client's name followed by `chosen`, such as `Java RoundRobinPartitioner`.
     pub title: String,
-    /// The client's name and the id of its hash function.
+    /// A label for all partitioners that agree with this one: the client's name and the id of its hash function, as in
+    /// `KafkaJS < 2.0.0 · murmur2-kafkajs-1`.
     pub class_name: String,
-    /// The products that are built on this client and use this partitioner by default.
+    /// The names of the products that are built on this client and use this partitioner by default; may be empty.
     pub run_by: Vec<&'static str>,
 }
 
-/// The display names of an assignor.
+/// The display names of a consumer group's partition assignor. Returned by [`assignor_names`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct AssignorName {
-    /// The assignor's id, as used in links.
+    /// The assignor's [id](Assignor::id), such as `range`.
     pub id: &'static str,
-    /// The client's name and its name for the assignor.
+    /// The client's name and its name for the assignor, such as `Java · RangeAssignor`.
     pub title: String,
-    /// A short form of `title`.
+    /// A short form of `title`, such as `Java range`.
     pub short: String,
 }
 

@@ -9,7 +9,7 @@ const BETWEEN_KEYS: &str = " · ";
 /// Begins a file for spreadsheets: they need one mark, and by the other the page knows the file and reads the same keys.
 const MARKS: &str = "\u{feff}\u{feff}";
 
-/// Options for writing CSV.
+/// Options for [`Voice::csv`].
 ///
 /// ```
 /// use copartition::say::CsvForm;
@@ -19,7 +19,7 @@ const MARKS: &str = "\u{feff}\u{feff}";
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CsvForm {
-    /// The line terminator.
+    /// The text that ends each row, normally `"\n"` or `"\r\n"`.
     pub line_end: &'static str,
     /// Whether the file is for a spreadsheet. It then starts with two byte order marks, and a field that looks like a formula, such as
     /// `=1+1`, is prefixed with `'`.

@@ -7,13 +7,14 @@ use alloc::{format, string::String};
 
 use super::{Piece, SaidTable, Sentence, Text, Voice};
 
-/// The maximum number of table rows in an HTML figure or a Markdown summary. Use CSV for more.
+/// The maximum number of table rows in an [HTML figure](Voice::figure) or a Markdown summary. Use [`Voice::csv`] for more.
 pub const TAKEN_ROWS: usize = 50;
 
 impl Voice<'_> {
-    /// Renders the open panel as an HTML `<figure>`: the headline, then `picture`, then the first table.
+    /// Renders the [open panel](crate::scenario::Panel) as an HTML `<figure>`: the headline, then `picture`, then up to [`TAKEN_ROWS`] rows
+    /// of the first table.
     ///
-    /// `picture` is a chart as HTML, or empty. It is inserted without escaping.
+    /// `picture` is a chart as HTML, such as an inline SVG, or empty. It is inserted without escaping.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};

@@ -19,26 +19,29 @@ use crate::{
     scenario::TopicId,
 };
 
-/// A localized [`Fix`]: its title, command and risks.
+/// A localized [`Fix`], such as increasing a partition count, or a step that collects more input: its title, command and risks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidFix {
-    /// An id that is unique among the offered fixes, and stable while settings change.
+    /// An id such as `more-partitions-a`, for [`Voice::risks`], [`Voice::preview`] and [`Voice::markdown`]. It is unique among the offered
+    /// fixes, and stable while settings change.
     pub id: String,
-    /// A short imperative title.
+    /// A short imperative title, such as "Increase market-updates to 8 partitions".
     pub title: String,
     /// The command or configuration to copy, or a sentence of instructions if there is none.
     pub command: String,
     /// Whether `command` is code to copy rather than a sentence.
     pub is_line: bool,
-    /// The fix's preconditions, risks and side effects, and the checks that it leaves failing.
+    /// The fix's preconditions, risks and side effects, and the checks that it leaves failing, as one paragraph; may be empty. For a fix of
+    /// the load it also states the benefit.
     #[doc(alias = "risks", alias = "caveats")]
     pub not: String,
-    /// The same one by one, the main risk first, and without the fix's benefit.
+    /// The preconditions, risks and side effects in `not`, one by one and the main risk first. It is not serialized.
     #[serde(skip)]
     pub risks: Vec<String>,
-    /// The link fields that preview the fix, as `[field, value]` with unencoded values.
+    /// The [link fields](crate::scenario::link) that apply the fix to the scenario, as `[field, value]` with unencoded values. Empty if the
+    /// fix changes no setting, or if its effect cannot be computed because the keys are unknown.
     #[doc(alias = "edits")]
     pub set: Vec<[String; 2]>,
     /// Display order: lower is safer. See [`SaidVerdict::ranked`](super::SaidVerdict::ranked).

@@ -5,7 +5,8 @@ use alloc::{borrow::ToOwned, format, string::String, vec::Vec};
 use super::{Piece, SaidTable, Sentence, Text, Voice};
 
 impl Voice<'_> {
-    /// Renders the open panel as GitHub-flavoured Markdown, for a ticket: the headline, the topics, one fix and `table`.
+    /// Renders the [open panel](crate::scenario::Panel) as GitHub-flavoured Markdown, for a ticket: the headline, the topics, one fix and
+    /// `table`.
     ///
     /// `fix` is a [fix id](super::SaidFix::id); the safest fix is used if none has that id. For `table`, see
     /// [`first_table`](Self::first_table).

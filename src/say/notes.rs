@@ -9,16 +9,16 @@ use crate::{
     scenario::preset::{self, Preset},
 };
 
-/// An explanatory note, shown next to the charts.
+/// A titled explanation of a result, to show next to the charts. Returned by [`Voice::notes`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Note {
-    /// The note's stable id.
+    /// The note's id, which is the same in every language, such as `why` (the cause of the result) or `streams` (what Kafka Streams does).
     pub id: &'static str,
-    /// The heading.
+    /// The localized heading.
     pub title: String,
-    /// The content.
+    /// The paragraphs, lists, code and bars under the heading, in display order.
     pub body: Vec<Block>,
 }
 
@@ -49,18 +49,18 @@ pub enum Block {
     },
 }
 
-/// A labelled bar that shows a share.
+/// A labelled bar in [`Block::Bars`], such as a key's share of a topic's traffic.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct ShareBar {
-    /// The bar's label.
+    /// What the bar measures: a localized label, or a key.
     pub label: Text,
-    /// The share, 0 to 1.
+    /// The bar's length as a fraction from 0 to 1; 0 if the share is undefined.
     pub share: f64,
-    /// The share, formatted for display.
+    /// The share as a localized percentage, such as `4%`; a dash if it is undefined.
     pub text: String,
-    /// Whether the bar shows matching keys or traffic.
+    /// Whether the bar shows the keys or traffic that have the same partition in both topics, and so takes the colour of a match.
     pub lines_up: bool,
 }
 

@@ -90,7 +90,7 @@ fn text(panel: Panel) -> &'static PanelText {
 }
 
 impl Voice<'_> {
-    /// The headline of the open panel.
+    /// The headline: the result of the [open panel](crate::scenario::Panel) and its explanation.
     #[doc(alias = "headline")]
     pub fn sentence(&self) -> Sentence {
         let sentence = (self.text().headline)(self);
@@ -98,7 +98,7 @@ impl Voice<'_> {
         if has_fields { self.with_fields(sentence) } else { sentence }
     }
 
-    /// The headline of the panel with this id, for the same report. An unknown id means the Mapping panel.
+    /// The headline of the [`Panel`] with this id, such as `load`, for the same report. An unknown id means [`Panel::Mapping`].
     pub fn sentence_of(&self, panel: &str) -> Sentence {
         Self { panel: Panel::from_id(panel).unwrap_or_default(), ..self.clone() }.sentence()
     }
@@ -122,7 +122,7 @@ impl Voice<'_> {
         !self.report.missing_in(self.panel).is_empty() || self.report.needs_wider_sample(self.panel)
     }
 
-    /// The open panel's answer, with its checks and fixes.
+    /// The result of the [open panel](crate::scenario::Panel), with its checks and suggested fixes.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -148,7 +148,8 @@ impl Voice<'_> {
         SaidVerdict { id, tone, lights: (text.checks)(self), fixes, advice, next }
     }
 
-    /// The preconditions, risks and side effects of the open panel's fix with this id, the main risk first; empty for an unknown id.
+    /// The preconditions, risks and side effects of the fix with this [id](SaidFix::id), the main risk first; empty if
+    /// [`verdict`](Self::verdict) has no such fix.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -186,7 +187,7 @@ impl Voice<'_> {
         next
     }
 
-    /// The explanatory notes of the open panel.
+    /// The explanatory notes of the [open panel](crate::scenario::Panel), in display order; may be empty.
     ///
     /// The web page adds the risks of the fix that it shows, and a link to this project's assignor in the note `ours`.
     ///
@@ -203,7 +204,8 @@ impl Voice<'_> {
         reported.into_iter().chain((self.text().notes)(self)).collect()
     }
 
-    /// The statistics below the open panel's charts; may be empty.
+    /// Statistics about the load, such as the number of empty partitions. Empty unless the open panel is [`Panel::Load`] or
+    /// [`Panel::Consumers`].
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
@@ -220,7 +222,7 @@ impl Voice<'_> {
         measures
     }
 
-    /// The legend of the open panel's charts.
+    /// The legend of the charts of the [open panel](crate::scenario::Panel); may be empty.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -233,13 +235,15 @@ impl Voice<'_> {
         (self.details().legend)(self).into_iter().flatten().collect()
     }
 
-    /// The ids of the open panel's tables, the chart's own table first. [`table`](Self::table) also accepts `topics`, `load-choices` and
-    /// `redis-command`.
+    /// The [ids](SaidTable::id) of the tables of the [open panel](crate::scenario::Panel), the chart's own table first; may be empty.
+    /// [`table`](Self::table) also accepts `topics`, `load-choices` and `redis-command`.
     pub fn tables(&self) -> &'static [&'static str] {
         (self.details().tables)(self)
     }
 
-    /// The table with this id, from any panel; `None` if there is none. While cluster output is shown, only its own tables are available.
+    /// The table with this [id](SaidTable::id), from any panel; `None` if there is none, or if the open panel asks for more input.
+    ///
+    /// While the report shows a [diagnosis of cluster output](Report::observations), only the diagnosis's own tables are available.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -254,17 +258,19 @@ impl Voice<'_> {
         self.part_of_table(id, 0..usize::MAX)
     }
 
-    /// Like [`table`](Self::table), with only a range of its rows. Use it to write a large table in pages.
+    /// Like [`table`](Self::table), with only a zero-based range of its rows. Use it to write a large table in pages.
     pub fn part_of_table(&self, id: &str, rows: Range<usize>) -> Option<SaidTable> {
         Some(self.build(id, rows)?.0)
     }
 
-    /// Whether the table with this id has one row per key. Export such a table in pages with [`report_part`](crate::report::report_part).
+    /// Whether the table with this [id](SaidTable::id) has one row per key. Export such a table in pages with
+    /// [`report_part`](crate::report::report_part).
     pub fn lists_keys(id: &str) -> bool {
         matches!(id, "mapping" | "change" | "redis" | "redis-keys")
     }
 
-    /// The open panel's first table, limited to `rows` rows; `None` if it has no table. [`SaidTable::more`] counts the omitted rows.
+    /// The first table of the [open panel](crate::scenario::Panel), limited to `rows` rows; `None` if it has no table. [`SaidTable::more`]
+    /// counts the omitted rows.
     pub fn first_table(&self, rows: usize) -> Option<SaidTable> {
         let (table, more) = self.build(self.tables().first()?, 0..rows)?;
         Some(SaidTable { more: self.some("table.more", more).plain(), ..table })
@@ -285,7 +291,7 @@ impl Voice<'_> {
         Some((make(&maker), maker.more.get()))
     }
 
-    /// The text alternative of the chart with this id, for screen readers. It does not repeat the headline.
+    /// The text alternative of the chart with this [id](SaidChart::id), for screen readers. It does not repeat the headline.
     pub fn chart_label(&self, chart: &str) -> String {
         (self.text().chart_label)(self, chart)
     }
@@ -303,7 +309,8 @@ impl Voice<'_> {
         (self.text().subject)(self)
     }
 
-    /// The description of a chart mark, for a tooltip or a screen reader; empty if the report has no such mark.
+    /// The description of a chart element, such as a key or a partition, for a tooltip or a screen reader; empty if the report has no such
+    /// element.
     ///
     /// ```
     /// use copartition::{report::{Pick, report}, say::{Voice, Words}, scenario::{Lang, Scenario}};
@@ -317,7 +324,8 @@ impl Voice<'_> {
         (self.text().mark)(self, pick).unwrap_or_default()
     }
 
-    /// The assumptions and caveats of the open panel's answer, such as example settings or a partial sample; empty if there are none.
+    /// The assumptions and caveats of the result of the [open panel](crate::scenario::Panel), such as settings left over from an example or
+    /// a partial sample; empty if there are none.
     pub fn assumptions(&self) -> Text {
         if self.is_incomplete() {
             return self.observed_caveats();
@@ -332,7 +340,8 @@ impl Voice<'_> {
         if self.report.settings.is_own { Vec::new() } else { (self.text().assumed)(self) }
     }
 
-    /// All localized text of the open panel, except the content of its tables.
+    /// All localized text of the [open panel](crate::scenario::Panel), except the content of its tables, which [`table`](Self::table)
+    /// returns.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};

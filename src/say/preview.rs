@@ -27,7 +27,10 @@ enum Unit {
 type Metric<'a> = &'a dyn Fn(&Report) -> Option<f64>;
 
 impl Voice<'_> {
-    /// The headline of a preview: what the open panel's fix with this id would change. `after` is the report with the fix applied.
+    /// A headline that says what a fix would change, by comparing this report with `after`.
+    ///
+    /// `fix` is a [fix id](super::SaidFix::id) from [`verdict`](Self::verdict). `after` is the report of the same scenario with the fix's
+    /// [settings](super::SaidFix::set) applied.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};

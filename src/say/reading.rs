@@ -22,14 +22,15 @@ use crate::{
     scenario::counted::is_counted,
 };
 
-/// A localized summary of how an input was read.
+/// A localized summary of how a file of keys was parsed: the text form of a [`Reading`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidReading {
-    /// One line with the format, the selected columns and the row counts. Settings that the user can override are [`Piece::Choose`].
+    /// One line with the format, the selected columns and the row counts, such as "psql table: key region, weight count, 2 rows". Settings
+    /// that the user can override are [`Piece::Choose`].
     pub line: Text,
-    /// The question to ask if a column may hold either record counts or partitions.
+    /// The question to ask if a column may hold either record counts or partitions; otherwise `None`.
     ///
     /// Its options are `count` and `partition`, each explained with a key from the input. Their short labels are the messages
     /// `reading.count` and `reading.partition`.
@@ -99,7 +100,10 @@ fn question(reading: &Reading, words: &Words) -> Option<SaidGroup> {
     })
 }
 
-/// A warning for the terminal, ending with the flags that decide. It contains user text, unescaped.
+/// Formats a [`Warning`] as localized text for a terminal, followed by any flags of Copartition's CLI that resolve it, such as
+/// `--form raw`.
+///
+/// It quotes the input without escaping it, so escape control characters before printing.
 pub fn warning_line(warning: &Warning, words: &Words) -> String {
     let id = format!("warning.{}", warning.kind.id());
     let other = warning.alternative.first().map_or("", |(_, value)| value);

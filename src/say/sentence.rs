@@ -14,18 +14,22 @@ use crate::{
     scenario::{Join, consumers::SHARE_GROUP},
 };
 
-/// A panel's headline: the result and its explanation.
+/// A headline: the result of a [panel](crate::scenario::Panel) and its explanation. Returned by [`Voice::sentence`].
 #[doc(alias = "headline")]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Sentence {
-    /// The partition counts and other settings concerned, as editable pieces; empty if the headline itself has them, or with more than
-    /// two topics. In the user's own scenario it has every value that can be missing, and completes a `lead` that has no full stop.
+    /// A sentence with the partition counts and other settings that the result depends on, as editable pieces such as [`Piece::Count`];
+    /// empty if the headline itself has them, or with more than two topics.
+    ///
+    /// In the user's [own scenario](Settings::is_own) it has every value that can be [missing](Report::missing), and completes a `lead`
+    /// that has no full stop.
     pub counts: Text,
-    /// The result.
+    /// The result, such as "Only 1 of 10 keys has matching partitions."
     pub lead: Text,
-    /// The explanation, which may be empty. If a key is pinned, it describes that key instead.
+    /// The explanation, such as "A join misses 96% of the traffic."; may be empty. If a key is [pinned](Settings::pin) (selected), it
+    /// describes that key instead.
     pub rest: Text,
 }
 

@@ -13,41 +13,43 @@ use crate::{
 /// So much is shown of what could not be taken.
 const MOST_OF_AN_ISSUE: usize = 40;
 
-/// All localized text of the open panel, except the content of its tables. Returned by [`Voice::all`].
+/// All localized text about a report's [open panel](crate::scenario::Panel), except the content of its tables. Returned by [`Voice::all`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Said {
-    /// The headline.
+    /// The headline: the result and its explanation.
     pub sentence: Sentence,
     /// The assumptions and caveats of the answer, such as settings left over from an example; may be empty.
     pub assumed: Text,
-    /// The link fields of the assumed settings.
+    /// The [link fields](crate::scenario::link), such as `a.client`, whose values are left over from an example and affect the answer.
+    /// `assumed` describes them.
     pub assumed_fields: Vec<String>,
     /// The answer, with its checks and fixes.
     pub verdict: SaidVerdict,
-    /// The messages about invalid input.
+    /// The messages about invalid settings or keys, one per entry of [`Report::issues`]; empty if all input was valid.
     pub issues: Vec<SaidIssue>,
-    /// The producer settings of topic A, and of topic B if there is one. Empty in the Redis panel with literal keys.
+    /// The producer settings of topic A, and of topic B if there is one. Empty in the Redis panel if keys are hashed as typed.
     pub topics: Vec<SaidTopic>,
-    /// The charts, from top to bottom.
+    /// The ids and titles of the charts to render, from top to bottom; may be empty.
     pub charts: Vec<SaidChart>,
-    /// The legend of the charts.
+    /// The legend that all of `charts` share; may be empty.
     pub legend: Vec<LegendEntry>,
-    /// The statistics below the charts.
+    /// The statistics to show below the charts; empty except in the Load and Consumers panels.
     pub measures: Vec<SaidMeasure>,
     /// The ids of the panel's tables, for [`Voice::table`]. The chart's own table is first.
     pub tables: &'static [&'static str],
-    /// The explanatory notes.
+    /// The explanatory notes, in display order; may be empty.
     pub notes: Vec<Note>,
 }
 
-/// The localized message of an [`Issue`].
+/// The localized message of an [`Issue`]: a setting or key that was invalid, and was replaced or skipped.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidIssue {
-    /// The link field concerned; `link` for the link as a whole.
+    /// The [link field](crate::scenario::link) with the invalid value, such as `a` for topic A's partition count; `link` for the link as a
+    /// whole.
     pub field: String,
     /// The message, to show next to that field.
     pub text: String,
@@ -58,15 +60,15 @@ pub struct SaidIssue {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct SaidTopic {
-    /// The client's display name.
+    /// The display name of the producer's client library or product, such as `Java`.
     pub client: String,
-    /// The partitioner's catalog id.
+    /// The id of the partitioner's row in the [catalog](crate::partitioner::catalog), such as `java`; empty if the client is unknown.
     pub row: &'static str,
-    /// The id of the hash function, or a description of the placement if keys are not hashed.
+    /// The [id of the hash function](crate::hash::HashFn::id), or a localized description such as "round-robin" if keys are not hashed.
     pub hash: String,
     /// The id of the [`Reduction`](crate::partitioner::Reduction) from hash to partition; empty if keys are not hashed.
     pub reduction: &'static str,
-    /// The display name of the key format.
+    /// The display name of the key format, which is how the producer serializes keys.
     pub format: String,
     /// A one-line summary: topic name, partition count, client and key format.
     pub line: String,

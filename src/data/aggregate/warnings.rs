@@ -8,7 +8,9 @@ use crate::data::{
     text::{find, is_integer, lossy, split_once},
 };
 
-/// Every reason to doubt that `table` holds the keys that the user meant. Show them next to the answer.
+/// The ambiguities and defects found while `table` was read with `shape`; empty if there are none.
+///
+/// Each is a reason to doubt that `table` holds the keys that the user meant, so show them next to the result.
 ///
 /// ```
 /// use copartition::data::{WarningKind, look, read, warnings};

@@ -2,7 +2,9 @@
 
 use alloc::vec::Vec;
 
-/// A kind of problem in the input. [`Code::is_used`] says whether the affected rows are read or rejected.
+/// A kind of problem in a file of keys, reported in a [`Note`]. [`Code::is_used`] says whether the affected rows are read or rejected.
+///
+/// A *weight* is a row's value in the [weight column](crate::data::Choice::weight), such as its number of records.
 #[doc(alias = "diagnostic", alias = "error")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
@@ -16,37 +18,38 @@ pub enum Code {
     Compressed,
     /// The input is Parquet, ORC or Avro. Export it as CSV with a query engine.
     Columnar,
-    /// UTF-16 input ends in the middle of a character.
+    /// UTF-16 input ends in the middle of a character. The text before it is still read.
     CutCharacter,
-    /// A row is longer than [`ROW_LIMIT`](crate::data::ROW_LIMIT).
+    /// A row is longer than [`ROW_LIMIT`](crate::data::ROW_LIMIT). It is rejected.
     RowTooLong,
     /// A field has an unclosed quote. The line is rejected, and reading continues with the next one.
     OpenQuote,
-    /// A row has fewer fields than there are columns.
+    /// A row has fewer fields than there are columns. It is rejected.
     TooFewFields,
-    /// A row has more fields than there are columns.
+    /// A row has more fields than there are columns. It is rejected.
     TooManyFields,
-    /// A row is not valid JSON, or the array of rows is not closed.
+    /// A row is not valid JSON, or the array of rows is not closed. The row is rejected.
     BrokenJson,
-    /// A JSON row differs in type from the first rows: a scalar among objects, an object among scalars, or text after the array.
+    /// A JSON row differs in type from the first rows: a scalar among objects, an object among scalars, or text after the array. It is
+    /// rejected.
     OtherJson,
     /// A line of a printed table, such as psql's, is neither a row nor a part of its frame. The line is skipped.
     NotARow,
-    /// A value in a text file has a NUL byte.
+    /// A value in a text file has a NUL byte. The row is rejected.
     NulByte,
-    /// A row has no value in the weight column.
+    /// A row has no value in the weight (record count) column. It is rejected.
     WeightMissing,
-    /// A weight is not a number.
+    /// A value in the weight (record count) column is not a number. The row is rejected.
     WeightNotANumber,
-    /// A weight is negative.
+    /// A value in the weight (record count) column is negative. The row is rejected.
     WeightNegative,
-    /// A weight would take the total above 10^15.
+    /// A weight (record count) would take the total above 10^15. The row is rejected.
     WeightTooLarge,
-    /// A weight such as `1,500` could mean 1.5 or 1500.
+    /// A weight (record count) such as `1,500` could mean 1.5 or 1500. The row is rejected.
     WeightAmbiguous,
-    /// A weight has a decimal comma.
+    /// A weight (record count) has a decimal comma, as in `1,5`, and was read as a decimal number.
     WeightComma,
-    /// A weight has more than three decimals, and was rounded.
+    /// A weight (record count) has more than three decimals, and was rounded to three.
     WeightRounded,
     /// A JSON object lacks a selected field, which was read as null.
     FieldMissing,
@@ -61,13 +64,14 @@ pub enum Code {
     /// The tool that printed a key truncated it, as in `5f0c1b7e-9a34-4f1...`. The computed partition is not that of the full key.
     #[doc(alias = "truncated")]
     KeyCut,
-    /// The tool that printed the table omitted rows.
+    /// The tool that printed the input table omitted rows, so keys are missing. The printed rows are still read.
     TableCut,
-    /// The distinct rows exceed [`TABLE_LIMIT`](crate::data::TABLE_LIMIT) bytes.
+    /// The distinct rows exceed [`TABLE_LIMIT`](crate::data::TABLE_LIMIT) bytes. A row that does not fit is rejected.
     TableFull,
-    /// A key does not have the length that its prefix gives.
+    /// A key does not have the length that kcat printed before it; see [`Form::KcatLength`](crate::data::Form::KcatLength). The row is
+    /// rejected.
     KeyLength,
-    /// A key is not valid base64.
+    /// Keys are being decoded from base64, and this one is not valid base64. The row is rejected.
     NotBase64,
 }
 
@@ -172,20 +176,20 @@ impl Code {
     }
 }
 
-/// A diagnostic: one kind of problem in the input, and the lines that have it.
+/// A diagnostic in [`Table::notes`](crate::data::Table::notes): one kind of problem in the input, and the lines that have it.
 #[doc(alias = "diagnostic")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
     /// The kind of problem.
     pub code: Code,
-    /// The number of lines affected.
+    /// The number of lines affected, including those that `lines` omits; 1 for a problem of the whole input.
     pub count: u32,
-    /// The first [`Note::LINES`] line numbers, from 1.
+    /// The one-based numbers of the first [`Note::LINES`] input lines with this problem.
     pub lines: Vec<u32>,
 }
 
 impl Note {
-    /// The maximum number of line numbers in a note.
+    /// The maximum length of [`Note::lines`]. Further lines are only counted.
     pub const LINES: usize = 20;
 }
 

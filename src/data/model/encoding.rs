@@ -56,7 +56,7 @@ impl Encoding {
         }
     }
 
-    /// The encoding's id, as used in JSON.
+    /// The encoding's id, as used in JSON: `plain`, `utf-8` (with a byte order mark), `utf-16le` or `utf-16be` (with or without one).
     ///
     /// ```
     /// assert_eq!(copartition::data::Encoding::Utf16Le.id(), "utf-16le");

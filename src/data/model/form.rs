@@ -10,7 +10,7 @@ pub enum Form {
     Empty,
     /// Binary input, which has NUL bytes and is not parsed.
     Binary,
-    /// One key per line, not split into fields.
+    /// One key per line, not split into fields. Empty lines are skipped, and `NULL`, `null` and `\N` are null keys; compare [`Form::Raw`].
     Lines,
     /// CSV with this byte as the delimiter. An empty field is null, and `""` is the empty string.
     #[doc(alias = "csv", alias = "tsv")]
@@ -24,11 +24,12 @@ pub enum Form {
     JsonArray,
     /// One JSON array of strings, numbers or other values.
     JsonArrayValues,
-    /// One JSON object that maps keys to numbers.
+    /// One JSON object that maps keys to numbers, such as record counts: `{"BBCA": 24, "BBRI": 18}`.
     JsonMap,
     /// A printed table, with `|` between columns or with aligned columns under a line of dashes. Fields are trimmed.
     Grid,
-    /// A key, this separator and the record value, as kcat and the console consumer print them. The value may contain the separator.
+    /// A key, this separator and the record value, as kcat and the console consumer print them. The value may contain the separator. An
+    /// empty ([default](Separator::default)) separator means "detect".
     Record(Separator),
     /// Fields separated by spaces.
     Spaces,
@@ -38,7 +39,8 @@ pub enum Form {
     CountFirst,
     /// A key followed by a count. The key may contain spaces.
     CountLast,
-    /// Fields that are labelled with their names, either on one line or one per line.
+    /// Fields that are labelled with their names, either on one line, as in `key=order-1 partition=2`, or one per line, as psql's `\x`
+    /// prints them.
     Named,
     /// Several keys per line, with or without quotes and brackets.
     List,
@@ -46,7 +48,7 @@ pub enum Form {
     Replies,
     /// Every line is exactly one key, and an empty line is a null key.
     Raw,
-    /// `kcat -f '%k\t%p\t%o\t%T\n'`, or a prefix of those fields.
+    /// Tab-separated key, partition, offset and timestamp, as `kcat -f '%k\t%p\t%o\t%T\n'` prints them, or a prefix of those fields.
     Kcat,
     /// Like [`Form::Kcat`], preceded by the key's length (`%K`), so that a key can contain any byte.
     KcatLength,
@@ -54,7 +56,7 @@ pub enum Form {
     ConsumerRecord,
 }
 
-/// The separator between a key and the record value: 1 to 8 bytes.
+/// The separator between a key and the record value in [`Form::Record`]: 1 to 8 bytes. The default is empty, which means "detect".
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct Separator {
     bytes: [u8; 8],
@@ -82,7 +84,7 @@ impl fmt::Debug for Separator {
 }
 
 impl Form {
-    /// Every format that a user can select, with its id.
+    /// Every format that a user can select, with its [id](Self::id): all but [`Form::Empty`], [`Form::Binary`] and unnamed delimiters.
     pub const ALL: [(Self, &str); 23] = [
         (Self::Lines, "lines"),
         (Self::Delimited(b','), "comma"),
@@ -109,7 +111,9 @@ impl Form {
         (Self::ConsumerRecord, "consumer-record"),
     ];
 
-    /// The format's id; `other` for a delimiter or separator that has no name.
+    /// The format's id: the variant's name in kebab case, such as `json-array`.
+    ///
+    /// For [`Form::Delimited`] it is `comma`, `semicolon`, `tab`, `bar`, or `other` for any other delimiter.
     ///
     /// ```
     /// use copartition::data::Form;
@@ -125,7 +129,7 @@ impl Form {
         }
     }
 
-    /// The selectable format with this id, or `None` if there is none.
+    /// The selectable format with this [id](Self::id), or `None` if there is none. `csv` and `tsv` are accepted too.
     ///
     /// Text without letters or digits, such as `:`, `::` or `=>`, is taken as a separator.
     ///

@@ -11,22 +11,27 @@ use super::form::Form;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Options {
-    /// The format.
+    /// The format of the input; `None` to detect it.
     pub form: Option<Form>,
-    /// Whether the first row is a header.
+    /// Whether the first row holds column names; `None` to detect it.
     pub header: Option<bool>,
-    /// The key column.
+    /// The column with the record key, by name or one-based number; `None` to detect it.
     pub key: Option<String>,
-    /// The weight column, or `none`.
+    /// The column with each row's [weight](crate::scenario::Weight), such as a record count, by name or one-based number. The text `none`
+    /// counts each row once, and `None` detects the column.
     pub weight: Option<String>,
-    /// The partition column, or `none`.
+    /// The column with the partition that each record was read from, by name or one-based number. The text `none` reads no partitions, and
+    /// `None` detects the column.
     pub partition: Option<String>,
-    /// Whether keys are base64.
+    /// Whether to decode keys from base64; `None` decodes them only if the input's format is known to encode them.
     pub base64: Option<bool>,
 }
 
 impl Options {
     /// Sets a field by its name, as a [`Setting`](crate::data::Setting) gives it. Other names are ignored.
+    ///
+    /// `form` takes an id for [`Form::from_id`], and `header` and `base64` take `true` or `false`; an invalid value resets the field to
+    /// `None`. `key`, `weight` and `partition` take a column.
     pub fn set(&mut self, name: &str, value: &str) {
         match name {
             "form" => self.form = Form::from_id(value),
@@ -40,12 +45,12 @@ impl Options {
     }
 }
 
-/// An option names a column that the input does not have.
+/// The error of [`sniff`](crate::data::sniff()): the [`Options`] name a column that the input does not have.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnknownColumn {
-    /// The name that was given.
+    /// The column name or number in the options that matched no column.
     pub given: String,
-    /// The input's columns: their names, or their numbers if unnamed.
+    /// The input's columns, in order: their names, or their one-based numbers if unnamed.
     pub columns: Vec<String>,
 }
 

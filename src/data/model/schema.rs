@@ -15,7 +15,7 @@ pub struct Shape {
     pub encoding: Encoding,
     /// The format of rows and fields.
     pub form: Form,
-    /// Whether the first row is a header.
+    /// Whether the first row holds column names, and so is not read as data.
     pub header: bool,
     /// The columns, in input order.
     pub columns: Vec<Column>,
@@ -46,13 +46,14 @@ pub struct Shape {
 /// A column of the input, as detected from a sample of its rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// The column's name; empty if the input has none, in which case it is identified by its number.
+    /// The column's name; empty if the input has none, in which case it is identified by its position.
     pub name: String,
-    /// The first few distinct values, truncated for display.
+    /// The column's first three distinct values at most, each truncated to 40 characters for display.
     pub examples: Vec<String>,
     /// Whether most sampled values are non-negative numbers.
     pub is_number: bool,
-    /// Whether it looks like a record count or another weight, judging by its name or its position after a key.
+    /// Whether the column looks like a record count or another [weight](crate::scenario::Weight), judging by its name or its position after
+    /// a key.
     pub is_weight: bool,
     /// How its numbers are written.
     pub(crate) style: Style,
@@ -78,13 +79,16 @@ impl Shape {
     }
 }
 
-/// A column selection: the columns to read and the weight column, as zero-based indexes.
+/// A column selection for a [`Gatherer`](crate::data::Gatherer): the columns to read and the weight column, as zero-based indexes into
+/// [`Shape::columns`]. [`Shape::proposal`] returns the detected one.
 #[doc(alias = "column selection")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// The columns to read, in output order. Those after the first [`Choice::COLUMNS`] are ignored.
+    /// The zero-based indexes of the columns to read, usually only the key's, in output order. Rows that are equal in all of them are
+    /// merged. Those after the first [`Choice::COLUMNS`] are ignored.
     pub columns: Vec<u32>,
-    /// The weight column; `None` gives every row a weight of 1.
+    /// The zero-based index of the column with each row's [weight](crate::scenario::Weight), such as a record count; `None` counts each row
+    /// once.
     pub weight: Option<u32>,
 }
 
@@ -93,7 +97,9 @@ impl Choice {
     pub const COLUMNS: usize = 8;
 }
 
-/// The columns that hold record metadata: key, partition, offset and timestamp, as zero-based indexes.
+/// The columns that hold record metadata: key, partition, offset and timestamp, as zero-based indexes into [`Shape::columns`].
+///
+/// Pass it to [`Gatherer::seeing`](crate::data::Gatherer::seeing) to collect the partition that each key was actually written to.
 ///
 /// ```
 /// use copartition::data::look;
@@ -105,13 +111,13 @@ impl Choice {
 #[doc(alias = "record metadata")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sight {
-    /// The key column.
+    /// The zero-based index of the column with the record's key.
     pub key: u32,
-    /// The partition column.
+    /// The zero-based index of the column with the record's partition number.
     pub partition: u32,
-    /// The offset column, if any.
+    /// The zero-based index of the column with the record's offset; `None` if there is none.
     pub offset: Option<u32>,
-    /// The timestamp column, if any.
+    /// The zero-based index of the column with the record's timestamp; `None` if there is none.
     pub time: Option<u32>,
 }
 
@@ -122,15 +128,16 @@ impl Sight {
     }
 }
 
-/// An ambiguous numeric column, which may hold either record counts or partition numbers.
+/// An ambiguous numeric column, which may hold either record counts or partition numbers. It was read as counts; name it in
+/// [`Options::partition`](crate::data::Options::partition) to read it as partitions.
 #[doc(alias = "ambiguity")]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Doubt {
-    /// The zero-based index of the column.
+    /// The zero-based index of the column in [`Shape::columns`].
     pub column: u32,
     /// An example key, to show when asking the user.
     pub key: String,
-    /// The column's value for that key.
+    /// The ambiguous column's value in the row of `key`, as text.
     pub number: String,
 }
 

@@ -2,59 +2,60 @@
 
 use alloc::{string::String, vec::Vec};
 
-/// What a [`Warning`] is about.
+/// The kind of ambiguity or defect that a [`Warning`] reports about a file of keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum WarningKind {
-    /// Lines were split, but each whole line may be the key.
+    /// Lines were split into fields, but each whole line may be the key, as with `acme|1001`.
     WholeLine,
-    /// Lines were kept whole, but each ends in a number.
+    /// Whole lines were read as keys, but lines end in a number that may be a record count or a partition.
     TrailingNumber,
-    /// Quotes were removed, but may be key bytes.
+    /// Quotes around keys were removed, but may be part of the key's bytes.
     Quotes,
     /// The first row was read as a header, but may be data.
     HeaderSkipped,
     /// The first row was read as data, but may be a header.
     HeaderKept,
-    /// Another column may be the key.
+    /// Another column than the selected one may hold the record key.
     KeyColumn,
-    /// A numeric column may be the weight.
+    /// Each row was counted once, but a numeric column may hold its record count.
     WeightUnused,
-    /// The weight column may not be a record count.
+    /// A numeric column was used as each row's [weight](crate::scenario::Weight), but may not be a record count.
     WeightAssumed,
-    /// Numbers were read as counts, but may be partitions.
+    /// A numeric column was read as record counts, but may hold partition numbers.
     MaybePartition,
-    /// Numbers were read as partitions, but may be counts.
+    /// A numeric column was read as partition numbers, but may hold record counts.
     MaybeCount,
-    /// A decimal point may be a thousands separator.
+    /// A weight such as `1.500` was read as a decimal number, but the point may be a thousands separator.
     DecimalPoint,
     /// Keys were decoded from base64, but may be text.
     Base64Decoded,
     /// Keys were read as text, but look like base64.
     Base64Kept,
-    /// The tool printed deserialized keys, not their bytes.
+    /// The tool printed deserialized keys, so the bytes that the producer hashed may differ.
     Deserialized,
-    /// The only field printed may be the record value.
+    /// The only field printed was read as the key, but may be the record value. The console consumer prints keys only with
+    /// `print.key=true`.
     MaybeValue,
-    /// The records come from more than one topic.
+    /// The records come from more than one topic, but were read as one topic.
     SeveralTopics,
-    /// The JSON document has rows in other arrays too.
+    /// Only the largest collection in a JSON document was read; another one was skipped.
     OtherArrays,
     /// Empty lines were skipped, but may be null keys.
     EmptyLines,
     /// A line that resembles a tool's message was read as a key.
     BannerKept,
-    /// A spreadsheet rounded long ids.
+    /// Keys such as `1.23457E+18` look like long ids that a spreadsheet rounded, so their computed partitions are wrong.
     Rounded,
     /// Keys are not valid text, so the export may have changed them.
     NotText,
     /// The tool truncated keys or omitted rows.
     Truncated,
-    /// Some rows could not be read.
+    /// Some rows could not be read. [`Table::notes`](crate::data::Table::notes) has the reasons and line numbers.
     Rejected,
-    /// Keys contain terminal colour codes or zero-width characters.
+    /// Keys contain terminal colour codes or zero-width characters, which change their hash.
     Invisible,
-    /// The key column holds partition numbers.
+    /// The column that was read as the key seems to hold partition numbers.
     PartitionAsKey,
 }
 
@@ -88,7 +89,7 @@ impl WarningKind {
         Self::PartitionAsKey,
     ];
 
-    /// Its id in the message catalog, after `warning.`.
+    /// The kind's id: its name in kebab case, such as `whole-line`. Its localized message has the id `warning.` followed by this one.
     pub const fn id(self) -> &'static str {
         match self {
             Self::WholeLine => "whole-line",
@@ -120,22 +121,23 @@ impl WarningKind {
     }
 }
 
-/// The name and value of an option, for [`Options::set`](crate::data::Options::set).
+/// The name of a field of [`Options`](crate::data::Options) and a value for it, such as `("form", "raw")`. Apply it with
+/// [`Options::set`](crate::data::Options::set).
 pub type Setting = (&'static str, String);
 
-/// An ambiguity or a defect of the input that may change the answer.
+/// An ambiguity or a defect in a file of keys that may change the result. Returned by [`warnings`](crate::data::warnings()).
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Warning {
-    /// What it is about.
+    /// The kind of ambiguity or defect.
     pub kind: WarningKind,
-    /// The value or column concerned, shortened for display.
+    /// The value, line or column concerned, truncated after 48 characters with `…`; empty if the warning is about the whole input.
     pub subject: String,
-    /// The number of lines concerned, for the kinds that count them.
+    /// The number of lines concerned for [`WarningKind::EmptyLines`] and [`WarningKind::Rejected`]; 1 for the other kinds.
     pub count: u32,
-    /// The settings that select the other reading; empty if there is none.
+    /// The options to [set](crate::data::Options::set), all together, to parse the input the other way; empty if no option does.
     pub alternative: Vec<Setting>,
-    /// The setting that confirms this reading.
+    /// The option to [set](crate::data::Options::set) to keep this interpretation and silence the warning; `None` if no option does.
     pub confirm: Option<Setting>,
 }
 

@@ -127,7 +127,8 @@ impl Voice<'_> {
         Some(Observations { voice: self, diagnosis: self.report.observations()? })
     }
 
-    /// The problems in pasted cluster output that the open panel does not lead with, one sentence each.
+    /// The problems diagnosed in the output of a cluster's tools, besides the one in the [headline](Self::sentence): up to eight, one
+    /// sentence each. Empty unless the report shows such a [diagnosis](crate::report::Report::observations).
     pub fn other_findings(&self) -> Vec<Text> {
         let Some(observations) = self.observations() else { return Vec::new() };
         observations.others().into_iter().map(|other| observations.headline(other)).collect()

@@ -161,7 +161,7 @@ impl Voice<'_> {
         Sentence::new(self.say(&id, &values), self.with_others(Text::join([why].into_iter().chain(drawn))))
     }
 
-    /// The caption above the open panel's chart, which is normally the panel's headline.
+    /// The caption above the chart of the [open panel](crate::scenario::Panel), which is normally the panel's headline.
     ///
     /// In the Load panel it gives the busiest partition's share of `topic` (`a` or `b`), and is empty if no load has a fixed partition.
     ///
