@@ -104,10 +104,7 @@ fn what_needs_keys_says_so_and_no_panel_counts_any() {
             let said = voice.sentence().plain();
             if panel != "producer" {
                 let word = if needs_keys { "key" } else { "record" };
-                assert!(
-                    said.contains(word) || said.starts_with("The load") || said.starts_with("Beban"),
-                    "{panel}: {said}"
-                );
+                assert!(said.contains(word) || said.contains("hot partition"), "{panel}: {said}");
             }
             assert!(panel == "producer" || voice.verdict().fixes.iter().all(|fix| fix.set.is_empty()), "{panel}");
         }

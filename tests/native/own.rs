@@ -259,6 +259,14 @@ fn a_sample_of_the_hot_partition_is_used_and_not_taken_for_the_whole_topic() {
 }
 
 #[test]
+fn a_lower_bound_of_the_partition_count_is_not_taken_for_the_count() {
+    let sample = "rows=tenant-acme;tenant-zeta&a.seen=tenant-acme+1;tenant-zeta+1&a=2";
+    let lead = |assumed: &str| say(&own(&format!("{sample}&assumed={assumed}"))).sentence.lead.plain();
+    assert_eq!(lead("a,a.client"), "The sample does not show the partition count.");
+    assert!(lead("a.client").starts_with("2 keys go to"));
+}
+
+#[test]
 fn topics_that_are_not_joined_get_no_join_verdict() {
     for (panel, answer) in [("mapping", "placed"), ("alignment", "not-joined")] {
         let said = say(&own(&format!("rows=BBCA;UNVR&a=6&b=8&panel={panel}")));

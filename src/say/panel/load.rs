@@ -140,6 +140,7 @@ impl Voice<'_> {
             return Sentence::new(self.say(&format!("say.load.{id}"), &values), rest);
         }
         let (id, share) = match load.verdict {
+            _ if topic.partitions == 1 => ("say.load.onlyPartition", load.busiest_share),
             Some("even") => ("say.load.isEven", load.busiest_share),
             Some("hot-key") => ("say.load.hotKey", load.busiest_key_share),
             _ => ("say.load.uneven", load.busiest_share),

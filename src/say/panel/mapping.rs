@@ -97,6 +97,7 @@ impl Voice<'_> {
             ("m", settings.a.partitions.into()),
         ];
         let lead = match keys.rows.iter().find(|row| row.key.is_some() && row.a.is_some()) {
+            _ if self.has_least_count("a") => self.say("single.unknownCount", &[]),
             _ if keys.counted => self.say("single.records", &values),
             Some(only) if keys.distinct == 1 => self.pinned(only),
             _ => self.say("single.keys", &values),
