@@ -320,3 +320,11 @@ fn keys_that_occur_once_are_never_hot_or_salted() {
         }
     }
 }
+
+#[test]
+fn a_dedicated_partition_cannot_be_removed_from_an_existing_topic() {
+    let keys = rows((0..300).map(|n| format!("k{n}")).chain(["hot,700".into()]));
+    let report = reported(&format!("{keys}&a=3&members=3&rate=1000&capacity=705&plan.keys=stable&panel=plan"));
+    let dedicated = report.panel_fixes.iter().find(|fix| fix.id == "dedicated").unwrap();
+    assert!(!dedicated.reversible && dedicated.risks.contains(&"irreversible"));
+}

@@ -78,6 +78,10 @@ pub(super) fn proposals(
         if !matches!(option.id, "consumers" | "dedicated") {
             fix.add_key_risks(option.salt, pins_null_keys);
         }
+        if option.id == "dedicated" && plan.current.is_some() {
+            fix.reversible = false;
+            fix.risks.push("irreversible");
+        }
         let edits = edits(report, plan, option);
         let fix = if edits.is_empty() { fix } else { apply_count(scenario, plan, fix, option.count) };
         fixes.push(Fix { edits, ..fix });
