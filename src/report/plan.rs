@@ -74,7 +74,10 @@ pub struct PlanReport {
     pub floor: f64,
     /// The key with the most traffic, escaped for display; `None` if that is the null key, or no key has a fixed partition.
     pub heaviest_key: Option<String>,
-    /// The heaviest key's share of all records, or that of its largest bucket if it is salted. 0 for a share group, which can split a key.
+    /// The heaviest key's share of all records, 0 to 1. For a [salted](crate::scenario::Keyed::salt) key, it is that of its largest bucket.
+    ///
+    /// Null keys count as one key only if the client sends them all to one partition. 0 if no key has a fixed partition, and for a share
+    /// group, which can split a key between consumers.
     pub heaviest_share: f64,
     /// The share of records that the producer spreads evenly, such as those with a null key.
     pub spread_share: f64,

@@ -54,7 +54,7 @@ pub struct RedisReport {
     pub xor: Option<u16>,
     /// An example redis-cli `MGET` with hash tags, for the heaviest pair that needs no escaping; `None` if tags are on or do not help.
     pub fix: Option<String>,
-    /// The heaviest pairs, heaviest first, up to the report's row limit.
+    /// The heaviest pairs, heaviest first, up to the report's [row limit](super::report_listing).
     pub rows: Vec<RedisRow>,
     /// The number of pairs after those in `rows`.
     pub more: u32,

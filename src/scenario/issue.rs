@@ -58,9 +58,8 @@ pub struct Issue {
 /// | `not-slots` | `slots` is not a range of at least 16 slots within 0 to 16,383 |
 /// | `no-master`, `unreadable-line`, `bad-slots`, `too-many-masters` | see [`topology::CODES`](crate::redis::topology::CODES) |
 /// | `slots-unowned`, `slots-twice` | some slots of the Redis topology have no master, or several |
-///
-/// Four more codes occur but are not in this list: `not-a-rate` (an invalid `rate` or `capacity`), `not-a-phase` (an invalid entry of
-/// `lag.history`), and `observed-damaged` and `observed-too-long` (cluster output that was skipped).
+/// | `not-a-rate`, `not-a-phase` | `rate` or `capacity` is not a positive number; an entry of `lag.history` is invalid, and was skipped |
+/// | `observed-damaged`, `observed-too-long` | cluster output is malformed, or too large, and was skipped |
 pub const CODES: &[&str] = &[
     "counted",
     "not-a-number",
@@ -110,6 +109,10 @@ pub const CODES: &[&str] = &[
     "shards-apart",
     "too-many-topics",
     "not-a-pair",
+    "not-a-rate",
+    "not-a-phase",
+    "observed-damaged",
+    "observed-too-long",
 ];
 
 /// How many line numbers an issue names.

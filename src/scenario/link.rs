@@ -21,6 +21,8 @@
 //! | `members` | number of consumers in the group, 1 to 1,000 | 3 |
 //! | `assignor` | [assignor id](crate::assignor::Assignor::id), such as `roundrobin`; `share` for a share group | `range` |
 //! | `rows` | keys, as `key` or `key,weight`, separated by `;`; the weight is the key's traffic, 1 if omitted | ten stock symbols |
+//! | `change` | a new partition count to compare with the current one | twice the current count |
+//! | `masters` | number of Redis masters | 3 |
 //! | `panel` | the [question](super::Panel) to answer, such as `alignment`, `load` or `consumers` | `mapping` |
 //!
 //! The client ids are listed in [`partitioner::catalog`](crate::partitioner::catalog): partitioners in

@@ -1,9 +1,13 @@
 //! Generates the manual's tables of presets, lessons, findings, inputs and limits from the code. `BLESS=1` rewrites them.
+//! Also checks the lists of ids in the API reference.
 #![cfg(feature = "say")]
 
 use std::{collections::BTreeMap, fs};
 
-use copartition::scenario::{link, preset};
+use copartition::{
+    partitioner::{JAVA, PartitionCount, catalog},
+    scenario::{issue, link, preset},
+};
 use serde_json::Value;
 
 use crate::golden::golden_table;
@@ -139,4 +143,40 @@ fn the_workshop_page_lists_every_lesson() {
         lessons.map(|(id, steps)| row(id, &texts["lessons"][id], steps.as_array().unwrap().len())).collect();
     rows.push(row("puzzles", &texts["puzzles"]["title"], course["puzzles"].as_object().unwrap().len()));
     golden_table("workshop.md", "link | lesson | steps", &rows);
+}
+
+/// The text between each pair of backticks.
+fn quoted(text: &str) -> impl Iterator<Item = &str> {
+    text.split('`').skip(1).step_by(2)
+}
+
+#[test]
+fn the_reference_explains_every_finding_and_issue_code() {
+    let reference = read("src/observed/diagnose.rs");
+    for row in findings() {
+        for id in quoted(row.split(" | ").next().unwrap()) {
+            assert!(reference.contains(&format!("`{id}`")), "observed::diagnose does not document {id}");
+        }
+    }
+    let reference = read("src/scenario/issue.rs");
+    for code in issue::CODES {
+        assert!(reference.contains(&format!("`{code}`")), "issue::CODES does not document {code}");
+    }
+}
+
+#[test]
+fn the_reference_says_which_common_clients_agree_with_java() {
+    let reference = read("src/partitioner/catalog.rs");
+    let rows: Vec<Vec<_>> =
+        reference.lines().filter_map(|line| Some(line.strip_prefix("//! | ")?.split(" | ").collect())).collect();
+    assert!(rows.len() > 10);
+    let count = PartitionCount::new(12).unwrap();
+    for row in &rows[1..] {
+        for id in quoted(row[1]) {
+            let client = catalog::resolve(id).expect(id);
+            let mut keys = (0..1000).map(|n| format!("user-{n}").into_bytes());
+            let agrees = keys.all(|key| client.place(Some(&key), count) == JAVA.place(Some(&key), count));
+            assert_eq!(agrees, row[3] == "yes |", "{id}");
+        }
+    }
 }

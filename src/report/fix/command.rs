@@ -51,12 +51,14 @@ pub(crate) fn offer(id: &str) -> Option<(&'static Alias, &'static Offer)> {
     Some((alias, offer))
 }
 
-/// Whether this is the Java client itself, and not a program that is built on it.
+/// Whether a [client id](crate::partitioner::catalog) names the Java client itself, and not a framework or tool that is built on it.
 pub fn is_java(id: &str) -> bool {
     offer(id).is_none() && row(id).is_some_and(|row| row.client == "Java")
 }
 
-/// The line of configuration or code that chooses a partitioner; `None` where there is no such line.
+/// The producer setting or line of code that selects the partitioner of a [client id](crate::partitioner::catalog).
+///
+/// `None` if the id is unknown, or the catalog has no setting for it.
 pub fn config(id: &str) -> Option<String> {
     match offer(id) {
         Some((alias, offer)) => alias.config(offer),
@@ -64,12 +66,14 @@ pub fn config(id: &str) -> Option<String> {
     }
 }
 
-/// The lines of the Java client that choose a key format, by its id; `None` where there are no such lines.
+/// The Java producer settings that select a key serializer, for the id of a [`Format`] such as `long`.
+///
+/// `None` if the id is unknown, or no setting selects that format.
 pub fn line(format: &str) -> Option<String> {
     Format::from_id(format, 1)?.line()
 }
 
-/// The lines of configuration or code that choose an assignor.
+/// The consumer settings or lines of code that select an assignor in one client library.
 pub fn assignor_config(user: &User) -> String {
     user.config.replace(", ", "\n")
 }

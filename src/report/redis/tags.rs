@@ -20,7 +20,8 @@ pub struct HotTag {
     pub tag: String,
     /// The hash slot of all keys with this tag, 0 to 16383.
     pub slot: u16,
-    /// The zero-based index of the slot's master; `None` if the slot is unassigned.
+    /// The zero-based index of the slot's master in [`RedisReport::masters`](super::RedisReport::masters); `None` if the slot is
+    /// unassigned.
     pub master: Option<u16>,
     /// The number of keys with this tag.
     pub keys: u32,
