@@ -148,6 +148,8 @@ export const collisions = (page, part) =>
             isUnseen ||= style.clipPath !== 'none';
             // What is sticky stays in sight while the rest scrolls beneath it.
             if (style.position === 'sticky') layer ??= around;
+            // The steppers of a replay replace the column titles of its chart.
+            if (around.matches('[data-covers]')) layer ??= around;
             for (const [from, to, slack, overflow] of [
               ['left', 'right', 1.5, style.overflowX],
               ['top', 'bottom', 2.5, style.overflowY],
