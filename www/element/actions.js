@@ -4,7 +4,7 @@ import { weighed } from '../keys/weights.js';
 import { EMPTY, STEP } from '../state/scenario.js';
 import { linkField } from './engine.js';
 import { formIn } from './form.js';
-import { pinnedBytes } from './link.js';
+import { fieldNames, pinnedBytes } from './link.js';
 import { DRAW, WORK } from './loop.js';
 import { keyOf, shownIn } from './pointer.js';
 import { FIELDS } from './store.js';
@@ -70,8 +70,7 @@ export function actionsOf(controller) {
   /** Sets fields that are already in link syntax. @param {string} text @returns {void} */
   function setFields(text) {
     if (store.restoring) return void store.restoring.then(() => setFields(text));
-    const fields = text.split('&').map((field) => field.split('=')[0]);
-    send({ type: 'append', text, place: session.report?.records?.place }, ...fields);
+    send({ type: 'append', text, place: session.report?.records?.place }, ...fieldNames(text));
   }
 
   /** Opens another scenario. @param {string} link */

@@ -83,15 +83,20 @@ function cut(text) {
 /** Fields that tell others what a person typed, in the order in which they are named; words begin with `gives.`. */
 const TELLING = { rows: 'keys', 'redis.command': 'commands', pin: 'pin', 'redis.layout': 'addresses', observed: 'observed' };
 
+/** The `name=value` fields of a link, still encoded. The version may be omitted. @param {string} link */
+export const splitLink = (link) => link.replace(/^#*v\d+:/, '').split('&').filter(Boolean);
+
+/** The names of the fields that a link sets. @param {string} link */
+export const fieldNames = (link) => splitLink(link).map((field) => field.split('=')[0]);
+
 /**
  * What a link gives away to whoever has it; what a preset says is nobody's. Whatever is said of that is asked for here.
  * @param {string} text a link's
  * @param {readonly {link: string}[]} presets
  */
 export function givenAway(text, presets) {
-  const fields = (/** @type {string} */ link) => link.replace(/^v\d+:/, '').split('&');
-  const known = new Set(presets.flatMap(({ link }) => fields(link)));
-  const own = fields(text).filter((field) => !known.has(field) && !field.endsWith('='));
+  const known = new Set(presets.flatMap(({ link }) => splitLink(link)));
+  const own = splitLink(text).filter((field) => !known.has(field) && !field.endsWith('='));
   const has = (/** @type {string} */ name) => own.some((field) => field.startsWith(`${name}=`));
   return Object.entries(TELLING)
     // A pinned key tells more than the other keys only where these are not in the link, which then has their number.
@@ -101,7 +106,7 @@ export function givenAway(text, presets) {
 
 /** A link's fields, whatever the language and the theme, in an order that two links share. @param {string} link */
 export function fieldsOf(link) {
-  const fields = link.replace('v1:', '').split('&').filter((field) => field && !/^(lang|theme|pin|by)=/.test(field)).sort().join('&');
+  const fields = splitLink(link).filter((field) => !/^(lang|theme|pin|by)=/.test(field)).sort().join('&');
   try {
     return decodeURIComponent(fields);
   } catch {
@@ -111,7 +116,7 @@ export function fieldsOf(link) {
 
 /** A field's value as text, the last of its name. @param {string} text a link's @param {string} field */
 export function valueOf(text, field) {
-  const value = text.replace(/^v\d+:/, '').split('&').filter((part) => part.startsWith(`${field}=`)).at(-1)?.slice(field.length + 1) ?? '';
+  const value = splitLink(text).filter((part) => part.startsWith(`${field}=`)).at(-1)?.slice(field.length + 1) ?? '';
   return value.replace(/(?:%[0-9a-f]{2})+/gi, (signs) => new TextDecoder().decode(Uint8Array.from(signs.slice(1).split('%'), (digits) => parseInt(digits, 16))));
 }
 

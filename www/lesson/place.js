@@ -2,6 +2,7 @@
 // reader that knows no lessons shows the right picture.
 
 import { linkField } from '../element/engine.js';
+import { splitLink } from '../element/link.js';
 
 /**
  * @typedef {object} Place
@@ -20,7 +21,7 @@ export const ASKING = { guess: null, change: 0 };
 const BESIDE = /^(lesson(\..+)?|view|lang|theme)$/;
 
 /** @param {string} link @returns {Fields} */
-export const fieldsIn = (link) => new Map(link.replace(/^#*v\d+:/, '').split('&').filter(Boolean).map((part) => {
+export const fieldsIn = (link) => new Map(splitLink(link).map((part) => {
   const [name] = part.split('=', 1);
   return [name, part.slice(name.length + 1)];
 }));

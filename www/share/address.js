@@ -1,5 +1,7 @@
 // Where a scenario can be opened, and the code that puts it on another page.
 
+import { splitLink } from '../element/link.js';
+
 /** What an attribute may not hold as it is. @type {Record<string, string>} */
 const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 /** @param {string} text */
@@ -37,7 +39,7 @@ export const pageAddress = (full, link, here) => `${(full ?? here).replace(/#.*/
  */
 export function presetPage(link, presets) {
   const pages = document.querySelector('meta[name="copartition-pages"]')?.getAttribute('content');
-  const fields = (/** @type {string} */ link) => link.slice('v1:'.length).split('&').sort().join('&');
+  const fields = (/** @type {string} */ link) => splitLink(link).sort().join('&');
   // The first is the site itself.
   const preset = pages && presets.slice(1).find((preset) => fields(preset.link) === fields(link));
   return preset ? `${pages}${preset.id}/` : null;

@@ -1,7 +1,7 @@
 // The embed dialog: a preview, its options, and the ways to put a figure on another page.
 
 import { choices } from '../element/engine.js';
-import { givenAway, toFragment } from '../element/link.js';
+import { givenAway, splitLink, toFragment } from '../element/link.js';
 import { roomOf } from '../element/room.js';
 import { freshId } from '../ui/controls.js';
 import { el, setAttribute } from '../ui/dom.js';
@@ -190,10 +190,7 @@ export class EmbedDialog {
   /** The scenario with the chosen theme, in the language that the author sees. */
   get #link() {
     const { report, words } = this.#shown;
-    const fields = report.link
-      .slice('v1:'.length)
-      .split('&')
-      .filter((field) => field && !field.startsWith('theme='));
+    const fields = splitLink(report.link).filter((field) => !field.startsWith('theme='));
     if (words.lang !== 'en') fields.push(`lang=${words.lang}`);
     if (this.#theme !== 'auto') fields.push(`theme=${this.#theme}`);
     return `v1:${[...new Set(fields)].join('&')}`;

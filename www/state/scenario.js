@@ -1,7 +1,7 @@
 // A scenario as one immutable value, and the changes that can be made to it. No function here touches the DOM or the engine.
 
 import { bytesOf, linkField } from '../element/engine.js';
-import { fieldsOf, valueOf } from '../element/link.js';
+import { fieldNames, fieldsOf, valueOf } from '../element/link.js';
 import { begins, partsOf, together } from './given.js';
 import { producerFields, topicFields } from './records.js';
 
@@ -68,7 +68,7 @@ export const withFields = (scenario, fields) => ({
 
 /** Appends fields that are already encoded. @param {Scenario} scenario @param {string} text @returns {Scenario} */
 export function withLinkText(scenario, text) {
-  const names = text.split('&').map((field) => field.split('=')[0]);
+  const names = fieldNames(text);
   const drafts = scenario.drafts.filter(([field]) => !names.includes(field));
   return { ...scenario, link: `${scenario.link}&${text}`, drafts };
 }
