@@ -293,6 +293,7 @@ ${table(['ours, ms', 'plain JavaScript, ms', 'longest step, ms', 'Play, frames/s
 ## Records
 
 The default join is played for 15 seconds on the phone of *First paint*. The target is 60 frames a second.
+Each step ends by updating the report, the headline and the link. That takes several frames, and falls in the pause before the next record moves.
 
 ${table(['frames/s', 'longest frame, ms'], [[replay.framesPerSecond.toFixed(1), number(replay.longest)]])}
 

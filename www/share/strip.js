@@ -50,8 +50,6 @@ export function layOut(said, width, height, measure, minTop = 0) {
 /** A text as it stands in a line: a number and its sign stay together. @param {string} text */
 export const inLine = (text) => text.replace(/(\d) %/g, '$1\u00a0%');
 
-const characters = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
-
 /**
  * A text in lines that fit. It breaks at spaces, and inside a word only where that is wider than a line; what is more than
  * the lines allow is cut, and the last line says so.
@@ -89,6 +87,7 @@ export function wrap(text, width, most, measure) {
 /** As many characters as fit, one at least. @param {string} text @param {number} width @param {(text: string) => number} measure */
 function fitting(text, width, measure) {
   let head = '';
+  const characters = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
   for (const { segment } of characters.segment(text)) {
     if (head !== '' && measure(head + segment) > width) break;
     head += segment;
