@@ -17,7 +17,7 @@ import chdb
 import polars
 
 manual = (pathlib.Path(__file__).parent / "../../docs/any-size.md").resolve().read_text()
-blocks = re.findall(r"^```(\w+)\n(.*?)^```$", manual, re.MULTILINE | re.DOTALL)
+(_, group_by_key), *blocks = re.findall(r"^```(\w+)\n(.*?)^```$", manual, re.MULTILINE | re.DOTALL)
 os.environ["PATH"] = os.pathsep.join([str(pathlib.Path(sys.argv[1]).resolve()), str(pathlib.Path(sys.executable).parent), os.environ["PATH"]])
 os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
 
@@ -31,6 +31,10 @@ table = "key,count\n" + "".join(f'"{key.hex()}",1\n' for key in keys)
 report = json.loads(subprocess.run(command, input=table.encode(), stdout=subprocess.PIPE, check=True).stdout)
 expected = {(row["a"], row["b"]): int(row["weight"]) for row in report["alignment"]["rows"]}
 assert sum(expected.values()) == len(keys), sum(expected.values())
+
+# The first command passes on keys with their counts, and writes no table of pairs.
+grouped = json.loads(subprocess.run(["sh", "-c", f"{group_by_key.strip()} --json"], stdout=subprocess.PIPE, check=True).stdout)
+assert (grouped["keys"]["rows"][0]["key"], grouped["keys"]["rows"][0]["weight"]) == ("hot", 10_000)
 
 ran = 0
 for language, text in blocks:

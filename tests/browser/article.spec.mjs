@@ -119,7 +119,7 @@ test("the wheel scrolls the article, over the chart and over a field that has th
   expect(await touch(".scrub span")).toBe("pan-y");
 });
 
-test("attributes, properties and events", { tag: "@full" }, async ({ page }) => {
+test("attributes, properties and events", { tag: "@full" }, async ({ page, problems }) => {
   await page.setViewportSize({ width: 640, height: 900 });
   await article(page, {
     figure: `<script>
@@ -161,6 +161,8 @@ test("attributes, properties and events", { tag: "@full" }, async ({ page }) => 
   expect(heard[5][1]).toEqual({ pick: null, key: null, text: "" });
   await element.evaluate((element) => { element.controls = "odd"; element.full = "javascript:alert(1)"; });
   expect(await read(["controls", "full"])).toEqual({ controls: "basic", full: null });
+  await expect.poll(() => problems).toEqual([expect.stringContaining('controls="odd" cannot show odd')]);
+  problems.splice(0);
 });
 
 test("steps that there are none of are said, and nothing else happens", { tag: "@full" }, async ({ page }) => {

@@ -26,16 +26,16 @@ const ROWS = 40;
 const ofPage = (page) => page.locator("co-partition").evaluate((element, most) => {
   const root = element.shadowRoot;
   // A field in a sentence counts as its value.
-  const written = (node) => node.selectedOptions?.[0].text ?? node.value ?? node.data ?? [...node.childNodes].map(written).join("");
+  const written = (node) => node.selectedOptions?.[0].text ?? (node.value || node.data) ?? [...node.childNodes].map(written).join("");
   const text = (node) => (node?.textContent ?? node ?? "").replace(/\s+/g, " ").trim();
   const side = [...root.querySelectorAll(".side > :has(table)")].find((one) => !one.hidden);
-  const cells = (row) => [...row.children].map((cell) => [cell.dataset.col, text(cell)]);
+  const cells = (row) => [...(row?.children ?? [])].map((cell) => [cell.dataset.col, text(cell)]);
   return {
     lead: text(root.querySelector(".says strong")),
     reason: text([...root.querySelectorAll(".says strong + span, .assumed:not([hidden])")].map(written).join(" ")),
-    caption: text(side.querySelector("caption span")),
-    heads: cells(side.querySelector("thead tr:last-child")),
-    rows: [...side.querySelector("tbody").children].slice(0, most).map(cells),
+    caption: text(side?.querySelector("caption span")),
+    heads: cells(side?.querySelector("thead tr:last-child")),
+    rows: [...(side?.querySelector("tbody").children ?? [])].slice(0, most).map(cells),
   };
 }, ROWS);
 
@@ -44,15 +44,16 @@ const ofFigure = (page, html) => page.evaluate(([html, most]) => {
   const figure = new DOMParser().parseFromString(html, "text/xml").documentElement;
   if (figure.querySelector("parsererror")) throw new Error(`${figure.textContent}\n${html}`);
   const text = (node) => (node?.textContent ?? "").replace(/\s+/g, " ").trim();
-  const cells = (row) => [...row.children].map((cell) => [cell.getAttribute("data-col"), text(cell)]);
+  const cells = (row) => [...(row?.children ?? [])].map((cell) => [cell.getAttribute("data-col"), text(cell)]);
   const [lead, reason] = figure.querySelectorAll("figcaption p");
   return {
     lead: text(lead),
-    reason: text(reason),
+    // The page says this in the label above its answer.
+    reason: text(reason).replace(" This is example output.", ""),
     // Behind it stands in brackets what it is of.
     caption: text(figure.querySelector("caption")).slice(0, -text(figure.querySelector("caption small")).length).trim(),
     heads: cells(figure.querySelector("thead tr")),
-    rows: [...figure.querySelector("tbody").children].slice(0, most).map(cells),
+    rows: [...(figure.querySelector("tbody")?.children ?? [])].slice(0, most).map(cells),
   };
 }, [html, ROWS]);
 

@@ -77,9 +77,12 @@ fn every_kind_of_key_round_trips() {
     let cluster = Cluster::start();
     for topic in ["text", "json", "null", "long", "avro"] {
         let (mut records, mut expected) = (Vec::new(), BTreeMap::new());
-        for key in (0..200).map(|n| key(topic, n)) {
+        for n in 0..200 {
+            let key = key(topic, n);
             records.extend([key.as_deref().unwrap_or_default(), b"\xfdvalue\xfe"].concat());
-            *expected.entry(key.as_deref().map(label)).or_insert(0.0) += 1.0;
+            // Keys of eight binary bytes are read as longs.
+            let shown = if topic == "long" { Some(n.to_string()) } else { key.as_deref().map(label) };
+            *expected.entry(shown).or_insert(0.0) += 1.0;
         }
         cluster.kcat(&["-P", "-t", topic, "-Z", "-K", r"\xfd", "-D", r"\xfe"], &records);
         let dump = cluster.kcat(&["-C", "-t", topic, "-e", "-f", FORMAT], b"");
