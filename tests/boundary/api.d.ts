@@ -1,11 +1,82 @@
 /* tslint:disable */
 /* eslint-disable */
 /**
- * A Redis key, split around the part that is hashed, with its slot and master. Each part is a [`label()`].
+ * A *pair*: the Redis keys built from one input key, such as `market:BBCA` and `notif:BBCA`, with their slots and masters.
+ */
+export interface RedisRow {
+    /**
+     * The input key's zero-based index in [`Scenario::rows`].
+     */
+    id: number;
+    /**
+     * The input key before a pattern is applied, [escaped for display](label()): `BBCA` for `market:BBCA`.
+     */
+    key: string;
+    /**
+     * The Redis keys, one per pattern: those of topics A and B, then any others.
+     */
+    keys: RedisKey[];
+    /**
+     * The slot of each of `keys` if [`Redis::tags`] were toggled: with hash tags if they are off, and without if they are on.
+     */
+    otherSlots: number[];
+    /**
+     * Each of `keys` if [`Redis::tags`] were toggled, escaped for display: `market:{BBCA}` for `market:BBCA`, or the reverse.
+     */
+    otherKeys: string[];
+    /**
+     * The zero-based index of the master that owns the first of `other_slots`; `None` if the slot is unassigned.
+     */
+    otherMaster: number | null;
+    /**
+     * Whether all keys are in one slot, so that one command can use them.
+     *
+     */
+    together: boolean;
+    /**
+     * Whether all keys are on one master, regardless of their slots.
+     */
+    oneMaster: boolean;
+}
+
+/**
+ * A Redis Cluster master, as the output of `redis-cli --cluster info`, `INFO keyspace` or `CLUSTER NODES` describes it.
+ */
+export interface ObservedMaster {
+    /**
+     * `host:port`, or `#1`, `#2`, … for a node whose address is unknown.
+     */
+    address: string;
+    /**
+     * The number of keys stored on this master; `None` if the output does not have it.
+     */
+    keys: number | null;
+    /**
+     * The number of hash slots that this master owns, of 16,384; `None` if the output does not have it.
+     */
+    slots: number | null;
+}
+
+/**
+ * A Redis client library or server version in [`Choices`]: its id and its display name.
+ */
+export interface Named {
+    /**
+     * The value of the link field `redis.client` or `redis.server`, such as `ioredis` or `redis-7.0`.
+     */
+    id: string;
+    /**
+     * The name to show to users. It is not translated.
+     */
+    name: string;
+}
+
+/**
+ * A Redis key, split around the part that is hashed, with its slot and master. Each part is [escaped for display](label()).
  */
 export interface RedisKey {
     /**
-     * The text before the hashed part.
+     * The text up to and including the `{` of the hash tag; empty without a hash tag.
      */
     before: string;
     /**
@@ -13,7 +84,7 @@ export interface RedisKey {
      */
     hashed: string;
     /**
-     * The text after the hashed part.
+     * The text from the `}` of the hash tag on; empty without a hash tag.
      */
     after: string;
     /**
@@ -31,7 +102,7 @@ export interface RedisKey {
  */
 export interface MasterRow {
     /**
-     * The master's zero-based index.
+     * The master's zero-based index in [`Cluster::masters`] and in [`RedisReport::masters`].
      */
     master: number;
     /**
@@ -47,15 +118,16 @@ export interface MasterRow {
      */
     slots: number;
     /**
-     * The number of Redis keys on it. Each key of the scenario gives one Redis key per pattern.
+     * The number of Redis keys on it. Each distinct input key gives one Redis key per key pattern.
      */
     keys: number;
     /**
-     * Its share of the load. Every Redis key of a pair has the weight of the pair's key.
+     * Its share of the traffic of all Redis keys, 0 to 1; `None` if there is no traffic.
      */
     share: number | null;
     /**
-     * Its load: the total weight of its Redis keys.
+     * Its traffic in the input's unit, such as requests or bytes. Each Redis key counts with the full traffic of the input key it is built
+     * from.
      */
     weight: number;
 }
@@ -66,27 +138,80 @@ export interface MasterRow {
 export type Block = { text: Text } | { list: Text[] } | { code: string } | { bars: ShareBar[] };
 
 /**
+ * A choice of key columns and salt, and the skew that topics A and B would have with it.
+ *
+ * A salt appends a bucket number to a key, to spread it over several partitions. The rows are in
+ * [`LoadReport::choices`](super::LoadReport::choices).
+ */
+export interface ChoiceRow {
+    /**
+     * The names of the input columns whose values form the record key.
+     */
+    key: string[];
+    /**
+     * The number of buckets that a salted key is split into; 0 for no salt.
+     */
+    salt: number;
+    /**
+     * Which keys are salted: `all`, or `hot` for those with more than the mean load of a partition. It is `all` without a salt.
+     */
+    salted: string;
+    /**
+     * The topics that currently use this key: `a`, `b`, `both`, or empty for neither.
+     */
+    now: string;
+    /**
+     * The number of distinct non-null keys in topic A with this choice. Each salt bucket counts as a key.
+     */
+    keys: number;
+    /**
+     * The load of topic A's busiest partition divided by the mean load, without null keys; `None` if no load has a fixed partition.
+     */
+    ratioA: number | null;
+    /**
+     * Like [`ratio_a`](Self::ratio_a), for topic B.
+     */
+    ratioB: number | null;
+    /**
+     * The busiest partition's share of topic A's load, 0 to 1, without null keys; `None` if no load has a fixed partition.
+     */
+    busiestA: number | null;
+    /**
+     * Like [`busiest_a`](Self::busiest_a), for topic B.
+     */
+    busiestB: number | null;
+    /**
+     * The skew of topic A with this choice. Unlike `ratio_a` and `busiest_a`, it includes null keys that all go to one partition.
+     */
+    a: Skew;
+    /**
+     * Like [`a`](Self::a), for topic B.
+     */
+    b: Skew;
+}
+
+/**
  * A column of a [`SaidTable`].
  */
 export interface SaidColumn {
     /**
-     * The column's stable id.
+     * The column's id, which is the same in every language, such as `key`, or `a` for topic A's column.
      */
     id: string;
     /**
-     * The header text.
+     * The localized header text, or the name of the column's topic.
      */
     head: string;
     /**
-     * A topic's letter, `A` or `B`, to display instead of the header.
+     * The letter of the column's topic, `A` or `B`, to display instead of the header; `None` to display `head`.
      */
     badge: string | null;
     /**
-     * A header that spans this column and the adjacent columns with the same group.
+     * A header that spans this column and the adjacent columns with the same group; `None` if there is none.
      */
     group: string | null;
     /**
-     * Whether the column is numeric.
+     * Whether the column is numeric, and so is best aligned to the right. Its cells are still formatted text.
      */
     isNumber: boolean;
 }
@@ -99,23 +224,23 @@ export interface SaidColumn {
  */
 export interface Word {
     /**
-     * The text before the hashed part.
+     * The text of a key up to and including the `{` of its hash tag, or the whole of an argument that is not a key.
      */
     before: string;
     /**
-     * The hashed part: the hash tag, or else the whole key.
+     * The hashed part of a key: the content of the hash tag, or else the whole key. Empty if the argument is not a key.
      */
     hashed: string;
     /**
-     * The text after the hashed part.
+     * The text of a key from the `}` of its hash tag on; empty without a hash tag.
      */
     after: string;
     /**
-     * The key's hash slot; `None` if the argument is not a key.
+     * The key's hash slot, 0 to 16383; `None` if the argument is not a key.
      */
     slot: number | null;
     /**
-     * The index of the master that owns the slot, from 0.
+     * The index of the master that owns the key's slot, from 0; `None` if the argument is not a key, or the slot is unassigned.
      */
     master: number | null;
     /**
@@ -130,15 +255,15 @@ export interface Word {
  */
 export interface MemberRow {
     /**
-     * The consumer's number.
+     * The consumer's number, from 0. It stays the same when other consumers join or leave.
      */
     member: number;
     /**
-     * Its partitions of topic A.
+     * The partitions of topic A that are assigned to it, in ascending order.
      */
     a: number[];
     /**
-     * Its partitions of topic B.
+     * The partitions of topic B that are assigned to it, in ascending order; empty with one topic.
      */
     b: number[];
     /**
@@ -146,15 +271,15 @@ export interface MemberRow {
      */
     partitions: number;
     /**
-     * The consumer's load: the total weight of its partitions.
+     * The consumer's load: the traffic ([weight](super::KeyRow::weight)) of its partitions in all topics.
      */
     weight: number;
     /**
-     * Its share of the group's load.
+     * Its share of the group's load, 0 to 1; `None` if the group has no load.
      */
     share: number | null;
     /**
-     * How many partition numbers it is assigned in both topics.
+     * How many partition numbers it is assigned in both topics: those that are in both `a` and `b`.
      */
     together: number;
     /**
@@ -166,65 +291,38 @@ export interface MemberRow {
      */
     key: string | null;
     /**
-     * That key's load on this consumer, as a share of the group's load.
+     * The load of `key` on this consumer, as a share of the whole group's load, 0 to 1; `None` if `key` is.
      */
     keyShare: number | null;
 }
 
 /**
- * A hash slot and its load.
+ * A headline: the result of a [panel](crate::scenario::Panel) and its explanation. Returned by [`Voice::sentence`].
+ *
  */
-export interface SlotRow {
+export interface Sentence {
     /**
-     * The slot, 0 to 16383.
+     * A sentence with the partition counts and other settings that the result depends on, as editable pieces such as [`Piece::Count`];
+     * empty if the headline itself has them, or with more than two topics.
+     *
+     * In the user's [own scenario](Settings::is_own) it has every value that can be [missing](Report::missing), and completes a `lead`
+     * that has no full stop.
      */
-    slot: number;
+    counts: Text;
     /**
-     * The zero-based index of its master; `None` if the slot is unassigned.
+     * The result, such as "Only 1 of 10 keys has matching partitions."
      */
-    master: number | null;
+    lead: Text;
     /**
-     * The number of Redis keys in the slot.
+     * The explanation, such as "A join misses 96% of the traffic."; may be empty. If a key is [pinned](Settings::pin) (selected), it
+     * describes that key instead.
      */
-    keys: number;
-    /**
-     * The slot's share of the load.
-     */
-    share: number | null;
-    /**
-     * The [`label()`] of the slot's heaviest key, before a pattern is applied: `BBCA` for `market:BBCA`.
-     */
-    key: string;
+    rest: Text;
 }
 
 /**
- * A hash tag and its load.
- */
-export interface HotTag {
-    /**
-     * The tag with its braces.
-     */
-    tag: string;
-    /**
-     * Its slot.
-     */
-    slot: number;
-    /**
-     * The zero-based index of the slot's master; `None` if the slot is unassigned.
-     */
-    master: number | null;
-    /**
-     * The number of keys with this tag.
-     */
-    keys: number;
-    /**
-     * Those keys' share of the load.
-     */
-    share: number | null;
-}
-
-/**
- * A histogram of observed records over time, in at most 60 intervals of equal length.
+ * A histogram of a topic's observed records over time, in at most 60 intervals of equal length. It shows when each of several identified
+ * producers was active.
  *
  */
 export interface Course {
@@ -237,13 +335,15 @@ export interface Course {
      */
     step: number;
     /**
-     * The intervals, in chronological order.
+     * The intervals, in chronological order and without gaps: the one at index `i` starts at `from + i * step`.
      */
     slices: Slice[];
 }
 
 /**
  * A key whose partition would distinguish the remaining candidate producers.
+ *
+ * Find or produce a record with this key, and look up its partition in [`places`](Self::places).
  *
  */
 export interface Telling {
@@ -256,7 +356,7 @@ export interface Telling {
      */
     isThere: boolean;
     /**
-     * The key's possible partitions, each with the clients that compute it.
+     * The key's possible partitions, at least two, each with the clients that compute it.
      */
     places: TellingPlace[];
 }
@@ -270,11 +370,11 @@ export interface KeyRow {
      */
     id: number;
     /**
-     * The key's [`label()`]; `None` for the null key.
+     * The key as its [`label()`]; `None` for the null key, and for [record counts](Keys::counted) without a key.
      */
     key: string | null;
     /**
-     * The label of the row's key in topic B, if the topics are keyed differently and that key is not null.
+     * The [`label()`] of the key in topic B, if the topics have different key columns or salts; otherwise, or if that key is null, `None`.
      */
     keyB: string | null;
     /**
@@ -282,22 +382,22 @@ export interface KeyRow {
      */
     weight: number;
     /**
-     * Its share of [`Keys::weight`]; `None` for the null key and skipped keys.
+     * Its share of the traffic of all keys ([`Keys::weight`]), 0 to 1; `None` for the null key, for skipped keys and without traffic.
      */
     share: number | null;
     /**
-     * Its partition in topic A; `None` if it has no fixed partition.
+     * Its partition in topic A, from 0; `None` if it has no fixed partition, in which case [`way_a`](Self::way_a) says why.
      */
     a: number | null;
     /**
-     * Its partition in topic B; `None` if it has no fixed partition.
+     * Its partition in topic B, from 0; `None` if it has no fixed partition, in which case [`way_b`](Self::way_b) says why.
      */
     b: number | null;
     /**
      * How topic A's client places the key, as the id of a [`Placement`](crate::partitioner::Placement).
      *
      * `at` means a fixed partition. The others are `random`, `sticky`, `round-robin`, `refused`, `not-text`, `not-computed`, and
-     * `left-out` for a skipped key.
+     * `left-out` for a key that the key format of topic A or B rejects.
      *
      */
     wayA: string;
@@ -306,7 +406,9 @@ export interface KeyRow {
      */
     wayB: string;
     /**
-     * The number of the consumer that reads the key in topic A; `None` without a fixed partition or consumer, and for the null key.
+     * The [number](super::MemberRow::member) of the consumer that reads the key in topic A.
+     *
+     * `None` without a fixed partition, for the null key, for a share group, and while the group size is not set.
      */
     memberA: number | null;
     /**
@@ -314,49 +416,53 @@ export interface KeyRow {
      */
     memberB: number | null;
     /**
-     * Whether the key's partitions match; `None` with one topic, for the null key, or if either partition is not fixed.
+     * Whether the key has the same partition number in topics A and B; `None` with one topic, for the null key, or if either partition is
+     * not fixed.
      *
      */
     linesUp: boolean | null;
     /**
-     * A colour index by the key's rank, 0 to 4; `None` unless it is one of the heaviest keys.
+     * The index of the key's colour in charts: its rank by traffic, 0 to 4. `None` for all other keys, and if [`Keys::by_row`] is true.
+     *
+     * The buckets of a salted key have the colour of the unsalted key.
      *
      */
     hue: number | null;
 }
 
 /**
- * A labelled bar that shows a share.
+ * A labelled bar in [`Block::Bars`], such as a key's share of a topic's traffic.
  */
 export interface ShareBar {
     /**
-     * The bar's label.
+     * What the bar measures: a localized label, or a key.
      */
     label: Text;
     /**
-     * The share, 0 to 1.
+     * The bar's length as a fraction from 0 to 1; 0 if the share is undefined.
      */
     share: number;
     /**
-     * The share, formatted for display.
+     * The share as a localized percentage, such as `4%`; a dash if it is undefined.
      */
     text: string;
     /**
-     * Whether the bar shows matching keys or traffic.
+     * Whether the bar shows the keys or traffic that have the same partition in both topics, and so takes the colour of a match.
      */
     linesUp: boolean;
 }
 
 /**
- * A localized [`Fix`]: its title, command and risks.
+ * A localized [`Fix`], such as increasing a partition count, or a step that collects more input: its title, command and risks.
  */
 export interface SaidFix {
     /**
-     * An id that is unique among the offered fixes, and stable while settings change.
+     * An id such as `more-partitions-a`, for [`Voice::risks`], [`Voice::preview`] and [`Voice::markdown`]. It is unique among the offered
+     * fixes, and stable while settings change.
      */
     id: string;
     /**
-     * A short imperative title.
+     * A short imperative title, such as "Increase market-updates to 8 partitions".
      */
     title: string;
     /**
@@ -368,12 +474,14 @@ export interface SaidFix {
      */
     isLine: boolean;
     /**
-     * The fix's preconditions, risks and side effects, and the checks that it leaves failing.
+     * The fix's preconditions, risks and side effects, and the checks that it leaves failing, as one paragraph; may be empty. For a fix of
+     * the load it also states the benefit.
      *
      */
     not: string;
     /**
-     * The link fields that preview the fix, as `[field, value]` with unencoded values.
+     * The [link fields](crate::scenario::link) that apply the fix to the scenario, as `[field, value]` with unencoded values. Empty if the
+     * fix changes no setting, or if its effect cannot be computed because the keys are unknown.
      *
      */
     set: [string, string][];
@@ -384,48 +492,19 @@ export interface SaidFix {
 }
 
 /**
- * A localized check and its result.
- *
- */
-export interface SaidLight {
-    /**
-     * The check's id: a [`Light::id`], or one that is specific to the panel.
-     *
-     * Redis has `hashed`, `slot`, `master` and `command`. A consumer group without a join has `work` and `even`.
-     */
-    id: string;
-    /**
-     * `on` if the check passes, `off` if it fails, or `not-needed` if the kind of join does not require it.
-     */
-    state: string;
-    /**
-     * The question that the check answers.
-     */
-    label: string;
-    /**
-     * The values compared, such as both partition counts.
-     */
-    value: string;
-    /**
-     * The explanation of the result.
-     */
-    reason: string;
-}
-
-/**
  * A localized description of a topic's producer: its client, hash function and key format.
  */
 export interface SaidTopic {
     /**
-     * The client's display name.
+     * The display name of the producer's client library or product, such as `Java`.
      */
     client: string;
     /**
-     * The partitioner's catalog id.
+     * The id of the partitioner's row in the [catalog](crate::partitioner::catalog), such as `java`; empty if the client is unknown.
      */
     row: string;
     /**
-     * The id of the hash function, or a description of the placement if keys are not hashed.
+     * The [id of the hash function](crate::hash::HashFn::id), or a localized description such as "round-robin" if keys are not hashed.
      */
     hash: string;
     /**
@@ -433,7 +512,7 @@ export interface SaidTopic {
      */
     reduction: string;
     /**
-     * The display name of the key format.
+     * The display name of the key format, which is how the producer serializes keys.
      */
     format: string;
     /**
@@ -443,15 +522,47 @@ export interface SaidTopic {
 }
 
 /**
- * A localized summary of how an input was read.
+ * A localized pass/fail check in a [`SaidVerdict`], such as whether two topics have the same partition count.
+ *
+ */
+export interface SaidLight {
+    /**
+     * The check's id:
+     *
+     * - co-partitioning: `key`, `count`, `partitioner` or `consumers`; see [`Light::id`]
+     * - a consumer group without a join: `work` (no consumer is idle) or `even` (the consumers' load is even)
+     * - Redis: `hashed`, `slot` or `master` (the keys have the same hashed part, slot or master), or `command` (every command is accepted)
+     */
+    id: string;
+    /**
+     * `on` if the check passes, `off` if it fails, or `not-needed` if the kind of join does not require it.
+     */
+    state: string;
+    /**
+     * The question that the check answers, such as "same slot?".
+     */
+    label: string;
+    /**
+     * The values compared, such as both partition counts.
+     */
+    value: string;
+    /**
+     * A short localized phrase on why the check passes, fails or is not needed, such as "equal in both topics".
+     */
+    reason: string;
+}
+
+/**
+ * A localized summary of how a file of keys was parsed: the text form of a [`Reading`].
  */
 export interface SaidReading {
     /**
-     * One line with the format, the selected columns and the row counts. Settings that the user can override are [`Piece::Choose`].
+     * One line with the format, the selected columns and the row counts, such as "psql table: key region, weight count, 2 rows". Settings
+     * that the user can override are [`Piece::Choose`].
      */
     line: Text;
     /**
-     * The question to ask if a column may hold either record counts or partitions.
+     * The question to ask if a column may hold either record counts or partitions; otherwise `None`.
      *
      * Its options are `count` and `partition`, each explained with a key from the input. Their short labels are the messages
      * `reading.count` and `reading.partition`.
@@ -460,19 +571,32 @@ export interface SaidReading {
 }
 
 /**
- * A localized table with formatted cells.
+ * A localized table with formatted cells. Returned by [`Voice::table`].
  */
 export interface SaidTable {
     /**
-     * The table's stable id.
+     * The table's stable id, which [`Voice::table`] takes:
+     *
+     * - `mapping`: each key's partitions; `topics`: the topics, grouped into co-partitioned sets; `trace`: one key's partitioning steps
+     * - `alignment`: keys per pair of partitions; `alignment-by-count`: matches by partition count of topic B
+     * - `load`: each partition's load; `load-choices`: the load with other key columns or salts; `consumers`: the partition assignment
+     * - `change`: each key's partition before and after a resize; `change-curve`: what moves, by new partition count; `change-flows`: the
+     *   moves between partitions
+     * - `plan`: traffic shares by partition count; `plan-comparison`: benefit and cost; `plan-options`: alternatives to more partitions
+     * - `lag`, `lag-partitions`: modelled lag over time and per partition; `replay`: the events of a simulated join or resize
+     * - `producer`: candidate clients; `producer-misfits`: unexplained records; `producer-change`: where the producer changed;
+     *   `producer-causes`: causes of missed joins
+     * - `redis`, `redis-keys`: each key's slot; `masters`: the masters; `redis-slots`, `redis-hot-tags`: the busiest slots and hash tags;
+     *   `redis-tags`: hash tag options; `redis-command`: each command's reply
+     * - `observed`, and `observed-2` to `observed-4`: values from the output of a cluster's tools
      */
     id: string;
     /**
-     * The caption.
+     * The localized title of the table, such as "partition of each key".
      */
     caption: Text;
     /**
-     * The columns.
+     * The column headers, from left to right.
      */
     columns: SaidColumn[];
     /**
@@ -480,7 +604,8 @@ export interface SaidTable {
      */
     rows: SaidRow[];
     /**
-     * A sentence with the number of rows not listed; empty if all are listed.
+     * A phrase with the number of omitted rows, such as "12 more"; empty if there are none. It does not count rows outside the range given
+     * to [`Voice::part_of_table`].
      */
     more: string;
 }
@@ -488,186 +613,28 @@ export interface SaidTable {
 /**
  * A matrix of the share of keys that two partitioners send to different partitions.
  *
- * Partitioners that agree on every possible key form one class. Only Kafka partitioners that hash the key are included.
+ * Partitioners that agree on every possible key form one class. Only Kafka partitioners that hash the key are included. The lists are
+ * empty if [`report_listing`](super::report_listing) skipped the comparison.
  */
 export interface Agreement {
     /**
-     * The number of keys compared: the heaviest, at most [`MAX_KEYS`].
+     * The number of keys compared: those with the most traffic, at most [`MAX_KEYS`].
      */
     keys: number;
     /**
-     * The catalog ids of the partitioners in each class. The Java client's class is first, and the others are in catalog order.
+     * The rows and columns of the matrix: for each class of compatible partitioners, their ids in the [`catalog`]. The Java client's class
+     * is first, and the others are in catalog order.
      */
     classes: string[][];
     /**
-     * For each pair of classes, the share of keys on which they disagree; `None` if there is no key that both hash.
+     * For each pair of classes, the share of keys that they send to different partitions, 0 to 1; `None` if there is no key that both
+     * hash.
      *
-     * The matrix is square and in row-major order. Entries below the diagonal use topic A's key format and partition count, and those
-     * above it use topic B's. The diagonal is 0.
+     * The entry of a pair is at `row * classes.len() + column`. Entries below the diagonal use topic A's key format and partition count,
+     * and those above it use topic B's. The diagonal is 0.
      *
      */
     elsewhere: (number | null)[];
-}
-
-/**
- * A pair: the Redis keys built from one key, with their slots and masters.
- */
-export interface RedisRow {
-    /**
-     * The key's [id](super::KeyRow::id).
-     */
-    id: number;
-    /**
-     * The key's [`label()`].
-     */
-    key: string;
-    /**
-     * The Redis keys, one per pattern: those of topics A and B, then any others.
-     */
-    keys: RedisKey[];
-    /**
-     * The slot of each Redis key with the opposite hash tag setting.
-     */
-    otherSlots: number[];
-    /**
-     * The label of each Redis key with the opposite hash tag setting.
-     */
-    otherKeys: string[];
-    /**
-     * The zero-based master of the first of `other_slots`; `None` if the slot is unassigned.
-     */
-    otherMaster: number | null;
-    /**
-     * Whether all keys are in one slot, so that one command can use them.
-     *
-     */
-    together: boolean;
-    /**
-     * Whether all keys are on one master, regardless of their slots.
-     */
-    oneMaster: boolean;
-}
-
-/**
- * A panel's headline: the result and its explanation.
- *
- */
-export interface Sentence {
-    /**
-     * The partition counts and other settings concerned, as editable pieces; empty if the headline itself has them, or with more than
-     * two topics. In the user's own scenario it has every value that can be missing, and completes a `lead` that has no full stop.
-     */
-    counts: Text;
-    /**
-     * The result.
-     */
-    lead: Text;
-    /**
-     * The explanation, which may be empty. If a key is pinned, it describes that key instead.
-     */
-    rest: Text;
-}
-
-/**
- * A partition plan. Shares are fractions of all records of the topic.
- */
-export interface PlanReport {
-    /**
-     * The id of the planned topic.
-     */
-    of: 'a' | 'b';
-    /**
-     * The topic's rate in records per second, if given.
-     */
-    rate: number | null;
-    /**
-     * The capacity of one consumer in records per second, if given.
-     */
-    capacity: number | null;
-    /**
-     * Capacity ÷ rate: the largest share that one consumer can handle.
-     */
-    capacityShare: number | null;
-    /**
-     * Rate ÷ capacity, rounded up: the consumers that an even spread needs.
-     */
-    minConsumers: number | null;
-    /**
-     * Whether the same keys keep occurring, like tenants, rather than changing, like order ids.
-     */
-    stableKeys: boolean;
-    /**
-     * The load at every candidate partition count, in ascending order.
-     */
-    byCount: PlanRow[];
-    /**
-     * The lower bound on the busiest consumer's share at any partition count: the larger of the heaviest key's share and an even share.
-     *
-     */
-    floor: number;
-    /**
-     * The heaviest key; `None` if that is the null key, or without keys.
-     */
-    heaviestKey: string | null;
-    /**
-     * The heaviest key's share, or that of its largest bucket if it is salted.
-     */
-    heaviestShare: number;
-    /**
-     * The share of records that the producer spreads evenly, such as those with a null key.
-     */
-    spreadShare: number;
-    /**
-     * The largest acceptable share: the capacity, or without one [`HOT`] times an even share.
-     */
-    limit: number;
-    /**
-     * The recommended action: `keep-count`, `increase-count`, `create-topic`, or `no-count` if no partition count is enough.
-     */
-    action: string;
-    /**
-     * The reason for the recommendation:
-     *
-     * - `best`: the smallest partition count within 5% of the best for these keys
-     * - `lucky`: the same, and over 5% better than other keys would give
-     * - `expected`: the smallest count within 5% of the best for the mean over other keys
-     * - `headroom`: at most 80% of the capacity is in use
-     * - `joined`: a joined topic has more partitions
-     * - `small-gain`: no count is enough of an improvement
-     * - `small-sample`: there are only a few keys, which occur once each
-     * - `even-spread`: no key has a known partition
-     * - `share-group`: the consumers form a share group
-     */
-    reason: string;
-    /**
-     * The recommended count. If no count is enough, the one that comes closest.
-     */
-    recommended: Outcome;
-    /**
-     * The current count; `None` for a new topic.
-     */
-    current: Outcome | null;
-    /**
-     * The count in the link field `change`, if set.
-     */
-    selected: Outcome | null;
-    /**
-     * For changing keys, the count that would be recommended for stable keys, if it is clearly better.
-     */
-    ifStable: Outcome | null;
-    /**
-     * The joined topics, which need the same partition count.
-     *
-     */
-    followers: Follower[];
-    /**
-     * The alternatives to more partitions, if a consumer exceeds 80% of its capacity or no count is enough.
-     */
-    options: PlanOption[];
-    /**
-     * The lag model at the selected count, or else the current or recommended one. Only in the `lag` panel.
-     */
-    lag: LagReport | null;
 }
 
 /**
@@ -675,11 +642,11 @@ export interface PlanReport {
  */
 export interface MoveRow {
     /**
-     * The topic, see [`TopicId::id`].
+     * The topic's [id](TopicId::id): `a`, `b`, `t3` and so on.
      */
     topic: string;
     /**
-     * The partition.
+     * The number of the partition that moved, from 0.
      */
     partition: number;
     /**
@@ -693,42 +660,61 @@ export interface MoveRow {
 }
 
 /**
- * A period of constant settings.
+ * A period of the lag simulation in which the partition count, consumers, rate, capacity and key stay the same.
  */
 export interface LagPhase {
     /**
-     * The second at which it ends.
+     * The end of the period, in seconds since the start of the simulation. It begins where the previous one ends, or at 0.
      */
     until: number;
     /**
-     * The period's settings, encoded as in the link field `lag.history`.
+     * The period's [`Phase`] as text: `partitions,consumers,rate,capacity,salt,all|hot`, then the zero-based index of each key column.
+     *
+     * An entry of the [link](crate::scenario::link) field `lag.history` is `until`, a comma and this text.
      */
     settings: string;
 }
 
 /**
+ * A pointer to another analysis of the same report, usually because it found a problem. See [`SaidVerdict::next`].
+ */
+export interface SaidNext {
+    /**
+     * The id of the [`Panel`](crate::scenario::Panel) that has the details, such as `load`.
+     */
+    panel: string;
+    /**
+     * The finding in one localized line, usually that panel's headline.
+     */
+    text: string;
+}
+
+/**
  * A possible cause of missing join results: one setting in which topic B could differ from topic A, and the share of keys then missed.
+ *
+ * It is a hypothesis, measured on generated keys. Compare it with the share of results that the real join loses.
  */
 export interface Cause {
     /**
      * How many keys the join misses, as a category:
      *
-     * - `none`, `third`, `half`, `two-thirds` or `all`
+     * - `none` or `all`
+     * - `third`, `half` or `two-thirds`: within 5 percentage points of that share
      * - `some` or `most`: another share below or above half
-     * - `chance`: all but those that match by chance
+     * - `chance`: all but those that match by chance, about one in the partition count
      * - `beyond-ascii`: only keys with non-ASCII characters
      */
     missing: string;
     /**
-     * The share of keys missed, 0 to 1. For `beyond-ascii`, it is a share of the non-ASCII keys.
+     * The share of keys missed with the first of `values`, 0 to 1. For `beyond-ascii`, it is a share of the non-ASCII keys.
      */
     share: number;
     /**
-     * The setting that differs: `client`, `format` or `count` (the partition count).
+     * The setting that differs: `client` (the partitioner), `format` (the key serializer) or `count` (the partition count).
      */
     kind: string;
     /**
-     * The values of that setting with this effect: client ids, key format ids or partition counts.
+     * Topic B's values of that setting that have this effect: ids in the [`catalog`], [key format ids](Format::id) or partition counts.
      */
     values: string[];
 }
@@ -738,11 +724,11 @@ export interface Cause {
  */
 export interface TellingPlace {
     /**
-     * The partition.
+     * The partition to which `clients` send the key.
      */
     partition: number;
     /**
-     * The client ids.
+     * The ids in the [catalog](crate::partitioner::catalog) of the candidate clients that send the key to `partition`.
      */
     clients: string[];
 }
@@ -752,31 +738,33 @@ export interface TellingPlace {
  */
 export interface Candidate {
     /**
-     * The client id. The topic's configured client is preferred if it fits equally well.
+     * The client's id in the [catalog](crate::partitioner::catalog). The topic's configured client is preferred if it fits equally well.
      */
     client: string;
     /**
-     * The id of the key format.
+     * The [id of the key format](crate::key::Format::id) with which it serializes keys.
      */
     format: string;
     /**
-     * The partition count with which it produced the records.
+     * The partition count with which it produced the records. It can differ from the configured one, as after an increase.
      */
     partitions: number;
     /**
-     * The number of records in the partition that this candidate computes.
+     * How many of the [`Found::observed`] records are in the partition that this candidate computes for their key.
      */
     explained: number;
     /**
-     * Its share of the records that exactly one certain candidate explains; `None` unless it is one of several certain candidates.
+     * Its share of the records that only one `certain` candidate explains, 0 to 1; `None` unless it is one of several certain candidates.
      */
     share: number | null;
     /**
-     * Whether the probability of such a fit by chance, over all tested combinations, is below 1 in 1,000.
+     * Whether it is identified as a producer: the probability of such a fit by chance, over all tested combinations, is below 1 in 1,000.
+     * If false, it is listed only for comparison.
      */
     certain: boolean;
     /**
-     * Whether its partitioner, key format and partition count agree with those of the other topic.
+     * Whether its partitioner, key format and partition count agree with those of the other topic of the pair A and B; false with one
+     * topic.
      */
     asOther: boolean;
     /**
@@ -784,130 +772,14 @@ export interface Candidate {
      */
     alike: string[];
     /**
-     * Its first record after it replaced another producer; `None` if it replaced none.
+     * The position of its first record after it replaced another producer; `None` if it replaced none. A replacement is detected only
+     * between exactly two `certain` candidates.
      */
     from: Moment | null;
     /**
-     * Its last record before another producer replaced it; `None` if none did.
+     * The position of its last record before another producer replaced it; `None` if no replacement was detected.
      */
     to: Moment | null;
-}
-
-/**
- * A problem that another panel found.
- */
-export interface SaidNext {
-    /**
-     * That panel's id.
-     */
-    panel: string;
-    /**
-     * That panel's headline.
-     */
-    text: string;
-}
-
-/**
- * A replayed row of a join: where its value is stored, and whether its lookup finds it.
- */
-export interface Lookup {
-    /**
-     * The row's [id](crate::report::KeyRow::id); `None` if it is not in the data.
-     */
-    id: number | null;
-    /**
-     * The [label](label()) of the value's key, in topic A; `None` for a null key.
-     */
-    key: string | null;
-    /**
-     * The label of the key that is looked up, in topic B; `None` for a null key.
-     */
-    keyB: string | null;
-    /**
-     * The value's partition; `None` if it is not fixed. The events then have one possible partition.
-     */
-    a: number | null;
-    /**
-     * The lookup's partition; `None` if it is not fixed.
-     */
-    b: number | null;
-    /**
-     * The number of the consumer that reads partition `a`.
-     */
-    consumerA: number | null;
-    /**
-     * The number of the consumer that reads partition `b`.
-     */
-    consumerB: number | null;
-    /**
-     * The sample value that is stored; `None` if it has no key.
-     */
-    value: number | null;
-    /**
-     * The value that the lookup returns; `None` for `null`. If the topics are keyed differently, it can be another row's.
-     */
-    found: number | null;
-    /**
-     * Whether the lookup returns `value`. That takes the same store and the same key bytes.
-     */
-    hit: boolean;
-    /**
-     * Why the lookup misses; `None` for a hit.
-     */
-    cause: MissCause | null;
-    /**
-     * Whether the link pins this row.
-     */
-    isPinned: boolean;
-}
-
-/**
- * A resize of a topic with a backlog, as it affects the order of one key's records.
- *
- * The key has three records: versions 1 and 2 are sent before the resize, and version 3 after it. The consumers read one record from every
- * partition per turn and write to one shared store. That is one possible order, not a prediction.
- */
-export interface Resize {
-    /**
-     * The rollout that the events follow.
-     */
-    rollout: Rollout;
-    /**
-     * The [label](label()) of the followed key: the pinned one, or else the heaviest that ends up stale, or the heaviest that moves.
-     */
-    key: string;
-    /**
-     * The key's partition before and after the resize.
-     */
-    partitions: [number, number];
-    /**
-     * The number of unread records in all partitions.
-     */
-    backlog: number;
-    /**
-     * The number of unread records in each old partition. Unless it is observed, the backlog is divided like the traffic.
-     */
-    lag: number[];
-    /**
-     * Whether `lag` comes from a pasted group description.
-     */
-    isObserved: boolean;
-    /**
-     * The result of each rollout, in the order of [`Rollout::ALL`].
-     */
-    orders: ReadOrder[];
-    /**
-     * The seconds until the lag is zero while producers pause; `None` without a consumer capacity.
-     */
-    drainSeconds: number | null;
-    /**
-     * The same while producers keep sending; `None` without a rate and a capacity, or if a consumer would never catch up.
-     */
-    catchUpSeconds: number | null;
-    /**
-     * Whether the rate exceeds or equals a consumer's capacity.
-     */
-    isOverloaded: boolean;
 }
 
 /**
@@ -915,11 +787,17 @@ export interface Resize {
  */
 export interface SaidRow {
     /**
-     * The id of the [`Pick`] that selects this row, if any.
+     * The key, partition or other chart element that the row describes, as an id for [`Pick::from_id`], such as `key:3`; `None` if there
+     * is none.
      */
     pick: string | null;
     /**
-     * How the row is highlighted: `now`, `busiest`, `parts`, `refused`, `runs`, or empty for no highlight.
+     * Why the row is highlighted; empty if it is not.
+     *
+     * - `now`: the row to look at first, usually the current setting or step
+     * - `busiest`: the busiest or a hot partition, consumer or the like
+     * - `parts`: the partitioning step at which the two topics diverge
+     * - `runs`, `refused`: a Redis command that is accepted, or that fails
      */
     mark: string;
     /**
@@ -929,125 +807,74 @@ export interface SaidRow {
 }
 
 /**
- * A scenario's settings as plain, serializable values.
+ * A simulation of a few records, step by step: a join of topics A and B, or a resize (an increase of a topic's partition count).
+ *
+ * It is [`Report::records`](super::Report::records), and its settings are in [`Replay`](crate::scenario::replay::Replay).
+ *
  */
-export interface Settings {
+export interface RecordsReport {
     /**
-     * The first topic.
+     * Whether a join or a resize is replayed.
      */
-    a: TopicSettings;
+    story: Story;
     /**
-     * The second topic.
-     */
-    b: TopicSettings;
-    /**
-     * The number of topics.
-     */
-    topics: number;
-    /**
-     * Whether the scenario is the user's own (`origin=own`) rather than an example or derived from one.
-     */
-    isOwn: boolean;
-    /**
-     * The link fields whose values are left over from an example.
-     */
-    assumed: string[];
-    /**
-     * Whether the keys are the default ones, a preset's, or generated.
-     */
-    exampleKeys: boolean;
-    /**
-     * Whether Redis keys are hashed as typed.
-     */
-    literalKeys: boolean;
-    /**
-     * The names of the data's columns. A plain list of keys has one column, whose name is empty.
-     */
-    columns: string[];
-    /**
-     * The generated workload: `orders`, `ticks` or `uniform`; empty if the data was given.
-     */
-    workload: string;
-    /**
-     * The number of events to generate.
-     */
-    events: number;
-    /**
-     * The seed of the generated workload.
-     */
-    seed: number;
-    /**
-     * The Zipf exponent of the `ticks` workload.
-     */
-    zipf: number;
-    /**
-     * The number of distinct keys in the `uniform` workload.
-     */
-    uniformKeys: number;
-    /**
-     * The kind of [`Join`](crate::scenario::Join): `keyed`, `global`, `foreign-key` or `none`.
-     */
-    join: string;
-    /**
-     * The id of the group's assignor; `share` for a share group.
-     */
-    assignor: string;
-    /**
-     * The group's membership changes in link syntax, such as `join;leave:1`.
-     */
-    steps: string;
-    /**
-     * The number of `steps` applied.
+     * The current position, from 0 to `steps`: the events up to and including this step have happened.
+     *
+     * See [`Replay::step`](crate::scenario::replay::Replay::step) for the default.
      */
     step: number;
     /**
-     * The number of Redis masters, unless `layout` overrides it.
+     * The number of steps, which is the [`Event::step`] of the last event; 0 without events.
      */
-    masters: number;
+    steps: number;
     /**
-     * The explicit cluster topology in link syntax; empty if there is none.
+     * The [link](crate::scenario::link) fields that keep the current step and key while other settings change, such as `records.step=3`.
+     *
+     * Empty if nothing is replayed.
      */
-    layout: string;
+    place: string;
     /**
-     * Whether hash tags are on.
+     * The events in order. Empty if nothing can be replayed; [`Report::answer`](super::Report::answer) then says why.
      */
-    tags: boolean;
+    events: Event[];
     /**
-     * The pattern of the Redis keys for topic A's keys.
+     * Whether [`View::pin`](crate::scenario::View::pin) can name a key that is not in the input, which is then replayed too.
+     *
+     * `false` if the topics are keyed differently, or all keys are salted.
      */
-    patternA: string;
+    acceptsKey: boolean;
     /**
-     * The pattern of the Redis keys for topic B's keys; empty for literal keys.
+     * The key in [`View::pin`](crate::scenario::View::pin), escaped for display, if it cannot be replayed because it is rejected or has no
+     * fixed partition.
      */
-    patternB: string;
+    rejectedKey: string | null;
     /**
-     * The first and last Redis slot shown.
+     * The kind of state store in which the join keeps topic A's values and looks keys up.
      */
-    slots: [number, number];
+    lookup: Store;
     /**
-     * The additional Redis key patterns, joined with `;`.
+     * The share of all of topic B's traffic that the join misses, for each kind of store; `None` unless a join is replayed.
      */
-    morePatterns: string;
+    missShare: MissShare | null;
     /**
-     * The open panel's id.
+     * The replayed keys of a join in lookup order; empty unless a join is replayed.
+     *
+     * They are the keys with the most traffic, a record with a null key if topic B has any, and the key in
+     * [`View::pin`](crate::scenario::View::pin). See [`MAX_KEYS`].
      */
-    panel: string;
+    lookups: Lookup[];
     /**
-     * What charts measure: `traffic` or `keys`.
+     * The topic whose partition count a resize changes: `a` or `b`.
      */
-    by: string;
+    of: 'a' | 'b';
     /**
-     * The language's id; `None` for the user's preferred language.
+     * The partition count of topic `of`, as `[before, after]` the resize.
      */
-    lang: string | null;
+    counts: [number, number];
     /**
-     * The theme's id.
+     * The backlog, and the order in which one key's records are read; `None` unless a resize is replayed.
      */
-    theme: string;
-    /**
-     * The pinned key's [id](super::KeyRow::id); `None` if no key is pinned.
-     */
-    pin: number | null;
+    resize: Resize | null;
 }
 
 /**
@@ -1059,22 +886,229 @@ export interface Settings {
 export type Piece = string | { key: string; on: boolean } | { none: string } | { before: string; hashed: string; after: string; blamed: boolean } | { count: string; text: string } | { choose: string; text: string } | { way: string; text: string; title: string } | { topic: string; text: string } | { on: string } | { code: string } | { link: string; text: string } | { set: [string, string][]; text: string; title: string };
 
 /**
- * A statistic shown below a chart, with its label.
+ * A statistic about the load on partitions or consumers, formatted and labelled. Returned by [`Voice::measures`].
  *
  */
 export interface SaidMeasure {
     /**
      * The statistic's stable id.
+     *
+     * In the Load panel, per topic:
+     *
+     * - `verdict`: whether the load is even, in words
+     * - `ratio`: the busiest partition's load divided by the mean
+     * - `busiest`: that partition's share and number
+     * - `idle`, `keys`: the numbers of empty partitions and of distinct keys
+     * - `deviation`, `chance`: the coefficient of variation of the load, and the one expected for keys of equal weight
+     * - `gini`: the Gini coefficient of the load
+     *
+     * In the Consumers panel:
+     *
+     * - `numbers`: how many partition numbers are assigned to the same consumer in both topics
+     * - `keys`, `traffic`: the share of keys and of traffic that one consumer reads in both topics
+     * - `ratio`: the busiest consumer's load divided by the mean
+     * - `idle`: the number of idle consumers
      */
     id: string;
     /**
-     * The localized label.
+     * The statistic's localized name, such as "empty partitions".
      */
     label: string;
     /**
-     * The formatted values: one for each of topics A and B, or a single one.
+     * The formatted values, such as `2 of 8`. The Load panel has topic A's, then topic B's if there is one; the Consumers panel has one.
      */
     values: string[];
+}
+
+/**
+ * A suggested change to topics, producers, consumers or Redis keys, with its preconditions, risks and measured effect.
+ *
+ * It has been verified on a copy of the scenario. Fixes for co-partitioning are in [`Verdict::fixes`](super::Verdict::fixes), and all
+ * others in [`Report::panel_fixes`](super::Report::panel_fixes).
+ */
+export interface Fix {
+    /**
+     * The kind of fix. For co-partitioning:
+     *
+     * - `more-partitions`: add partitions to a topic; also offered for skew
+     * - `new-topic`: replace a topic with one that has fewer partitions
+     * - `repartition`: repartition a topic in Kafka Streams
+     * - `client`: change the partitioner of one topic's producer
+     * - `both-clients`: set the producers of both topics to partitioners that agree with Java's default
+     * - `ascii`: like `client`, but the partitions match for ASCII keys only
+     * - `column`: key a topic by the other topic's key column
+     * - `format`: serialize a topic's keys as the other topic does
+     * - `assignor`: change the consumer group's assignor
+     *
+     * For skew and capacity:
+     *
+     * - `key`: use other key columns
+     * - `salt`: append a bucket number to keys, to spread each over several partitions
+     * - `rollout`: change the partition count of a topic in use, and of the topics joined with it
+     * - `create-topic`: create the planned topic
+     * - `salt-all`, `consumers`, `dedicated`: see [`PlanOption::id`](super::plan::PlanOption::id)
+     *
+     * For Redis:
+     *
+     * - `tags`: add hash tags to the keys
+     * - `split`: send one command per slot
+     * - `bullmq`: put a hash tag in the key prefix of a `BullMQ` queue
+     */
+    id: string;
+    /**
+     * The topic that the fix is for, `a` or `b`; empty for a fix of the consumer group or of Redis. `edits` may change other topics too.
+     */
+    side: string;
+    /**
+     * The partition count after the fix; `None` if the fix sets none.
+     */
+    partitions: number | null;
+    /**
+     * The [catalog](crate::partitioner::catalog) id of the producer's new client and partitioner. The catalog has its setting.
+     *
+     * `None` unless `id` is `client`, `both-clients` or `ascii`.
+     */
+    client: string | null;
+    /**
+     * The id of the new key format (serializer); `None` unless `id` is `format`. [`Format::line`](crate::key::Format::line) has its
+     * setting.
+     */
+    format: string | null;
+    /**
+     * The id of the new assignor; `None` unless `id` is `assignor`. The [catalog](crate::assignor::catalog) has its setting.
+     */
+    assignor: string | null;
+    /**
+     * For an `assignor` fix, the id of the client library that the consumers are assumed to use, which is that of a producer.
+     *
+     * `None` for other fixes, and if no such assumption is made.
+     */
+    library: string | null;
+    /**
+     * The text to run or paste: shell commands for `localhost`, one per line, ksqlDB statements, Redis commands or client code.
+     *
+     * Empty if there is none, as when the fix only changes `client`, `format` or `assignor`.
+     */
+    command: string;
+    /**
+     * The [co-partitioning checks](super::Light::id) that fail both before and after the fix: any of `key`, `count` and `partitioner`.
+     *
+     * An `ascii` fix does not list `partitioner`.
+     */
+    leaves: string[];
+    /**
+     * Display order: lower is safer. Ranks need not be consecutive or distinct.
+     */
+    rank: number;
+    /**
+     * The scenario settings that the fix changes, as `[name, value]` of [link](crate::scenario::link) fields, such as `["a", "8"]`.
+     *
+     * Values are not percent-encoded, and a newline separates key columns. Empty for `dedicated`, which a scenario cannot express.
+     */
+    edits: [string, string][];
+    /**
+     * The ids of its preconditions; empty if there are none.
+     *
+     * - `drained`: producers are stopped and the lag is zero
+     * - `joined-count`: the partition count is higher than requested, because a joined topic cannot shrink
+     * - `both-clients`: the other topic's producer changes too
+     * - `ksql-stream`: a ksqlDB stream exists on the topic
+     * - `assigner`: Copartition's own assigner is added to the consumers
+     * - `library`: the consumers use the client in [`library`](Self::library)
+     * - `version`: the client is recent enough to have the partitioner
+     * - `murmur-gem`: the Ruby gem `digest-murmurhash` is installed
+     * - `cockroachdb`, `fluentd`, `materialize`, `spring-cloud-stream`, `watermill`: that producer needs a certain version or further
+     *   setup
+     * - `bullmq`: the queue is drained, and all of its clients get the new prefix
+     */
+    requires: string[];
+    /**
+     * The ids of its risks and side effects. `say::SaidFix::risks` has them as sentences.
+     *
+     * Partition count:
+     *
+     * - `irreversible`: added partitions cannot be removed
+     * - `offset-reset`: consumers with `auto.offset.reset=latest` can skip records in new partitions
+     * - `old-records`: existing records are not moved, which can break per-key ordering and compaction
+     * - `moved-keys`: existing records are not moved, which can break per-key ordering; for systems other than Kafka
+     * - `streams-state`: Kafka Streams state needs a reset
+     * - `topic-config`, `empty-topic`: the new topic needs the old one's configuration, and its records
+     * - `internal-topic`: Kafka Streams adds an internal topic
+     *
+     * Keys and partitioners:
+     *
+     * - `every-producer`, `deserializers`: every producer, or every consumer's deserializer, must change
+     * - `leaves-murmur2`: the topic no longer uses the partitioner that Kafka Streams and ksqlDB expect
+     * - `ascii-only`: the partitions match for ASCII keys only
+     * - `new-stream`: ksqlDB writes a new topic, which the consumers must switch to
+     * - `key-order`: existing records keep their keys, and ordering is then per new key
+     * - `salt-order`, `salt-join`: salted keys lose their ordering, and a join needs the same bucket on both sides
+     * - `null-keys`: a salt does not move null keys
+     *
+     * Consumer group:
+     *
+     * - `rolling-restart`: the consumers restart one by one with both assignors, then again without the old one
+     * - `full-restart`: all consumers must stop before any starts with the new assignor
+     * - `broker-assignor`: the broker selects the assignor, so partitions can move at the first restart
+     * - `share-group`: without the share group, consumers beyond the partition count are idle
+     *
+     * Redis:
+     *
+     * - `renamed-keys`: stored keys must be migrated to their new names
+     * - `kept-key`: the same, except for the key inside the hash tag, which keeps its name and slot
+     * - `one-slot`: the keys of a hash tag share one slot, which cannot be split
+     * - `script`: a script may build further keys without the hash tag
+     * - `not-atomic`: the operation is no longer atomic
+     *
+     * `not-measured` means that the scenario is too large to compute [`outcome`](Self::outcome).
+     */
+    risks: string[];
+    /**
+     * Whether it can be undone; `false` if it adds partitions to an existing topic.
+     */
+    reversible: boolean;
+    /**
+     * The ids of what gets worse with the fix. Loads count as worse only if they differ by more than 10%.
+     *
+     * - `key`: the topics may then salt different keys
+     * - `matches`: fewer keys have the same partition in both topics
+     * - `skipped`: a key format rejects more keys
+     * - `load-a`, `load-b`: the busiest partition of topic A or B has more load
+     * - `consumers`: matching partitions are then on different consumers
+     * - `idle`: more consumers have no partition
+     * - `consumer-load`: the busiest consumer has more load
+     * - `master`: the busiest Redis master has more load
+     */
+    worsens: string[];
+    /**
+     * The names of the topics, other than A and B, that are co-partitioned with a changed topic before the fix but not after it.
+     */
+    breaks: string[];
+    /**
+     * The metrics before and after the fix.
+     *
+     * `None` for Redis, for a topic that does not exist yet, without `edits`, if only record counts per partition are known, for very
+     * large scenarios, and for large ones in a [preview](super::report_listing).
+     */
+    outcome: Outcome | null;
+}
+
+/**
+ * A titled explanation of a result, to show next to the charts. Returned by [`Voice::notes`].
+ */
+export interface Note {
+    /**
+     * The note's id, which is the same in every language, such as `why` (the cause of the result) or `streams` (what Kafka Streams does).
+     */
+    id: string;
+    /**
+     * The localized heading.
+     */
+    title: string;
+    /**
+     * The paragraphs, lists, code and bars under the heading, in display order.
+     */
+    body: Block[];
 }
 
 /**
@@ -1101,7 +1135,7 @@ export interface SaidGroup {
  */
 export interface Follower {
     /**
-     * The topic's [id](TopicId::id).
+     * The topic's [id](TopicId::id) in the scenario: `a`, `b`, or `t3` and up.
      */
     id: string;
     /**
@@ -1109,13 +1143,81 @@ export interface Follower {
      */
     name: string;
     /**
-     * The id of the client that produces to the topic.
+     * The [catalog](crate::partitioner::catalog) id of the client that produces to the topic.
      */
     client: string;
     /**
      * The topic's current partition count.
      */
     partitions: number;
+}
+
+/**
+ * A topic's load with twice its partition count and the same key. It is [`LoadReport::count_choice`](super::LoadReport::count_choice).
+ */
+export interface CountChoice {
+    /**
+     * Twice the current partition count, at most [`MAX_PARTITIONS`](crate::scenario::MAX_PARTITIONS).
+     */
+    count: number;
+    /**
+     * The busiest partition's share of the records with a fixed partition at that count, 0 to 1.
+     */
+    busiestShare: number;
+}
+
+/**
+ * A topic's offsets, sizes, lag and consumers, as the output of Kafka's tools gives them.
+ *
+ * Lists are indexed by partition and have `None` for an unknown value. A list that the output does not have is empty, and absent in JSON.
+ * A snapshot is one run of a command that prints offsets or lag.
+ */
+export interface ObservedTopic {
+    /**
+     * The topic name; empty if the output does not have it.
+     */
+    name: string;
+    /**
+     * The partition count that the output states, or the highest partition number plus one; `None` if unknown.
+     */
+    partitions: number | null;
+    /**
+     * By partition, the latest end offset (which includes deleted records), or the record count if the output has counts. Empty if it has
+     * neither.
+     */
+    records: (number | null)[];
+    /**
+     * By partition, the number of records written between the last two snapshots of end offsets. Empty without two comparable snapshots.
+     */
+    recent: (number | null)[];
+    /**
+     * By partition, the end offset minus the earliest offset. Empty unless the output has both and some records have been deleted.
+     */
+    retained: (number | null)[];
+    /**
+     * By partition, the size of the largest replica in bytes, as from `kafka-log-dirs`. Empty if the output has no sizes.
+     */
+    bytes: (number | null)[];
+    /**
+     * By partition, the latest lag of the diagnosed consumer group, in records. Empty if the output has no lag.
+     */
+    lag: (number | null)[];
+    /**
+     * By partition, the group's lag in the snapshot before that of [`lag`](Self::lag), in records. Empty without two snapshots.
+     */
+    lagBefore: (number | null)[];
+    /**
+     * By partition, the assigned consumer, numbered from 1 in the order of the consumer ids; 0 if it is unassigned. Empty if the output
+     * has no assignment, and for a share group.
+     */
+    consumers: (number | null)[];
+    /**
+     * The load of the busiest partition divided by the mean: 1 is even. `None` if the output has no measure of load.
+     *
+     * Load is `recent` if that averages at least 10 records per partition, or else the first non-empty of `retained`, `records` and
+     * `bytes`.
+     */
+    skew: number | null;
 }
 
 /**
@@ -1131,7 +1233,8 @@ export interface TopicSettings {
      */
     partitions: number;
     /**
-     * The open Kinesis shards in link syntax; empty if their hash ranges are equal or the client does not use ranges.
+     * The open shards of a Kinesis stream, such as `0:3,1:7,2:b,3:f`: each shard's number and the end of its hash range, in hex without
+     * trailing `f`s. Empty if the ranges are equal or the client does not use ranges.
      */
     shards: string;
     /**
@@ -1139,122 +1242,86 @@ export interface TopicSettings {
      */
     client: string;
     /**
-     * The id of the key format.
+     * The [id of the key format](crate::key::Format::id), which says how the producer serializes keys.
      */
     format: string;
     /**
-     * The schema id, used only by Schema Registry formats.
+     * The Schema Registry schema id that precedes the key's bytes; 1 by default. Used only by Schema Registry formats.
      */
     schema: number;
     /**
-     * The key template, used only by the format `pattern`.
+     * The key template, in which `<key>` stands for the key and `<topic>` for the topic name. Used only by the format `pattern`.
      */
     pattern: string;
     /**
-     * The percentage of records with a null key, in addition to any in the rows.
+     * The percentage of records with a null key, 0 to 99, in addition to any null keys in the input.
      */
     nullShare: number;
     /**
-     * The names of the key columns.
+     * The names of the [input columns](Settings::columns) that form the record key; empty for
+     * [record counts by partition](super::Keys::counted).
      */
     key: string[];
     /**
-     * The number of salt buckets; 0 for no salt.
+     * The number of salt buckets over which a key is spread by appending `-0`, `-1` and so on; 0 for no salt.
      */
     salt: number;
     /**
-     * Which keys are salted: `all` or `hot`.
+     * Which keys are salted: `all`, or `hot` for those with more traffic than the mean partition. Unused if `salt` is 0.
      */
     salted: string;
 }
 
 /**
- * A verified change that fixes a problem: the settings to edit, with its preconditions, risks and measured effect.
+ * A way to relieve the busiest consumer other than adding partitions, and its result. See
+ * [`PlanReport::options`](super::PlanReport::options).
  */
-export interface Fix {
+export interface PlanOption {
     /**
-     * The kind of fix:
+     * The kind of option:
      *
-     * - partition count: `more-partitions`, `new-topic`, or `repartition` in Kafka Streams
-     * - partitioner: `client`, `both-clients` if both producers change, or `ascii` if the result is right for ASCII keys only
-     * - key: `column` or `format`
-     * - consumer group: `assignor`
-     * - only in [`Report::panel_fixes`](super::Report::panel_fixes): `key`, `salt` and `rollout`; for Redis `tags`, `split` and `bullmq`;
-     *   for Plan and Lag `create-topic` and the [ids of their options](super::plan::PlanOption::id)
+     * - `key`: use another column as the record key
+     * - `salt`: append a bucket number to the hot keys, to spread each over several partitions
+     * - `salt-all`: the same for all keys
+     * - `consumers`: add consumers
+     * - `dedicated`: give the heaviest key an extra partition and consumer of its own
      */
     id: string;
     /**
-     * The topic that changes, `a` or `b`; empty for a fix of the consumer group or of Redis.
+     * The names of the input columns that form the record key with this option.
      */
-    side: string;
+    key: string[];
     /**
-     * The new partition count, if it changes.
+     * The number of buckets that a salted key is split into; 0 for no salt.
      */
-    partitions: number | null;
+    salt: number;
     /**
-     * The new client id, if the partitioner changes. The catalog has its setting.
+     * The partition count with this option, which may exceed the current one. It includes a `dedicated` partition.
      */
-    client: string | null;
+    count: number;
     /**
-     * The id of the new key format, if it changes. See [`Format::line`](crate::key::Format::line).
+     * The number of consumers in the group with this option. It includes a `dedicated` consumer.
      */
-    format: string | null;
+    consumers: number;
     /**
-     * The id of the new assignor, if it changes. The catalog has its setting.
+     * The busiest consumer's share of all records with this option, 0 to 1.
      */
-    assignor: string | null;
+    share: number;
     /**
-     * The id of the client that consumers are assumed to use, where the assignor does not identify it.
+     * Whether `share` is within [`PlanReport::limit`](super::PlanReport::limit), or within 80% of it if a partition count is enough too.
+     *
+     * Unless the keys are [stable](super::PlanReport::stable_keys), that must also hold for 9 of 10 random key sets, and `dedicated` is
+     * never enough.
      */
-    library: string | null;
-    /**
-     * The command to run; empty where the catalog has the setting or there is none.
-     */
-    command: string;
-    /**
-     * The ids of the checks that still fail after the fix.
-     */
-    leaves: string[];
-    /**
-     * Display order: lower is safer. Ranks need not be consecutive or distinct.
-     */
-    rank: number;
-    /**
-     * The link fields that the fix changes, with unencoded values. A newline separates key columns.
-     */
-    edits: [string, string][];
-    /**
-     * The ids of its preconditions.
-     */
-    requires: string[];
-    /**
-     * The ids of its risks.
-     */
-    risks: string[];
-    /**
-     * Whether it can be undone.
-     */
-    reversible: boolean;
-    /**
-     * The metrics that get worse: `key`, `matches`, `skipped`, `load-a`, `load-b`, `consumers`, `idle`, `consumer-load` or `master`.
-     */
-    worsens: string[];
-    /**
-     * The names of the topics, other than A and B, that are co-partitioned with a changed topic before the fix but not after it.
-     */
-    breaks: string[];
-    /**
-     * The measured effect. `None` for Redis, for very large scenarios, and for large ones in a report with short lists.
-     */
-    outcome: Outcome | null;
+    enough: boolean;
 }
 
 /**
- * All localized text of the open panel, except the content of its tables. Returned by [`Voice::all`].
+ * All localized text about a report's [open panel](crate::scenario::Panel), except the content of its tables. Returned by [`Voice::all`].
  */
 export interface Said {
     /**
-     * The headline.
+     * The headline: the result and its explanation.
      */
     sentence: Sentence;
     /**
@@ -1262,7 +1329,8 @@ export interface Said {
      */
     assumed: Text;
     /**
-     * The link fields of the assumed settings.
+     * The [link fields](crate::scenario::link), such as `a.client`, whose values are left over from an example and affect the answer.
+     * `assumed` describes them.
      */
     assumedFields: string[];
     /**
@@ -1270,23 +1338,23 @@ export interface Said {
      */
     verdict: SaidVerdict;
     /**
-     * The messages about invalid input.
+     * The messages about invalid settings or keys, one per entry of [`Report::issues`]; empty if all input was valid.
      */
     issues: SaidIssue[];
     /**
-     * The producer settings of topic A, and of topic B if there is one. Empty in the Redis panel with literal keys.
+     * The producer settings of topic A, and of topic B if there is one. Empty in the Redis panel if keys are hashed as typed.
      */
     topics: SaidTopic[];
     /**
-     * The charts, from top to bottom.
+     * The ids and titles of the charts to render, from top to bottom; may be empty.
      */
     charts: SaidChart[];
     /**
-     * The legend of the charts.
+     * The legend that all of `charts` share; may be empty.
      */
     legend: LegendEntry[];
     /**
-     * The statistics below the charts.
+     * The statistics to show below the charts; empty except in the Load and Consumers panels.
      */
     measures: SaidMeasure[];
     /**
@@ -1294,107 +1362,22 @@ export interface Said {
      */
     tables: string[];
     /**
-     * The explanatory notes.
+     * The explanatory notes, in display order; may be empty.
      */
     notes: Note[];
 }
 
 /**
- * An alternative choice of key columns and salt, and the resulting skew of topics A and B.
- */
-export interface ChoiceRow {
-    /**
-     * The names of the key columns.
-     */
-    key: string[];
-    /**
-     * The number of salt buckets; 0 for no salt.
-     */
-    salt: number;
-    /**
-     * Which keys are salted: `all` or `hot`.
-     */
-    salted: string;
-    /**
-     * The topics that currently use this key: `a`, `b`, `both`, or empty for neither.
-     */
-    now: string;
-    /**
-     * The number of distinct keys in topic A.
-     */
-    keys: number;
-    /**
-     * The load of topic A's busiest partition divided by the mean load, without null keys; `None` if no load has a fixed partition.
-     */
-    ratioA: number | null;
-    /**
-     * Like [`ratio_a`](Self::ratio_a), for topic B.
-     */
-    ratioB: number | null;
-    /**
-     * The busiest partition's share of topic A's load, without null keys.
-     */
-    busiestA: number | null;
-    /**
-     * Like [`busiest_a`](Self::busiest_a), for topic B.
-     */
-    busiestB: number | null;
-    /**
-     * The skew of topic A as the Load panel would show it, including null keys that go to one partition.
-     */
-    a: Skew;
-    /**
-     * Like [`a`](Self::a), for topic B.
-     */
-    b: Skew;
-}
-
-/**
- * An alternative to adding partitions, and its result.
- */
-export interface PlanOption {
-    /**
-     * The kind of option: `key`, `salt` (hot keys), `salt-all`, `consumers`, or `dedicated` (one extra partition and consumer for the
-     * heaviest key).
-     */
-    id: string;
-    /**
-     * The columns of the key.
-     */
-    key: string[];
-    /**
-     * The number of salt buckets; 0 for no salt.
-     */
-    salt: number;
-    /**
-     * The partition count.
-     */
-    count: number;
-    /**
-     * The group size.
-     */
-    consumers: number;
-    /**
-     * The busiest consumer's share of all records.
-     */
-    share: number;
-    /**
-     * Whether `share` is within [`PlanReport::limit`](super::PlanReport::limit). For changing keys, that must also hold for 9 of 10 other
-     * key sets.
-     */
-    enough: boolean;
-}
-
-/**
- * An entry of a chart's legend.
+ * An entry of a chart's legend. Returned by [`Voice::legend`].
  */
 export interface LegendEntry {
     /**
-     * The CSS classes of the swatch; empty if the entry is about the whole chart.
+     * The symbol to show before the text, as space-separated CSS classes of the web page, such as `level` (a horizontal line), `dashed` or
+     * `fair` (the line at the mean). Empty if the entry is about the whole chart and has no symbol.
      */
     swatch: string;
     /**
-     * The localized explanation.
+     * The localized meaning of the symbol, such as "same partition".
      */
     text: string;
 }
@@ -1404,11 +1387,11 @@ export interface LegendEntry {
  */
 export interface PresetChoice {
     /**
-     * The preset's id.
+     * The example's id, such as `hot-region`, which [`link::read`] accepts in place of a link.
      */
     id: string;
     /**
-     * The link that defines the scenario.
+     * The scenario in text form, for [`link::read`].
      */
     link: string;
     /**
@@ -1418,141 +1401,47 @@ export interface PresetChoice {
 }
 
 /**
- * An explanatory note, shown next to the charts.
- */
-export interface Note {
-    /**
-     * The note's stable id.
-     */
-    id: string;
-    /**
-     * The heading.
-     */
-    title: string;
-    /**
-     * The content.
-     */
-    body: Block[];
-}
-
-/**
  * An invalid input value, and the value that was used instead.
  *
- * It has no message text; [`code`](Self::code) selects the message in `say`.
+ * It has no message text: [`CODES`] explains each [`code`](Self::code), and the feature `say` turns it into a sentence.
  *
  */
 export interface Issue {
     /**
-     * The link field, such as `a` or `rows`; `link` for the link as a whole.
+     * The [link](super::link) field with the invalid value, such as `a` or `rows`; `link` for the link as a whole.
      */
     field: string;
     /**
-     * The kind of issue: one of [`CODES`].
+     * The kind of issue, such as `too-large`. [`CODES`] explains each.
      */
     code: string;
     /**
-     * The invalid value, truncated after 40 characters.
+     * The invalid value, truncated with `…` after 40 characters. It is the first one if there are several, and empty for some codes.
      */
     given: string;
     /**
-     * The value used instead, as text; empty if there is none.
+     * The value used instead, as text; empty if there is none. For `too-many` and `too-many-topics`, it is the limit.
      *
      */
     kept: string;
     /**
-     * The number of lines, parts or values affected.
+     * The number of lines or values that this issue stands for, at least 1. Repeated issues with one field and code may be merged.
      */
     count: number;
     /**
-     * Up to five of the affected line numbers, from 1; empty if the issue is not about lines.
+     * Up to five of the affected line numbers, or positions in a link's `;`-separated list, from 1. Empty for an issue about a single
+     * value.
      */
     lines: number[];
 }
 
 /**
- * An observed Redis master.
- */
-export interface ObservedMaster {
-    /**
-     * `host:port`, or `#1`, `#2`, … for a node whose address is unknown.
-     */
-    address: string;
-    /**
-     * The number of keys; `null` if unknown.
-     */
-    keys: number | null;
-    /**
-     * The number of slots; `null` if unknown.
-     */
-    slots: number | null;
-}
-
-/**
- * An observed topic. Lists are by partition, have `null` for an unknown value, and are absent if nothing is known.
- */
-export interface ObservedTopic {
-    /**
-     * The topic name; empty if the output does not have it.
-     */
-    name: string;
-    /**
-     * The stated partition count, or the highest partition number plus one; `null` if unknown.
-     */
-    partitions: number | null;
-    /**
-     * Record counts, or the latest end offsets.
-     */
-    records: (number | null)[];
-    /**
-     * The records written between the last two snapshots.
-     */
-    recent: (number | null)[];
-    /**
-     * End offsets minus earliest offsets. Absent unless records have been deleted.
-     */
-    retained: (number | null)[];
-    /**
-     * The size of the largest replica, in bytes.
-     */
-    bytes: (number | null)[];
-    /**
-     * The group's lag, in records.
-     */
-    lag: (number | null)[];
-    /**
-     * The group's lag in the earlier snapshot.
-     */
-    lagBefore: (number | null)[];
-    /**
-     * The assigned consumer's number, from 1; 0 for none.
-     */
-    consumers: (number | null)[];
-    /**
-     * The busiest partition ÷ the mean, by the first known of `recent`, `retained`, `records` and `bytes`; `null` without any.
-     */
-    skew: number | null;
-}
-
-/**
- * An offset in a partition.
- */
-export interface PartitionOffset {
-    /**
-     * The partition.
-     */
-    partition: number;
-    /**
-     * The offset.
-     */
-    offset: number;
-}
-
-/**
- * An option in a menu.
+ * An option of a [`SaidGroup`] in a menu: a value and its localized label.
  */
 export interface SaidOption {
     /**
-     * The value to set, such as a client or assignor id for a link.
+     * The value that the option selects: a [client id](crate::partitioner::catalog) for the [link field](crate::scenario::link) `a.client`
+     * or `b.client`, an id for the field `assignor`, or the answer to the group's question.
      */
     id: string;
     /**
@@ -1562,30 +1451,16 @@ export interface SaidOption {
 }
 
 /**
- * An option's id and its display name, which is not translated.
- */
-export interface Named {
-    /**
-     * The id used in links.
-     */
-    id: string;
-    /**
-     * The display name.
-     */
-    name: string;
-}
-
-/**
- * Chart data that compares the observed partitions of records with those that one client computes.
+ * Chart data that compares the partitions in which records were actually found with those that one client computes for their keys.
  *
  */
 export interface Against {
     /**
-     * The client id.
+     * The id of the client whose partitioner is compared; see the [catalog](crate::partitioner::catalog).
      */
     client: string;
     /**
-     * The number of records in the partition that the client computes.
+     * The number of records that were found in the partition that the client computes for their key.
      */
     explained: number;
     /**
@@ -1593,32 +1468,271 @@ export interface Against {
      */
     lanes: number;
     /**
-     * The records, grouped by observed and computed partition.
+     * The records, grouped and sorted by observed partition, then by computed partition. Records with a null or empty key are omitted.
      */
     flows: Flow[];
 }
 
 /**
- * How a topic with unread records gets more partitions.
+ * How a topic with unread records gets more partitions in the simulation. Set it in [`Replay::rollout`].
  */
 export type Rollout = "now" | "drain" | "new-topic";
 
 /**
- * How many of the keys observed in both topics a join would miss.
+ * How an increase of the partition count affects the order of one key's records, while the consumers have a backlog.
+ *
+ * The key has three records: versions 1 and 2 are sent before the resize, and version 3 after it. The consumers read one record from every
+ * partition per turn and write to one shared store. That is one possible order, not a prediction.
+ */
+export interface Resize {
+    /**
+     * How the partitions are added in [`RecordsReport::events`].
+     */
+    rollout: Rollout;
+    /**
+     * The key whose records are followed, [escaped for display](label()).
+     *
+     * It is the key in [`View::pin`](crate::scenario::View::pin). Otherwise it is one of the [`MAX_KEYS`] with the most traffic: the first
+     * that is read out of order under [`Rollout::Now`], or else the first that changes partition, or else the first.
+     */
+    key: string;
+    /**
+     * The key's partition, as `[before, after]` the resize.
+     */
+    partitions: [number, number];
+    /**
+     * The number of unread records when the resize starts: the sum of `lag`.
+     */
+    backlog: number;
+    /**
+     * The number of unread records when the resize starts, indexed by old partition.
+     *
+     * Unless `is_observed`, it is [`Replay::backlog`](crate::scenario::replay::Replay::backlog) divided in proportion to the traffic.
+     */
+    lag: number[];
+    /**
+     * Whether `lag` comes from a real consumer group, such as from the output of `kafka-consumer-groups --describe`.
+     */
+    isObserved: boolean;
+    /**
+     * The order in which the key's records are read under each way to add the partitions, in the order of [`Rollout::ALL`].
+     */
+    orders: ReadOrder[];
+    /**
+     * The seconds until the lag is zero while producers pause; `None` without a consumer capacity, or if a partition has no consumer.
+     */
+    drainSeconds: number | null;
+    /**
+     * The seconds until the lag is zero while producers keep sending; `None` without `drain_seconds` or a rate, or if `is_overloaded`.
+     */
+    catchUpSeconds: number | null;
+    /**
+     * Whether records arrive for some consumer at least as fast as it can process them; `false` without `drain_seconds` or a rate.
+     */
+    isOverloaded: boolean;
+}
+
+/**
+ * How many keys a join would miss, judged by the partitions in which their records were actually found in topics A and B.
  */
 export interface JoinSeen {
     /**
-     * The number of keys observed in both topics.
+     * The number of distinct keys that have records in both topics.
      */
     keys: number;
     /**
-     * The number of those keys that were never observed under the same partition number in both.
+     * How many of `keys` were never found under the same partition number in both topics. A join misses those.
      */
     apart: number;
 }
 
 /**
- * How uneven a topic's load is. Both fields are `None` if no load has a fixed partition.
+ * How many of a scenario's keys, and how much traffic, *match*: have the same partition number in topics A and B.
+ *
+ * This is the type of [`Report::alignment`](super::Report::alignment). It is not
+ * [`copartition::Alignment`](crate::copartition::Alignment), which has only the four totals that [`align`](crate::copartition::align)
+ * returns for partitions that you computed yourself, without a scenario. This type has the key counts as `u32` and the shares as fields,
+ * and adds the partition matrix and other partition counts.
+ *
+ * All given keys can match by chance, so use the [`Verdict`](super::Verdict) to tell whether the topics are co-partitioned. With one
+ * topic, topic B repeats topic A.
+ *
+ */
+export interface AlignmentReport {
+    /**
+     * The number of distinct keys with a fixed partition in both topics: `keys_together` plus `keys_apart`.
+     */
+    keys: number;
+    /**
+     * The number of keys without a fixed partition in at least one topic, as with a round-robin partitioner. They are not in `keys`.
+     */
+    undecided: number;
+    /**
+     * The share of traffic expected to match, 0 to 1, if a client ignores keys and spreads records evenly; `None` if neither client does.
+     */
+    expected: number | null;
+    /**
+     * The number of `keys` that have the same partition number in both topics.
+     */
+    keysTogether: number;
+    /**
+     * The number of `keys` that have different partition numbers in the two topics, and that a join by key would miss.
+     *
+     */
+    keysApart: number;
+    /**
+     * `keys_together` divided by `keys`, 0 to 1; `None` if `keys` is 0.
+     */
+    shareKeys: number | null;
+    /**
+     * The matching keys' share of the traffic ([weight](super::KeyRow::weight)) of `keys`, 0 to 1; `None` if that is 0.
+     */
+    shareWeight: number | null;
+    /**
+     * The share of arbitrary keys expected to match with these settings, 0 to 1; `None` if it is undefined. See [`chance_between`].
+     */
+    chance: number | null;
+    /**
+     * The share of arbitrary keys expected to match if both topics use the same hash, as `[numerator, denominator]`: the smaller partition
+     * count, and the least common multiple of both. For 6 and 8 partitions it is `[6, 24]`.
+     */
+    chanceOf: [number, number];
+    /**
+     * The pairs of a partition in topic A and one in topic B that have keys, most traffic first. [`report`](super::report()) lists at most
+     * [`MAX_ROWS`](super::MAX_ROWS).
+     */
+    rows: CellRow[];
+    /**
+     * The number of pairs not listed in `rows`.
+     */
+    more: number;
+    /**
+     * The number of adjacent partitions merged into each partition number of `rows` and `cells`: 1 for up to [`MAX_CELLS`] partitions.
+     */
+    group: number;
+    /**
+     * The matches at other partition counts of topic B, and at its current count, in ascending order.
+     *
+     * The counts run from 1 to twice topic A's count, but at least to 16 and at most to 128. Empty with one topic, for
+     * [record counts by partition](super::Keys::counted), and if [`report_listing`](super::report_listing) skipped it.
+     */
+    byCount: CountRow[];
+    /**
+     * The partition counts of topic B, among those in `by_count`, at which every given key has the same partition in both topics.
+     */
+    allLineUp: number[];
+}
+
+/**
+ * How much of a topic a sample of its records covers: the number of partitions, the partition count that it implies, and its top key.
+ */
+export interface Coverage {
+    /**
+     * The number of partitions with at least one record in the sample.
+     */
+    partitions: number;
+    /**
+     * The highest partition number in the sample plus one: the topic has at least this many partitions.
+     */
+    leastCount: number;
+    /**
+     * The partition count inferred from the keys: the largest at which one partitioner computes their observed partitions, or else that of
+     * an identified producer. `None` if neither gives a count of at least `least_count`.
+     */
+    count: number | null;
+    /**
+     * The number of records per partition at which the sample appears to be cut off, as by `kcat -o -1000`; otherwise `None`.
+     *
+     * It is detected if the largest number of records in a partition is a multiple of 100, and several partitions have it.
+     */
+    cap: number | null;
+    /**
+     * The key with the most records in one partition, as [`label()`] shows it; `None` for the null key.
+     */
+    topKey: string | null;
+    /**
+     * The partition in which `top_key` has the most records.
+     */
+    topPartition: number;
+    /**
+     * The share of the records in `top_partition` that have `top_key`, 0 to 1.
+     */
+    topShare: number;
+    /**
+     * The number of records in the sample, with or without a key.
+     */
+    records: number;
+}
+
+/**
+ * How the slots of two Redis keys differ if they are built from one input key with two prefixes, as `market:BBCA` and `notif:BBCA` are.
+ *
+ * CRC16 is linear, so the XOR of the two slots is the same for all input keys of one length that have no braces.
+ */
+export interface DifferenceRow {
+    /**
+     * The length of the input key in bytes, without the pattern: 4 for `market:BBCA`.
+     */
+    bytes: number;
+    /**
+     * The number of input keys with this length.
+     */
+    keys: number;
+    /**
+     * The XOR of the two slots. 0 means that they are always equal; any other value, that they never are.
+     */
+    xor: number;
+    /**
+     * The share of input keys, 0 to 1, whose two Redis keys would be on one master if keys of this length were spread evenly over all
+     * slots.
+     *
+     */
+    kept: number;
+}
+
+/**
+ * How the traffic of topics A and B is spread over their partitions. It is [`Report::load`](super::Report::load).
+ *
+ */
+export interface LoadReport {
+    /**
+     * The load on the partitions of topic A.
+     */
+    a: TopicLoad;
+    /**
+     * The load on the partitions of topic B. With one topic, it repeats `a`.
+     */
+    b: TopicLoad;
+    /**
+     * The number of partitions that [`TopicLoad::rows`] omits, summed over both topics. With one topic, only topic A counts.
+     */
+    more: number;
+    /**
+     * The topic with the higher [`TopicLoad::max_over_mean`], `a` or `b`; `a` in a tie. `None` if no load has a fixed partition.
+     */
+    hotter: string | null;
+    /**
+     * The topic that a single-topic chart shows, `a` or `b`: the one that [`Scenario::load_of_b`] selects, or else the more skewed one.
+     *
+     */
+    of: 'a' | 'b';
+    /**
+     * The current key of each topic, then alternative key columns and salts, with the skew of each.
+     *
+     * Empty unless the scenario selects [`Panel::Load`](crate::scenario::Panel::Load) and has keys, and in a
+     * [preview](super::report_listing) of more than [`MANY`](super::MANY) rows.
+     */
+    choices: ChoiceRow[];
+    /**
+     * The load of topic [`of`](Self::of) with twice the partitions, as an alternative to another key.
+     *
+     * `None` if `choices` is empty, the partition count is already the maximum, or no load has a fixed partition.
+     */
+    countChoice?: CountChoice;
+}
+
+/**
+ * How unevenly a topic's traffic is spread over its partitions. Both fields are `None` if no traffic has a fixed partition.
  */
 export interface Skew {
     /**
@@ -1626,7 +1740,7 @@ export interface Skew {
      */
     ratio: number | null;
     /**
-     * The busiest partition's share of the load.
+     * The busiest partition's share of the topic's load, 0 to 1.
      */
     busiest: number | null;
 }
@@ -1636,7 +1750,7 @@ export interface Skew {
  */
 export interface CommandRow {
     /**
-     * The command's line number in the text, from 1.
+     * The command's line number in [`CommandReport::text`], from 1.
      */
     line: number;
     /**
@@ -1658,27 +1772,29 @@ export interface CommandRow {
      */
     slots: number[];
     /**
-     * The index of the master that receives the command, from 0; `None` if any master can.
+     * The index of the master that receives the command, from 0: [`CommandReport::node`], or else the owner of the first key's slot.
+     *
+     * `None` if there is neither, as for a command without keys, or if the line is not sent.
      */
     asked: number | null;
     /**
-     * The reason for the reply: the id of a [`Reason`], or `not-sent` if redis-cli rejects the line.
+     * The kind of reply: the id of a [`Reason`], such as `runs` or `cross-slot`, or `not-sent` if redis-cli rejects the line.
      */
     reason: string;
     /**
-     * The error message of the server or of redis-cli; empty if there is no error.
+     * The error or redirection message of the server, or the error of redis-cli; empty if there is none.
      */
     text: string;
     /**
-     * The hash slot of the first key that the server checked.
+     * The hash slot of the first key that the server checked; `None` if the command is not routed by a key.
      */
     slot: number | null;
     /**
-     * The index of the master that the reply redirects to, from 0.
+     * The index of the master that a `MOVED` or `ASK` reply redirects to, from 0; `None` for other replies.
      */
     master: number | null;
     /**
-     * The keys that cause the reply, at most two.
+     * The keys that cause the error or redirection, at most two. For `CROSSSLOT`, the first key and the first one in another slot.
      */
     blamed: Word[];
     /**
@@ -1686,7 +1802,7 @@ export interface CommandRow {
      */
     script: boolean;
     /**
-     * A key that the script's text accesses without declaring it, in another slot than the declared keys.
+     * The first key that an `EVAL` script accesses outside the slot of its declared keys; `None` if its text shows none.
      */
     undeclared?: Word;
     /**
@@ -1694,7 +1810,8 @@ export interface CommandRow {
      */
     lookup: boolean;
     /**
-     * The ids of the oldest Redis and Valkey versions that have the command, if the selected server does not.
+     * The [ids](Server::id) of the oldest Redis and Valkey versions that have the command, if the simulated server does not; otherwise
+     * empty.
      */
     availableOn: string[];
     /**
@@ -1732,21 +1849,21 @@ export interface CellRow {
      */
     b: number;
     /**
-     * The number of keys.
+     * The number of distinct keys in this pair of partitions, at least 1.
      */
     keys: number;
     /**
-     * The total weight of those keys.
+     * The traffic of those keys: their total [weight](super::KeyRow::weight).
      */
     weight: number;
     /**
-     * Their share of the weight of all cells.
+     * Their share of the traffic of all cells, 0 to 1; `None` if that is 0.
      */
     share: number | null;
 }
 
 /**
- * One check of co-partitioning, and whether it passes.
+ * One check of a [`Verdict`], such as equal partition counts, and whether it passes. It is a problem if it is `needed` and not `on`.
  *
  */
 export interface Light {
@@ -1755,8 +1872,9 @@ export interface Light {
      *
      * - `key`: the key columns, salts and key formats are the same
      * - `count`: the partition counts are equal
-     * - `partitioner`: the partitioners agree; for a foreign-key join, topic B's agrees with Java's default
-     * - `consumers`: one consumer reads each matching key in both topics, which a share group never ensures
+     * - `partitioner`: the partitioners [agree](crate::partitioner::Partitioner::agrees); for a foreign-key join, topic B's agrees with
+     *   Java's default
+     * - `consumers`: each key with the same partition number in both topics is read by one consumer, which a share group never ensures
      */
     id: string;
     /**
@@ -1765,78 +1883,18 @@ export interface Light {
      */
     on: boolean;
     /**
-     * Whether the kind of join requires this check. `consumers` is not required while an own scenario has no group size.
+     * Whether the [kind of join](Join) requires this check: a join by key requires all, a global table `key`, and a foreign-key join
+     * `partitioner`.
+     *
+     * `consumers` is not required while a scenario that was [started from nothing](crate::scenario::Scenario::is_own) has no group size,
+     * except for a share group.
      */
     needed: boolean;
 }
 
 /**
- * One of a topic's heaviest keys.
- *
- */
-export interface HeavyKey {
-    /**
-     * The key's row index in the scenario.
-     */
-    id: number;
-    /**
-     * The key, escaped for display.
-     */
-    key: string;
-    /**
-     * The key's share of the weight of all keys, 0 to 1. `None` if the key is skipped or the total weight is 0.
-     */
-    share: number | null;
-    /**
-     * The key's partition; `None` if it has no fixed partition.
-     */
-    partition: number | null;
-    /**
-     * The key's weight, such as its number of records.
-     */
-    weight: number;
-    /**
-     * The key's expected weight in a generated workload. `None` if the keys are not generated, or every generated key is unique.
-     */
-    expected: number | null;
-}
-
-/**
- * One of three or more topics, with its class of co-partitioned topics.
- */
-export interface TopicRow {
-    /**
-     * The prefix of the topic's link fields; see [`TopicId::id`].
-     */
-    id: string;
-    /**
-     * The topic's name.
-     */
-    name: string;
-    /**
-     * The topic's partition count.
-     */
-    partitions: number;
-    /**
-     * The id of its client.
-     */
-    client: string;
-    /**
-     * The id of its key format.
-     */
-    format: string;
-    /**
-     * The index of the topic's class. Topics in the same class are co-partitioned, and class 0 is the largest.
-     */
-    class: number;
-    /**
-     * The settings that differ from those of class 0: any of `key`, `count` (the partition count) and `partitioner`.
-     */
-    differs: string[];
-}
-
-/**
- * One thing that happens in a replay. A field that does not apply to its kind is `None`.
+ * One event in the replay of a join or a resize, as listed in [`RecordsReport::events`]. A field that does not apply to its kind is
+ * `None`.
  */
 export interface Event {
     /**
@@ -1848,7 +1906,7 @@ export interface Event {
      */
     kind: EventKind;
     /**
-     * The [label](super::label()) of the record's key.
+     * The record's key, [escaped for display](super::label()); `None` for a null key, and for an event without a record.
      */
     key: string | null;
     /**
@@ -1856,21 +1914,163 @@ export interface Event {
      */
     partition: number | null;
     /**
-     * The number of the consumer that reads the record.
+     * The number of the consumer that reads the record, from 0.
      */
     consumer: number | null;
     /**
-     * The sample value that is stored or found in a join, or the record's version in a resize.
+     * In a join, the made-up value that is stored or found; `None` if a lookup finds nothing. In a resize, the record's version, 1 to 3.
      */
     value: number | null;
     /**
-     * The turn in which a record of a resize is read, from 1. Each turn reads one record from every partition.
+     * For [`EventKind::Read`], the polling round in which the record is read, from 1. Each round reads one record from every partition.
      */
     turn: number | null;
     /**
-     * The result of a lookup, or of a read that decides the stored value.
+     * The result of a join's lookup, or of the last read of a resize, which decides the stored value.
      */
     outcome: EventOutcome | null;
+}
+
+/**
+ * One key in the replay of a join: where topic A's value is stored, and whether topic B's record finds it.
+ */
+export interface Lookup {
+    /**
+     * The key's zero-based index in [`Scenario::rows`]; `None` for the record with a null key, and for a pinned key that is not in the
+     * input.
+     */
+    id: number | null;
+    /**
+     * The key of the record in topic A, [escaped for display](label()); `None` for a null key.
+     */
+    key: string | null;
+    /**
+     * The key of the record in topic B, which is looked up, escaped for display; `None` for a null key.
+     */
+    keyB: string | null;
+    /**
+     * The partition of the record in topic A; `None` for a null key, or if it is not fixed. The events then have one possible partition.
+     */
+    a: number | null;
+    /**
+     * The partition of the record in topic B; `None` if it is not fixed, as with a round-robin partitioner.
+     */
+    b: number | null;
+    /**
+     * The number of the consumer that reads partition `a`, from 0; `None` if `a` is.
+     */
+    consumerA: number | null;
+    /**
+     * The number of the consumer that reads partition `b`, from 0; `None` if `b` is.
+     */
+    consumerB: number | null;
+    /**
+     * The made-up value of topic A's record, a number that only tells the keys apart; `None` for a null key, which stores nothing.
+     */
+    value: number | null;
+    /**
+     * The value that the lookup returns; `None` if it finds nothing. If the topics are keyed differently, it can be another key's `value`.
+     */
+    found: number | null;
+    /**
+     * Whether the lookup returns `value`. That takes the same store and the same key bytes.
+     */
+    hit: boolean;
+    /**
+     * Why the lookup misses; `None` for a hit.
+     */
+    cause: MissCause | null;
+    /**
+     * Whether this is the key that [`View::pin`](crate::scenario::View::pin) selects.
+     */
+    isPinned: boolean;
+}
+
+/**
+ * One of the busiest hash slots and its load, as listed in [`RedisReport::slots`].
+ */
+export interface SlotRow {
+    /**
+     * The slot, 0 to 16383.
+     */
+    slot: number;
+    /**
+     * The zero-based index of its master; `None` if the slot is unassigned.
+     */
+    master: number | null;
+    /**
+     * The number of Redis keys in the slot.
+     */
+    keys: number;
+    /**
+     * The slot's share of the traffic of all Redis keys, 0 to 1; `None` if there is no traffic.
+     */
+    share: number | null;
+    /**
+     * The input key with the most traffic in the slot, [escaped for display](label()) and without its pattern: `BBCA` for `market:BBCA`.
+     */
+    key: string;
+}
+
+/**
+ * One of the hash tags with the most traffic in the given Redis keys, as listed in
+ * [`RedisReport::hot_tags`](super::RedisReport::hot_tags).
+ */
+export interface HotTag {
+    /**
+     * The tag with its braces, escaped for display, such as `{user:1}`.
+     */
+    tag: string;
+    /**
+     * The hash slot of all keys with this tag, 0 to 16383.
+     */
+    slot: number;
+    /**
+     * The zero-based index of the slot's master in [`RedisReport::masters`](super::RedisReport::masters); `None` if the slot is
+     * unassigned.
+     */
+    master: number | null;
+    /**
+     * The number of keys with this tag.
+     */
+    keys: number;
+    /**
+     * The share of the cluster's traffic that the keys with this tag have, 0 to 1; `None` if there is no traffic.
+     */
+    share: number | null;
+}
+
+/**
+ * One of the keys with the most traffic in a topic, as listed in [`TopicLoad::heaviest`].
+ *
+ */
+export interface HeavyKey {
+    /**
+     * The key's zero-based index in [`Scenario::rows`].
+     */
+    id: number;
+    /**
+     * The key, escaped for display.
+     */
+    key: string;
+    /**
+     * The key's share of the weight of all non-null keys, 0 to 1. `None` if a key format rejects the key, or the total weight is 0.
+     */
+    share: number | null;
+    /**
+     * The key's partition, from 0; `None` if the key does not determine one, as with a round-robin partitioner.
+     */
+    partition: number | null;
+    /**
+     * The key's traffic in the input's unit, such as records or bytes.
+     */
+    weight: number;
+    /**
+     * The key's mean number of records under the distribution of a [generated workload](Scenario::drawn).
+     *
+     * `None` if every generated key is unique, and whenever [`PartitionRow::expected`] is.
+     */
+    expected: number | null;
 }
 
 /**
@@ -1884,9 +2084,45 @@ export interface Slice {
      */
     records: number;
     /**
-     * How many of those records each certain candidate explains.
+     * For each [certain](super::Candidate::certain) candidate, in the order of [`Found::candidates`](super::Found::candidates), how many
+     * of `records` are in the partition that it computes. A record can count for several.
      */
     explained: number[];
+}
+
+/**
+ * One topic of a scenario with three or more, and its *class*: the group of topics with which it is co-partitioned.
+ */
+export interface TopicRow {
+    /**
+     * The topic's [id](TopicId::id) by position in the scenario: `a`, `b`, `t3` and so on. It is also the prefix of its link fields.
+     */
+    id: string;
+    /**
+     * The topic's name.
+     */
+    name: string;
+    /**
+     * The topic's partition count.
+     */
+    partitions: number;
+    /**
+     * The id of its producer's client, which determines the partitioner; see the [catalog](crate::partitioner::catalog).
+     */
+    client: string;
+    /**
+     * The [id of the key format](crate::key::Format::id), which says how its producer serializes keys.
+     */
+    format: string;
+    /**
+     * The index of the topic's class. Topics in the same class are co-partitioned, and class 0 is the largest.
+     */
+    class: number;
+    /**
+     * The settings that differ from those of class 0, the largest group of co-partitioned topics: any of `key` (key columns, salt or key
+     * format), `count` (the partition count) and `partitioner`. Empty in class 0.
+     */
+    differs: string[];
 }
 
 /**
@@ -1903,35 +2139,103 @@ export interface Slice {
 export type Text = Piece[];
 
 /**
- * The XOR of a pair's two slots, which is the same for all keys of one length that have no braces.
+ * The answer to the question that the scenario selects (its [panel](crate::scenario::Panel)), as an id and a severity.
+ *
+ * In contrast, [`Verdict`](super::Verdict) is always about co-partitioning. For the answer as a sentence, use `say::Voice::sentence`.
+ *
  */
-export interface DifferenceRow {
+export interface Answer {
     /**
-     * The key length in bytes, without the pattern.
+     * The id of the result. Its values depend on the selected [panel](crate::scenario::Panel).
+     *
+     * Mapping, Alignment and Trace:
+     *
+     * - the [id of the verdict](super::Verdict::id), or `not-computed` if a client's partitioner is not simulated
+     * - with one topic: `placed` (the keys' partitions are computed), and `one-topic` in Alignment
+     *
+     * Load:
+     *
+     * - `even-load`, or the [cause of the skew](super::load::verdict()): `hot-key`, `hot-partition` or `too-few-keys`
+     * - `drawn-load`: the producers spread records regardless of their key
+     * - `small-sample`, `partial-sample`, `one-partition-sample`: the keys cannot show the skew, because they are too few, are a sample
+     *   that omits or truncates partitions, or appear to come from one partition
+     *
+     * Consumers:
+     *
+     * - `pairs-together`, `pairs-parted`: one consumer reads each key in both topics, or not
+     * - `idle-members`: a consumer has no partition
+     * - `even-members`, `hot-member`: without a join, the load is balanced, or a consumer has at least [`HOT`](super::load::HOT) times the
+     *   mean
+     * - `pairs-shared`, `members-share`: a share group, which breaks a join by key, or is harmless without one
+     *
+     * Change:
+     *
+     * - `keys-stay`, `keys-move`: no key changes its partition, or some do
+     *
+     * Plan:
+     *
+     * - the [recommended action](super::plan::PlanReport::action): `keep-count`, `increase-count`, `create-topic` or `no-count`
+     * - `even-spread`, `small-sample`: no key has a known partition, or there are too few keys
+     *
+     * Lag:
+     *
+     * - `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`: there is no lag, or it clears, does not clear, or increases
+     * - `no-model`: the record rate or the consumer capacity is not known, or the group is a share group
+     *
+     * Producer:
+     *
+     * - `written-alike`, `written-apart`: one client is identified, and the records' partitions match those in the other topic, or not
+     * - `identified`: one client is identified, and there is one topic
+     * - `several-writers`: several producers are identified
+     * - `few-records`, `no-rule`, `nothing-seen`: there are too few keys, no known partitioner fits, or no record has a known partition
+     *
+     * Redis:
+     *
+     * - for key patterns: `one-slot` if the Redis keys built from each key share a slot, `uneven-masters` if they do but a master has at
+     *   least twice the mean load, otherwise `crossslot`
+     * - for the user's commands: `answered` (all are accepted), `crossslot`, `undeclared-key` (a script accesses a key outside the slot of
+     *   its declared keys) or `refused` (any other error)
+     * - for [literal keys](super::Settings::literal_keys): `even-masters`, `uneven-masters`, `hot-tag` (one hash tag causes the imbalance)
+     *   or `placed` (too few keys to judge)
+     *
+     * Records:
+     *
+     * - `lookups-hit`, `lookups-miss`: every lookup of the join finds its key, or not; `lookups-hit-by-luck` if they do although a check
+     *   fails
+     * - `stale-value`: after a partition count change, an older record of a key overwrites a newer one; otherwise `order-kept`, or
+     *   `order-by-luck` if the key moved and nothing ensured the order
+     * - nothing is simulated: `share-group`, `not-joined`, `no-growth` (the partition count does not increase) or `not-computed`
+     *
+     * Special cases:
+     *
+     * - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
+     * - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
+     * - `partial-sample` in Plan, in Lag, and in Consumers without a join, if the keys are a sample of one partition
+     * - with three or more topics: `topics-differ` if topics A and B match and another topic does not
+     * - in a scenario that was [started from nothing](crate::scenario::Scenario::is_own): topics that are not joined are answered as one
+     *   topic, but `not-joined` in Alignment; one key in one topic is `placed` in Consumers, unless consumers are idle
+     * - if the answer comes from [cluster output](super::Report::observations): the id of a
+     *   [`Finding`](crate::observed::diagnose::Finding), or `needs-keys` if there is none for the panel
      */
-    bytes: number;
+    id: string;
     /**
-     * The number of keys with this length.
+     * The severity: `on` for no problem, `luck` for a risk or a result that is right only by chance, `off` for a problem, or `random` if
+     * undetermined.
+     *
      */
-    keys: number;
-    /**
-     * The XOR of the two slots; 0 means that they are always equal.
-     */
-    xor: number;
-    /**
-     * The share of pairs that would be on one master if keys of this length were spread evenly over all slots.
-     */
-    kept: number;
+    tone: string;
 }
 
 /**
- * The assignment and load of the consumer group.
+ * The assignment and load of the consumer group, which subscribes to all of the scenario's topics.
  *
- * A share group has no fixed assignment, so its partitions have no consumer and its consumers have no load.
+ * A consumer's *load* is the traffic ([weight](super::KeyRow::weight)) of its partitions in all topics. Consumers are identified by
+ * number, from 0. A share group has no fixed assignment, so its partitions have no consumer and its consumers have no load. With one
+ * topic, the fields that compare topics A and B are not meaningful.
  */
 export interface ConsumersReport {
     /**
-     * The number of consumers.
+     * The number of consumers, after the scenario's [membership changes](crate::scenario::Consumers::steps).
      */
     members: number;
     /**
@@ -1939,7 +2243,7 @@ export interface ConsumersReport {
      */
     present: number[];
     /**
-     * The consumers, sorted by number, up to the report's row limit.
+     * The consumers, sorted by number. [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
      */
     rows: MemberRow[];
     /**
@@ -1947,24 +2251,24 @@ export interface ConsumersReport {
      */
     more: number;
     /**
-     * The number of consumers in the chart, which shows the busiest [`MAX_DRAWN`].
+     * The number of consumers in `drawn_rows`: `members`, but at most [`MAX_DRAWN`].
      */
     drawn: number;
     /**
-     * The number of keys with a fixed partition in both topics.
+     * The number of distinct keys with a fixed partition in both topics A and B.
      */
     keys: number;
     /**
-     * The number of those keys that one consumer reads in both topics.
+     * The number of `keys` whose partitions in topics A and B are assigned to the same consumer, even if their numbers differ.
      *
      */
     keysTogether: number;
     /**
-     * `keys_together` as a share of `keys`; `None` for a share group.
+     * `keys_together` divided by `keys`, 0 to 1; `None` for a share group, or if `keys` is 0.
      */
     shareKeys: number | null;
     /**
-     * Those keys' share of the weight; `None` for a share group.
+     * The share of the traffic of `keys` that `keys_together` have, 0 to 1; `None` for a share group, or without traffic.
      */
     shareWeight: number | null;
     /**
@@ -1984,11 +2288,14 @@ export interface ConsumersReport {
      */
     partitions: number;
     /**
-     * The fewest and the most partitions that a consumer has.
+     * The fewest and the most partitions that a consumer has, over all topics, as `[min, max]`.
+     *
+     * An idle consumer has 0. A share group has no fixed assignment, so it gives `[0, 0]`.
      */
     partitionsEach: [number, number];
     /**
-     * Of three or more topics, the names of two that are co-partitioned but assigned differently.
+     * The names of two co-partitioned topics whose equal partition numbers are assigned to different consumers; `None` if there are none,
+     * and always with fewer than three topics.
      */
     split: [string, string] | null;
     /**
@@ -1996,7 +2303,7 @@ export interface ConsumersReport {
      */
     fairShare: number;
     /**
-     * The skew: the busiest consumer's load divided by the mean load. 1 is even.
+     * The skew: the busiest consumer's load divided by the mean load. 1 is even; `None` without load.
      */
     maxOverMean: number | null;
     /**
@@ -2004,25 +2311,26 @@ export interface ConsumersReport {
      */
     busiest: number | null;
     /**
-     * The busiest consumer's share of the load.
+     * The busiest consumer's share of the group's load, 0 to 1; `None` without load.
      */
     busiestShare: number | null;
     /**
-     * The [label](label()) of the heaviest key, if its load in both topics exceeds `fair_share`.
+     * The key with the most traffic, as its [label](label()), if its share of the group's load exceeds `fair_share`; otherwise `None`.
      *
      * No assignment that keeps this key on one consumer is even. Always `None` with more than two topics.
      */
     hotKey: string | null;
     /**
-     * The hot key's share of the load.
+     * The share of the group's load that `hot_key` has in both topics together, 0 to 1; `None` without a hot key.
      */
     hotKeyShare: number | null;
     /**
-     * The partitions that the last membership change moved, up to the report's row limit; empty before the first change.
+     * The partitions that the last [membership change](crate::scenario::consumers::Step) moved; empty before the first change.
+     * [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
      */
     moves: MoveRow[];
     /**
-     * The number of partitions that the last membership change moved.
+     * The number of partitions that the last membership change moved, including any that `moves` omits; 0 before the first change.
      */
     moved: number;
     /**
@@ -2034,119 +2342,104 @@ export interface ConsumersReport {
      */
     revoked: number;
     /**
-     * A comparison of all assignors by group size; empty unless the Consumers panel is open, and with too many partitions.
+     * A comparison of all assignors by group size, in the order of [`Assignor::ALL`].
+     *
+     * Empty unless the [Consumers panel](crate::scenario::Panel::Consumers) is selected, and with more than 20,000 partitions in all
+     * topics.
      *
      */
     strip: StripRow[];
 }
 
 /**
- * The benefit and cost of one partition count.
+ * The co-partitioning and load metrics that are compared before and after a [`Fix`].
+ *
+ * Shares are fractions from 0 to 1, and `None` if their total is 0.
  */
-export interface Outcome {
+export interface Metrics {
     /**
-     * The partition count.
+     * The share of keys with the same partition number in topics A and B, of the keys that have a fixed partition in both.
      */
-    count: number;
+    matches: number | null;
     /**
-     * The group size. Only the even-spread formula recommends one that differs from the scenario's.
+     * The share of distinct keys that the key format (serializer) of topic A or B rejects.
      */
-    consumers: number;
+    skipped: number | null;
     /**
-     * The busiest consumer's share.
+     * The busiest partition's share of its topic's traffic, as `[topic A, topic B]`.
      */
-    share: number;
+    busiest: [number | null, number | null];
     /**
-     * The busiest consumer's rate divided by its capacity; above 1, lag grows. `None` without a rate and a capacity.
+     * The number of keys that have the same partition number in both topics, but are read by two different consumers.
      */
-    utilization: number | null;
+    split: number;
     /**
-     * The busiest consumer's share with one consumer fewer.
+     * The number of consumers without a partition.
      */
-    oneFewerShare: number | null;
+    idle: number;
     /**
-     * The busiest consumer's share with one consumer more.
+     * The busiest consumer's share of the consumer group's traffic.
      */
-    oneMoreShare: number;
-    /**
-     * The number of keys whose partition changes.
-     */
-    movedKeys: number;
-    /**
-     * The number of keys that have a fixed partition.
-     */
-    keys: number;
+    busiestConsumer: number | null;
 }
 
 /**
- * The busiest consumer's share of all records over random key sets with the same weights.
- */
-export interface Band {
-    /**
-     * The 10th percentile.
-     */
-    low: number;
-    /**
-     * The mean.
-     */
-    mean: number;
-    /**
-     * The 90th percentile.
-     */
-    high: number;
-}
-
-/**
- * The computation of one key's partition, step by step, in topics A and B.
+ * The computation of one key's partition, step by step, in topics A and B. It is [`Report::trace`](super::Report::trace).
  */
 export interface TraceReport {
     /**
-     * The [id](super::KeyRow::id) of the traced key: the pinned key, or else the heaviest.
+     * The traced key's zero-based index in [`Scenario::rows`].
+     *
+     * It is the key that [`View::pin`](crate::scenario::View::pin) selects, or else the one with the most traffic.
      */
     id: number;
     /**
-     * The key's [`label()`].
+     * The traced key, [escaped for display](label()).
      */
     key: string;
     /**
-     * The label of the row's key in topic B, if the topics are keyed differently.
+     * The same record's key in topic B, escaped for display; `None` unless the topics have different key columns or salts.
      */
     keyB: string | null;
     /**
-     * The steps in topic A.
+     * The steps from the key to its partition in topic A.
      */
     a: TraceSide;
     /**
-     * The steps in topic B.
+     * The steps from the key to its partition in topic B.
      */
     b: TraceSide;
     /**
-     * The first step at which the topics differ; `None` if there is none.
+     * The first step at which topics A and B differ; `None` if there is none. The steps are, in order:
      *
-     * The steps are `bytes`, `hash`, `sign`, `divisor` (the partition count or hash ranges) and `member` (the consumer).
+     * - `bytes`: the serialized key
+     * - `hash`: the hash function, or whether the key is hashed at all
+     * - `sign`: the hash after sign handling
+     * - `divisor`: the partition count or the hash ranges
+     * - `member`: the consumer that reads the partition
      *
      */
     partsAt: string | null;
     /**
-     * The key's partitions under every partitioner, in catalog order; empty if a key format rejects the key.
+     * The key's partitions under every partitioner, in the order of [`ALL`]; empty if a key format rejects the key.
      */
     clients: ClientRow[];
 }
 
 /**
- * The display names of an assignor.
+ * The display names of a consumer group's partition assignor. Returned by [`assignor_names`].
  */
 export interface AssignorName {
     /**
-     * The assignor's id, as used in links.
+     * The assignor's [id](Assignor::id), such as `range`.
      */
     id: string;
     /**
-     * The client's name and its name for the assignor.
+     * The client's name and its name for the assignor, such as `Java · RangeAssignor`.
      */
     title: string;
     /**
-     * A short form of `title`.
+     * A short form of `title`, such as `Java range`.
      */
     short: string;
 }
@@ -2160,25 +2453,28 @@ export interface CurveRow {
      */
     count: number;
     /**
-     * The share of keys that would move to another partition; `None` without keys.
+     * The share of keys that would move to another partition, 0 to 1; `None` if no key has a fixed partition.
      */
     movedKeys: number | null;
     /**
-     * Those keys' share of the weight.
+     * The moving keys' share of the traffic ([weight](super::KeyRow::weight)), 0 to 1; `None` without traffic.
      */
     movedWeight: number | null;
     /**
-     * The skew: the busiest partition's load divided by the mean load.
+     * The skew at this count: the busiest partition's load divided by the mean load. 1 is even; `None` without load.
      */
     maxOverMean: number | null;
     /**
-     * The share of keys, or of [rows](super::Keys::by_row), that would match between topics A and B; `None` with one topic.
+     * The share of keys, or of [rows](super::Keys::by_row), that would then have the same partition number in the scenario's topics A and
+     * B, 0 to 1. `None` with one topic, or if no key has a fixed partition in both.
      */
     together: number | null;
 }
 
 /**
  * The effect of changing a topic's partition count: which keys move, and the resulting load.
+ *
+ * The topic and the new count are set in [`Scenario::change`](crate::scenario::Scenario::change).
  *
  */
 export interface ChangeReport {
@@ -2192,240 +2488,158 @@ export interface ChangeReport {
      */
     keepsRemainders: boolean;
     /**
-     * A report that compares the topic before the change, as topic A, with the topic after it, as topic B. Matching keys do not move.
+     * A report that compares the topic before the change, as topic A, with the topic after it, as topic B. For example,
+     * `held.alignment.keys_apart` is the number of keys that move, and `held.load.b` is the new load.
      *
      * Its own `change` is `None`, and its consumer and Redis sections are not meaningful.
      *
      */
     held: Report;
     /**
-     * The effect of each candidate partition count, including the new one.
+     * The effect of each candidate partition count, including the new one, in ascending order.
+     *
+     * The counts run from 1 to twice the current count, but at least to 16 and at most to 128.
      */
     curve: CurveRow[];
 }
 
 /**
- * The effect of one hash tag strategy on pairs, slots and load.
+ * The effect of one hash tag strategy: whether related Redis keys share a slot, and how evenly the load is spread.
+ *
+ * Related keys are those built from one input key, such as `market:BBCA` and `notif:BBCA`.
  */
 export interface TagRow {
     /**
-     * The strategy:
+     * The strategy, named after what becomes the hash tag:
      *
      * - `none`: no hash tag
-     * - `key`: the whole key
-     * - `part`: the key up to its first `:`, `-`, `.`, `_`, `/` or `|`
+     * - `key`: the whole input key
+     * - `part`: the input key up to its first `:`, `-`, `.`, `_`, `/` or `|`
      * - `one`: the same tag for all keys
      */
     id: string;
     /**
-     * An example tag; empty for `none`, and for `part` if no key has a separator.
+     * An example tag, without braces; empty for `none`, and for `part` if no key has a separator.
      */
     example: string;
     /**
-     * The number of pairs whose keys are in one slot.
+     * The number of input keys whose Redis keys are all in one slot, out of [`RedisReport::pairs`].
+     *
      */
     together: number;
     /**
-     * The number of slots that have keys.
+     * The number of the 16,384 slots that have at least one key with this strategy.
      */
     slots: number;
     /**
-     * The busiest slot's share of the load.
+     * The busiest slot's share of all traffic, 0 to 1; `None` if there is no traffic.
      */
     busiestSlot: number | null;
     /**
-     * The busiest master's share of the load.
+     * The busiest master's share of all traffic, 0 to 1; `None` if there is no traffic.
      */
     busiestMaster: number | null;
 }
 
 /**
- * The findings in pasted cluster output, and the values that they rest on.
+ * The findings in the output of Kafka and Redis tools, and the values that they rest on. It is in
+ * [`Report::observed`](crate::report::Report::observed); start with [`findings`](Self::findings).
  */
 export interface Diagnosis {
     /**
-     * The kind of each source, and its group, if any.
+     * One `[kind, consumer group]` for each parsed piece of output, in the order added. The group is empty if it names none.
+     *
+     * - Kafka: `group` (a consumer group description), `offsets`, `log-dirs`, `counts` (by partition), `topics` (descriptions), `config`
+     *   (of a client), `sample` (a read that returned no records), and the errors `streams`, `ksql` and `internal-topic`.
+     * - Redis: `command`, `crossslot`, `redis-error` (any other error), `layout` (slot ranges), `masters` (keys by master), `tags` (keys
+     *   by hash tag), `lfu` (`redis-cli --hotkeys`), `hotkeys` (`HOTKEYS GET`), and, named after their commands, `slot-stats`, `bigkeys`,
+     *   `memkeys`, `monitor`, `keyspace`, `commandstats` and `rebalance`.
      */
     sources: [string, string][];
     /**
-     * The names of all consumer groups.
+     * The names of all consumer groups in the output, in order of first occurrence.
      */
     groups: string[];
     /**
-     * The group that is diagnosed.
+     * The name of the consumer group that is diagnosed: [`Observed::group`], or else the one with the most lag on one topic. Empty if the
+     * output names no group.
      */
     group: string;
     /**
-     * The topic that is shown.
+     * The name of the topic whose partitions are shown: [`Observed::topic`], or else the one with the most serious finding, or else the
+     * first. Empty if the output names no topic.
      */
     topic: string;
     /**
-     * The topics of that group and of sources without a group, by name.
+     * The topics of the diagnosed group and of output without a group, sorted by name. Internal topics (`__…`) are skipped if there are
+     * others.
      */
     topics: ObservedTopic[];
     /**
-     * The number of consumers; `null` if unknown.
+     * The number of consumers in the diagnosed group; `None` if unknown. Idle consumers count only if the output includes them, as
+     * `kafka-consumer-groups --describe --members` does.
      */
     members: number | null;
     /**
-     * The number of listed consumers without a partition; `null` if unknown.
+     * How many of [`members`](Self::members) have no partition; `None` if unknown. It is 0 if the output lists only consumers with
+     * partitions.
      */
     idle: number | null;
     /**
-     * The seconds between the last two snapshots; `null` if unknown.
+     * The seconds between the last two snapshots of offsets and lag, from [`Observed::interval`] or from `date` lines in the output;
+     * `None` if unknown.
      */
     interval: number | null;
     /**
-     * The assignors that give exactly the observed assignment, of those that do not depend on the group's history.
+     * The [ids](crate::assignor::Assignor::id) of the assignors that give exactly the observed assignment. Empty if none does, or if the
+     * assignment is incomplete or that of Kafka Streams.
+     *
+     * Only `range`, `roundrobin`, `sarama-range`, `kafka-go-range` and `kafka-go-roundrobin` are tried. Sticky assignors depend on the
+     * group's history.
      */
     assignors: string[];
     /**
-     * The Redis masters.
+     * The Redis Cluster masters in the output, with their numbers of keys and slots; empty if it describes none.
      */
     masters: ObservedMaster[];
     /**
-     * The findings: problems first, and a cause before its symptoms.
+     * What the rules concluded: problems first, then risks, then the rest, and a cause before its symptoms. A finding can also say that
+     * nothing is wrong, so check its [`tone`](Finding::tone).
      */
     findings: Finding[];
     /**
-     * The outcome of each rule that applies to the output.
+     * The outcome of each [rule](crate::observed::diagnose) that applies to the output, in the order in which they ran.
      */
     checks: Check[];
     /**
-     * Whether the open panel shows observations, and not values computed from keys.
+     * Whether the report answers the selected [question](crate::scenario::Panel) from the tool output, rather than by hashing the
+     * scenario's keys.
+     *
+     * It does if there are no keys or Redis commands to evaluate, or if a finding answers the question and [`Observed::computed`] is not
+     * set.
      */
     shown: boolean;
     /**
-     * Whether the open panel could show either.
+     * Whether both the tool output and the scenario's keys can answer the selected [question](crate::scenario::Panel), so that
+     * [`Observed::computed`] chooses between them.
      */
     switchable: boolean;
     /**
-     * Whether the user also gave keys.
+     * Whether the scenario has keys in addition to the tool output: [`Scenario::data`](crate::scenario::Scenario::data) is not empty.
      */
     hasKeys: boolean;
     /**
-     * The assignor and the group size that are compared with the observed assignment, as link values; `null` if none can be.
+     * The assignor id and the number of consumers that are simulated for comparison with the real assignment: [`Observed::assignor`] and
+     * [`Observed::members`] as text, each empty if it is not set.
+     *
+     * `None` unless the question is [`Panel::Consumers`](crate::scenario::Panel::Consumers) and the output has a complete assignment that
+     * can be simulated.
      */
     whatIf: [string, string] | null;
 }
 
 /**
- * The first difference between a value and the lookup that misses it.
- */
-export type MissCause = "null-key" | "key" | "salt" | "bytes" | "partitioner" | "count" | "assignor";
-
-/**
- * The heaviest keys with their partitions, and totals for all keys.
- */
-export interface Keys {
-    /**
-     * The heaviest keys, heaviest first, with ties in input order. The row of the null key, if any, is last.
-     *
-     * [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
-     */
-    rows: KeyRow[];
-    /**
-     * The number of rows not listed in `rows`.
-     */
-    more: number;
-    /**
-     * Whether the report counts rows rather than keys, because the topics are keyed differently or the data is
-     * [`counted`](Self::counted).
-     */
-    byRow: boolean;
-    /**
-     * The number of distinct keys, excluding the null key and skipped keys.
-     */
-    distinct: number;
-    /**
-     * The number of keys skipped because the key format of topic A or B rejects them.
-     *
-     */
-    leftOut: number;
-    /**
-     * The total weight of all keys, excluding the null key and skipped keys.
-     */
-    weight: number;
-    /**
-     * The total weight of the rows with a null key.
-     *
-     */
-    noKeyWeight: number;
-    /**
-     * Whether the rows are record counts by partition instead of keys; see [`Table::counted`](crate::scenario::Table::counted).
-     */
-    counted: boolean;
-}
-
-/**
- * The keys and the traffic that match: those with the same partition number in topics A and B.
- *
- */
-export interface AlignmentReport {
-    /**
-     * The number of distinct keys with a fixed partition in both topics.
-     */
-    keys: number;
-    /**
-     * The number of keys without a fixed partition in at least one topic, because its client does not hash them.
-     */
-    undecided: number;
-    /**
-     * The share of traffic expected to match if a client ignores keys and spreads records evenly; `None` if neither client does.
-     */
-    expected: number | null;
-    /**
-     * The number of matching keys.
-     */
-    keysTogether: number;
-    /**
-     * The number of `keys` that do not match.
-     *
-     */
-    keysApart: number;
-    /**
-     * The share of `keys` that match.
-     */
-    shareKeys: number | null;
-    /**
-     * The matching keys' share of the weight.
-     */
-    shareWeight: number | null;
-    /**
-     * The share of arbitrary keys expected to match; `None` if it is undefined. See [`chance_between`].
-     */
-    chance: number | null;
-    /**
-     * The expected share if both topics use the same hash, as `[numerator, denominator]`: the smaller partition count, and the least
-     * common multiple of both.
-     */
-    chanceOf: [number, number];
-    /**
-     * The pairs of partitions that have keys, heaviest first. [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
-     */
-    rows: CellRow[];
-    /**
-     * The number of pairs not listed in `rows`.
-     */
-    more: number;
-    /**
-     * The number of adjacent partitions merged into each row and column of the matrix: 1 for up to [`MAX_CELLS`] partitions.
-     */
-    group: number;
-    /**
-     * The matches at other partition counts of topic B, and at its current count. Empty with one topic.
-     *
-     * The counts run from 1 to twice topic A's count, but at least to 16 and at most to 128.
-     */
-    byCount: CountRow[];
-    /**
-     * The partition counts in `by_count` at which every key matches.
-     */
-    allLineUp: number[];
-}
-
-/**
- * The keys that would match if topic B had a given partition count.
+ * The keys that would have the same partition number in topics A and B if topic B had a given partition count.
  */
 export interface CountRow {
     /**
@@ -2433,88 +2647,61 @@ export interface CountRow {
      */
     count: number;
     /**
-     * The number of keys that would match.
+     * The number of keys that would have the same partition number in both topics.
      */
     keys: number;
     /**
-     * The share of keys that would match.
+     * `keys` divided by [`AlignmentReport::keys`], 0 to 1; `None` if that is 0.
      */
     shareKeys: number | null;
     /**
-     * Those keys' share of the weight.
+     * Those keys' share of the traffic ([weight](super::KeyRow::weight)), 0 to 1; `None` without traffic.
      */
     shareWeight: number | null;
     /**
-     * The share of arbitrary keys expected to match; see [`AlignmentReport::chance`].
+     * The share of arbitrary keys expected to match at this count, 0 to 1; `None` if it is undefined. See [`chance_between`].
      */
     chance: number | null;
 }
 
 /**
- * The kind of an [`Event`].
+ * The kind of an [`Event`]. A join has `Value` and `Lookup` events. The others belong to a [`Resize`], which follows one key's records.
  */
 export type EventKind = "value" | "lookup" | "backlog" | "resize" | "send" | "read";
 
 /**
- * The layout of the mapping chart, which depends on the number of keys and partitions.
+ * The layout of the mapping chart, which connects each key's partition in topic A to its partition in topic B.
+ *
+ * The layout depends on the number of keys and partitions. A *band* stands for all keys with the same pair of partitions.
  */
 export interface Mapping {
     /**
      * The kind of layout. The first that applies is used:
      *
-     * - `partitions`: one topic
-     * - `matrix`: more than [`MAX_LANES`] partitions
+     * - `partitions`: the partitions of the only topic
+     * - `matrix`: a grid of topic A's by topic B's partitions, if either has more than [`MAX_LANES`]
      * - `lines`: one line per key, for up to [`MAX_LINES`] keys
-     * - `bands`: one band per pair of partitions, for up to 24 partitions
+     * - `bands`: one band per pair of partitions, for up to 24 partitions per topic
      * - `widest`: the [`MAX_BANDS`] largest bands
      */
     form: string;
     /**
-     * The number of bands rendered.
+     * The number of bands rendered, one per pair of partitions; 0 unless `form` is `bands` or `widest`.
      */
     bands: number;
     /**
-     * The number of pairs of partitions that have keys.
+     * The number of pairs of a partition in topic A and one in topic B that have keys: the length of [`AlignmentReport::cells`].
      */
     pairs: number;
     /**
-     * The share that the rendered bands cover: of the traffic, or of the keys if the link has `by=keys`.
+     * The share that the rendered bands cover, 0 to 1: of the traffic or of the keys, as [`Settings::by`](super::Settings::by) says. 0
+     * without bands.
      */
     covers: number;
 }
 
 /**
- * The load at one partition count.
- */
-export interface PlanRow {
-    /**
-     * The partition count.
-     */
-    count: number;
-    /**
-     * The busiest partition's share of the records with a fixed partition, as in the Load panel. Without any, an even spread is assumed.
-     */
-    busiestPartitionShare: number;
-    /**
-     * The busiest consumer's share of the records with a fixed partition, as in the Consumers panel.
-     */
-    busiestConsumerShare: number;
-    /**
-     * The busiest partition's share of all records, including those that the client spreads evenly, such as null keys.
-     */
-    totalPartitionShare: number;
-    /**
-     * The busiest consumer's share of all records. This is the value that must stay within the capacity.
-     */
-    totalConsumerShare: number;
-    /**
-     * The range of the busiest consumer's share over random key sets with the same weights.
-     */
-    otherKeys: Band;
-}
-
-/**
- * The load on one partition.
+ * The load on one partition, as listed in [`TopicLoad::rows`]. It excludes records that are sent at random or round-robin.
  */
 export interface PartitionRow {
     /**
@@ -2526,7 +2713,7 @@ export interface PartitionRow {
      */
     keys: number;
     /**
-     * The total weight of those keys.
+     * The total traffic of those keys in the input's unit, such as records or bytes.
      */
     weight: number;
     /**
@@ -2534,21 +2721,59 @@ export interface PartitionRow {
      */
     share: number | null;
     /**
-     * The partition's expected weight in a generated workload; `None` if the keys are not generated.
+     * The partition's mean number of records under the distribution of a [generated workload](Scenario::drawn).
+     *
+     * `None` if the keys are not generated, the partitioner does not hash them, a key format rejects some, or over 20,000 can recur.
      */
     expected: number | null;
 }
 
 /**
- * The load on the partitions of one topic.
+ * The load on the busiest partition and consumer at one candidate partition count. Shares are fractions from 0 to 1.
  *
- * Shares (0 to 1) and skew metrics are by weight, and cover only records with a fixed partition. They are `None` if those records have no
- * weight.
+ * A record has a *fixed partition* unless the producer sends it at random or round-robin. The rows are in
+ * [`PlanReport::by_count`](super::PlanReport::by_count).
+ */
+export interface PlanRow {
+    /**
+     * The partition count.
+     */
+    count: number;
+    /**
+     * The busiest partition's share of the records with a fixed partition. Without any, it is 1 ÷ `count`.
+     */
+    busiestPartitionShare: number;
+    /**
+     * The busiest consumer's share of the records with a fixed partition. Without any, or in a share group, it is `total_consumer_share`.
+     */
+    busiestConsumerShare: number;
+    /**
+     * The busiest partition's share of all records, including those that the client spreads evenly, such as null keys.
+     */
+    totalPartitionShare: number;
+    /**
+     * The busiest consumer's share of all records. It must stay within [`PlanReport::capacity_share`](super::PlanReport::capacity_share).
+     */
+    totalConsumerShare: number;
+    /**
+     * The range of `total_consumer_share` if the keys were replaced by random ones with the same traffic each.
+     *
+     * All three values equal `total_consumer_share` if the keys have no effect, as with a round-robin partitioner or a share group.
+     */
+    otherKeys: Band;
+}
+
+/**
+ * The load on the partitions of one topic, and its skew. Load and weight are traffic in the input's unit, such as records or bytes.
+ *
+ * Shares (0 to 1) and skew metrics are by weight, and cover only records with a fixed partition, not those sent at random or round-robin.
+ * They are `None` if those records have no weight.
  *
  */
 export interface TopicLoad {
     /**
-     * The partitions in ascending order. Above [`MAX_ROWS`](super::MAX_ROWS) partitions, only the heaviest are listed.
+     * The partitions in ascending order. Above the report's row limit, [`MAX_ROWS`](super::MAX_ROWS) by default, only the busiest are
+     * listed.
      */
     rows: PartitionRow[];
     /**
@@ -2574,7 +2799,7 @@ export interface TopicLoad {
      */
     busiestShare: number | null;
     /**
-     * The heaviest key in the busiest partition, escaped for display.
+     * The heaviest key in the busiest partition, escaped for display; `None` if no non-null key is known there.
      */
     busiestKey: string | null;
     /**
@@ -2582,7 +2807,7 @@ export interface TopicLoad {
      */
     busiestKeyShare: number | null;
     /**
-     * The number of partitions that are the fixed partition of no key.
+     * The number of partitions that no key maps to. Records sent at random or round-robin can still reach them.
      *
      */
     idle: number;
@@ -2605,7 +2830,7 @@ export interface TopicLoad {
      */
     verdict: string | null;
     /**
-     * The heaviest keys in descending order, at most [`HUES`].
+     * The keys with the most traffic, heaviest first, at most [`HUES`].
      */
     heaviest: HeavyKey[];
     /**
@@ -2627,25 +2852,12 @@ export interface TopicLoad {
 }
 
 /**
- * The load with twice the partition count, as one of the Load panel's options.
- */
-export interface CountChoice {
-    /**
-     * The partition count.
-     */
-    count: number;
-    /**
-     * The busiest partition's share at that count.
-     */
-    busiestShare: number;
-}
-
-/**
- * The localized message of an [`Issue`].
+ * The localized message of an [`Issue`]: a setting or key that was invalid, and was replaced or skipped.
  */
 export interface SaidIssue {
     /**
-     * The link field concerned; `link` for the link as a whole.
+     * The [link field](crate::scenario::link) with the invalid value, such as `a` for topic A's partition count; `link` for the link as a
+     * whole.
      */
     field: string;
     /**
@@ -2655,7 +2867,41 @@ export interface SaidIssue {
 }
 
 /**
- * The measured effect of a fix.
+ * The localized result of the [open panel](crate::scenario::Panel), with its checks and fixes. Returned by [`Voice::verdict`]; it
+ * accompanies the [headline](super::Sentence).
+ */
+export interface SaidVerdict {
+    /**
+     * The result as a machine-readable id, such as `count-differs` or `hot-key`. [`Answer::id`](crate::report::Answer::id) lists them.
+     */
+    id: string;
+    /**
+     * The severity: `on` for no problem, `luck` for a result that only looks right, `off` for a problem, or `random` if undetermined.
+     */
+    tone: string;
+    /**
+     * The checks that decide the result, such as equal partition counts, in display order; empty if there are none.
+     *
+     */
+    lights: SaidLight[];
+    /**
+     * The suggested changes, in a stable order; may be empty. Show them in the order of [`ranked`](Self::ranked).
+     */
+    fixes: SaidFix[];
+    /**
+     * What to do about a problem that has no fix; `None` if there is no such advice.
+     */
+    advice: string | null;
+    /**
+     * Problems that other analyses of the same report found, such as a hot partition, if this result leaves nothing to fix.
+     *
+     * If the user's [own scenario](crate::report::Settings::is_own) looks up a single key, an entry can also give that key's Redis slot.
+     */
+    next: SaidNext[];
+}
+
+/**
+ * The measured effect of a [`Fix`]: the same metrics without it and with it.
  */
 export interface Outcome {
     /**
@@ -2669,105 +2915,17 @@ export interface Outcome {
 }
 
 /**
- * The metrics that are compared before and after a fix. Shares are fractions from 0 to 1.
+ * The offset in one partition at which a producer's records end or begin; part of a [`Moment`].
  */
-export interface Metrics {
+export interface PartitionOffset {
     /**
-     * The share of keys with the same partition in both topics.
-     */
-    matches: number | null;
-    /**
-     * The share of keys that a key format rejects.
-     */
-    skipped: number | null;
-    /**
-     * The busiest partition's share of the load, in topics A and B.
-     */
-    busiest: [number | null, number | null];
-    /**
-     * The number of keys whose matching partitions are on different consumers.
-     */
-    split: number;
-    /**
-     * The number of consumers without a partition.
-     */
-    idle: number;
-    /**
-     * The busiest consumer's share of the load.
-     */
-    busiestConsumer: number | null;
-}
-
-/**
- * The observed partition of a key.
- */
-export interface KeySeen {
-    /**
-     * The key's [id](crate::report::KeyRow::id).
-     */
-    id: number;
-    /**
-     * The partition in which most of its records were observed.
-     */
-    partition: number;
-}
-
-/**
- * The observed records of one key and partition that no identified producer explains.
- *
- */
-export interface Misfit {
-    /**
-     * The key's [`label()`].
-     */
-    key: string;
-    /**
-     * The observed partition.
+     * The partition number, from 0.
      */
     partition: number;
     /**
-     * The number of records of this key in that partition.
+     * The Kafka offset of the producer's last or first record in that partition. It is a whole number.
      */
-    records: number;
-    /**
-     * Their first timestamp, in milliseconds since the Unix epoch; `None` if unknown.
-     */
-    time: number | null;
-    /**
-     * The partition that each certain candidate computes for the key; `None` if it computes none.
-     */
-    expected: (number | null)[];
-}
-
-/**
- * The open panel's localized answer, with its checks and fixes. It accompanies the [headline](super::Sentence).
- */
-export interface SaidVerdict {
-    /**
-     * The answer's id; see [`Answer::id`](crate::report::Answer::id).
-     */
-    id: string;
-    /**
-     * The answer's status; see [`Answer::tone`](crate::report::Answer::tone).
-     */
-    tone: string;
-    /**
-     * The checks that decide the answer, in display order; empty if there are none.
-     *
-     */
-    lights: SaidLight[];
-    /**
-     * The fixes, in a stable order. Show them as [`ranked`](Self::ranked).
-     */
-    fixes: SaidFix[];
-    /**
-     * What to do about a problem that has no fix.
-     */
-    advice: string | null;
-    /**
-     * The problems that other panels found, if the open panel found none; for the only key of an own scenario, also its Redis slot.
-     */
-    next: SaidNext[];
+    offset: number;
 }
 
 /**
@@ -2829,11 +2987,13 @@ export interface DrawOptions {
 }
 
 /**
- * The order in which the followed key's three records are read under one rollout.
+ * The order in which the three records of [`Resize::key`] are read, for one way to add the partitions.
+ *
+ * Versions 1 and 2 are produced before the resize, and version 3 after it.
  */
 export interface ReadOrder {
     /**
-     * The rollout.
+     * The way to add the partitions that gives this order.
      */
     rollout: Rollout;
     /**
@@ -2841,109 +3001,53 @@ export interface ReadOrder {
      */
     versions: [number, number, number];
     /**
-     * The turn in which each of `versions` is read; 0 if it was read before the replay starts.
+     * The polling round in which each of `versions` is read, from 1; 0 if it was read before the replay starts.
+     *
+     * Each round reads one record from every partition.
      */
     turns: [number, number, number];
     /**
-     * Whether the stored value ends up older than the newest record.
+     * Whether an older record overwrites the newest, that is, the last of `versions` is not 3.
      */
     isStale: boolean;
 }
 
 /**
- * The outcome of one diagnostic rule.
+ * The outcome of one diagnostic rule on the output of a Kafka or Redis tool, in [`Diagnosis::checks`](super::Diagnosis::checks).
  */
 export interface Check {
     /**
-     * The rule's id, as in `docs/cluster-output.md`.
+     * The rule, such as `load`, `lag` or `cluster-state`. The [module documentation](crate::observed::diagnose) explains each.
      */
     rule: string;
     /**
-     * `problem`, `risk`, `undecided` or `clear`; over several topics, the first of these that occurs.
+     * The result: `problem`, `risk` (harmful only in some applications), `undecided` (the output cannot tell) or `clear` (no problem
+     * found). If the rule has several results, such as one per topic, it is the first of these that occurs.
      */
     outcome: string;
 }
 
 /**
- * The partition load of topics A and B.
- *
+ * The partition in which a key's records were actually found, as opposed to the one computed for it.
  */
-export interface LoadReport {
+export interface KeySeen {
     /**
-     * The load of topic A.
+     * The key's [id](crate::report::KeyRow::id).
      */
-    a: TopicLoad;
+    id: number;
     /**
-     * The load of topic B.
+     * The partition in which most of its records were observed.
      */
-    b: TopicLoad;
-    /**
-     * The number of partitions that [`TopicLoad::rows`] omits, summed over both topics. With one topic, only topic A counts.
-     */
-    more: number;
-    /**
-     * The topic with the higher [`TopicLoad::max_over_mean`], `a` or `b`; `a` in a tie. `None` if no load has a fixed partition.
-     */
-    hotter: string | null;
-    /**
-     * The topic that a single-topic chart shows, `a` or `b`: the one that the scenario selects, or else the hotter one.
-     *
-     */
-    of: 'a' | 'b';
-    /**
-     * Alternative keys and salts, with the skew of each. Empty unless the Load panel is open, and in a shortened report of many key rows.
-     */
-    choices: ChoiceRow[];
-    /**
-     * The load of the selected topic with more partitions, as an alternative to another key. `None` while `choices` is empty.
-     */
-    countChoice?: CountChoice;
+    partition: number;
 }
 
 /**
- * The partitions that the observed records come from.
- */
-export interface Coverage {
-    /**
-     * The number of partitions with a record.
-     */
-    partitions: number;
-    /**
-     * The highest observed partition plus one: the topic has at least this many.
-     */
-    leastCount: number;
-    /**
-     * The partition count that the keys prove; `None` if they prove none.
-     */
-    count: number | null;
-    /**
-     * The number of records per partition at which the sample was cut off, as by `kcat -o -1000`; `None` if it was not.
-     */
-    cap: number | null;
-    /**
-     * The key with the most records in one partition, as [`label()`] shows it; `None` for the null key.
-     */
-    topKey: string | null;
-    /**
-     * The partition with those records of `top_key`.
-     */
-    topPartition: number;
-    /**
-     * The key's share of the records of that partition, from 0 to 1.
-     */
-    topShare: number;
-    /**
-     * The number of records, with or without a key.
-     */
-    records: number;
-}
-
-/**
- * The partitions to which one partitioner sends the traced key.
+ * The partitions to which one client's partitioner would send the key of a [`TraceReport`], in topics A and B.
  */
 export interface ClientRow {
     /**
-     * The partitioner's catalog id.
+     * The partitioner's id in the [catalog](crate::partitioner::catalog), such as `java`.
+     *
      */
     row: string;
     /**
@@ -2955,7 +3059,8 @@ export interface ClientRow {
      */
     b: number | null;
     /**
-     * How the partitioner places the key in topic A; see [`KeyRow::way_a`](super::KeyRow::way_a).
+     * How it chooses the partition in topic A: `at` for a fixed one. See [`KeyRow::way_a`](super::KeyRow::way_a) for the other values.
+     *
      */
     way: string;
 }
@@ -2971,46 +3076,190 @@ export interface Moment {
      */
     time: number | null;
     /**
-     * The offset of the boundary in each partition in which it can be determined.
+     * The offset of the boundary record in each partition in which it can be determined, sorted by partition; empty if offsets are
+     * unknown.
      */
     offsets: PartitionOffset[];
 }
 
 /**
- * The producers identified from the observed records of topics A and B.
+ * The producers of topics A and B, identified from *observed* records: keys with the partition in which they were actually found
+ * ([`Scenario::seen`]).
  *
  */
 export interface Evidence {
     /**
-     * The result for topic A; `None` if it has no observed records.
+     * The producers identified for topic A; `None` if it has no observed records.
      */
     a: Found | null;
     /**
-     * The result for topic B; `None` if it has no observed records.
+     * The producers identified for topic B; `None` if it has no observed records.
      */
     b: Found | null;
     /**
-     * How the keys observed in both topics would join; `None` unless both have observed records, or above 200,000 observations in one.
+     * How many of the keys observed in both topics a join would miss. `None` unless both have observed records, or if one has more than
+     * 200,000 distinct pairs of key and partition.
      */
     join: JoinSeen | null;
     /**
-     * The co-partitioning verdict with the identified clients, key formats and partition counts; `None` with one topic, or if no producer
-     * was identified.
+     * The co-partitioning verdict with the identified clients, key formats and partition counts in place of the configured ones; `None`
+     * with one topic, or if no producer was identified.
      */
     verdict: Verdict | null;
     /**
-     * Possible causes of missing join results; empty unless the Producer panel is open and there are no observed records.
+     * Possible causes of missing join results, smallest loss first. Empty unless the [Producer panel](crate::scenario::Panel::Producer) is
+     * selected and there are two topics to compare, neither with observed records.
      */
     causes: Cause[];
 }
 
 /**
- * The records of a topic that have a null key.
+ * The range of the busiest consumer's share of all records, if the keys were replaced by random ones with the same traffic each.
+ *
+ * It is estimated from 100 trials with a fixed seed, and shows how much of the skew at a partition count is due to chance.
+ */
+export interface Band {
+    /**
+     * The 10th percentile of the busiest consumer's share, 0 to 1.
+     */
+    low: number;
+    /**
+     * The mean of the busiest consumer's share, 0 to 1.
+     */
+    mean: number;
+    /**
+     * The 90th percentile of the busiest consumer's share, 0 to 1.
+     */
+    high: number;
+}
+
+/**
+ * The recommended partition count for one topic, with the load at every candidate count. It is [`Report::plan`](super::Report::plan).
+ *
+ * Shares are fractions of all records of the topic, 0 to 1. An *even share* is 1 ÷ the number of consumers.
+ */
+export interface PlanReport {
+    /**
+     * The planned topic, `a` or `b`, as selected by [`Scenario::change`].
+     */
+    of: 'a' | 'b';
+    /**
+     * The records per second written to the topic; `None` if the scenario does not give it.
+     */
+    rate: number | null;
+    /**
+     * The records per second that one consumer can process; `None` if the scenario does not give it.
+     */
+    capacity: number | null;
+    /**
+     * `capacity` ÷ `rate`: the largest share of the records that one consumer can process. It can exceed 1, and is `None` without both.
+     */
+    capacityShare: number | null;
+    /**
+     * `rate` ÷ `capacity`, rounded up: the number of consumers needed if the load were even. `None` without both.
+     */
+    minConsumers: number | null;
+    /**
+     * Whether the scenario says that the same keys keep occurring, like tenants, rather than changing, like order ids.
+     *
+     * Partition counts are compared on the given keys if so, and otherwise on [random key sets](PlanRow::other_keys) with the same
+     * traffic.
+     */
+    stableKeys: boolean;
+    /**
+     * The load at every candidate partition count, consecutive and ascending. It includes the current count.
+     */
+    byCount: PlanRow[];
+    /**
+     * The lower bound on the busiest consumer's share at any partition count: the larger of the heaviest key's share and an even share.
+     *
+     */
+    floor: number;
+    /**
+     * The key with the most traffic, escaped for display; `None` if that is the null key, or no key has a fixed partition.
+     */
+    heaviestKey: string | null;
+    /**
+     * The heaviest key's share of all records, 0 to 1. For a [salted](crate::scenario::Keyed::salt) key, it is that of its largest bucket.
+     *
+     * Null keys count as one key only if the client sends them all to one partition. 0 if no key has a fixed partition, and for a share
+     * group, which can split a key between consumers.
+     */
+    heaviestShare: number;
+    /**
+     * The share of records that the producer spreads evenly, such as those with a null key.
+     */
+    spreadShare: number;
+    /**
+     * The largest acceptable share of the records for one consumer: `capacity_share`, or without it [`HOT`] ÷ the number of consumers.
+     */
+    limit: number;
+    /**
+     * The recommended action:
+     *
+     * - `keep-count`: keep the current partition count
+     * - `increase-count`: add partitions, up to the [`recommended`](Self::recommended) count
+     * - `create-topic`: create the new topic with that count
+     * - `no-count`: no partition count keeps the busiest consumer within [`limit`](Self::limit); see [`options`](Self::options)
+     */
+    action: string;
+    /**
+     * The reason for the recommendation:
+     *
+     * - `best`: the smallest partition count within 5% of the best for these keys
+     * - `lucky`: the same, and over 5% better than other keys would give
+     * - `expected`: the smallest count within 5% of the best for the mean over other keys
+     * - `headroom`: at most 80% of the capacity is in use
+     * - `joined`: a joined topic has more partitions
+     * - `small-gain`: no count is enough of an improvement
+     * - `small-sample`: there are only a few keys, which occur once each
+     * - `even-spread`: no key has a known partition
+     * - `share-group`: the consumers form a share group
+     */
+    reason: string;
+    /**
+     * The recommended partition count and its load. If `action` is `no-count`, the count that comes closest.
+     */
+    recommended: Outcome;
+    /**
+     * The current partition count and its load; `None` for a new topic, or if the count is unknown.
+     */
+    current: Outcome | null;
+    /**
+     * The partition count that the scenario proposes in [`Change::count`], and its load; `None` if it proposes none.
+     */
+    selected: Outcome | null;
+    /**
+     * The partition count that would be recommended if [`stable_keys`](Self::stable_keys) were set.
+     *
+     * `None` if it is set, or unless that count is enough and gives the busiest consumer clearly less load than `recommended`.
+     */
+    ifStable: Outcome | null;
+    /**
+     * The topics that are joined with this one by key, and so need the same partition count; empty without such a join.
+     *
+     */
+    followers: Follower[];
+    /**
+     * The alternatives to more partitions. Empty unless a consumer exceeds 80% of its capacity or no partition count is enough.
+     */
+    options: PlanOption[];
+    /**
+     * The simulated consumer lag at the `selected` partition count, or else at the `current` or `recommended` one.
+     *
+     * `None` unless the scenario selects [`Panel::Lag`](crate::scenario::Panel::Lag) and has a rate and a capacity, and for a share group.
+     */
+    lag: LagReport | null;
+}
+
+/**
+ * The records of a topic that have a null key: their traffic, and where the producer sends them.
  *
  */
 export interface NoKey {
     /**
-     * The weight of the rows with a null key, plus the weight that the topic's null share adds.
+     * Their traffic in the input's unit: that of the null keys in the input, plus what
+     * [`Topic::null_share`](crate::scenario::Topic::null_share) adds. 0 if there are none.
      */
     weight: number;
     /**
@@ -3025,89 +3274,60 @@ export interface NoKey {
 }
 
 /**
- * The records with one combination of observed and computed partition.
+ * The records of one key that were found in a partition that no identified producer computes for that key.
+ *
+ */
+export interface Misfit {
+    /**
+     * The key's [`label()`].
+     */
+    key: string;
+    /**
+     * The partition in which the records were found.
+     */
+    partition: number;
+    /**
+     * The number of records of this key in that partition.
+     */
+    records: number;
+    /**
+     * Their first timestamp, in milliseconds since the Unix epoch; `None` if unknown.
+     */
+    time: number | null;
+    /**
+     * The partition that each [certain](Candidate::certain) candidate computes for the key, in the order of [`Found::candidates`]; `None`
+     * if it computes none.
+     */
+    expected: (number | null)[];
+}
+
+/**
+ * The records that were found in one partition, and for whose keys the client of an [`Against`] computes the same or another one.
  */
 export interface Flow {
     /**
-     * The observed partition.
+     * The partition in which the records were found.
      */
     seen: number;
     /**
-     * The partition that the client computes.
+     * The partition that [`Against::client`] computes for their keys; equal to `seen` if the client explains them.
      */
     computed: number;
     /**
-     * The number of records.
+     * The number of records with this pair of partitions.
      */
     records: number;
 }
 
 /**
- * The replay of the Records panel.
- *
- */
-export interface RecordsReport {
-    /**
-     * The story that is replayed.
-     */
-    story: Story;
-    /**
-     * The number of steps played, from 0 to `steps`.
-     */
-    step: number;
-    /**
-     * The number of steps.
-     */
-    steps: number;
-    /**
-     * The link fields that keep the current step and key while other settings change.
-     */
-    place: string;
-    /**
-     * The events in order. Empty if nothing can be replayed; [`Report::answer`](super::Report::answer) then says why.
-     */
-    events: Event[];
-    /**
-     * Whether the link field `pin` can name a key that is not in the data, which is then replayed too.
-     */
-    acceptsKey: boolean;
-    /**
-     * The [label](super::label()) of a pinned key that cannot be replayed, because it is rejected or has no fixed partition.
-     */
-    rejectedKey: string | null;
-    /**
-     * Where the join looks keys up.
-     */
-    lookup: Store;
-    /**
-     * The share of all of topic B's traffic that the join misses, for each kind of store; `None` unless a join is replayed.
-     */
-    missShare: MissShare | null;
-    /**
-     * The replayed keys of a join: the heaviest, a record without a key if topic B has any, and the pinned key.
-     */
-    lookups: Lookup[];
-    /**
-     * The topic that a resize is about: `a` or `b`.
-     */
-    of: 'a' | 'b';
-    /**
-     * That topic's partition count before and after the resize.
-     */
-    counts: [number, number];
-    /**
-     * The followed key and the backlog; `None` unless a resize is replayed.
-     */
-    resize: Resize | null;
-}
-
-/**
- * The result of an [`Event`].
+ * The result of an [`Event`]: of a lookup in a join (`Hit`, `Luck`, `Miss`), or of the last read in a resize (`Stale`, `Newest`).
  */
 export type EventOutcome = "hit" | "luck" | "miss" | "stale" | "newest";
 
 /**
- * The result of identifying one topic's producers from its observed records.
+ * The result of identifying one topic's producers from the partitions in which its records were observed.
+ *
+ * A [`Candidate`] *explains* a record if it computes that partition. Start with [`now`](Self::now), the current producer.
  *
  */
 export interface Found {
@@ -3116,7 +3336,7 @@ export interface Found {
      */
     observed: number;
     /**
-     * The number of distinct pairs of key and partition among them.
+     * The number of distinct pairs of key and partition among the `observed` records.
      */
     keys: number;
     /**
@@ -3126,24 +3346,30 @@ export interface Found {
     /**
      * The possible producers, best first.
      *
-     * [Certain](Candidate::certain) ones come first, ordered by how many of the remaining records each explains. Others follow for
-     * comparison.
+     * Up to three [certain](Candidate::certain) ones come first, each the best fit for the records that those before it do not explain. Up
+     * to eight others follow for comparison.
      */
     candidates: Candidate[];
     /**
-     * The number of records that no certain candidate explains. If none is certain, those that the first candidate does not explain.
+     * The number of `observed` records that are not in the partition that any [certain](Candidate::certain) candidate computes. If none is
+     * certain, those that the first candidate does not explain.
      */
     unexplained: number;
     /**
-     * The unexplained records, as at most [`MAX_ROWS`](super::MAX_ROWS) pairs of key and partition; empty if no candidate is certain.
+     * The `unexplained` records, as at most [`MAX_ROWS`](super::MAX_ROWS) pairs of key and partition; empty if no candidate is
+     * [certain](Candidate::certain).
      */
     misfits: Misfit[];
     /**
-     * The number of tested combinations that explain every record. Those that the observed keys cannot distinguish count once.
+     * How many of the `tried` combinations compute the observed partition of every key, in a sample of at most 512 keys. Partitioners that
+     * those keys cannot distinguish count once.
      */
     fitting: number;
     /**
-     * The observed partitions of the heaviest keys; empty unless the Producer panel is open.
+     * The observed partitions of the scenario's 50 keys with the most traffic, sorted by id. Keys that were not observed are omitted.
+     *
+     * Empty unless the [Producer panel](crate::scenario::Panel::Producer) is selected, and if there are more than 20,000 pairs of key and
+     * partition.
      */
     places: KeySeen[];
     /**
@@ -3151,27 +3377,33 @@ export interface Found {
      */
     tried: number;
     /**
-     * The number of records that a wrong partitioner explains on average.
+     * The number of `observed` records that a wrong partitioner would put in the right partition by chance, on average. It is the baseline
+     * for [`Candidate::explained`].
      */
     byChance: number;
     /**
-     * The number of additional distinct keys that could make a candidate certain; 0 if one already is, or if more would not help.
+     * The number of additional distinct keys that could make a candidate [certain](Candidate::certain); 0 if one already is, or if more
+     * would not help.
      */
     moreKeys: number;
     /**
-     * The number of records whose partition matches the one computed for their key in the other topic; `None` if that cannot be computed.
+     * The number of `observed` records whose partition equals the one computed for their key in the other topic.
      *
-     * The other topic's identified producer is used if there is one, otherwise its settings.
+     * The other topic's identified producer is used if there is one, otherwise its settings. `None` with one topic, or if the other topic
+     * does not hash keys, has a key pattern or has unequal hash ranges.
      */
     together: number | null;
     /**
-     * Chart data that compares the observed partitions with those of the first candidate, and then of the other topic.
+     * Chart data that compares the observed partitions with those that the first candidate computes, and then with those of the other
+     * topic's producer.
      *
-     * Empty unless the Producer panel is open, and with too many partitions or records to chart.
+     * Empty unless the [Producer panel](crate::scenario::Panel::Producer) is selected, and above 20,000 pairs of key and partition. A
+     * comparison with more than 24 partitions is omitted.
      */
     against: Against[];
     /**
-     * The records that each certain candidate explains over time; `None` unless several are certain and timestamps are known.
+     * The records that each [certain](Candidate::certain) candidate explains over time; `None` unless several are certain and timestamps
+     * are known.
      */
     course: Course | null;
     /**
@@ -3179,87 +3411,57 @@ export interface Found {
      */
     telling: Telling | null;
     /**
-     * The partitions that the records come from.
+     * How many partitions the records come from, and the partition count that they imply.
      */
     coverage: Coverage;
 }
 
 /**
- * The result of the lag model. Lag is in records, and rates are in records per second.
+ * The result of one partition count in a [`PlanReport`]: the busiest consumer's load, and the number of keys that move.
  */
-export interface LagReport {
+export interface Outcome {
     /**
-     * The periods of constant settings; the last has those of the scenario.
+     * The partition count.
      */
-    phases: LagPhase[];
+    count: number;
     /**
-     * The total lag at each second, from 0.
-     */
-    bySecond: number[];
-    /**
-     * The lag of each partition at the end.
-     */
-    byPartition: number[];
-    /**
-     * The rate that the busiest consumer receives in the last phase.
-     */
-    busiestRate: number;
-    /**
-     * The rate at which lag grows behind the overloaded consumers in the last phase.
-     */
-    growth: number;
-    /**
-     * Seconds from the last change until no lag is left; `None` if that never happens.
-     */
-    drainSeconds: number | null;
-    /**
-     * The last second at which a further change can be recorded; 0 if the history is full.
-     */
-    lastChange: number;
-}
-
-/**
- * The result of the open panel. In contrast, [`Verdict`](super::Verdict) is always about co-partitioning.
- *
- */
-export interface Answer {
-    /**
-     * The id of the result. Its values depend on the panel:
+     * The number of consumers in the group.
      *
-     * - Load: `even-load`, `hot-key`, `hot-partition`, `too-few-keys`, `small-sample`, `partial-sample`, `one-partition-sample`, or
-     *   `drawn-load` if the producers spread records regardless of their key
-     * - Consumers: `pairs-together` (matching partitions share a consumer), `pairs-parted` (they do not) or `idle-members`. For topics
-     *   that are not joined, `even-members`, `hot-member` or `idle-members`. For a share group, `pairs-shared`, or `members-share` if
-     *   sharing partitions is harmless
-     * - Change: `keys-stay` or `keys-move`
-     * - Plan: `keep-count`, `increase-count`, `create-topic` or `no-count`; without enough keys, `even-spread` or `small-sample`
-     * - Lag: `no-lag`, `lag-drains`, `lag-stays`, `lag-grows`, or `no-model` without a rate and a capacity
-     * - Producer: `written-alike` or `written-apart` if the client is identified; otherwise `several-writers`, `few-records`, `no-rule`
-     *   (no known partitioner fits) or `nothing-seen` (no observed partitions)
-     * - Redis: `one-slot`, `uneven-masters` or `crossslot`. For the user's commands, `answered`, `crossslot`, `undeclared-key` or
-     *   `refused`. For literal keys, `placed`, `hot-tag`, `uneven-masters` or `even-masters`
-     * - other panels: the id of the verdict, or `not-computed` if a client's partitioner is not simulated
-     *
-     * Special cases:
-     *
-     * - with one topic: `placed` in Mapping and Trace, `one-topic` in Alignment, and `identified` in Producer
-     * - with three or more topics: `topics-differ` if the compared pair matches and another topic does not
-     * - in an own scenario whose topics are not joined: as with one topic, but `not-joined` in Alignment
-     * - in an own scenario with one key and one topic: `placed` in Consumers, unless consumers are idle
-     * - `partial-sample` in Plan, in Lag, and in Consumers without a join, if the keys are a sample of one partition
-     * - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
-     * - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
+     * It is the scenario's, except that a recommendation with the [reason](PlanReport::reason) `even-spread` or `small-sample` can add
+     * some.
      */
-    id: string;
+    consumers: number;
     /**
-     * The severity: `on` for no problem, `luck` for a result that only looks right, `off` for a problem, or `random` if undetermined.
-     *
+     * The busiest consumer's share of all records of the topic, 0 to 1.
      */
-    tone: string;
+    share: number;
+    /**
+     * The busiest consumer's rate divided by its capacity; above 1, lag grows. `None` without a rate and a capacity.
+     */
+    utilization: number | null;
+    /**
+     * Like [`share`](Self::share), with one consumer fewer; `None` if there is only one.
+     */
+    oneFewerShare: number | null;
+    /**
+     * Like [`share`](Self::share), with one consumer more.
+     */
+    oneMoreShare: number;
+    /**
+     * The number of `keys` whose partition differs between the current partition count and this one; 0 for a new topic.
+     */
+    movedKeys: number;
+    /**
+     * The number of distinct keys that have a fixed partition. Each bucket of a salted key counts as a key.
+     */
+    keys: number;
 }
 
 /**
  * The results for a scenario: verdict, key partitions, load, consumer assignment, Redis slots and fixes.
+ *
+ * Create it with [`report()`]. Some sections are computed only for the *open* [`Panel`]: the question that the scenario selects. For the
+ * results as sentences, pass the report to `say::Voice::new` (feature `say`).
  *
  * ```
  * use copartition::{report::report, scenario::Scenario};
@@ -3269,15 +3471,15 @@ export interface Answer {
  */
 export interface Report {
     /**
-     * The shortest [link](crate::scenario::link) that reproduces this report.
+     * The scenario in text form: the shortest [link](crate::scenario::link) that reproduces this report, such as `v1:a=12&b=12`.
      */
     link: string;
     /**
-     * Whether `link` includes all rows and observed records. Those that are too long for a link are omitted.
+     * Whether `link` includes all keys and observed records. If false, those that are too long for a link were omitted.
      */
     linkComplete: boolean;
     /**
-     * The input values that were corrected or skipped, including keys that a key format rejects.
+     * The input values that were corrected or skipped: the issues passed to [`report()`], then the keys that a key format rejects.
      */
     issues: Issue[];
     /**
@@ -3285,7 +3487,8 @@ export interface Report {
      */
     settings: Settings;
     /**
-     * The link fields that the open panel needs and that the user's own scenario has not set: partition counts, then `members`.
+     * The values that the user must still provide for an answer, as [link](crate::scenario::link) fields: partition counts (`a`, `b`, `t3`
+     * and so on), then `members` (the number of consumers). Always empty unless the scenario was [started from nothing](Scenario::is_own).
      *
      * Unless it is empty, the answer is `missing-value`, there are no fixes, and the other sections are computed from placeholders.
      */
@@ -3295,27 +3498,30 @@ export interface Report {
      */
     topics: TopicRow[];
     /**
-     * The heaviest keys with their partitions, and totals for all keys.
+     * The keys with the most traffic and their partitions, and totals for all keys.
      */
     keys: Keys;
     /**
-     * The answer to the open panel's question.
+     * The answer to the question of the [open panel](Self::panel()), as an id and a severity.
      */
     answer: Answer;
     /**
-     * Whether the topics are co-partitioned, with the individual checks and the fixes.
+     * Whether the topics are co-partitioned, with the individual checks and the fixes. [`Verdict`] lists which ids mean yes and no.
      */
     verdict: Verdict;
     /**
-     * The verified fixes of Load, Change, Redis, Plan or Lag, whichever is open.
+     * The fixes for the [open panel](Self::panel()) if that is Load, Change, Redis, Plan or Lag; otherwise empty. Fixes of co-partitioning
+     * are in [`Verdict::fixes`].
      */
     panelFixes: Fix[];
     /**
-     * The layout of the chart that connects each key's partition in topic A to its partition in topic B. The partitions are in [`Self::keys`].
+     * The layout of the chart that connects each key's partition in topic A to its partition in topic B. The partitions are in
+     * [`Self::keys`].
      */
     mapping: Mapping;
     /**
-     * How many keys, and how much traffic, have matching partitions.
+     * How many of the given keys, and how much traffic, have the same partition number in topics A and B. For whether the topics are
+     * co-partitioned, see [`Self::verdict`].
      */
     alignment: AlignmentReport;
     /**
@@ -3327,19 +3533,23 @@ export interface Report {
      */
     consumers: ConsumersReport;
     /**
-     * The effect of a new partition count; `None` unless the Change panel is open.
+     * The effect of a new partition count; `None` unless the open panel is [`Panel::Change`].
      */
     change: ChangeReport | null;
     /**
-     * The partition plan; absent unless the `plan` or `lag` panel is open.
+     * The recommended partition count and the lag forecast; `None` unless the open panel is [`Panel::Plan`] or [`Panel::Lag`].
+     *
+     * Also `None` if the input has only record counts or cluster output instead of keys.
      */
     plan?: PlanReport;
     /**
-     * The replay of a join or a resize; absent unless the `records` panel is open.
+     * A join or a partition count change, simulated record by record; `None` unless the open panel is [`Panel::Records`].
      */
     records?: RecordsReport;
     /**
      * The partition computation of one key, step by step and for every client; `None` without keys.
+     *
+     * The key is the [selected one](crate::scenario::View::pin), or else the one with the most traffic.
      */
     trace: TraceReport | null;
     /**
@@ -3351,11 +3561,11 @@ export interface Report {
      */
     redis: RedisReport;
     /**
-     * The producer clients identified from observed records.
+     * The producer clients, identified from the partitions in which records were actually found ([`Scenario::seen`]).
      */
     evidence: Evidence;
     /**
-     * The diagnosis of pasted cluster output; absent without any.
+     * The diagnosis of the output of Kafka and Redis tools in [`Scenario::observed`]; `None` without any.
      */
     observed?: Diagnosis;
 }
@@ -3372,25 +3582,198 @@ export interface StripRow {
      */
     assignor: string;
     /**
-     * The share of keys that one consumer reads in both topics.
+     * For each group size, the share of keys that one consumer reads in both topics, 0 to 1; `None` if no key has a fixed partition in
+     * both.
      */
     keys: (number | null)[];
     /**
-     * Those keys' share of the weight.
+     * For each group size, the share of the traffic that those keys have, 0 to 1; `None` without traffic.
      */
     traffic: (number | null)[];
     /**
-     * The busiest consumer's share of the load.
+     * For each group size, the busiest consumer's share of the group's traffic, 0 to 1; `None` without traffic.
      */
     busiest: (number | null)[];
     /**
-     * The number of consumers without a partition.
+     * For each group size, the number of consumers without a partition.
      */
     idle: number[];
 }
 
 /**
- * The shares of topic B's traffic whose lookups miss, each 0 to 1.
+ * The scenario's keys with their partitions, and totals for all keys. The *heaviest* keys are those with the most
+ * [traffic](KeyRow::weight).
+ */
+export interface Keys {
+    /**
+     * The keys, most traffic first, with ties in input order. The row of the null key, if any, is last.
+     *
+     * [`report`](super::report()) lists at most [`MAX_ROWS`](super::MAX_ROWS).
+     */
+    rows: KeyRow[];
+    /**
+     * The number of keys omitted from `rows`; 0 if it is complete.
+     */
+    more: number;
+    /**
+     * Whether the report's key counts are counts of rows instead of distinct keys. That is so if topics A and B have different key columns
+     * or salts, where a row is a pair of keys, and if the data is [`counted`](Self::counted).
+     */
+    byRow: boolean;
+    /**
+     * The number of distinct keys, excluding the null key and skipped keys.
+     */
+    distinct: number;
+    /**
+     * The number of keys skipped because the key format of topic A or B rejects them.
+     *
+     */
+    leftOut: number;
+    /**
+     * The total traffic ([`KeyRow::weight`]) of all keys, excluding the null key and skipped keys.
+     */
+    weight: number;
+    /**
+     * The traffic of the input rows with a null key, in the unit of [`KeyRow::weight`]; 0 if there are none. It excludes a topic's
+     * [`null_share`](super::TopicSettings::null_share).
+     *
+     */
+    noKeyWeight: number;
+    /**
+     * Whether the rows are record counts by partition instead of keys; see [`Table::counted`](crate::scenario::Table::counted).
+     */
+    counted: boolean;
+}
+
+/**
+ * The settings that a report was computed with, as plain, serializable values. To change them, edit the [`Scenario`].
+ */
+export interface Settings {
+    /**
+     * The settings of topic A, the first of the two compared topics.
+     */
+    a: TopicSettings;
+    /**
+     * The settings of topic B, the second of the two compared topics; a copy of `a` if there is one topic.
+     */
+    b: TopicSettings;
+    /**
+     * The number of topics, at least 1. With three or more, [`Report::topics`](super::Report::topics) lists them.
+     */
+    topics: number;
+    /**
+     * Whether the user started the scenario from nothing (`origin=own` in a link) rather than from an example; see [`Scenario::is_own`].
+     */
+    isOwn: boolean;
+    /**
+     * The settings that the user has not provided and that still have an example's value, as
+     * [link fields](crate::scenario::Assumed::field) such as `a`, `a.client` or `members`.
+     */
+    assumed: string[];
+    /**
+     * Whether the keys are an example's rather than the user's: the default ones, those of a [`preset`], or generated.
+     */
+    exampleKeys: boolean;
+    /**
+     * Whether the keys are hashed as complete Redis keys, instead of being inserted into `pattern_a` and `pattern_b`.
+     */
+    literalKeys: boolean;
+    /**
+     * The names of the input table's columns. A plain list of keys has one column, whose name is empty.
+     */
+    columns: string[];
+    /**
+     * The id of the [`Workload`](crate::simulate::Workload) that generated the keys: `orders`, `ticks` or `uniform`; empty if the keys
+     * were given.
+     */
+    workload: string;
+    /**
+     * The number of events (records) that `workload` generates; 120 by default. Unused if `workload` is empty.
+     */
+    events: number;
+    /**
+     * The random seed of `workload`; 7 by default. Unused if `workload` is empty.
+     */
+    seed: number;
+    /**
+     * The Zipf exponent of the `ticks` workload, from 0 (even) to 3; 1 by default. Unused by other workloads.
+     */
+    zipf: number;
+    /**
+     * The number of distinct keys in the `uniform` workload; 100 by default. Unused by other workloads.
+     */
+    uniformKeys: number;
+    /**
+     * The kind of [`Join`](crate::scenario::Join): `keyed`, `global`, `foreign-key` or `none`.
+     */
+    join: string;
+    /**
+     * The [id](crate::assignor::Assignor::id) of the consumer group's assignor, such as `range`; `share` for a share group.
+     */
+    assignor: string;
+    /**
+     * The consumer group's [membership changes](crate::scenario::consumers::Step), separated by `;`, such as `join;leave:1;restart:0`. The
+     * numbers identify consumers. Empty if there are none.
+     */
+    steps: string;
+    /**
+     * How many of `steps` are applied, from the first; 0 for the initial assignment.
+     */
+    step: number;
+    /**
+     * The number of Redis masters, unless `layout` overrides it.
+     */
+    masters: number;
+    /**
+     * The slot ranges of the Redis masters, one `address@ranges` per line; empty if slots are assigned as by `redis-cli --cluster create`.
+     */
+    layout: string;
+    /**
+     * Whether the key is wrapped in braces as a Redis hash tag when it is inserted into a pattern, as in `market:{BBCA}`.
+     */
+    tags: boolean;
+    /**
+     * The pattern of the Redis keys for topic A's keys, such as `market:<key>`; just `<key>` if `literal_keys` is true.
+     */
+    patternA: string;
+    /**
+     * The pattern of the Redis keys for topic B's keys, such as `notif:<key>`; empty if `literal_keys` is true.
+     */
+    patternB: string;
+    /**
+     * The first and last Redis slot that the chart shows, inclusive; `[0, 16383]` by default.
+     */
+    slots: [number, number];
+    /**
+     * The Redis key patterns beyond `pattern_a` and `pattern_b`, joined with `;`; empty if there are none.
+     */
+    morePatterns: string;
+    /**
+     * The id of the selected [`Panel`](crate::scenario::Panel), the question that the report answers: its name in lower case, such as
+     * `mapping`.
+     */
+    panel: string;
+    /**
+     * What charts measure: `traffic` (the keys' [weight](super::KeyRow::weight)) or `keys` (the number of distinct keys).
+     */
+    by: string;
+    /**
+     * The language of messages and chart labels: `en` (English) or `id` (Indonesian); `None` for the user's preferred language.
+     */
+    lang: string | null;
+    /**
+     * The colour theme of the web page: `auto`, `light` or `dark`.
+     */
+    theme: string;
+    /**
+     * The [id](super::KeyRow::id) of the key that is selected for highlighting and tracing; `None` if there is none, or it is not among
+     * the keys.
+     */
+    pin: number | null;
+}
+
+/**
+ * The share of topic B's traffic for which a join finds no value from topic A, for each kind of state store. Each is 0 to 1.
  *
  * A lookup hits if it reaches the store of its value with the same key bytes. Records with a null key always miss. For a producer that
  * spreads records regardless of their key, the shares are averages.
@@ -3398,25 +3781,25 @@ export interface StripRow {
  */
 export interface MissShare {
     /**
-     * With [`Store::Consumer`].
+     * The share that misses if each consumer keeps the values of all its partitions in one map ([`Store::Consumer`]).
      */
     consumer: number;
     /**
-     * With [`Store::Partition`].
+     * The share that misses with one store per partition number, as in Kafka Streams ([`Store::Partition`]).
      */
     partition: number;
     /**
-     * With [`Store::Global`]. A single consumer misses the same share.
+     * The share that misses if every consumer has all values ([`Store::Global`]). A single consumer misses the same share.
      */
     global: number;
 }
 
 /**
- * The short display names of a partitioner in the catalog.
+ * The short display names of a partitioner in the [catalog](crate::partitioner::catalog). Returned by [`client_names`].
  */
 export interface ClientName {
     /**
-     * The partitioner's catalog id.
+     * The id of the partitioner's row in the [catalog](crate::partitioner::catalog), such as `java`.
      */
     id: string;
     /**
@@ -3424,29 +3807,70 @@ export interface ClientName {
      */
     client: string;
     /**
-     * The partitioner's name; empty if it is the client's only default.
+     * The client's own name for the partitioner, such as `RoundRobinPartitioner`; empty if it is the client's only default.
      */
     chosen: string;
     /**
-     * The client's name followed by `chosen`.
+     * The client's name followed by `chosen`, such as `Java RoundRobinPartitioner`.
      */
     title: string;
     /**
-     * The client's name and the id of its hash function.
+     * A label for all partitioners that agree with this one: the client's name and the id of its hash function, as in
+     * `KafkaJS < 2.0.0 · murmur2-kafkajs-1`.
      */
     className: string;
     /**
-     * The products that are built on this client and use this partitioner by default.
+     * The names of the products that are built on this client and use this partitioner by default; may be empty.
      */
     runBy: string[];
 }
 
 /**
- * The simulated replies of a Redis Cluster to a list of commands.
+ * The simulated consumer lag of one topic over time. It is [`PlanReport::lag`](super::PlanReport::lag).
+ *
+ * Lag is in records, and rates are in records per second. The simulation starts without lag, applies the changes of settings in
+ * [`Plan::history`](crate::scenario::plan::Plan::history), and ends 120 seconds after the last.
+ */
+export interface LagReport {
+    /**
+     * The periods between changes of settings, in time order. The last has the scenario's current settings, so there is at least one.
+     */
+    phases: LagPhase[];
+    /**
+     * The total lag of all partitions in records, indexed by the second since the start.
+     */
+    bySecond: number[];
+    /**
+     * The lag in records at the end of the simulation, indexed by partition.
+     */
+    byPartition: number[];
+    /**
+     * The records per second that arrive for the busiest consumer in the last phase.
+     */
+    busiestRate: number;
+    /**
+     * The records per second by which lag grows in the last phase, summed over the overloaded consumers; 0 if all keep up.
+     */
+    growth: number;
+    /**
+     * The seconds from the start of the last phase until no lag is left: 0 if there is none, and `None` if that never happens.
+     */
+    drainSeconds: number | null;
+    /**
+     * The latest second at which a further change of settings can be added to the history: [`LAST_CHANGE`], or 0 if the history already
+     * has [`MAX_CHANGES`] entries.
+     */
+    lastChange: number;
+}
+
+/**
+ * The simulated replies of a Redis Cluster to the commands in [`Redis::command`]. No server is contacted.
  */
 export interface CommandReport {
     /**
-     * The commands as the user entered them, or else the default command: an `MGET` of the example keys.
+     * The commands as the user entered them, one per line.
+     *
+     * The default is an `MGET` of the [example keys](super::RedisReport::spoken), or empty if there are none or the keys are literal.
      */
     text: string;
     /**
@@ -3459,15 +3883,15 @@ export interface CommandReport {
      */
     node: number | null;
     /**
-     * The id of the client library that sends the commands; empty for redis-cli.
+     * The id of the [`Client`] library that sends the commands, such as `ioredis`; empty for redis-cli.
      */
     client: string;
     /**
-     * The id of the simulated Redis or Valkey version.
+     * The [id](Server::id) of the simulated Redis or Valkey version, such as `valkey-9.1`.
      */
     server: string;
     /**
-     * One row per non-blank line, at most [`MAX_COMMANDS`].
+     * The commands with their replies, one per non-blank line of `text`, at most [`MAX_COMMANDS`].
      */
     rows: CommandRow[];
     /**
@@ -3494,24 +3918,27 @@ export interface CommandReport {
 }
 
 /**
- * The slots, masters and load of the Redis keys, and the replies to commands.
+ * The slots, masters and load of the Redis keys, and the replies to commands. It is [`Report::redis`](super::Report::redis).
+ *
+ * A *pair* is the Redis keys built from one input key, one per key pattern, such as `market:BBCA` and `notif:BBCA` for `BBCA`. With
+ * [literal keys](Scenario::has_literal_keys) it is the input key alone. *Heaviest* means with the most traffic.
  */
 export interface RedisReport {
     /**
-     * The number of pairs: one per distinct key, each with one Redis key per pattern.
+     * The number of [pairs](crate::report::redis): one per distinct input key, each with one Redis key per pattern.
      */
     pairs: number;
     /**
-     * The number of pairs whose keys are in one slot, with the current hash tag setting.
+     * The number of `pairs` whose keys are all in one slot, with the current hash tag setting, [`Redis::tags`].
      *
      */
     together: number;
     /**
-     * The number of pairs in one slot without hash tags.
+     * The number of `pairs` whose keys are all in one slot if no hash tags are added.
      */
     togetherPlain: number;
     /**
-     * The number of pairs in one slot with each key as its hash tag.
+     * The number of `pairs` whose keys are all in one slot if the input key is the hash tag, as in `market:{BBCA}`; 0 for literal keys.
      */
     togetherTagged: number;
     /**
@@ -3533,7 +3960,7 @@ export interface RedisReport {
      */
     fix: string | null;
     /**
-     * The heaviest pairs, heaviest first.
+     * The heaviest pairs, heaviest first, up to the report's [row limit](super::report_listing).
      */
     rows: RedisRow[];
     /**
@@ -3541,22 +3968,25 @@ export interface RedisReport {
      */
     more: number;
     /**
-     * The number of pairs in the chart, at most [`MAX_DRAWN`].
+     * The number of pairs that the slot chart shows: `pairs`, but at most [`MAX_DRAWN`].
      */
     drawn: number;
     /**
-     * The example pair of the headline and the default command; `None` without pairs.
+     * The pair that serves as the example in the report's text and in the default `MGET` command; `None` without pairs.
      *
-     * It is the pinned pair, otherwise the heaviest that spans slots, otherwise the heaviest.
+     * It is the pair that [`View::pin`](crate::scenario::View::pin) selects, otherwise the heaviest that spans slots, otherwise the
+     * heaviest.
      *
      */
     spoken: RedisRow | null;
     /**
-     * The XOR of a pair's slots for the five most common key lengths; empty with hash tags, different suffixes or more than two patterns.
+     * The XOR of a pair's slots for up to five key lengths, most common first.
+     *
+     * Empty with hash tags, literal keys, patterns with different suffixes, or more than two patterns.
      */
     differences: DifferenceRow[];
     /**
-     * The masters, with their slots and load.
+     * All masters with their slots and load, in the order of [`MasterRow::master`].
      */
     masters: MasterRow[];
     /**
@@ -3564,15 +3994,15 @@ export interface RedisReport {
      */
     slots: SlotRow[];
     /**
-     * The effect of each hash tag strategy; empty for literal keys.
+     * The effect of each hash tag strategy, in the order listed at [`TagRow::id`]; empty for literal keys.
      */
     tags: TagRow[];
     /**
-     * The number of slots that have keys.
+     * The number of the 16,384 slots that have at least one key, with the current hash tag setting.
      */
     slotsUsed: number;
     /**
-     * The heaviest hash tags of literal keys.
+     * Up to five hash tags with the most traffic, heaviest first; empty unless the keys are [literal](Scenario::has_literal_keys).
      */
     hotTags: HotTag[];
     /**
@@ -3591,11 +4021,11 @@ export interface TraceSide {
      */
     bytes: string | null;
     /**
-     * The length of the serialized key, in bytes.
+     * The full length of the serialized key, in bytes; 0 if the key format rejects the key.
      */
     length: number;
     /**
-     * The hash, in hex.
+     * The hash of the serialized key, in hex; empty if the key is not hashed.
      */
     hex: string;
     /**
@@ -3607,27 +4037,35 @@ export interface TraceSide {
      */
     signed: number | null;
     /**
-     * The hash after sign handling, which is then divided; `None` if the whole of a wider hash is divided.
+     * The integer that is divided: the hash after sign handling, such as masking the sign bit.
+     *
+     * `None` if the key is not hashed, or if the whole of a hash wider than 32 bits is divided.
      */
     dividend: number | null;
     /**
-     * The divisor, usually the partition count; `None` if the partitioner uses hash ranges.
+     * The integer that the hash is divided by: the partition count, or the number of key groups in Flink.
+     *
+     * `None` if the key is not hashed, or the partitioner uses hash ranges.
      */
     divisor: number | null;
     /**
-     * The result of the division, before a negative one is mapped to a partition; `None` if shards have unequal hash ranges.
+     * The remainder of the division, before a negative one is mapped to a partition. For hash ranges, the index of the range.
+     *
+     * `None` if the key is not hashed, or shards have unequal hash ranges.
      */
     remainder: number | null;
     /**
-     * The partition; `None` if the key has no fixed partition.
+     * The key's partition, from 0; `None` if the key does not determine one, and `way` then says why.
      */
     partition: number | null;
     /**
-     * How the client places the key; see [`KeyRow::way_a`](super::KeyRow::way_a).
+     * How the client chooses the partition: `at` for a fixed one. See [`KeyRow::way_a`](super::KeyRow::way_a) for the other values.
+     *
      */
     way: string;
     /**
-     * The number of the consumer that reads the partition.
+     * The number of the consumer that reads the partition, from 0; `None` without a fixed partition or a known consumer.
+     *
      */
     member: number | null;
 }
@@ -3637,11 +4075,11 @@ export interface TraceSide {
  */
 export interface SaidChart {
     /**
-     * The chart's id, as given by `Chart::id`.
+     * The chart's id, such as `mapping` or `load`. Pass it to `chart::Chart::from_id` to render the chart.
      */
     id: string;
     /**
-     * The title; `None` if the headline serves as one.
+     * The localized title; `None` if the [headline](super::Sentence) serves as one.
      */
     title: string | null;
     /**
@@ -3652,52 +4090,53 @@ export interface SaidChart {
 }
 
 /**
- * The valid ids and numeric limits of link fields, for building a user interface. Lists are in display order.
+ * The valid ids and numeric limits of [`link`] fields, for building a user interface. [`Choices::all`] returns them. Lists are in display
+ * order.
  *
  */
 export interface Choices {
     /**
-     * The ids of [`Panel`].
+     * The values of the link field `panel`: the ids of the questions that a report can answer, see [`Panel`].
      */
     panels: string[];
     /**
-     * The ids of [`Lang`].
+     * The values of the link field `lang`: `en` and `id`, see [`Lang`].
      */
     langs: string[];
     /**
-     * The ids of [`Theme`].
+     * The values of the link field `theme`: `auto`, `light` and `dark`, see [`Theme`].
      */
     themes: string[];
     /**
-     * The ids of [`Measure`].
+     * The values of the link field `by`, which selects what charts measure: `traffic` and `keys`, see [`Measure`].
      */
     measures: string[];
     /**
-     * The ids of [`Join`].
+     * The values of the link field `join`: `keyed`, `global`, `foreign-key` and `none`, see [`Join`].
      */
     joins: string[];
     /**
-     * The ids of the key formats.
+     * The values of link fields such as `a.format`: the ids of the key serializers, see [`Format::id`].
      */
     formats: string[];
     /**
-     * The ids of the key formats that put a schema id in the key.
+     * Those of [`formats`](Self::formats) that put a Schema Registry schema id in the key.
      */
     schemaFormats: string[];
     /**
-     * The ids of the generated workloads.
+     * The values of the link field `workload`, which generates keys: `orders`, `ticks` and `uniform`, see [`Workload`].
      */
     workloads: string[];
     /**
-     * The Redis client libraries.
+     * The Redis client libraries that the link field `redis.client` accepts.
      */
     redisClients: Named[];
     /**
-     * The Redis server versions, oldest first for each product.
+     * The Redis and Valkey versions that the link field `redis.server` accepts, oldest first for each product.
      */
     redisServers: Named[];
     /**
-     * The id of the default Redis server.
+     * The id of [`Server::NEWEST`], the newest Redis version in `redis_servers`. A link without a server means Redis 7.0 instead.
      */
     newestRedis: string;
     /**
@@ -3721,23 +4160,23 @@ export interface Choices {
      */
     maxMembers: number;
     /**
-     * The maximum number of group membership changes.
+     * The maximum number of consumer joins, leaves and restarts in [`Consumers::steps`](super::Consumers::steps).
      */
     maxSteps: number;
     /**
-     * The maximum number of additional Redis key patterns.
+     * The maximum number of Redis key templates in [`Redis::more_patterns`](super::Redis::more_patterns).
      */
     maxMorePatterns: number;
     /**
-     * The minimum number of slots shown.
+     * The minimum number of Redis slots in the range that a chart zooms to, [`View::slots`](super::View::slots).
      */
     minSlots: number;
     /**
-     * The maximum number of salt buckets.
+     * The maximum number of buckets that salting splits a key into, [`Keyed::salt`](super::Keyed::salt).
      */
     maxSalt: number;
     /**
-     * The maximum length of a link's rows, in characters.
+     * The maximum length of the keys that are written to a link, in characters: [`link::MAX_ROWS`].
      */
     maxLinkRows: number;
     /**
@@ -3747,70 +4186,100 @@ export interface Choices {
 }
 
 /**
- * What one diagnostic rule concluded from cluster output.
+ * What a diagnostic rule concluded from the output of a Kafka or Redis tool. It is not always a problem: see [`tone`](Self::tone).
  */
 export interface Finding {
     /**
-     * The kind of finding, such as `hot-partition`. `docs/cluster-output.md` lists them all.
+     * The kind of finding, such as `hot-partition`. The [module documentation](crate::observed::diagnose) explains each.
      */
     id: string;
     /**
-     * The id of the panel that shows it.
+     * The id of the [question](crate::scenario::Panel) that it answers: `mapping` (partition counts), `producer`, `load`, `consumers` or
+     * `redis`.
      */
     panel: string;
     /**
-     * `off` for a problem, `luck` for a risk, `on` for no problem in what was checked, `random` if the output cannot tell.
+     * The severity: `off` for a problem, `luck` for a risk that harms only some applications, `on` for no problem in what was checked,
+     * `random` if the output cannot tell.
      */
     tone: string;
     /**
-     * `certain` if the output shows it, `likely` if it is the usual cause, `possible` if several causes fit.
+     * How sure a problem is: `certain` if the output shows it, `likely` if it is the usual cause, `possible` if several causes fit. It is
+     * always `certain` unless [`tone`](Self::tone) is `off`.
      */
     confidence: string;
     /**
-     * The topic that it is about.
+     * The name of the topic that it is about, which is empty if the output does not name it. `None` if it is not about one topic.
      */
     topic: string | null;
 }
 
 /**
- * What the Records panel replays.
+ * What is simulated record by record: a join, which is the default, or a partition count increase. Set it in [`Replay::story`].
  */
 export type Story = "join" | "resize";
 
 /**
- * Where a join keeps topic A's values, and so which of them a lookup can find.
+ * Where the consumers of a simulated join keep topic A's values, and so which of them a lookup can find. Set it in [`Replay::store`].
  */
 export type Store = "consumer" | "partition" | "global";
 
 /**
- * Whether the topics are co-partitioned, and the first condition that fails. With one topic, the result is `not-needed`.
+ * Whether the topics are co-partitioned, and the first condition that fails.
+ *
+ * Topics are co-partitioned if they have the same key bytes, partition count and partitioner. For a [join by key](Join::Keyed), which is
+ * the default, read [`id`](Self::id) as follows:
+ *
+ * - **Co-partitioned:** `aligned` and `parted-consumers`, and no other id.
+ * - **Not co-partitioned:** `key-differs`, `count-differs`, `bytes-differ`, `hash-differs`, `topics-differ`, and also `aligned-by-luck`.
+ *
+ * With another kind of join, only that join's own conditions decide the id. If they hold, and with no join or one topic, the id is
+ * `not-needed`, which does not say whether the topics are co-partitioned.
+ *
+ * # The reason as a sentence
+ *
+ * The `say` module (feature `say`) describes a report in words. With `let voice = Voice::new(&report, &Words::of(Lang::En))`,
+ * `voice.sentence().plain()` is the headline, and each of `voice.verdict().lights` has the `reason` why its check passes or fails. Both
+ * describe the selected [panel](crate::scenario::Panel); the default, Mapping, is about co-partitioning.
  *
  */
 export interface Verdict {
     /**
-     * The result:
+     * The result. Only `aligned` and `parted-consumers` mean that the topics are co-partitioned.
      *
-     * - `aligned`: the topics are co-partitioned, and matching partitions share a consumer
-     * - `parted-consumers`: they are co-partitioned, but matching partitions are on different consumers
-     * - `aligned-by-luck`: they are not co-partitioned, although every given key matches
+     * - `aligned`: the topics are co-partitioned, and the `consumers` check passes or is not [needed](Light::needed)
+     * - `parted-consumers`: they are co-partitioned, but the group assigns equal partition numbers to different consumers, or is a share
+     *   group
+     * - `aligned-by-luck`: they are not co-partitioned, although every given key has the same partition in both; other keys may not
      * - `key-differs`: the key columns or salts differ
      * - `count-differs`: the partition counts differ
-     * - `bytes-differ`: the key formats differ
-     * - `hash-differs`: the partitioners differ
-     * - `topics-differ`: topics A and B are co-partitioned, but another topic is not
-     * - `not-needed`: the [kind of join](Join) does not need co-partitioning, and its own conditions hold
+     * - `bytes-differ`: the key formats (serializers) differ
+     * - `hash-differs`: the partitioners differ, or one does not hash keys or is not simulated; for a foreign-key join, topic B's differs
+     *   from Java's default
+     * - `topics-differ`: topics A and B are co-partitioned, but another topic is not; see [`Report::outliers`](super::Report::outliers)
+     * - `not-needed`: there is one topic, or the [kind of join](Join) does not need co-partitioning and its own conditions hold
+     *
+     * If several apply, `aligned-by-luck` to `hash-differs` take precedence in this order. [`lights`](Self::lights) has every check.
      */
     id: string;
     /**
-     * The checks, in the order `key`, `count`, `partitioner`, `consumers`.
+     * The four checks with their results, in the order `key`, `count`, `partitioner`, `consumers`. The first three are the conditions of
+     * co-partitioning.
      *
      */
     lights: Light[];
     /**
-     * The verified fixes, in a stable order. Show them by [`Fix::rank`].
+     * The changes that would fix a failing check, in a stable order. Show them by [`Fix::rank`].
+     *
+     * Empty if none is needed or known, for `topics-differ`, and while a value is [missing](super::Report::missing).
      */
     fixes: Fix[];
 }
+
+/**
+ * Why a join's [`Lookup`] misses: the first difference between the record in topic A and the one in topic B.
+ */
+export type MissCause = "null-key" | "key" | "salt" | "bytes" | "partitioner" | "count" | "assignor";
 
 
 /**
