@@ -28,7 +28,7 @@ const ofPage = (page) => page.locator("co-partition").evaluate((element, most) =
   // A field in a sentence counts as its value.
   const written = (node) => node.selectedOptions?.[0].text ?? (node.value || node.data) ?? [...node.childNodes].map(written).join("");
   const text = (node) => (node?.textContent ?? node ?? "").replace(/\s+/g, " ").trim();
-  const side = [...root.querySelectorAll(".side > :has(table)")].find((one) => !one.hidden);
+  const side = [...root.querySelectorAll(".side > :has(table)")].find((one) => !one.closest("[hidden]"));
   const cells = (row) => [...(row?.children ?? [])].map((cell) => [cell.dataset.col, text(cell)]);
   return {
     lead: text(root.querySelector(".says strong")),
