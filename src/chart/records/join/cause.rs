@@ -23,7 +23,8 @@ impl Join<'_> {
         let name: String = match (self.cause(), resolve(&topic.client).map(|partitioner| partitioner.rule)) {
             (Some(MissCause::Count), _) => return Computation { is_cause: [false, true], ..plain },
             (Some(MissCause::Bytes), _) => {
-                let input = number::cut(&hex(route.bytes.as_deref().unwrap_or_default()), 10);
+                // Without the prefix, the bytes read as the hash that other causes show here.
+                let input = format!("0x{}", number::cut(&hex(route.bytes.as_deref().unwrap_or_default()), 8));
                 let result = format!("→ {}", route.partition);
                 return Computation { name: topic.format.into(), input, result, is_cause: [true, false] };
             }
