@@ -181,6 +181,11 @@ test("a question about one topic supposes no second one", () => {
   assert.match(supposition(work("v1:topics=1&panel=change"), english.words), /stayed the same/);
 });
 
+test("a suggested question about load names its topic", () => {
+  const { question } = stepFor(work("v1:a.name=orders&panel=load"), english.words);
+  assert.equal(question, "How much traffic does the busiest partition of orders get?");
+});
+
 test("each reveal answers its own question, and each button names its change", () => {
   const { words, courses } = english;
   const now = (step) => ({ words, step, reports: shown(step, english).reports, place: { change: step.bet }, choices: choices() });

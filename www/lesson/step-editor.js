@@ -8,7 +8,7 @@ import { el, setAttribute, setText } from '../ui/dom.js';
 import { figure, told } from './asked.js';
 import { FormField, action } from './form-field.js';
 import { fieldsIn, linkWith } from './place.js';
-import { VALUES, valueAt, valuesOf } from './values.js';
+import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
 
 /** @typedef {import('../element/engine.js').Report} Report */
 /**
@@ -86,10 +86,11 @@ export class StepEditor {
     const [step, { words, evaluate }, value] = [this.#step, this.#tools(), valueAt(path)];
     const old = valueAt(step.figure ?? VALUES[0].path);
     if (!value || value === old) return;
-    if (!step.question || (old && step.question === words.text(`lesson.question.${old.id}`)))
-      step.question = words.text(`lesson.question.${value.id}`);
+    const report = evaluate(step.link);
+    if (!step.question || (old && step.question === questionOf(old.id, report, words)))
+      step.question = questionOf(value.id, report, words);
     step.figure = path;
-    const { panel } = evaluate(step.link).settings;
+    const { panel } = report.settings;
     if (!value.panels.includes(panel)) step.link = withFields(step.link, `panel=${value.panels[0]}`);
     if (value.id === 'missed') step.link = withFields(step.link, 'story=join');
     this.#onEdit(true);

@@ -36,11 +36,14 @@ export const valueAt = (path) => VALUES.find((value) => value.path === path);
 /** The values that a scenario's topics allow. @param {Report} report */
 export const valuesOf = ({ settings }) => VALUES.filter(({ needsPair }) => !needsPair || settings.topics > 1);
 
+/** The suggested question. The load is that of topic A, so the question names it. @param {string} id @param {Report} report @param {import('../element/words.js').Words} words */
+export const questionOf = (id, report, words) => words.text(`lesson.question.${id}`, { topic: report.settings.a.name });
+
 /** A step about what a view shows, with a question to start from. @param {Report} report @param {import('../element/words.js').Words} words */
 export function stepFor(report, words) {
   const known = valuesOf(report).filter(({ path }) => typeof at(report, path.split(' of ')[0]) === 'number');
   const shown = known.find(({ panels }) => panels.includes(report.settings.panel));
   const { id, path } = shown ?? known[0] ?? VALUES[0];
   const link = linkWith(scenarioIn(report.link));
-  return { link, question: words.text(`lesson.question.${id}`), figure: path, guesses: [], changes: [], take: '' };
+  return { link, question: questionOf(id, report, words), figure: path, guesses: [], changes: [], take: '' };
 }
