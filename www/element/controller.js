@@ -116,6 +116,7 @@ export class Controller {
     const restored = this.store.restore(link, beside, () => {
       this.pointer.held = null;
       stopTyping(this.#root);
+      this.view?.announcer.say('');
       if (this.#failure) return this.connect();
       // The same panel keeps its height.
       if (!this.room.isTaken || this.store.panel !== this.session.report?.settings.panel) this.#reserve();
