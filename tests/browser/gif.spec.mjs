@@ -55,6 +55,22 @@ for (const [name, link, change] of [
     expect(frames[0].chart).not.toBe(frames.at(-1).chart);
   });
 
+test('a GIF over the limit loses its motion, and is refused if that is not enough', async ({ page }) => {
+  /** Makes the next GIFs seem too large. */
+  const oversize = (files) =>
+    page.evaluate((files) => {
+      const get = () => (files-- > 0 ? 2_000_001 : 1);
+      Object.defineProperty(Blob.prototype, 'size', { get, configurable: true });
+    }, files);
+  await open(page, 'v1:panel=redis', false);
+  await oversize(2);
+  await menu(page, 'share');
+  await act(page, 'save-gif').click();
+  await expect(page.getByText('The GIF would exceed 2 MB.')).toBeVisible();
+  await oversize(1);
+  expect((await exported(page)).map(({ delay }) => delay)).toEqual([300, 300]);
+});
+
 test('the encoder loads on demand, and Cancel stops an export', async ({ page }) => {
   const seen = [];
   page.on('request', (request) => request.url().includes('animation_bg') && seen.push('encoder'));
