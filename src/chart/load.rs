@@ -13,8 +13,9 @@ use crate::{
     report::{
         KeyRow, Pick, Report, TopicLoad,
         load::{Bar, HOT, Piece},
+        panel,
     },
-    scenario::TopicId,
+    scenario::{Panel, TopicId},
 };
 
 /// A lower piece joins the rest.
@@ -103,7 +104,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, topics: &
     }
     // Over all lines, and together: a canvas is slow to change its font.
     for plot in &plots {
-        draw_totals(pen, plot);
+        draw_totals(pen, plot, report);
         draw_numbers(pen, plot);
     }
 }
@@ -322,7 +323,7 @@ fn draw_fair(pen: &mut Pen, plot: &Plot) {
 }
 
 /// What each bar comes to, above it; where that is too much, the busiest three.
-fn draw_totals(pen: &mut Pen, plot: &Plot) {
+fn draw_totals(pen: &mut Pen, plot: &Plot, report: &Report) {
     let theme = pen.theme;
     let labels = &pen.look.labels;
     let bars = &plot.load.bars;
@@ -338,7 +339,9 @@ fn draw_totals(pen: &mut Pen, plot: &Plot) {
         () if fits(number::bare, 0.0) => (number::bare, bars.len()),
         () => (number::percent, 3),
     };
-    let hot = plot.load.max_over_mean.is_some_and(|ratio| ratio >= HOT);
+    // Colour marks a verdict, and a small or partial sample gets none.
+    let has_verdict = !panel::answer(report, Panel::Load).is_unknown();
+    let hot = has_verdict && plot.load.max_over_mean.is_some_and(|ratio| ratio >= HOT);
     let mut taken: Vec<f64> = Vec::new();
     for (rank, place) in (0..shown).zip(busiest) {
         let place = place as usize;

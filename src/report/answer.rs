@@ -103,6 +103,10 @@ impl Answer {
         Self { id, tone: "random" }
     }
 
+    pub(crate) fn is_unknown(self) -> bool {
+        self == Self::unknown(self.id)
+    }
+
     pub(crate) fn is_problem(self) -> bool {
         self.tone == "off"
     }

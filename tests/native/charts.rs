@@ -675,6 +675,20 @@ fn one_key_in_one_topic_is_a_strip_that_names_its_partition() {
 }
 
 #[test]
+fn load_marks_no_partition_as_hot_in_a_small_sample() {
+    let keys: String = (0..40).flat_map(|n| ["user-".into(), n.to_string(), "\n".into()]).collect();
+    let marked = |link: &str| {
+        let report = reported(link, Some(&keys));
+        assert!(report.load.a.max_over_mean > Some(1.5));
+        let [red, green, blue] = Theme::LIGHT.off.bytes();
+        let drawn = svg(Chart::LoadA, &report, &Told("").look(Chart::LoadA, WIDE)).to_lowercase();
+        drawn.contains(&format!("#{red:02x}{green:02x}{blue:02x}"))
+    };
+    assert!(!marked("v1:topics=1&a=20&panel=load"));
+    assert!(marked("v1:topics=1&a=20&panel=load&plan.keys=stable"));
+}
+
+#[test]
 fn load_colours_only_the_hot_key() {
     let coloured = |text: &str, keys| {
         let report = Told(keys).report(text);
