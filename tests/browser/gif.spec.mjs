@@ -66,7 +66,7 @@ test('a GIF over the limit loses its motion, and is refused if that is not enoug
   await oversize(2);
   await menu(page, 'share');
   await act(page, 'save-gif').click();
-  await expect(page.getByText('The GIF would exceed 2 MB.')).toBeVisible();
+  await expect(page.locator('.hint', { hasText: 'The GIF would exceed 2 MB.' })).toBeVisible();
   await oversize(1);
   expect((await exported(page)).map(({ delay }) => delay)).toEqual([300, 300]);
 });
