@@ -70,11 +70,11 @@ fn released_links_say_what_they_said() {
     assert!(changed.is_empty(), "{changed:#?}");
 }
 
-#[test]
-fn links_of_2e7c920_open_whole_and_survive_being_shared_again() {
-    let text = file("tests/links/2e7c920.txt");
+/// Each link of a release opens with no issues and has its facts, also after it is written again.
+fn assert_links_open_whole(release: &str, at_least: usize) {
+    let text = file(&format!("tests/links/{release}.txt"));
     let links = blocks(&text);
-    assert!(links.len() >= 50, "links were taken out");
+    assert!(links.len() >= at_least, "links were taken out");
     let mut differences = Vec::new();
     for (link, facts) in links {
         let facts = [&facts[..], &[("/issues", "[]"), ("/linkComplete", "true")]].concat();
@@ -82,6 +82,29 @@ fn links_of_2e7c920_open_whole_and_survive_being_shared_again() {
         differences.extend([link, &shared].into_iter().flat_map(|link| changed(link, &facts)));
     }
     assert!(differences.is_empty(), "{differences:#?}");
+}
+
+#[test]
+fn links_of_2e7c920_open_whole_and_survive_being_shared_again() {
+    assert_links_open_whole("2e7c920", 50);
+}
+
+#[test]
+fn links_of_d94ca61_open_whole_and_survive_being_shared_again() {
+    assert_links_open_whole("d94ca61", 48);
+}
+
+/// Some facts show only in findings, which are not held, so the report cannot prove that they were read.
+#[test]
+fn cluster_output_of_d94ca61_keeps_every_fact() {
+    let facts = |link: &str| -> BTreeSet<String> {
+        let fields = link.trim_start_matches("v1:").split('&').filter_map(|field| field.strip_prefix("observed="));
+        fields.flat_map(|facts| facts.split(';')).map(str::to_owned).collect()
+    };
+    for (link, _) in blocks(&file("tests/links/d94ca61.txt")) {
+        let shared = link::write(&link::read(link, None).0).0;
+        assert!(facts(link).is_subset(&facts(&shared)), "{link} became {shared}");
+    }
 }
 
 #[test]

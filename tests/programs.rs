@@ -34,6 +34,9 @@ mod partitioner;
 #[cfg(feature = "report")]
 #[path = "programs/plan.rs"]
 mod plan;
+#[cfg(feature = "say")]
+#[path = "programs/records.rs"]
+mod records;
 #[path = "programs/redis.rs"]
 mod redis;
 #[cfg(feature = "report")]
@@ -48,6 +51,9 @@ mod signatures;
 #[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_2e7c920.rs"]
 mod signatures_2e7c920;
+#[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/signatures_d94ca61.rs"]
+mod signatures_d94ca61;
 #[cfg(feature = "data")]
 #[path = "programs/sniff.rs"]
 mod sniff;

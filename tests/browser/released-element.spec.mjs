@@ -372,3 +372,56 @@ test("a frame takes every flag, tells its height in three forms, and hears and t
   await expect.poll(changes).toEqual([["tells", { type: "copartition:change", version: 1, link: "v1:a=7&b=6", complete: true, fields: ["a"] }]]);
   expect(problems.splice(0)).toEqual([expect.stringContaining("does not match the recipient window's origin")]);
 });
+
+// What d94ca61 added, as docs/embed.md describes it.
+
+test("a compact figure has its height and the listed controls, and prose sets and shows its values", async ({ page }) => {
+  await article(page, {
+    figure: `${RECORD_EVENTS}<co-partition id="topics" link="v1:" compact controls="a b"></co-partition>
+      <p><co-partition-value for="topics" path="settings.b.partitions">?</co-partition-value>
+      <co-partition-value for="topics" path="alignment.keysTogether of alignment.keys">?</co-partition-value>
+      <co-partition-set for="topics" fields="a=4&amp;b=4">Use 4</co-partition-set></p>`,
+    css: "co-partition-set::part(button) { color: rgb(1, 2, 3); }",
+  });
+  await ready(page);
+  const [figure, values, button] = [page.locator("#topics"), page.locator("co-partition-value"), page.getByRole("button", { name: "Use 4" })];
+  const controls = part(figure, "controls");
+  expect(await figure.evaluate((element) => [element.compact, element.controls, element.offsetHeight])).toEqual([true, "a b", 420]);
+  await expect.poll(() => controls.locator("input").evaluateAll((inputs) => inputs.map(({ value }) => value))).toEqual(["6", "8"]);
+  await expect(values).toHaveText(["8", /^1\D+10$/]);
+
+  await expect(button).toHaveCSS("color", "rgb(1, 2, 3)");
+  await button.click();
+  await expect(values).toHaveText(["4", /^10\D+10$/]);
+
+  // `cp-render` bubbles, and follows a change by a script too.
+  await page.evaluate(() => addEventListener("cp-render", ({ target }) => { window.rendered = target.link; }));
+  await figure.evaluate((element) => element.apply("a=3&b=9"));
+  await expect.poll(() => page.evaluate(() => window.rendered)).toBe("v1:a=3&b=9");
+  await figure.evaluate((element) => { element.link = "v1:b=5"; });
+  await expect.poll(() => page.evaluate(() => window.rendered)).toBe("v1:b=5");
+
+  // A field without a control would log an error, which fails the test.
+  const fields = "a b members masters change backlog tags story lookup rollout by join assignor rate capacity pin a.client a.format a.key a.salt a.null b.client b.format b.key b.salt b.null";
+  await figure.evaluate((element, controls) => { Object.assign(element, { compact: false, controls, panel: "records" }); }, fields);
+  await expect(figure).not.toHaveAttribute("compact");
+  await expect.poll(() => figure.evaluate((element) => element.report.records?.story)).toBe("join");
+});
+
+test("the full page has the part `toolbar`, and the slots `share` and `settings` in its menus", async ({ page }) => {
+  await article(page, {
+    figure: `${RECORD_EVENTS}<co-partition controls="all"><a slot="share" href="#one">One</a><a slot="settings" href="#two">Two</a></co-partition>`,
+    css: "co-partition::part(toolbar) { --reached: yes; }",
+  });
+  await ready(page);
+  const toolbar = part(page.locator("co-partition"), "toolbar");
+  await expect(toolbar).toHaveCSS("--reached", "yes");
+  // The menus' labels and order are not held, so each is opened.
+  const shown = [];
+  for (const menu of await toolbar.getByRole("button", { expanded: false }).elementHandles()) {
+    await menu.click();
+    shown.push(...await page.locator("co-partition > [slot]").evaluateAll((links) => links.filter((link) => link.checkVisibility()).map(({ slot }) => slot)));
+    await page.keyboard.press("Escape");
+  }
+  expect(shown.sort()).toEqual(["settings", "share"]);
+});

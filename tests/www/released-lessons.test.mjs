@@ -50,3 +50,17 @@ test('a link opens a custom lesson with every field', async () => {
   for (const [name, value] of Object.entries(step)) assert.deepEqual(steps[0][name], value, name);
   assert.deepEqual(Object.fromEntries(steps[0].changes[0].set), { a: '8', b: '12' });
 });
+
+test('a lesson of d94ca61 keeps its answer and the fields of its reveal', async () => {
+  const step = {
+    link: 'v1:origin=own&a=6&b=8&join=keyed&members=3&rows=shop-1,40;shop-2,30&panel=records&lookup=partition',
+    question: 'How much of the traffic misses?',
+    figure: 'records.missShare.partition',
+    answer: '{records.missShare.partition} of the lookups miss.',
+    shows: 'panel=records&records.step=2',
+  };
+  const file = JSON.stringify({ title: 'Our join', steps: [step, { link: 'v1:', question: 'How many?' }] });
+  const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
+  for (const [name, value] of Object.entries(step)) assert.deepEqual(steps[0][name], value, name);
+  assert.ok(!steps[1].answer && !steps[1].shows, 'both are optional');
+});

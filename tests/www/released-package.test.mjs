@@ -76,3 +76,22 @@ test("a CDN that is asked for the package alone gives the script for a plain tag
   const { unpkg, jsdelivr } = JSON.parse(readFileSync(join(installed, "package.json"), "utf8"));
   assert.deepEqual([unpkg, jsdelivr], ["./copartition.js", "./copartition.js"]);
 });
+
+test("the essay and the GIF encoder of d94ca61 keep their file names", () => {
+  const essay = ["essay/index.html", "essay/id.html", "essay/essay.css"];
+  const files = [...essay.map((name) => join(root, "www", name)), ...[...essay, "pkg/animation_bg.wasm"].map((name) => join(dist, "site", name))];
+  assert.deepEqual(files.filter((file) => !existsSync(file)), []);
+});
+
+test("TypeScript accepts the members and the event that d94ca61 added", () => {
+  const page = join(project, "d94ca61.ts");
+  ts.sys.writeFile(page, `import { CoPartition } from "copartition";
+    declare const figure: CoPartition;
+    figure.compact = !figure.compact;
+    figure.controls = "a b";
+    figure.apply("a=6&b=6");
+    figure.addEventListener("cp-render", (event) => event.detail);`);
+  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
+  const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
+  assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
+});
