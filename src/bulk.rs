@@ -105,7 +105,7 @@ pub(crate) fn slots_of(text: &[u8], mut keys: impl Iterator<Item = Range<usize>>
 }
 
 /// Leaves of each key its [`hashed_range`](crate::redis::hashed_range); whether any has a tag. Only braces are looked at, which most have not.
-#[inline(never)]
+#[inline(never)] // For speed: browsers optimize a function once it is called again.
 fn narrow_to_tags(text: &[u8], keys: &mut [Range<usize>]) -> bool {
     let (start, end) = (keys[0].start, keys[keys.len() - 1].end);
     let (mut nth, mut tag, mut has_tags) = (0, None, false);

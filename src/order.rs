@@ -26,7 +26,6 @@ impl<T> OrderBy<T> for [T] {
     }
 }
 
-#[inline(never)]
 fn sorted_indexes(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut indexes: Vec<usize> = (0..len).collect();
     indexes.sort_by(|one, other| compare(*one, *other));
@@ -34,7 +33,6 @@ fn sorted_indexes(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering)
 }
 
 /// Moves the item at `order[i]` to position `i`, one cycle at a time.
-#[inline(never)]
 fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     for start in 0..order.len() {
         let mut at = start;

@@ -96,7 +96,7 @@ fn key_format(settings: &Settings, source: &mut Source) {
     let name = class.strip_prefix("org.apache.kafka.common.serialization.").unwrap_or(class);
     match name.strip_suffix("Serializer") {
         Some("String") => source.push("format", "text", &[]),
-        Some(name) if is_one_of(name, "short integer long float double boolean uuid") => {
+        Some(name) if is_one_of(name, &["short", "integer", "long", "float", "double", "boolean", "uuid"]) => {
             source.push("format", &name.to_ascii_lowercase(), &[]);
         }
         _ if class.contains("io.confluent.") || class.starts_with("KafkaAvro") => {

@@ -45,8 +45,10 @@ static CODE: Pattern = Pattern::new(
 );
 static MARKDOWN: Pattern = Pattern::new(r"^(?:#{1,6} |[-*+>] |\d+\. )|`[^`]+`|\]\(\S+\)|\*\*\w|^\|.* \| ");
 /// Words that a question or statement has and a name does not.
-const CLAUSE_WORDS: &str =
-    "i we my our is are was were does doesn't don't isn't why not but should when saya kami tidak kenapa mengapa";
+const CLAUSE_WORDS: &[&str] = &[
+    "i", "we", "my", "our", "is", "are", "was", "were", "does", "doesn't", "don't", "isn't", "why", "not", "but",
+    "should", "when", "saya", "kami", "tidak", "kenapa", "mengapa",
+];
 
 /// Whether a text contains a credential.
 pub fn has_secret(text: &str) -> bool {
@@ -120,7 +122,9 @@ impl Settings {
         // `GET /a` and `GET /b` start alike; directives do not.
         let mut directives: Vec<_> =
             lines.iter().filter(|line| line.contains(' ') && DIRECTIVE.is_match(line.trim())).collect();
-        directives.retain(|line| !is_one_of(super::text::first_word(line), "get post put patch delete head options"));
+        directives.retain(|line| {
+            !is_one_of(super::text::first_word(line), &["get", "post", "put", "patch", "delete", "head", "options"])
+        });
         directives.dedup_by_key(|line| super::text::first_word(line));
         Self {
             is_one_name: found.len() == 1 && total >= 3 && total == lines.len(),

@@ -22,7 +22,7 @@ pub fn join_values<'a>(line: &'a str, words: &[&'a str]) -> Vec<&'a str> {
         let (last, count) = (cells.last().copied().unwrap_or(""), cells.len());
         cells.push(word);
         let is_unit = || {
-            is_one_of(word, "k m b kb mb gb tb kib mib gib tib million billion")
+            is_one_of(word, &["k", "m", "b", "kb", "mb", "gb", "tb", "kib", "mib", "gib", "tib", "million", "billion"])
                 && scaled(&[last, "k"].concat(), 1).is_some()
         };
         if (last.starts_with('[') && !last.ends_with(']')) || is_unit() {
@@ -36,9 +36,9 @@ pub fn first_word(line: &str) -> &str {
     line.split_ascii_whitespace().next().unwrap_or("")
 }
 
-/// Whether a word is in a list separated by spaces.
-pub fn is_one_of(word: &str, list: &str) -> bool {
-    list.split(' ').any(|known| known.eq_ignore_ascii_case(word))
+/// Whether a word is in a list, ignoring ASCII case.
+pub fn is_one_of(word: &str, list: &[&str]) -> bool {
+    list.iter().any(|known| known.eq_ignore_ascii_case(word))
 }
 
 pub fn split<'a>(text: &'a str, marker: &str) -> Option<(&'a str, &'a str)> {
@@ -120,8 +120,8 @@ pub fn is_banner(line: &str) -> bool {
     !line.chars().any(char::is_alphanumeric)
         || line.starts_with(['$', '#', '%', '(', '['])
         || line.ends_with(['$', '#'])
-        || is_one_of(first, "note warning warn total sum slf4j defaulted")
-        || is_one_of(first, "int16 int32 int64 varchar i16 i32 i64 u32 str")
+        || is_one_of(first, &["note", "warning", "warn", "total", "sum", "slf4j", "defaulted"])
+        || is_one_of(first, &["int16", "int32", "int64", "varchar", "i16", "i32", "i64", "u32", "str"])
         || mentions(&[line], " --|$ |rpk |dtype: ")
 }
 

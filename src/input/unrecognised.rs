@@ -81,9 +81,14 @@ impl TextKind {
 }
 
 /// Column names of Kafka's admin tools, rpk, kubectl, docker and ps.
-const ADMIN_COLUMNS: &str = "GROUP TOPIC PARTITION PARTITIONS NEW-OFFSET START-OFFSET CURRENT-OFFSET LEADER REPLICAS COORDINATOR STATE \
-    TYPE PROTOCOL BROKER HOST PORT RACK PRINCIPAL PERMISSION RESOURCE-TYPE READY RESTARTS NodeId LogEndOffset Lag TransactionalId ProducerId ProducerEpoch \
-    MEMBER PROCESS CLIENT-ID STATUS AGE IMAGE PORTS PID %CPU %MEM COMMAND CPU(cores) MEMORY(bytes) Filesystem Mounted";
+#[rustfmt::skip]
+const ADMIN_COLUMNS: &[&str] = &[
+    "GROUP", "TOPIC", "PARTITION", "PARTITIONS", "NEW-OFFSET", "START-OFFSET", "CURRENT-OFFSET", "LEADER", "REPLICAS",
+    "COORDINATOR", "STATE", "TYPE", "PROTOCOL", "BROKER", "HOST", "PORT", "RACK", "PRINCIPAL", "PERMISSION",
+    "RESOURCE-TYPE", "READY", "RESTARTS", "NodeId", "LogEndOffset", "Lag", "TransactionalId", "ProducerId",
+    "ProducerEpoch", "MEMBER", "PROCESS", "CLIENT-ID", "STATUS", "AGE", "IMAGE", "PORTS", "PID", "%CPU", "%MEM",
+    "COMMAND", "CPU(cores)", "MEMORY(bytes)", "Filesystem", "Mounted",
+];
 
 /// A line of `INFO`, `CLUSTER INFO` or `CLIENT LIST`, whose fields look like Redis keys.
 static REDIS_INFO: Pattern = Pattern::new(
@@ -121,7 +126,7 @@ pub fn by_signature(lines: &[&str]) -> Option<TextKind> {
     }
     let is_admin_header = |line: &&str| {
         let names = words(line);
-        let known = names.iter().filter(|name| ADMIN_COLUMNS.split(' ').any(|known| known == **name)).count();
+        let known = names.iter().filter(|name| ADMIN_COLUMNS.contains(name)).count();
         known >= if line.contains('\t') { 3 } else { 2 }
             && mentions(&[line], "  |\t")
             && !mentions(&[line], "KEY|Key|key|_ID")

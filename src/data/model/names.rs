@@ -3,58 +3,88 @@
 use alloc::{string::String, vec::Vec};
 
 /// Names of columns that have the key of a record.
-const KEYS: &str = "key keyname rowkey kunci clave chave clé schlüssel";
+const KEYS: &[&str] = &["key", "keyname", "rowkey", "kunci", "clave", "chave", "clé", "schlüssel"];
 /// Words that say that a column tells things apart.
-const IDS: &str = "id ids uuid guid";
+const IDS: &[&str] = &["id", "ids", "uuid", "guid"];
 /// Words for what was counted, which gives whole numbers, in the languages of many spreadsheets.
-const COUNTS: &str = "count counts counter cnt len freq freqs frequency records rows events messages msgs requests hits occurrences qty quantity \
-    orders transactions txns calls clicks views visits trades reqs writes pesan transaksi \
-    anzahl menge häufigkeit nombre effectif quantité fréquence jumlah banyak frekuensi cantidad conteo recuento frecuencia quantidade \
-    contagem conteggio quantità frequenza aantal antal liczba ilość sayı adet количество число 件数 数量 计数 數量 개수";
+#[rustfmt::skip]
+const COUNTS: &[&str] = &[
+    "count", "counts", "counter", "cnt", "len", "freq", "freqs", "frequency", "records", "rows", "events", "messages",
+    "msgs", "requests", "hits", "occurrences", "qty", "quantity", "orders", "transactions", "txns", "calls", "clicks",
+    "views", "visits", "trades", "reqs", "writes", "pesan", "transaksi", "anzahl", "menge", "häufigkeit", "nombre",
+    "effectif", "quantité", "fréquence", "jumlah", "banyak", "frekuensi", "cantidad", "conteo", "recuento",
+    "frecuencia", "quantidade", "contagem", "conteggio", "quantità", "frequenza", "aantal", "antal", "liczba",
+    "ilość", "sayı", "adet", "количество", "число", "件数", "数量", "计数", "數量", "개수",
+];
 /// Words for what was weighed.
-const WEIGHTS: &str = "weight weights share anteil gewicht poids part bobot porsi peso";
+const WEIGHTS: &[&str] =
+    &["weight", "weights", "share", "anteil", "gewicht", "poids", "part", "bobot", "porsi", "peso"];
 /// Words that say so where no other word stands beside them.
-const SUMS: &str = "n num total sum number volume traffic load size numero número gesamt summe totale";
+const SUMS: &[&str] = &[
+    "n", "num", "total", "sum", "number", "volume", "traffic", "load", "size", "numero", "número", "gesamt", "summe",
+    "totale",
+];
 /// Words for what a record has beside its key: where it stands, when it was written, what it costs. None of them is a weight.
-const OTHERS: &str = "partition partitions offset offsets timestamp ts tstype time date datetime day month year hour minute created updated epoch \
-    broker leader replica index idx seq sequence lsn code zip postal postcode phone lat lon latitude longitude port version schema encoding \
-    compression price cost amount fee balance score rating age lag latency duration ttl rank percentile min max avg mean median bytes length size \
-    topic slot node shard harga biaya umur usia tanggal waktu tahun bulan preis betrag datum alter prix montant âge precio importe fecha edad \
-    preço idade prezzo data";
+#[rustfmt::skip]
+const OTHERS: &[&str] = &[
+    "partition", "partitions", "offset", "offsets", "timestamp", "ts", "tstype", "time", "date", "datetime", "day",
+    "month", "year", "hour", "minute", "created", "updated", "epoch", "broker", "leader", "replica", "index", "idx",
+    "seq", "sequence", "lsn", "code", "zip", "postal", "postcode", "phone", "lat", "lon", "latitude", "longitude",
+    "port", "version", "schema", "encoding", "compression", "price", "cost", "amount", "fee", "balance", "score",
+    "rating", "age", "lag", "latency", "duration", "ttl", "rank", "percentile", "min", "max", "avg", "mean", "median",
+    "bytes", "length", "size", "topic", "slot", "node", "shard", "harga", "biaya", "umur", "usia", "tanggal", "waktu",
+    "tahun", "bulan", "preis", "betrag", "datum", "alter", "prix", "montant", "âge", "precio", "importe", "fecha",
+    "edad", "preço", "idade", "prezzo", "data",
+];
 /// Words for the rest of a record.
-const VALUES: &str = "value payload message body headers header val op operation type kind status state";
+#[rustfmt::skip]
+const VALUES: &[&str] = &[
+    "value", "payload", "message", "body", "headers", "header", "val", "op", "operation", "type", "kind", "status",
+    "state",
+];
 /// What people call the columns of files of keys, so that a first row of such words is a header.
-const USUAL: &str = "name customer client user username account order product item sku symbol ticker shop branch merchant seller buyer driver \
-    vehicle device sensor tenant org organization company session host service email pelanggan pengguna pesanan produk toko cabang nama \
-    kunde bestellung artikel produit commande cliente pedido producto";
+#[rustfmt::skip]
+const USUAL: &[&str] = &[
+    "name", "customer", "client", "user", "username", "account", "order", "product", "item", "sku", "symbol",
+    "ticker", "shop", "branch", "merchant", "seller", "buyer", "driver", "vehicle", "device", "sensor", "tenant",
+    "org", "organization", "company", "session", "host", "service", "email", "pelanggan", "pengguna", "pesanan",
+    "produk", "toko", "cabang", "nama", "kunde", "bestellung", "artikel", "produit", "commande", "cliente", "pedido",
+    "producto",
+];
 /// Words for what many of those have in common.
-const GROUPS: &str = "region city country province state district area zone venue store department team category group wilayah kota negara \
-    provinsi stadt land ville pays ciudad país cidade região";
+#[rustfmt::skip]
+const GROUPS: &[&str] = &[
+    "region", "city", "country", "province", "state", "district", "area", "zone", "venue", "store", "department",
+    "team", "category", "group", "wilayah", "kota", "negara", "provinsi", "stadt", "land", "ville", "pays", "ciudad",
+    "país", "cidade", "região",
+];
 
 /// Words for a rate of records.
-const RATES: &str = "rps qps tps eps mps rpm ops throughput traffic volume";
+const RATES: &[&str] = &["rps", "qps", "tps", "eps", "mps", "rpm", "ops", "throughput", "traffic", "volume"];
 /// The periods that a volume is measured over.
-const PERIODS: &str =
-    "s sec second min minute h hr hour d day week month year hourly daily weekly monthly detik menit jam hari bulan";
+const PERIODS: &[&str] = &[
+    "s", "sec", "second", "min", "minute", "h", "hr", "hour", "d", "day", "week", "month", "year", "hourly", "daily",
+    "weekly", "monthly", "detik", "menit", "jam", "hari", "bulan",
+];
 /// Words that qualify a volume without changing what it measures.
-const QUALIFIERS: &str = "avg mean max peak bytes";
+const QUALIFIERS: &[&str] = &["avg", "mean", "max", "peak", "bytes"];
 
 /// Whether a name is a volume over time, such as `msgs_per_day` or `peak_rps`, but not `price_per_day`.
 fn is_rate(words: &[String]) -> bool {
-    let any = |list| words.iter().any(|word| has(list, word));
+    let any = |list: &[&str]| words.iter().any(|word| has(list, word));
     let is_unrelated =
         |word: &String| has(IDS, word) || has(OTHERS, word) && !has(PERIODS, word) && !has(QUALIFIERS, word);
     let is_volume = any(RATES)
-        || any(PERIODS) && (any(COUNTS) || any("per bytes"))
-        || any("avg mean peak") && any(COUNTS)
-        || any("rate sec s") && any("msg message event record request req");
+        || any(PERIODS) && (any(COUNTS) || any(&["per", "bytes"]))
+        || any(&["avg", "mean", "peak"]) && any(COUNTS)
+        || any(&["rate", "sec", "s"]) && any(&["msg", "message", "event", "record", "request", "req"]);
     is_volume && !words.iter().any(is_unrelated)
 }
 
 /// Whether a text is a column name by its words alone: `customer` and `trip_id` are, `key-1` and `Key West` are not.
 pub(crate) fn is_column_name(text: &str) -> bool {
     let words = words(text);
-    let is_known = |word: &String| Meaning::of(word).is_known() || has("record kafka redis", word);
+    let is_known = |word: &String| Meaning::of(word).is_known() || has(&["record", "kafka", "redis"], word);
     let is_identifier =
         !text.contains([' ', '-']) && words.last().is_some_and(|word| has(IDS, word) || has(KEYS, word));
     !is_value_like(text) && Meaning::of(text).is_known() && (is_identifier || words.iter().all(is_known))
@@ -67,25 +97,27 @@ pub(crate) fn is_value_like(text: &str) -> bool {
 
 /// Whether a name counts items, which need not be records.
 pub(crate) fn is_quantity(name: &str) -> bool {
-    words(name).iter().any(|word| has("qty quantity size number num", word))
-        && !words(name).iter().any(|word| has(COUNTS, word) && !has("qty quantity", word))
+    words(name).iter().any(|word| has(&["qty", "quantity", "size", "number", "num"], word))
+        && !words(name).iter().any(|word| has(COUNTS, word) && !has(&["qty", "quantity"], word))
 }
 
 /// Whether a name is that of a password, token or API key.
 pub(crate) fn is_credential(name: &str) -> bool {
     let words = words(name);
-    let is_last = |list| words.last().is_some_and(|word| has(list, word));
-    is_last("password passwd secret token apikey")
-        || (is_last("key") && words.iter().any(|word| has("api secret access private", word)))
+    let is_last = |list: &[&str]| words.last().is_some_and(|word| has(list, word));
+    is_last(&["password", "passwd", "secret", "token", "apikey"])
+        || (is_last(&["key"]) && words.iter().any(|word| has(&["api", "secret", "access", "private"], word)))
 }
 
 /// Whether a JSON path leads into a record's value or headers.
 pub(crate) fn is_in_payload(path: &str) -> bool {
-    path.rsplit('.').skip(1).any(|outer| has("value payload content body headers", &outer.to_ascii_lowercase()))
+    path.rsplit('.')
+        .skip(1)
+        .any(|outer| has(&["value", "payload", "content", "body", "headers"], &outer.to_ascii_lowercase()))
 }
 
-fn has(list: &str, word: &str) -> bool {
-    list.split_ascii_whitespace().any(|known| known == word)
+fn has(list: &[&str], word: &str) -> bool {
+    list.contains(&word)
 }
 
 /// The words of a name, in small letters: `partitionID` is `partition` and `id`.
@@ -141,8 +173,8 @@ pub(crate) enum Meaning {
 impl Meaning {
     pub(crate) fn of(name: &str) -> Self {
         let words = words(name);
-        let any = |list| words.iter().any(|word| has(list, word));
-        let all = |list| words.iter().all(|word| has(list, word));
+        let any = |list: &[&str]| words.iter().any(|word| has(list, word));
+        let all = |list: &[&str]| words.iter().all(|word| has(list, word));
         let function = || name.trim_start().get(..6).is_some_and(|start| start.eq_ignore_ascii_case("count("));
         if is_made_up(name) || words.is_empty() {
             Self::Unnamed
@@ -156,7 +188,7 @@ impl Meaning {
         } else if all(SUMS) {
             Self::Weight
         } else if is_rate(&words) {
-            if any(COUNTS) && !any("avg mean s sec second") { Self::Count } else { Self::Weight }
+            if any(COUNTS) && !any(&["avg", "mean", "s", "sec", "second"]) { Self::Count } else { Self::Weight }
         } else if any(OTHERS) {
             Self::Other
         } else if any(IDS) {
@@ -204,15 +236,16 @@ pub(crate) enum Stand {
 impl Stand {
     /// By the name of the column, in which no word may be about anything else: `partition_count` is none of them.
     pub(crate) fn of(name: &str) -> Option<Self> {
-        const BESIDE: &str = "id number no num nr kafka record message msg create log append ms";
+        const BESIDE: &[&str] =
+            &["id", "number", "no", "num", "nr", "kafka", "record", "message", "msg", "create", "log", "append", "ms"];
         let words = words(name);
-        let is = |list| {
+        let is = |list: &[&str]| {
             words.iter().any(|word| has(list, word)) && words.iter().all(|word| has(list, word) || has(BESIDE, word))
         };
         match () {
-            () if is("partition partitions partitionid") => Some(Self::Partition),
-            () if is("offset offsets") => Some(Self::Offset),
-            () if is("time timestamp ts") => Some(Self::Time),
+            () if is(&["partition", "partitions", "partitionid"]) => Some(Self::Partition),
+            () if is(&["offset", "offsets"]) => Some(Self::Offset),
+            () if is(&["time", "timestamp", "ts"]) => Some(Self::Time),
             () => None,
         }
     }

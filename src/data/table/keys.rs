@@ -13,7 +13,7 @@ impl Table {
     pub(in crate::data) const TOGETHER: usize = 64;
 
     /// Adds rows of one cell that weigh 1, and says how many could be: at most [`Table::TOGETHER`] of them are looked at.
-    #[inline(never)]
+    #[inline(never)] // For speed: browsers optimize a function once it is called again.
     pub(in crate::data) fn add_keys(&mut self, keys: &[&[u8]]) -> usize {
         let keys = keys.get(..Self::TOGETHER).unwrap_or(keys);
         let hashes = &mut [0; Self::TOGETHER][..keys.len()];
@@ -46,7 +46,7 @@ impl Table {
     }
 
     /// Counts the keys that have a row; a bit for each of the others.
-    #[inline(never)]
+    #[inline(never)] // For speed: browsers optimize a function once it is called again.
     fn count_known(&mut self, keys: &[&[u8]], hashes: &[u32]) -> u64 {
         let (ends, bytes, weights) = (&self.ends[..], &self.bytes[..], &mut self.weights[..]);
         self.places.fetch(hashes);

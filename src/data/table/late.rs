@@ -81,7 +81,7 @@ impl Table {
     }
 
     /// Keeps keys of so many bytes together as they come, each a row that weighs 1. There has to be room for them.
-    #[inline(never)]
+    #[inline(never)] // For speed: browsers optimize a function once it is called again.
     pub(super) fn keep_keys(&mut self, keys: &[&[u8]], hashes: &[u32], bytes: usize) {
         let mut end = self.bytes.len();
         self.bytes.resize(end + bytes, 0);

@@ -29,7 +29,7 @@ macro_rules! window {
 }
 
 /// The checksums of up to [`TOGETHER`] parts of a text.
-#[inline(never)]
+#[inline(never)] // For speed: browsers optimize a function once it is called again.
 pub(crate) fn many(text: &[u8], parts: &[Range<usize>]) -> [u16; TOGETHER] {
     // Browsers make a constant vector anew wherever it is used.
     let zero = black_box(u16x8_splat(0));

@@ -30,7 +30,7 @@ impl Row {
     /// Sets a field if the text is a valid value for it, and returns whether it is.
     pub fn set(&mut self, field: Field, text: &str) -> bool {
         match field {
-            _ if text.is_empty() || is_one_of(text, "- null none unknown") => return false,
+            _ if text.is_empty() || is_one_of(text, &["-", "null", "none", "unknown"]) => return false,
             Field::Group => self.group = text.into(),
             Field::Topic if is_topic(text) => self.topic = text.into(),
             Field::Partition => match (number(text), topic_partition(text)) {

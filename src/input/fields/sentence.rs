@@ -17,12 +17,18 @@ static TOKEN: Pattern = Pattern::new(r#"(\d{1,3}(?:,\d{3})+\b|-?\w(?:[\w.-]*\w)?
 static BRACKETED: Pattern = Pattern::new(r"([\w.-]+) ?\[(\d+)\]");
 
 /// Words between a name and its value.
-const LINKS: &str = "of is was at id name now";
+const LINKS: &[&str] = &["of", "is", "was", "at", "id", "name", "now"];
 /// Words after a name that are not its value.
-const NOT_NAMES: &str =
-    "and for has have had with in on to the a an from by are not group topic partition lag coordinator offset";
+#[rustfmt::skip]
+const NOT_NAMES: &[&str] = &[
+    "and", "for", "has", "have", "had", "with", "in", "on", "to", "the", "a", "an", "from", "by", "are", "not",
+    "group", "topic", "partition", "lag", "coordinator", "offset",
+];
 /// A lag in one of these is not in records.
-const TIME_UNITS: &str = "ms millis milliseconds s sec secs seconds min minutes h hours";
+#[rustfmt::skip]
+const TIME_UNITS: &[&str] = &[
+    "ms", "millis", "milliseconds", "s", "sec", "secs", "seconds", "min", "minutes", "h", "hours",
+];
 /// The most words of a field name, as in `log end offset`.
 const MAX_NAME_WORDS: usize = 3;
 const MAX_TOKENS: usize = 2_000;
@@ -92,7 +98,7 @@ impl Parser {
         while index < tokens.len() {
             let Some((field, length)) = field_at(&tokens[index..]) else {
                 let follows_verb =
-                    index > 0 && (tokens[index - 1].is_label || is_one_of(tokens[index - 1].text, "is was"));
+                    index > 0 && (tokens[index - 1].is_label || is_one_of(tokens[index - 1].text, &["is", "was"]));
                 if let Some(field) = pending.filter(|_| follows_verb && number(tokens[index].text).is_some()) {
                     self.set(field, &tokens[index..], true, rows);
                     pending = None;

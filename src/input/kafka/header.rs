@@ -5,38 +5,37 @@ use alloc::{string::String, vec::Vec};
 use crate::input::text::{is_one_of, join_values, mentions, merge, number, unquoted, words};
 
 /// Roles with their column names, in lower case and letters only.
-const ROLES: [(&str, &str); 19] = [
-    ("group", "group groupid consumergroup"),
-    ("topic", "topic topicname kafkatopic"),
-    (
-        "partition",
-        "partition partitionid partitionno partitionnumber partitionnum partitionindex part pid partisi kafkapartition rowpartition topicpartition",
-    ),
-    ("current", "currentoffset committedoffset consumeroffset groupoffset offset"),
-    (
-        "end",
-        "logendoffset endoffset end logsize highwatermark highwatermarkoffset high latestoffset latest lastoffset nextoffset newestoffset maxoffset",
-    ),
-    ("lag", "lag consumerlag offsetlag messagesbehind"),
-    ("owner", "consumerid memberid owner consumer"),
-    ("host", "host"),
-    ("held", "partitions"),
-    ("assignment", "assignment currentassignment"),
-    ("members", "members"),
-    ("assignor", "assignmentstrategy"),
-    ("state", "state"),
-    ("name", "name"),
-    ("records", "n cnt total rows len jumlah volume ksqlcol"),
-    ("bytes", "size bytes sizebytes sizeondisk totalsize"),
-    ("epoch", "currentepoch"),
-    (
-        "start",
-        "logstartoffset startoffset start firstoffset earliestoffset earliest oldestoffset beginningoffset minoffset low lowwatermark",
-    ),
-    (
-        "ignored",
-        " leader replicas isr insyncreplicas epoch leaderepoch broker share percent percentage pct oftotal clientid laststableoffset",
-    ),
+#[rustfmt::skip]
+const ROLES: [(&str, &[&str]); 19] = [
+    ("group", &["group", "groupid", "consumergroup"]),
+    ("topic", &["topic", "topicname", "kafkatopic"]),
+    ("partition", &["partition", "partitionid", "partitionno", "partitionnumber", "partitionnum", "partitionindex",
+        "part", "pid", "partisi", "kafkapartition", "rowpartition", "topicpartition"]),
+    ("current", &["currentoffset", "committedoffset", "consumeroffset", "groupoffset", "offset"]),
+    ("end", &["logendoffset", "endoffset", "end", "logsize", "highwatermark", "highwatermarkoffset", "high",
+        "latestoffset", "latest", "lastoffset", "nextoffset", "newestoffset", "maxoffset"]),
+    ("lag", &["lag", "consumerlag", "offsetlag", "messagesbehind"]),
+    ("owner", &["consumerid", "memberid", "owner", "consumer"]),
+    ("host", &["host"]),
+    ("held", &["partitions"]),
+    ("assignment", &["assignment", "currentassignment"]),
+    ("members", &["members"]),
+    ("assignor", &["assignmentstrategy"]),
+    ("state", &["state"]),
+    ("name", &["name"]),
+    ("records", &["n", "cnt", "total", "rows", "len", "jumlah", "volume", "ksqlcol"]),
+    ("bytes", &["size", "bytes", "sizebytes", "sizeondisk", "totalsize"]),
+    ("epoch", &["currentepoch"]),
+    ("start", &["logstartoffset", "startoffset", "start", "firstoffset", "earliestoffset", "earliest", "oldestoffset",
+        "beginningoffset", "minoffset", "low", "lowwatermark"]),
+    ("ignored", &["", "leader", "replicas", "isr", "insyncreplicas", "epoch", "leaderepoch", "broker", "share",
+        "percent", "percentage", "pct", "oftotal", "clientid", "laststableoffset"]),
+];
+
+/// The words that the name of a column of record counts is made of.
+const COUNT_WORDS: &[&str] = &[
+    "count", "record", "message", "msg", "event", "number", "num", "total", "no", "of", "received", "produced", "star",
+    "row", "s",
 ];
 
 #[derive(Clone)]
@@ -50,13 +49,10 @@ fn role(name: &str) -> &'static str {
     let name: String = name.chars().filter(|c| c.is_alphabetic()).map(|c| c.to_ascii_lowercase()).collect();
     let is_count = || {
         let mut rest = name.as_str();
-        while let Some(after) = "count record message msg event number num total no of received produced star row s"
-            .split(' ')
-            .find_map(|word| rest.strip_prefix(word))
-        {
+        while let Some(after) = COUNT_WORDS.iter().find_map(|word| rest.strip_prefix(word)) {
             rest = after;
         }
-        rest.is_empty() && !is_one_of(&name, "message msg event record row no number num s")
+        rest.is_empty() && !is_one_of(&name, &["message", "msg", "event", "record", "row", "no", "number", "num", "s"])
     };
     let known = ROLES.iter().find(|(_, names)| is_one_of(&name, names));
     known.map_or_else(|| if is_count() { "records" } else { "" }, |(role, _)| role)

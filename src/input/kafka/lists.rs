@@ -135,8 +135,12 @@ fn count_first(line: &str) -> Option<Count<'_>> {
 
 /// `part_3: 120`, `Partition 3 has 1,200 messages`, `orders-3=120` or `3 120`.
 fn partition_first(line: &str) -> Option<Count<'_>> {
-    const LABELS: &str = "partition partitions part partisi";
-    const FILLERS: &str = "topic topicpartition has had got received count messages message msgs records events offset end size bytes lag total no id - ->";
+    const LABELS: &[&str] = &["partition", "partitions", "part", "partisi"];
+    #[rustfmt::skip]
+    const FILLERS: &[&str] = &[
+        "topic", "topicpartition", "has", "had", "got", "received", "count", "messages", "message", "msgs", "records",
+        "events", "offset", "end", "size", "bytes", "lag", "total", "no", "id", "-", "->",
+    ];
     let mut count = Count { field: "records", topic: "", partition: 0, value: None, is_explicit: false };
     let mut partition = None;
     let is_assigned = mentions(&[line], ": |=|->|→");
@@ -150,11 +154,11 @@ fn partition_first(line: &str) -> Option<Count<'_>> {
             count.is_explicit = true;
         } else if is_one_of(token, FILLERS) {
             has_value |= partition.is_some() && token == "-";
-            if is_one_of(token, "offset topicpartition") {
+            if is_one_of(token, &["offset", "topicpartition"]) {
                 count.field = "end";
-            } else if is_one_of(token, "bytes") {
+            } else if is_one_of(token, &["bytes"]) {
                 count.field = "bytes";
-            } else if is_one_of(token, "lag") {
+            } else if is_one_of(token, &["lag"]) {
                 count.field = "lag";
             }
         } else if partition.is_some() {
@@ -170,7 +174,7 @@ fn partition_first(line: &str) -> Option<Count<'_>> {
             partition = leading_number(&token[label.len()..]);
             if is_one_of(name, LABELS) {
                 count.is_explicit = true;
-            } else if !name.is_empty() && !is_one_of(name, "p") {
+            } else if !name.is_empty() && !is_one_of(name, &["p"]) {
                 count.topic = Some(name).filter(|name| is_assigned && is_topic(name))?;
             }
         } else {
@@ -198,7 +202,8 @@ pub fn counts(lines: &[&str], output: &mut Output) {
 
 /// What the title of a list says that its values are.
 fn titled_field(title: &str) -> Option<&'static str> {
-    let fields = [("lag", "lag lags"), ("bytes", "bytes"), ("end", "offset offsets topicpartition")];
+    let fields: [(_, &[_]); 3] =
+        [("lag", &["lag", "lags"]), ("bytes", &["bytes"]), ("end", &["offset", "offsets", "topicpartition"])];
     let is_named = |names| title.split(|c: char| " :(),".contains(c)).any(|word| is_one_of(word, names));
     fields.into_iter().find(|(_, names)| is_named(names)).map(|(field, _)| field)
 }
@@ -207,7 +212,7 @@ fn list(items: &[&str], parse: fn(&str) -> Option<Count<'_>>) -> Option<Source> 
     let title = items.first().filter(|line| parse(line).is_none());
     let mut partitions = Partitions::default();
     // pandas prints the name of the index above the counts.
-    let is_named = title.is_some_and(|title| is_one_of(title.trim(), "partition"));
+    let is_named = title.is_some_and(|title| is_one_of(title.trim(), &["partition"]));
     let (mut is_explicit, mut largest, mut rows, mut skipped) = (true, 0, 0, 0);
     let (mut lowest, mut highest) = (u64::MAX, 0);
     let titled = title.and_then(|title| titled_field(title));
@@ -241,7 +246,7 @@ fn list(items: &[&str], parse: fn(&str) -> Option<Count<'_>>) -> Option<Source> 
     }
     // A first line that is no title could be the header of a table of keys.
     let is_plausible = title
-        .is_none_or(|line| !is_one_of(first_word(line), "key") && (is_explicit || line.trim().ends_with(':')))
+        .is_none_or(|line| !is_one_of(first_word(line), &["key"]) && (is_explicit || line.trim().ends_with(':')))
         && if is_explicit {
             // Sparse numbers after `part` are part numbers.
             lowest < 100 && rows > skipped + 1 && (highest < 2 * rows || mentions(items, "arti|ARTI"))

@@ -103,7 +103,7 @@ fn type_of_member(id: &str, client: &str) -> Option<GroupType> {
 fn partition_number(cell: &str) -> Option<u64> {
     let (label, digits) = cell.split_at(cell.find(|c: char| c.is_ascii_digit())?);
     let label = label.trim_end_matches(['-', '_', ' ', '#']);
-    number(digits).filter(|_| label.is_empty() || is_one_of(label, "partition part p"))
+    number(digits).filter(|_| label.is_empty() || is_one_of(label, &["partition", "part", "p"]))
 }
 
 /// Whether a line has a command's `--flag`, as opposed to a table's rule such as `| --- |`.
@@ -164,7 +164,7 @@ impl<'a> Reader<'a> {
             ["STATE", state] if in_group => self.state(state),
             ["BALANCER", name] if in_group => self.assignor(name),
             ["MEMBERS", count] if in_group => self.now.source.push("members", "", &[number(count)]),
-            [label, ..] => return label.starts_with("COORDINATOR") || is_one_of(label, "total-lag balancer"),
+            [label, ..] => return label.starts_with("COORDINATOR") || is_one_of(label, &["total-lag", "balancer"]),
             [] => {}
         }
         true
@@ -173,7 +173,7 @@ impl<'a> Reader<'a> {
     fn state(&mut self, state: &str) {
         if state == "Empty" {
             self.now.source.push("members", "", &[Some(0)]);
-        } else if is_one_of(state, "PreparingRebalance CompletingRebalance Assigning Reconciling") {
+        } else if is_one_of(state, &["PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"]) {
             self.now.source.push("note", "rebalancing", &[]);
         }
     }
@@ -250,7 +250,7 @@ impl<'a> Reader<'a> {
     ) -> Option<()> {
         let text = cell("partition")?;
         let (topic, partition) = match topic_partition(text) {
-            Some(both) if !header.has("topic") && !is_one_of(both.0, "partition part p") => both,
+            Some(both) if !header.has("topic") && !is_one_of(both.0, &["partition", "part", "p"]) => both,
             _ if text.starts_with('-') => return None,
             _ => (cell("topic").unwrap_or(""), partition_number(text)?),
         };

@@ -76,10 +76,12 @@ pub fn monitor(lines: &[&str], output: &mut Output) {
 }
 
 /// Commands that are also English words, so that `Watch Dogs` or `TYPE A` may be a key.
-const WORDS: &str =
-    "append copy dump exists expire get keys move persist rename restore set sort substr touch type watch";
+const WORDS: &[&str] = &[
+    "append", "copy", "dump", "exists", "expire", "get", "keys", "move", "persist", "rename", "restore", "set", "sort",
+    "substr", "touch", "type", "watch",
+];
 /// Commands whose options decide whether a cluster runs them, and which carry no values.
-const WITH_OPTIONS: &str = "sort sort_ro copy move xread xreadgroup xgroup";
+const WITH_OPTIONS: &[&str] = &["sort", "sort_ro", "copy", "move", "xread", "xreadgroup", "xgroup"];
 /// Replaces a dropped value.
 const PLACEHOLDER: &[u8] = b"_";
 /// A key count or a keyword before keys is among the first words of a command.

@@ -211,7 +211,7 @@ pub fn replies(lines: &[&str], output: &mut Output) {
         // Sampled values are not comparable with the total.
         hot.push("total", metric, &[value(total).filter(|_| value("sample-ratio") <= Some(1))]);
         for index in (start + 1..values.len()).step_by(2).take(MAX_KEYS) {
-            let Some(value) = number(name(index + 1)).filter(|_| !is_one_of(name(index), "by-net-bytes")) else {
+            let Some(value) = number(name(index + 1)).filter(|_| !is_one_of(name(index), &["by-net-bytes"])) else {
                 break;
             };
             push_key(&mut hot, &key(values[index]), value);
