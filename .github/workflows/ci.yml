@@ -1,0 +1,56 @@
+name: CI
+
+on:
+  push:
+    branches: ["**"]
+  pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+  # Pages calls this before it deploys.
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    # As root on Debian, the tests install the browsers and servers that they need.
+    container: rust:bookworm
+    timeout-minutes: 180
+    env:
+      FULL: ${{ github.event_name == 'schedule' }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - name: Prepare the container
+        run: |
+          rustup component add clippy rustfmt
+          git config --global --add safe.directory '*'
+      - if: env.FULL != 'true'
+        run: .ci/run
+      - if: env.FULL == 'true'
+        name: Run the full tests
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends python3-venv
+          cargo xtask test full
+
+  minimum-rust:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Check with the rust-version of Cargo.toml
+        run: |
+          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal --target wasm32-unknown-unknown
+          cargo "+$version" check --locked --workspace --features xtask/bindgen,xtask/manual
+          cargo "+$version" check --locked --workspace --exclude xtask --exclude copartition-cli \
+            --target wasm32-unknown-unknown --features copartition/wasm,copartition/reader
