@@ -206,7 +206,7 @@ fn the_contract_lists_the_fields_of_the_code() {
     assert!(unknown("nonsense"));
     assert_eq!(named.iter().filter(|field| unknown(field)).collect::<Vec<_>>(), Vec::<&&String>::new());
     // And whatever a link is written with is among them.
-    let golden = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scenarios")).unwrap();
+    let golden = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/scenarios")).unwrap();
     let golden = golden.filter_map(|entry| fs::read_to_string(entry.unwrap().path().with_extension("link")).ok());
     let text = file("tests/links/released.txt");
     let known = blocks(&text).into_iter().map(|(link, _)| link.to_owned()).filter(|link| is_readable(link));

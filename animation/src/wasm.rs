@@ -24,3 +24,9 @@ impl Animation {
         self.0.finish().map_err(|error| error.to_string())
     }
 }
+
+/// Writes a panic's message to the console before the module traps.
+#[wasm_bindgen(start)]
+fn start() {
+    console_error_panic_hook::set_once();
+}

@@ -139,7 +139,7 @@ test("a file with more keys than the open text field holds is not written out fo
 });
 
 test("records pasted anywhere set what was assumed and nothing else, in one undo step", async ({ page }) => {
-  const records = readFileSync(new URL("../data/cases/key-partition.tsv", import.meta.url));
+  const records = readFileSync(new URL("../fixtures/data/cases/key-partition.tsv", import.meta.url));
   const settings = () => page.evaluate(() => document.querySelector("co-partition").report.settings);
   await open(page, "v1:b=24", false);
   await page.evaluate((text) => {

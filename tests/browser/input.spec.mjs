@@ -64,7 +64,7 @@ test('a secret is neither displayed nor stored, wherever it is pasted', async ({
 
 test('a link has only the columns in use', async ({ page }) => {
   await open(page, '', false);
-  await paste(page, readFileSync(new URL('../input/cases/hidden-columns-1.csv', import.meta.url), 'utf8'));
+  await paste(page, readFileSync(new URL('../fixtures/input/cases/hidden-columns-1.csv', import.meta.url), 'utf8'));
   await expect(keyCount(page)).toHaveText('3');
   expect(await stored(page)).not.toMatch(/FAKETOK|mail\.example/);
   await page.locator('.candidates').getByRole('button', { name: 'email' }).click();
@@ -74,7 +74,7 @@ test('a link has only the columns in use', async ({ page }) => {
 
 test('records replace the topics of the example', async ({ page }) => {
   await open(page, '', false);
-  await paste(page, readFileSync(new URL('../input/follow-up/console.txt', import.meta.url), 'utf8'));
+  await paste(page, readFileSync(new URL('../fixtures/input/follow-up/console.txt', import.meta.url), 'utf8'));
   await expect(page.locator('.assumed')).toContainText('covers 7 of 12 partitions');
   expect(await settings(page)).toMatchObject({ topics: 1, a: { name: 'my-topic', partitions: 12, client: 'java' } });
 });

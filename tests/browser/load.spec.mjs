@@ -153,7 +153,7 @@ test("a .gz and a workbook are opened, and what keeps one shut is said", async (
   await give(page, "broken.csv.gz", two.subarray(0, 20));
   await expect(issue).toContainText("This file is damaged or incomplete");
   await expect(page.locator(".keylist li")).toHaveCount(2);
-  const book = (name) => readFileSync(new URL(`../data/workbooks/${name}`, import.meta.url));
+  const book = (name) => readFileSync(new URL(`../fixtures/data/workbooks/${name}`, import.meta.url));
   await give(page, "orders.xlsx", book("orders.xlsx"));
   await expect(said(page)).toHaveText("Excel workbook: key customer_id, weight count, 3 rows");
   await expect(page.locator(".datain header")).toContainText("orders.xlsx: Orders");

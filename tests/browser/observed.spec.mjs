@@ -6,7 +6,7 @@ import { axe, expect, field, open, panel, sentence, test, verdict } from './supp
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-const file = (name) => readFileSync(new URL(`../observed/${name}`, import.meta.url), 'utf8');
+const file = (name) => readFileSync(new URL(`../fixtures/observed/${name}`, import.meta.url), 'utf8');
 
 async function paste(page, text) {
   await page.evaluate((value) => navigator.clipboard.writeText(value), text);

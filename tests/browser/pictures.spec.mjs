@@ -1,5 +1,5 @@
-// What each panel looks like at three widths in both themes, held to tests/pictures: its colours and its geometry. Fonts differ between machines, so how
-// many pixels differ from the kept pictures is only told. `BLESS=1` keeps anew what is seen; tests/pictures/README.md says how.
+// What each panel looks like at three widths in both themes, held to tests/golden/pictures: its colours and its geometry. Fonts differ between machines, so how
+// many pixels differ from the kept pictures is only told. `BLESS=1` keeps anew what is seen; tests/golden/pictures/README.md says how.
 
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -11,7 +11,7 @@ const PANELS = ["mapping", "alignment", "load", "consumers", "change", "trace", 
 const VIEWS = [...PANELS, "producer", "table"];
 const HEIGHTS = { 360: 780, 768: 1024, 1280: 800 };
 const THEMES = ["light", "dark"];
-const FOLDER = new URL("../pictures/", import.meta.url);
+const FOLDER = new URL("../golden/pictures/", import.meta.url);
 const KEPT = new URL("pictures.json", FOLDER);
 const BLESS = process.env.BLESS === "1";
 

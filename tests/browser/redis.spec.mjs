@@ -40,7 +40,7 @@ const paste = async (page, text) => {
   await settled(page);
 };
 
-const NODES = (await import("node:fs")).readFileSync(new URL("../redis/nodes.txt", import.meta.url), "utf8");
+const NODES = (await import("node:fs")).readFileSync(new URL("../fixtures/redis/layouts/nodes.txt", import.meta.url), "utf8");
 
 test("the command follows the pair, and its reply says why it is refused", async ({ page }) => {
   await openReplies(page, "v1:panel=redis&pin=BBCA");

@@ -1,5 +1,4 @@
 //! Cached and partly computed results change no number.
-#![cfg(feature = "report")]
 
 use std::rc::Rc;
 

@@ -1,5 +1,7 @@
 //! Files of every form and with every fault, with what is made of them, and what must hold for any bytes.
-#![cfg(feature = "data")]
+
+mod files;
+mod formats;
 
 use std::{collections::BTreeMap, rc::Rc};
 
@@ -538,7 +540,7 @@ fn the_answers_for_the_module_are_those_of_the_code() {
         );
     }
     let now = format!("[\n{}\n]\n", cases.join(",\n"));
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/answers.json");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/data.json");
     if std::env::var_os("BLESS").is_some() {
         std::fs::write(path, &now).unwrap();
     }

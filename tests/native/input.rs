@@ -1,5 +1,4 @@
-//! The classifier. `tests/input/README.md` says where the inputs come from.
-#![cfg(all(feature = "data", feature = "svg"))]
+//! The classifier. `tests/fixtures/input/README.md` says where the inputs come from.
 
 use std::{fmt::Write, fs};
 
@@ -12,7 +11,7 @@ use copartition::{
 };
 use serde_json::Value;
 
-use crate::golden;
+use crate::support::golden;
 
 mod keys;
 mod secrets;
@@ -35,21 +34,21 @@ fn said(report: &Report, words: &Words) -> String {
 }
 
 fn file(path: &str) -> String {
-    String::from_utf8_lossy(&fs::read(format!("tests/{path}")).unwrap()).into()
+    String::from_utf8_lossy(&fs::read(format!("tests/fixtures/{path}")).unwrap()).into()
 }
 
 #[test]
 fn every_case_is_read_as_recorded() {
     let mut paths = Vec::new();
     for folder in ["input/cases", "input/follow-up"] {
-        let names = fs::read_dir(format!("tests/{folder}")).unwrap().map(|entry| entry.unwrap().file_name());
+        let names = fs::read_dir(format!("tests/fixtures/{folder}")).unwrap().map(|entry| entry.unwrap().file_name());
         paths.extend(names.map(|name| format!("{folder}/{}", name.display())));
     }
     paths.sort();
     for lang in [Lang::En, Lang::Id] {
         let (words, mut out) = (Words::of(lang), String::new());
         for path in &paths {
-            let (class, text) = match classify(&fs::read(format!("tests/{path}")).unwrap()) {
+            let (class, text) = match classify(&fs::read(format!("tests/fixtures/{path}")).unwrap()) {
                 Input::ClusterOutput(fields) => ("cluster output", said(&open(&fields), &words)),
                 Input::Configuration(fields) => ("configuration", said(&open(&fields), &words)),
                 Input::RedisCommand(fields) => ("Redis command", said(&open(&fields), &words)),
@@ -59,13 +58,13 @@ fn every_case_is_read_as_recorded() {
             };
             writeln!(out, "{}", format!("{path} [{class}]\n  {text}").trim_end()).unwrap();
         }
-        golden::golden(&format!("input/said.{}.txt", lang.id()), &out);
+        golden::golden(&format!("said/input.{}.txt", lang.id()), &out);
     }
 }
 
 #[test]
 fn fields_and_settings_are_found_by_name() {
-    for case in include_str!("../input/fields.txt").split("=== ").skip(1) {
+    for case in include_str!("../fixtures/input/fields.txt").split("=== ").skip(1) {
         let (title, text) = case.split_once('\n').unwrap();
         let found = fields(text);
         let mut rest = found.as_str();
@@ -141,7 +140,7 @@ const COMMANDS: [(&str, &str, &str); 25] = [
 #[test]
 fn the_output_of_every_suggested_command_is_understood() {
     for (command, path, answer) in COMMANDS {
-        let input = classify(&fs::read(format!("tests/{path}")).unwrap());
+        let input = classify(&fs::read(format!("tests/fixtures/{path}")).unwrap());
         if answer.is_empty() {
             assert!(matches!(input, Input::Keys(_) | Input::Records(_)), "{command}: {input:?}");
         } else {
@@ -151,7 +150,8 @@ fn the_output_of_every_suggested_command_is_understood() {
     // A step without advice has a command, or else a setting, code or a repair, whose output is not pasted.
     let settings = ["assignor", "assignor-splits", "co-assign", "repartition", "ksql", "reset-streams", "fix-slots"];
     for (messages, prefix) in [("observed", "observed.step."), ("input", "recipes.")] {
-        let messages: Value = serde_json::from_str(&file(&format!("../src/say/messages/{messages}.en.json"))).unwrap();
+        let messages: Value =
+            serde_json::from_str(&file(&format!("../../src/say/messages/{messages}.en.json"))).unwrap();
         for id in messages.as_object().unwrap().keys().filter_map(|id| id.strip_prefix(prefix)) {
             let is_command = !id.contains('.') && messages.get(format!("{prefix}{id}.how")).is_none();
             let is_exempt = settings.contains(&id) || ["title", "copy"].contains(&id);

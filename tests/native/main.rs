@@ -1,32 +1,22 @@
-//! Integration tests in one binary, which compiles their shared generic code once and runs them in parallel.
+//! The tests of the library's public API, by module. One binary compiles their shared generic code once.
 
-mod answers;
+mod alignment;
+mod assignor;
+mod bulk;
 mod cache;
-mod charts;
-mod client_reference;
-mod consumers;
-mod counted;
+mod chart;
 mod data;
-mod data_formats;
-mod diagnosis;
-mod evidence;
-mod files;
-#[cfg(feature = "say")]
-mod golden;
+mod hash;
 mod input;
-mod load;
+mod key;
 mod manual;
 mod observed;
-mod own;
-mod page;
-mod pasted;
-mod plan;
-mod preview;
-mod properties;
-mod records;
-mod redis_report;
-mod said_tables;
-mod scenarios;
-mod topics;
-mod voice;
-mod workloads;
+mod partitioner;
+mod redis;
+mod report;
+mod say;
+mod scenario;
+mod simulate;
+mod skew;
+mod support;
+mod vectors;

@@ -1,6 +1,7 @@
 //! Generates the manual's tables of presets, lessons, findings, inputs and limits from the code. `BLESS=1` rewrites them.
 //! Also checks the lists of ids in the API reference.
-#![cfg(feature = "say")]
+
+mod client_reference;
 
 use std::{collections::BTreeMap, fs};
 
@@ -10,7 +11,7 @@ use copartition::{
 };
 use serde_json::Value;
 
-use crate::golden::golden_table;
+use crate::support::golden::golden_table;
 
 fn read(path: &str) -> String {
     fs::read_to_string(path).expect(path)

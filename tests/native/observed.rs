@@ -1,6 +1,7 @@
 //! Pasted cluster output. In `observed/cases`, `kcat-*` and the redis-cli reports of 127.0.0.1 are recorded. The other cases and
 //! `observed/layouts.txt` are modelled on the tools' sources and on public reports.
-#![cfg(all(feature = "data", feature = "svg"))]
+
+mod diagnosis;
 
 use std::{fmt::Write, fs};
 
@@ -14,19 +15,21 @@ use copartition::{
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use crate::golden;
+use crate::support::golden;
 
 fn case(name: &str) -> String {
-    fs::read_to_string(format!("tests/observed/cases/{name}")).unwrap()
+    fs::read_to_string(format!("tests/fixtures/observed/cases/{name}")).unwrap()
 }
 
 /// Every input with its name.
 fn inputs() -> Vec<(String, String)> {
-    let names =
-        fs::read_dir("tests/observed/cases").unwrap().map(|file| file.unwrap().file_name().into_string().unwrap());
+    let names = fs::read_dir("tests/fixtures/observed/cases")
+        .unwrap()
+        .map(|file| file.unwrap().file_name().into_string().unwrap());
     let mut all: Vec<_> = names.map(|name| (name.clone(), case(&name))).collect();
     all.sort();
-    let layouts = include_str!("../observed/layouts.txt").split("=== ").filter_map(|part| part.split_once('\n'));
+    let layouts =
+        include_str!("../fixtures/observed/layouts.txt").split("=== ").filter_map(|part| part.split_once('\n'));
     all.extend(layouts.map(|(name, text)| (name.into(), text.into())));
     all
 }
@@ -59,7 +62,7 @@ fn every_input_gets_its_diagnosis() {
             writeln!(out, "{name} [{}, {}]\n  {}", report.settings.panel, report.answer.id, said(&report, &words))
                 .unwrap();
         }
-        golden::golden(&format!("observed/said.{}.txt", lang.id()), &out);
+        golden::golden(&format!("said/observed.{}.txt", lang.id()), &out);
     }
     for (name, text) in inputs() {
         if let Some((id, _)) = name.split_once(':') {
@@ -70,7 +73,7 @@ fn every_input_gets_its_diagnosis() {
 
 #[test]
 fn the_json_has_the_independently_computed_facts() {
-    let all: Value = serde_json::from_str(include_str!("../observed/facts.json")).unwrap();
+    let all: Value = serde_json::from_str(include_str!("../fixtures/observed/facts.json")).unwrap();
     for (name, facts) in all.as_object().unwrap() {
         let report = json!(paste("v1:", &case(name)));
         let observed = &report["observed"];
@@ -211,11 +214,11 @@ fn keys_stay_keys_and_other_output_is_named() {
         r#"[{"partition":0,"count":5,"user":"a"},{"partition":1,"count":7,"user":"b"}]"#,
         "part-1\npart-2\npart-3",
         "1001\t0\n1002\t1\n1003\t2",
-        include_str!("../observed/kcat-partition-0.txt"),
+        include_str!("../fixtures/observed/kcat-partition-0.txt"),
     ] {
         assert_eq!(read(text.as_bytes()), Import::Keys, "{text}");
     }
-    for file in fs::read_dir("tests/data/files")
+    for file in fs::read_dir("tests/fixtures/data/files")
         .unwrap()
         .map(|file| file.unwrap().path())
         .filter(|file| !file.ends_with("redis-hotkeys.txt"))

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 
-const golden = new URL("../boundary/api.d.ts", import.meta.url);
+const golden = new URL("../golden/boundary/api.d.ts", import.meta.url);
 
 test("the boundary is the one that was agreed on", () => {
   const types = readFileSync(new URL("../../www/pkg/copartition.d.ts", import.meta.url), "utf8");

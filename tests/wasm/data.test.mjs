@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 const here = (path) => new URL(path, import.meta.url);
-const cases = JSON.parse(readFileSync(here('../data/answers.json'), 'utf8'));
+const cases = JSON.parse(readFileSync(here('../golden/data.json'), 'utf8'));
 // Node fetches no files.
 globalThis.fetch = async (address) => new Response(readFileSync(address), { headers: { 'content-type': 'application/wasm' } });
 const { look, read } = await import('../../www/keys/read.js');

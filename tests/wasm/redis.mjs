@@ -106,7 +106,7 @@ function expectedChange({ after, moves, exit }) {
   return [...made.sort(), ...after.map((ranges) => `master${flat(ranges)}`), `stopped ${exit !== 0}`].join('\n');
 }
 
-/** Calls in which COMMAND GETKEYS tells other keys than those by which the server routes: see tests/vectors/redis/command.rs. */
+/** Calls in which COMMAND GETKEYS tells other keys than those by which the server routes: see tests/native/vectors/redis/command.rs. */
 const routedOtherwise = {
   'GEORADIUS a 1 1 10 km STORE b STOREDIST c': ['a', 'c'],
   'XREAD STREAMS a b 0': [],
@@ -142,7 +142,7 @@ export function checkCommand(one) {
 }
 
 /** Cases that cannot be told, by the reason. */
-const notTold = Object.values(JSON.parse(readFileSync(here('../redis/not-told.json'), 'utf8'))).flat();
+const notTold = Object.values(JSON.parse(readFileSync(here('../fixtures/redis/not-told.json'), 'utf8'))).flat();
 
 export function checkAnswers(one) {
   if (notTold.includes(one.id)) return false;

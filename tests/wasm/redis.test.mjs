@@ -7,10 +7,10 @@ import { test } from 'node:test';
 import { here, wasm } from './replay.mjs';
 
 test('a layout is the same in every form', () => {
-  const forms = readdirSync(here('../redis')).filter((name) => name.endsWith('.txt'));
+  const forms = readdirSync(here('../fixtures/redis/layouts')).filter((name) => name.endsWith('.txt'));
   assert.equal(forms.length, 6);
   const expected = '10.0.0.1:6379 [0..=99, 200..=8191]\n10.0.0.2:6379 [100..=199, 8192..=16383]';
-  for (const form of forms) assert.equal(wasm.readLayout(readFileSync(here(`../redis/${form}`))), expected, form);
+  for (const form of forms) assert.equal(wasm.readLayout(readFileSync(here(`../fixtures/redis/layouts/${form}`))), expected, form);
   assert.equal(wasm.readLayout(Buffer.from('hello')), 'issue 1 unreadable-line\nissue 1 no-master');
 });
 

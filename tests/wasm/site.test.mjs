@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 import { Session } from "../engine.mjs";
 
-const folder = new URL("../scenarios/", import.meta.url);
+const folder = new URL("../golden/scenarios/", import.meta.url);
 const links = readdirSync(folder).filter((file) => file.endsWith(".link"));
 
 /** As many rows as a report lists at most. */

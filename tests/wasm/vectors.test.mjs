@@ -1,7 +1,7 @@
-// The vectors of tests/vectors.rs, replayed against the WebAssembly build: the same files, the same assertions.
+// The vectors of tests/native/vectors.rs, replayed against the WebAssembly build: the same files, the same assertions.
 //
 // Needs the replay build of the crate in target/replay. `cargo xtask test` makes it and runs this file.
-// COPARTITION_VECTORS=some/folder adds the files of that folder, as it does for `cargo test --test vectors`.
+// COPARTITION_VECTORS=some/folder adds the files of that folder, as it does for `cargo test --test native vectors`.
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';

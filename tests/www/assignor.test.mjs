@@ -1,6 +1,6 @@
 // The assigner that people copy into their KafkaJS project: its very text, in the real package, against the core.
 //
-// tests/assignors/copartition.json holds groups and what the core answers; a Rust test keeps it so.
+// tests/golden/assignors.json holds groups and what the core answers; a Rust test keeps it so.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import kafkajs from 'kafkajs';
 import { copartition } from '../../www/assignor/kafkajs.js';
 
 const { AssignerProtocol } = kafkajs;
-const cases = JSON.parse(readFileSync(new URL('../assignors/copartition.json', import.meta.url), 'utf8'));
+const cases = JSON.parse(readFileSync(new URL('../golden/assignors.json', import.meta.url), 'utf8'));
 
 /** What KafkaJS would have each member be given: member id → topic → numbers. The first member leads. */
 async function assigned({ topics, members, weight }) {

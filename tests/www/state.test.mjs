@@ -85,9 +85,9 @@ async function records(text) {
   ];
 }
 
-const offsets = await output(file('../observed/cases/kcat-offsets.txt'));
-const group = await output(file('../observed/cases/group-lag-1.txt'));
-const sample = await records(file('../observed/kcat-partition-0.txt'));
+const offsets = await output(file('../fixtures/observed/cases/kcat-offsets.txt'));
+const group = await output(file('../fixtures/observed/cases/group-lag-1.txt'));
+const sample = await records(file('../fixtures/observed/kcat-partition-0.txt'));
 const FIVE = 'k1\nk2\nk3\nk4\nk5\n';
 
 test('pasted keys inherit nothing from an example, not even an applied fix', () => {

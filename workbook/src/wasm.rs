@@ -26,3 +26,9 @@ impl Sheet {
         self.0.csv.into_bytes()
     }
 }
+
+/// Writes a panic's message to the console before the module traps.
+#[wasm_bindgen(start)]
+fn start() {
+    console_error_panic_hook::set_once();
+}

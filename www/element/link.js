@@ -1,5 +1,5 @@
 // The outer form of a link: its text as it reads while that is short, the same text compressed while it is long. What both
-// mean, and what holds for ever, is in LINKS.md; the text itself is parsed and written by the engine alone.
+// mean, and what holds for ever, is in docs/links.md; the text itself is parsed and written by the engine alone.
 
 /**
  * Up to so many characters a link stays readable. With the address of a site before it that is the 2,000 which a Discord

@@ -1,6 +1,5 @@
 //! How fast it is beside other programs, all in one run on one machine: only the ratios say something.
 
-use std::fs;
 use std::path::PathBuf;
 
 use crate::Result;
@@ -8,15 +7,21 @@ use crate::project::{self, cargo, command, root};
 use crate::tools;
 use crate::{build, dist};
 
+/// Compiles the benchmarks without running them. Bundling the scripts finds a module or an export that no longer exists.
+pub fn check() -> Result {
+    project::run(command("rustc").args("--edition 2024 -O tests/bench/copy.rs --out-dir target/bench".split(' ')))?;
+    let bundle =
+        "tests/bench/*.mjs --bundle --format=esm --platform=node --packages=external --outdir=target/bench/scripts";
+    project::run(command(tools::npm().ok_or("npm is missing")?).args(["exec", "--", "esbuild"]).args(bundle.split(' ')))
+}
+
 /// Builds the site, brings the other programs, and has all of them timed. They have a
 /// package of their own: who only runs the tests need not fetch them.
 pub fn run() -> Result {
     build::site()?;
     dist::packages()?;
-    let target = root().join("target/bench");
-    fs::create_dir_all(&target)?;
+    check()?;
     project::run(&mut cargo("build --locked --release --package copartition-cli"))?;
-    project::run(command("rustc").args(["--edition", "2024", "-O", "tests/bench/copy.rs", "--out-dir"]).arg(target))?;
     let node = tools::node()?;
     let folder: PathBuf = root().join("tests/bench");
     let npm = tools::npm().ok_or("npm is missing")?;

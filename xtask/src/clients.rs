@@ -12,7 +12,7 @@ const NODE: [&str; 5] =
     ["kafkajs@2.2.4", "kafkajs-1@npm:kafkajs@1.16.0", "ioredis@6.2.0", "iovalkey@0.4.0", "bullmq@6.9.0"];
 const CONDA_SERVERS: [&str; 2] = ["redis-server=8.8.0", "valkey-server=9.1.0"];
 
-/// Installs the clients that `tests/clients.rs` runs, and returns their folder.
+/// Installs the clients that `tests/native/report/fix/real_clients.rs` runs, and returns their folder.
 pub fn install() -> Result<PathBuf> {
     tools::redis()?;
     if tools::on_path("kcat").is_none() {

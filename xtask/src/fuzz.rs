@@ -10,14 +10,14 @@ use crate::project::{self, cargo, command, root, wipe};
 /// Each with the files that it starts from; of a list each line is one.
 const PARSERS: [(&str, &str); 9] = [
     ("links", "tests/links/released.txt"),
-    ("rows", "tests/data/files"),
-    ("files", "tests/data/files"),
-    ("records", "tests/data/cases"),
-    ("commands", "tests/data/files"),
-    ("layouts", "tests/redis"),
-    ("tables", "tests/redis"),
-    ("output", "tests/observed/cases"),
-    ("input", "tests/input"),
+    ("rows", "tests/fixtures/data/files"),
+    ("files", "tests/fixtures/data/files"),
+    ("records", "tests/fixtures/data/cases"),
+    ("commands", "tests/fixtures/data/files"),
+    ("layouts", "tests/fixtures/redis/layouts"),
+    ("tables", "tests/fixtures/redis/layouts"),
+    ("output", "tests/fixtures/observed/cases"),
+    ("input", "tests/fixtures/input"),
 ];
 
 /// Has the compiler mark every way through the code, which is all that libFuzzer needs.
@@ -30,6 +30,13 @@ const FLAGS: [&str; 7] = [
     "-Ccodegen-units=1",
     "-Clink-dead-code",
 ];
+
+/// Compiles and lints the fuzz targets without running them.
+pub fn check() -> Result {
+    project::run(&mut cargo(
+        "clippy --locked --manifest-path tests/fuzz/Cargo.toml --target-dir target/fuzz -- -D warnings",
+    ))
+}
 
 /// Runs each parser for its part of the minutes; the first input that breaks one is kept, and named at the end of its run.
 pub fn run(minutes: &str) -> Result {

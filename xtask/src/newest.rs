@@ -27,6 +27,6 @@ pub fn compare() -> Result {
         .arg(tools::node()?)
         .arg(script)
         .arg(&node))?;
-    run(cargo("test --locked --package copartition --test vectors -- --nocapture every_vector_holds")
+    run(cargo("test --locked --package copartition --test native -- --nocapture every_vector_holds")
         .env("COPARTITION_VECTORS", &folder))
 }

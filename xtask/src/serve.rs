@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use crate::Result;
 use crate::project::root;
-use crate::{build, dist};
+use crate::{build, dist, watch};
 
 /// How long a connection may say nothing.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -22,12 +22,12 @@ const PORTS: std::ops::Range<u16> = 8080..8180;
 const BUNDLED: &str = "/embed.html?bundled";
 
 pub fn run(options: &[&str]) -> Result {
-    let Options { port, build, folder } = Options::parse(options)?;
+    let Options { port, build, dev, folder } = Options::parse(options)?;
     let started = Instant::now();
     if build {
-        build::page()?;
-        *lock(&COMING) = Some(thread::spawn(|| {
-            if let Err(error) = build::importers() {
+        if dev { watch::start() } else { build::page() }?;
+        *lock(&COMING) = Some(thread::spawn(move || {
+            if let Err(error) = if dev { build::dev_importers() } else { build::importers() } {
                 eprintln!("xtask: no file can be opened: {error:#}");
             }
         }));
@@ -69,17 +69,22 @@ struct Options {
     /// None: the first free one of `PORTS`.
     port: Option<u16>,
     build: bool,
+    dev: bool,
     folder: PathBuf,
 }
 
 impl Options {
     fn parse(mut options: &[&str]) -> Result<Self> {
-        let mut parsed = Self { port: None, build: true, folder: root().join("www") };
+        let mut parsed = Self { port: None, build: true, dev: false, folder: root().join("www") };
         loop {
             options = match options {
                 [] => return Ok(parsed),
                 ["--no-build", rest @ ..] => {
                     parsed.build = false;
+                    rest
+                }
+                ["--dev", rest @ ..] => {
+                    parsed.dev = true;
                     rest
                 }
                 ["--port", port, rest @ ..] => {
@@ -94,7 +99,7 @@ impl Options {
                     rest
                 }
                 [other, ..] => {
-                    return Err(format!("serve has no option `{other}`: [--port N] [--no-build] [--folder DIR]").into());
+                    return Err(format!("serve has no option `{other}`; `cargo xtask` lists them").into());
                 }
             };
         }
@@ -139,6 +144,7 @@ fn answer(mut stream: &TcpStream, root: &Path) -> io::Result<()> {
     while lines.next().transpose()?.is_some_and(|line| !line.is_empty()) {}
     let (method, target) = first.split_once(' ').unwrap_or_default();
     let target = target.split(' ').next().unwrap_or_default();
+    watch::catch_up();
     if ["/pkg/reader", "/pkg/workbook", "/pkg/animation"].iter().any(|module| target.starts_with(module)) {
         wait_for_importers();
     }
@@ -385,7 +391,8 @@ mod tests {
     #[test]
     fn options_are_read_or_refused() {
         let parsed = Options::parse(&["--no-build", "--port", "0"]).unwrap();
-        assert!(!parsed.build && parsed.port == Some(0));
+        assert!(!parsed.build && !parsed.dev && parsed.port == Some(0));
+        assert!(Options::parse(&["--dev"]).unwrap().dev);
         let parsed = Options::parse(&[]).unwrap();
         assert!(parsed.build && parsed.port.is_none() && parsed.folder == root().join("www"));
         assert_eq!(Options::parse(&["--folder", "docs"]).unwrap().folder, root().join("docs"));

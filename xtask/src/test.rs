@@ -7,15 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
-use crate::Result;
-use crate::build;
-use crate::clients;
-use crate::dist;
-use crate::hosts;
-use crate::lanes;
 use crate::project::{self, cargo, command, output, root};
-use crate::rustc;
-use crate::tools;
+use crate::{Result, bench, build, clients, dist, fuzz, hosts, lanes, tools};
 
 /// What the core may depend on. Nothing else, so that it can go wherever its numbers are wanted.
 const CORE: [&str; 9] =
@@ -69,8 +62,10 @@ const RUST: &[Step] = &[
     step("format", Scope::Quick, |_| project::run(&mut cargo("fmt --all --check"))),
     step("core", Scope::Quick, |_| core()),
     step("native", Scope::Quick, |_| native()),
-    // Last, because it reuses the procedural macros of `native` and `build`.
+    // After `native`, whose procedural macros these reuse.
     step("clippy", Scope::Quick, |_| clippy()),
+    step("features", Scope::Quick, |_| features()),
+    step("docs", Scope::Quick, |_| docs()),
 ];
 
 const SITE: &[Step] = &[
@@ -85,7 +80,8 @@ const SITE: &[Step] = &[
 
 /// Run after the others, one at a time: they have timeouts or install packages.
 const ALONE: &[Step] = &[
-    step("docs", Scope::Full, |_| docs()),
+    step("fuzz", Scope::Full, |_| fuzz::check()),
+    step("bench", Scope::Full, |_| bench::check()),
     step("redis", Scope::Full, |_| redis()),
     step("kcat", Scope::Full, |_| kcat()),
     step("clients", Scope::Full, |_| fixes_with_clients()),
@@ -130,16 +126,15 @@ pub fn run(asked: &[&str]) -> Result {
 
 /// The tests that have golden files, writing them: the native ones, and the boundary of the build.
 pub fn bless() -> Result {
-    project::run(native_tests()?.env("BLESS", "1"))?;
+    project::run(native_tests().env("BLESS", "1"))?;
     build::site()?;
     project::run(command(tools::node()?).args(["--test", "tests/wasm/boundary.test.mjs"]).env("BLESS", "1"))
 }
 
-/// Lints the native crates, the core alone, the browser bindings and xtask. Each uses the target folder of the same build, and its macros.
+/// Lints the native crates, the browser bindings and xtask. Each uses the target folder of the same build, and its macros.
 fn clippy() -> Result {
     for mut clippy in [
         cargo(&format!("clippy --locked --all-targets {NATIVE}")),
-        cargo("clippy --locked --package copartition --lib --no-default-features"),
         build::for_wasm("clippy", "copartition", "wasm,reader,replay", build::ENGINE)?,
         cargo(&format!("clippy --all-targets {}", build::HELPERS)),
     ] {
@@ -148,17 +143,25 @@ fn clippy() -> Result {
     Ok(())
 }
 
+/// Checks the core alone, and with each documented feature alone.
+fn features() -> Result {
+    ["", "report", "say", "chart", "svg", "data"].into_iter().try_for_each(|feature| {
+        let mut check = cargo("rustc --locked --package copartition --lib --profile check --features");
+        project::run(check.args([feature, "--", "-D", "warnings"]))
+    })
+}
+
 /// The xtask is tested apart, and as it was built to run this: nothing in it is slow enough to be compiled anew for speed.
 fn native() -> Result {
-    project::run(&mut native_tests()?)?;
+    project::run(&mut native_tests())?;
     project::run(&mut cargo("test --locked --profile dev --package xtask"))
 }
 
 /// The library, the CLI, the workbook reader and the GIF encoder: selected together, they compile the library once.
-const NATIVE: &str = "--workspace --exclude xtask --features copartition/svg,copartition/data,copartition/say";
+const NATIVE: &str = "--workspace --exclude xtask";
 
-fn native_tests() -> Result<Command> {
-    rustc::wrap(cargo(&format!("test --locked {NATIVE}")))
+fn native_tests() -> Command {
+    cargo(&format!("test --locked {NATIVE}"))
 }
 
 /// Lints all JavaScript and checks the formatting of JavaScript and CSS.
@@ -168,7 +171,7 @@ fn lint() -> Result {
 }
 
 fn docs() -> Result {
-    let mut doc = cargo("doc --locked --package copartition --no-deps --features svg,data,say");
+    let mut doc = cargo("doc --locked --package copartition --no-deps --features svg,data");
     project::run(doc.env("RUSTDOCFLAGS", "-D warnings"))
 }
 
@@ -187,7 +190,7 @@ fn core() -> Result {
 /// The core against a Redis Cluster of its own.
 fn redis() -> Result {
     for path in clients::redis_paths()? {
-        project::run(native_tests()?.args(["--test", "cluster", "--", "--ignored"]).env("PATH", path))?;
+        project::run(native_tests().args(["--test", "native", "--", "--ignored", "real_cluster"]).env("PATH", path))?;
     }
     Ok(())
 }
@@ -195,13 +198,15 @@ fn redis() -> Result {
 /// The printed fixes, executed with real clients.
 fn fixes_with_clients() -> Result {
     let folder = clients::install()?;
-    project::run(native_tests()?.args(["--test", "clients", "--", "--ignored"]).env("COPARTITION_CLIENTS", folder))
+    project::run(
+        native_tests().args(["--test", "native", "--", "--ignored", "real_clients"]).env("COPARTITION_CLIENTS", folder),
+    )
 }
 
 /// The documented kcat command, against librdkafka's mock cluster.
 fn kcat() -> Result {
     tools::kcat()?;
-    project::run(native_tests()?.args(["--test", "program", "--", "--ignored", "kcat"]))
+    project::run(native_tests().args(["--test", "program", "--", "--ignored", "kcat"]))
 }
 
 /// The recipes for query engines, in those.

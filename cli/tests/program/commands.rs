@@ -102,7 +102,8 @@ fn example_values_are_named_with_their_flags() {
 
 #[test]
 fn many_redis_keys_are_summed_by_master() {
-    let text = out("panel=redis redis.keys=literal --rows 1", Some(include_bytes!("../../../tests/topics/scan.txt")));
+    let text =
+        out("panel=redis redis.keys=literal --rows 1", Some(include_bytes!("../../../tests/fixtures/redis/scan.txt")));
     assert!(["258", "290", "2,453", "1,801"].iter().all(|keys| text.contains(keys)), "{text}");
 }
 

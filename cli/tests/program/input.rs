@@ -86,9 +86,10 @@ fn each_topic_takes_its_own_file() {
 
 #[test]
 fn files_that_were_once_misread_give_exact_keys_or_a_warning() {
-    let cases: Value = serde_json::from_slice(&fs::read(root().join("tests/data/cases.json")).unwrap()).unwrap();
+    let cases: Value =
+        serde_json::from_slice(&fs::read(root().join("tests/fixtures/data/cases.json")).unwrap()).unwrap();
     for (name, case) in cases.as_object().unwrap() {
-        let input = fs::read(root().join("tests/data/cases").join(name)).unwrap();
+        let input = fs::read(root().join("tests/fixtures/data/cases").join(name)).unwrap();
         let ended = run("--json --partitions 3 a.format=text", Some(&input));
         let Some(expected) = case.as_object() else {
             assert!(ended.said.contains("\nwarning: "), "{name}: {}", ended.said);

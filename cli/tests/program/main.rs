@@ -1,8 +1,10 @@
 //! The program as people run it: what it prints, and how it ends.
 
+mod cluster_output;
 mod commands;
 #[cfg(unix)]
 mod docs;
+mod filter;
 mod input;
 mod kcat;
 mod plan;
@@ -132,7 +134,9 @@ fn packed_files_are_opened() {
         file.write_all(text.as_bytes()).unwrap();
         file.finish().unwrap()
     };
-    let open = |name: &str| fs::read(format!("{}/../tests/data/workbooks/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let open = |name: &str| {
+        fs::read(format!("{}/../tests/fixtures/data/workbooks/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    };
     // Files that were put together are one.
     let two = [gzip("key,count\nBBCA,2\n"), gzip("UNVR,1\n")].concat();
     assert_eq!(out("--a 6 --b 8 --csv", Some(&two)).lines().nth(2), Some("UNVR,3,3,yes,1"));

@@ -4,7 +4,7 @@ use super::{out, root, run};
 
 #[test]
 fn a_file_gets_a_recommendation() {
-    let tenants = std::fs::read(root().join("tests/workloads/tenants.csv")).unwrap();
+    let tenants = std::fs::read(root().join("tests/fixtures/workloads/tenants.csv")).unwrap();
     for (flags, action, count) in [("--stable-keys", "create-topic", 23), ("--partitions 16", "keep-count", 16)] {
         let json = out(&format!("plan --consumers 8 --json {flags}"), Some(&tenants));
         let plan = &serde_json::from_str::<serde_json::Value>(&json).unwrap()["plan"];

@@ -58,7 +58,7 @@ fn a_count_that_few_records_leave_open_is_a_lower_bound() {
 
 #[test]
 fn long_keys_are_shown_as_numbers_and_keep_their_partition() {
-    let records = std::fs::read(root().join("tests/input/cases/long-keys.bin")).unwrap();
+    let records = std::fs::read(root().join("tests/fixtures/input/cases/long-keys.bin")).unwrap();
     let report = json("--partitions 8", Some(&records));
     let top = &report["keys"]["rows"][0];
     assert_eq!(json!([top["key"], top["a"], report["settings"]["a"]["format"]]), json!(["1001", 3, "long"]));

@@ -1,6 +1,6 @@
 //! Routing by key specifications, as Redis 8.8 does it, for the commands where that differs from [`positions`](super::positions).
 //!
-//! Source: the key specifications that `COMMAND` returns, checked against a cluster of Redis 8.8.0 in `tests/cluster.rs`.
+//! Source: the key specifications that `COMMAND` returns, checked against a cluster of Redis 8.8.0 in `tests/native/redis/real_cluster.rs`.
 
 use alloc::vec::Vec;
 

@@ -1,0 +1,9 @@
+//! The report, by panel.
+
+mod consumers;
+mod evidence;
+mod fix;
+mod load;
+mod plan;
+mod records;
+mod redis;

@@ -1,0 +1,7 @@
+//! The text of reports, and the message catalog.
+
+mod answers;
+mod messages;
+pub mod preview;
+mod tables;
+mod voice;

@@ -1,0 +1,5 @@
+//! Helpers that the tests of several modules share.
+
+pub mod golden;
+pub mod server;
+pub mod strategy;
