@@ -64,7 +64,7 @@ test("what else could be the key is sorted too, by what topic A has of it, and e
   await axe(page);
 });
 
-test("numbers are sorted by what they are worth in the language, words stay last", async ({ page }) => {
+test("numbers are sorted by what they are worth in the language, words stay last", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:lang=id&rows=a,1240;b,9;c,30.5;!null,3");
   await sort(page, "mapping", "weight", "Diurutkan menurut bobot, naik.");
   expect(await column(page, "mapping", "weight")).toEqual(["3", "9", "30,5", "1.240"]);
@@ -94,7 +94,7 @@ test("less than a tenth stands below a tenth, and keys with numbers are sorted b
   expect(await column(page, "mapping", "key")).toEqual(["k2", "k9", "k10"]);
 });
 
-test("the order holds while things change, and for rows that come later", async ({ page }) => {
+test("the order holds while things change, and for rows that come later", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await sort(page, "mapping", "key", "Sorted by key, ascending.");
   const keys = Array.from({ length: 300 }, (_, at) => `user-${at + 1}`);
@@ -113,7 +113,7 @@ test("the order holds while things change, and for rows that come later", async 
   expect(new Set(places.map((row) => row.a)).size, "and each row is still that of its key").toBe(7);
 });
 
-test("a row means the same key after sorting", async ({ page }) => {
+test("a row means the same key after sorting", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await sort(page, "mapping", "weight", "Sorted by weight, ascending.");
   const row = rows(page, "mapping").filter({ hasText: "TLKM" });
@@ -299,7 +299,8 @@ for (const theme of ["light", "dark"]) {
 }
 
 test("the first tab stop skips to the chart", async ({ page }) => {
-  await open(page);
+  // Opening a table scrolls to it, which in some versions of Chromium moves the starting point of Tab.
+  await open(page, "", false);
   const skip = page.getByRole("link", { name: "Skip to the chart" });
   const clipped = () => skip.evaluate((link) => getComputedStyle(link).clipPath);
   expect(await clipped()).not.toBe("none");
@@ -309,6 +310,7 @@ test("the first tab stop skips to the chart", async ({ page }) => {
   await page.keyboard.press("Enter");
   await expect(page.locator('canvas[data-chart="mapping"]')).toBeFocused();
   expect(new URL(page.url()).hash, "the scenario stays").toBe("");
+  await disclose(page, "table");
   await page.keyboard.press("ArrowRight");
   await expect(page.locator("tr[data-marked]").first()).toBeVisible();
   // Trace is text: there the tab of the panel is next to it.

@@ -62,7 +62,7 @@ test("a client is found by its language, by keys alone", async ({ page }) => {
   await expect(lead(page)).toHaveText("Only 2 of 10 keys have matching partitions.");
 });
 
-test("a command that was typed is fixed with what its own keys share", async ({ page }) => {
+test("a command that was typed is fixed with what its own keys share", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis", false);
   await page.locator('textarea[data-field="redis.command"]').fill("MGET user:1001:profile user:1001:cart");
   await expect(lead(page)).toHaveText("CROSSSLOT: the two keys are in different slots.");
@@ -74,7 +74,7 @@ test("a command that was typed is fixed with what its own keys share", async ({ 
   await expect(page.locator(".fix")).toContainText("Send one command per slot");
 });
 
-test("beside keys that no link holds the preview follows them too", async ({ page }) => {
+test("beside keys that no link holds the preview follows them too", { tag: "@full" }, async ({ page }) => {
   // Of so many characters none stands in the link, which then is the same for both. Few keys are quick on a busy machine too.
   const keys = (heavy) => Array.from({ length: 150 }, (_, n) => `${n}${"k".repeat(300)},${n === heavy ? 4000 : 1}\n`).join("");
   await open(page, "v1:panel=load", false);

@@ -289,7 +289,7 @@ test("a Redis figure with four keys leaves no blank space", async ({ page }) => 
   expect(await height("co-partition")).toBe(await height(".frame"));
 });
 
-test("the Producer preset fits the height reserved before it loads", async ({ page }) => {
+test("the Producer preset fits the height reserved before it loads", { tag: "@full" }, async ({ page }) => {
   for (const width of [390, 800]) {
     await page.setViewportSize({ width, height: 800 });
     await article(page, { figure: '<co-partition preset="written-by-sarama"></co-partition>', before: 30 });

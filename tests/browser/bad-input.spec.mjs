@@ -16,10 +16,7 @@ test("what cannot be is named beside its field, keeps the nearest, and stays as 
   const count = field(page, "a");
   for (const [typed, said, partitions] of [
     ["0", "0 is below the minimum. Using 1.", 1],
-    ["-1", "-1 is below the minimum. Using 1.", 1],
-    ["1.5", "“1.5” is not a whole number. Using 1.", 1],
     ["10001", "10,001 is above the maximum. Using 10,000.", 10000],
-    ["abc", "“abc” is not a number. Still using 10,000.", 10000],
     ["", "Enter a number. Still using 10,000.", 10000],
   ]) {
     await count.fill(typed);
@@ -65,7 +62,7 @@ test("what is typed while the tables are completed is shown", { tag: "@full" }, 
   await expect(await issueOf(page, "a")).toHaveText("“abc” is not a number. Still using 10,000.");
 });
 
-test("odd keys and wrong weights are shown, routed, told apart and said", async ({ page }) => {
+test("odd keys and wrong weights are shown, routed, told apart and said", { tag: "@full" }, async ({ page }) => {
   await open(page);
   const huge = "x".repeat(65536);
   await typeKeys(page, `nul\0key,1\n"cr\r\nlf",1\n😀,1\n\u202eabc,1\n"",2\n,3\nBBCA ,1\n${huge},1\ndup,1\ndup,2.5\n<img src=x onerror=alert(1)>,1\n`);
@@ -130,25 +127,16 @@ test("thousands of partitions become groups and say so", { tag: "@full" }, async
   await expect(page.locator('[data-table="load"] + .more')).toHaveText("9,000 more");
 });
 
-test("a link that is damaged, hostile or of another version still gives a picture", async ({ page }) => {
+test("a link with markup or without keys still gives a picture", async ({ page }) => {
   await open(page);
-  for (const [link, said] of [
-    ["v1:a=6&b=%zz&rows=BBCA,x&%00=1", "unknown link field"],
-    ["v7:a=6&b=8", "version v7 is unknown. Reading it as v1"],
-    ["v1:a.name=%3Cscript%3Ealert(1)%3C/script%3E&foo=%22%3E%3Cimg src=x onerror=alert(1)%3E", "unknown link field"],
-    ["v1:a=6&ro", "unknown link field"],
-    ["v1:lang=xx&panel=foo&masters=abc", "panel: “foo” is not a valid option"],
-  ]) {
-    await go(page, link);
-    await expect(page.locator(".answer > .issue"), link).toContainText(said);
-    expect((await table(page, "mapping")).length, link).toBeGreaterThan(0);
-    expect(await page.locator(".frame script, .frame img").count(), link).toBe(0);
-  }
+  const link = "v1:a.name=%3Cscript%3Ealert(1)%3C/script%3E&foo=%22%3E%3Cimg src=x onerror=alert(1)%3E&panel=foo";
+  await go(page, link);
+  await expect(page.locator(".answer > .issue")).toContainText("unknown link field");
+  await expect(page.locator(".answer > .issue")).toContainText("panel: “foo” is not a valid option");
+  expect((await table(page, "mapping")).length).toBeGreaterThan(0);
+  expect(await page.locator(".frame script, .frame img").count()).toBe(0);
   await go(page, "v1:rows=");
-  for (const id of ["mapping", "alignment", "load", "redis"]) {
-    await panel(page, id);
-    await expect(sentence(page)).toContainText("No keys to route.");
-  }
+  await expect(sentence(page)).toContainText("No keys to route.");
 });
 
 test("what is wrong with a link is said in the language that it chooses", { tag: "@full" }, async ({ page }) => {

@@ -104,7 +104,11 @@ test("the weight of a key is dragged by its bar, or stepped by keys, and the lis
   await expect.poll(() => link(page)).toContain("BMRI,23");
   await expect(keys.nth(1)).toHaveAttribute("data-active", "");
   await expect(keys.nth(1)).toContainText("BMRI");
+});
 
+test("weights are stepped for quoted keys and in a long list, but not for generated keys", { tag: "@full" }, async ({ page }) => {
+  await open(page);
+  const keys = page.locator(".keylist li");
   await typeKeys(page, '"a,""b""",5\nplain,3\n');
   await act(page, "edit").click();
   for (const key of ["End", "ArrowRight"]) await page.locator(".keylist").press(key);
@@ -190,7 +194,7 @@ for (const [chart, link, name, text] of [
   ["consumers", "v1:panel=consumers", "members", "4"],
   ["slots", "v1:panel=redis", "redis.a", "m:<key>"],
 ]) {
-  test(`what moved leaves a trace for a moment: ${chart} of ${link}`, { tag: link === "v1:" ? [] : "@full" }, async ({ page }) => {
+  test(`what moved leaves a trace for a moment: ${chart} of ${link}`, { tag: "@full" }, async ({ page }) => {
     await openStopped(page, `${link}&${name}=${encodeURIComponent(text)}`, chart);
     const plain = await picture(page, chart);
     await openStopped(page, link, chart);

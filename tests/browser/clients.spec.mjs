@@ -57,7 +57,7 @@ test("a client without such a setting gets advice and no fix bar", { tag: "@full
   await expect(page.locator(".fix")).toBeHidden();
 });
 
-test("every failed check is listed and has its fix, and the kind of join decides which checks apply", async ({ page }) => {
+test("every failed check is listed and has its fix, and the kind of join decides which checks apply", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b.client=kcat&b.format=json", false);
   await act(page, "checks").click();
   for (const id of ["key", "count", "partitioner"]) await expect(light(page, id)).toHaveAttribute("data-on", "false");
@@ -92,7 +92,7 @@ test("picking Debezium sets its key format, and picking another client resets it
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
 });
 
-test("a key that its format cannot take is left out, counted, and kept as typed", async ({ page }) => {
+test("a key that its format cannot take is left out, counted, and kept as typed", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6");
   await typeKeys(page, "1,3\n2,1\nabc,4\n99999999999999999999,1\n");
   await choose(page, "a.format", "long");
@@ -109,7 +109,7 @@ test("a key that its format cannot take is left out, counted, and kept as typed"
   expect(await column(page, "mapping", "lines-up")).toEqual(["yes", "yes", "yes", "yes"]);
 });
 
-test("the bytes are always there, with a schema id among them and in either form of a character", async ({ page }) => {
+test("the bytes are always there, with a schema id among them and in either form of a character", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6");
   const bytes = (await rare(page, "a")).locator(".bytes");
   await expect(bytes).toHaveText("42 42 43 41");
@@ -215,7 +215,7 @@ test("a link that names no client keeps the one before, and says so", { tag: "@f
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
 });
 
-test("shards of a Kinesis stream are pasted as the AWS CLI prints them", async ({ page }) => {
+test("shards of a Kinesis stream are pasted as the AWS CLI prints them", { tag: "@full" }, async ({ page }) => {
   const half = 2n ** 127n;
   const shard = (number, first, last, ended) => ({
     ShardId: `shardId-${String(number).padStart(12, "0")}`,
@@ -247,7 +247,7 @@ test("shards of a Kinesis stream are pasted as the AWS CLI prints them", async (
   await expect(partition).not.toContainText("shardId");
 });
 
-test("on a phone clients and formats are a touch away", async ({ page }) => {
+test("on a phone clients and formats are a touch away", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await open(page, "v1:b=6&lang=id");
   await choose(page, "b.client", "kcat");
@@ -258,7 +258,7 @@ test("on a phone clients and formats are a touch away", async ({ page }) => {
   expect(await sideways(page)).toBe(0);
 });
 
-test("under the steps the answers of both topics' clients come first, a line each", async ({ page }) => {
+test("under the steps the answers of both topics' clients come first, a line each", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.client=sarama-hash&pin=BBCA&panel=trace", false);
   const rows = page.locator('[data-table="answers"] tbody tr');
   await expect(rows.locator("b")).toHaveText(["Java", "Sarama"]);

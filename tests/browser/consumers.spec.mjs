@@ -19,7 +19,7 @@ async function openStrip(page, link) {
 const strip = (page) => page.locator('table[data-table="consumers-strip"] tbody tr').evaluateAll((rows) =>
   Object.fromEntries(rows.map((row) => [row.dataset.assignor, [...row.querySelectorAll("td")].map((cell) => Number(cell.textContent))])));
 
-test("consumers: the strip says which sizes of group keep numbers together", async ({ page }) => {
+test("consumers: the strip says which sizes of group keep numbers together", { tag: "@full" }, async ({ page }) => {
   await openStrip(page, "v1:b=6&panel=consumers");
   const of = await strip(page);
   expect(of.roundrobin).toEqual([100, 100, 100, 0, 0, 100, 0, 0, 0, 0, 0, 0]);
@@ -54,7 +54,7 @@ test("consumers: a strip that takes long comes later", { tag: "@full" }, async (
   await expect.poll(() => page.locator('table[data-table="consumers-strip"] tbody tr').count()).toBeGreaterThan(15);
 });
 
-test("consumers: the check fails with the assignor, and passes with the fix", async ({ page }) => {
+test("consumers: the check fails with the assignor, and passes with the fix", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6", false);
   await preset(page, "round-robin-trap");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "pairs-parted");
@@ -146,7 +146,7 @@ test("consumers: our assigner is copied as text", async ({ page, context }) => {
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain("export function copartition(");
 });
 
-test("consumers: a group that joins nothing is asked for work and balance alone", async ({ page }) => {
+test("consumers: a group that joins nothing is asked for work and balance alone", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&panel=consumers");
   await field(page, "members").fill("9");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "idle-members");
@@ -175,7 +175,7 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await expect(select(page, "join")).toBeHidden();
 });
 
-test("consumers: a share group has no numbers, and says what to take for a join", async ({ page }) => {
+test("consumers: a share group has no numbers, and says what to take for a join", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&panel=consumers");
   await select(page, "assignor").selectOption("share");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "pairs-shared");

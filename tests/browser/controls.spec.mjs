@@ -27,7 +27,7 @@ test('a phone shows its tabs, the menu of the others and the key field at once, 
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Consumers');
 });
 
-test('selectors have captions, and the picker opens on the most used languages', async ({ page }) => {
+test('selectors have captions, and the picker opens on the most used languages', { tag: '@full' }, async ({ page }) => {
   await open(page, '', false);
   await expect((await menu(page, 'topic-a')).locator('.setting:has(select) > span')).toHaveText([
     'Client',

@@ -37,7 +37,7 @@ const expected = {
   after: "lines",
 };
 
-test("a worker reads files", { tag: "@source" }, async ({ page }) => {
+test("a worker reads files", { tag: ["@full", "@source"] }, async ({ page }) => {
   const modules = [];
   page.on("worker", (worker) => modules.push(worker.url()));
   await open(page);
@@ -79,7 +79,7 @@ for (const [how, refuse] of [
   });
 }
 
-test("records by partition are opened like a file, and another count says what it takes", async ({ page }) => {
+test("records by partition are opened like a file, and another count says what it takes", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:a=12", false);
   const pairs = "v1:a=6&b=8,b,records\n0,0,30\n0,2,50\n5,5,20\n";
   await page.locator('input[type="file"]').first().setInputFiles({ name: "pairs.csv", mimeType: "text/csv", buffer: Buffer.from(pairs) });
@@ -103,7 +103,7 @@ test("records by partition are opened like a file, and another count says what i
   await expect(page.getByRole("option")).toContainText(["BBCA", "others"]);
 });
 
-test("a page that was written with many keys has them all, and its counts can be changed", async ({ page }) => {
+test("a page that was written with many keys has them all, and its counts can be changed", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await page.evaluate(async () => {
     const element = document.createElement("co-partition");
@@ -119,7 +119,7 @@ test("a page that was written with many keys has them all, and its counts can be
   await expect(page.locator("co-partition")).toContainText("orders");
 });
 
-test("a file with more keys than the open text field holds is not written out for it", async ({ page }) => {
+test("a file with more keys than the open text field holds is not written out for it", { tag: "@full" }, async ({ page }) => {
   await open(page, "", false);
   await act(page, "edit").click();
   await page.evaluate(async () => {
@@ -138,7 +138,7 @@ test("a file with more keys than the open text field holds is not written out fo
   expect(await page.evaluate(() => window.written)).toBe(0);
 });
 
-test("records pasted anywhere set what was assumed and nothing else, in one undo step", async ({ page }) => {
+test("records pasted anywhere set what was assumed and nothing else, in one undo step", { tag: "@full" }, async ({ page }) => {
   const records = readFileSync(new URL("../fixtures/data/cases/key-partition.tsv", import.meta.url));
   const settings = () => page.evaluate(() => document.querySelector("co-partition").report.settings);
   await open(page, "v1:b=24", false);

@@ -16,7 +16,7 @@ async function readThrough(page) {
 
 for (const [name, width, colorScheme, tag] of [
   ['index', 390, 'light', []],
-  ['id', 1280, 'dark', []],
+  ['id', 1280, 'dark', '@full'],
   ['id', 390, 'dark', '@full'],
   ['index', 1280, 'light', '@full'],
 ])

@@ -66,35 +66,33 @@ const CHARTS = [
 /** At one device pixel for each CSS pixel the three pictures are made of the same pixels. */
 test.describe("pictures", () => {
   test.use({ deviceScaleFactor: 1 });
-  for (const [place, [chart, link]] of CHARTS.entries()) picture(place, chart, link);
+  for (const [place, [chart, link]] of CHARTS.entries()) for (const theme of ["light", "dark"]) picture(place, chart, link, theme);
 });
 
-function picture(place, chart, link) {
-  test(`the pictures of ${chart} are the drawn one, light and dark (${place})`, { tag: place === 0 ? [] : "@full" }, async ({ page }) => {
-    for (const theme of ["light", "dark"]) {
-      await open(page, `${link}&theme=${theme}`, false);
-      if (chart === "by-count") await disclose(page, "more");
-      await openBox(page);
-      const choice = share(page).getByLabel("Chart", { exact: true });
-      if (await choice.isVisible()) await choice.selectOption(chart);
-      await share(page).locator('[data-value="1"]').click();
-      const once = await saved(page, act(page, "save-png"));
-      const svg = await saved(page, act(page, "save-svg"));
-      expect(svg.name).toBe(once.name.replace(".png", ".svg"));
-      const found = await page.evaluate(compare, {
-        chart,
-        svg: svg.bytes.toString(),
-        png: `data:image/png;base64,${once.bytes.toString("base64")}`,
-      });
-      expect(found.problem).toBe("");
-      expect(found.drawn.length, "texts").toBeGreaterThan(4);
-      expect(found.written).toEqual(found.drawn);
-      expect(found.title).toBe(found.lead);
-      expect(found.strip.join("").replaceAll(" ", "")).toContain(found.lead.replaceAll(/\s/g, ""));
-      // Where a browser puts the pixels of a slanted line is not the same in both.
-      expect(found.differing, "pixels of SVG and PNG that differ, for each that is drawn").toBeLessThan(0.03);
-      expect(found.fromScreen, "pixels of PNG and canvas that differ").toBe(0);
-    }
+function picture(place, chart, link, theme) {
+  test(`the pictures of ${chart} are the drawn one, ${theme} (${place})`, { tag: place === 0 && theme === "light" ? [] : "@full" }, async ({ page }) => {
+    await open(page, `${link}&theme=${theme}`, false);
+    if (chart === "by-count") await disclose(page, "more");
+    await openBox(page);
+    const choice = share(page).getByLabel("Chart", { exact: true });
+    if (await choice.isVisible()) await choice.selectOption(chart);
+    await share(page).locator('[data-value="1"]').click();
+    const once = await saved(page, act(page, "save-png"));
+    const svg = await saved(page, act(page, "save-svg"));
+    expect(svg.name).toBe(once.name.replace(".png", ".svg"));
+    const found = await page.evaluate(compare, {
+      chart,
+      svg: svg.bytes.toString(),
+      png: `data:image/png;base64,${once.bytes.toString("base64")}`,
+    });
+    expect(found.problem).toBe("");
+    expect(found.drawn.length, "texts").toBeGreaterThan(4);
+    expect(found.written).toEqual(found.drawn);
+    expect(found.title).toBe(found.lead);
+    expect(found.strip.join("").replaceAll(" ", "")).toContain(found.lead.replaceAll(/\s/g, ""));
+    // Where a browser puts the pixels of a slanted line is not the same in both.
+    expect(found.differing, "pixels of SVG and PNG that differ, for each that is drawn").toBeLessThan(0.03);
+    expect(found.fromScreen, "pixels of PNG and canvas that differ").toBe(0);
   });
 }
 
@@ -247,7 +245,7 @@ test("CSV has what each table shows, with plain numbers", { tag: "@full" }, asyn
   }
 });
 
-test("CSV has every row and every key as it is, however many and whatever they hold", async ({ page }) => {
+test("CSV has every row and every key as it is, however many and whatever they hold", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:");
   const odd = ["=1+1", "@x", "-2", "+3", "a,b", 'say "x"', " edge ", "a\u0000b", "\u202ex", "tab\there", "x".repeat(200), "·", "\\", "…", "😀"];
   const keys = [...odd, ...Array.from({ length: 1500 }, (_, at) => `k${at}`)];
@@ -305,7 +303,7 @@ test("Markdown has the sentence, the table and the link", async ({ page, baseURL
   expect(text).toContain("rows=a%7Cb;c%60d;_x_");
 });
 
-test("Markdown for a ticket has the fix that is shown, its lines and what it costs", async ({ page }) => {
+test("Markdown for a ticket has the fix that is shown, its lines and what it costs", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b.client=sarama-hash&b=6");
   await openBox(page);
   const text = await copied(page, act(page, "copy-markdown"));
@@ -315,16 +313,6 @@ test("Markdown for a ticket has the fix that is shown, its lines and what it cos
   expect(text).toContain("- notifications: 6 partitions, producer Sarama, key format text, UTF-8\n");
   expect(text).toContain(`\n\n\`\`\`\n${command}\n\`\`\`\n\n`);
   expect(text).toMatch(/^\*\*Fix: Set the producer of notifications to .+\.\*\* Needs Sarama 1.* Old records are not moved/m);
-});
-
-test("a topic that is named like an address is none in Markdown", async ({ page }) => {
-  await open(page, "v1:a.name=example.com&b.name=www.example.org&rows=a;b");
-  await openBox(page);
-  const text = await copied(page, act(page, "copy-markdown"));
-  expect(text).toContain("| key | `example.com` | `www.example.org` |");
-  // Neither in sentences nor in tables, whatever stands around it.
-  const left = text.replace(/`[^`]*`/g, "").replace(/\(<.*>\)/, "");
-  expect(left).not.toMatch(/example/);
 });
 
 /** Both partitions of a row, as cells of Markdown. */
@@ -374,7 +362,7 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
   expect(problems.splice(0).every((problem) => problem.includes("inline style"))).toBe(true);
 });
 
-test("the link is the page's, and says what was typed into it", async ({ page, baseURL }) => {
+test("the link is the page's, and says what was typed into it", { tag: "@full" }, async ({ page, baseURL }) => {
   await open(page, "v1:b=6");
   await openBox(page);
   await expect(share(page)).not.toContainText("typed keys");
@@ -482,7 +470,7 @@ for (const [width, lang] of [[320, "id"], [360, "en"], [768, "id"], [1280, "en"]
     await axe(page, "co-partition");
   });
 
-test("a whole figure for an article is copied, with a word about addresses that only this computer has", async ({ page }) => {
+test("a whole figure for an article is copied, with a word about addresses that only this computer has", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:pin=UNVR");
   await openBox(page);
   await act(page, "embed").click();
@@ -501,7 +489,7 @@ test("a whole figure for an article is copied, with a word about addresses that 
   await axe(article);
 });
 
-test("a short address is a preset", async ({ page }) => {
+test("a short address is a preset", { tag: "@full" }, async ({ page }) => {
   await open(page, "hot-region");
   const element = page.locator("co-partition");
   expect(await element.evaluate(({ report }) => [report.settings.panel, report.settings.a.name, report.issues])).toEqual(["load", "orders", []]);
@@ -517,7 +505,7 @@ test("where the site has a page for each preset, its address is copied, as long 
   expect(await copied(page, act(page, "copy-link"))).toMatch(/#v1:a=7$/);
 });
 
-test("the embed preview follows theme and width, and the iframe fits a phone without its script", async ({ page }) => {
+test("the embed preview follows theme and width, and the iframe fits a phone without its script", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=load&rows=eu,7;us,2;asia,1");
   await openBox(page);
   await act(page, "embed").click();

@@ -27,7 +27,7 @@ async function exported(page) {
 
 const distinct = (frames, part) => new Set(frames.map((frame) => frame[part])).size;
 
-test('a replay has motion, and a caption for each step', async ({ page }) => {
+test('a replay has motion, and a caption for each step', { tag: '@full' }, async ({ page }) => {
   await open(page, 'v1:panel=records&rows=a;b', false);
   const frames = await exported(page);
   expect(frames.filter(({ delay }) => delay > 8)).toHaveLength(4);
@@ -35,7 +35,7 @@ test('a replay has motion, and a caption for each step', async ({ page }) => {
   expect(distinct(frames, 'chart')).toBeGreaterThan(30);
 });
 
-test('the lag plays with its clock', async ({ page }) => {
+test('the lag plays with its clock', { tag: '@full' }, async ({ page }) => {
   await open(page, 'growing-lag', false);
   const frames = await exported(page);
   expect(frames).toHaveLength(61);
@@ -46,30 +46,38 @@ for (const [name, link, change] of [
   ['6 to 8', 'v1:b=6', (page) => field(page, 'b').fill('8')],
   ['hash tags off to on', 'v1:panel=redis', () => {}],
 ])
-  test(`a change of value has a caption before and after: ${name}`, async ({ page }) => {
-    await open(page, link, false);
-    await change(page);
-    await settled(page);
-    const frames = await exported(page);
-    expect([frames[0].delay, frames.at(-1).delay, distinct(frames, 'caption')]).toEqual([300, 300, 2]);
-    expect(frames[0].chart).not.toBe(frames.at(-1).chart);
-  });
+  test(
+    `a change of value has a caption before and after: ${name}`,
+    { tag: link === 'v1:b=6' ? '@full' : [] },
+    async ({ page }) => {
+      await open(page, link, false);
+      await change(page);
+      await settled(page);
+      const frames = await exported(page);
+      expect([frames[0].delay, frames.at(-1).delay, distinct(frames, 'caption')]).toEqual([300, 300, 2]);
+      expect(frames[0].chart).not.toBe(frames.at(-1).chart);
+    },
+  );
 
-test('a GIF over the limit loses its motion, and is refused if that is not enough', async ({ page }) => {
-  /** Makes the next GIFs seem too large. */
-  const oversize = (files) =>
-    page.evaluate((files) => {
-      const get = () => (files-- > 0 ? 2_000_001 : 1);
-      Object.defineProperty(Blob.prototype, 'size', { get, configurable: true });
-    }, files);
-  await open(page, 'v1:panel=redis', false);
-  await oversize(2);
-  await menu(page, 'share');
-  await act(page, 'save-gif').click();
-  await expect(page.locator('.hint', { hasText: 'The GIF would exceed 2 MB.' })).toBeVisible();
-  await oversize(1);
-  expect((await exported(page)).map(({ delay }) => delay)).toEqual([300, 300]);
-});
+test(
+  'a GIF over the limit loses its motion, and is refused if that is not enough',
+  { tag: '@full' },
+  async ({ page }) => {
+    /** Makes the next GIFs seem too large. */
+    const oversize = (files) =>
+      page.evaluate((files) => {
+        const get = () => (files-- > 0 ? 2_000_001 : 1);
+        Object.defineProperty(Blob.prototype, 'size', { get, configurable: true });
+      }, files);
+    await open(page, 'v1:panel=redis', false);
+    await oversize(2);
+    await menu(page, 'share');
+    await act(page, 'save-gif').click();
+    await expect(page.locator('.hint', { hasText: 'The GIF would exceed 2 MB.' })).toBeVisible();
+    await oversize(1);
+    expect((await exported(page)).map(({ delay }) => delay)).toEqual([300, 300]);
+  },
+);
 
 test('the encoder loads on demand, and Cancel stops an export', async ({ page }) => {
   const seen = [];

@@ -72,7 +72,7 @@ test('a link has only the columns in use', async ({ page }) => {
   expect(await stored(page)).not.toContain('FAKETOK');
 });
 
-test('records replace the topics of the example', async ({ page }) => {
+test('records replace the topics of the example', { tag: '@full' }, async ({ page }) => {
   await open(page, '', false);
   await paste(page, readFileSync(new URL('../fixtures/input/follow-up/console.txt', import.meta.url), 'utf8'));
   await expect(page.locator('.assumed')).toContainText('covers 7 of 12 partitions');

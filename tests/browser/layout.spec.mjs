@@ -46,11 +46,11 @@ test("the first screen has at most 30 controls and 150 words outside the chart",
   }
 });
 
-for (const [what, tag, links] of [
-  ["view", [], Object.values(VIEWS).map((fields) => `v1:${fields}`)],
-  ["example", "@full", choices().presets.map(({ link }) => link)],
+for (const [what, links] of [
+  ["view", Object.values(VIEWS).map((fields) => `v1:${fields}`)],
+  ["example", choices().presets.map(({ link }) => link)],
 ])
-  test(`at 1280 by 720 each ${what} has at most one row of controls, and its chart is 340 px high and seen whole`, { tag }, async ({ page }) => {
+  test(`at 1280 by 720 each ${what} has at most one row of controls, and its chart is 340 px high and seen whole`, { tag: "@full" }, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width: 1280, height: 720 });
     await open(page, "", false);
@@ -97,7 +97,7 @@ for (const [width, height] of [[320, 640], [390, 844], [768, 1024], [1024, 768],
     });
 
 for (const width of [1280, 1920])
-  test(`beside scrollbars keys stand whole and nothing scrolls sideways, ${width} px`, { tag: width === 1280 ? [] : "@full" }, async ({ page }) => {
+  test(`beside scrollbars keys stand whole and nothing scrolls sideways, ${width} px`, { tag: "@full" }, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await open(page);
     expect(await page.locator(".view").evaluate((view) => view.offsetWidth - view.clientWidth), "a scrollbar takes room").toBeGreaterThan(8);
@@ -108,7 +108,7 @@ for (const width of [1280, 1920])
       }
   });
 
-test("a key of 400 letters does not widen the page at 400 %", async ({ page }) => {
+test("a key of 400 letters does not widen the page at 400 %", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 256 });
   await open(page);
   for (const panel of ["mapping", "producer", "alignment", "load", "consumers", "plan", "change", "trace", "redis"]) {
@@ -118,7 +118,7 @@ test("a key of 400 letters does not widen the page at 400 %", async ({ page }) =
   }
 });
 
-test("what is dragged is a number, not the text around it", async ({ page }) => {
+test("what is dragged is a number, not the text around it", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await open(page, "", false);
   for (const [view, held] of [["mapping", ".keylist .bar"], ["mapping", ".railend"], ["alignment", ".scrub"]]) {

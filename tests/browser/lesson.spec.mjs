@@ -35,10 +35,8 @@ const everything = (page) => page.evaluate(() => {
 });
 
 for (const lang of ["en", "id"]) {
-  // The steps are the same in each language, and take long.
-  const once = { tag: lang === "en" ? [] : "@full" };
   for (const name of Object.keys(lessons)) {
-    test(`a remote walks through ${name} in ${lang}, guessing wrong and right`, once, async ({ page }) => {
+    test(`a remote walks through ${name} in ${lang}, guessing wrong and right`, { tag: lang === "en" && name === "six-against-eight" ? [] : "@full" }, async ({ page }) => {
       test.setTimeout(240_000);
       const right = read(`www/lesson/${lang}.json`).steps;
       await open(page, place(name, 1, lang));
@@ -72,25 +70,27 @@ for (const lang of ["en", "id"]) {
     });
   }
 
-  test(`before the guess nothing on the page gives an answer away, in ${lang}`, once, async ({ page }) => {
-    test.setTimeout(240_000);
-    for (const at of lessons.partitions.keys()) {
-      await open(page, place("partitions", at + 1, lang));
-      await expect(page.locator("[data-guess]").first()).toBeVisible();
-      const told = await page.locator(".ask .lead").textContent();
-      const before = `${await everything(page)}\n${await page.locator("body").ariaSnapshot()}`;
-      await expect(page.locator("[data-answer], canvas, table")).toHaveCount(0);
-      expect(await page.evaluate(() => { const { report, sentence } = document.querySelector("co-partition"); return [report, sentence]; })).toEqual([null, ""]);
-      await press(page, "PageDown");
-      const [lead, is] = [await page.locator("[data-answer] h2").textContent(), await page.locator(".said dd b").last().textContent({ timeout: 500 }).catch(() => "")];
-      expect(before, `question ${at + 1}`).not.toContain(lead);
-      // A single number may be one of the guesses, and a share what the question begins with: more partitions do not change it.
-      if (/ |%/.test(is) && !told.includes(is)) expect(before, `question ${at + 1}`).not.toContain(is);
-      // Nor what the figure before has left behind.
-      await press(page, "PageUp");
-      expect(await everything(page), `back at question ${at + 1}`).not.toContain(lead);
-    }
-  });
+  for (const [which, places] of [["the third question", [2]], ["the other questions", [...lessons.partitions.keys()].filter((at) => at !== 2)]]) {
+    test(`before the guess nothing on the page gives away the answer to ${which}, in ${lang}`, { tag: lang === "en" && places.length === 1 ? [] : "@full" }, async ({ page }) => {
+      test.setTimeout(240_000);
+      for (const at of places) {
+        await open(page, place("partitions", at + 1, lang));
+        await expect(page.locator("[data-guess]").first()).toBeVisible();
+        const told = await page.locator(".ask .lead").textContent();
+        const before = `${await everything(page)}\n${await page.locator("body").ariaSnapshot()}`;
+        await expect(page.locator("[data-answer], canvas, table")).toHaveCount(0);
+        expect(await page.evaluate(() => { const { report, sentence } = document.querySelector("co-partition"); return [report, sentence]; })).toEqual([null, ""]);
+        await press(page, "PageDown");
+        const [lead, is] = [await page.locator("[data-answer] h2").textContent(), await page.locator(".said dd b").last().textContent({ timeout: 500 }).catch(() => "")];
+        expect(before, `question ${at + 1}`).not.toContain(lead);
+        // A single number may be one of the guesses, and a share what the question begins with: more partitions do not change it.
+        if (/ |%/.test(is) && !told.includes(is)) expect(before, `question ${at + 1}`).not.toContain(is);
+        // Nor what the figure before has left behind.
+        await press(page, "PageUp");
+        expect(await everything(page), `back at question ${at + 1}`).not.toContain(lead);
+      }
+    });
+  }
 }
 
 test("what a step shows stands in the address, and Back and a reload lead there", async ({ page }) => {
@@ -119,7 +119,7 @@ test("people can put their own name in as the key", async ({ page }) => {
   await expect(page.locator("[data-answer] h2")).toContainText("Siti, 7 & <b> goes to partition");
 });
 
-test("to a room everything is large, and only what belongs there", async ({ page }) => {
+test("to a room everything is large, and only what belongs there", { tag: "@full" }, async ({ page }) => {
   for (const [width, height] of [[1920, 1080], [1280, 720]]) {
     await page.setViewportSize({ width, height });
     await open(page, `${place("partitions", 3, "en")}&lesson.guess=0`);
@@ -187,7 +187,7 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
   await axe(page, "co-partition");
 });
 
-test("a trainer's own lesson, made on the page, opens on another machine", async ({ page, browser, context, baseURL }) => {
+test("a trainer's own lesson, made on the page, opens on another machine", { tag: "@full" }, async ({ page, browser, context, baseURL }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "/#v1:lesson=new");
   await page.getByLabel("Question").fill("");
@@ -311,7 +311,7 @@ test("a presentation shows the givens and choices, advances on click and has an 
   await expect(page.locator(".lesson .count:visible")).toHaveText("Step 2 of 12");
 });
 
-test("less traffic for a key visibly changes the figure of step 6", async ({ page }) => {
+test("less traffic for a key visibly changes the figure of step 6", { tag: "@full" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, `${place("partitions", 6, "en")}&lesson.guess=0`);
   const picture = () => page.locator("canvas:visible").first().evaluate((canvas) => canvas.toDataURL());

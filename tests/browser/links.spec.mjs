@@ -25,7 +25,7 @@ test.beforeEach(({ page }) => page.clock.install());
 
 const entries = (page) => page.evaluate(() => history.length);
 
-test("odd keys of 2,000 characters survive the address bar and a reload", async ({ page }) => {
+test("odd keys of 2,000 characters survive the address bar and a reload", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6");
   const keys = ["x".repeat(2000), "{tag}:a", "line\nbreak", "😀👩‍💻", 'q"uo"te', "a&b=c%2B+d#e;f,g", "<i>", "half \ud800", " ", "!null", "漢字".repeat(200)];
   await act(page, "edit").click();
@@ -58,7 +58,7 @@ test("Back restores the field that has the focus", async ({ page }) => {
   await expect(field(page, "b")).toHaveValue("8");
 });
 
-test("Back undoes what was done step by step, and Forward does it again", async ({ page }) => {
+test("Back undoes what was done step by step, and Forward does it again", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await panel(page, "load");
   await preset(page, "hot-region");
@@ -82,7 +82,7 @@ test("Back undoes what was done step by step, and Forward does it again", async 
   expect(hash(page)).toBe(hot);
 });
 
-test("an address may name the first panel, and shows the same preset", async ({ page }) => {
+test("an address may name the first panel, and shows the same preset", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis");
   await expect(origin(page)).toHaveText("Example: CROSSSLOT");
   await page.evaluate(() => { location.hash = "v1:panel=mapping"; });
@@ -114,7 +114,7 @@ test("a hand that scrubs makes one entry, and after a rest another", async ({ pa
   await expect(handle).toHaveText("38");
 });
 
-test("Back takes what was typed and could not be taken with it; what changes nothing makes no entry", async ({ page }) => {
+test("Back takes what was typed and could not be taken with it; what changes nothing makes no entry", { tag: "@full" }, async ({ page }) => {
   await open(page);
   const before = await entries(page);
   await field(page, "a").fill("abc");

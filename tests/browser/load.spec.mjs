@@ -26,7 +26,7 @@ async function give(page, name, text) {
   await settled(page);
 }
 
-test("120 drawn orders stand beside what to expect, and another key is one press away", async ({ page }) => {
+test("120 drawn orders stand beside what to expect, and another key is one press away", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:a=3&a.name=orders&b=3&b.name=payments&workload=orders&panel=load");
   await expect(sentence(page)).toContainText("Hot key: jakarta has");
   await expect(heaviest(page)).toHaveText(/^jakarta \d+ of ≈ 84/);

@@ -42,19 +42,23 @@ test('a group description and recorded kcat output name the hot key and the prod
   expect(await page.locator('.stage').innerText()).not.toMatch(/merchant|BBCA/);
 });
 
-test('topics and what-ifs can be selected, and other pastes go where they belong', async ({ page }) => {
-  await open(page, '', false);
-  await paste(page, file('cases/group-many-topics-1.txt'));
-  await field(page, 'observed.members').fill('4');
-  await expect(sentence(page)).toContainText('range and a group of 4');
-  await panel(page, 'load');
-  await page.locator('[data-field="observed.topic"]').selectOption('vessels');
-  await expect(sentence(page)).toContainText('The load of vessels is even.');
+test(
+  'topics and what-ifs can be selected, and other pastes go where they belong',
+  { tag: '@full' },
+  async ({ page }) => {
+    await open(page, '', false);
+    await paste(page, file('cases/group-many-topics-1.txt'));
+    await field(page, 'observed.members').fill('4');
+    await expect(sentence(page)).toContainText('range and a group of 4');
+    await panel(page, 'load');
+    await page.locator('[data-field="observed.topic"]').selectOption('vessels');
+    await expect(sentence(page)).toContainText('The load of vessels is even.');
 
-  await paste(page, 'java.lang.NullPointerException\n\tat a.B.c(B.java:1)');
-  await expect(page.locator('.unrecognised')).toContainText('stack trace');
-  await page.getByRole('button', { name: 'Clear' }).click();
-  await page.locator('[data-field="add"]').focus();
-  await paste(page, 'a key of five words');
-  await expect(page.locator('[data-field="add"]')).toHaveValue('a key of five words');
-});
+    await paste(page, 'java.lang.NullPointerException\n\tat a.B.c(B.java:1)');
+    await expect(page.locator('.unrecognised')).toContainText('stack trace');
+    await page.getByRole('button', { name: 'Clear' }).click();
+    await page.locator('[data-field="add"]').focus();
+    await paste(page, 'a key of five words');
+    await expect(page.locator('[data-field="add"]')).toHaveValue('a key of five words');
+  },
+);

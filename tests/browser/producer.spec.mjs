@@ -39,7 +39,7 @@ test("pasted lines of kcat name the client, the reason and the line that mends t
   expect((await page.evaluate(() => document.querySelector("co-partition").report.answer)).id).toBe("hash-differs");
 });
 
-test("where a topic was raised, a course of time shows when, and marks what fits neither count", async ({ page }) => {
+test("where a topic was raised, a course of time shows when, and marks what fits neither count", { tag: "@full" }, async ({ page }) => {
   await open(page, "", false);
   const records = Array.from({ length: 400 }, (_, at) => {
     const key = keys[at % 50];
@@ -70,7 +70,7 @@ test("a partition typed beside a key is taken, and a word is refused beside the 
   expect((await evidence()).a.observed).toBe(1);
 });
 
-test("without partitions the symptom leads to the cause", async ({ page }) => {
+test("without partitions the symptom leads to the cause", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&panel=producer");
   await page.locator("[data-missing='chance'] summary").click();
   await expect(page.locator("[data-missing='chance'] dd").first()).toContainText("librdkafka");

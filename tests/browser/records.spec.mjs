@@ -82,20 +82,24 @@ test('Play moves records, shows only finished steps with reduced motion, and pau
   expect(await picture(page)).toBe(still);
 });
 
-test('a resize compares three rollouts, and a topic that does not grow keeps its stepper', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, 'resize-order', false);
-  await expect(sentence(page)).toContainText('BBCA v3 overtook v2');
-  await expect(chart(page)).toHaveAccessibleName(/^Diagram: the unread records/);
-  await axe(page);
-  for (const name of ['drain first', 'new topic']) {
-    await page.getByRole('button', { name }).click();
-    await expect(page.getByRole('button', { name })).toHaveAttribute('aria-pressed', 'true');
-    await expect(sentence(page)).toContainText('BBCA v3 is read last');
-  }
-  await field(page, 'change').fill('1');
-  await expect(sentence(page)).toContainText('A topic can only gain partitions.');
-  await page.keyboard.type('2');
-  await expect(chart(page)).toBeVisible();
-  await expect(page).toHaveURL(/change=12/);
-});
+test(
+  'a resize compares three rollouts, and a topic that does not grow keeps its stepper',
+  { tag: '@full' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await open(page, 'resize-order', false);
+    await expect(sentence(page)).toContainText('BBCA v3 overtook v2');
+    await expect(chart(page)).toHaveAccessibleName(/^Diagram: the unread records/);
+    await axe(page);
+    for (const name of ['drain first', 'new topic']) {
+      await page.getByRole('button', { name }).click();
+      await expect(page.getByRole('button', { name })).toHaveAttribute('aria-pressed', 'true');
+      await expect(sentence(page)).toContainText('BBCA v3 is read last');
+    }
+    await field(page, 'change').fill('1');
+    await expect(sentence(page)).toContainText('A topic can only gain partitions.');
+    await page.keyboard.type('2');
+    await expect(chart(page)).toBeVisible();
+    await expect(page).toHaveURL(/change=12/);
+  },
+);

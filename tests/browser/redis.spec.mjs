@@ -55,7 +55,7 @@ test("the command follows the pair, and its reply says why it is refused", async
   await expect(page.locator('[data-col="command"] .hashed')).toHaveText(["BBCA", "BBCA"]);
 });
 
-test("the fix's migration warning is in the fix bar, and stays for the whole preview", async ({ page }) => {
+test("the fix's migration warning is in the fix bar, and stays for the whole preview", { tag: "@full" }, async ({ page }) => {
   const [fix, warning] = [page.locator(".fix"), page.locator(".fix").getByText("Migrate stored keys to the new names first.")];
   const inPreview = async () => {
     await settled(page);
@@ -87,7 +87,7 @@ test("the fix's migration warning is in the fix bar, and stays for the whole pre
   await expect(verdict(page)).toHaveAttribute("data-verdict", "one-slot");
 });
 
-test("each line is answered by the master that is asked, a transaction at its end", async ({ page }) => {
+test("each line is answered by the master that is asked, a transaction at its end", { tag: "@full" }, async ({ page }) => {
   await openReplies(page, "v1:panel=redis");
   await type(page, "MULTI\nSET market:BBCA 1\nSET notif:BBCA 2\nEXEC\nGET market:BBRI\n");
   expect(await column(page, "redis-command", "answer")).toEqual(["ok", "QUEUED", "QUEUED", "CROSSSLOT", "ok"]);
@@ -140,7 +140,7 @@ test("several commands are judged as one pipeline too", { tag: "@full" }, async 
   await expect(said).toBeHidden();
 });
 
-test("what was typed stays through other changes, and gives way to a preset", async ({ page }) => {
+test("what was typed stays through other changes, and gives way to a preset", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis");
   await box(page).fill('MGET "a b"  c');
   await patterns(page);
@@ -220,7 +220,7 @@ test("why it never happens is worked out for the patterns and the masters at han
   await expect(note).toContainText("XOR 0, so always the same slot");
 });
 
-test("a typed command is answered by the newest server, unless another was chosen", async ({ page }) => {
+test("a typed command is answered by the newest server, unless another was chosen", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis");
   await menu(page, "cluster");
   await expect(choice(page, "server")).toHaveValue("redis-8.8");
@@ -297,7 +297,7 @@ for (const width of [320, 768, 1280]) {
   });
 }
 
-test("a command may have keys of more than two patterns", async ({ page }) => {
+test("a command may have keys of more than two patterns", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=redis&pin=BBCA");
   await (await menu(page, "pattern-b")).locator("summary").click();
   const more = page.locator('[data-field="redis.more"]');

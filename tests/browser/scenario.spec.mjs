@@ -85,48 +85,56 @@ for (const [name, count] of [
   ['in', 3],
   ['beside', 6000],
 ])
-  test(`pasted keys ${name} the link survive opening and closing Lessons`, async ({ page }) => {
+  test(
+    `pasted keys ${name} the link survive opening and closing Lessons`,
+    { tag: name === 'in' ? [] : '@full' },
+    async ({ page }) => {
+      await open(page, '', false);
+      await paste(page, Array.from({ length: count }, (_, n) => `user-${n}`).join('\n'));
+      await field(page, 'a').fill('12');
+      const before = await exposed(page);
+      expect(before.report.keys.distinct).toBe(count);
+      for (const leave of [() => page.getByRole('button', { name: 'Close the lesson' }).click(), () => page.goBack()]) {
+        await menu(page, 'examples');
+        await act(page, 'lessons').click();
+        await expect(page.locator('.ask h2')).toBeVisible();
+        await expect(page).toHaveURL(/lesson=/);
+        await leave();
+        await expect(field(page, 'a')).toHaveValue('12');
+        expect(await exposed(page)).toEqual(before);
+        await expect(page).toHaveURL(/origin=own/);
+      }
+    },
+  );
+
+test(
+  'each question of the start screen focuses what it needs, and leads to its answer',
+  { tag: '@full' },
+  async ({ page }) => {
+    const KEYS = 'ada,50\nbo,2\ncy,1';
     await open(page, '', false);
-    await paste(page, Array.from({ length: count }, (_, n) => `user-${n}`).join('\n'));
-    await field(page, 'a').fill('12');
-    const before = await exposed(page);
-    expect(before.report.keys.distinct).toBe(count);
-    for (const leave of [() => page.getByRole('button', { name: 'Close the lesson' }).click(), () => page.goBack()]) {
-      await menu(page, 'examples');
-      await act(page, 'lessons').click();
-      await expect(page.locator('.ask h2')).toBeVisible();
-      await expect(page).toHaveURL(/lesson=/);
-      await leave();
-      await expect(field(page, 'a')).toHaveValue('12');
-      expect(await exposed(page)).toEqual(before);
-      await expect(page).toHaveURL(/origin=own/);
-    }
-  });
+    for (const [question, focus, text, values, answer] of [
+      ['key', 'add', 'user-42', { a: '12' }, 'user-42 goes to partition 4'],
+      ['join', 'add', KEYS, { a: '6', b: '8' }, 'Only 2 of 3 keys have matching partitions.'],
+      ['load', 'add', KEYS, { a: '6' }, 'Hot key: ada'],
+      ['plan', 'members', '4', {}, 'Use 4 partitions.'],
+      ['redis', 'redis.command', 'MGET a b', {}, 'CROSSSLOT'],
+      ['producer', 'add', 'key,partition\nuser-42,4\nada,1', {}, 'match all 2 records'],
+    ])
+      await test.step(question, async () => {
+        await act(page, 'new').click();
+        await page.locator(`[data-question="${question}"]`).click();
+        await settled(page);
+        await expect(page.locator(`[data-field="${focus}"]:focus`)).toBeVisible();
+        await paste(page, text);
+        if (question === 'key') await page.keyboard.press('Enter');
+        for (const [id, value] of Object.entries(values)) await field(page, id).fill(value);
+        await expect(headline(page)).toContainText(answer);
+      });
+  },
+);
 
-test('each question of the start screen focuses what it needs, and leads to its answer', async ({ page }) => {
-  const KEYS = 'ada,50\nbo,2\ncy,1';
-  await open(page, '', false);
-  for (const [question, focus, text, values, answer] of [
-    ['key', 'add', 'user-42', { a: '12' }, 'user-42 goes to partition 4'],
-    ['join', 'add', KEYS, { a: '6', b: '8' }, 'Only 2 of 3 keys have matching partitions.'],
-    ['load', 'add', KEYS, { a: '6' }, 'Hot key: ada'],
-    ['plan', 'members', '4', {}, 'Use 4 partitions.'],
-    ['redis', 'redis.command', 'MGET a b', {}, 'CROSSSLOT'],
-    ['producer', 'add', 'key,partition\nuser-42,4\nada,1', {}, 'match all 2 records'],
-  ])
-    await test.step(question, async () => {
-      await act(page, 'new').click();
-      await page.locator(`[data-question="${question}"]`).click();
-      await settled(page);
-      await expect(page.locator(`[data-field="${focus}"]:focus`)).toBeVisible();
-      await paste(page, text);
-      if (question === 'key') await page.keyboard.press('Enter');
-      for (const [id, value] of Object.entries(values)) await field(page, id).fill(value);
-      await expect(headline(page)).toContainText(answer);
-    });
-});
-
-test('a key typed into an imported table with named columns is added to it', async ({ page }) => {
+test('a key typed into an imported table with named columns is added to it', { tag: '@full' }, async ({ page }) => {
   await open(page, '', false);
   await paste(page, 'customer,count\nada,5\nbo,3\ncy,2');
   await field(page, 'a').fill('12');

@@ -10,7 +10,7 @@ async function addKey(page, key) {
   await page.keyboard.press('Enter');
 }
 
-test('with one key in one topic, no view mentions the example or a join', async ({ page }) => {
+test('with one key in one topic, no view mentions the example or a join', { tag: '@full' }, async ({ page }) => {
   await open(page, '', false);
   await act(page, 'new').click();
   await addKey(page, 'user-42');

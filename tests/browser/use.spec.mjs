@@ -70,7 +70,7 @@ test("a key is added, several when several lines are pasted, and a table when it
   await expect.poll(() => column(page, "mapping", "key")).toEqual(["jakarta", "solo"]);
 });
 
-test("the link holds what was set, and gives it back", async ({ page }) => {
+test("the link holds what was set, and gives it back", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await menu(page, "topic-a");
   await field(page, "a.name").fill("prices");
@@ -87,7 +87,7 @@ test("the link holds what was set, and gives it back", async ({ page }) => {
   expect((await table(page, "mapping")).at(-1)).toEqual({ key: "null key", a: "random", b: "random", "lines-up": "random", weight: "3" });
 });
 
-test("a preset, and back to the start of its panel", async ({ page }) => {
+test("a preset, and back to the start of its panel", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await preset(page, "hot-region");
   await expect(sentence(page)).toContainText("70%");

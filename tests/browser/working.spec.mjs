@@ -45,7 +45,7 @@ test("a large group says that it is being worked out, and can be stopped", async
   await expect(page).toHaveURL(/#v1:members=5&panel=consumers$/);
 });
 
-test("what is stopped before there is a picture can be tried again", async ({ page }) => {
+test("what is stopped before there is a picture can be tried again", { tag: "@full" }, async ({ page }) => {
   await onSlowMachine(page);
   await stopAtOnce(page);
   await page.addInitScript(() => { window.isStopping = true; });
@@ -60,7 +60,7 @@ test("what is stopped before there is a picture can be tried again", async ({ pa
   expect(await page.locator("co-partition").evaluate((element) => element.report.consumers.strip.length)).toBeGreaterThan(15);
 });
 
-test("a long table is written piece by piece, and can be stopped", async ({ page }) => {
+test("a long table is written piece by piece, and can be stopped", { tag: "@full" }, async ({ page }) => {
   await stopAtOnce(page);
   await open(page);
   await page.locator("co-partition").evaluate(async (element) => {
