@@ -103,6 +103,7 @@ impl Answer {
         Self { id, tone: "random" }
     }
 
+    #[cfg(feature = "chart")]
     pub(crate) fn is_unknown(self) -> bool {
         self == Self::unknown(self.id)
     }

@@ -49,6 +49,7 @@ impl Weight {
     }
 
     /// What is left of it, 0 or more.
+    #[cfg(feature = "data")]
     pub(crate) const fn less(self, other: Self) -> Self {
         Self(self.0.saturating_sub(other.0))
     }
