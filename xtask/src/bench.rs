@@ -10,8 +10,10 @@ use crate::{build, dist};
 /// Compiles the benchmarks without running them. Bundling the scripts finds a module or an export that no longer exists.
 pub fn check() -> Result {
     project::run(command("rustc").args("--edition 2024 -O tests/bench/copy.rs --out-dir target/bench".split(' ')))?;
-    let bundle =
-        "tests/bench/*.mjs --bundle --format=esm --platform=node --packages=external --outdir=target/bench/scripts";
+    // The external imports are URLs, which the browser resolves.
+    let bundle = "tests/bench/*.mjs --bundle --format=esm --platform=node --packages=external \
+                  --external:/tests/* --external:/www/* --external:/element/* --external:/duckdb.js \
+                  --outdir=target/bench/scripts";
     project::run(command(tools::npm().ok_or("npm is missing")?).args(["exec", "--", "esbuild"]).args(bundle.split(' ')))
 }
 
