@@ -6,6 +6,7 @@ import { availableParallelism, cpus } from 'node:os';
 import { browser } from './browser.mjs';
 import { cliTimes } from './cli.mjs';
 import { filterTimes } from './filter.mjs';
+import { inspectTimes } from './inspect.mjs';
 import { memoryNow, partitionTimes, slotTimes } from './node.mjs';
 
 const { dependencies } = JSON.parse(await readFile(new URL('package.json', import.meta.url), 'utf8'));
@@ -15,30 +16,16 @@ const KEYS = 300_000;
 const COUNT = 100;
 
 const number = (value) => value.toLocaleString('en-GB', { maximumSignificantDigits: value < 100 ? 2 : 3 });
-const times = (ratio) => `${ratio < 100 ? ratio.toFixed(1) : ratio.toFixed(0)} ×`;
+const times = (ratio) => `${ratio < 100 ? ratio.toFixed(1) : ratio.toFixed(0)}×`;
 const millions = (milliseconds) => number(KEYS / milliseconds / 1000);
 const mebibytes = (bytes) => number(bytes / 2 ** 20);
 
 const table = (head, rows) =>
   [head, head.map((_, nth) => (nth === 0 ? '---' : '--:')), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');
 
-/** The measured and met cells. A miss that would round to its bound is shown as below or above it. */
-function outcome(ratio, bound, met) {
-  const hidden = !met && Math.sign(parseFloat(times(ratio)) - bound) !== Math.sign(ratio - bound);
-  return [hidden ? `${ratio < bound ? '<' : '>'} ${bound} ×` : times(ratio), met ? 'yes' : 'no'];
-}
-
-/** A goal with what was reached; the tables say yes or no. */
-const goals = [];
-function goal(what, least, theirs, ours, resident) {
-  const [ratio, without] = [theirs / ours, resident && theirs / resident];
-  goals.push([what, `${least} ×`, ...outcome(ratio, least, ratio >= least), without ? times(without) : '']);
-}
-
-function keysTable(rows, ours) {
-  const line = ([name, milliseconds]) => [name, millions(milliseconds), times(milliseconds / ours.resident), times(milliseconds / ours.copied)];
-  return table(['', 'million keys/s', 'ours, without copy', 'ours, with copy'], rows.map(line));
-}
+// First, because it rebuilds the CLI, and so that a missing tool stops the run early.
+console.log('Inspect ...');
+const inspect = inspectTimes(3);
 
 console.log('Keys in Node ...');
 const placed = partitionTimes(KEYS, COUNT, 9);
@@ -53,7 +40,7 @@ const cli = await cliTimes(5);
 
 const described = [];
 const page = await browser();
-const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, { rows: [], keys: [], partitions: [], members: [], topics: [] }, {}, {}];
+const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, [], {}, {}];
 const [planner, replay] = [{}, {}];
 const panels = [];
 try {
@@ -73,272 +60,115 @@ try {
   for (const count of [64, 1000]) bars[count] = await page.ask('bars', count, 60);
   Object.assign(matrix, await page.ask('matrix', 256, 15));
   console.log('Whole changes ...');
-  const change = async (into, asked) => into.push(await page.ask('change', asked));
+  const change = async (name, asked) => changes.push([name, await page.ask('change', asked)]);
   // What a browser has compiled in haste it compiles again while it runs: that is no part of how the times grow.
   await page.ask('change', { rows: 1000, rounds: 15 });
-  for (const [rows, rounds] of [[1000, 15], [10_000, 9], [100_000, 5], [1_000_000, 3], [10_000_000, 1]]) await change(changes.rows, { rows, rounds });
-  for (const distinct of [100, 10_000, 100_000]) await change(changes.keys, { rows: 100_000, distinct, rounds: 5 });
-  for (const count of [10, 100, 1000, 9990]) await change(changes.partitions, { rows: 10_000, a: count, b: count + 1, rounds: 5 });
-  for (const members of [10, 100, 1000]) await change(changes.members, { rows: 10_000, a: 1000, b: 1001, members, rounds: 5 });
+  for (const [rows, rounds] of [[1000, 15], [100_000, 5], [1_000_000, 3], [10_000_000, 1]]) await change(`${number(rows)} keys`, { rows, rounds });
+  await change('100 keys in 100,000 rows', { rows: 100_000, distinct: 100, rounds: 5 });
+  await change('9,990 partitions', { rows: 10_000, a: 9990, b: 9991, rounds: 5 });
+  await change('1,000 partitions and consumers', { rows: 10_000, a: 1000, b: 1001, members: 1000, rounds: 5 });
+  await change('50 topics, 100 partitions and consumers', { rows: 10_000, a: 100, b: 100, members: 100, topics: 50, rounds: 15 });
   for (const count of [100, 1000, 10_000]) described.push([count, await page.ask('describedGroup', { count, rounds: 9 })]);
-  for (const topics of [2, 50]) await change(changes.topics, { rows: 10_000, a: 100, b: 100, members: 100, topics, rounds: 15 });
 } finally {
   await page.close();
 }
 
-goal('partitions vs kafkajs', 150, placed.kafkajs, placed.copied, placed.resident);
-goal('partitions vs murmur2-partitioner with strings', 10, placed.murmur2PartitionerText, placed.copied, placed.resident);
-goal('partitions vs murmur2-partitioner with Buffers', 10, placed.murmur2Partitioner, placed.copied, placed.resident);
-goal('partitions vs plain JavaScript in Node', 4, placed.js, placed.copied, placed.resident);
-goal('partitions vs plain JavaScript in Chromium', 4, here.js, here.copied, here.resident);
-goal('slots vs cluster-key-slot', 12, slots.clusterKeySlot, slots.copied, slots.resident);
-goal('slots with hash tags vs cluster-key-slot', 12, tagged.clusterKeySlot, tagged.copied, tagged.resident);
-goal('CLI filter vs copying lines', 0.67, filter.copy, filter.java);
-goal('CLI filter, librdkafka vs Java', 0.67, filter.java, filter.librdkafka);
-for (const count of [64, 1000]) goal(`bars of ${count} partitions vs Chart.js, painted`, 10, bars[count].theirs.flushed, bars[count].ours.flushed);
-goal('planner sweep vs plain JavaScript', 3, planner.javascript, planner.engine);
-goal('256 × 256 matrix vs ECharts, painted', 40, matrix.theirs.flushed, matrix.ours.flushed);
-for (const [name, keys, least] of [['few', '100,000 distinct keys', 3], ['many', '6.3 million distinct keys', 1.5]]) {
-  goal(`a file with ${keys} vs duckdb-wasm`, least, files[name].theirs, files[name].ours);
-  goal('the same file, dropped', least, files[name].theirs, files[name].dropped);
-}
+const summary = [
+  ['[Chart a 100 MB file](#files), 100,000 keys', files.few.ours, 'duckdb-wasm', files.few.theirs],
+  ['The same, 6.3 million keys', files.many.ours, 'duckdb-wasm', files.many.theirs],
+  ['Read it in the CLI, 100,000 keys', cli.few.ours, 'DuckDB', cli.few.theirs],
+  ['The same, 6.3 million keys', cli.many.ours, 'DuckDB', cli.many.theirs],
+  ['[Inspect a topic](#inspect)', inspect.one.milliseconds, 'kcat', inspect.kcat.milliseconds],
+  ['[Load the page](#page-load) on a phone', paints.phone.live, 'a bare page', paints.bare.live],
+  ...[64, 1000].map((count) => [`[Redraw](#charts) ${number(count)} partitions`, bars[count].ours.flushed, named('chart.js'), bars[count].theirs.flushed]),
+  ['Redraw a 256 × 256 matrix', matrix.ours.flushed, named('echarts'), matrix.theirs.flushed],
+  ['[Plan a partition count](#planner)', planner.engine, 'plain JavaScript', planner.javascript],
+].map(([task, ours, peer, theirs]) => [task, number(ours), peer, number(theirs), times(theirs / ours)]);
 
-const limits = [
-  ['page interactive on a phone vs a bare page', 2.5, paints.phone.live / paints.bare.live],
-  ['`embed.html#v1:b=12` interactive on a phone vs a bare page', 3, paints.frame.live / paints.bare.live],
-  ['the essay\'s first figure on a phone vs `embed.html`', 1, paints.essay.live / paints.frame.live],
-  ['a full update with 50 topics vs 2', 5, changes.topics[1].whole / changes.topics[0].whole],
-].map(([what, most, ratio]) => [what, `${most} ×`, ...outcome(ratio, most, ratio <= most)]);
+const loads = Object.entries({
+  site: 'the site',
+  bare: 'phone: a bare page whose script fetches 300 KB',
+  phone: 'phone: the site',
+  frame: 'phone: `embed.html#v1:b=12`',
+  essay: 'phone: the essay',
+}).map(([name, label]) => [label, ...['paint', 'live', 'longest'].map((what) => (paints[name][what] ? number(paints[name][what]) : ''))]);
 
-const picture = (what, theirs, { ours, theirs: taken }) => [
-  what,
-  theirs,
-  `${number(ours.flushed)} (${number(ours.sync)})`,
-  `${number(taken.flushed)} (${number(taken.sync)})`,
-  `${times(taken.flushed / ours.flushed)} (${times(taken.sync / ours.sync)})`,
-];
+const hashing = Object.entries({
+  copied: 'Copartition',
+  resident: 'Copartition, without the copy',
+  js: 'plain JavaScript, bytes',
+  murmur2Partitioner: `${named('murmur2-partitioner')}, Buffer views`,
+  murmur2PartitionerText: `${named('murmur2-partitioner')}, strings`,
+  kafkajs: `${named('kafkajs')}, Buffer views`,
+  clusterKeySlot: `${named('cluster-key-slot')}, strings`,
+}).map(([name, label]) => [label, ...[placed, here, slots, tagged].map((run) => (run[name] ? millions(run[name]) : ''))]);
 
-const changeTable = (rows) =>
-  table(
-    ['rows', 'distinct keys', 'partitions', 'consumers', 'scenario to report', 'report to objects', 'four charts', 'painted', 'total', 'µs/row', 'MiB'],
-    rows.map(({ rows, distinct, a, b, members, evaluate, report, draw, paint, whole, memory }) => [
-      rows.toLocaleString('en-GB'),
-      distinct.toLocaleString('en-GB'),
-      `${a}, ${b}`,
-      members.toLocaleString('en-GB'),
-      ...[evaluate, report, draw, paint, whole, (whole * 1000) / rows].map(number),
-      mebibytes(memory),
-    ]),
-  );
-
-const givingTable = (rows) =>
-  table(
-    ['rows', 'distinct keys', 'parse', 'first report', 'both, µs/row'],
-    rows.map(({ rows, distinct, give, first }) => [
-      rows.toLocaleString('en-GB'),
-      distinct.toLocaleString('en-GB'),
-      ...[give, first, ((give + first) * 1000) / rows].map(number),
-    ]),
-  );
-
-const paintsTable = table(
-  ['', 'first paint', 'interactive', 'longest task', 'first click on Load'],
-  Object.entries({
-    empty: 'an empty page',
-    site: 'the site, including the default chart',
-    bare: 'phone: a bare page whose script fetches 300 KB',
-    phone: 'phone: the site',
-    frame: 'phone: `embed.html#v1:b=12`',
-    essay: 'phone: the essay',
-  }).map(([name, said]) => [said, ...['paint', 'live', 'longest', 'press'].map((what) => (paints[name][what] ? number(paints[name][what]) : ''))]),
-);
-
-const [hundredThousand, million, tenMillion] = changes.rows.slice(2);
-const perRow = ({ whole, rows }) => whole / rows;
+const updates = changes.map(([name, { evaluate, whole, memory }]) => [name, number(evaluate), number(whole), mebibytes(memory)]);
+const [, million] = changes.find(([, { rows }]) => rows === 1_000_000);
+const [, tenMillion] = changes.find(([, { rows }]) => rows === 10_000_000);
+const longestSlice = Math.max(...panels.map(([, slice]) => slice));
+const panelTotals = panels.map(([, , total]) => total);
 
 const text = `# Benchmarks
 
+${table(['task', 'Copartition, ms', 'peer', 'peer, ms', 'speedup'], summary)}
+
 Generated by \`cargo xtask bench\` in a single run, with Node.js ${process.versions.node} and Chromium ${page.version} on ${availableParallelism()} cores of ${cpus()[0].model}.
-Compare ratios, since absolute times depend on the machine. On a busy machine, ratios vary by a third. Implementations run interleaved,
-and the tables show medians. Their results are checked against each other before timing.
-
-## Targets
-
-Speedup over each baseline. Targets include copying the input into WebAssembly memory; the last column excludes it.
-
-${table(['', 'target', 'measured', 'met', 'without the copy'], goals)}
-
-Time relative to a baseline:
-
-${table(['', 'limit', 'measured', 'met'], limits)}
-
-## Keys to partitions
-
-${KEYS.toLocaleString('en-GB')} keys (stock symbols, numbered users, UUIDs), as newline-separated bytes, are counted into ${COUNT} partitions with the Java
-client's partitioner. Ratios are our throughput divided by the row's. “Ours” is the bulk counter in the site's WebAssembly module; reports use the same hashing code.
-
-${keysTable(
-  [
-    ['ours, without copy', placed.resident],
-    ['ours, with copy', placed.copied],
-    ['plain JavaScript, bytes', placed.js],
-    [`${named('murmur2-partitioner')}, Buffer views`, placed.murmur2Partitioner],
-    [`${named('murmur2-partitioner')}, existing strings`, placed.murmur2PartitionerText],
-    [`${named('kafkajs')}, default partitioner hash, Buffer views`, placed.kafkajs],
-  ],
-  placed,
-)}
-
-In Chromium, on the main thread:
-
-${keysTable(
-  [
-    ['ours, without copy', here.resident],
-    ['ours, with copy', here.copied],
-    ['plain JavaScript, bytes', here.js],
-  ],
-  here,
-)}
-
-## Keys to slots
-
-The same keys are counted by Redis Cluster slot.
-
-${keysTable(
-  [
-    ['ours, without copy', slots.resident],
-    ['ours, with copy', slots.copied],
-    ['plain JavaScript, bytes', slots.js],
-    [`${named('cluster-key-slot')}, existing strings`, slots.clusterKeySlot],
-  ],
-  slots,
-)}
-
-With a hash tag in one of four keys:
-
-${keysTable(
-  [
-    ['ours, without copy', tagged.resident],
-    ['ours, with copy', tagged.copied],
-    ['plain JavaScript, bytes', tagged.js],
-    [`${named('cluster-key-slot')}, existing strings`, tagged.clusterKeySlot],
-  ],
-  tagged,
-)}
-
-## CLI filter
-
-Seconds for 10 million lines such as \`user-1234567\` on one core, read from a file with output discarded: \`copartition partitions\` (release build) vs a Rust program that copies lines.
-
-${table(
-  ['', 'seconds', 'million keys/s'],
-  [['copy the lines', filter.copy], ['Java', filter.java], ['Sarama', filter.sarama], ['librdkafka', filter.librdkafka]].map(([name, taken]) => [name, number(taken / 1000), number(10_000 / taken)]),
-)}
-
-## Charts
-
-Milliseconds to redraw with new data at 1200 × 600 pixels, without animation. Times include painting; values in parentheses are the drawing calls alone.
-Ours renders a precomputed report (timed under Full updates). Both bar charts show the load of both topics; ours stacks each
-bar by key and groups partitions above 256 bars. The matrix has ${matrix.cells.toLocaleString('en-GB')} non-empty cells.
-
-${table(
-  ['', 'baseline', 'ours', 'theirs', 'ratio'],
-  [
-    ...[64, 1000].map((count) => picture(`bars, ${count.toLocaleString('en-GB')} partitions`, named('chart.js'), bars[count])),
-    picture('matrix, 256 × 256', named('echarts'), matrix),
-  ],
-)}
-
-## First paint
-
-Milliseconds from navigation start, with a fresh browser process, no cache and a local server; 15 loads each. The phone is 390 px wide, with 4× CPU throttling, 9 Mbit/s, 60 ms latency and gzip.
-
-${paintsTable}
-
-While it loads, the essay has a cumulative layout shift of ${paints.essay.shift.toFixed(3)}. Engine downloads: ${paints.essay.engines}.
+Compare ratios, since times depend on the machine; on a busy one, ratios vary by a third. Times are medians of interleaved runs, and computed results are first checked against the peer's.
 
 ## Files
 
-Milliseconds from opening a 100 MB topic dump (one key per line) to the rendered chart, on a page that has not yet read a file. The baseline is the time ${named('@duckdb/duckdb-wasm')}
-takes in the same browser to group it by key and return the top 1,000, with its module precompiled. In both cases the file dialog is first open for 1.5 s, during which ours starts its worker. A dropped file has no such head start.
+The file has one key per line; the table counts distinct keys. A fresh page is timed from opening the file to the rendered chart. ${named('@duckdb/duckdb-wasm')}, precompiled, groups it by key and returns the top 1,000.
+For both, the file dialog is first open for 1.5 s, during which the page starts its worker. Dropped without that head start, the files take ${number(files.few.dropped)} and ${number(files.many.dropped)} ms.
 
-${table(
-  ['distinct keys', 'ours, to chart', 'theirs, to query result', 'ratio', 'ours, dropped', 'ratio'],
-  [['100,000', files.few], ['6.3 million', files.many]].map(([keys, { ours, dropped, theirs }]) => [keys, number(ours), number(theirs), times(theirs / ours), number(dropped), times(theirs / dropped)]),
-)}
+The CLI is timed from start to exit, and counts and partitions the keys for two topics on one core. DuckDB ${cli.version} groups them on all cores and prints the top 20.
 
-## Files in the CLI
+## Inspect
 
-Milliseconds from process start to exit on the same 100 MB files. \`copartition FILE\` counts the keys on one core, partitions them for two topics and prints its answer.
-Native DuckDB ${cli.version} groups them on all cores and prints the 20 most frequent. A ratio above 1 means that the CLI is faster.
+librdkafka's mock cluster has three brokers and 200 topics of 12 partitions. Both programs read the last 200 records per partition; kcat only prints the keys.
+For one topic, \`inspect\` uses ${mebibytes(inspect.one.bytes)} MiB and kcat ${mebibytes(inspect.kcat.bytes)} MiB. All topics take ${number(inspect.all.milliseconds / 1000)} s and ${mebibytes(inspect.all.bytes)} MiB.
 
-${table(
-  ['distinct keys', 'copartition', 'DuckDB', 'ratio'],
-  [['100,000', cli.few], ['6.3 million', cli.many]].map(([keys, { ours, theirs }]) => [keys, number(ours), number(theirs), times(theirs / ours)]),
-)}
+## Page load
 
-## Cluster output
+Milliseconds over 15 loads, with a fresh browser, no cache and a local server. The phone is 390 px wide, with 4× CPU throttling, 9 Mbit/s, 60 ms latency and gzip.
 
-From the text of a consumer group description to its diagnosis and chart, with one consumer per 10 partitions. The limit for 10,000 partitions is 200 ms.
+${table(['page', 'first paint', 'interactive', 'longest task'], loads)}
 
-${table(['partitions', 'ms'], described.map(([count, taken]) => [count.toLocaleString('en'), number(taken)]))}
+The first click on Load takes ${number(paints.site.press)} ms. The essay's cumulative layout shift is ${paints.essay.shift.toFixed(3)}.
+
+## Charts
+
+Charts are redrawn and painted from precomputed data at 1200 × 600 pixels, without animation. Both bar charts show two topics; Copartition stacks each bar by key and groups partitions above 256 bars. The matrix has ${matrix.cells.toLocaleString('en-GB')} non-empty cells.
+
+Over 15 seconds on the phone, Records plays at ${replay.framesPerSecond.toFixed(1)} frames/s. Its longest frame is ${number(replay.longest)} ms, since the report is updated in the pause between steps.
 
 ## Planner
 
-The sweep evaluates 256 partition counts for 100,000 weighted keys; both sides hash each key once. The page runs it in steps.
-Play is timed for five seconds with 64 partitions.
+Both sides hash 100,000 weighted keys once and evaluate 256 partition counts. Over five seconds with 64 partitions, the lag model plays at ${number(planner.framesPerSecond)} frames/s.
 
-${table(['ours, ms', 'plain JavaScript, ms', 'longest step, ms', 'Play, frames/s'], [[planner.engine, planner.javascript, planner.longestStep, planner.framesPerSecond].map(number)])}
+## Updates
 
-## Records
+The time from adding a partition to four painted charts, and the module's final memory. Unless stated, there are 10,000 keys, 6 vs 8 partitions and 3 consumers. Up to 2,000 rows, the report also covers closed panels.
 
-The default join is played for 15 seconds on the phone of *First paint*. The target is 60 frames a second.
-Each step ends by updating the report, the headline and the link. That takes several frames, and falls in the pause before the next record moves.
+${table(['scenario', 'report, ms', 'total, ms', 'MiB'], updates)}
 
-${table(['frames/s', 'longest frame, ms'], [[replay.framesPerSecond.toFixed(1), number(replay.longest)]])}
+Typed keys are parsed beforehand, in ${number(million.give)} ms for a million and ${number(tenMillion.give)} ms for ten million.
+Opening a panel on a million weighted keys with 48 vs 64 partitions takes ${number(Math.min(...panelTotals))} to ${number(Math.max(...panelTotals))} ms, in slices of at most ${number(longestSlice)} ms.
 
-## Longest task
+Diagnosing and charting a group description, with one consumer per 10 partitions, takes ${new Intl.ListFormat('en-GB').format(described.map(([count, taken]) => `${number(taken)} ms for ${number(count)}`))} partitions.
 
-Each panel is opened on 1 million weighted keys that are already parsed, with 48 and 64 partitions, and computed in slices as on the page. The limit for one slice is 50 ms.
+## Hashing
 
-${table(['panel', 'longest slice, ms', 'all slices, ms'], panels.map(([panel, ...taken]) => [panel, ...taken.map(number)]))}
+Million keys per second, in Node.js unless stated. ${number(KEYS)} keys (stock symbols, numbered users, UUIDs) are counted into ${COUNT} partitions with Java's partitioner, or by Redis slot.
+Copartition copies them into WebAssembly memory (${mebibytes(memoryNow())} MiB) and runs a bulk counter with the same hashing code as reports.
 
-## Full updates
+${table(['', 'partitions', 'partitions in Chromium', 'slots', 'slots, 25% with hash tags'], hashing)}
 
-Milliseconds from a scenario change to four painted charts (mapping, matrix, alignment by count, load), and the final memory size of the site's module.
-Each change adds one partition to topic B. The phases are: compute the report, convert it to JavaScript objects, render the charts and wait for paint.
-The data is loaded beforehand (see below). The report lists 1,000 rows. It covers all panels for up to 2,000 input rows, and only the open panel above that.
-The page renders a shorter report first, then requests this one.
+## CLI filter
 
-By row count:
+Million keys per second through \`copartition partitions\` on one core, for a file of 10 million lines such as \`user-1234567\`, with output discarded.
 
-${changeTable(changes.rows)}
-
-The per-row cost at 1 million rows is ${times(perRow(million) / perRow(hundredThousand))} that at 100,000. At 10 million rows it is ${times(perRow(tenMillion) / perRow(million))} that at 1 million.
-
-By distinct keys:
-
-${changeTable(changes.keys)}
-
-By partition count:
-
-${changeTable(changes.partitions)}
-
-By consumer group size:
-
-${changeTable(changes.members)}
-
-With 2 topics, then with 50:
-
-${changeTable(changes.topics)}
-
-## Loading data
-
-One-time cost, in milliseconds, of parsing typed lines and computing the first report.
-
-${givingTable([...changes.rows, ...changes.keys.slice(0, 2)])}
-
-In the Node.js key benchmarks, the module used ${mebibytes(memoryNow())} MiB.
+${table(['Java', 'Sarama', 'librdkafka', 'only copying lines, in Rust'], [[filter.java, filter.sarama, filter.librdkafka, filter.copy].map((taken) => number(10_000 / taken))])}
 `;
 await writeFile(new URL('../../docs/benchmarks.md', import.meta.url), text);
 console.log(`\n${text}`);

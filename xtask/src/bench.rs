@@ -23,7 +23,7 @@ pub fn run() -> Result {
     build::site()?;
     dist::packages()?;
     check()?;
-    project::run(&mut cargo("build --locked --release --package copartition-cli"))?;
+    project::run(&mut cargo("build --locked --release --package copartition-cli --features inspect"))?;
     let node = tools::node()?;
     let folder: PathBuf = root().join("tests/bench");
     let npm = tools::npm().ok_or("npm is missing")?;
