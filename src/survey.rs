@@ -35,7 +35,7 @@ const LISTED_ROWS: usize = 20;
 impl Topic {
     /// `records` has the serialized keys, as they are in the topic.
     pub fn new(offsets: snapshot::Topic, records: &Seen) -> Self {
-        let sample = Sample::new(records);
+        let mut sample = Sample::new(records);
         let report = |producer, fields| {
             let input = Input { offsets: &offsets, sample: &sample, producer };
             report_listing(
@@ -46,6 +46,8 @@ impl Topic {
         };
         let producer = report(None, "panel=producer&observed.view=computed");
         let load = report(current_producer(&producer), "panel=load");
+        // A copy has no cache, which is many times larger than the records.
+        sample.seen = Rc::new(Seen::clone(&sample.seen));
         Self { offsets, sample, producer, load }
     }
 

@@ -52,10 +52,9 @@ pub fn read(settings: &Settings, request: &Request, run: &Run) -> Result<Cluster
         let is_read = group::reads(&client, group, &layouts)?;
         layouts.retain(|layout| !request.topics.is_empty() || is_read.contains(&layout.name));
     }
-    let names: Vec<_> = layouts.iter().map(|layout| layout.name.clone()).collect();
+    let mut topics = measure(&client, &mut layouts, request, run, &mut gaps)?;
     thread::scope(|scope| {
-        let compacted = scope.spawn(|| topics::compacted(settings, &names));
-        let mut topics = measure(&client, &mut layouts, request, run, &mut gaps)?;
+        let compacted = scope.spawn(|| topics::compacted(settings, &layouts));
         // Records are never fetched under the id of the user's group.
         let client = if group.is_some() { settings.client(None)? } else { client };
         let samples = sample::read(&client, &topics, run, &mut gaps);

@@ -148,6 +148,9 @@ fn features() -> Result {
 /// The xtask is tested apart, and as it was built to run this: nothing in it is slow enough to be compiled anew for speed.
 fn native() -> Result {
     project::run(&mut native_tests())?;
+    if env::var_os("KAFKA_BOOTSTRAP").is_some() {
+        project::run(native_tests().args(["--test", "program", "--", "--ignored", "real_broker"]))?;
+    }
     project::run(&mut cargo("test --locked --profile dev --package xtask"))
 }
 

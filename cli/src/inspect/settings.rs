@@ -13,7 +13,7 @@ pub fn read(args: &Inspect, words: &Words) -> Result<Settings> {
         Some(path) => fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?,
         None => String::new(),
     };
-    let lines = file.trim_start_matches('\u{feff}').lines().map(str::trim);
+    let lines = file.trim_start_matches('\u{feff}').split(['\r', '\n']).map(str::trim);
     let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
     let settings: Option<Vec<_>> = lines.chain(args.settings.iter().map(String::as_str)).map(parse).collect();
     let mut settings = settings.ok_or_else(|| words.text("cli.inspect.notASetting"))?;

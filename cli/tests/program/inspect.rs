@@ -1,6 +1,8 @@
 //! `copartition inspect`, against servers on loopback.
 
+mod brokers;
 mod kafka;
+mod real_broker;
 mod redis;
 
 #[track_caller]

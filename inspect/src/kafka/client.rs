@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use rdkafka::config::RDKafkaLogLevel;
 use rdkafka::consumer::{BaseConsumer, Consumer, ConsumerContext};
-use rdkafka::error::KafkaError;
+use rdkafka::error::{KafkaError, RDKafkaErrorCode};
 use rdkafka::metadata::Metadata;
 use rdkafka::{ClientConfig, ClientContext};
 
@@ -112,18 +112,31 @@ impl ConsumerContext for Context {}
 /// The metadata of one topic or of all, or the reason why no broker answers.
 pub(super) fn metadata(client: &Client, topic: Option<&str>) -> Result<Metadata, Error> {
     const CONNECT_TIMEOUT: Duration = Duration::from_secs(8);
-    const MAX_EVENTS: usize = 100;
     client.fetch_metadata(topic, CONNECT_TIMEOUT).map_err(|error| {
-        // Polling passes the queued log to the context.
-        for _ in 0..MAX_EVENTS {
-            client.poll(Duration::ZERO);
-        }
+        queued_errors(client).for_each(drop);
         let reason = client.context().last_error.lock().ok().and_then(|last| last.clone());
         Error::Connection(reason.unwrap_or_else(|| cause(&error)))
     })
 }
 
+/// The errors that no request returned. Polling for them also passes the queued log to the context.
+pub(super) fn queued_errors(client: &Client) -> impl Iterator<Item = KafkaError> {
+    const MAX_EVENTS: usize = 100;
+    (0..MAX_EVENTS).filter_map(|_| client.poll(Duration::ZERO)?.err())
+}
+
 /// An error without the name of the call.
 pub(super) fn cause(error: &KafkaError) -> String {
-    error.rdkafka_error_code().map_or_else(|| error.to_string(), |code| code.to_string())
+    match error.rdkafka_error_code() {
+        // librdkafka drops a broker that has left the cluster, with its pending requests.
+        Some(RDKafkaErrorCode::DestroyBroker) => describe(RDKafkaErrorCode::BrokerNotAvailable),
+        Some(code) => describe(code),
+        None => error.to_string(),
+    }
+}
+
+/// The description in `Name (Origin: description)`.
+pub(super) fn describe(code: RDKafkaErrorCode) -> String {
+    let text = code.to_string();
+    text.split_once(": ").and_then(|(_, rest)| rest.strip_suffix(')')).unwrap_or(&text).into()
 }

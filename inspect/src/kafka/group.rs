@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use copartition::input::snapshot::{Group, Member};
 use rdkafka::TopicPartitionList;
 use rdkafka::consumer::Consumer;
+use rdkafka::error::RDKafkaErrorCode;
 use rdkafka::groups::GroupMemberInfo;
 
-use super::client::{Client, cause};
+use super::client::{Client, cause, queued_errors};
 use super::offsets::{self, ByTopic};
 use super::topics::Layout;
 use crate::{Error, REQUEST_TIMEOUT};
@@ -57,7 +58,13 @@ pub fn committed(client: &Client, layouts: &[Layout]) -> Result<ByTopic, Error> 
             list.add_partition(&layout.name, partition);
         }
     }
-    let list = client.committed_offsets(list, REQUEST_TIMEOUT).map_err(|error| Error::Group(cause(&error)))?;
+    let list = client.committed_offsets(list, REQUEST_TIMEOUT).map_err(|error| {
+        // Without access to the group, the request waits for a coordinator until it times out.
+        let denied = Some(RDKafkaErrorCode::GroupAuthorizationFailed);
+        Error::Group(cause(
+            &queued_errors(client).find(|queued| queued.rdkafka_error_code() == denied).unwrap_or(error),
+        ))
+    })?;
     list.elements()
         .iter()
         .find_map(|entry| entry.error().err())

@@ -1,19 +1,14 @@
 //! Which topics to read, their leaders and their cleanup policy.
 
-use std::time::Duration;
-
 use copartition::scenario::MAX_PARTITIONS;
 use rdkafka::admin::{AdminClient, AdminOptions, OwnedResourceSpecifier, ResourceSpecifier};
 use rdkafka::client::DefaultClientContext;
 use rdkafka::error::RDKafkaErrorCode;
 use rdkafka::metadata::MetadataTopic;
 
-use super::client::{Client, metadata};
+use super::client::{Client, describe, metadata};
 use super::{Request, Settings};
-use crate::{Error, Gap, unreadable};
-
-/// The answer does not need the cleanup policy, so it does not wait long for it.
-const POLICY_TIMEOUT: Duration = Duration::from_secs(2);
+use crate::{Error, Gap, REQUEST_TIMEOUT, unreadable};
 
 pub struct Layout {
     pub name: String,
@@ -43,7 +38,7 @@ pub fn select(client: &Client, request: &Request, gaps: &mut Vec<Gap>) -> Result
 
 fn layout(topic: &MetadataTopic, gaps: &mut Vec<Gap>) -> Option<Layout> {
     if let Some(error) = topic.error() {
-        gaps.push(unreadable(topic.name(), &RDKafkaErrorCode::from(error)));
+        gaps.push(unreadable(topic.name(), &describe(error.into())));
         return None;
     }
     let mut partitions: Vec<_> = topic.partitions().iter().collect();
@@ -54,16 +49,18 @@ fn layout(topic: &MetadataTopic, gaps: &mut Vec<Gap>) -> Option<Layout> {
     partitions.sort_by_key(|partition| partition.id());
     let leaders: Vec<_> = partitions.iter().map(|partition| Some(partition.leader()).filter(|id| *id >= 0)).collect();
     if leaders.contains(&None) {
-        gaps.push(unreadable(topic.name(), &RDKafkaErrorCode::LeaderNotAvailable));
+        gaps.push(unreadable(topic.name(), &describe(RDKafkaErrorCode::LeaderNotAvailable)));
     }
     Some(Layout { name: topic.name().into(), leaders })
 }
 
 /// The compacted topics among these; `None` if a policy could not be read.
-pub fn compacted(settings: &Settings, names: &[String]) -> Option<Vec<String>> {
+pub fn compacted(settings: &Settings, layouts: &[Layout]) -> Option<Vec<String>> {
+    // Any broker has the configuration. The default, the controller, may be down.
+    let live_broker = layouts.iter().flat_map(|layout| &layout.leaders).find_map(|leader| *leader)?;
     let admin: AdminClient<DefaultClientContext> = settings.config().create().ok()?;
-    let resources: Vec<_> = names.iter().map(|name| ResourceSpecifier::Topic(name)).collect();
-    let options = AdminOptions::new().request_timeout(Some(POLICY_TIMEOUT));
+    let resources: Vec<_> = layouts.iter().map(|layout| ResourceSpecifier::Topic(&layout.name)).collect();
+    let options = AdminOptions::new().request_timeout(Some(REQUEST_TIMEOUT)).broker_id(live_broker);
     let mut compacted = Vec::new();
     for resource in futures_executor::block_on(admin.describe_configs(&resources, &options)).ok()? {
         let resource = resource.ok()?;

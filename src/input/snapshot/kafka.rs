@@ -61,8 +61,11 @@ pub fn topic_fields(topics: &[&Topic]) -> String {
 /// The link fields with the offsets of these topics, and the group's lag and assignment.
 pub fn group_fields(topics: &[&Topic], group: &Group) -> String {
     let mut members: Vec<_> = group.members.iter().flatten().collect();
+    // A consumer that reads only other topics would appear to be idle.
+    let is_listed = |(name, _): &(String, usize)| topics.iter().any(|topic| topic.name == *name);
+    members.retain(|member| member.partitions.is_empty() || member.partitions.iter().any(is_listed));
     members.sort_by_key(|member| &member.id);
-    fields(topics, &describe(group), |source, topic, offsets| {
+    fields(topics, &describe(group, &members), |source, topic, offsets| {
         let lag = |(end, committed): (&Option<u64>, &Option<u64>)| Some((*end)?.saturating_sub((*committed)?));
         source.push(Field::Lag, &topic.name, &offsets.end.iter().zip(&offsets.committed).map(lag).collect::<Vec<_>>());
         if group.members.is_some() && !group.is_rebalancing {
@@ -92,7 +95,7 @@ fn fields(topics: &[&Topic], header: &Source, add_group: impl Fn(&mut Source, &T
     output.into_fields()
 }
 
-fn describe(group: &Group) -> Source {
+fn describe(group: &Group, members: &[&Member]) -> Source {
     let mut source = Source::new(SourceKind::Group);
     source.push(Field::Group, &group.name, &[]);
     if group.assignor == "stream" {
@@ -103,7 +106,7 @@ fn describe(group: &Group) -> Source {
     if group.is_rebalancing {
         source.add_note(Note::Rebalancing);
     }
-    if let Some(members) = &group.members {
+    if group.members.is_some() {
         source.push(Field::Members, "", &[Some(members.len() as u64)]);
         let mut libraries: Vec<_> = members.iter().map(|member| library_of(&member.id, &group.name)).collect();
         libraries.dedup();

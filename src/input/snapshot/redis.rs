@@ -9,8 +9,8 @@ use core::cmp::Reverse;
 
 use crate::{
     input::{output::Output, redis::reports},
-    observed::{Field, Source, SourceKind, Unit},
-    redis::{hashed_part, slot},
+    observed::{Field, Note, Source, SourceKind, Unit},
+    redis::{SLOTS, hashed_part, slot},
 };
 
 /// The slots that are kept of each master, as in the `CLUSTER SLOT-STATS` command that findings suggest.
@@ -51,6 +51,10 @@ pub fn redis_fields(nodes: &str, masters: &[Master]) -> String {
                 slots.push(Field::Slots, unit.id(), &pairs);
             }
         }
+    }
+    // Unlike pasted text, the reply lists every node.
+    if masters.iter().map(|master| master.slots).sum::<u64>() < SLOTS.into() {
+        counts.add_note(Note::UncoveredSlots);
     }
     output.sources.push(counts);
     output.sources.extend((!slots.facts.is_empty()).then_some(slots));

@@ -33,6 +33,7 @@ pub(crate) enum Remark {
     MoreTraffic,
     NormalLoad,
     MaybeSlower,
+    MaybeNoConsumer,
     AllPartitionsLag,
     OtherPartitionsKeepUp,
     OneSnapshot,

@@ -4,7 +4,7 @@ use copartition::input::snapshot::{Group, Member, Offsets, Topic};
 use copartition::report::report;
 use copartition::survey;
 
-/// The answer after ten seconds in which both partitions got 1,000 records.
+/// The answer after ten seconds in which both partitions got 1,000 records. Higher partitions belong to another topic.
 fn answer(assignments: &[&[usize]], committed: [u64; 2]) -> &'static str {
     let reading = |time, end, committed: [u64; 2]| Offsets {
         time,
@@ -15,7 +15,10 @@ fn answer(assignments: &[&[usize]], committed: [u64; 2]) -> &'static str {
     let offsets = Topic { name: "orders".into(), earliest: vec![Some(0); 2], readings, ..Topic::default() };
     let members = assignments.iter().enumerate().map(|(number, partitions)| Member {
         id: format!("rdkafka-{number}"),
-        partitions: partitions.iter().map(|partition| ("orders".into(), *partition)).collect(),
+        partitions: partitions
+            .iter()
+            .map(|partition| (if *partition < 2 { "orders" } else { "other" }.into(), *partition))
+            .collect(),
     });
     let group = Group { name: "billing".into(), members: Some(members.collect()), ..Group::default() };
     let topic = survey::Topic::new(offsets, &[(&b"a"[..], 0), (b"b", 1)].into_iter().collect());
@@ -29,6 +32,7 @@ fn members_and_two_readings_give_the_findings_of_a_pasted_description() {
         answer(&[&[0], &[1]], [50_990, 49_990]),
         answer(&[&[0], &[1], &[]], [50_990, 50_990]),
         answer(&[], [49_990, 49_990]),
+        answer(&[&[0], &[1], &[2]], [50_990, 50_990]),
     ];
-    assert_eq!(answers, ["healthy", "stuck", "idle-members", "no-consumers"]);
+    assert_eq!(answers, ["healthy", "stuck", "idle-members", "no-consumers", "healthy"]);
 }

@@ -1,52 +1,28 @@
 //! Against librdkafka's mock cluster, which has neither group descriptions nor topic configuration.
 
-use std::time::Duration;
-
 use copartition_inspect::kafka::rdkafka::{
-    ClientConfig, Offset, TopicPartitionList,
+    Offset, TopicPartitionList,
     consumer::{BaseConsumer, CommitMode, Consumer},
     mocking::MockCluster,
-    producer::{BaseProducer, BaseRecord, DefaultProducerContext, Producer},
+    producer::DefaultProducerContext,
     types::RDKafkaRespErr,
 };
 use serde_json::{Value, json};
 
 use super::assert_has;
-use crate::{Ended, run};
-
-const WAIT: Duration = Duration::from_secs(30);
-const JAVA: &str = "partitioner=murmur2_random";
-const CRC32: &str = "partitioner=consistent_random";
+use super::brokers::{Brokers, CRC32, JAVA, WAIT, customers, with_hot};
 
 struct Cluster(MockCluster<'static, DefaultProducerContext>);
 
-fn customers() -> Vec<Vec<u8>> {
-    (0..600).map(|number| format!("customer-{number}").into()).collect()
-}
-
-fn with_hot(key: &str) -> Vec<Vec<u8>> {
-    customers().into_iter().flat_map(|other| [key.into(), other]).collect()
+impl Brokers for Cluster {
+    fn address(&self) -> String {
+        self.0.bootstrap_servers()
+    }
 }
 
 impl Cluster {
     fn new() -> Self {
         Self(MockCluster::new(3).unwrap())
-    }
-
-    fn config(&self, settings: &str) -> ClientConfig {
-        let all = format!("bootstrap.servers={} {settings}", self.0.bootstrap_servers());
-        all.split(' ')
-            .filter_map(|pair| pair.split_once('='))
-            .map(|(name, value)| (name.into(), value.into()))
-            .collect()
-    }
-
-    fn write(&self, topic: &str, settings: &str, keys: &[Vec<u8>]) {
-        let producer: BaseProducer = self.config(settings).create().unwrap();
-        for key in keys {
-            producer.send(BaseRecord::to(topic).key(key).payload("hunter2")).unwrap();
-        }
-        producer.flush(WAIT).unwrap();
     }
 
     fn topic(self, name: &str, partitions: i32, settings: &str, keys: &[Vec<u8>]) -> Self {
@@ -60,19 +36,6 @@ impl Cluster {
 
     fn healthy() -> Self {
         Self::new().topic("orders", 6, JAVA, &customers()).topic("payments", 6, JAVA, &customers())
-    }
-
-    fn inspect(&self, args: &str, status: i32) -> Ended {
-        let ended = run(&format!("inspect -b {} {args}", self.0.bootstrap_servers()), None);
-        println!("{}{}", if args.contains("--json") { "" } else { &ended.out }, ended.said);
-        assert_eq!(ended.status, status);
-        ended
-    }
-
-    fn json(&self, args: &str) -> Value {
-        let out = self.inspect(&format!("--json {args}"), 0).out;
-        assert_has(&out, &[]);
-        serde_json::from_str(&out).unwrap()
     }
 }
 

@@ -83,6 +83,10 @@ fn a_real_cluster_shows_each_planted_fault() {
     second.cli(&format!("CLUSTER SETSLOT 6000 MIGRATING {}", third.cli("CLUSTER MYID", "").trim()), "");
     assert_has(&problems(), &["open-slots"]);
     second.cli("CLUSTER SETSLOT 6000 STABLE", "");
+    first.cli("CLUSTER DELSLOTS 7", "");
+    assert_has(&problems(), &["slots-uncovered"]);
+    assert!(!inspect("").contains("cut short"));
+    first.cli("CLUSTER ADDSLOTS 7", "");
     drop(third);
     let partial = inspect("");
     assert_has(&partial, &["partial", &addresses[2]]);

@@ -28,8 +28,11 @@ fn check(case: &Case) -> Vec<Outcome> {
     } else {
         Confidence::Likely
     };
-    let finding =
-        Reader(stalled).finding(FindingKind::Stuck).remark_if(progress.interval.is_none(), Remark::AssumedInterval);
+    let may_be_empty = !has_commits && stalled.iter().all(|position| position.consumer.is_none());
+    let finding = Reader(stalled)
+        .finding(FindingKind::Stuck)
+        .remark_if(may_be_empty, Remark::MaybeNoConsumer)
+        .remark_if(progress.interval.is_none(), Remark::AssumedInterval);
     vec![Outcome::Problem(finding.count("commit", progress.commit_interval).step(Step::Inspect), confidence)]
 }
 

@@ -31,6 +31,7 @@ pub(super) const fn message(remark: Remark) -> &'static str {
         Remark::MoreTraffic => "observed.remark.more-traffic",
         Remark::NormalLoad => "observed.remark.not-hot",
         Remark::MaybeSlower => "observed.remark.maybe-slower",
+        Remark::MaybeNoConsumer => "observed.remark.maybe-no-consumer",
         Remark::AllPartitionsLag => "observed.remark.whole-consumer",
         Remark::OtherPartitionsKeepUp => "observed.remark.part-of-consumer",
         Remark::OneSnapshot => "observed.remark.one-snapshot",
