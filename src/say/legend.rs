@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use super::Voice;
-use crate::{choice::choice, report::TopicSettings};
+use crate::choice::choice;
 
 /// An entry of a chart's legend. Returned by [`Voice::legend`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -80,16 +80,6 @@ impl<'a> Legend<'a> {
         self.push(swatch, text)
     }
 
-    /// An entry whose message has the placeholder `{topic}`.
-    pub fn topic(self, swatch: Swatch, message: &str, topic: &TopicSettings) -> Self {
-        let text = self.voice.message_with(message, &values![topic = self.voice.topic_name(topic)]).plain();
-        self.push(swatch, text)
-    }
-
-    pub fn topic_if(self, is_shown: bool, swatch: Swatch, message: &str, topic: &TopicSettings) -> Self {
-        if is_shown { self.topic(swatch, message, topic) } else { self }
-    }
-
     /// If the chart shows only `shown` of `all` rows, an entry that says so. Its message has them as `{n}` and `{m}`.
     pub fn truncated(self, message: &str, shown: u32, all: u32) -> Self {
         if shown >= all {
@@ -99,7 +89,8 @@ impl<'a> Legend<'a> {
         self.push(Swatch::None, text)
     }
 
-    fn push(mut self, swatch: Swatch, text: String) -> Self {
+    /// Adds a symbol with text that is already localized.
+    pub fn push(mut self, swatch: Swatch, text: String) -> Self {
         self.entries.push(LegendEntry { swatch: swatch.id(), text });
         self
     }

@@ -123,7 +123,7 @@ test("consumers: what no group can be is named beside its field", { tag: "@full"
     await expect.poll(() => column(page, "consumers", "member").then(({ length }) => length)).toBeGreaterThanOrEqual(count);
   }
   await members.fill("9");
-  await expect(sentence(page)).toContainText("3 of 9 consumers are idle.");
+  await expect(sentence(page)).toContainText("3 of 9 consumers are idle, although there are 12 partitions.");
   await expect(measure(page, "idle")).toHaveText("3 of 9");
   await open(page, "v1:b=6&panel=consumers&steps=join;dance;leave:7");
   await expect(page.locator(".issue").filter({ visible: true })).toHaveText("Skipped 2 steps that are invalid for this group, starting with “dance”.");
@@ -153,7 +153,7 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await select(page, "join").focus();
   await page.keyboard.press("End");
   await expect(select(page, "join")).toHaveValue("none");
-  await expect(sentence(page)).toContainText("3 of 9 consumers are idle.");
+  await expect(sentence(page)).toContainText("3 of 9 consumers are idle, although there are 12 partitions.");
   await expect(page.locator('[data-field="joined"]')).not.toBeChecked();
   await disclose(page, "checks");
   await expect(page.locator(".lights li")).toHaveText([/all consumers active\?/, /even load\?/]);

@@ -25,7 +25,7 @@ test("pasted lines of kcat name the client, the reason and the line that mends t
   await open(page, "v1:origin=own&b=6&b.name=payments&join=keyed&rows=&assumed=a,a.client", false);
   await paste(page, kcat);
   await expect(page.locator("[role='tab'][aria-selected='true']")).toHaveText("Producer");
-  await expect(page.locator(".sentence")).toContainText("matches Sarama’s partitioner: 50 of 50 records");
+  await expect(page.locator(".says")).toContainText("matches Sarama’s partitioner: 50 of 50 records");
   await act(page, "preview").click();
   await expect(page.locator(".fix code")).toContainText("sarama.NewMurmur2Partitioner");
   // The link has all of it.

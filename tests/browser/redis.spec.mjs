@@ -356,3 +356,10 @@ test("the strip of slots comes closer to the pair, and moves", async ({ page }) 
   for (let times = 0; times < 10; times += 1) await press("out");
   await expect(zoom).toContainText("slots 0–16383");
 });
+
+test("redis: a wrapped command is shown whole on a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await open(page, "v1:panel=redis&redis.command=MGET%20customer:1001:profile%20customer:1001:settings%20customer:1001:cart", false);
+  const hidden = (input) => input.scrollHeight - input.clientHeight;
+  await expect.poll(() => page.locator(".redis-bar textarea").evaluate(hidden)).toBe(0);
+});

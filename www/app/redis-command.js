@@ -8,6 +8,15 @@ import { paragraphs, plain } from '../ui/said.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
+const MAX_ROWS = 6;
+
+/** Shows every line, including wrapped ones, where CSS cannot. @param {HTMLTextAreaElement} input */
+function fitHeight(input) {
+  input.rows = Math.min(input.value.split('\n').length, MAX_ROWS);
+  if (CSS.supports('field-sizing', 'content')) return;
+  while (input.rows < MAX_ROWS && input.scrollHeight > input.clientHeight) input.rows += 1;
+}
+
 export class RedisCommand {
   #choices;
   #answers;
@@ -72,7 +81,7 @@ export class RedisCommand {
       issue: issue(field),
       label: words.text('redis.askLabel'),
     });
-    this.#text.input.rows = Math.min(this.#text.input.value.split('\n').length, 4);
+    fitHeight(this.#text.input);
     setAttribute(this.#text.input, 'placeholder', words.text('page.command'));
     this.#tags.hidden = literalKeys;
     setAttribute(this.#tags, 'aria-checked', String(tags));

@@ -16,6 +16,9 @@ import { DRAW, WORK } from './loop.js';
 /** The height that the slot chart needs for its header and for each key, in pixels; see src/chart/slots.rs. */
 const SLOTS_HEADER = 60;
 const SLOTS_ROW = 24;
+/** Up to this many literal keys are drawn as callouts, which are higher. */
+const MAX_CALLOUTS = 4;
+const CALLOUT_ROW = 72;
 
 export class Charts {
   #context;
@@ -43,7 +46,8 @@ export class Charts {
     const { engine, report } = this.#context.session;
     const height = /** @type {import('../base/engine.js').Engine} */ (engine).chartHeight(this.#name(chart), width);
     if (chart !== 'slots' || !report) return height;
-    return Math.min(height, SLOTS_HEADER + SLOTS_ROW * Math.max(report.redis.drawn, 1));
+    const row = report.settings.literalKeys && report.redis.drawn <= MAX_CALLOUTS ? CALLOUT_ROW : SLOTS_ROW;
+    return Math.min(height, SLOTS_HEADER + row * Math.max(report.redis.drawn, 1));
   }
 
   /** The mark at a position. @param {string} chart @param {number} x @param {number} y */

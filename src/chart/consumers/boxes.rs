@@ -1,4 +1,4 @@
-//! The boxes that represent partitions in the Consumers chart: filled for topic A, and outlined for topic B. Lengths are in CSS pixels.
+//! The boxes that represent partitions in the Consumers chart. Lengths are in CSS pixels.
 
 use alloc::vec::Vec;
 
@@ -13,12 +13,12 @@ use crate::{
         side::Side,
         state::States,
     },
-    report::{KeyRow, Report},
+    report::{KeyRow, Pick, Report},
 };
 
-/// The line between two partitions with the same number, if one consumer has both.
+/// The line between two partitions, if one consumer has both.
 pub(super) const CO_LOCATED_STROKE: f64 = 3.0;
-/// The line between two partitions with the same number that are on different consumers.
+/// The line between two partitions that are on different consumers.
 pub(super) const SPLIT_STROKE: f64 = 1.5;
 
 const BORDER: f64 = 1.5;
@@ -42,7 +42,7 @@ pub(super) struct PartitionBox {
 }
 
 /// Whether a label of this many characters fits a box of this width.
-pub(super) fn label_fits(columns: usize, width: f64) -> bool {
+fn label_fits(columns: usize, width: f64) -> bool {
     Font::STRONG.width(columns) + TEXT_PADDING <= width
 }
 
@@ -52,10 +52,21 @@ pub(super) fn highlighted_keys<'a>(report: &'a Report, states: &States) -> Vec<&
 }
 
 impl PartitionBox {
-    /// Draws the box, with its label if that fits, and makes it selectable.
-    pub fn draw(&self, pen: &mut Pen, label: &str, highlighted_keys: &[&KeyRow], states: &States) {
-        let (theme, rect) = (pen.theme, Rect::centered(self.center, self.width, self.height));
-        let pick = self.side.pick_range(*self.partitions.start(), *self.partitions.end());
+    fn rect(&self) -> Rect {
+        Rect::centered(self.center, self.width, self.height)
+    }
+
+    fn pick(&self) -> Pick {
+        self.side.pick_range(*self.partitions.start(), *self.partitions.end())
+    }
+
+    pub fn make_selectable(&self, pen: &mut Pen) {
+        pen.hits.add_rect(self.pick(), self.rect(), Layer::Front, self.row as u32);
+    }
+
+    /// Outlines the box if it is selected or focused, or has a highlighted key.
+    pub fn draw_state(&self, pen: &mut Pen, highlighted_keys: &[&KeyRow], states: &States) {
+        let (theme, rect, pick) = (pen.theme, self.rect(), self.pick());
         let mut highlighted = highlighted_keys.iter().filter_map(|key| self.side.select(key.a, key.b));
         if states.is_selected(&pick) || highlighted.any(|partition| self.partitions.contains(&partition)) {
             pen.outline(rect.outset(HIGHLIGHT_OUTSET), HIGHLIGHT_STROKE, theme.ink);
@@ -63,6 +74,12 @@ impl PartitionBox {
         if states.is_focused(&pick) {
             pen.focus_ring(rect.outset(HIGHLIGHT_OUTSET));
         }
+    }
+
+    /// Draws a selectable box on a rail, with its label if that fits: filled for topic A, and outlined for topic B.
+    pub fn draw(&self, pen: &mut Pen, label: &str, highlighted_keys: &[&KeyRow], states: &States) {
+        let (theme, rect) = (pen.theme, self.rect());
+        self.draw_state(pen, highlighted_keys, states);
         pen.fill_rect(rect, theme.ink);
         if self.side == Side::B {
             let is_tight = (MIN_HEIGHT_FOR_TEXT..MIN_HEIGHT_FOR_TEXT_AND_BORDER).contains(&rect.height);
@@ -71,6 +88,6 @@ impl PartitionBox {
         if label_fits(label.len(), rect.width) && rect.height >= MIN_HEIGHT_FOR_TEXT {
             pen.text_centered(self.center, Font::STRONG, self.side.select(theme.surface, theme.ink), label);
         }
-        pen.hits.add_rect(pick, rect, Layer::Front, self.row as u32);
+        self.make_selectable(pen);
     }
 }

@@ -1,13 +1,13 @@
 //! The Consumers chart for two joined topics with few partitions: a horizontal *lane* per consumer, and a vertical *rail* per topic.
 //!
-//! Each partition is a box on its topic's rail, in its consumer's lane. A line connects the two partitions with the same number: solid
-//! and horizontal if one consumer has both, and a dashed curve otherwise. Lengths are in CSS pixels.
+//! Each partition is a box on its topic's rail, in its consumer's lane. A line connects the two partitions with the same number or, if
+//! keys do not match, those of a key: solid if one consumer has both, and dashed otherwise. Lengths are in CSS pixels.
 
 use alloc::{string::ToString, vec::Vec};
 
 use super::{
     boxes::{CO_LOCATED_STROKE, PartitionBox, SPLIT_STROKE, highlighted_keys},
-    table::{MARGIN_TOP, consumer_label},
+    table::{MARGIN_TOP, consumer_label, draw_idle_mark, idle_mark_width},
 };
 use crate::{
     chart::{
@@ -20,11 +20,14 @@ use crate::{
         state::States,
     },
     report::{MemberRow, Pick, Report},
-    text::labels::fill,
+    text::{labels::fill, shorten::cut},
 };
 
 /// With more partitions, the lines are too tangled to follow.
 const MAX_PARTITIONS: u32 = 12;
+/// More lines than this are drawn thinner.
+const MAX_FULL_WIDTH_LINES: usize = 24;
+const THIN_LINE_SCALE: f64 = 2.0 / 3.0;
 
 const MARGIN_BOTTOM: f64 = 4.0;
 const HEADING_Y: f64 = 12.0;
@@ -146,8 +149,8 @@ impl<'a> Rails<'a> {
 
     pub fn draw(&self, pen: &mut Pen, report: &Report, states: &States) {
         self.draw_lanes(pen, states);
-        self.draw_rails(pen);
-        self.draw_connections(pen);
+        self.draw_rails(pen, report);
+        self.draw_connections(pen, report);
         let highlighted = highlighted_keys(report, states);
         for side in Side::BOTH {
             for partition in 0..MAX_PARTITIONS {
@@ -171,21 +174,23 @@ impl<'a> Rails<'a> {
         for (row, lane) in (0..).zip(&self.lanes) {
             let pick = Pick::Member { member: lane.consumer.member };
             let rect = Rect::new(0.0, lane.top, pen.look.width, lane.height);
-            let (outer, inner) =
-                if states.is_selected(&pick) { (theme.line, theme.sunken) } else { (theme.sunken, theme.chrome) };
+            let is_idle = lane.consumer.partitions == 0;
+            let (outer, inner) = if states.is_selected(&pick) {
+                (theme.line, theme.sunken)
+            } else if is_idle {
+                (theme.off_tint, theme.off_tint)
+            } else {
+                (theme.sunken, theme.chrome)
+            };
             pen.fill_rect(rect, outer);
             pen.fill_rect(Rect { x: left, width: right - left, ..rect }, inner);
             pen.fill_rect(Rect { height: LANE_RULE, ..rect }, theme.line2);
             let with_noun = !pen.is_narrow();
             let name = consumer_label(labels, lane.consumer.member, with_noun);
-            let is_idle = lane.partitions.iter().all(Vec::is_empty);
-            pen.text_left(
-                (NAME_PADDING, rect.center_y()),
-                Font::STRONG,
-                if is_idle { theme.ink3 } else { theme.ink },
-                &name,
-            );
-            if let Some(share) = lane.consumer.share {
+            pen.text_left((NAME_PADDING, rect.center_y()), Font::STRONG, theme.ink, &name);
+            if is_idle {
+                draw_idle_mark(pen, (f64::midpoint(left, right - idle_mark_width(labels)), rect.center_y()));
+            } else if let Some(share) = lane.consumer.share {
                 pen.text_right((share_x, rect.center_y()), Font::LABEL, theme.ink2, &number::percent(share, labels));
             }
             if states.is_focused(&pick) {
@@ -195,28 +200,36 @@ impl<'a> Rails<'a> {
         }
     }
 
-    fn draw_rails(&self, pen: &mut Pen) {
+    /// Draws each rail under its topic's name, which extends towards the other rail.
+    fn draw_rails(&self, pen: &mut Pen, report: &Report) {
+        let (ink, [left, right]) = (pen.theme.ink, self.rail_x);
         let height = self.lanes.iter().map(|lane| lane.height).sum();
-        for side in Side::BOTH {
-            pen.rect(self.rail_x[side] - RAIL_STROKE / 2.0, MARGIN_TOP, RAIL_STROKE, height, pen.theme.ink);
-            pen.text_centered((self.rail_x[side], HEADING_Y), Font::STRONG, pen.theme.ink, side.letter());
+        for x in self.rail_x {
+            pen.rect(x - RAIL_STROKE / 2.0, MARGIN_TOP, RAIL_STROKE, height, ink);
         }
+        let columns = Font::STRONG.columns_in((right - left + BOX_WIDTH - NAME_PADDING) / 2.0).max(1);
+        pen.text_left((left - BOX_WIDTH / 2.0, HEADING_Y), Font::STRONG, ink, &cut(&report.settings.a.name, columns));
+        pen.text_right((right + BOX_WIDTH / 2.0, HEADING_Y), Font::STRONG, ink, &cut(&report.settings.b.name, columns));
     }
 
-    fn draw_connections(&self, pen: &mut Pen) {
-        for partition in 0..MAX_PARTITIONS {
-            let [Some(a), Some(b)] = Side::BOTH.map(|side| self.partition_box(side, partition)) else { continue };
+    fn draw_connections(&self, pen: &mut Pen, report: &Report) {
+        let pairs: Vec<_> = if report.consumers.charted.connects_keys {
+            report.alignment.cells.iter().map(|cell| [cell.a, cell.b]).collect()
+        } else {
+            (0..MAX_PARTITIONS).map(|partition| [partition; 2]).collect()
+        };
+        let scale = if pairs.len() > MAX_FULL_WIDTH_LINES { THIN_LINE_SCALE } else { 1.0 };
+        for pair in pairs {
+            let [Some(a), Some(b)] = Side::BOTH.map(|side| self.partition_box(side, pair[side])) else { continue };
             let (from, to) = (a.center, b.center);
-            if a.row == b.row {
-                pen.hline(from.0, to.0, from.1, CO_LOCATED_STROKE, pen.theme.on);
+            let bend = curve((self.inner_edge(Side::A), from.1), (self.inner_edge(Side::B), to.1));
+            let points = [&[from][..], &bend, &[to]].concat();
+            if a.row != b.row {
+                pen.dashed_path(&points, SPLIT_STROKE * scale, pen.theme.off, SHORT_MISMATCH_DASH);
+            } else if a.partitions == b.partitions {
+                pen.hline(from.0, to.0, from.1, CO_LOCATED_STROKE * scale, pen.theme.on);
             } else {
-                let bend = curve((self.inner_edge(Side::A), from.1), (self.inner_edge(Side::B), to.1));
-                pen.dashed_path(
-                    &[&[from][..], &bend, &[to]].concat(),
-                    SPLIT_STROKE,
-                    pen.theme.off,
-                    SHORT_MISMATCH_DASH,
-                );
+                pen.path(points, CO_LOCATED_STROKE * scale, pen.theme.on);
             }
         }
     }

@@ -1,4 +1,4 @@
-//! The frame of the Consumers chart: a row per consumer, with its name on the left and a bar for its share of the traffic on the right.
+//! The frame of the Consumers chart: a row per consumer, with its name on the left and its traffic or partition total on the right.
 //! The space between them is for its partitions. Lengths are in CSS pixels.
 
 use alloc::{
@@ -8,7 +8,7 @@ use alloc::{
 
 use crate::{
     chart::{
-        geometry::{Rect, clamp},
+        geometry::{Point, Rect, clamp},
         hit::Layer,
         number,
         pen::{MEAN_DASH, Pen},
@@ -16,7 +16,7 @@ use crate::{
         state::States,
     },
     report::{MemberRow, Pick, Report},
-    text::Labels,
+    text::{Labels, labels::fill},
 };
 
 pub(super) const MARGIN_TOP: f64 = 24.0;
@@ -28,26 +28,39 @@ const MAX_ROW_HEIGHT: f64 = 172.0;
 
 // The width of the first column, with names such as `consumer 3` or with only numbers.
 const NAME_COLUMN_WIDTH: f64 = 104.0;
-const NUMBER_COLUMN_WIDTH: f64 = 64.0;
-const NAME_PADDING: f64 = 4.0;
-/// With more partitions than this, or narrower columns, partitions are only counted.
-const MAX_COLUMNS: u32 = 32;
-const MIN_COLUMN_WIDTH: f64 = 14.0;
+const NUMBER_COLUMN_WIDTH: f64 = 36.0;
+const PADDING: f64 = 6.0;
+const ROW_GAP: f64 = 2.0;
+/// The part of the chart's width that counts a join's connections.
+const CONNECTIONS_FRACTION: f64 = 0.26;
+const IDLE_ICON_SIZE: f64 = 10.0;
 
 const LOAD_COLUMN_WIDTH: f64 = 150.0;
-const NARROW_LOAD_COLUMN_WIDTH: f64 = 88.0;
+/// The last column, if it has a number and no bar.
+const TOTAL_COLUMN_WIDTH: f64 = 66.0;
 const LOAD_PADDING: f64 = 12.0;
 /// Reserved for the percentage after a bar.
 const LOAD_LABEL_WIDTH: f64 = 48.0;
-pub(super) const BAR_HEIGHT: f64 = 6.0;
+const BAR_HEIGHT: f64 = 6.0;
 const MIN_BAR_WIDTH: f64 = 2.0;
 const MEAN_STROKE: f64 = 1.5;
-/// From the last row to the middle of the mean's label.
-const MEAN_LABEL_OFFSET: f64 = 11.0;
+/// From the last row to the middle of the labels below it.
+const FOOTER_OFFSET: f64 = 11.0;
 
 /// A consumer's label: `consumer 3`, or `3` without the noun.
 pub(in crate::chart) fn consumer_label(labels: &Labels, number: u32, with_noun: bool) -> String {
     if with_noun { format!("{} {number}", labels.member()) } else { number.to_string() }
+}
+
+/// The width of [`draw_idle_mark`].
+pub(super) fn idle_mark_width(labels: &Labels) -> f64 {
+    IDLE_ICON_SIZE + PADDING + Font::STRONG.text_width(labels.idle())
+}
+
+/// A warning sign and `idle`, from a position rightwards.
+pub(super) fn draw_idle_mark(pen: &mut Pen, (x, y): Point) {
+    pen.triangle((x + IDLE_ICON_SIZE / 2.0, y + IDLE_ICON_SIZE / 2.0), IDLE_ICON_SIZE, pen.theme.off);
+    pen.text_left((x + IDLE_ICON_SIZE + PADDING, y), Font::STRONG, pen.theme.off, pen.look.labels.idle());
 }
 
 pub(super) struct Table<'a> {
@@ -57,32 +70,47 @@ pub(super) struct Table<'a> {
     pub left: f64,
     /// Its right edge.
     pub right: f64,
-    /// One per partition number: the larger partition count.
-    pub columns: u32,
-    pub column_width: f64,
-    /// The number of topics that the group subscribes to.
-    pub topics: u32,
+    /// The left edge of the last column.
+    pub totals_left: f64,
+    /// The idle consumers that are not in `rows`. They share a last row.
+    unlisted_idle: u32,
+    is_share_group: bool,
 }
 
 impl<'a> Table<'a> {
     pub fn new(pen: &Pen, report: &'a Report) -> Self {
-        let (rows, settings) = (report.consumers.charted_rows(), &report.settings);
+        let (group, is_share_group) = (&report.consumers, report.settings.is_share_group());
+        let rows = group.charted_rows();
+        let unlisted_idle = group.idle.saturating_sub(rows.iter().filter(|row| row.partitions == 0).count() as u32);
+        let row_count = rows.len().max(1) + usize::from(unlisted_idle > 0);
         let available_height = pen.look.height - MARGIN_TOP - MARGIN_BOTTOM;
-        let row_height = clamp((available_height / rows.len().max(1) as f64).floor(), MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
-        let load_width = if pen.is_narrow() { NARROW_LOAD_COLUMN_WIDTH } else { LOAD_COLUMN_WIDTH };
-        // A share group, or one without keys, has no load per consumer, and so no column for it.
-        let right = if report.consumers.busiest_share.is_none() { pen.look.width } else { pen.look.width - load_width };
-        let columns = settings.a.partitions.max(settings.b.partitions);
-        let min_grid_width = if columns <= MAX_COLUMNS { f64::from(columns) * MIN_COLUMN_WIDTH } else { 0.0 };
-        let names_fit = !pen.is_narrow() && NAME_COLUMN_WIDTH + min_grid_width <= right;
-        let left = if names_fit { NAME_COLUMN_WIDTH } else { NUMBER_COLUMN_WIDTH };
-        let column_width = (right - left) / f64::from(columns);
-        Self { rows, row_height, left, right, columns, column_width, topics: settings.topics }
+        let row_height = clamp((available_height / row_count as f64).floor(), MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
+        let totals_width = if is_share_group {
+            0.0
+        } else if group.busiest_share.is_some() && !pen.is_narrow() {
+            LOAD_COLUMN_WIDTH
+        } else if group.idle > 0 {
+            TOTAL_COLUMN_WIDTH.max(idle_mark_width(&pen.look.labels) + PADDING)
+        } else {
+            TOTAL_COLUMN_WIDTH
+        };
+        let totals_left = pen.look.width - totals_width;
+        let has_connections = group.charted.connections.iter().flatten().any(|count| *count > 0);
+        let right = totals_left - if has_connections { pen.look.width * CONNECTIONS_FRACTION } else { 0.0 };
+        let left = if pen.is_narrow() { NUMBER_COLUMN_WIDTH } else { NAME_COLUMN_WIDTH };
+        Self { rows, row_height, left, right, totals_left, unlisted_idle, is_share_group }
     }
 
-    /// Whether each partition number gets a column.
-    pub fn has_columns(&self) -> bool {
-        self.topics <= 2 && self.columns <= MAX_COLUMNS && self.column_width >= MIN_COLUMN_WIDTH
+    fn row_count(&self) -> usize {
+        self.rows.len() + usize::from(self.unlisted_idle > 0)
+    }
+
+    fn is_idle(&self, row: usize) -> bool {
+        !self.is_share_group && self.rows.get(row).is_none_or(|row| row.partitions == 0)
+    }
+
+    pub fn idle_rows(&self) -> impl Iterator<Item = usize> {
+        (0..self.row_count()).filter(|row| self.is_idle(*row))
     }
 
     fn top(&self, row: usize) -> f64 {
@@ -90,73 +118,89 @@ impl<'a> Table<'a> {
     }
 
     pub fn center_y(&self, row: usize) -> f64 {
-        self.top(row) + self.row_height / 2.0
+        (self.top(row) + f64::midpoint(ROW_GAP, self.row_height)).floor()
     }
 
     pub fn bottom(&self) -> f64 {
-        self.top(self.rows.len())
+        self.top(self.row_count())
     }
 
-    /// The top of a bar that is centred in a row.
-    pub fn bar_y(&self, row: usize) -> f64 {
-        (self.center_y(row) - BAR_HEIGHT / 2.0).round()
-    }
-
-    /// Draws the consumers' names and the rules between them, and makes the rows selectable.
+    /// Draws each consumer's background and name, marks the idle ones, and makes the rows selectable.
     pub fn draw_rows(&self, pen: &mut Pen, states: &States) {
         let (theme, width, labels) = (pen.theme, pen.look.width, &pen.look.labels);
-        let has_names = self.left >= NAME_COLUMN_WIDTH;
-        if !has_names {
-            pen.text_left((0.0, HEADING_Y), Font::LABEL, theme.ink3, labels.member());
+        // The first column is too narrow for a heading.
+        if pen.is_narrow() {
+            pen.text_left((0.0, self.bottom() + FOOTER_OFFSET), Font::LABEL, theme.ink3, labels.member());
         }
-        pen.rect(0.0, MARGIN_TOP, width, 1.0, theme.line);
-        for (index, row) in self.rows.iter().enumerate() {
-            let pick = Pick::Member { member: row.member };
-            let rect = Rect::new(0.0, self.top(index), width, self.row_height);
-            if states.is_selected(&pick) {
-                pen.fill_rect(rect, theme.sunken);
+        for index in 0..self.row_count() {
+            let (y, is_idle) = (self.center_y(index), self.is_idle(index));
+            let rect = Rect::new(0.0, self.top(index) + ROW_GAP, width, self.row_height - ROW_GAP);
+            pen.fill_rect(rect, if is_idle { theme.off_tint } else { theme.chrome });
+            let name = if let Some(row) = self.rows.get(index) {
+                let pick = Pick::Member { member: row.member };
+                if states.is_selected(&pick) {
+                    pen.fill_rect(rect, theme.sunken);
+                }
+                if states.is_focused(&pick) {
+                    pen.focus_ring(rect);
+                }
+                pen.hits.add_rect(pick, rect, Layer::Back, index as u32);
+                consumer_label(labels, row.member, !pen.is_narrow())
+            } else {
+                fill(labels.more(), &self.unlisted_idle.to_string())
+            };
+            pen.text_left((PADDING, y), Font::STRONG, theme.ink, &name);
+            if is_idle {
+                draw_idle_mark(pen, (width - PADDING - idle_mark_width(labels), y));
             }
-            pen.rect(0.0, rect.bottom(), width, 1.0, theme.line);
-            if states.is_focused(&pick) {
-                pen.focus_ring(rect);
-            }
-            pen.text_left(
-                (NAME_PADDING, rect.center_y()),
-                Font::STRONG,
-                theme.ink,
-                &consumer_label(labels, row.member, has_names),
-            );
-            pen.hits.add_rect(pick, rect, Layer::Back, index as u32);
+        }
+    }
+
+    /// Writes each consumer's share of the traffic or, if that is unknown, its number of partitions. A share group has neither.
+    pub fn draw_totals(&self, pen: &mut Pen, report: &Report) {
+        if self.is_share_group {
+            return;
+        }
+        let (theme, right, labels) = (pen.theme, pen.look.width - PADDING, &pen.look.labels);
+        let busiest = report.consumers.busiest_share;
+        let heading = if busiest.is_some() { labels.traffic() } else { labels.partitions() };
+        pen.text_right((right, HEADING_Y), Font::LABEL, theme.ink3, heading);
+        for (index, row) in self.rows.iter().enumerate().filter(|(index, _)| !self.is_idle(*index)) {
+            let text =
+                row.share.map_or_else(|| number::count(row.partitions, labels), |share| number::percent(share, labels));
+            pen.text_right((right, self.center_y(index)), Font::STRONG, theme.ink, &text);
+        }
+        if let Some(busiest) = busiest
+            && !pen.is_narrow()
+        {
+            self.draw_bars(pen, busiest, report.consumers.fair_share);
         }
     }
 
     /// Draws each consumer's share of the traffic, scaled to the busiest, and a dotted line at the mean.
-    pub fn draw_loads(&self, pen: &mut Pen, report: &Report) {
-        let (theme, width, labels) = (pen.theme, pen.look.width, &pen.look.labels);
-        let left = self.right + LOAD_PADDING;
-        let Some(busiest) = report.consumers.busiest_share else { return };
-        pen.text_left((left, HEADING_Y), Font::LABEL, theme.ink3, labels.traffic());
-        let length = |share: f64| ((width - left - LOAD_LABEL_WIDTH) * share / busiest).round();
+    fn draw_bars(&self, pen: &mut Pen, busiest: f64, mean: f64) {
+        let left = self.totals_left + LOAD_PADDING;
+        let length = |share: f64| ((LOAD_COLUMN_WIDTH - LOAD_PADDING - LOAD_LABEL_WIDTH) * share / busiest).round();
         for (index, row) in self.rows.iter().enumerate() {
-            let share = row.share.unwrap_or(0.0);
-            if share > 0.0 {
-                pen.rect(left, self.bar_y(index), length(share).max(MIN_BAR_WIDTH), BAR_HEIGHT, theme.edge);
+            if let Some(share) = row.share.filter(|share| *share > 0.0) {
+                let top = self.center_y(index) - BAR_HEIGHT / 2.0;
+                pen.rect(left, top, length(share).max(MIN_BAR_WIDTH), BAR_HEIGHT, pen.theme.edge);
             }
-            pen.text_right((width, self.center_y(index)), Font::LABEL, theme.ink, &number::percent(share, labels));
         }
-        let mean = report.consumers.fair_share;
         self.draw_mean(pen, mean, left + length(mean));
     }
 
     fn draw_mean(&self, pen: &mut Pen, mean: f64, x: f64) {
         let mut y = MARGIN_TOP;
         while y < self.bottom() {
-            pen.rect(x, y, MEAN_STROKE, MEAN_DASH.length, pen.theme.ink);
+            if !self.is_idle(((y - MARGIN_TOP) / self.row_height) as usize) {
+                pen.rect(x, y, MEAN_STROKE, MEAN_DASH.length, pen.theme.ink);
+            }
             y += MEAN_DASH.length + MEAN_DASH.gap;
         }
         // `mean 25%`.
         let text = format!("{} {}", pen.look.labels.fair(), number::percent(mean, &pen.look.labels));
         let label_x = clamp(x, self.left, pen.look.width - Font::LABEL.text_width(&text) / 2.0);
-        pen.text_centered((label_x, self.bottom() + MEAN_LABEL_OFFSET), Font::LABEL, pen.theme.ink3, &text);
+        pen.text_centered((label_x, self.bottom() + FOOTER_OFFSET), Font::LABEL, pen.theme.ink3, &text);
     }
 }

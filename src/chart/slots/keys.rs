@@ -33,14 +33,13 @@ const RING_STROKE: f64 = 1.75;
 const RING_HALO_RADIUS: f64 = 7.0;
 const SQUARE_SIZE: f64 = 10.0;
 const SQUARE_BORDER: f64 = 1.5;
-const GHOST_SIZE: f64 = 12.0;
 const LINE_STROKE: f64 = 1.5;
 const HIGHLIGHTED_LINE_STROKE: f64 = 2.5;
 /// From the centre of a square to the end of the dashed line.
 const LINE_INSET: f64 = 8.0;
 
 /// The rows that fit below the summary rows, with their indices in the plot.
-fn key_rows(report: &Report) -> impl Iterator<Item = (usize, &RedisRow)> {
+pub(super) fn key_rows(report: &Report) -> impl Iterator<Item = (usize, &RedisRow)> {
     (report.summary_rows()..MAX_DRAWN).zip(&report.redis.rows)
 }
 
@@ -94,7 +93,6 @@ fn draw_icon(pen: &mut Pen, rect: Rect, row: &RedisRow, state: State) {
 
 pub(super) fn draw_markers(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     for (index, row) in key_rows(report) {
-        draw_ghosts(pen, plot, plot.row(index).center_y(), report, row);
         draw_slots(pen, plot, marker_y(plot.row(index)), row, states.key(row.id));
     }
 }
@@ -154,23 +152,4 @@ fn draw_squares(pen: &mut Pen, plot: &Plot, y: f64, slots: &[u16], color: Rgb, b
             pen.fill_rect(square.inset(2.0 * SQUARE_BORDER), color);
         }
     }
-}
-
-/// Outlines the slot that each key had in the previous report, if it differs.
-fn draw_ghosts(pen: &mut Pen, plot: &Plot, y: f64, report: &Report, row: &RedisRow) {
-    let Some(old_row) = pen.look.before.as_ref().and_then(|before| find_row(report, row, &before.report)) else {
-        return;
-    };
-    for (key, old) in row.keys.iter().zip(&old_row.keys) {
-        if key.slot != old.slot && plot.is_visible(old.slot) {
-            pen.dashed_outline(Rect::centered((plot.x(old.slot), y), GHOST_SIZE, GHOST_SIZE), pen.theme.ink2);
-        }
-    }
-}
-
-/// Finds a row in the previous report by its key's `name`. Ids differ between reports, and labels are not unique.
-fn find_row<'a>(report: &Report, row: &RedisRow, previous: &'a Report) -> Option<&'a RedisRow> {
-    let name = &report.keys.rows.iter().find(|key| key.id == row.id)?.name;
-    let old_key = previous.keys.rows.iter().find(|key| key.name == *name)?;
-    previous.redis.rows.iter().find(|row| row.id == old_key.id)
 }

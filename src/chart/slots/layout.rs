@@ -28,6 +28,9 @@ const SLOT_NUMBER_MARGIN_RIGHT: f64 = 52.0;
 pub(super) const SLOT_NUMBER_PADDING: f64 = 2.0;
 const MIN_ROW_HEIGHT: f64 = 16.0;
 const MAX_ROW_HEIGHT: f64 = 56.0;
+const MAX_CALLOUTS: usize = 4;
+const MIN_CALLOUT_HEIGHT: f64 = 62.0;
+const MAX_CALLOUT_HEIGHT: f64 = 240.0;
 
 pub(super) struct Plot {
     pub left: f64,
@@ -37,6 +40,8 @@ pub(super) struct Plot {
     pub first_slot: u16,
     /// The last visible slot.
     pub last_slot: u16,
+    /// Whether the keys are written at their slots, so that the axis needs no margins.
+    pub has_callouts: bool,
     rows: usize,
     chart_width: f64,
 }
@@ -53,11 +58,17 @@ impl Plot {
         let left = label_width.min((chart_width * MAX_MARGIN_LEFT_FRACTION).floor()).max(min_left);
         let right = chart_width - if report.settings.literal_keys { SLOT_NUMBER_MARGIN_RIGHT } else { margin_right };
         let rows = report.redis.rows.len().min(MAX_DRAWN);
-        let row_height =
-            clamp(((pen.look.height - MARGIN_TOP) / rows.max(1) as f64).floor(), MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
+        let available = ((pen.look.height - MARGIN_TOP) / rows.max(1) as f64).floor();
+        let has_callouts =
+            report.settings.literal_keys && (1..=MAX_CALLOUTS).contains(&rows) && available >= MIN_CALLOUT_HEIGHT;
+        let (left, right, row_height) = if has_callouts {
+            (LABEL_X, chart_width - LABEL_X, available.min(MAX_CALLOUT_HEIGHT))
+        } else {
+            (left, right, clamp(available, MIN_ROW_HEIGHT, MAX_ROW_HEIGHT))
+        };
         // The range that the user has zoomed in on.
         let [first_slot, last_slot] = report.settings.slots;
-        Self { left, right, row_height, first_slot, last_slot, rows, chart_width }
+        Self { left, right, row_height, first_slot, last_slot, has_callouts, rows, chart_width }
     }
 
     /// The x coordinate of a slot. It is outside the plot if the slot is not visible.

@@ -25,12 +25,13 @@ const DEFAULT_KEY_PATTERNS: u32 = 2;
 
 /// The middle of the axis labels.
 const AXIS_Y: f64 = 8.0;
-const MIN_TICK_LABEL_GAP: f64 = 8.0;
+const MIN_TICK_LABEL_GAP: f64 = 16.0;
 /// From the boundary of a range to its label.
 const TICK_LABEL_OFFSET: f64 = 5.0;
 
 const BLOCK_TOP: f64 = 20.0;
 const BLOCK_HEIGHT: f64 = 24.0;
+pub(super) const BLOCK_BOTTOM: f64 = BLOCK_TOP + BLOCK_HEIGHT;
 const BLOCK_PADDING: f64 = 8.0;
 const MIN_WIDTH_FOR_BOUNDARY: f64 = 4.0;
 const MIN_WIDTH_FOR_NUMBER: f64 = 26.0;
@@ -40,7 +41,9 @@ const SHARE_WIDTH: f64 = 52.0;
 /// Labels both ends of the axis, and the first slot of each range unless it would overlap another label.
 pub(super) fn draw_axis(pen: &mut Pen, plot: &Plot, report: &Report) {
     let (color, labels) = (pen.theme.ink3, &pen.look.labels);
-    pen.text_left((LABEL_X, AXIS_Y), Font::LABEL, color, labels.slot());
+    if !plot.has_callouts {
+        pen.text_left((LABEL_X, AXIS_Y), Font::LABEL, color, labels.slot());
+    }
     draw_icon_heading(pen, report);
     let range_starts = report.redis.masters.iter().flat_map(|master| &master.ranges).map(|&[first, _]| first);
     let mut ticks = vec![plot.first_slot];
@@ -49,7 +52,7 @@ pub(super) fn draw_axis(pen: &mut Pen, plot: &Plot, report: &Report) {
     ticks.order_by(Ord::cmp);
     // The part of the axis that has no label yet. Its right end is reserved for the last slot.
     let mut free_from = plot.left;
-    let free_until = plot.right - Font::LABEL.width(SLOT_DIGITS) - MIN_TICK_LABEL_GAP;
+    let free_until = plot.right - Font::LABEL.width(SLOT_DIGITS);
     for slot in ticks {
         let (text, x) = (slot.to_string(), plot.x(slot));
         let end = x + (Font::LABEL.text_width(&text) + MIN_TICK_LABEL_GAP);
@@ -92,6 +95,7 @@ pub(super) fn draw_ranges(pen: &mut Pen, plot: &Plot, report: &Report, states: &
             if let Some(name_width) = full_name_width
                 && range == largest
                 && report.summary_rows() == 0
+                && !(report.settings.literal_keys && report.redis.input_keys() == 1)
             {
                 draw_load(pen, block, name_width, report, master);
             }
@@ -118,6 +122,9 @@ fn draw_block(pen: &mut Pen, plot: &Plot, master: &MasterRow, [first, last]: [u1
     };
     let block = Rect::new(x, BLOCK_TOP, width, BLOCK_HEIGHT);
     pen.fill_rect(block, color);
+    if plot.has_callouts && master.keys > 0 {
+        pen.rect(x, BLOCK_BOTTOM, width, plot.bottom() - BLOCK_BOTTOM, pen.theme.chrome);
+    }
     block
 }
 

@@ -36,6 +36,7 @@ mod notes;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
+    caveat: headline::caveat,
     checks,
     advice,
     charts: |voice| chart::describe(voice, &[ChartKind::Consumers]),
@@ -179,21 +180,20 @@ fn idle_advice_without_join(voice: &Voice) -> String {
 
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let Report { settings, consumers, .. } = voice.report;
-    let is_pair = settings.topics == 2;
-    let shows_join = is_pair && settings.is_joined() && !settings.is_share_group();
-    let charted_consumers = consumers.charted_consumers();
-    let topic_name = "legend.boxA"; // "{topic}", for either topic
-    let partition_of_topic = "legend.assigned";
-    let same_consumer = "legend.bothSides";
-    let different_consumers = "legend.partedSides";
-    let any_consumer_reads_any_partition = "legend.shared";
+    let charted = &consumers.charted;
+    let [has_co_located, has_split] = [0, 1].map(|kind| charted.connections.iter().any(|counts| counts[kind] > 0));
+    let (co_located, split) = if charted.connects_keys {
+        ("legend.keysTogether", "legend.keysSplit")
+    } else {
+        ("legend.bothSides", "legend.partedSides")
+    };
+    let charted_consumers = if consumers.busiest.is_some() { "legend.busiest" } else { "legend.firstConsumers" };
     Legend::new(voice)
-        .topic(Swatch::SquareA, if is_pair { topic_name } else { partition_of_topic }, &settings.a)
-        .topic_if(is_pair, Swatch::SquareB, topic_name, &settings.b)
-        .entry_if(shows_join, Swatch::SolidLine, same_consumer)
-        .entry_if(shows_join, Swatch::DashedLine, different_consumers)
-        .entry_if(settings.is_share_group(), Swatch::None, any_consumer_reads_any_partition)
-        .truncated("legend.busiest", charted_consumers, consumers.members) // "the {n} busiest of {m} consumers"
+        .entry(Swatch::SquareA, "legend.assigned")
+        .entry_if(has_co_located, Swatch::SolidLine, co_located)
+        .entry_if(has_split, Swatch::DashedLine, split)
+        .entry_if(settings.is_share_group(), Swatch::None, "legend.shared")
+        .truncated(charted_consumers, consumers.charted_consumers(), consumers.members)
         .finish()
 }
 
@@ -246,30 +246,44 @@ fn consumer_of(report: &Report, pick: &Pick) -> Option<u32> {
     consumer_by_partition.get(single_partition as usize).copied().flatten()
 }
 
-/// What a fix improves: with a join, the co-located keys; without one, the idle consumers or else the busiest consumer's share.
-///
-/// [`Preview::lead`] says "With this fix, METRIC would go from X to Y", and is `None` if Y is unknown. [`Preview::detail`] adds a sentence
-/// on a second metric.
+/// What a fix improves: with a join, co-location; without one, the idle consumers or else the busiest consumer's share.
 pub(super) fn preview(fix: &Preview) -> Option<Sentence> {
-    let (before, after) = (fix.voice.report, fix.after);
+    let (voice, before, group) = (fix.voice, fix.voice.report, &fix.after.consumers);
     let is_joined = before.settings.is_joined();
-    let busiest_share = fix.measure(Unit::Share, |report| report.consumers.busiest_share);
-    let idle = fix.measure(Unit::Number, |report| Some(report.consumers.idle.into()));
-    let has_fewer_idle = after.consumers.idle < before.consumers.idle;
-    if !is_joined && !has_fewer_idle {
-        let lead = fix.lead("preview.of.consumer", busiest_share)?;
-        return Some(Sentence::new(lead, fix.detail("preview.idle", idle)));
+    let load = fix.detail("preview.consumer", fix.measure(Unit::Share, |report| report.consumers.busiest_share));
+    let [fewest, most] = group.partitions_each;
+    let id = if fewest == most { "preview.group.equal" } else { "preview.group.unequal" };
+    let division = voice.plural_message(id, &values![n = most, m = fewest], most);
+    if !is_joined && group.idle >= before.consumers.idle {
+        return (!load.is_empty()).then(|| Sentence::new(load, division));
     }
-    let group_size_is_placeholder = before.is_unset(Setting::Consumers);
-    if group_size_is_placeholder {
+    if before.is_unset(Setting::Consumers) {
         return None;
     }
     let lead = if is_joined {
-        fix.lead("preview.of.together", co_located_keys_change(fix))?
+        co_location_preview(fix)
+    } else if group.idle == 0 {
+        voice.message("preview.group.noneIdle")
     } else {
-        fix.lead("preview.of.idle", idle)?
+        fix.detail("preview.idle", fix.measure(Unit::Number, |report| Some(report.consumers.idle.into())))
     };
-    Some(Sentence::new(lead, fix.detail("preview.consumer", busiest_share)))
+    (!lead.is_empty()).then(|| Sentence::new(lead, if load.is_empty() { division } else { load }))
+}
+
+/// How many keys or, without keys, partition numbers would be co-located; empty if that is unknown.
+fn co_location_preview(fix: &Preview) -> Text {
+    let (voice, Report { consumers: group, settings, .. }) = (fix.voice, fix.after);
+    let topics = values![a = voice.topic_name(&settings.a), b = voice.topic_name(&settings.b)];
+    if settings.is_share_group() {
+        Text::default()
+    } else if fix.after.has_only_settings() {
+        let is_split = group.co_located_partitions() < group.common_partitions();
+        voice.message_with(if is_split { "preview.group.stillSplit" } else { "preview.group.partitions" }, &topics)
+    } else if group.co_located_keys() > 0 && group.co_located_keys() == group.keys_with_consumers() {
+        voice.message_with("preview.group.allKeys", &topics)
+    } else {
+        fix.detail("preview.group.someKeys", co_located_keys_change(fix))
+    }
 }
 
 /// The share of co-located keys before and after a fix.

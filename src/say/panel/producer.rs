@@ -27,6 +27,7 @@ mod tables;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
+    caveat: headline::caveat,
     checks,
     fixes,
     advice,
@@ -185,7 +186,11 @@ fn preview(preview: &Preview) -> Option<Sentence> {
         before: matching_share(voice.report),
         after: preview.after.alignment.matching_key_share(),
     };
-    let lead = preview.lead("preview.of.matches", matching)?;
+    let lead = if matching.after? < 1.0 {
+        preview.detail("preview.producer.some", matching)
+    } else {
+        voice.message("preview.producer.all")
+    };
     let existing_records_stay = voice.message("preview.newRecords");
     Some(Sentence::new(lead, existing_records_stay))
 }

@@ -33,6 +33,7 @@ mod tables;
 /// The functions that produce this panel's text. [`PanelText`] says when each is called.
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
+    caveat: headline::caveat,
     checks: checks::all,
     advice,
     // This panel does not link to the problems that other panels found.
@@ -53,7 +54,7 @@ pub(super) const TEXT: PanelText = PanelText {
     notes: notes::all,
     subject: caption_subject,
     mark: tooltip,
-    preview,
+    preview: |fix| Some(preview(fix)),
     ..super::DEFAULT
 };
 
@@ -135,7 +136,7 @@ fn literal_keys_legend(voice: &Voice) -> Vec<LegendEntry> {
     // Only a full chart has summary rows, and they are a few of its rows, so this cannot underflow.
     let key_rows = chart_row_count(report) - report.summary_rows() as u32;
     Legend::new(voice)
-        .entry(Swatch::SquareA, "legend.slot") // "slot of the key"
+        .entry_if(key_rows > 0, Swatch::SquareA, "legend.slot") // "slot of the key"
         .entry_if(has_tag_rows, Swatch::None, "legend.tagSlot") // "● slot of a hash tag"
         .truncated("legend.heaviest", key_rows, voice.report.redis.input_keys()) // "the {n} heaviest of {m} …"
         .finish()
@@ -143,30 +144,43 @@ fn literal_keys_legend(voice: &Voice) -> Vec<LegendEntry> {
 
 /// The chart has one row per pair. Squares mark the slots of its keys without hash tags, and a ring their common slot with hash tags.
 fn patterns_legend(voice: &Voice) -> Vec<LegendEntry> {
-    let settings = &voice.report.settings;
+    let Report { settings, redis, .. } = voice.report;
     let charted_pairs = chart_row_count(voice.report);
-    let uses_hash_tags = settings.tags;
-    // With hash tags, the slots of the untagged keys are shown faded.
-    let [square_a, square_b, square_other] = if uses_hash_tags {
-        [Swatch::FaintSquareA, Swatch::FaintSquareB, Swatch::FaintSquareOther]
-    } else {
-        [Swatch::SquareA, Swatch::SquareB, Swatch::SquareOther]
+    // Whether a row's keys share a slot now, and whether they would with hash tags toggled.
+    let has_row = |now: bool, toggled: bool| {
+        let mut rows = redis.rows.iter().take(charted_pairs as usize);
+        rows.any(|row| row.together == now && row.other_slots.windows(2).all(|pair| pair[0] == pair[1]) == toggled)
     };
-    let (ring, ring_message) = if uses_hash_tags {
-        (Swatch::FilledRing, "legend.ringOn") // "same slot"
-    } else {
-        // The ring shows where the pair would go if the user enabled hash tags.
-        (Swatch::Ring, "legend.ringOff")
-    };
-    // "key for {topic}": despite its id, it suits both topics.
-    let key_for_topic = "legend.squareA";
-    Legend::new(voice)
-        .topic(square_a, key_for_topic, &settings.a)
-        .topic(square_b, key_for_topic, &settings.b)
-        .entry_if(!settings.more_patterns.is_empty(), square_other, "legend.squareMore") // "additional key"
-        .entry(Swatch::DashedLine, "legend.twoSlots") // "different slots"
-        .entry(ring, ring_message)
-        .truncated("legend.heaviest", charted_pairs, voice.report.redis.input_keys())
+    let has_split = has_row(false, false) || has_row(false, true);
+    let has_faint_squares = has_row(true, false);
+    let names =
+        |tags| [&settings.pattern_a, &settings.pattern_b].map(|pattern| voice.shorten(&display_pattern(pattern, tags)));
+    let mut legend = Legend::new(voice);
+    if has_faint_squares || has_row(true, true) {
+        let [a, b] = names(settings.tags);
+        legend = legend.push(Swatch::FilledRing, voice.message_with("legend.ringOn", &values![a = a, b = b]).plain());
+    }
+    for (is_drawn, tags, [first, second, other]) in [
+        (has_split, settings.tags, [Swatch::SquareA, Swatch::SquareB, Swatch::SquareOther]),
+        (has_faint_squares, !settings.tags, [Swatch::FaintSquareA, Swatch::FaintSquareB, Swatch::FaintSquareOther]),
+    ] {
+        if is_drawn {
+            let [a, b] = names(tags);
+            legend = legend.push(first, a).push(second, b).entry_if(
+                !settings.more_patterns.is_empty(),
+                other,
+                "legend.squareMore",
+            );
+        }
+    }
+    legend
+        .entry_if(has_split, Swatch::DashedLine, "legend.twoSlots") // "different slots"
+        .entry_if(
+            has_row(false, true),
+            Swatch::Ring,
+            if settings.tags { "legend.ringUntagged" } else { "legend.ringOff" },
+        )
+        .truncated("legend.heaviest", charted_pairs, redis.input_keys())
         .finish()
 }
 
@@ -198,27 +212,37 @@ fn tooltip(voice: &Voice, pick: &Pick) -> Option<Text> {
 }
 
 /// The headline that compares the reports before and after a fix.
-fn preview(preview: &Preview) -> Option<Sentence> {
+fn preview(preview: &Preview) -> Sentence {
     if preview.voice.report.redis.command.is_typed() { preview_commands(preview) } else { preview_keys(preview) }
 }
 
-/// How many commands are rejected, and the most slots that one command spans.
-fn preview_commands(preview: &Preview) -> Option<Sentence> {
-    let rejected = preview.measure(Unit::Number, |report| {
-        Some(report.redis.command.rows.iter().filter(|row| !row.is_accepted()).count() as f64)
-    });
-    let most_slots = preview.measure(Unit::Number, |report| {
-        let most_slots = report.redis.command.rows.iter().map(|row| row.slots.len()).max()?;
-        Some(most_slots as f64)
-    });
-    let lead = preview.lead("preview.of.rejected", rejected)?;
-    Some(Sentence::new(lead, preview.detail("preview.slots", most_slots)))
+/// Whether the commands would run, and which slot they would use.
+fn preview_commands(preview: &Preview) -> Sentence {
+    let (voice, commands) = (preview.voice, &preview.after.redis.command);
+    if let Some(row) = commands.first_rejected() {
+        let rejected = commands.rows.iter().filter(|row| !row.is_accepted()).count() as u32;
+        return Sentence::new(
+            voice.count_if_any("preview.redis.rejected", rejected),
+            headline::why_rejected(voice, row),
+        );
+    }
+    // A script can still fail on a key that it does not declare.
+    let id = if commands.rows.iter().any(|row| row.script) { "preview.redis.declared" } else { "preview.redis.runs" };
+    let rest = headline::shared_tag_in_commands(voice, &commands.rows)
+        .unwrap_or_else(|| voice.message("preview.redis.oneSlot"));
+    Sentence::new(voice.plural_message(id, &[], commands.rows.len() as u32), rest)
 }
 
-/// The share of pairs that are in one slot, and the busiest master's share of the traffic.
-fn preview_keys(preview: &Preview) -> Option<Sentence> {
-    let same_slot = preview.measure(Unit::Share, |report| Some(same_slot_share(&report.redis)));
+/// How many pairs would be in one slot, with their hash tag or, if a master would be overloaded, its share of the traffic.
+fn preview_keys(preview: &Preview) -> Sentence {
+    let (voice, redis) = (preview.voice, &preview.after.redis);
+    let lead = if redis.keys_in_one_slot() == redis.input_keys() {
+        voice.message("preview.redis.all")
+    } else {
+        preview
+            .detail("preview.redis.some", preview.measure(Unit::Share, |report| Some(same_slot_share(&report.redis))))
+    };
     let busiest = preview.measure(Unit::Share, |report| busiest_share(&report.redis));
-    let lead = preview.lead("preview.of.slot", same_slot)?;
-    Some(Sentence::new(lead, preview.detail("preview.master", busiest)))
+    let tag = headline::shared_tag_in_example(voice, redis).filter(|_| redis.overloaded_master().is_none());
+    Sentence::new(lead, tag.unwrap_or_else(|| preview.detail("preview.master", busiest)))
 }

@@ -326,3 +326,22 @@ proptest! {
         prop_assert_eq!(again.issues.len(), 0);
     }
 }
+
+#[test]
+fn the_chart_counts_keys_unless_they_all_match() {
+    let totals =
+        |group: &ConsumersReport| [0, 1].map(|kind| group.charted.connections.iter().map(|row| row[kind]).sum::<u64>());
+    let group = read("v1:a=12&b=12&b.client=librdkafka&members=4", Some(&users(40))).consumers;
+    assert!(group.charted.connects_keys);
+    assert_eq!(totals(&group), [group.keys_together, 40 - group.keys_together].map(u64::from));
+    let group = consumers("v1:b=6&members=4&assignor=roundrobin");
+    assert!(!group.charted.connects_keys);
+    assert_eq!(totals(&group), [0, 6]);
+}
+
+#[test]
+fn the_chart_has_the_topics_in_the_order_entered() {
+    let group = consumers("v1:a=1&a.name=z&b=2&b.name=y&t3=3&t3.name=x&join=none&members=6&assignor=roundrobin");
+    let owners: Vec<_> = group.charted.topics.into_iter().map(|topic| topic.owners).collect();
+    assert_eq!(owners, [vec![Some(5)], vec![Some(3), Some(4)], vec![Some(0), Some(1), Some(2)]]);
+}

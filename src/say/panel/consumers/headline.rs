@@ -19,13 +19,17 @@ mod balance;
 mod without_keys;
 
 /// The answer and its explanation, with the editable group size and partition counts. If the user pinned (selected) a key, its partitions
-/// and consumers replace the explanation.
+/// and consumers replace the explanation, as does the result of a rebalance.
 pub(super) fn sentence(voice: &Voice) -> Sentence {
     let report = voice.report;
     let answer = answer(report);
     let mut sentence = about_topics_a_and_b(voice, answer);
     if report.has_three_or_more_topics() && !report.settings.is_share_group() && !report.has_only_settings() {
         sentence = all_topics::sentence(voice, answer, sentence);
+    }
+    if has_rebalanced(voice) && !report.settings.is_share_group() {
+        let moved = report.consumers.moved;
+        sentence.rest = voice.plural_message("say.consumers.moved", &values![n = moved], moved);
     }
     let sentence = headline::with_pin(voice, sentence, |pinned| Some(partitions_and_consumers_of(voice, pinned)));
     let editable_settings = fields::group_and_counts(voice);
@@ -40,21 +44,20 @@ fn partitions_and_consumers_of(voice: &Voice, key: &KeyRow) -> Text {
 /// The headline about the first two topics, or about the only one.
 fn about_topics_a_and_b(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
     let Report { keys, settings, .. } = voice.report;
-    let Sentence { lead, rest, .. } = match answer {
-        ConsumersAnswer::NoKeys => return headline::no_keys(voice),
+    match answer {
+        ConsumersAnswer::NoKeys => headline::no_keys(voice),
         // `Unassigned` means that no key has a known consumer in both topics, for lack of keys or of fixed partitions.
-        ConsumersAnswer::Unassigned(_) if keys.distinct == 0 => return headline::no_keys(voice),
-        ConsumersAnswer::Unassigned(_) => return headline::no_fixed_partition(voice),
+        ConsumersAnswer::Unassigned(_) if keys.distinct == 0 => headline::no_keys(voice),
+        ConsumersAnswer::Unassigned(_) => headline::no_fixed_partition(voice),
         ConsumersAnswer::ShareGroup => share_group(voice),
         ConsumersAnswer::ShareGroupBreaksJoin => share_group_breaks_join(voice),
         ConsumersAnswer::SingleKey => consumer_of_only_key(voice),
-        ConsumersAnswer::IdleConsumers if voice.report.has_only_settings() => without_keys::sentence(voice, answer),
+        ConsumersAnswer::IdleConsumers => balance::idle(voice),
         ConsumersAnswer::CountsDiffer
         | ConsumersAnswer::PartitionsSplit
         | ConsumersAnswer::EqualPartitions
         | ConsumersAnswer::UnequalPartitions => without_keys::sentence(voice, answer),
-        ConsumersAnswer::IdleConsumers
-        | ConsumersAnswer::HotConsumer
+        ConsumersAnswer::HotConsumer
         | ConsumersAnswer::Balanced
         | ConsumersAnswer::KeysSplit
         | ConsumersAnswer::TopicsDiffer
@@ -65,14 +68,43 @@ fn about_topics_a_and_b(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
                 balance::sentence(voice, answer)
             }
         }
-    };
-    // Ends with the records that the answer does not cover, such as those with a null key.
-    Sentence::new(lead, headline::with_exclusions(voice, rest))
+    }
+}
+
+/// What the answer leaves out, such as records with a null key, and what it assumes about the order of the topics.
+pub(super) fn caveat(voice: &Voice) -> Text {
+    let answer = answer(voice.report);
+    if matches!(answer, ConsumersAnswer::NoKeys | ConsumersAnswer::Unassigned(_)) {
+        return Text::default();
+    }
+    let idle = if answer == ConsumersAnswer::IdleConsumers { Text::default() } else { idle_consumers(voice) };
+    let order =
+        if voice.report.settings.is_joined() { co_location_caveat(voice) } else { random_topic_order_caveat(voice) };
+    headline::with_exclusions(voice, Text::join([idle, order]))
+}
+
+/// The assignor as the subject of a sentence: a class name such as `RangeAssignor`, or else "The range assignor".
+fn assignor_subject(voice: &Voice) -> Text {
+    let id = voice.report.settings.assignor;
+    let name = names::users(id).first().map_or(id, |library| library.name);
+    if name.starts_with(char::is_uppercase) {
+        name.into()
+    } else {
+        voice.message_with("say.consumers.assignor", &values![name = name])
+    }
+}
+
+/// How many partition numbers have different consumers in topics A and B.
+fn split_numbers(voice: &Voice) -> Text {
+    let group = &voice.report.consumers;
+    let common = group.common_partitions();
+    let values = values![assignor = assignor_subject(voice), n = common - group.co_located_partitions(), m = common];
+    voice.plural_message("say.consumers.splitNumbers", &values, common)
 }
 
 fn share_group(voice: &Voice) -> Sentence {
     let group_size = voice.report.consumers.members;
-    // "All {m} consumers receive records, whatever the partition count."
+    // "Every consumer receives records, whatever the partition count."
     let lead = voice.plural_message("say.shared.all", &values![m = group_size], group_size);
     let key_ordering_is_lost = voice.message("say.shared.order");
     Sentence::new(lead, key_ordering_is_lost)
@@ -88,29 +120,14 @@ fn consumer_of_only_key(voice: &Voice) -> Sentence {
     let consumer = voice.report.consumers.busiest.unwrap_or(0);
     let values = values![n = consumer.to_string(), key = voice.words.short_key(headline::only_key(voice))];
     // "Consumer {n} reads {key}."
-    Sentence::new(voice.message_with("own.reader", &values), moved_partitions(voice))
+    Sentence::new(voice.message_with("own.reader", &values), Text::default())
 }
 
 /// With a join: how many keys are co-located, and why.
 fn co_location(voice: &Voice) -> Sentence {
-    let (lead, idle_remark) = if idle_consumers_are_only_problem(voice.report) {
-        (idle_consumers(voice), Text::default())
-    } else if voice.report.keys.has_only_record_counts() {
-        (co_located_records(voice), idle_consumers(voice))
-    } else {
-        (co_located_keys(voice), idle_consumers(voice))
-    };
-    let rest =
-        [co_location_cause(voice), idle_remark, moved_partitions(voice), co_location_caveat(voice), hot_key(voice)];
-    Sentence::new(lead, Text::join(rest))
-}
-
-/// Whether the keys are known and all co-located, but some consumers are idle.
-fn idle_consumers_are_only_problem(report: &Report) -> bool {
-    let group = &report.consumers;
-    let co_located = group.co_located_keys();
-    let all_keys_are_co_located = co_located > 0 && co_located >= group.keys_with_consumers();
-    !report.keys.has_only_record_counts() && all_keys_are_co_located && group.idle > 0
+    let lead =
+        if voice.report.keys.has_only_record_counts() { co_located_records(voice) } else { co_located_keys(voice) };
+    Sentence::new(lead, co_location_cause(voice))
 }
 
 /// How many keys one consumer reads in both topics.
@@ -125,6 +142,8 @@ fn co_located_keys(voice: &Voice) -> Text {
     } else if co_located < total {
         // "Only {n} of {m} keys have one consumer for both topics."
         voice.plural_message("say.consumers.some", &values, co_located)
+    } else if total == 2 {
+        voice.message("say.consumers.both")
     } else {
         // "All {m} keys have the same consumer in both topics."
         voice.plural_message("say.consumers.all", &values, total)
@@ -143,14 +162,18 @@ fn co_location_caveat(voice: &Voice) -> Text {
 fn co_location_cause(voice: &Voice) -> Text {
     let group = &voice.report.consumers;
     let assignor_splits_partition_numbers = group.co_located_partitions() < group.common_partitions();
-    if assignor_splits_partition_numbers {
-        pair::split_by_assignor(voice)
-    } else if group.co_located_keys() == group.keys_with_consumers() {
+    let split_keys = group.keys_with_consumers() - group.co_located_keys();
+    let split_by_assignor = group.lined_up_parted;
+    if split_keys > split_by_assignor {
+        // Some split keys have different partition numbers in the two topics, which is not the assignor's fault.
+        voice.count_if_any("say.consumers.apart", split_keys - split_by_assignor)
+    } else if assignor_splits_partition_numbers {
+        split_numbers(voice)
+    } else if group.charted.connects_keys {
+        voice.message("say.consumers.byChance")
+    } else {
         // "Partitions with the same number go to the same consumer."
         voice.message("say.consumers.together")
-    } else {
-        // The assignor is not at fault: the split keys have different partition numbers in the two topics.
-        voice.message("say.consumers.apart")
     }
 }
 
@@ -181,32 +204,20 @@ fn idle_consumers(voice: &Voice) -> Text {
     voice.plural_message("say.consumers.idle", &values![n = group.idle, m = group.members], group.idle)
 }
 
-/// Why an assignor that splits each topic separately favours the same consumers in all; `None` for other assignors.
-fn per_topic_reason(voice: &Voice) -> Option<Text> {
-    let id = voice.report.settings.assignor;
-    let is_per_topic = matches!(
-        Assignor::from_id(id)?,
-        Assignor::Range
-            | Assignor::RangeServer
-            | Assignor::SaramaRange
-            | Assignor::KafkaGoRange
-            | Assignor::KafkaGoRoundRobin
-            | Assignor::KafkaPythonRange
-            | Assignor::Copartition
-    );
-    is_per_topic
-        .then(|| voice.message_with("say.members.perTopic", &values![assignor = names::assignor(id, &voice.words)]))
-}
-
-/// A remark if one key alone exceeds a consumer's even share, so that no assignor can balance the group.
-fn hot_key(voice: &Voice) -> Text {
-    let group = &voice.report.consumers;
-    let Some(key) = group.hot_key.as_deref() else { return Text::default() };
-    let share = voice.percent(group.hot_key_share);
-    let fair = voice.percent(group.fair_share);
-    // "{key} alone is {share} of the load (an even share is {fair}), so no assignor can …"
-    voice
-        .message_with("say.consumers.hot", &values![key = voice.words.short_key(Some(key)), share = share, fair = fair])
+/// Whether the assignor divides each topic separately, and so favours the same consumers in all.
+fn splits_each_topic(voice: &Voice) -> bool {
+    matches!(
+        Assignor::from_id(voice.report.settings.assignor),
+        Some(
+            Assignor::Range
+                | Assignor::RangeServer
+                | Assignor::SaramaRange
+                | Assignor::KafkaGoRange
+                | Assignor::KafkaGoRoundRobin
+                | Assignor::KafkaPythonRange
+                | Assignor::Copartition
+        )
+    )
 }
 
 /// A caveat for assignors whose group leader takes the topics in a random order; nothing for other assignors, or with one topic.
@@ -218,13 +229,4 @@ fn random_topic_order_caveat(voice: &Voice) -> Text {
     }
     // "franz-go orders topics randomly; this assumes {a} is first."
     voice.message_with("say.consumers.drawn", &values![a = voice.topic_name(&settings.a)])
-}
-
-/// How many partitions the last rebalance moved; nothing for the initial assignment.
-fn moved_partitions(voice: &Voice) -> Text {
-    if !has_rebalanced(voice) {
-        return Text::default();
-    }
-    let moved = voice.report.consumers.moved;
-    voice.plural_message("say.consumers.moved", &values![n = moved], moved)
 }

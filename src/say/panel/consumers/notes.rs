@@ -36,6 +36,7 @@ pub(super) fn all(voice: &Voice) -> Vec<Note> {
         // KafkaJS has no co-partitioning assigner, so this project offers one.
         notes.push(fixed_note(voice, "ours", "ours.title", &["ours.text"]));
     }
+    notes.extend(hot_key(voice));
     let has_heaviest_keys = consumers.rows.iter().any(|row| row.key.is_some());
     if has_heaviest_keys {
         notes.push(busiest_consumers(voice));
@@ -178,4 +179,18 @@ fn clients(voice: &Voice, assignor: Assignor) -> Vec<Block> {
         blocks.push(voice.message("assignor.mixed").into());
     }
     blocks
+}
+
+/// With a join, a note if one key alone exceeds a consumer's even share, so that no assignor can balance the group.
+fn hot_key(voice: &Voice) -> Option<Note> {
+    let group = &voice.report.consumers;
+    let key = group.hot_key.as_deref().filter(|_| voice.report.settings.is_joined())?;
+    let share = voice.percent(group.hot_key_share);
+    let fair = voice.percent(group.fair_share);
+    // "{key} alone is {share} of the load (an even share is {fair}), so no assignor can …"
+    let text = voice.message_with(
+        "say.consumers.hot",
+        &values![key = voice.words.short_key(Some(key)), share = share, fair = fair],
+    );
+    Some(Note::new("hotkey", voice.plain_message("consumers.hotKey"), [text]))
 }

@@ -9,7 +9,7 @@ use super::{SampledTopic, sampled_topics};
 use crate::{
     report::{
         evidence::{Candidate, Found, JoinSeen, Telling},
-        panel::producer::{Producers, producers},
+        panel::producer::{ProducerAnswer, Producers, answer, matching_share, producers},
     },
     say::{Sentence, Text, Voice, empty_key, names, time, voice::Topic},
     scenario::Setting,
@@ -18,39 +18,58 @@ use crate::{
 /// The maximum number of partitions that are listed for the key that would identify the client.
 const MAX_LISTED_PARTITIONS: usize = 4;
 
-/// Leads with the producer of the first sampled topic. The other topic's producer, the details and the effect on a join follow.
+/// Names the producer of the first sampled topic, and what a join finds. If the join is the problem, it comes first.
 pub(super) fn sentence(voice: &Voice) -> Sentence {
     let topics = sampled_topics(voice);
-    let Some((&first, others)) = topics.split_first() else {
+    let Some(&first) = topics.first() else {
         // Asks the user to paste keys with their partitions.
         return Sentence::new(voice.message("producer.nothing"), voice.message("producer.nothing.rest"));
     };
-    let Sentence { lead, rest: detail, .. } = about_topic(voice, first);
-    let join = join_result(voice, first);
-    // If no client is identified, what to do next comes before what a join misses.
-    let join_and_detail = if first.has_identified_producer() { [join, detail] } else { [detail, join] };
+    let about_first = about_topic(voice, first);
+    match answer(voice.report) {
+        ProducerAnswer::Mismatches if matching_share(voice.report).is_some() => {
+            Sentence::new(join_result(voice, first), about_first.lead)
+        }
+        ProducerAnswer::Mismatches => Sentence::new(voice.message("producer.unmatched"), about_first.lead),
+        ProducerAnswer::Matches => Sentence::new(about_first.lead, join_result(voice, first)),
+        _ => about_first,
+    }
+}
+
+/// What the headline leaves out: the other topic's producer, and where the records contradict the settings or fit no producer.
+pub(super) fn caveat(voice: &Voice) -> Text {
+    let topics = sampled_topics(voice);
+    let Some((&first, others)) = topics.split_first() else { return Text::default() };
+    let details = match producers(first.identification) {
+        Producers::One(producer) => differences_from_settings(voice, first.topic, producer),
+        Producers::Several(..) => {
+            // "{n} records are unexplained."
+            Text::join([
+                join_result(voice, first),
+                voice.count_if_any("producer.misfits", first.identification.unexplained),
+            ])
+        }
+        Producers::NoKeys | Producers::TooFewKeys | Producers::NoPartitionerFits => join_result(voice, first),
+    };
     let other_leads = others.iter().map(|other| about_topic(voice, *other).lead);
-    Sentence::new(lead, Text::join(other_leads.chain(join_and_detail).chain([empty_key::explanation(voice)])))
+    Text::join(other_leads.chain([details, empty_key::explanation(voice)]))
 }
 
 /// Who wrote one topic, or why its sample does not show that.
 fn about_topic(voice: &Voice, SampledTopic { topic, identification }: SampledTopic) -> Sentence {
     let name = voice.topic_name(topic.settings);
-    // "{n} records are unexplained."
-    let unexplained = voice.count_if_any("producer.misfits", identification.unexplained);
     match producers(identification) {
         Producers::NoKeys => no_keys(voice, &name, identification),
         Producers::TooFewKeys => too_few_keys(voice, &name, identification),
         Producers::NoPartitionerFits => no_partitioner_fits(voice, &name, identification),
         Producers::One(producer) => Sentence::new(
             one_producer(voice, &name, producer, identification.records_with_key()),
-            Text::join([differences_from_settings(voice, topic, producer), unexplained]),
+            voice.count_if_any("producer.misfits", identification.unexplained),
         ),
         // The lead names only two producers, and the shares list them all.
-        Producers::Several(first, second) => Sentence::new(
-            two_producers(voice, &name, first, second),
-            Text::join([producer_shares(voice, identification), unexplained]),
-        ),
+        Producers::Several(first, second) => {
+            Sentence::new(two_producers(voice, &name, first, second), producer_shares(voice, identification))
+        }
     }
 }
 
@@ -69,15 +88,15 @@ fn too_few_keys(voice: &Voice, topic: &str, identification: &Found) -> Sentence 
     let records = identification.records_with_key();
     let candidates_explaining_all = identification.fitting;
     let id = if candidates_explaining_all > 1 {
-        "producer.few" // "{n} candidates match all {m} records from {topic}: not enough data to identify the client."
+        "producer.few" // "{n} candidates match the {m} records from {topic}: not enough data to identify the client."
     } else {
         "producer.fewer" // "{m} records from {topic} are not enough to identify the client."
     };
     let lead = voice.plural_message(id, &values![topic = topic, n = candidates_explaining_all, m = records], records);
-    let next_key = identification.telling.as_ref().map(|key| describe_deciding_key(voice, key)).unwrap_or_default();
+    let next_key = identification.telling.as_ref().map(|key| describe_deciding_key(voice, key));
     // "{n} more distinct keys should be enough."
     let keys_needed = voice.count_if_any("producer.more", identification.further_keys_needed());
-    Sentence::new(lead, Text::join([next_key, keys_needed]))
+    Sentence::new(lead, next_key.unwrap_or(keys_needed))
 }
 
 /// Says that no known partitioner matches, and compares the closest candidate with chance.
@@ -198,9 +217,9 @@ fn join_result(voice: &Voice, SampledTopic { topic, identification }: SampledTop
         && common_keys > 0
     {
         let id = if mismatched == 0 {
-            "producer.joined" // "All {m} keys observed in both topics have the same partition in each."
+            "producer.joined" // "The {m} keys observed in both topics have the same partition in each."
         } else {
-            "producer.parted" // "{n} of {m} keys observed in both topics are on different partitions, …"
+            "producer.parted" // "A join misses {n} of {m} keys observed in both topics."
         };
         return voice.plural_message(id, &values![n = mismatched, m = common_keys], common_keys);
     }
@@ -214,9 +233,9 @@ fn join_result(voice: &Voice, SampledTopic { topic, identification }: SampledTop
     match records - matching {
         // "All of these keys map to the same partition in {other}, so a join finds them."
         0 => voice.message_with("producer.together", &values![other = other]),
-        // "{n} of them map to the same partition in {other}, so a join misses the other {m}."
+        // "A join with {other} misses {n} of {m} sampled records."
         mismatched => {
-            voice.plural_message("producer.apart", &values![other = other, n = matching, m = mismatched], matching)
+            voice.plural_message("producer.apart", &values![other = other, n = mismatched, m = records], records)
         }
     }
 }

@@ -120,7 +120,7 @@ fn error_text(message: &str) -> Text {
 }
 
 /// A key with its hashed part marked, and flagged if it causes the error.
-fn marked_key(word: &Word) -> Piece {
+pub(super) fn marked_key(word: &Word) -> Piece {
     let Word { before, hashed, after, blamed, .. } = word.clone();
     Piece::Redis { before, hashed, after, blamed }
 }
@@ -197,7 +197,7 @@ fn servers_with_command(voice: &Voice, row: &CommandRow) -> Text {
 }
 
 /// The placeholders of all the messages of [`reply_message`], each of which uses only some.
-fn reply_values(row: &CommandRow) -> Vec<(&'static str, Value)> {
+pub(super) fn reply_values(row: &CommandRow) -> Vec<(&'static str, Value)> {
     // `asked` is the master that received the command, and `master` the target of a redirection.
     let mut values = Vec::from(values![
         slot = number_or_dash(row.slot),

@@ -5,7 +5,7 @@
 
 use alloc::string::ToString;
 
-use super::commands::{error_code, explain_reply};
+use super::commands::{self, error_code, explain_reply, reply_values};
 use crate::{
     redis::answer::Reason,
     report::{
@@ -74,7 +74,8 @@ fn all_accepted(voice: &Voice, rows: &[CommandRow]) -> Sentence {
         // "The server accepts the declared keys."
         return Sentence::new(voice.message("say.redis.declared"), voice.message("redis.script"));
     }
-    let explanation = if let [only] = rows { explain_reply(voice, only) } else { Text::default() };
+    let explanation = shared_tag_in_commands(voice, rows)
+        .unwrap_or_else(|| if let [only] = rows { explain_reply(voice, only) } else { Text::default() });
     // "All commands run."
     Sentence::new(voice.plural_message("say.redis.runs", &[], rows.len() as u32), explanation)
 }
@@ -98,7 +99,38 @@ fn rejected(voice: &Voice, row: &CommandRow) -> Sentence {
     } else {
         Text::default()
     };
-    Sentence::new(lead, Text::join([line_number, explain_reply(voice, row)]))
+    Sentence::new(lead, Text::join([line_number, why_rejected(voice, row)]))
+}
+
+/// The reason for an error. For `CROSSSLOT`, the slots of two keys and what is hashed.
+pub(super) fn why_rejected(voice: &Voice, row: &CommandRow) -> Text {
+    let (Some(Reason::CrossSlot), [a, b, ..]) = (row.reply_reason(), &row.blamed[..]) else {
+        return explain_reply(voice, row);
+    };
+    let id = if a.master.is_some() && a.master == b.master {
+        "say.redis.cross.sameMaster"
+    } else if a.before.is_empty() || b.before.is_empty() {
+        "say.redis.cross.untagged"
+    } else {
+        "say.redis.cross.tagged"
+    };
+    voice.message_with(id, &reply_values(row))
+}
+
+/// Names two of the commands' keys; `None` unless there are several, all with the same hash tag.
+pub(super) fn shared_tag_in_commands(voice: &Voice, rows: &[CommandRow]) -> Option<Text> {
+    let keys = || rows.iter().flat_map(|row| &row.words).filter(|word| word.slot.is_some());
+    let a = keys().next()?;
+    let b = keys().find(|key| key.before != a.before || key.after != a.after)?;
+    let values = values![a = commands::marked_key(a), b = commands::marked_key(b), slot = number_or_dash(a.slot)];
+    keys().all(|key| key.hashed == a.hashed).then(|| voice.message_with("say.redis.braces", &values))
+}
+
+/// Names two keys of the example pair; `None` unless they have the same hash tag.
+pub(super) fn shared_tag_in_example(voice: &Voice, redis: &RedisReport) -> Option<Text> {
+    let [a, b, ..] = &redis.example()?.keys[..] else { return None };
+    let values = values![a = marked_key(a), b = marked_key(b), slot = a.slot.to_string()];
+    (!a.before.is_empty() && a.hashed == b.hashed).then(|| voice.message_with("say.redis.braces", &values))
 }
 
 /// Chooses the message for two key patterns, which says "pairs", or that for more, which says "sets". `{n}` of `{m}` pairs are in one slot.
@@ -114,14 +146,15 @@ fn patterns_share_slot(voice: &Voice) -> Sentence {
     // "Every pair of keys can be used in one command."
     let all_are_usable = about_patterns(voice, "say.redis.all", "say.redis.all.many");
     let Some((master, traffic_share)) = voice.report.redis.overloaded_master() else {
-        let hashed_parts_are_equal = about_patterns(voice, "say.redis.all.rest", "say.redis.all.rest.many");
+        let hashed_parts_are_equal = shared_tag_in_example(voice, &voice.report.redis)
+            .unwrap_or_else(|| about_patterns(voice, "say.redis.all.rest", "say.redis.all.rest.many"));
         return Sentence::new(all_are_usable, hashed_parts_are_equal);
     };
     // "Uneven load: master {n} has {share} of the traffic."
     let lead =
         voice.message_with("say.redis.uneven", &values![n = master.to_string(), share = voice.percent(traffic_share)]);
     let slot_cannot_be_split = voice.message("say.redis.uneven.rest");
-    Sentence::new(lead, Text::join([all_are_usable, slot_cannot_be_split]))
+    Sentence::new(lead, slot_cannot_be_split)
 }
 
 /// The headline if some or all pairs would fail with `CROSSSLOT`.
@@ -137,7 +170,7 @@ fn patterns_span_slots(voice: &Voice) -> Sentence {
     // "CROSSSLOT: the two keys are in different slots."
     let lead = about_patterns(voice, "say.redis.none", "say.redis.none.many");
     // The user typed no command, so the only one is the report's example: an `MGET` of one pair.
-    let example = redis.command.rows.first().map(|row| explain_reply(voice, row));
+    let example = redis.command.rows.first().map(|row| why_rejected(voice, row));
     Sentence::new(lead, example.unwrap_or_default())
 }
 
@@ -151,7 +184,7 @@ fn single_key(voice: &Voice) -> Option<Sentence> {
     let key = example.keys.first()?;
     // Without a hash tag the whole key is hashed, so nothing comes before the hashed part.
     let has_hash_tag = !key.before.is_empty();
-    // "Only the hash tag, {tag}, is hashed." or "The key has no hash tag, so all of it is hashed."
+    // "Only the part in braces, {tag}, is hashed." or "The key has no hash tag, so all of it is hashed."
     let id = if has_hash_tag { "literal.tagged" } else { "literal.whole" };
     Some(Sentence::new(
         slot_and_master(voice, key),
@@ -163,6 +196,9 @@ fn single_key(voice: &Voice) -> Option<Sentence> {
 fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
     let redis = &voice.report.redis;
     let (lead, rest) = match balance {
+        Balance::TooFewKeys if redis.slots_used == 1 && redis.input_keys() == 2 => {
+            ("literal.one-slot.both", "literal.one-slot.rest")
+        }
         // "All {n} keys are in slot {slot}."
         Balance::TooFewKeys if redis.slots_used == 1 => ("literal.one-slot", "literal.one-slot.rest"),
         // "{n} keys are in {slots} slots."
@@ -197,9 +233,14 @@ fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
         tagSlot = number_or_dash(busiest_tag.map(|tag| tag.slot)),
         tagShare = voice.percent(busiest_tag.and_then(|tag| tag.share)),
     ];
-    // "All keys are on one master. If they come from --scan, which reads one node, add the other masters' keys."
-    let caveat = if seems_scanned_from_one_node(redis) { voice.message("literal.oneNode") } else { Text::default() };
-    Sentence::new(voice.message_with(lead, &values), Text::join([voice.message_with(rest, &values), caveat]))
+    Sentence::new(voice.message_with(lead, &values), voice.message_with(rest, &values))
+}
+
+/// Warns if the keys seem to come from only one node.
+pub(super) fn caveat(voice: &Voice) -> Text {
+    let is_partial =
+        matches!(answer(voice.report), RedisAnswer::LiteralKeys(_)) && seems_scanned_from_one_node(&voice.report.redis);
+    if is_partial { voice.message("literal.oneNode") } else { Text::default() }
 }
 
 /// Whether the keys look like the output of `redis-cli --scan`, which reads only one node.

@@ -10,13 +10,15 @@ use crate::{
         kind::VerdictKind,
         panel::{consumers::ConsumersAnswer, mapping::MappingAnswer},
     },
-    say::{Sentence, Text, Voice, names, topics},
+    say::{Sentence, Text, Voice, topics},
 };
 
-/// Extends, replaces or keeps the headline about the pair, and adds a remark if the assignment is uneven.
+/// Extends, replaces or keeps the headline about the pair. An uneven assignment is the explanation of the load.
 pub(super) fn sentence(voice: &Voice, answer: ConsumersAnswer, about_pair: Sentence) -> Sentence {
     let Sentence { lead, rest, .. } = widen_to_all_topics(voice, answer, about_pair);
-    Sentence::new(lead, Text::join([uneven_assignment(voice), rest]))
+    let uneven = uneven_assignment(voice);
+    let is_about_load = matches!(answer, ConsumersAnswer::HotConsumer | ConsumersAnswer::Balanced);
+    Sentence::new(lead, if is_about_load && !uneven.is_empty() { uneven } else { rest })
 }
 
 fn widen_to_all_topics(voice: &Voice, answer: ConsumersAnswer, about_pair: Sentence) -> Sentence {
@@ -86,7 +88,7 @@ fn uneven_assignment(voice: &Voice) -> Text {
     if most_partitions <= fewest_partitions + 1 {
         return Text::default();
     }
-    let assignor = names::assignor(voice.report.settings.assignor, &voice.words);
+    let assignor = super::assignor_subject(voice);
     // "{assignor} assigns {n} partitions to some consumers and {m} to others."
     voice.message_with("topics.piled", &values![assignor = assignor, n = most_partitions, m = fewest_partitions])
 }

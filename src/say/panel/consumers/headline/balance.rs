@@ -4,27 +4,32 @@
 
 use alloc::string::ToString;
 
-use super::{idle_consumers, moved_partitions, per_topic_reason, random_topic_order_caveat};
+use super::{assignor_subject, idle_consumers, splits_each_topic};
 use crate::{
-    report::{Report, panel::consumers::ConsumersAnswer},
-    say::{Sentence, Text, Voice, names},
+    report::panel::consumers::ConsumersAnswer,
+    say::{Sentence, Text, Voice},
 };
 
-/// Leads with the idle consumers if there are any, or else with the busiest consumer's share.
+/// The busiest consumer's share, in a group without idle consumers.
 pub(super) fn sentence(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
     let group = &voice.report.consumers;
-    let Sentence { lead, rest, .. } = if answer == ConsumersAnswer::IdleConsumers {
-        Sentence::new(idle_consumers(voice), why_idle(voice))
-    } else if let Some(busiest) = group.busiest
-        && group.members > 1
-    {
-        if answer == ConsumersAnswer::Balanced { even_load(voice, busiest) } else { hot_consumer(voice, busiest) }
+    match group.busiest.filter(|_| group.members > 1) {
+        Some(busiest) if answer == ConsumersAnswer::Balanced => even_load(voice, busiest),
+        Some(busiest) => hot_consumer(voice, busiest),
+        None => no_loads_to_compare(voice),
+    }
+}
+
+/// How many consumers are idle, and why.
+pub(super) fn idle(voice: &Voice) -> Sentence {
+    let group = &voice.report.consumers;
+    let lead = if group.partitions >= group.members {
+        let values = values![n = group.idle, m = group.members, partitions = group.partitions];
+        voice.plural_message("say.consumers.idle.although", &values, group.idle)
     } else {
-        no_loads_to_compare(voice)
+        idle_consumers(voice)
     };
-    // The order of the topics can change which consumer gets which partition, and so its load.
-    let caveat = random_topic_order_caveat(voice);
-    Sentence::new(lead, Text::join([rest, moved_partitions(voice), caveat]))
+    Sentence::new(lead, why_idle(voice))
 }
 
 /// Whether producers spread some records over the partitions without hashing a key, as they do for null keys. Such records are not part
@@ -37,7 +42,7 @@ fn has_spread_records(voice: &Voice) -> bool {
 /// The headline if there is only one consumer, or if no consumer has a known load.
 fn no_loads_to_compare(voice: &Voice) -> Sentence {
     let group_size = voice.report.consumers.members;
-    // "All {m} consumers have partitions to read."
+    // "Every consumer has a partition to read."
     let lead = voice.plural_message("say.members.all", &values![m = group_size], group_size);
     // "No partition is hot: clients spread the records."
     let records_are_spread = "say.load.drawn";
@@ -48,14 +53,13 @@ fn no_loads_to_compare(voice: &Voice) -> Sentence {
 fn even_load(voice: &Voice, busiest: u32) -> Sentence {
     // "No consumer gets more than {share} of the traffic", to which `.fixed` adds "with a fixed partition".
     let id = if has_spread_records(voice) { "say.members.even.fixed" } else { "say.members.even" };
-    let none_is_idle = voice.message("say.members.work");
-    Sentence::new(with_busiest_share(voice, id, busiest), Text::join([none_is_idle, even_share(voice)]))
+    Sentence::new(with_busiest_share(voice, id, busiest), even_share(voice))
 }
 
 fn hot_consumer(voice: &Voice, busiest: u32) -> Sentence {
     // "Consumer {n} gets {share} of the traffic", to which `.fixed` adds "with a fixed partition".
     let id = if has_spread_records(voice) { "say.members.hot.fixed" } else { "say.members.hot" };
-    let rest = Text::join([even_share(voice), heaviest_key_of(voice, busiest)]);
+    let rest = heaviest_key_of(voice, busiest);
     Sentence::new(with_busiest_share(voice, id, busiest), rest)
 }
 
@@ -72,26 +76,37 @@ fn even_share(voice: &Voice) -> Text {
     voice.message_with("say.members.fair", &values![fair = voice.percent(voice.report.consumers.fair_share)])
 }
 
-/// "Its heaviest key is {key}, with {share}."; nothing if none of the consumer's keys is known.
+/// Compares a consumer's heaviest key, if it is known, with an even share.
 fn heaviest_key_of(voice: &Voice, busiest: u32) -> Text {
     // The chart's rows always include the busiest consumer, which the table's may not.
     let rows = voice.report.consumers.charted_rows();
-    let Some(row) = rows.iter().find(|row| row.member == busiest && row.key.is_some()) else { return Text::default() };
-    let values = values![key = voice.words.short_key(row.key.as_deref()), share = voice.percent(row.key_share)];
+    let Some(row) = rows.iter().find(|row| row.member == busiest && row.key.is_some()) else {
+        return even_share(voice);
+    };
+    let values = values![
+        key = voice.words.short_key(row.key.as_deref()),
+        share = voice.percent(row.key_share),
+        fair = voice.percent(voice.report.consumers.fair_share)
+    ];
     voice.message_with("say.members.key", &values)
 }
 
 /// Why some consumers are idle: either there are more consumers than partitions, or the assignor gives other consumers several.
-pub(super) fn why_idle(voice: &Voice) -> Text {
-    let Report { consumers: group, settings, .. } = voice.report;
+fn why_idle(voice: &Voice) -> Text {
+    let group = &voice.report.consumers;
     let surplus_consumers = group.members.saturating_sub(group.partitions);
     if group.idle == surplus_consumers {
         // "There are {n} partitions in total, and each is assigned to only one consumer in a group."
         voice.message_with("say.members.many", &values![n = group.partitions])
-    } else if let Some(reason) = per_topic_reason(voice) {
-        reason
+    } else if splits_each_topic(voice) {
+        let active = group.members - group.idle;
+        voice.plural_message(
+            "say.members.perTopic.idle",
+            &values![assignor = assignor_subject(voice), n = active],
+            active,
+        )
     } else {
         // "{assignor} assigns several partitions to some consumers and none to others."
-        voice.message_with("say.members.several", &values![assignor = names::assignor(settings.assignor, &voice.words)])
+        voice.message_with("say.members.several", &values![assignor = assignor_subject(voice)])
     }
 }

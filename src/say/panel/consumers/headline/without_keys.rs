@@ -1,6 +1,6 @@
 //! The headline of Consumers from partition counts alone: how many partitions each consumer gets, and why.
 
-use super::{balance::why_idle, co_location_caveat, idle_consumers, moved_partitions, per_topic_reason};
+use super::{assignor_subject, split_numbers, splits_each_topic};
 use crate::{
     report::panel::consumers::ConsumersAnswer,
     say::{Sentence, Text, Voice, pair},
@@ -8,22 +8,17 @@ use crate::{
 
 pub(super) fn sentence(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
     let group = &voice.report.consumers;
-    let (division, reason) = if group.idle > 0 {
-        (idle_consumers(voice), why_idle(voice))
-    } else {
-        (partitions_each(voice), why_unequal(voice))
-    };
+    let is_split = group.co_located_partitions() < group.common_partitions();
     let (lead, rest) = match answer {
-        ConsumersAnswer::CountsDiffer => (pair::different_counts(voice), Text::join([division, reason])),
-        ConsumersAnswer::PartitionsSplit => {
-            (voice.message("own.group.split"), Text::join([which_are_split(voice), division]))
+        ConsumersAnswer::CountsDiffer if is_split => (pair::different_counts(voice), split_numbers(voice)),
+        ConsumersAnswer::CountsDiffer => (pair::different_counts(voice), partitions_each(voice)),
+        ConsumersAnswer::PartitionsSplit => (voice.message("own.group.split"), which_are_split(voice)),
+        ConsumersAnswer::EqualPartitions if voice.report.settings.is_joined_by_key() => {
+            (partitions_each(voice), voice.message("say.consumers.together"))
         }
-        _ if voice.report.settings.is_joined_by_key() => {
-            (division, Text::join([reason, voice.message("say.consumers.together")]))
-        }
-        _ => (division, reason),
+        _ => (partitions_each(voice), why_unequal(voice)),
     };
-    Sentence::new(lead, Text::join([rest, moved_partitions(voice), co_location_caveat(voice)]))
+    Sentence::new(lead, rest)
 }
 
 /// "Each consumer gets 12 partitions."
@@ -32,7 +27,7 @@ fn partitions_each(voice: &Voice) -> Text {
     if fewest == most {
         voice.count_if_any("own.group.equal", most)
     } else {
-        voice.message_with("own.group.unequal", &values![n = most, m = fewest])
+        voice.plural_message("own.group.unequal", &values![n = most, m = fewest], most)
     }
 }
 
@@ -42,7 +37,10 @@ fn why_unequal(voice: &Voice) -> Text {
     match most - fewest {
         0 => voice.message("own.group.noTraffic"),
         1 => voice.message_with("own.group.remainder", &values![n = group.partitions, m = group.members]),
-        _ => per_topic_reason(voice).unwrap_or_default(),
+        _ if splits_each_topic(voice) => {
+            voice.message_with("say.members.perTopic", &values![assignor = assignor_subject(voice)])
+        }
+        _ => Text::default(),
     }
 }
 
@@ -51,6 +49,6 @@ fn which_are_split(voice: &Voice) -> Text {
         Some([a, b]) => {
             voice.message_with("own.group.splitTopics", &values![a = voice.shorten(a), b = voice.shorten(b)])
         }
-        None => pair::split_by_assignor(voice),
+        None => split_numbers(voice),
     }
 }
