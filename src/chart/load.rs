@@ -3,7 +3,7 @@
 //! Two topics share one y scale. They are side by side, or stacked in the phone layout. This file draws the axes and reference lines,
 //! [`bars`] the bars, and [`totals`] the percentages above them. Lengths are in CSS pixels.
 
-use alloc::vec::Vec;
+use alloc::{format, string::ToString};
 
 use self::layout::{Plot, Scale, TICK_LABEL_GAP};
 use super::{
@@ -14,7 +14,7 @@ use super::{
     state::States,
 };
 use crate::{
-    report::{Report, TopicLoad, load::Bar},
+    report::{Report, TopicLoad},
     text::{labels::fill_all, shorten::cut},
 };
 
@@ -99,7 +99,7 @@ fn draw_y_axis(pen: &mut Pen, plot: &Plot) {
 
 /// Draws a dotted line at the mean share, labelled in the right margin.
 fn draw_mean(pen: &mut Pen, plot: &Plot) {
-    let (theme, labels, mean) = (pen.theme, &pen.look.labels, plot.load.fair_share);
+    let (theme, labels, mean) = (pen.theme, &pen.look.labels, plot.mean());
     let (x, y) = (plot.right + LINE_LABEL_OFFSET, plot.mean_y().max(plot.top - MAX_MEAN_OVERSHOOT));
     if mean <= plot.scale.max {
         pen.dashed_hline(plot.left, plot.right + LINE_OVERHANG, y, MEAN_STROKE, theme.ink, MEAN_DASH);
@@ -135,23 +135,29 @@ fn draw_ghosts(pen: &mut Pen, plot: &Plot, previous: &TopicLoad) {
 
 fn draw_axis_title(pen: &mut Pen, plot: &Plot) {
     let title = fill_all(pen.look.labels.partition_of(), &[("topic", &cut(&plot.topic.name, MAX_TOPIC_CHARS))]);
+    let labels = &pen.look.labels;
+    // The total gives the unit of the numbers above the bars.
+    let title = match plot.records {
+        Some(total) => format!("{title} · {}: {}", labels.records(), number::count(total, labels)),
+        None => title,
+    };
     let position = (f64::midpoint(plot.left, plot.right), plot.baseline + AXIS_TITLE_OFFSET);
     pen.text_centered(position, Font::LABEL, pen.theme.ink3, &title);
 }
 
-/// Labels the bars with their partition, or range of partitions, at a step that fits.
+/// Numbers the partitions at a step that fits: 1, 2 or 5 times a power of ten.
 fn draw_partition_numbers(pen: &mut Pen, plot: &Plot) {
-    let bars = &plot.load.bars;
-    let label = |bar: &Bar| number::range(bar.first, bar.last);
-    // The longest label is one of the last two: `990–999` may be followed by a shorter `1000`.
-    let max_columns = number::max_columns(&bars.iter().rev().take(2).map(label).collect::<Vec<_>>());
+    let Some(last) = plot.load.bars.last().map(|bar| bar.last) else { return };
+    let pitch = plot.pitch / f64::from(plot.load.partitions_per_bar());
     let gap = if plot.has_thin_bars() { THIN_BAR_LABEL_GAP } else { PARTITION_LABEL_GAP };
-    let step = number::label_step(plot.pitch, Font::STRONG.width(max_columns) + gap);
-    for (index, bar) in bars.iter().enumerate().step_by(step as usize) {
-        let text = label(bar);
+    let min_distance = Font::STRONG.text_width(&last.to_string()) + gap;
+    let mut steps = [1, 10, 100, 1_000].into_iter().flat_map(|power| [power, 2 * power, 5 * power]);
+    let step = steps.find(|step| f64::from(*step) * pitch >= min_distance).unwrap_or(last + 1);
+    for partition in (0..=last).step_by(step as usize) {
+        let text = partition.to_string();
         let half_width = Font::STRONG.text_width(&text) / 2.0;
-        let x = plot.center_x(index).max(plot.left - FIRST_LABEL_OVERHANG + half_width);
-        if index == 0 || x + half_width <= plot.right + LINE_OVERHANG {
+        let x = plot.left + (pitch * (f64::from(partition) + 0.5)).max(half_width - FIRST_LABEL_OVERHANG);
+        if partition == 0 || x + half_width <= plot.right + LINE_OVERHANG {
             pen.text_centered((x, plot.baseline + PARTITION_LABEL_OFFSET), Font::STRONG, pen.theme.ink, &text);
         }
     }

@@ -45,6 +45,10 @@ const MARKER_STROKE: f64 = 2.0;
 const MARKER_LABEL_Y: f64 = 10.0;
 const MARKER_LABEL_GAP: f64 = 0.5;
 
+/// From a line to the middle of its name.
+const NAME_OFFSET: f64 = 11.0;
+const NAME_HEIGHT: f64 = 14.0;
+
 /// Returns `None` if the report has no plan, or the chart is too small.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option<()> {
     let plan = report.plan.as_deref()?;
@@ -90,6 +94,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
         );
     }
     draw_markers(pen, &plot, plan, to);
+    draw_line_names(pen, &plot, plan);
     if let Some(row) = rows.iter().rfind(|row| states.is_hovered(&pick(row))) {
         draw_tooltip(pen, &plot, row, states);
     }
@@ -128,6 +133,34 @@ fn series(rows: &[PlanRow], theme: &Theme) -> Vec<Series> {
         Series::Line { points: points(busiest_partition).collect(), stroke: PARTITION_STROKE, color: theme.edge },
         Series::Line { points: points(busiest_consumer).collect(), stroke: CONSUMER_STROKE, color: theme.on },
     ]
+}
+
+/// Names the consumer's line above its right end, the partition's below its right end, and the lower bound below its left end.
+fn draw_line_names(pen: &mut Pen, plot: &Plot, plan: &PlanReport) {
+    let (theme, labels, area) = (pen.theme, &pen.look.labels, plot.area());
+    let (consumer, partition) = (labels.busiest_consumer(), labels.busiest_partition());
+    let bound = format!("{} {}", labels.best_possible(), number::percent_tenths(plan.floor, labels));
+    let left = area.right() - Font::STRONG.text_width(consumer).max(Font::STRONG.text_width(partition));
+    // The highest and lowest point of a line, along the names.
+    let extent = |share: fn(&PlanRow) -> f64| {
+        let points = plan.by_count.iter().map(|row| plot.at(row.count.into(), share(row)));
+        points
+            .filter(|(x, _)| *x >= left)
+            .fold((area.bottom(), area.y), |(top, bottom), (_, y)| (top.min(y), bottom.max(y)))
+    };
+    let below_or_above = |(top, bottom): (f64, f64)| {
+        if bottom + NAME_OFFSET + NAME_HEIGHT / 2.0 <= area.bottom() { bottom + NAME_OFFSET } else { top - NAME_OFFSET }
+    };
+    let partition_y = below_or_above(extent(busiest_partition));
+    let consumer_y = (extent(busiest_consumer).0 - NAME_OFFSET).min(partition_y - NAME_HEIGHT);
+    let (_, floor_y) = plot.at(0.0, plan.floor);
+    let (bound_x, mut bound_y) = (area.x + NAME_OFFSET, below_or_above((floor_y, floor_y)));
+    if bound_x + Font::STRONG.text_width(&bound) > left && (bound_y - partition_y).abs() < NAME_HEIGHT {
+        bound_y = partition_y + NAME_HEIGHT;
+    }
+    pen.text_right((area.right(), consumer_y), Font::STRONG, theme.on, consumer);
+    pen.text_right((area.right(), partition_y), Font::STRONG, theme.ink3, partition);
+    pen.text_left((bound_x, bound_y), Font::STRONG, theme.ink, &bound);
 }
 
 fn draw_tooltip(pen: &mut Pen, plot: &Plot, row: &PlanRow, states: &States) {

@@ -272,12 +272,22 @@ test("the hotter topic is drawn, the other one at a press, and a way to spread t
   };
   await expect(chart).toHaveAccessibleName(/partition of notifications\./);
   await expect(await pointed()).toContainText("notifications");
-  await expect(shares).toHaveText(["20%", "24%", "25%", "54%", "54%"]);
+  // Twice the partitions leave the busiest as it is, and halve the mean.
+  await expect(page.locator(".ways li").last()).toContainText("12 partitions");
   await page.locator('[data-field="load.of"][data-value="a"]').click();
   await expect(page).toHaveURL(/load\.of=a/);
   await expect(await pointed()).toContainText("market-updates");
-  await expect(shares.last()).toHaveText("33%");
+  await expect(page.locator(".ways [data-certain] .number")).toHaveAttribute("title", /^33/);
+  const best = await shares.first().textContent();
   await page.locator(".ways button").first().click();
   await expect(page).toHaveURL(/a\.salt=4.*b\.salt=4/);
-  await expect(page.locator(".ways [data-certain] .number")).toHaveText("20%");
+  await expect(page.locator(".ways [data-certain] .number")).toHaveText(best);
+});
+
+test("a table of two candidate keys opens on Load, with a control for the key column", async ({ page }) => {
+  await open(page, "v1:origin=own&topics=1&rows=&a=12&a.client=java&members=4", false);
+  const rows = Array.from({ length: 90 }, (_, index) => `ord-${index},${index % 3 ? "us-east" : "eu-west"}`);
+  await file(page).setInputFiles({ name: "orders.csv", mimeType: "text/csv", buffer: Buffer.from(["order_id,region", ...rows].join("\n")) });
+  await page.locator('[data-field="load.key"]').selectOption("region");
+  await expect(sentence(page)).toContainText("Hot key: us-east");
 });

@@ -43,6 +43,10 @@ const OUTPUT = ['cluster-output', 'configuration', 'redis-command'];
 const MAX_TYPED = 2_000_000;
 /** The reader keeps at most this many columns. */
 export const MAX_COLUMNS = 8;
+/** A second column multiplies the distinct rows, so a larger file keeps it only on request. */
+const MAX_PAIR_BYTES = 5_000_000;
+const NOT_A_CANDIDATE = /^$|key$|value|payload|message|body|note|name|mail|phone|pass|secret|token|card|ssn/i;
+const IDENTIFIER = /^[\p{L}\d_.: -]{0,40}$/u;
 /** This much of an unrecognised text is displayed. */
 const DISPLAYED_BYTES = 20_000;
 /** The page's export for spreadsheets starts with two byte order marks. */
@@ -64,6 +68,21 @@ function isTyped(text, { form, header, columns, proposal }, { banners, notes }) 
   // Anything but one number after a separator makes the separator part of a key.
   if (/[,\t](?! *[\d.]+ *$)/m.test(text)) return false;
   return form === 'lines' || (['comma', 'tab'].includes(form) && columns.length === 2 && proposal.weight === 1);
+}
+
+/**
+ * The columns of a table that consists of two candidate keys, such as `order_id,region`; none for any other.
+ * Whatever is kept goes into the link, so a column that may be a payload or a secret is kept only if the user chooses it.
+ * @param {Shape} shape @param {number[]} places the columns besides the weight
+ */
+function candidatePair({ header, sight, columns }, places) {
+  const isCandidate = (/** @type {number} */ place) => {
+    const { name, isNumber, examples } = columns[place];
+    return (
+      !NOT_A_CANDIDATE.test(name) && (!isNumber || /id$/i.test(name)) && examples.every((text) => IDENTIFIER.test(text))
+    );
+  };
+  return header && !sight && places.length === 2 && places.every(isCandidate) ? places : [];
 }
 
 /** Changes when the keys do, as after typing, a preset or undo. @param {Report} report */
@@ -153,8 +172,10 @@ export class Importer {
       if (!isText || !into || found.extracted !== undefined || !isTyped(source, shape, table))
         return this.#apply(next, shape, table);
       const lines = source.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n');
+      const suitsLoad = this.#suitsLoad(next, shape);
       this.#actions.send({ type: 'paste-lines', lines, keys: into === 'list' ? this.#actions.text() : null }, 'rows');
       if (next.isRedis) this.#open('redis');
+      else if (suitsLoad) this.#open('load');
       next.isLines = true;
       next.previous = this.#actions.report();
       // Typed lines may omit their weight, and the key list reports their errors itself.
@@ -290,6 +311,17 @@ export class Importer {
     if (!this.#actions.hasPanelAttribute()) this.#actions.edit('panel', panel);
   }
 
+  /**
+   * Whether weights or candidate keys are about to become the first keys of a single topic, and no question has been chosen.
+   * @param {Import} next @param {Shape} shape
+   */
+  #suitsLoad({ extra }, { proposal }) {
+    const report = this.#actions.report();
+    if (report?.settings.panel !== 'mapping') return false;
+    const isFirst = this.#actions.isExample() || (report.settings.topics === 1 && report.keys.distinct === 0);
+    return isFirst && (typeof proposal.weight === 'number' || Boolean(extra?.length));
+  }
+
   get #topics() {
     const report = this.#actions.report();
     return report ? topicsOf(report) : [];
@@ -320,9 +352,9 @@ export class Importer {
       sight,
     } = shape;
     const others = [...shape.columns.keys()].filter((place) => place !== weight && place !== sight?.partition);
-    // Whatever is kept goes into the link, so only the columns that the user chose are.
+    const wanted = next.extra ?? (next.blob.size <= MAX_PAIR_BYTES ? candidatePair(shape, others) : []);
     const extra = others
-      .filter((place) => next.extra?.includes(place) && !keys.includes(place))
+      .filter((place) => wanted.includes(place) && !keys.includes(place))
       .slice(0, MAX_COLUMNS - keys.length);
     const columns = [...shape.columns.keys()].filter((place) => keys.includes(place) || extra.includes(place));
     const progress = (/** @type {import('./read.js').Progress} */ now) => {
@@ -348,12 +380,14 @@ export class Importer {
     const [previous, isOwn] = [this.#actions.report(), !this.#actions.isExample()];
     const { bytes, keyFormat: format, seen } = table;
     const hasRecords = seen !== undefined;
+    const suitsLoad = !hasRecords && next.key === undefined && this.#suitsLoad(next, shape);
     const counted = shape.columns[0].name.startsWith('v1:') ? shape.columns[0].name : '';
     this.#actions.send(
       { type: 'paste-table', table: bytes, key: key === next.key ? null : key, format, hasRecords, counted },
       'rows',
     );
     if (next.isRedis && next.key === undefined) this.#open('redis');
+    else if (suitsLoad && !counted) this.#open('load');
     Object.assign(next, { key, previous, fingerprint: undefined });
     // An example gives way to one topic. A second file may be another topic's, so the user is asked.
     const topic = !isOwn ? 'a' : (next.topic?.id ?? (previous?.evidence.a && this.#topics.length > 1 ? null : 'a'));

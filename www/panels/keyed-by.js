@@ -10,6 +10,22 @@ import { el, setText } from '../ui/dom.js';
 /** The columns of a key as one name. @param {readonly string[]} columns */
 export const keyName = (columns) => columns.join(' + ');
 
+/**
+ * Offers each column and each pair of columns as a topic's key.
+ * @param {Select} select @param {'a' | 'b'} id @param {Report} report @param {Words} words @param {(field: string) => string} issue
+ */
+export function showKeyColumn(select, id, { settings }, words, issue) {
+  const { columns, [id]: { key, name } } = settings;
+  const value = key.join(BETWEEN_NAMES);
+  select.offer(`${words.lang} ${columns.join(BETWEEN_NAMES)} ${key.length > 2 ? value : ''}`, () => {
+    const option = (/** @type {string[]} */ names) => ({ id: names.join(BETWEEN_NAMES), text: keyName(names) });
+    const pairs = columns.flatMap((first, place) => columns.slice(place + 1).map((second) => option([first, second])));
+    if (key.length > 2) pairs.push(option(key));
+    return [{ title: '', options: columns.map((column) => option([column])) }, { title: words.text('topic.composites'), options: pairs }];
+  });
+  select.update({ value, label: words.text('topic.columnOf', { topic: name }), issue: issue(`${id}.key`) });
+}
+
 export class KeyedBy {
   /**
    * @param {'a' | 'b'} id
@@ -35,17 +51,10 @@ export class KeyedBy {
   update(report, words, draft, issue) {
     const { id } = this;
     const { columns } = report.settings;
-    const { key, salt, salted, name } = report.settings[id];
+    const { salt, salted, name } = report.settings[id];
     const of = { topic: name };
     this.column.element.hidden = columns.length < 2;
-    const value = key.join(BETWEEN_NAMES);
-    this.column.offer(`${words.lang} ${columns.join(BETWEEN_NAMES)} ${key.length > 2 ? value : ''}`, () => {
-      const option = (/** @type {string[]} */ names) => ({ id: names.join(BETWEEN_NAMES), text: keyName(names) });
-      const pairs = columns.flatMap((first, place) => columns.slice(place + 1).map((second) => option([first, second])));
-      if (key.length > 2) pairs.push(option(key));
-      return [{ title: '', options: columns.map((column) => option([column])) }, { title: words.text('topic.composites'), options: pairs }];
-    });
-    this.column.update({ value, label: words.text('topic.columnOf', of), issue: issue(`${id}.key`) });
+    showKeyColumn(this.column, id, report, words, issue);
     setText(this.saltLabel, words.text('topic.salt'));
     this.salt.update({ value: salt, draft: draft(`${id}.salt`), issue: issue(`${id}.salt`), label: words.text('topic.saltOf', of) });
     this.which.element.hidden = salt === 0;

@@ -1,60 +1,64 @@
 // Load on the full page: which topic is drawn, and what else its records could be keyed by.
 
-import { Choice } from '../ui/controls.js';
+import { Choice, Select } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
+import { showKeyColumn } from './keyed-by.js';
 
-/** So many ways have a line; the way of today always has one. */
-const LISTED = 5;
-
-/** @param {{share: number | null}} one @param {{share: number | null}} other */
-const byShare = (one, other) => (one.share ?? 1) - (other.share ?? 1);
-
-/** The switch between the topics. */
+/** The switch between the topics, and the key column of the one that is shown. */
 export class LoadBar {
+  /** @type {'a' | 'b'} */
+  #topic = 'a';
+
   /** @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal */
   constructor(edit, signal) {
     this.label = el('span', { 'aria-hidden': 'true' });
     this.of = new Choice('load.of', ['a', 'b'], edit, signal);
-    this.element = el('div', { class: 'groupbar' }, el('div', { class: 'row' }, this.label, this.of.element));
+    this.topicRow = el('div', { class: 'row' }, this.label, this.of.element);
+    /** @type {import('../ui/controls.js').Edit} */
+    const setKey = (_, columns) => {
+      const topic = this.#topic;
+      // Otherwise the chart would switch to whichever topic is then more skewed.
+      if (!this.topicRow.hidden) edit('load.of', topic);
+      edit(`${topic}.key`, columns);
+    };
+    this.keyLabel = el('span', { 'aria-hidden': 'true' });
+    this.key = new Select('load.key', setKey, signal);
+    this.keyRow = el('div', { class: 'row' }, this.keyLabel, this.key.element, this.key.issue.element);
+    this.element = el('div', { class: 'groupbar' }, this.topicRow, this.keyRow);
   }
 
   /** @param {import('../element/now.js').Now} now */
-  update({ report: { load, settings }, words }) {
-    this.element.hidden = settings.topics === 1;
+  update({ report, words, issue }) {
+    const { load, settings, keys } = report;
+    this.#topic = load.of;
+    this.topicRow.hidden = settings.topics === 1;
+    this.keyRow.hidden = settings.columns.length < 2 || Boolean(keys.counted);
+    this.element.hidden = this.topicRow.hidden && this.keyRow.hidden;
     setText(this.label, words.text('load.of'));
     this.of.update(load.of, words.text('load.ofLabel'), (id) => settings[id === 'a' ? 'a' : 'b'].name);
+    setText(this.keyLabel, words.text('load.keyColumn'));
+    showKeyColumn(this.key, load.of, report, words, issue);
   }
 }
 
-/** Each way on a line, the evenest first: what the busiest partition gets, and what stays in order. @param {import('../element/now.js').Now} now */
+/** The options in the engine's order, each with its skew and its cost. @param {import('../element/now.js').Now} now */
 export function ways({ report: { load, settings }, words, table, controls }) {
-  const said = controls === 'all' ? table('load-choices') : undefined;
-  if (said?.rows.length !== load.choices.length) return null;
-  const all = said.rows.map(({ cells }, at) => {
-    const { [load.of]: { busiest }, now } = load.choices[at];
-    const cell = (/** @type {string} */ id) => cells[said.columns.findIndex((column) => column.id === id)];
-    const [take] = cell('use');
-    const action = /** @type {Extract<typeof take, {set: unknown}>} */ (take);
-    const cost = words.text('ways.order', { order: plain(cell('order')) });
-    return { name: plain(cell('key')), cost, action, share: busiest, isNow: [load.of, 'both'].includes(now) };
-  }).sort(byShare);
-  const others = all.filter(({ isNow }) => !isNow).slice(0, LISTED - 1);
-  const listed = all.filter((way) => way.isNow || others.includes(way));
-  if (load.countChoice) {
-    const { count, busiestShare: share } = load.countChoice;
-    const name = words.text('plan.load.count', { n: count });
-    /** @type {[string, string][]} */
-    const set = [['change.of', load.of], ['panel', 'plan']];
-    listed.push({ name, cost: words.text('plan.load.cost'), action: { set, text: words.text('tabs.plan'), title: name }, share, isNow: false });
-  }
-  const rows = listed.sort(byShare).map(({ name, cost, action: { set, text, title }, share, isNow }) => {
+  const said = controls === 'all' ? table('load-ways') : undefined;
+  if (!said) return null;
+  const column = said.columns.findIndex(({ id }) => id === 'ratio');
+  const ratios = said.rows.map(({ values }) => Number(values?.[column]) || 0);
+  const longest = Math.max(1, ...ratios);
+  const rows = said.rows.map(({ cells, mark }, index) => {
+    const [name, cost, ratio, share] = cells.map(plain);
+    const [button] = cells[cells.length - 1];
+    const { set, text, title } = /** @type {Extract<typeof button, {set: unknown}>} */ (button);
     const bar = el('span', { class: 'bar', 'aria-hidden': 'true' });
-    bar.style.setProperty('--share', String(share ?? 0));
-    bar.style.setProperty('--chance', String(load[load.of].fairShare));
-    return el('li', { 'data-certain': isNow },
+    bar.style.setProperty('--share', String(ratios[index] / longest));
+    bar.style.setProperty('--chance', String(1 / longest));
+    return el('li', { 'data-certain': Boolean(mark) },
       el('span', { class: 'who' }, el('b', {}, name), ' ', cost),
-      el('span', { class: 'number' }, share === null ? '–' : words.share(share)), bar,
+      el('span', { class: 'number', title: share }, ratios[index] ? `${ratio}×` : ratio), bar,
       el('button', { type: 'button', class: 'plain', 'aria-label': `${text}: ${title}`, 'aria-disabled': set.length === 0 && 'true', 'data-set': JSON.stringify(set) }, text));
   });
   // With much data the comparison comes once the hand rests.

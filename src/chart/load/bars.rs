@@ -155,6 +155,10 @@ impl Bars<'_> {
         let key = self.plot.side.select(row.key.as_ref(), key_in_b);
         let Some(key) = key.filter(|key| !key.is_empty()) else { return };
         let Some(y) = label_y(rect, self.plot.mean_y()) else { return };
+        // Fragments of many equally heavy ids would tell nothing. The tooltip has the key.
+        if self.plot.load.is_unique && self.plot.load.keys > 1 && Font::KEY.text_width(key) > max_width {
+            return;
+        }
         let text = key_labels::fit(self.report, key, Font::KEY.columns_in(max_width).max(MIN_LABEL_CHARS));
         let width = Font::KEY.text_width(&text);
         if width + 2.0 * LABEL_PADDING <= rect.width {

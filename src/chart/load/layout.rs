@@ -60,6 +60,8 @@ pub(super) struct Plot<'a> {
     pub side: Side,
     pub topic: &'a TopicSettings,
     pub load: &'a TopicLoad,
+    /// The number of records in all bars, if the weights are counts.
+    pub records: Option<u64>,
     pub scale: Scale,
     pub left: f64,
     pub right: f64,
@@ -89,7 +91,20 @@ pub(super) fn plots<'a>(pen: &Pen, report: &'a Report, sides: &[Side], scale: Sc
         let pitch = (right - left) / load.bars.len().max(1) as f64;
         let bar_width = (pitch * BAR_FRACTION).min(MAX_BAR_WIDTH).min(pitch - 1.0).max(1.0).round();
         let (top, baseline) = (top + MARGIN_TOP, bottom - MARGIN_BOTTOM);
-        Plot { index, side, topic, load, scale, left, right, top, baseline, pitch, bar_width }
+        Plot {
+            index,
+            side,
+            topic,
+            load,
+            records: report.counted_records(load),
+            scale,
+            left,
+            right,
+            top,
+            baseline,
+            pitch,
+            bar_width,
+        }
     };
     (0..).zip(sides).map(plot).collect()
 }
@@ -100,8 +115,13 @@ impl Plot<'_> {
         self.baseline - fast_round((self.baseline - self.top) * share / self.scale.max)
     }
 
+    /// A bar's share under an even load.
+    pub fn mean(&self) -> f64 {
+        self.load.fair_share * f64::from(self.load.partitions_per_bar())
+    }
+
     pub fn mean_y(&self) -> f64 {
-        self.y(self.load.fair_share)
+        self.y(self.mean())
     }
 
     /// The top of a bar, including the records that the producer assigns at random.

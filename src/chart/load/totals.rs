@@ -1,4 +1,4 @@
-//! The percentages above the bars of the Load chart: for every bar if they fit, and otherwise for the busiest three.
+//! The percentages or record counts above the bars of the Load chart: for every bar if they fit, and otherwise for the busiest three.
 //! A hot partition's is larger, and has a warning triangle. Lengths are in CSS pixels.
 
 use alloc::{string::String, vec::Vec};
@@ -38,17 +38,32 @@ const MEAN_LINE_CLEARANCE: f64 = 8.0;
 /// Converts shares to integer sort keys.
 const SORT_SCALE: f64 = 1e12;
 
-type FormatShare = fn(f64, &Labels) -> String;
+#[derive(Clone, Copy)]
+enum Format {
+    Percent,
+    PercentDigits,
+    Records { total: u64 },
+}
+
+impl Format {
+    fn text(self, share: f64, labels: &Labels) -> String {
+        match self {
+            Self::Percent => number::percent(share, labels),
+            Self::PercentDigits => number::percent_digits(share, labels),
+            Self::Records { total } => number::count((share * total as f64).round() as u64, labels),
+        }
+    }
+}
 
 struct Labelling {
-    format_share: FormatShare,
+    format: Format,
     /// The number of bars that get a label, starting with the busiest.
     label_count: usize,
 }
 
 pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report) {
     let (labels, bars) = (&pen.look.labels, &plot.load.bars);
-    let Labelling { format_share, label_count } = choose_labelling(plot, labels);
+    let Labelling { format, label_count } = choose_labelling(plot, labels);
     let is_sparse = label_count < bars.len();
     // A small or partial sample has no verdict, so no partition is marked as hot.
     let has_verdict = panel::answer(report, Panel::Load).severity() != Tone::Undecided;
@@ -57,13 +72,14 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report) {
     let mut label_xs: Vec<f64> = Vec::new();
     for (rank, index) in busiest_first.into_iter().take(label_count).map(|index| index as usize).enumerate() {
         let bar = &bars[index];
-        let text = format_share(bar.share, labels);
+        let text = format.text(bar.share, labels);
         let mut x = plot.center_x(index);
         let bar_top = plot.bar_top(bar).min(plot.baseline - EMPTY_BAR_HEIGHT);
         let y = bar_top - LABEL_OFFSET;
         if is_sparse {
             x = keep_inside(plot, (x, y), &text);
-            if bar.share <= 0.0 || label_xs.iter().any(|label_x| (label_x - x).abs() < MIN_SPARSE_DISTANCE) {
+            let min_distance = MIN_SPARSE_DISTANCE.max(Font::MEDIUM.text_width(&text) + MIN_LABEL_GAP);
+            if bar.share <= 0.0 || label_xs.iter().any(|label_x| (label_x - x).abs() < min_distance) {
                 continue;
             }
             label_xs.push(x);
@@ -83,18 +99,21 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report) {
 /// Dropping the percent sign is preferred to dropping labels.
 fn choose_labelling(plot: &Plot, labels: &Labels) -> Labelling {
     let bars = &plot.load.bars;
-    let all_fit = |format_share: FormatShare, overestimate: f64| {
-        let width = |share: f64| Font::STRONG.text_width(&format_share(share, labels)) - overestimate;
+    let all_fit = |format: Format, overestimate: f64| {
+        let width = |share: f64| Font::STRONG.text_width(&format.text(share, labels)) - overestimate;
         bars.iter().all(|bar| width(bar.share) + MIN_LABEL_GAP <= plot.pitch)
     };
     // Some languages write `17 %`. The width estimate counts that space as a whole character, but it is only half as wide.
     let overestimate = if labels.percent().contains(' ') { Font::STRONG.width(1) / 2.0 } else { 0.0 };
-    if all_fit(number::percent, overestimate) {
-        Labelling { format_share: number::percent, label_count: bars.len() }
-    } else if all_fit(number::percent_digits, 0.0) {
-        Labelling { format_share: number::percent_digits, label_count: bars.len() }
+    if let Some(total) = plot.records {
+        let format = Format::Records { total };
+        Labelling { format, label_count: if all_fit(format, 0.0) { bars.len() } else { MAX_SPARSE_LABELS } }
+    } else if all_fit(Format::Percent, overestimate) {
+        Labelling { format: Format::Percent, label_count: bars.len() }
+    } else if all_fit(Format::PercentDigits, 0.0) {
+        Labelling { format: Format::PercentDigits, label_count: bars.len() }
     } else {
-        Labelling { format_share: number::percent, label_count: MAX_SPARSE_LABELS }
+        Labelling { format: Format::Percent, label_count: MAX_SPARSE_LABELS }
     }
 }
 

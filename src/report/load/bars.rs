@@ -10,6 +10,26 @@ use crate::report::{share, weight};
 /// Number of keys per bar that get their own segment.
 const MAX_SEGMENTS: usize = 16;
 
+#[cfg(any(feature = "say", feature = "chart"))]
+impl super::TopicLoad {
+    /// The number of partitions in a bar. The last bar may have fewer.
+    pub(crate) fn partitions_per_bar(&self) -> u32 {
+        self.bars.first().map_or(1, |bar| bar.last - bar.first + 1)
+    }
+}
+
+#[cfg(feature = "chart")]
+impl crate::report::Report {
+    /// The number of records with a fixed partition, if the user's weights are counts: whole numbers that are not percentages.
+    pub(crate) fn counted_records(&self, load: &super::TopicLoad) -> Option<u64> {
+        let partitions = load.rows.iter().map(|row| row.weight);
+        let are_whole = partitions.chain(load.heaviest.iter().map(|key| key.weight)).all(|weight| weight % 1.0 == 0.0);
+        let total = weight(load.total) as u64;
+        let may_be_percentages = total == 100 && !load.is_unique;
+        (self.settings.is_own && are_whole && total > 0 && !may_be_percentages).then_some(total)
+    }
+}
+
 /// Builds one topic's bars, in partition order.
 ///
 /// `expected_records` is the mean number of records in each partition, for a generated workload.

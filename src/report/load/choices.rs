@@ -83,6 +83,14 @@ pub struct CountChoice {
     pub busiest_share: f64,
 }
 
+impl CountChoice {
+    /// The skew at that count, relative to its own, lower mean.
+    #[cfg(feature = "say")]
+    pub(crate) fn skew(self) -> Skew {
+        Skew { ratio: Some(self.busiest_share * f64::from(self.count)), busiest: Some(self.busiest_share) }
+    }
+}
+
 /// The salts that are tried on topic A's key columns: the number of buckets, and the keys to split.
 const SALTS: [(u32, SaltScope); 3] = [(4, SaltScope::HotKeys), (16, SaltScope::HotKeys), (4, SaltScope::AllKeys)];
 

@@ -11,6 +11,7 @@ use crate::report::dependency::{self, Dependency, Need};
 use crate::report::fix::{FixKind, Risk, Target, edit};
 use crate::report::kind::{Skew, UsedBy};
 use crate::{
+    cache::Budget,
     hash::HashFn,
     partitioner::{Rule, catalog::resolve},
     report::{
@@ -64,9 +65,19 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     if !context.has_keys() || (options.detail == Detail::Preview && is_too_large_for_preview(scenario)) {
         return Ok(None);
     }
-    let choices = load::choices::report(scenario, budget)?;
+    let without_rows = None;
+    let current = load::report(placements, without_rows)?;
+    let mut choices = load::choices::report(scenario, budget)?;
+    // The fix may take a salt from the plan, which is then listed too.
+    if let Some(id) = current.hotter_topic()
+        && current.topic(id).skew() != Some(Skew::Even)
+        && let Some(best) = best_key(scenario, &choices, id, current.topic(id), budget)?
+        && !choices.contains(&best)
+    {
+        choices.push(best);
+    }
     // Shown beside the choices of key, for comparison.
-    let load_with_more_partitions = plan::count_choice(scenario, charted_topic(placements)?, budget)?;
+    let load_with_more_partitions = plan::count_choice(scenario, TopicId::named(current.of), budget)?;
     Ok(when_report_is_built(move |report| {
         report.load.choices = choices;
         if report.topic_with_hot_empty_key().is_some() {
@@ -79,13 +90,6 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
 /// Whether the input table (`data`), or the keys that are built from it (`rows`), exceed the few thousand rows that a preview handles.
 fn is_too_large_for_preview(scenario: &Scenario) -> bool {
     scenario.data.len() > MANY || scenario.rows.len() > MANY
-}
-
-/// The topic that the chart shows: the one that the user selected, or else the more skewed one, which takes the load of both to find.
-fn charted_topic(placements: &Placements) -> Resumable<TopicId> {
-    const NO_ROWS_OR_BARS: Option<usize> = None;
-    let topic_id = load::report(placements, NO_ROWS_OR_BARS)?.of;
-    Ok(TopicId::named(topic_id))
 }
 
 /// Whether a partition is hot.
@@ -180,7 +184,10 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
     {
         fixes.push(increase(&[id], count));
     }
-    fixes.extend(best_key(verifier, report, id)?.map(|choice| rekey(scenario, &choice, id, load)));
+    fixes.extend(
+        best_key(scenario, &report.load.choices, id, load, verifier.budget)?
+            .map(|choice| rekey(scenario, &choice, id, load)),
+    );
     // Another partition count is suggested only if co-partitioning does not already call for an increase.
     if co_partitioning_increase.is_none()
         && allows_slow_work
@@ -217,11 +224,12 @@ fn is_salted(choice: &ChoiceRow) -> bool {
 
 /// The key or salt with the least skew, if that is clearly less than now. If the plan has a salt too, the plan's is taken.
 fn best_key(
-    &FixVerifier { scenario, budget, .. }: &FixVerifier,
-    report: &Report,
+    scenario: &Scenario,
+    choices: &[ChoiceRow],
     id: TopicId,
+    load: &TopicLoad,
+    budget: &Budget,
 ) -> Resumable<Option<ChoiceRow>> {
-    let (choices, load) = (&report.load.choices, report.load.topic(id));
     let is_candidate = |choice: &&ChoiceRow| {
         let is_unused = choice.used_by() == UsedBy::Neither;
         // A salt spreads the records of one key, so it cannot help if every key has a single record.

@@ -12,12 +12,11 @@ use super::{
 use crate::{
     report::{
         Answer, Report,
-        kind::PlanReason,
         panel::lag::{LagAnswer, answer},
         plan::LagReport,
     },
     say::{
-        LegendEntry, Note, SaidChart, SaidColumn, Sentence, Voice,
+        LegendEntry, Note, SaidChart, SaidColumn, Sentence, Text, Voice,
         chart::{self, ChartKind},
         fields,
         headline::no_keys,
@@ -33,6 +32,7 @@ const ROW_INTERVAL_SECONDS: usize = 10;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline,
+    caveat,
     advice,
     charts,
     shown_tables: |_| &["lag", "lag-partitions"],
@@ -70,22 +70,20 @@ fn headline(voice: &Voice) -> Sentence {
         LagAnswer::Drains => "plan.lead.lag-drains",
         LagAnswer::NoLag => "plan.lead.no-lag",
     };
-    let max_share_per_consumer = messages.plan.limit;
-    let one_key_overloads_consumer = messages.plan.heaviest_share > max_share_per_consumer;
-    let has_old_backlog = matches!(lag_answer, LagAnswer::Drains | LagAnswer::Stays);
-    // Each message is shown if its condition is true.
-    let explanation = [
-        // "… the busiest consumer receives 700 records/s and can process 500."
-        (true, "plan.lag.busiest"),
-        // "KEY alone is 70% of the traffic."
-        (one_key_overloads_consumer, "plan.lag.hotKey"),
-        // "Old records stay in their partitions."
-        (has_old_backlog, "plan.lag.old"),
-        // Why an even spread is assumed.
-        (messages.plan.reason_kind() == PlanReason::EvenSpread, "plan.reason.even-spread"),
-        (messages.plan.reason_kind() == PlanReason::SmallSample, "plan.reason.small-sample"),
-    ];
-    messages.sentence(lead, &explanation)
+    let explanation = if !messages.uses_key_load() {
+        "plan.lag.even"
+    } else if messages.plan.heaviest_share > messages.plan.limit {
+        "plan.lag.hotKey"
+    } else {
+        "plan.lag.busiest"
+    };
+    messages.sentence(lead, explanation)
+}
+
+fn caveat(voice: &Voice) -> Text {
+    let has_old_backlog = matches!(answer(voice.report), LagAnswer::Drains | LagAnswer::Stays);
+    let messages = simulation(voice.report).and_then(|_| PlanMessages::new(voice));
+    messages.map(|messages| messages.caveat(&[(has_old_backlog, "plan.lag.old")])).unwrap_or_default()
 }
 
 fn why_not_simulated(messages: &PlanMessages) -> Sentence {
@@ -94,7 +92,7 @@ fn why_not_simulated(messages: &PlanMessages) -> Sentence {
     } else {
         "plan.lead.no-model" // "Set a rate and a capacity to model the lag."
     };
-    messages.sentence(lead, &[])
+    Sentence::new(messages.say(lead), Text::default())
 }
 
 /// What to do if there is no fix to offer.
@@ -118,11 +116,11 @@ fn charts(voice: &Voice) -> Vec<SaidChart> {
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let Some(messages) = PlanMessages::new(voice) else { return Vec::new() };
     let Some(lag) = simulation(voice.report) else { return Vec::new() };
-    let mut entries = Vec::from([
-        messages.legend_entry(Swatch::RecordsBar, "plan.legend.records"),
-        messages.legend_entry(Swatch::BacklogBar, "plan.legend.backlog"),
-        messages.legend_entry(Swatch::ConsumerLine, "plan.legend.utilization"),
-    ]);
+    let mut entries = Vec::from([messages.legend_entry(Swatch::RecordsBar, "plan.legend.records")]);
+    if lag.by_second.iter().any(|total| *total > 0.0) {
+        entries.push(messages.legend_entry(Swatch::BacklogBar, "plan.legend.backlog"));
+    }
+    entries.push(messages.legend_entry(Swatch::ConsumerLine, "plan.legend.utilization"));
     let charted_partitions = lag.drawn.len();
     if charted_partitions < lag.by_partition.len() {
         // Says that the chart shows only the busiest partitions.
@@ -134,7 +132,7 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
 /// The simulation's assumptions, such as a constant rate, followed by those of the plan.
 fn notes(voice: &Voice) -> Vec<Note> {
     let Some(messages) = PlanMessages::new(voice) else { return Vec::new() };
-    messages.notes_on_assumptions(Some("plan.model"))
+    messages.notes_on_assumptions(&[(true, "plan.model")])
 }
 
 /// The headline of a fix's preview: how fast the lag grows, and the busiest consumer's rate compared with its capacity.
@@ -145,7 +143,13 @@ fn preview_lag(preview: &Preview) -> Option<Sentence> {
             Some(round_amount(rate.max(0.0)))
         })
     };
-    let lead = preview.lead("preview.of.growth", measure_rate(|lag| lag.growth))?;
+    let id = match answer(preview.after) {
+        LagAnswer::NotEvaluated(_) | LagAnswer::NoModel => return None,
+        LagAnswer::Grows => "preview.lag.grows",
+        LagAnswer::Stays => "preview.lag.stays",
+        LagAnswer::Drains | LagAnswer::NoLag => "preview.lag.none",
+    };
+    let lead = preview.detail_with(id, measure_rate(|lag| lag.growth), &values![fix = &*preview.fix_name]);
     let capacity = preview.voice.words.weight(preview.after.plan.as_ref()?.capacity.unwrap_or(0.0));
     let busiest_rate = measure_rate(|lag| lag.busiest_rate);
     // "The busiest consumer would receive 400 records/s …; it can process {capacity}."

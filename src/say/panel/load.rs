@@ -28,11 +28,16 @@ mod tables;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
+    caveat: headline::caveat,
     fixes,
     advice,
     charts: |voice| chart::describe(voice, &[ChartKind::Load]),
     shown_tables: |_| &["load"],
-    tables: &[("load", tables::partitions), ("load-choices", tables::key_options)],
+    tables: &[
+        ("load", tables::partitions),
+        ("load-choices", tables::key_options),
+        ("load-ways", tables::ranked_options),
+    ],
     legend,
     // Both judge the skew, which a biased sample does not show.
     measures: |voice| if voice.report.biased_sample().is_some() { Vec::new() } else { measures(voice) },
@@ -87,14 +92,26 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let has_salt = topics.iter().any(|topic| topic.settings.salt > 0);
     let has_generated_keys = !voice.report.settings.workload.is_empty();
     let has_spread_records = topics.iter().any(|topic| topic.load.spread_weight() > 0.0);
+    let has_remainder = topics.iter().any(|topic| merges_keys(topic.load, voice.report.load.peak()));
+    let groups_partitions = topics.iter().any(|topic| topic.load.partitions_per_bar() > 1);
     Legend::new(voice)
         .entry_if(has_hot_key, Swatch::HotBar, "legend.hot")
         .entry_if(has_salt, Swatch::MismatchedCell, "legend.salted") // The salt buckets of the heaviest key.
         .entry(Swatch::DottedLine, "legend.fair") // The mean load.
-        .entry(Swatch::StripedBar, "legend.rest") // All but the heaviest keys.
+        .entry_if(has_remainder, Swatch::StripedBar, "legend.rest") // All but the heaviest keys.
         .entry_if(has_generated_keys, Swatch::Tick, "legend.expected") // The load that the generator gives on average.
         .entry_if(has_spread_records, Swatch::DottedBar, "legend.drawn") // Records placed at random or round-robin.
+        .entry_if(groups_partitions, Swatch::None, "legend.groupedBars")
         .finish()
+}
+
+/// Whether a bar has keys without a segment of their own: there are too many, or they are too light to draw beside the `peak`.
+fn merges_keys(load: &TopicLoad, peak: f64) -> bool {
+    /// About three pixels of the tallest bar.
+    const MIN_SEGMENT: f64 = 0.015;
+    load.bars.iter().any(|bar| {
+        bar.keys as usize > bar.pieces.len() || bar.pieces.iter().any(|piece| piece.share < peak * MIN_SEGMENT)
+    })
 }
 
 /// The statistics under the chart, each with one value per topic.
@@ -155,5 +172,7 @@ fn preview(preview: &Preview) -> Option<Sentence> {
     let topic = preview.voice.report.load.hotter_topic()?;
     let share = preview.measure(Unit::Share, |report| report.load.topic(topic).busiest_share);
     let ratio = preview.measure(Unit::Ratio, |report| report.load.topic(topic).max_over_mean);
-    Some(Sentence::new(preview.lead("preview.of.partition", share)?, preview.detail("preview.ratio", ratio)))
+    share.after?;
+    let lead = preview.detail_with("preview.load", share, &values![fix = &*preview.fix_name]);
+    Some(Sentence::new(lead, preview.detail("preview.ratio", ratio)))
 }

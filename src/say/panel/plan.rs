@@ -32,6 +32,7 @@ use messages::{consumers_phrase, partitions_phrase};
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
+    caveat: headline::caveat,
     fixes,
     advice,
     // No links to the problems that other panels have found.
@@ -115,18 +116,14 @@ fn charts(voice: &Voice) -> Vec<SaidChart> {
     chart::describe(voice, if voice.report.plan.is_some() { &[ChartKind::Plan] } else { &[] })
 }
 
+/// The chart labels its other lines itself.
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let Some(messages) = PlanMessages::new(voice) else { return Vec::new() };
-    let mut entries = Vec::from([
-        messages.legend_entry(Swatch::SolidLine, "plan.legend.consumer"),
-        messages.legend_entry(Swatch::PartitionLine, "plan.legend.partition"),
-    ]);
-    if messages.uses_key_load() {
+    let mut entries = Vec::new();
+    if messages.plan.by_count.iter().any(|row| row.other_keys.low < row.other_keys.high) {
         // The range of the busiest consumer's share for 80% of random key sets.
         entries.push(messages.legend_entry(Swatch::OtherKeysBand, "plan.legend.band"));
     }
-    // The "floor" is the lowest share that the busiest consumer can have at any partition count.
-    entries.push(messages.legend_entry(Swatch::DottedLine, "plan.legend.floor"));
     // A capacity above 100% of the traffic has no line in the chart.
     if messages.plan.capacity_share.is_some_and(|share| share <= 1.0) {
         entries.push(messages.legend_entry(Swatch::DashedLine, "plan.legend.capacity"));
@@ -137,9 +134,7 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
 /// The plan's assumptions. How the load is computed is explained only if it comes from the keys, not from an assumed even spread.
 fn notes(voice: &Voice) -> Vec<Note> {
     let Some(messages) = PlanMessages::new(voice) else { return Vec::new() };
-    // "Every record is assumed to take the same time. The floor is the larger of the heaviest key and an even share."
-    let introduction = messages.uses_key_load().then_some("plan.note.rule");
-    messages.notes_on_assumptions(introduction)
+    messages.notes_on_assumptions(&headline::details(&messages))
 }
 
 /// The tooltip of a point in the chart, such as "12 partitions: busiest consumer 30%, busiest partition 15%".
@@ -164,8 +159,8 @@ pub(super) fn preview(preview: &Preview) -> Option<Sentence> {
     // `measure` calls each function twice: with the report before the fix, and with the one after it.
     let share_change = preview.measure(Unit::Share, busiest_consumer_share);
     let count_change = preview.measure(Unit::Number, partition_count);
-    // The first sentence says how the busiest consumer's share would change.
-    let lead = preview.lead("preview.of.consumer", share_change)?;
+    share_change.after?;
+    let lead = preview.detail_with("preview.plan", share_change, &values![fix = &*preview.fix_name]);
     let planned_topic = report_after_fix.plan.as_ref()?.topic();
     let values = values![
         topic = voice.topic_name(report_after_fix.settings.topic(planned_topic)),

@@ -33,6 +33,7 @@ mod table;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline,
+    caveat,
     checks,
     advice,
     // No links to the problems that other panels have found.
@@ -109,16 +110,25 @@ fn headline(voice: &Voice) -> Sentence {
 /// The headline of the step that is shown.
 fn current_step(voice: &Voice) -> Sentence {
     let Some(records) = replay(voice) else { return no_keys(voice) };
-    let Sentence { lead, rest, .. } = match &records.resize {
+    match &records.resize {
         Some(resize) => resize::headline(voice, records, resize),
         None => join::headline(voice, records),
+    }
+}
+
+/// What one replayed key does not show.
+fn caveat(voice: &Voice) -> Text {
+    let Some(records) = replay(voice) else { return Text::default() };
+    let limits = match &records.resize {
+        Some(resize) => resize::caveat(voice, resize),
+        None => join::caveat(voice, records),
     };
     // The user selected a key that cannot be replayed.
     let rejection = match records.rejected_key.as_deref() {
         Some(key) => voice.message_with("records.rejected", &values![key = voice.words.short_key(Some(key))]),
         None => Text::default(),
     };
-    Sentence::new(lead, Text::join([rejection, rest]))
+    Text::join([rejection, limits])
 }
 
 /// What to do about a stale value or missed lookups, if there is no fix to offer.
@@ -148,10 +158,13 @@ fn advice_on_misses(voice: &Voice) -> Option<String> {
 
 /// Explains the diagram's notation. The entries are text without a symbol.
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
+    let has_luck = replay(voice)
+        .is_some_and(|records| records.events.iter().any(|event| event.outcome == Some(EventOutcome::Luck)));
     let messages: &[&str] = match story(voice) {
         None => &[],
         // "key=value is stored", "key? looks it up" and "≈ hit by luck".
-        Some(Story::Join) => &["records.legend.value", "records.legend.lookup", "records.legend.luck"],
+        Some(Story::Join) if has_luck => &["records.legend.value", "records.legend.lookup", "records.legend.luck"],
+        Some(Story::Join) => &["records.legend.value", "records.legend.lookup"],
         // "a turn reads one record per partition, from the right"
         Some(Story::Resize) => &["records.legend.turn"],
     };
@@ -199,7 +212,9 @@ fn mark(voice: &Voice, pick: &Pick) -> Option<Text> {
 
 /// The headline of a fix's preview: the miss rate, and the result of the current lookup after the fix.
 fn preview(preview: &Preview) -> Option<Sentence> {
-    let lead = preview.lead("preview.of.misses", preview.measure(Unit::Share, miss_share))?;
+    let misses = preview.measure(Unit::Share, miss_share);
+    let message = if misses.after? > 0.0 { "preview.lookups" } else { "preview.lookups.none" };
+    let lead = preview.detail(message, misses);
     let after_fix = preview.after.records.as_ref()?;
     let current_event = after_fix.event(after_fix.step);
     // In a join, only a lookup has an outcome.

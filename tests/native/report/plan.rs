@@ -327,3 +327,19 @@ fn a_dedicated_partition_cannot_be_removed_from_an_existing_topic() {
     let dedicated = report.panel_fixes.iter().find(|fix| fix.id == "dedicated").unwrap();
     assert!(!dedicated.reversible && dedicated.risks.contains(&"irreversible"));
 }
+
+#[test]
+fn a_small_sample_is_planned_and_modelled_as_an_even_spread() {
+    let ids = rows((0..40).map(|id| format!("order-{id}")));
+    let plan = plan(&format!("{ids}&a=12&members=4&rate=1000&capacity=260&panel=lag"));
+    assert_close(plan.row(12).unwrap().total_consumer_share, 0.25, 1e-12);
+    assert_close(plan.current.unwrap().share, 0.25, 1e-12);
+    assert_close(plan.lag.unwrap().busiest_rate, 250.0, 1e-9);
+}
+
+#[test]
+fn an_increase_beyond_a_joined_topic_gives_both_reasons() {
+    let report = reported("origin=own&topics=2&rows=&a=12&b=18&join=keyed&members=4&panel=plan");
+    let reason = voice(&report).sentence().rest.plain();
+    assert_eq!(reason, "The join needs at least 18 partitions, and 20 divide evenly among 4 consumers.");
+}

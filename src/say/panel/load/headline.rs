@@ -37,18 +37,26 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
             "say.load.one-partition-sample",
             "say.load.one-partition-sample.rest",
         ),
-        LoadAnswer::Measured(skew) => {
-            let rest = Text::join([
-                cause(voice, hotter, skew),
-                empty_key::explanation(voice),
-                remarks_on_spread_topics(voice),
-            ]);
-            // The exclusions mention skipped keys, null keys and keys without a fixed partition.
-            Sentence::new(lead(voice, hotter, skew), headline::with_exclusions(voice, rest))
+        LoadAnswer::Measured(skew) if voice.report.topic_with_hot_empty_key().is_some() => {
+            Sentence::new(lead(voice, hotter, skew), empty_key::explanation(voice))
         }
+        LoadAnswer::Measured(skew) => Sentence::new(lead(voice, hotter, skew), cause(voice, hotter, skew)),
     };
     // Adds the editable partition counts, and describes the key that the user has selected, if any.
     headline::with_counts_and_pin(voice, sentence)
+}
+
+/// What a sample lacks, and the records that the shares exclude: skipped keys, null keys and keys without a fixed partition.
+pub(super) fn caveat(voice: &Voice) -> Text {
+    let limit = match answer(voice.report) {
+        LoadAnswer::PartialSample | LoadAnswer::NoKeys => return Text::default(),
+        _ if voice.report.keys.distinct == 0 => return Text::default(),
+        LoadAnswer::Spread => Text::default(),
+        LoadAnswer::SmallSample => voice.message("say.load.small-sample.caveat"),
+        LoadAnswer::OnePartitionSample => voice.message("say.load.one-partition-sample.caveat"),
+        LoadAnswer::Measured(_) => remarks_on_spread_topics(voice),
+    };
+    headline::with_exclusions(voice, limit)
 }
 
 /// The keys are a sample that omits partitions, or that has the same number of records from each.
@@ -64,13 +72,10 @@ fn no_fixed_load(voice: &Voice) -> Sentence {
     let topics = voice.pair();
     if let Some(caveat) = topics.iter().find_map(|topic| round_robin_caveat(voice, topic.settings)) {
         // "The load is even only with Java client 3.9.2 or newer."
-        Sentence::new(voice.message("caveat.roundRobin.lead"), headline::with_exclusions(voice, caveat))
+        Sentence::new(voice.message("caveat.roundRobin.lead"), caveat)
     } else if topics.iter().any(|topic| topic.load.spread_weight() > 0.0) {
         // No partition is hot, because the producers spread the records.
-        Sentence::new(
-            voice.message("say.load.drawn"),
-            headline::with_exclusions(voice, voice.message("say.load.drawn.rest")),
-        )
+        Sentence::new(voice.message("say.load.drawn"), voice.message("say.load.drawn.rest"))
     } else if topics.iter().any(|topic| !is_computed(&topic.settings.client)) {
         headline::no_fixed_partition(voice)
     } else {
@@ -88,10 +93,7 @@ fn inconclusive_sample(voice: &Voice, load: &TopicLoad, lead_id: &str, rest_id: 
         key = voice.words.short_key(load.busiest_key.as_deref()),
         keyShare = voice.percent(load.busiest_key_share),
     ];
-    Sentence::new(
-        voice.message_with(lead_id, &values),
-        headline::with_exclusions(voice, voice.message_with(rest_id, &values)),
-    )
+    Sentence::new(voice.message_with(lead_id, &values), voice.message_with(rest_id, &values))
 }
 
 /// The verdict, with the share of the hot key or else of the busiest partition.
@@ -131,19 +133,19 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
     // All but one of these messages give the busiest partition's ratio to the mean. The comments quote what they add.
     let id = match skew {
         Skew::Even => "say.load.even",
-        // In place of the ratio: "Partition {partition} has {busiest}. Another partition count can lower that, but not below {share}."
-        Skew::HotKey if other_keys_add_load => "caveat.hotKey",
-        // "Adding partitions cannot split a key."
+        // In place of the ratio: "Other keys bring partition {partition} of {topic} to {busiest} …"
+        Skew::HotKey if other_keys_add_load => "say.load.hot-key.shared",
+        // "… adding partitions cannot split a key."
         Skew::HotKey => "say.load.hot-key",
-        // "Its shards have unequal hash ranges, and wider ranges get more keys."
+        // "… because its shards have unequal hash ranges."
         Skew::HotPartition if has_unequal_kinesis_shards => "say.load.ranges",
         // Only the ratio, since the keys are unknown.
         Skew::HotPartition if voice.report.keys.has_only_record_counts() => "say.load.records",
-        // "Several keys add up to … The heaviest, {key}, has {share}."
+        // "Several keys add up to … the heaviest, {key}, has {share}."
         Skew::HotPartition => "say.load.hot-partition",
-        // "{m} keys hash to this partition … Some skew is normal with only {n} keys."
+        // "It gets {m} of only {n} keys …"
         Skew::TooFewKeys if keys_on_busiest > 1 => "say.load.meet",
-        // "Some skew is normal with only {n} keys."
+        // "… some skew is normal with only {n} keys."
         Skew::TooFewKeys => "say.load.too-few-keys",
     };
     let values = values![
@@ -171,7 +173,7 @@ fn uneven_key_groups(voice: &Voice, topic: &TopicSettings, ratio: &str) -> Optio
     }
     let values = values![ratio = ratio, groups = groups, n = subtasks, m = subtasks_with_extra_group];
     // "… {groups} key groups are not divisible by {n}, so {m} subtasks get an extra group."
-    Some(voice.message_with("say.load.keyGroups", &values))
+    Some(voice.plural_message("say.load.keyGroups", &values, subtasks_with_extra_group))
 }
 
 /// How much of the busiest partition's load has a null key: "Null keys account for {n} of its total weight of {m}."

@@ -10,10 +10,11 @@ use alloc::{
 };
 
 use crate::{
+    order::OrderBy,
     report::{
         PartitionRow, Pick,
         kind::{SaltScope, UsedBy},
-        load::ChoiceRow,
+        load::{ChoiceRow, choices::Skew},
     },
     say::{
         Piece, SaidColumn, Text, Voice,
@@ -80,6 +81,44 @@ pub(super) fn key_options(table: &TableBuilder) -> Table {
         Row::new(cells).highlight_if(option.used_by() != UsedBy::Neither, Highlight::Current)
     });
     table.build("choices.title", columns, rows)
+}
+
+/// The key options and a doubled partition count for the charted topic, ranked by the busiest partition's load over each one's own mean.
+pub(super) fn ranked_options(table: &TableBuilder) -> Table {
+    let voice = table.voice;
+    let load = &voice.report.load;
+    let topic = TopicId::named(load.of);
+    let ranked = |name: Text, cost: Text, skew: Skew, button: Piece, is_current| {
+        let cells = [name.into(), cost.into(), table.ratio(skew.ratio), table.percent(skew.busiest), button.into()];
+        (skew.ratio.unwrap_or(f64::MAX), Row::new(cells).highlight_if(is_current, Highlight::Current))
+    };
+    let mut rows = Vec::new();
+    for option in &load.choices {
+        let is_current = [UsedBy::Both, topic.select(UsedBy::A, UsedBy::B)].contains(&option.used_by());
+        // A salt cannot split a single record.
+        if option.salt > 0 && load.topic(topic).is_unique && !is_current {
+            continue;
+        }
+        let OptionText { name, order, .. } = describe(voice, option);
+        let button = use_button(voice, option, &name);
+        let cost = voice.message_with("ways.order", &values![order = order]);
+        rows.push(ranked(name, cost, topic.select(option.a, option.b), button, is_current));
+    }
+    if let Some(option) = load.count_choice {
+        let name = voice.message_with("plan.load.count", &values![n = option.count]);
+        let set = vec![["change.of", topic.id()].map(String::from), ["panel", "plan"].map(String::from)];
+        let button = Piece::Set { set, text: voice.plain_message("tabs.plan"), title: name.plain() };
+        rows.push(ranked(name, voice.message("plan.load.cost"), option.skew(), button, false));
+    }
+    rows.order_by(|one, other| one.0.total_cmp(&other.0));
+    let columns = [
+        table.text_column("option", "plan.column.option"),
+        table.text_column("cost", "plan.column.cost"),
+        table.number_column("ratio", "choices.ratio"),
+        table.number_column("busiest", "choices.busiest"),
+        table.text_column("use", "choices.use"),
+    ];
+    table.build("ways.title", columns, rows.into_iter().map(|(_, row)| row))
 }
 
 fn is_csv(table: &TableBuilder) -> bool {

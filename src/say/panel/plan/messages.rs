@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use crate::{
     report::{
+        kind::PlanReason,
         panel::plan::assumes_even_load,
         plan::{LagReport, PlanReport},
     },
@@ -53,10 +54,18 @@ impl<'a> PlanMessages<'a> {
         messages.iter().filter(|(applies, _)| *applies).map(|(_, id)| self.say(id)).collect()
     }
 
-    /// A headline, followed by the messages that apply and by "3 keys were skipped: invalid for the key format", if any were.
-    pub fn sentence(&self, lead: &str, rest: &[Conditional]) -> Sentence {
+    pub fn sentence(&self, lead: &str, rest: &str) -> Sentence {
+        Sentence::new(self.say(lead), self.say(rest))
+    }
+
+    /// Why an even spread is assumed, the `limits` that apply, and how many keys were skipped.
+    pub fn caveat(&self, limits: &[Conditional]) -> Text {
+        let assumptions = [
+            (self.plan.reason_kind() == PlanReason::EvenSpread, "plan.reason.even-spread"),
+            (self.plan.reason_kind() == PlanReason::SmallSample, "plan.reason.small-sample"),
+        ];
         let skipped = self.voice.count_if_any("say.leftOut", self.voice.report.keys.skipped_keys());
-        Sentence::new(self.say(lead), Text::join(self.say_applicable(rest).into_iter().chain([skipped])))
+        Text::join(self.say_applicable(&[&assumptions, limits].concat()).into_iter().chain([skipped]))
     }
 
     pub fn legend_entry(&self, swatch: Swatch, id: &str) -> LegendEntry {
@@ -69,11 +78,11 @@ impl<'a> PlanMessages<'a> {
         !assumes_even_load(self.plan)
     }
 
-    /// A list with the "Assumptions" note, unless that would be empty. `introduction` is the message of its first paragraph.
-    pub fn notes_on_assumptions(&self, introduction: Option<&str>) -> Vec<Note> {
+    /// A list with the "Assumptions" note, unless that would be empty. `introduction` has its first paragraphs.
+    pub fn notes_on_assumptions(&self, introduction: &[Conditional]) -> Vec<Note> {
         let ignores_other_topics = !self.voice.report.is_single();
         let includes_spread_records = self.plan.spread_share > 0.0 && self.uses_key_load();
-        let mut body = Vec::from_iter(introduction.map(|id| self.say(id)));
+        let mut body = self.say_applicable(introduction);
         body.extend(self.say_applicable(&[
             // "Only the load of TOPIC is counted, as if the group read no other topic."
             (ignores_other_topics, "plan.note.alone"),
@@ -113,6 +122,7 @@ fn recommendation_values(voice: &Voice, plan: &PlanReport) -> Placeholders {
         low = voice.percent(random_key_sets.low),
         high = voice.percent(random_key_sets.high),
         last = highest_candidate_count,
+        required = partitions_phrase(voice, super::headline::count_required_by_join(plan).unwrap_or(0)),
     ])
 }
 

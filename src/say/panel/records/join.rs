@@ -21,7 +21,7 @@ const STORE_VALUES_STEP: u32 = 1;
 /// The group size that is offered in place of a single consumer.
 const SEVERAL_CONSUMERS: u32 = 3;
 
-/// What happens in the current step and why, followed by the overall miss rate and the caveats.
+/// What happens in the current step and why.
 pub(super) fn headline(voice: &Voice, records: &RecordsReport) -> Sentence {
     // Steps 0 and 1 have no lookup, so they use that of the key which the user selected, or else the first lookup.
     let lookup_index = records.followed(records.step);
@@ -50,19 +50,26 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport) -> Sentence {
     ];
     let say = |id: &str| voice.plural_message(id, &values, stored_values);
     let (lead, explanation) = if records.step == START_STEP {
-        // "No record has been sent yet. Values from {topicA} are stored first. Then each record of {topicB} looks its key up."
+        // "No record has been sent yet. Values from {topicA} are stored first, and then each record of {topicB} looks its key up."
         ("records.start", say("records.start.rest"))
     } else if records.step == STORE_VALUES_STEP {
         (values_stored_lead(store), Text::default())
     } else if let Some(cause) = lookup.cause {
-        let finds_wrong_value = lookup.found.is_some();
-        // "The join gives another record's value and no error", or "… gives null and no error".
-        let output = say(if finds_wrong_value { "records.output.other" } else { "records.output.null" });
-        (miss_lead(lookup, cause, store), Text::join([why_it_misses(voice, lookup, cause, &say), output]))
+        (miss_lead(lookup, cause, store), why_it_misses(voice, lookup, cause, &say))
     } else {
         (hit_lead(store), say(why_it_hits(voice.report, store, lookup)))
     };
-    Sentence::new(say(lead), Text::join([explanation, miss_rate(voice, records), caveats(voice)]))
+    Sentence::new(say(lead), explanation)
+}
+
+/// What the join returns for a missed lookup, the miss rate of all keys, and what the replay omits.
+pub(super) fn caveat(voice: &Voice, records: &RecordsReport) -> Text {
+    let lookup = records.lookups.get(records.followed(records.step));
+    let miss = lookup.filter(|lookup| records.step > STORE_VALUES_STEP && lookup.cause.is_some());
+    let output = miss.map(|lookup| {
+        voice.message(if lookup.found.is_some() { "records.output.other" } else { "records.output.null" })
+    });
+    Text::join([output.unwrap_or_default(), miss_rate(voice, records), omissions(voice)])
 }
 
 /// The message that says where topic A's values are stored.
@@ -192,7 +199,7 @@ fn group_size_button(voice: &Voice, size: u32) -> Text {
 }
 
 /// What the replay does not show: skipped (invalid) keys, other keys that could miss, values with a null key, and a foreign-key join.
-fn caveats(voice: &Voice) -> Text {
+fn omissions(voice: &Voice) -> Text {
     let Report { settings, keys, consumers, .. } = voice.report;
     // "{n} keys were skipped: invalid for the key format."
     let mut caveats = Vec::from([voice.count_if_any("say.leftOut", keys.skipped_keys())]);

@@ -11,7 +11,7 @@ use crate::{
     scenario::replay::Rollout,
 };
 
-/// What happens in the current step, followed by the time to drain the backlog and whether that backlog is real or an example.
+/// What happens in the current step.
 pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) -> Sentence {
     let event = records.event(records.step);
     let [old_count, new_count] = records.counts;
@@ -42,9 +42,13 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) 
         Some(event) => messages(event, resize),
         None => Messages::lead_only("resize.start"), // "{topic} is about to grow from {from} to {to} partitions."
     };
-    // "This is one possible order", followed by "with an example backlog" unless the lag was observed in a real group.
-    let caveat = say(if resize.is_observed { "resize.possible" } else { "resize.example" });
-    Sentence::new(say(lead), Text::join([explanation.map(say).unwrap_or_default(), drain_time(voice, resize), caveat]))
+    Sentence::new(say(lead), explanation.map(say).unwrap_or_default())
+}
+
+/// The time to drain the backlog, and whether that backlog is real or an example.
+pub(super) fn caveat(voice: &Voice, resize: &Resize) -> Text {
+    let order = voice.message(if resize.is_observed { "resize.possible" } else { "resize.example" });
+    Text::join([drain_time(voice, resize), order])
 }
 
 /// The message ids of one step.
