@@ -45,13 +45,18 @@ test('unrecognised text is kept without a verdict, and becomes keys on request',
 test('unrecognised text leads to facts about its client, and to questions about counts', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await open(page, '', false);
-  for (const [name, panel] of [
-    ['Why is a consumer idle?', 'consumers'],
-    ['What if I add partitions?', 'change'],
+  for (const [name, panel, counts, answer] of [
+    ['Why is a consumer idle?', 'consumers', ['3', '4', '8'], '4 of 8'],
+    ['What if I add partitions?', 'change', ['12', '18'], '66.7%'],
   ]) {
     await page.locator('[data-field="add"]').focus();
     await paste(page, 'Since we moved checkout to Sarama, the enricher finds no payment for most orders.');
     await expect(page.locator('.client-facts')).toContainText(/Sarama does by default.*fnv1a.*NewMurmur2Partitioner/s);
+    await expect(page.locator('.unrecognised mark')).toHaveText('Sarama');
+    await expect(page.locator('.client-facts .sample')).toContainText('Sarama: partition 1Java: partition 10');
+    const row = page.getByRole('group', { name });
+    for (const [index, count] of counts.entries()) await row.getByRole('textbox').nth(index).fill(count);
+    await expect(row.getByRole('status')).toContainText(answer);
     await expect(sentence(page)).toBeHidden();
     expect(await stored(page)).not.toContain('enricher');
     expect(await sideways(page)).toBe(0);
@@ -61,6 +66,7 @@ test('unrecognised text leads to facts about its client, and to questions about 
     await settled(page);
     await expect(page.locator('.unrecognised')).toBeHidden();
     expect(await settings(page)).toMatchObject({ panel, isOwn: true });
+    await expect(sentence(page)).toContainText(answer);
   }
 });
 

@@ -167,13 +167,11 @@ test("the end of a rail is dragged to another count, by mouse and by finger", as
   await context.close();
 });
 
-test("on a phone the fix stays above the sheet until its place is reached, and the settings show whole words", async ({ page }) => {
+test("on a phone the fix follows the chart, and the settings show whole words", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await open(page, "", false);
   const edges = async (selector) => page.locator(selector).evaluate((part) => part.getBoundingClientRect().toJSON());
   expect((await edges(".sheet")).bottom).toBeCloseTo(640, 0);
-  expect((await edges(".fix")).bottom).toBeCloseTo((await edges(".sheet")).top, 0);
-  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   expect((await edges(".under-chart")).bottom).toBeLessThanOrEqual((await edges(".fix")).top);
   const spare = await (await menu(page, "topic-a")).locator("select:visible").evaluateAll((selects) => selects.map((select) => {
     const context = new OffscreenCanvas(1, 1).getContext("2d");

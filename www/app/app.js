@@ -21,8 +21,9 @@ import { Toolbar } from './toolbar.js';
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../base/engine.js').Pick} Pick */
 
-/** What a view is about: another panel or example starts at its top. @param {Now} now */
-const subjectOf = ({ report, state }) => `${report.settings.panel} ${state.scenario.example?.id}`;
+/** What a view is about: another panel, example or preview starts at its top. @param {Now} now */
+const subjectOf = ({ report, state, preview }) =>
+  `${report.settings.panel} ${state.scenario.example?.id} ${preview?.fix}`;
 
 export class App {
   #context;
@@ -42,6 +43,7 @@ export class App {
   /** Loaded with the first cluster output. @type {Promise<import('./observed-bar.js').ObservedBar> | null} */
   #observed = null;
   #view = el('section', { class: 'view', part: 'figure', role: 'tabpanel', id: freshId() });
+  #stage = el('div', { class: 'stage' });
   #charts = el('div', { class: 'charts', part: 'charts' });
   #below = el('div', { class: 'below' });
   /** Whether the next answer's first empty field takes the focus. */
@@ -94,15 +96,16 @@ export class App {
     panes.table.append(legend.measure.element, tables.element);
     const figure = el('div', { class: 'screenful' }, this.#answer.element, this.#controls.element, this.#charts, row);
     this.#view.append(figure, opened);
-    const stage = el('div', { class: 'stage' }, this.#view, this.#fix.also, this.#fix.element);
+    this.#stage.append(this.#view, this.#fix.also, this.#fix.element);
     frame.append(
       this.#toolbar.element,
       this.#start.head,
       this.#entry.element,
       status.unrecognised.element,
       this.#start.questions,
+      this.#start.counts,
       this.#sidebar.element,
-      el('div', { class: 'main' }, this.#tabs.element, stage),
+      el('div', { class: 'main' }, this.#tabs.element, this.#stage),
       status.review,
       this.announcer.element,
     );
@@ -119,6 +122,11 @@ export class App {
       const isInPopup = this.element.querySelector(':popover-open, dialog[open]');
       if (key === 'Escape' && this.#parts.now?.preview && !isInPopup) this.#context.actions.closePreview();
     };
+    // A shorter answer must not pull a control away from the pointer.
+    const answer = this.#answer.element;
+    const holdHeight = () => (answer.style.minHeight = `${answer.offsetHeight}px`);
+    for (const type of ['pointerdown', 'keydown'])
+      this.#controls.element.addEventListener(type, holdHeight, { signal, capture: true });
     this.#charts.addEventListener('click', chooseFile, { signal });
     this.element.addEventListener('keydown', escape, { signal });
     // A message moves to the notice when its field goes out of sight, with a popover or the key editor.
@@ -185,8 +193,18 @@ export class App {
     this.#fix.update(now);
     parts.fix = this.#fix.shown;
     if (report.observed || this.#observed) this.#showObserved();
-    if (previous && subjectOf(previous) !== subjectOf(now)) this.#view.scrollTop = 0;
+    if (previous && subjectOf(previous) !== subjectOf(now)) this.#showTop(now);
     if (this.#asksNext || (wasStart && !isStart && report.settings.isOwn)) this.#focusNeeded(report);
+  }
+
+  /** @param {Now} now */
+  #showTop({ preview }) {
+    const answer = this.#answer.element;
+    answer.style.minHeight = '';
+    // The keyboard focus stays in sight.
+    if (this.#fix.element.querySelector(':focus-visible')) return;
+    this.#view.scrollTop = this.#stage.scrollTop = 0;
+    if (preview) answer.scrollIntoView({ block: 'nearest' });
   }
 
   /** Focuses the field that the answer needs next. Keys come first, unless counts alone give an answer. @param {Now['report']} report */

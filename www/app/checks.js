@@ -10,11 +10,12 @@ const checksOf = ({ said }) => said.verdict.lights.filter(({ state }) => state !
 /** @param {Now} now */
 const findingsOf = ({ said }) => said.notes.find(({ id }) => id === 'findings');
 
-/** The disclosure's label, which names the failed checks; `null` if there is nothing to disclose. @param {Now} now @returns {(string | Node)[] | null} */
+/** The disclosure's label, which names the first problem; `null` if there is nothing to disclose. @param {Now} now @returns {(string | Node)[] | null} */
 export function checksLabel(now) {
   const [{ words }, all] = [now, checksOf(now)];
-  const failed = all.filter(({ state }) => state === 'off').map(({ id }) => words.text(`rule.${id}`));
-  if (failed.length > 0) return [sign('off'), words.text('page.failed', { list: failed.join(', ') }, failed.length)];
+  const failed = all.filter(({ state }) => state === 'off').map(({ id }) => words.text(`problem.${id}`));
+  const [first, ...others] = failed;
+  if (first) return [sign('off'), others.length > 0 ? words.text('page.problems', { first, n: others.length }) : first];
   const label = all.length > 0 ? words.text('verdict.lights') : findingsOf(now)?.title;
   return label ? [label] : null;
 }

@@ -1,5 +1,6 @@
 // The fix: one line with its main risk, and in a preview its command, all its risks, and Apply and Back.
 
+import { commandNode } from '../ui/command.js';
 import { copyInto } from '../ui/controls.js';
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
 
@@ -13,10 +14,8 @@ const button = (act, text, attributes = {}) =>
 /** A command with its Copy button, or the instructions if there is no command. @param {Fix} fix @param {Now['words']} words */
 function instructions({ command, isLine }, words) {
   if (!isLine) return el('p', { class: 'how' }, command);
-  // A word stays on one line, whatever hyphens it has.
-  const parts = command.split(/(\s+)/).map((part, index) => (index % 2 === 1 ? part : el('span', {}, part)));
   const copy = button('copy', words.text('fix.copyButton'), { 'aria-label': words.text('fix.copy') });
-  return el('div', { class: 'line' }, el('code', {}, ...parts), copy);
+  return el('div', { class: 'line' }, commandNode(command), copy);
 }
 
 export class FixBar {

@@ -9,13 +9,16 @@ import { TopicRows } from './topic-rows.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
+/** A URL without what does not select the page. @param {string} url */
+const pageOf = (url) => url.replace(/(index\.html)?([?#].*)?$/, '');
+
 export class Sidebar {
   #drawer;
   #topics;
   #makeRedis;
   /** @type {RedisRows | null} */
   #redis = null;
-  #privacy = el('footer');
+  #footer = el('footer', { part: 'footer' });
 
   /**
    * @param {import('../element/controller.js').Context} context
@@ -26,7 +29,7 @@ export class Sidebar {
     this.#topics = new TopicRows(context, edit);
     this.#makeRedis = () => new RedisRows(context, command());
     this.#drawer = button('drawer', 'sheet', () => this.#open(this.#drawer.ariaExpanded !== 'true'), context.signal);
-    const body = el('div', { class: 'sheet-body' }, this.keys.element, this.#topics.element, this.#privacy);
+    const body = el('div', { class: 'sheet-body' }, this.keys.element, this.#topics.element, this.#footer);
     this.element = el('div', { class: 'sheet', part: 'keys' }, this.#drawer, body);
     this.#open(false);
     const escape = (/** @type {KeyboardEvent} */ { key, defaultPrevented, target }) => {
@@ -56,6 +59,8 @@ export class Sidebar {
     if (!isRedis) counts.push(words.text('page.topicCount', { n: topics }, topics));
     const title = el('b', {}, words.text(isRedis ? 'page.sheet.redis' : 'page.sheet'));
     patch(this.#drawer, [title, el('small', {}, counts.join(', ')), sign('down')]);
-    patch(this.#privacy, [privacy(words)]);
+    const hidden = !now.full || pageOf(now.full) === pageOf(location.href);
+    const full = { class: 'full', part: 'full', href: now.full, hidden, target: '_blank', rel: 'noopener' };
+    patch(this.#footer, [privacy(words), el('a', full, words.text('foot.full'))]);
   }
 }

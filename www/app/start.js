@@ -1,6 +1,8 @@
 // The screen of an own scenario without any input: a headline above the input, and questions to start from.
 
-import { el, patch, sign } from '../ui/dom.js';
+import { el, patch, setText, sign } from '../ui/dom.js';
+import { button } from '../ui/menu.js';
+import { COUNT_QUESTIONS, CountQuestion } from './count-questions.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
@@ -34,24 +36,49 @@ export const isBlank = ({ settings, keys, observed }) =>
 export const privacy = (words) => el('p', { class: 'privacy' }, sign('lock'), words.text('page.privacy'));
 
 export class Start {
+  #rows;
+  #all;
+  #title = el('h2');
   head = el('div', { class: 'start-head' });
   questions = el('div', { class: 'start-questions' });
 
   /** @param {import('../element/controller.js').Context} context @param {import('../keys/entry.js').Entry} entry */
-  constructor({ actions, signal }, entry) {
-    const choose = (/** @type {Event} */ { target }) => {
-      const id = /** @type {Element} */ (target).closest('button')?.dataset.question;
-      if (!id) return;
-      entry.status.importer.clear();
+  constructor(context, entry) {
+    const { actions, signal } = context;
+    const { importer, unrecognised } = entry.status;
+    const open = (/** @type {import('../state/scenario.js').Field[]} */ fields) => {
+      importer.clear();
       actions.send({ type: 'new' }, 'link');
-      actions.send({ type: 'set', fields: QUESTIONS[id] }, 'link');
+      actions.send({ type: 'set', fields }, 'link');
       entry.input.focus();
     };
-    this.questions.addEventListener('click', choose, { signal });
+    const choose = (/** @type {Event} */ event) => {
+      const pressed = /** @type {Element} */ (event.target).closest('button');
+      if (pressed?.dataset.question) open(QUESTIONS[pressed.dataset.question]);
+      if (pressed?.dataset.act !== 'try-client') return;
+      event.stopPropagation();
+      open([['a.client', pressed.value]]);
+    };
+    for (const part of [this.questions, unrecognised.element])
+      part.addEventListener('click', choose, { signal, capture: true });
+    unrecognised.probe = actions.probe;
+    this.#rows = COUNT_QUESTIONS.map((question) => new CountQuestion(context, question, QUESTIONS[question.id], open));
+    this.#all = button('link under', 'all-questions', () => open([]), signal);
+    /** Takes the place of `questions` below unrecognised text. */
+    this.counts = el(
+      'div',
+      { class: 'count-questions' },
+      this.#title,
+      ...this.#rows.map(({ element }) => element),
+      this.#all,
+    );
   }
 
   /** @param {Now['words']} words */
   update(words) {
+    setText(this.#title, words.text('page.counts'));
+    setText(this.#all, words.text('page.start.all'));
+    for (const row of this.#rows) row.update(words);
     const question = (/** @type {string} */ id) =>
       el(
         'button',

@@ -17,6 +17,9 @@ const SLOW = 30;
 const PAUSE = 200;
 /** Beyond this many milliseconds, no evaluation is made just for a hint. */
 const TOO_SLOW_FOR_HINTS = 150;
+/** The actions that bring in the user's data, and all that start another scenario in place of an example. */
+const IMPORTS = ['paste-lines', 'paste-table', 'paste-output'];
+const STARTS = [...IMPORTS, 'new', 'adopt', 'open'];
 
 /** @typedef {ReturnType<typeof actionsOf>} Actions */
 
@@ -38,6 +41,9 @@ export function actionsOf(controller) {
       if (action.type !== 'paste-output') host.removeAttribute('panel');
       pointer.held = null;
     }
+    if (fields.includes('link') || IMPORTS.includes(action.type)) evaluator.startOver();
+    const leavesExample = store.scenario.example && host.controls === 'all' && STARTS.includes(action.type);
+    if (leavesExample && session.before.isKept) controller.keepBefore(false);
     controller.notice = '';
     store.secureKeys(session.report, session.view);
     store.dispatch(action);
@@ -163,6 +169,16 @@ export function actionsOf(controller) {
       const fields = [[`${side}.client`, client]];
       if (format) fields.push([`${side}.format`, format]);
       return session.firstPlace(store.asked(fields), side);
+    },
+    /** Evaluates a link on its own, without the current keys. @param {string} link */
+    probe(link) {
+      if (!session.engine || session.isLost) return null;
+      const separate = new session.engine.Session();
+      const view = separate.evaluate(link, 1);
+      const answer = { report: view.report(), said: view.say(session.speech.language) };
+      view.free();
+      separate.free();
+      return answer;
     },
     full: () => host.full,
     fragment: () => host.shareLink(),

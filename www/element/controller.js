@@ -115,6 +115,7 @@ export class Controller {
   restore(link, beside) {
     const restored = this.store.restore(link, beside, () => {
       this.pointer.held = null;
+      this.evaluator.startOver();
       stopTyping(this.#root);
       this.view?.announcer.say('');
       if (this.#failure) return this.connect();
@@ -304,6 +305,7 @@ export class Controller {
 
   #draw() {
     this.view?.draw();
+    this.view?.element.toggleAttribute('data-before', this.session.before.isDrawn && !this.store.preview);
     this.#mark();
     // Marks are still moving.
     if (this.session.before.gone < 1) this.loop.ask(DRAW);

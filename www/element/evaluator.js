@@ -1,11 +1,9 @@
 // Brings the engine's report up to date with the state, in slices that keep the page responsive.
 
+import { STILL } from '../base/before.js';
 import { ALL_ROWS, FIRST_ROWS } from '../base/session.js';
 import { AGAIN } from './loop.js';
 import { Working } from './working.js';
-
-/** Changing only these fields moves no mark in a chart. */
-const STILL = ['link', 'panel', 'pin', 'by', 'slots', 'records.step', 'lang', 'theme'];
 
 export class Evaluator {
   #store;
@@ -14,12 +12,20 @@ export class Evaluator {
   #evaluated = null;
   /** Whether the user stopped the computation of the long tables. */
   #isStopped = false;
+  /** Whether the scenario has replaced the evaluated one, rather than being an edit of it. */
+  #isReplaced = false;
   working = new Working();
 
   /** @param {import('./store.js').Store} store @param {import('../base/session.js').Session} session */
   constructor(store, session) {
     this.#store = store;
     this.#session = session;
+  }
+
+  /** The next scenario is another one, so its charts get no earlier positions. */
+  startOver() {
+    this.#isReplaced = true;
+    if (!this.#session.isLost) this.#session.before.settle();
   }
 
   /** Evaluates the scenario and any preview; `AGAIN` if that needs another slice. @param {() => void} stop called if the user gives up */
@@ -37,6 +43,7 @@ export class Evaluator {
     const link = preview ? store.asked(preview.fields) : '';
     if (preview && !this.#prepare(link, FIRST_ROWS, stop)) return AGAIN;
     session.setPreview(link);
+    this.#isReplaced = false;
     return undefined;
   }
 
@@ -81,7 +88,10 @@ export class Evaluator {
   #evaluate(listed) {
     const store = this.#store;
     const [asked, { data, detect }] = [store.asked(), store.scenario];
-    const moves = [...store.changed].some((field) => !STILL.includes(field));
+    const previous = this.#session.report;
+    // Positions that were computed from placeholders are not the user's.
+    const wasComplete = previous?.missing.length === 0 && !previous.unconfirmed?.length;
+    const moves = wasComplete && !this.#isReplaced && [...store.changed].some((field) => !STILL.includes(field));
     const report = this.#session.evaluate(asked, data, listed, ({ settings, mapping }) =>
       !moves ? null : settings.panel === 'mapping' && mapping.form === 'lines' ? 'travels' : 'moves',
     );

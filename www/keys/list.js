@@ -20,6 +20,21 @@ const FEW = 10;
 const MANY = 48;
 /** Beyond this many keys, a weight cannot be dragged: each step writes all of them again. */
 const MAX_WEIGHABLE = 10_000;
+/** A key of more characters may be shortened in the middle, and then keeps this many at its end. */
+const SHORT = 12;
+const TAIL = 6;
+
+/** A key on one line. CSS shortens its head to the room that there is. @param {string} key */
+function oneLine(key) {
+  const node = keyNode(key);
+  const characters = key.match(/\P{M}\p{M}*|\p{M}+/gu) ?? [];
+  if (characters.length > SHORT)
+    node.replaceChildren(
+      el('span', { class: 'key-head' }, characters.slice(0, -TAIL).join('')),
+      el('span', {}, characters.slice(-TAIL).join('')),
+    );
+  return node;
+}
 
 export class KeyList {
   #actions;
@@ -52,7 +67,7 @@ export class KeyList {
       if (this.#now) this.update(this.#now);
     };
     this.#more = button('link', 'more-keys', toggleMore, signal);
-    this.#view = el('div', {}, this.#heads, this.#list, this.#empty, this.#more);
+    this.#view = el('div', { class: 'keyview' }, this.#heads, this.#list, this.#empty, this.#more);
     const header = el('header', {}, this.#title, this.#count, this.#edit);
     this.element = el('section', { class: 'keys', role: 'region' }, header, this.#view);
     this.#listen(signal);
@@ -164,9 +179,13 @@ export class KeyList {
     const rows = all.filter(({ id }, index) => index < limit || id === settings.pin);
     const columns = columnsOf(now);
     setAttribute(this.#view, 'data-one-place', columns.heads.length === 1);
+    const isEqual = all.every(({ weight }) => weight === all[0].weight);
+    setAttribute(this.#view, 'data-no-weights', isEqual || Boolean(columns.caption));
     patch(
       this.#heads,
-      [words.text('keys.key'), words.text('keys.weight'), ...columns.heads].map((text) => el('span', {}, text)),
+      [words.text('keys.key'), columns.caption ?? (isEqual ? '' : words.text('keys.weight')), ...columns.heads].map(
+        (text) => el('span', {}, text),
+      ),
     );
     setAttribute(this.#list, 'aria-label', words.text('keys.listLabel'));
     setText(this.#empty, words.text('keys.empty'));
@@ -212,19 +231,26 @@ export class KeyList {
     const [name, bar, weight, a, icon, b, answer] = /** @type {HTMLElement[]} */ ([...item.children]);
     const none = words.text(report.keys.counted ? 'table.otherKeys' : 'keys.none');
     const shown = (/** @type {string | null} */ key) =>
-      key === null ? el('em', { class: 'nokey' }, none) : keyNode(key);
+      key === null ? el('em', { class: 'nokey' }, none) : oneLine(key);
     const key =
       row.keyB === null ? shown(row.key) : el('span', { class: 'twokeys' }, shown(row.key), ' · ', shown(row.keyB));
     setAttribute(item, 'data-id', row.id);
     patch(name, bytes ? [key, ' ', el('small', { title: bytes.all }, bytes.part)] : [key]);
     bar.style.setProperty('--share', String(row.weight / (shownIn(report).keys.rows[0].weight || 1)));
     setText(weight, words.number(row.weight));
-    const isKnown = report.missing.length === 0;
     const { at, matches } = columns.of(row);
-    [a, b].forEach((cell, side) => setText(cell, isKnown ? String(at[side] ?? '–') : '…'));
-    const isJudged = isKnown && columns.isJudged && columns.heads.length === 2;
+    const texts = [a, b].map((cell, side) => {
+      const instead = report.missing.length > 0 ? '?' : columns.instead?.(row, side);
+      setAttribute(cell, 'data-uncertain', Boolean(instead));
+      setText(cell, instead || String(at[side] ?? '–'));
+      return cell.textContent;
+    });
+    const isJudged = !texts.includes('?') && columns.isJudged && columns.heads.length === 2;
     setSign(icon, !isJudged ? '' : matches === null ? 'random' : matches ? 'on' : 'off');
     setText(answer, isJudged ? words.text(columns.answers[matches === null ? 0 : matches ? 1 : 2]) : '');
+    // A screen reader would read the two halves of a long key as two words.
+    const label = [name.textContent, weight.textContent, ...texts.slice(0, columns.heads.length), answer.textContent];
+    setAttribute(item, 'aria-label', name.querySelector('.key-head') && label.join(' '));
   }
 
   /** @param {Set<number>} marked @param {number | null} pinned */

@@ -1,5 +1,7 @@
 // What the key list shows next to each key in the open panel: its partitions, consumers or slots, and whether they match.
 
+import { isUnset } from '../base/settings.js';
+
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../pkg/copartition.js').KeyRow} KeyRow */
 /**
@@ -7,11 +9,17 @@
  * @property {string[]} heads one or two
  * @property {(row: KeyRow) => {at: (number | null)[], matches: boolean | null}} of
  * @property {[undecided: string, same: string, different: string]} answers message ids
+ * @property {string} [caption] what the columns hold, if not the computed places
+ * @property {(row: KeyRow, side: number) => string} [instead] the text of a cell that has no certain number
  * @property {boolean} isJudged whether a match matters
  */
 
+/** The placements that can send a key to any partition. */
+const SPREAD = ['random', 'sticky', 'round-robin'];
+
 /** @param {Now} now @returns {Columns} */
-export function columnsOf({ report: { settings, redis, evidence }, words }) {
+export function columnsOf({ report, words }) {
+  const { settings, redis, evidence } = report;
   const { panel, topics, join, assignor, literalKeys } = settings;
   const isJudged = join !== 'none' && !['load', 'plan', 'lag'].includes(panel);
   const heads = (/** @type {string} */ only) => (topics === 1 ? [words.text(only)] : ['A', 'B']);
@@ -23,10 +31,17 @@ export function columnsOf({ report: { settings, redis, evidence }, words }) {
     const answers = /** @type {const} */ (['keys.random', 'keys.together', 'keys.apart']);
     return { heads: literalKeys ? [words.text('keys.slot')] : ['A', 'B'], of, answers: [...answers], isJudged: true };
   }
+  /** @type {Columns['instead']} */
+  const instead = (row, side) => {
+    const client = side === 0 ? 'a.client' : 'b.client';
+    if (report.unconfirmed?.includes(client) && isUnset(report, client)) return '?';
+    return SPREAD.includes(side === 0 ? row.wayA : row.wayB) ? words.text('page.anyPlace') : '';
+  };
   if (panel === 'consumers') {
     const isShared = assignor === 'share';
     return {
       heads: heads('table.member'),
+      instead,
       of: ({ memberA, memberB, linesUp }) => ({
         at: [memberA, memberB],
         matches: isShared || linesUp === null ? null : memberA === memberB,
@@ -38,6 +53,7 @@ export function columnsOf({ report: { settings, redis, evidence }, words }) {
   /** @type {Columns} */
   const columns = {
     heads: heads('table.partition'),
+    instead,
     of: ({ a, b, linesUp }) => ({ at: [a, b], matches: linesUp }),
     answers: ['keys.neither', 'keys.linesUp', 'keys.doesNot'],
     isJudged,
@@ -51,7 +67,11 @@ export function columnsOf({ report: { settings, redis, evidence }, words }) {
   // Where a key was seen takes the place of where it belongs.
   return {
     ...columns,
-    heads: columns.heads.map((head, side) => (seen[side] ? words.text('producer.seen') : head)),
+    caption:
+      topics === 1
+        ? words.text('producer.seen')
+        : `${words.text('producer.seen')}: ${columns.heads.filter((_, side) => seen[side]).join(', ')}`,
+    instead: (row, side) => (seen[side] ? '' : instead(row, side)),
     of(row) {
       const [a, b] = [row.a, row.b].map((at, side) => (seen[side] ? (seen[side].get(row.id) ?? null) : at));
       return { at: [a, b], matches: a === null || b === null ? null : a === b };

@@ -1,19 +1,22 @@
 // Replaces the answer while the last input is neither keys nor known output. The text stays in memory only.
 
 import { el, patch, setAttribute } from '../ui/dom.js';
+import { clientFacts } from './client-facts.js';
 
 /** @typedef {import('./importer.js').Unrecognised} Unrecognised */
 
-/** @param {import('../pkg/copartition.js').ClientFacts} client */
-function factList({ title, facts }) {
-  const rows = facts.map(({ label, code, text }) =>
-    el('div', {}, el('dt', {}, label), el('dd', {}, ...(code ? [el('code', {}, code)] : []), text)),
-  );
-  return el('div', { class: 'client-facts' }, el('h3', {}, title), el('dl', {}, ...rows));
+/** The text with these names marked, in any case and with any punctuation. @param {string} text @param {string[]} names */
+function marked(text, names) {
+  if (names.length === 0) return [text];
+  const patterns = names.map((name) => name.match(/[a-z\d]+/gi)?.join('[-_. ]?'));
+  const parts = text.split(new RegExp(`\\b(${patterns.join('|')})\\b`, 'i'));
+  return parts.map((part, index) => (index % 2 === 1 ? el('mark', {}, part) : part));
 }
 
 export class UnrecognisedView {
   element = el('section', { class: 'unrecognised', hidden: true, tabindex: -1 });
+  /** Computes the samples; the start screen sets it. @type {import('./client-facts.js').Probe} */
+  probe = () => null;
 
   /**
    * @param {Unrecognised | undefined} input
@@ -24,8 +27,15 @@ export class UnrecognisedView {
     const wasHidden = this.element.hidden;
     this.element.hidden = !input;
     if (!input) return patch(this.element, []);
-    const title = words.text('unrecognised.title');
-    const clients = input.clients.flatMap((id) => offers.facts(id) ?? []);
+    const clients = input.clients.flatMap((id) => {
+      const facts = offers.facts(id);
+      return facts ? [{ ...facts, id, name: offers.clientNames.get(id)?.title ?? id }] : [];
+    });
+    // A text names a library without its versions or partitioner.
+    const names = [...new Set(clients.map(({ name }) => name.replace(/( [<>≤≥(·]|[:,]| \d+\.).*/, '')))];
+    const title = words.text(names.length > 0 ? 'unrecognised.titleNamed' : 'unrecognised.title', {
+      clients: words.list(names),
+    });
     const button = (/** @type {string} */ act) =>
       el('button', { type: 'button', class: 'plain', 'data-act': act }, words.text(`unrecognised.${act}`));
     setAttribute(this.element, 'aria-label', title);
@@ -37,11 +47,15 @@ export class UnrecognisedView {
         { class: 'kept' },
         input.isSensitive
           ? el('p', {}, words.text('unrecognised.hidden'))
-          : el('pre', { tabindex: 0, role: 'group', 'aria-label': words.text('data.pasted') }, input.start),
+          : el(
+              'pre',
+              { tabindex: 0, role: 'group', 'aria-label': words.text('data.pasted') },
+              ...marked(input.start, names),
+            ),
         el('div', {}, el('span', {}, words.text('unrecognised.kept')), button('close'), button('lines')),
       ),
-      ...(clients.length > 0 ? [el('p', {}, words.text('unrecognised.mentions'))] : []),
-      ...clients.map(factList),
+      ...clients.map((client) => clientFacts(client, words, this.probe)),
+      ...(clients.length > 0 ? [el('small', { class: 'hint' }, words.text('unrecognised.catalog'))] : []),
     ]);
     // The field that was pasted into is hidden now.
     if (wasHidden) this.element.focus({ preventScroll: true });

@@ -57,6 +57,7 @@ export class ShareBox {
       exact: button('save-csv', () => this.saveTable(this.table.value, this.#shown)),
       sheet: button('save-sheet', () => this.saveTable(this.table.value, this.#shown, true)),
     };
+    this.buttons.link.classList.add('primary');
     this.scale = new Choice('scale', SCALES, (_, scale) => {
       this.#scale = scale;
       if (this.#now) this.#showScale(this.#now);

@@ -1,0 +1,115 @@
+// Every view and preview of scenarios that are unlike the examples, on a phone and a laptop.
+
+import { OWN, PANELS, UUIDS } from './own.mjs';
+import { act, expect, go, open, preset, settled, sheet, sideways, test } from './support.mjs';
+
+/** What is wrong with the layout of the open view. Runs in the page. */
+function faults() {
+  const { shadowRoot: root, report } = document.querySelector('co-partition');
+  const all = (selector) => [...root.querySelectorAll(selector)].filter((one) => one.checkVisibility());
+  const box = (element) => element.getBoundingClientRect();
+  const nameOf = (element) => element.dataset.field ?? element.dataset.act ?? element.className;
+  const found = [];
+
+  for (const canvas of all('.view canvas')) {
+    // The rails and axes at the edges are no marks.
+    const { width, height } = canvas;
+    const copy = new OffscreenCanvas(width, height).getContext('2d');
+    copy.drawImage(canvas, 0, 0);
+    const { data } = copy.getImageData(width * 0.3, 0, width * 0.4, height);
+    const isMark = (value, index) => Math.abs(value - data[index % 4]) > 64;
+    if (!data.some(isMark)) found.push(`empty chart: ${canvas.dataset.chart}`);
+  }
+  const asks =
+    report.missing.length > 0 || ['no-keys', 'needs-keys', 'missing-value', 'one-topic'].includes(report.answer.id);
+  if (!asks && all('.view canvas, .instead > :not(.rail-names)').length === 0)
+    found.push(`no chart: ${report.answer.id}`);
+
+  const [[stage], [view], [fix], [topics]] = ['.stage', '.view', '.fix', '.topic-list'].map(all);
+  for (const control of all('.stage :is(button, input, select, textarea)')) {
+    const { left, right } = box(control);
+    const isCut = control.matches('button, input') && control.scrollWidth > control.clientWidth + 1;
+    if (isCut || left < box(stage).left || right > box(stage).right) found.push(`clipped: ${nameOf(control)}`);
+  }
+  for (const part of [stage, view])
+    if (part.scrollWidth > part.clientWidth) found.push(`scrolls sideways: ${nameOf(part)}`);
+  for (const part of all('.screenful > *, .view canvas'))
+    if (fix && box(part).bottom > box(fix).top + 1) found.push(`covered by the fix: ${nameOf(part)}`);
+  if (topics && box(topics).bottom > innerHeight) found.push('the topics are out of sight');
+  if (root.querySelector('[data-preview]') && box(root.querySelector('.says')).top < 0)
+    found.push('the headline is out of sight');
+  return found;
+}
+
+const FIELDS = { lag: '&rate=900&capacity=300', change: '&change=18' };
+
+for (const viewport of [
+  { width: 390, height: 844 },
+  { width: 1280, height: 720 },
+])
+  test.describe(`at ${viewport.width} px`, () => {
+    test.use({ viewport });
+
+    for (const [name, link] of Object.entries(OWN))
+      test(`every view and preview of ${name} is drawn whole`, async ({ page }) => {
+        const found = [];
+        const check = async (view) => {
+          found.push(...(await page.evaluate(faults)).map((fault) => `${view}: ${fault}`));
+          if ((await sideways(page)) > 0) found.push(`${view}: the page scrolls sideways`);
+        };
+        await open(page, link, false);
+        for (const panel of PANELS) {
+          const fields = name === '500 partitions' && panel === 'change' ? '&change=600' : FIELDS[panel];
+          await go(page, `${link}&panel=${panel}${fields ?? ''}`);
+          await check(panel);
+          if (!(await act(page, 'preview').isVisible())) continue;
+          await act(page, 'preview').click();
+          await settled(page);
+          await check(`${panel} preview`);
+        }
+        await go(page, link);
+        await sheet(page);
+        await check('sidebar');
+        expect(found).toEqual([]);
+      });
+
+    test('a control stays where it is when it is used', async ({ page }) => {
+      await open(page, '', false);
+      for (const [panel, selector] of [
+        ['redis', '.switch'],
+        ['mapping', '.step'],
+        ['consumers', '.step'],
+        ['load', '.choice button'],
+      ]) {
+        await go(page, `v1:panel=${panel}`);
+        const control = page.locator(`.controls ${selector}:visible`).last();
+        const before = await control.boundingBox();
+        for (const click of [1, 2]) {
+          await control.click();
+          await settled(page);
+          expect.soft(await control.boundingBox(), `${panel}, click ${click}`).toEqual(before);
+        }
+      }
+    });
+  });
+
+test('the key list names whole keys, and shows no equal weights or uncertain partitions', async ({ page }) => {
+  await open(page, OWN['unknown clients'], false);
+  const row = page.locator('.keylist li').first();
+  await expect(row).toHaveAccessibleName(new RegExp(UUIDS.join('|')));
+  await expect(row.locator('.weight')).toBeHidden();
+  await expect(row.locator('b')).toHaveText(['?', '?']);
+  await go(page, OWN['a keyless client']);
+  await expect(row.locator('b')).toHaveText([/\d/, 'any']);
+});
+
+test('earlier positions are in the legend, and do not outlive their example', async ({ page }) => {
+  await open(page, '', false);
+  await page.locator('co-partition').evaluate((element) => element.keepBefore());
+  const entry = page.locator('.legend .earlier');
+  await expect(entry).toBeHidden();
+  await page.locator('.controls .step:visible').first().click();
+  await expect(entry).toBeVisible();
+  await preset(page, 'growing-lag');
+  expect(await page.locator('[data-before]').count()).toBe(0);
+});
