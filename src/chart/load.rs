@@ -77,7 +77,8 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, sides: &[
     }
 }
 
-/// Draws the grid lines, and their labels unless another plot is on the left. Only the top label has a percent sign.
+/// Draws the grid lines, and their labels unless another plot is on the left. Only the top label has a percent sign, unless
+/// the others could be mistaken for record counts.
 fn draw_y_axis(pen: &mut Pen, plot: &Plot) {
     let (theme, labels) = (pen.theme, &pen.look.labels);
     let has_labels = pen.is_narrow() || plot.index == 0;
@@ -89,8 +90,11 @@ fn draw_y_axis(pen: &mut Pen, plot: &Plot) {
         if tick > 0 {
             pen.rect(plot.left, y, plot.right - plot.left, 1.0, theme.line);
         }
-        let text =
-            if tick == top_tick { number::percent(share, labels) } else { number::percent_digits(share, labels) };
+        let text = if tick == top_tick || plot.records.is_some() {
+            number::percent(share, labels)
+        } else {
+            number::percent_digits(share, labels)
+        };
         if has_labels && Font::LABEL.text_width(&text) <= label_x {
             pen.text_right((label_x, y), Font::LABEL, theme.ink3, &text);
         }

@@ -151,9 +151,11 @@ fn draw_line_names(pen: &mut Pen, plot: &Plot, plan: &PlanReport) {
     let below_or_above = |(top, bottom): (f64, f64)| {
         if bottom + NAME_OFFSET + NAME_HEIGHT / 2.0 <= area.bottom() { bottom + NAME_OFFSET } else { top - NAME_OFFSET }
     };
-    let partition_y = below_or_above(extent(busiest_partition));
-    let consumer_y = (extent(busiest_consumer).0 - NAME_OFFSET).min(partition_y - NAME_HEIGHT);
     let (_, floor_y) = plot.at(0.0, plan.floor);
+    let (top, bottom) = extent(busiest_partition);
+    let would_name_bound = (bottom..bottom + NAME_OFFSET + NAME_HEIGHT).contains(&floor_y);
+    let partition_y = if would_name_bound { top - NAME_OFFSET } else { below_or_above((top, bottom)) };
+    let consumer_y = (extent(busiest_consumer).0 - NAME_OFFSET).min(partition_y - NAME_HEIGHT);
     let (bound_x, mut bound_y) = (area.x + NAME_OFFSET, below_or_above((floor_y, floor_y)));
     if bound_x + Font::STRONG.text_width(&bound) > left && (bound_y - partition_y).abs() < NAME_HEIGHT {
         bound_y = partition_y + NAME_HEIGHT;
