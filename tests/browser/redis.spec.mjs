@@ -111,7 +111,7 @@ test("what is wrong is told in the server's words where it has some", { tag: "@f
   expect(rows[0]).toMatchObject({ command: 'GET "', slots: "" });
   expect(rows[3]).toMatchObject({ keys: "2", command: 'EVAL "return 1" 2 {x}1 {x}2 _ _' });
   expect(await page.locator('tr:nth-child(4) [data-col="command"] .hashed').allTextContents()).toEqual(["x", "x"]);
-  expect(rows[4].command).toBe("SET ␀{\\xff} _");
+  expect(rows[4].command).toBe("SET ␀{\\xff} 1");
   await type(page, "");
   await expect(page.locator(".commands")).toBeHidden();
   await expect(reply(page)).not.toHaveAttribute("data-mark");
