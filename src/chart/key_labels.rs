@@ -4,8 +4,9 @@ use alloc::{format, string::String, vec::Vec};
 
 use core::ops::Range;
 
+use super::side::Side;
 use crate::{
-    report::Report,
+    report::{KeyRow, Report},
     text::shorten::{columns, cut},
 };
 
@@ -16,7 +17,12 @@ const MAX_COMPARED_KEYS: usize = 48;
 
 /// The heaviest keys.
 fn keys(report: &Report) -> impl Iterator<Item = &str> {
-    report.keys.rows.iter().take(MAX_COMPARED_KEYS).filter_map(|row| row.key.as_deref())
+    report.keys.rows.iter().take(MAX_COMPARED_KEYS).flat_map(|row| [&row.key, &row.key_b]).filter_map(Option::as_deref)
+}
+
+/// A row's key in one topic; empty if it is null.
+pub(super) fn in_topic(row: &KeyRow, side: Side) -> &str {
+    side.select(None, row.key_b.as_deref()).or(row.key.as_deref()).unwrap_or_default()
 }
 
 /// The columns that the longest of the heaviest keys needs.

@@ -31,6 +31,20 @@ pub struct ChangeReport {
     pub curve: Vec<CurveRow>,
 }
 
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+impl ChangeReport {
+    /// The change from `scenario`, whose report this is, to the count in `fixed`. A joined topic can make that higher than was asked for.
+    pub(crate) fn leading_to(&self, scenario: &super::Scenario, fixed: &super::Scenario) -> Option<Box<Self>> {
+        let count = fixed.changed().0.partitions;
+        if count == scenario.changed().1 {
+            return Some(Box::new(self.clone()));
+        }
+        let mut scenario = scenario.clone();
+        scenario.change.count = Some(count);
+        super::report_listing(&scenario, Vec::new(), self.held.keys.rows.len()).change
+    }
+}
+
 /// The effect of changing a topic to one partition count.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]

@@ -10,7 +10,7 @@
 use alloc::{borrow::Cow, rc::Rc, vec::Vec};
 
 use super::{
-    Agreement, Answer, MANY, Origins, Placements, RedisReport, Report, alignment, conditions,
+    Agreement, Answer, MANY, Origins, Placements, RedisReport, Report, alignment, client_pairs, conditions,
     consumers::{self, Comparison, Owners},
     context::{Context, Detail, Options},
     evidence,
@@ -56,6 +56,7 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     report.unconfirmed = unset.unconfirmed().into_iter().map(Setting::id).collect();
     // A fix that is based on placeholder settings, or on a biased sample, would mislead.
     if !report.missing.is_empty() || panel::needs_wider_sample(&report, open_panel) {
+        report.client_pairs = client_pairs::report(scenario, &report, &unset.missing());
         report.verdict.fixes.clear();
         return Ok(report);
     }
@@ -170,7 +171,8 @@ fn shared_sections(
         // One key's steps from its bytes to its partition.
         trace: if context.has_keys() { trace::report(scenario, placements, owners) } else { None },
         settings: settings::report(scenario, &link, placements.pinned_row),
-        // `evaluate` and `analyze` fill in these five.
+        // `evaluate` and `analyze` fill in these six.
+        client_pairs: None,
         missing: Vec::new(),
         unconfirmed: Vec::new(),
         origins: Origins::default(),

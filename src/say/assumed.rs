@@ -24,34 +24,37 @@ pub(super) fn dependencies(voice: &Voice) -> Vec<Dependency> {
     all
 }
 
-/// The assumptions as a caveat, for a headline that does not name them: that of an example, or of cluster output.
+/// The assumptions that the headline and its fields do not name.
 pub(super) fn caveat(voice: &Voice) -> Text {
-    let id = if voice.report.settings.is_own { "assumed.sentence" } else { "assumed.list" };
-    message(voice, id, &dependencies(voice))
+    if !super::panel::is_editable(voice) {
+        let id = if voice.report.settings.is_own { "assumed.sentence" } else { "assumed.list" };
+        return message(voice, id, &dependencies(voice));
+    }
+    if [Answer::UNCONFIRMED, Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&panel::answer(voice.report, voice.panel)) {
+        return Text::default();
+    }
+    // Without keys nothing is hashed, so a join that fails regardless assumes no client.
+    let is_only_for_fix = |one: &Dependency| {
+        voice.report.has_only_settings() && one.need == Need::Fix && matches!(one.setting, Setting::Client(_))
+    };
+    let (for_fix, assumed): (Vec<_>, Vec<_>) = without_field(voice).into_iter().partition(is_only_for_fix);
+    let open_clients = (!for_fix.is_empty()).then(|| voice.message("assumed.clientsOpen"));
+    Text::join(open_clients.into_iter().chain([message(voice, "assumed.sentence", &assumed)]))
 }
 
-/// Adds the assumptions to the headline of an own scenario. If the verdict depends on one, the headline asks for it instead.
+/// The assumed values that no editable field shows.
+fn without_field(voice: &Voice) -> Vec<Dependency> {
+    dependencies(voice).into_iter().filter(|dependency| !fields::own::shows_assumed_value(*dependency)).collect()
+}
+
+/// If the verdict of an own scenario depends on an assumed value, asks for it, and gives the result for that value.
 pub(super) fn qualify(voice: &Voice, headline: Sentence) -> Sentence {
-    let answer = panel::answer(voice.report, voice.panel);
-    if [Answer::MISSING_VALUE, Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&answer)
-        || panel::needs_wider_sample(voice.report, voice.panel)
-    {
+    if panel::answer(voice.report, voice.panel) != Answer::UNCONFIRMED || super::panel::asks_for_input(voice) {
         return headline;
     }
-    let mut assumed = dependencies(voice);
-    assumed.retain(|dependency| !fields::own::shows_assumed_value(*dependency));
-    let Sentence { counts, lead, mut rest } = headline;
-    // Without keys nothing is hashed, so a join that fails regardless assumes no client.
-    let is_client_for_fix = |one: &Dependency| one.need == Need::Fix && matches!(one.setting, Setting::Client(_));
-    if voice.report.has_only_settings() && assumed.iter().any(is_client_for_fix) {
-        assumed.retain(|dependency| !is_client_for_fix(dependency));
-        rest = Text::join([rest, voice.message("assumed.clientsOpen")]);
-    }
-    if answer != Answer::UNCONFIRMED {
-        return Sentence { counts, lead, rest: Text::join([rest, message(voice, "assumed.sentence", &assumed)]) };
-    }
+    let Sentence { counts, lead, rest } = headline;
     let decisive = panel::unset(voice.report, voice.panel).needed_for(&[Need::Verdict]);
-    let condition = message(voice, "assumed.condition", &assumed);
+    let condition = message(voice, "assumed.condition", &without_field(voice));
     Sentence { counts, lead: question::about(voice, &decisive), rest: Text::join([condition, lead, rest]) }
 }
 

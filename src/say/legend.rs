@@ -48,7 +48,6 @@ choice! {
         FaintSquareOther = "squarec ghost",
         Ring = "ring",
         FilledRing = "ring full",
-        PartitionLine = "partition",
         ConsumerLine = "consumer",
         OtherKeysBand = "otherkeys",
         RecordsBar = "records",

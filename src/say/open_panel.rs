@@ -127,7 +127,7 @@ impl Voice<'_> {
     ///
     /// let [before, after] = ["v1:", "v1:a=8"].map(|link| report(&link::read(link, None).0, Vec::new()));
     /// let preview = Voice::new(&before, &Words::of(Lang::En)).preview(&after, "more-partitions-a");
-    /// assert_eq!(preview.rest.plain(), "A join would miss 0% of the traffic, compared with 96% now.");
+    /// assert_eq!(preview.lead.plain(), "With this fix, every key would match, compared with 10% now.");
     /// ```
     pub fn preview(&self, after: &Report, fix: &str) -> Sentence {
         if !after.missing.is_empty() || after.answer == Answer::UNCONFIRMED {
@@ -138,7 +138,7 @@ impl Voice<'_> {
         // "With salting, …" or "With this fix, …"
         let fix_name = self.plain_message(if edits.iter().any(adds_salt) { "preview.salt" } else { "preview.fix" });
         let preview = Preview { voice: self, after, fix_name };
-        (regular_text(self).preview)(&preview).unwrap_or_else(|| preview.failed_checks())
+        (regular_text(self).preview)(&preview).unwrap_or_else(|| preview.fallback())
     }
 
     /// The caption above the chart of the [open panel](crate::scenario::Panel), which is normally the panel's headline.
@@ -304,9 +304,8 @@ impl Voice<'_> {
             // The scenario has no result to qualify yet, but pasted cluster output can still have caveats.
             return cluster_output::caveats(self);
         }
-        // An editable headline names the assumed values itself.
-        let list = if panel::is_editable(self) { Text::default() } else { assumed::caveat(self) };
-        Text::join([cluster_output::caveats(self), sample::caveats(self), list])
+        let of_panel = (displayed_text(self).caveat)(self);
+        Text::join([of_panel, cluster_output::caveats(self), sample::caveats(self), assumed::caveat(self)])
     }
 
     /// All localized text of the [open panel](crate::scenario::Panel), except the content of its tables, which [`table`](Self::table)

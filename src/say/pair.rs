@@ -130,8 +130,27 @@ pub(super) fn unjoined(voice: &Voice) -> Sentence {
     };
     // "Select “Joined by key” to check whether a join would work."
     let hint = voice.message("own.unjoined.rest");
-    // The hint is followed by the records that were not compared, such as those with a null key.
-    Sentence::new(lead, headline::with_exclusions(voice, hint))
+    Sentence::new(lead, hint)
+}
+
+/// The records that were not compared, such as those with a null key. If none was compared, the headline names them.
+pub(super) fn exclusions(voice: &Voice) -> Text {
+    if voice.report.alignment.compared_keys() == 0 {
+        return Text::default();
+    }
+    headline::with_exclusions(voice, Text::default())
+}
+
+/// Why a join misses and how much, in one sentence if only the hash functions differ.
+pub(super) fn cause_and_effect(voice: &Voice) -> Text {
+    let Report { settings, .. } = voice.report;
+    let [hash_a, hash_b] = [&settings.a, &settings.b].map(|topic| names::hash(&topic.client, &voice.words));
+    if failed_conditions(voice) != [CheckKind::Partitioner] || !settings.is_joined_by_key() || hash_a == hash_b {
+        return Text::join([causes(voice), missed_traffic(voice)]);
+    }
+    let [a, b] = [&settings.a, &settings.b].map(|topic| voice.client_name(topic));
+    let share = voice.percent(mismatched_traffic(voice.report));
+    voice.message_with("say.missed.hash", &values![a = a, b = b, hashA = hash_a, hashB = hash_b, share = share])
 }
 
 /// The share of the traffic that a join by key misses; nothing if it misses none.
@@ -252,7 +271,8 @@ pub(super) fn split_by_assignor(voice: &Voice) -> Text {
     }
     let in_both_topics = consumers.common_partitions();
     let split = in_both_topics - consumers.co_located_partitions();
-    let values = values![n = split, m = in_both_topics, assignor = names::assignor(settings.assignor, &voice.words)];
+    let values =
+        values![n = split, m = in_both_topics, assignor = names::assignor_name(settings.assignor, &voice.words)];
     // "{assignor} splits {n} of {m} same-numbered partition pairs across consumers."
     voice.plural_message("say.consumers.split", &values, split)
 }

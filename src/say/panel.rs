@@ -43,6 +43,8 @@ type TableSpec = (&'static str, fn(&TableBuilder) -> Table);
 pub(super) struct PanelText {
     /// The result and its explanation.
     pub headline: fn(&Voice) -> Sentence,
+    /// The limits of the result, which are shown in small print with the assumptions.
+    pub caveat: fn(&Voice) -> Text,
     /// The pass/fail checks that decide the result.
     pub checks: fn(&Voice) -> Vec<SaidLight>,
     pub fixes: fn(&Voice) -> Vec<SaidFix>,
@@ -78,6 +80,7 @@ pub(super) struct PanelText {
 /// What most panels share. It has no charts, tables or notes, so [`chart_area_text`] also uses it to hide them.
 pub(super) const DEFAULT: PanelText = PanelText {
     headline: headline::no_keys,
+    caveat: |_| Text::default(),
     checks: |_| Vec::new(),
     fixes: fix::offered,
     advice: |_| None,

@@ -3,7 +3,7 @@
 use alloc::string::String;
 
 use super::{Sentence, Text, Voice, words::Value};
-use crate::report::Report;
+use crate::report::{Report, kind::VerdictKind};
 
 /// The reports before and after a fix.
 pub(super) struct Preview<'a> {
@@ -36,30 +36,7 @@ impl Preview<'_> {
         Change { unit, before: metric(self.voice.report), after: metric(self.after) }
     }
 
-    /// The headline's first sentence, such as "With this fix, failed checks would drop from 2 to 1."
-    ///
-    /// `metric_name` is the id of the message that names the metric. It returns `None` if the metric is unknown after the fix.
-    pub fn lead(&self, metric_name: &str, Change { unit, before, after }: Change) -> Option<Text> {
-        let after = after?;
-        let [before_text, after_text] = [before, Some(after)].map(|number| self.format(unit, number));
-        let id = match before {
-            // "With {fix}, {what} would be {after}."
-            None => "preview.is",
-            // A change that rounding hides counts as none.
-            Some(_) if before_text == after_text => "preview.stays",
-            Some(before) if before < after => "preview.rises",
-            Some(_) => "preview.drops",
-        };
-        let values = values![
-            fix = &*self.fix_name,
-            what = self.voice.plain_message(metric_name),
-            before = before_text,
-            after = after_text
-        ];
-        Some(self.voice.message_with(id, &values))
-    }
-
-    /// A sentence about a second metric; empty if it is unknown after the fix.
+    /// A sentence about a metric; empty if it is unknown after the fix.
     ///
     /// In `message`, `{after}` is the new value, and `{now}` a clause such as ", compared with 96% now" or ", the same as now".
     pub fn detail(&self, message: &str, change: Change) -> Text {
@@ -85,14 +62,15 @@ impl Preview<'_> {
         self.voice.plural_message(message, &values, new_value as u32)
     }
 
-    /// The fallback headline, for a fix whose effect the panel's own metrics do not show. It compares the number of failed checks.
-    pub fn failed_checks(&self) -> Sentence {
-        let failed = self.measure(Unit::Number, |report| Some(report.verdict.failed().count() as f64));
-        Sentence::new(
-            self.lead("preview.of.checks", failed).unwrap_or_default(),
-            // "Existing records would stay where they are."
-            self.voice.message("preview.newRecords"),
-        )
+    /// The headline for a fix whose effect the panel's own metrics do not show.
+    pub fn fallback(&self) -> Sentence {
+        let voice = self.voice;
+        let is_aligned = |report: &Report| report.verdict.kind() == VerdictKind::Aligned;
+        if is_aligned(self.after) && !is_aligned(voice.report) {
+            Sentence::new(voice.message("preview.aligned"), voice.message("preview.newRecords"))
+        } else {
+            Sentence::new(voice.message("preview.result"), Voice::new(self.after, &voice.words).sentence().lead)
+        }
     }
 
     fn format(&self, unit: Unit, number: Option<f64>) -> String {

@@ -63,7 +63,7 @@ impl<'a> Voice<'a> {
     /// Disables the shortening of topic names, for exports.
     #[must_use]
     pub fn with_whole_names(self) -> Self {
-        Self { name_width: usize::MAX, ..self }
+        Self { name_width: usize::MAX, words: self.words.with_longer_keys(), ..self }
     }
 
     /// The localized labels for this report's charts, to pass to [`Look::new`](crate::chart::Look::new). The chart fills in their

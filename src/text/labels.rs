@@ -179,6 +179,24 @@ labels! {
     salted = "salted",
     /// The number of values in a join's state store that are not shown: `+{n} more`.
     more_values = "moreValues",
+    /// Marks a consumer without partitions: `idle`.
+    idle = "idle",
+    /// Marks a topic that has no partition for a consumer: `none left`.
+    none_left = "noneLeft",
+    /// The name of a line of a plan: `busiest consumer`.
+    busiest_consumer = "busiestConsumer",
+    /// The name of a line of a plan: `busiest partition`.
+    busiest_partition = "busiestPartition",
+    /// The name of a plan's lower bound: `best possible`.
+    best_possible = "bestPossible",
+    /// The heading for values counted in records: `records`.
+    records = "records",
+    /// The name of a record: `record {n}`.
+    record = "record",
+    /// The title of a key whose producer ignores it: `One key, sent {n} times`.
+    sent_times = "sentTimes",
+    /// Marks a record that happens to match: `matches by chance`.
+    by_chance = "byChance",
 }
 
 impl Labels {

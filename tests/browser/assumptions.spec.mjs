@@ -27,7 +27,7 @@ test('a join needs both clients, and the default can be chosen too', async ({ pa
 
 test('a fix waits for the assignor, which stays chosen after a reload', async ({ page }) => {
   await open(page, `${NEW}&a=4&b=4&t3=4&members=8&panel=consumers`, false);
-  await expect(sentence(page)).toContainText('This assumes RangeAssignor.');
+  await expect(page.locator('.assumed')).toContainText('This assumes RangeAssignor.');
   await expect(act(page, 'preview')).toHaveCount(0);
   await select(page, 'assignor').selectOption('range');
   await expect(page).toHaveURL(/assignor=range/);

@@ -164,7 +164,8 @@ export const collisions = (page, part) =>
           }
           if (isUnseen) continue;
           // Trace shows all bytes, and its list names the clients of the matrix.
-          if (isCut && !element.closest('.bytes, [data-table="agreement"] th')) found.push(`cut off: ${nameOf(node)}`);
+          if (isCut && !element.closest('.bytes, .key-head, [data-table="agreement"] th'))
+            found.push(`cut off: ${nameOf(node)}`);
           else if (box.right > box.left && box.bottom > box.top) seen.push({ node, layer, ...box });
         }
       }

@@ -5,7 +5,7 @@ import { signOf } from '../records/timeline.js';
 import { settingsOf } from '../state/scenario.js';
 import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
-import { plain } from '../ui/said.js';
+import { nodes } from '../ui/said.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
@@ -69,7 +69,7 @@ export class Answer {
     const { counts, lead, rest } = said.sentence;
     // The sentence about a pinned key becomes the headline.
     this.#sentence.update(now, preview?.sentence ?? (key ? { counts, lead: rest, rest: lead } : said.sentence));
-    setText(this.#assumed, plain(said.assumed));
+    patch(this.#assumed, nodes(said.assumed));
     // The tag already says that a preset's cluster output is an example.
     const isTagged = Boolean(now.state.scenario.example?.id && now.report.observed?.shown);
     this.#assumed.hidden = said.assumed.length === 0 || preview !== null || isTagged;

@@ -177,6 +177,11 @@ export class App {
     parts.update(now, drawn);
     setAttribute(this.element, 'data-start', isStart);
     setAttribute(this.element, 'data-preview', preview !== null);
+    setAttribute(
+      this.element,
+      'data-few-slots',
+      report.settings.panel === 'redis' && report.redis.drawn <= 2 && !report.observed?.shown,
+    );
     setAttribute(this.element, 'data-lookup', report.settings.topics === 1 && report.keys.distinct === 1);
     setAttribute(this.element, 'data-empty', now.said.charts.length === 0 && !partsOf(report).figure);
     this.#toolbar.update(now);

@@ -16,7 +16,7 @@ const COMPARING = ['alignment', 'load', 'consumers', 'plan', 'change', 'lag', 'r
 function hasMore({ report: { settings, observed, missing, redis }, said }) {
   if (settings.panel === 'redis') return redis.command.text !== '';
   if (observed?.shown || missing.length > 0 || said.charts.length === 0) return false;
-  return settings.panel === 'alignment' ? said.charts.length > 1 : COMPARING.includes(settings.panel);
+  return ['alignment', 'change'].includes(settings.panel) ? said.charts.length > 1 : COMPARING.includes(settings.panel);
 }
 
 /** Whether one key is at hand, whose computation Trace can show. @param {Now} now */

@@ -44,7 +44,9 @@ export class Compact {
     const { report, said, words } = now;
     const hasFigure = said.charts.length > 0 || Boolean(partsOf(report).figure);
     parts.update(now);
-    parts.sentence.update(now, { ...said.sentence, counts: [] });
+    // The small print has no line of its own here.
+    const rest = said.assumed.length > 0 ? [...said.sentence.rest, ' ', ...said.assumed] : said.sentence.rest;
+    parts.sentence.update({ ...now, said: { ...said, assumed: [] } }, { ...said.sentence, counts: [], rest });
     // Screen readers always get the headline. It is visible where it narrates a replay, or there is no chart.
     parts.sentence.element.classList.toggle('hidden', hasFigure && !report.records);
     setAttribute(this.#figure, 'aria-label', words.text(`tabs.${report.settings.panel}`));

@@ -2,8 +2,8 @@
 
 import { partsOf } from '../panels/panels.js';
 import { Cards } from '../panels/topics.js';
-import { el, setAttribute } from '../ui/dom.js';
-import { plain } from '../ui/said.js';
+import { el, patch, setAttribute } from '../ui/dom.js';
+import { nodes, plain } from '../ui/said.js';
 import { Fields } from './fields.js';
 import { Foot } from './foot.js';
 import { Parts } from './parts.js';
@@ -91,7 +91,7 @@ export class Frame {
     if (!now.touched) this.#asked = preset === now.named ? preset : '';
     setAttribute(sentence.question, 'data-past', preset !== this.#asked);
     sentence.update(now, now.said.sentence, this.#asked && now.words.text(`question.${this.#asked}`));
-    this.#assumed.textContent = plain(now.said.assumed);
+    patch(this.#assumed, now.controls === 'none' ? [plain(now.said.assumed)] : nodes(now.said.assumed));
     this.#assumed.hidden = now.said.assumed.length === 0;
   }
 

@@ -11,6 +11,7 @@ import { ChartArea } from './chart-area.js';
 import { isOurs, isShortcut } from './keyboard.js';
 import { Legend } from './legend.js';
 import { Notice } from './notice.js';
+import { railNames } from './rail-names.js';
 import { Sentence } from './sentence.js';
 import { Tables } from './tables.js';
 
@@ -81,6 +82,8 @@ export class Parts {
     const { edit } = this.plan;
     for (const [field, text] of JSON.parse(target.closest('[data-set]')?.getAttribute('data-set') ?? '[]'))
       edit(field, text);
+    // The grid gives way to the chart.
+    if (target.closest('.client-pairs button')) this.sentence.element.querySelector('select')?.focus();
     const cell = target.closest('[data-table="consumers-strip"] td');
     if (!cell) return;
     edit('members', cell.getAttribute('data-col') ?? '');
@@ -147,6 +150,9 @@ export class Parts {
     this.records.update(drawn);
     this.legend.update(drawn);
     const { figure } = partsOf(drawn.report);
-    patch(this.instead, figure ? [figure(drawn)] : []);
+    // Elsewhere, steppers or cards name the topics.
+    const needsNames =
+      controls === 'all' && (report.settings.isOwn || now.preview || report.settings.panel !== 'mapping');
+    patch(this.instead, figure ? [figure(drawn)] : needsNames ? railNames(drawn) : []);
   }
 }

@@ -16,7 +16,7 @@ export class Sentence {
   #edit;
   /** The controls stay the same elements while the words around them change. @type {Map<string, any>} */
   #controls = new Map();
-  #counts = el('span');
+  #counts = el('span', { class: 'given' });
   #outcome = el('span');
   #rest = el('span');
   #lead = el('strong', {}, this.#outcome);
@@ -24,7 +24,7 @@ export class Sentence {
   #before = el('p', { class: 'was', hidden: true });
   question = el('p', { class: 'question' });
   element = el('div', { class: 'sentence', part: 'sentence' });
-  /** The headline alone, and with its explanation. */
+  /** The headline alone, and with its explanation and small print. */
   headline = '';
   text = '';
 
@@ -45,13 +45,19 @@ export class Sentence {
     const control = (/** @type {string} */ field) => this.#control(field, now);
     const handle = now.controls === 'none' || now.preview ? undefined : control;
     setText(this.question, question);
-    fill(this.#counts, counts.length > 0 ? [...nodes(counts, handle), ' '] : []);
+    // In spans of their own, words can wrap while a comma stays with its control.
+    const settings = [...nodes(counts, handle), ' '].map((node) =>
+      typeof node === 'string' ? el('span', {}, node) : node,
+    );
+    fill(this.#counts, counts.length > 0 ? settings : []);
     fill(this.#outcome, nodes(lead, handle));
     // Without controls, a button in the sentence is its text.
     const pieces = rest.map((piece) => (!handle && typeof piece !== 'string' && 'set' in piece ? piece.text : piece));
     fill(this.#rest, held === '' ? nodes(pieces, handle) : [held]);
     this.headline = plain(lead);
-    this.text = [this.headline, held || plain(rest)].filter(Boolean).join(' ');
+    this.text = [this.headline, held || plain(rest), now.preview ? '' : plain(now.said.assumed)]
+      .filter(Boolean)
+      .join(' ');
     this.#before.hidden = now.before === null;
     if (now.before !== null) fill(this.#before, [el('b', {}, now.words.text('before.title')), ' ', now.before]);
   }

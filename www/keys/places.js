@@ -34,7 +34,7 @@ export function columnsOf({ report, words }) {
   /** @type {Columns['instead']} */
   const instead = (row, side) => {
     const client = side === 0 ? 'a.client' : 'b.client';
-    if (report.unconfirmed?.includes(client) && isUnset(report, client)) return '?';
+    if ((report.observed?.shown || report.unconfirmed?.includes(client)) && isUnset(report, client)) return '?';
     return SPREAD.includes(side === 0 ? row.wayA : row.wayB) ? words.text('page.anyPlace') : '';
   };
   if (panel === 'consumers') {

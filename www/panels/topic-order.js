@@ -53,5 +53,6 @@ export function addTopic(actions) {
   const open = settings.isOwn ? [`assumed=${[...settings.assumed, id, `${id}.client`]}`] : [];
   const join = count === 2 ? ['join=none'] : [];
   actions.send({ type: 'append', text: [`topics=${count}`, ...settingsOfTopic, ...join, ...open].join('&') }, 'topics');
-  if (count > 2) selectTopic(actions, id, 'b');
+  // Consumers shows all topics in the order entered, and asks for the new count in its sentence.
+  if (count > 2 && !(settings.isOwn && settings.panel === 'consumers')) selectTopic(actions, id, 'b');
 }

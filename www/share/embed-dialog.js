@@ -75,7 +75,7 @@ export class EmbedDialog {
     frame.append(dialog);
     // Closing the Share menu first focuses its button, to which the dialog then returns.
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
-    const isAssumed = said.assumed.length > 0;
+    const isAssumed = said.assumedFields.length > 0 && !report.settings.isOwn;
     body.append(isAssumed ? this.#confirmation(dialog) : this.#options(await choices()));
     dialog.showModal();
     if (isAssumed || !report.linkComplete) return;

@@ -25,7 +25,7 @@ use crate::{
         state::States,
         theme::Rgb,
     },
-    report::{Report, kind::MappingLayout},
+    report::{MAX_LANES, Report, kind::MappingLayout},
     text::labels::fill,
 };
 
@@ -37,7 +37,8 @@ const NARROW_MARGIN_BOTTOM: f64 = 3.0;
 const MIN_GUTTER: f64 = 132.0;
 const NARROW_MIN_GUTTER: f64 = 72.0;
 /// Long keys widen each gutter up to this fraction of the chart.
-const MAX_GUTTER_FRACTION: f64 = 0.38;
+const MAX_GUTTER_FRACTION: f64 = 0.33;
+const MAX_KEY_COLUMNS: usize = 18;
 /// Between a gutter's edges and its text.
 const PADDING: f64 = 12.0;
 /// From the outer edge to the inner end of a partition number, in the phone layout.
@@ -74,8 +75,8 @@ const NUMBER_AND_SHARE_DY: [f64; 2] = [-6.5, 8.0];
 const SPACED_NUMBER_AND_SHARE_DY: [f64; 2] = [-7.5, 10.5];
 /// From the top of a box for several missing partitions to the middle of its label, at most.
 const MISSING_RANGE_LABEL_Y: f64 = 12.0;
-/// The number of lanes in a block.
-const LANES_PER_BLOCK: u32 = 8;
+const MIN_LANES_PER_BLOCK: u32 = 8;
+const MAX_BLOCKS: u32 = 10;
 pub(super) const LANE_GAP: f64 = 1.0;
 const RAIL_STROKE: f64 = 2.0;
 const RAIL_FOOT_WIDTH: f64 = 10.0;
@@ -104,10 +105,11 @@ impl Lanes {
         };
         let partition_counts = [report.settings.a.partitions, report.settings.b.partitions];
         let lane_count = f64::from(partition_counts[Side::A].max(partition_counts[Side::B]).max(1));
-        let lane_height = ((pen.look.height - margin_top - margin_bottom) / lane_count).floor().max(1.0);
+        let exact_height = (pen.look.height - margin_top - margin_bottom) / lane_count;
+        let lane_height = if lane_count > MAX_LANES.into() { exact_height } else { exact_height.floor().max(1.0) };
         // The other layout in this frame draws bands of many keys, which have no key labels.
-        let has_line_per_key = report.mapping.layout() == MappingLayout::Lines;
-        let longest_key = if has_line_per_key { key_labels::widest(report) } else { 0 };
+        let has_line_per_key = report.mapping.layout() == MappingLayout::Lines || report.possible().is_some();
+        let longest_key = if has_line_per_key { key_labels::widest(report).min(MAX_KEY_COLUMNS) } else { 0 };
         let has_header = is_narrow && longest_key > MAX_SHORT_KEY_COLUMNS && lane_height >= MIN_HEIGHT_FOR_HEADER;
         let header_height = if has_header { HEADER_HEIGHT } else { 0.0 };
         let chart_width = pen.look.width;
@@ -132,6 +134,11 @@ impl Lanes {
         self.partition_counts[Side::A].max(self.partition_counts[Side::B])
     }
 
+    /// The number of lanes in a block.
+    fn block(&self) -> u32 {
+        (self.lane_count() / MAX_BLOCKS).next_power_of_two().max(MIN_LANES_PER_BLOCK)
+    }
+
     /// Whether each lane is tall enough for a line of text.
     pub fn has_room_for_text(&self) -> bool {
         self.lane_height >= MIN_HEIGHT_FOR_TEXT
@@ -149,6 +156,8 @@ impl Lanes {
     fn reserved_width(&self) -> f64 {
         let outside_labels = if self.has_header() {
             MIN_EDGE_GAP
+        } else if self.lane_count() > MAX_LANES {
+            PADDING + Font::STRONG.text_width(&self.lane_count().to_string()) + NARROW_NUMBER_GAP
         } else if self.is_narrow {
             NARROW_NUMBER_END + NARROW_NUMBER_GAP
         } else if self.has_shares() {
@@ -208,13 +217,13 @@ impl Lanes {
 
     /// Draws the lines between the lanes, and each topic's gutter and rail.
     pub fn draw(&self, pen: &mut Pen, report: &Report, states: &States) {
-        let step = if self.has_room_for_text() { 1 } else { LANES_PER_BLOCK };
+        let step = if self.has_room_for_text() { 1 } else { self.block() };
         // The extra step draws the line below the last lane.
         for lane in (0..self.lane_count() + step).step_by(step as usize) {
             let y = self.top(lane.min(self.lane_count()));
             pen.rect(self.gutter, y, self.chart_width - 2.0 * self.gutter, 1.0, pen.theme.line);
         }
-        for side in Side::BOTH {
+        for side in Side::BOTH.into_iter().take(report.settings.topics as usize) {
             for lane in 0..self.partition_counts[side] {
                 self.draw_background(pen, side, lane, states);
             }
@@ -231,7 +240,7 @@ impl Lanes {
 
     fn draw_background(&self, pen: &mut Pen, side: Side, lane: u32, states: &States) {
         let (theme, pick) = (pen.theme, side.partition_pick(lane));
-        let is_in_odd_block = !self.has_room_for_text() && (lane / LANES_PER_BLOCK) % 2 == 1;
+        let is_in_odd_block = !self.has_room_for_text() && (lane / self.block()) % 2 == 1;
         // Three greys, from the strongest to the faintest.
         let color = if states.is_hovered(&pick) {
             theme.line2
@@ -255,8 +264,8 @@ impl Lanes {
     fn number_step(&self) -> u32 {
         match self.lane_height {
             MIN_HEIGHT_FOR_TEXT.. => 1,
-            MIN_HEIGHT_FOR_HALF_BLOCK_NUMBERS.. => LANES_PER_BLOCK / 2,
-            _ => LANES_PER_BLOCK,
+            MIN_HEIGHT_FOR_HALF_BLOCK_NUMBERS.. => self.block() / 2,
+            _ => self.block(),
         }
     }
 
@@ -265,11 +274,11 @@ impl Lanes {
         let (theme, y, text) = (pen.theme, self.center_y(lane), lane.to_string());
         let font = if self.lane_height < MIN_HEIGHT_FOR_LARGE_NUMBER { Font::STRONG } else { Font::NUMBER };
         let load = report.load.topic(side.topic());
-        // Lanes are used for at most 64 partitions, and up to 256 each have their own bar.
+        // Lanes that are tall enough for a share are few enough to have a bar each.
         let share = load.bars.get(lane as usize).and_then(|bar| bar_share(report, load, bar));
         if self.has_header() {
             self.text_at_edge(pen, side, self.top(lane) + HEADER_TEXT_Y, font, theme.ink, &text);
-        } else if self.is_narrow {
+        } else if self.is_narrow && self.lane_count() <= MAX_LANES {
             let anchor = side.select(Anchor::End, Anchor::Start);
             pen.text((self.x(side, NARROW_NUMBER_END), y), anchor, font, theme.ink, &text);
         } else if self.has_shares()

@@ -170,9 +170,9 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     };
     let is_empty_key = line.key.key.as_deref().is_some_and(str::is_empty);
     let color = if is_empty_key && !is_highlighted { theme.ink3 } else { color };
-    let label = key_labels::fit(report, line.label(), lanes.max_key_chars());
     for side in Side::BOTH {
         if line.has_label[side] && line.partitions[side].is_some() {
+            let label = key_labels::fit(report, key_labels::in_topic(line.key, side), lanes.max_key_chars());
             lanes.text_at_rail(pen, side, line.y[side], font, color, &label);
         }
     }
@@ -225,7 +225,7 @@ fn add_line_regions(pen: &mut Pen, lanes: &Lanes, line: &Line, side: Side, parti
 /// The area of a key's label, or a small one at the end of its line if it has none.
 fn label_region(lanes: &Lanes, line: &Line, side: Side) -> Shape {
     let (label_columns, height) = if line.has_label[side] {
-        (columns(line.label()).min(lanes.max_key_chars()), MIN_LABEL_PITCH)
+        (columns(key_labels::in_topic(line.key, side)).min(lanes.max_key_chars()), MIN_LABEL_PITCH)
     } else {
         (0, UNLABELLED_PITCH)
     };

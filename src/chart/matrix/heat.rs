@@ -158,6 +158,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let plot = Plot::new(pen, report);
     draw_bitmap(pen, &plot, report, states);
     draw_diagonal(pen, &plot);
+    draw_dots(pen, &plot, report, states);
     draw_titles(pen, report);
     draw_partition_labels(pen, &plot, report);
     add_hit_regions(pen, &plot, report);
@@ -185,6 +186,22 @@ fn draw_bitmap(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
         }
     }
     pen.heat_map(plot.area, plot.columns.bins, colors, background);
+}
+
+/// Marks each cell with a dot whose area follows its share, if the cells are few and their tiles too small to see.
+fn draw_dots(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
+    const MAX_DOTS: usize = 1_000;
+    const MIN_RADIUS: f64 = 2.0;
+    const FULL_RADIUS: f64 = 14.0;
+    let (cells, tile) = (&report.alignment.cells, plot.tile(0, 0));
+    if cells.len() > MAX_DOTS || tile.width.min(tile.height) >= 2.0 * MIN_RADIUS {
+        return;
+    }
+    for cell in cells {
+        let radius = FULL_RADIUS * report.alignment.share_of(cell, report.settings.measure()).sqrt();
+        let color = cell_color(&pen.theme, cell, 1.0, states.pair(cell.a, cell.b));
+        pen.circle(plot.tile(cell.a, cell.b).center(), radius.max(MIN_RADIUS), color);
+    }
 }
 
 /// Interpolates between a pale and a full colour. `relative_share` is the cell's share divided by the largest, 0 to 1.

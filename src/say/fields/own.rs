@@ -39,18 +39,32 @@ fn sentences(voice: &Voice, group_sentence: &Text, continues_headline: bool) -> 
     let mut dependencies = panel::dependencies(voice.report, voice.panel);
     dependencies.retain(|dependency| has_field(voice, *dependency));
     let find = |setting| dependencies.iter().copied().find(|dependency| dependency.setting == setting);
-    let mut sentences = Vec::new();
+    let (mut topics, mut sentences) = (Text::default(), Vec::new());
     for &dependency in &dependencies {
         sentences.push(match dependency.setting {
             Setting::Partitions(topic) => {
-                topic_sentence(voice, topic, find(Setting::Client(topic)), continues_headline)
+                let first = if continues_headline { Clause::AfterHeadline } else { Clause::First };
+                let clause = if topics.is_empty() { first } else { Clause::Further };
+                topics.extend(topic_clause(voice, topic, find(Setting::Client(topic)), clause));
+                continue;
             }
             Setting::Client(topic) if find(Setting::Partitions(topic)).is_some() => continue,
             Setting::Consumers => group_sentence.clone(),
             _ => setting_sentence(voice, dependency),
         });
     }
-    Text::join(sentences)
+    if !topics.is_empty() {
+        topics.extend(".");
+    }
+    Text::join([topics].into_iter().chain(sentences))
+}
+
+/// A topic's position in the one sentence about all topics.
+#[derive(Clone, Copy)]
+enum Clause {
+    AfterHeadline,
+    First,
+    Further,
 }
 
 fn has_field(voice: &Voice, dependency: Dependency) -> bool {
@@ -65,15 +79,18 @@ fn is_guess(voice: &Voice, dependency: Dependency) -> bool {
     shows_assumed_value(dependency) && voice.report.is_unset(dependency.setting)
 }
 
-/// "orders has 6 partitions, written by Java."
-fn topic_sentence(voice: &Voice, id: TopicId, client: Option<Dependency>, continues_headline: bool) -> Text {
+/// "orders has 6 partitions, written by Java"
+fn topic_clause(voice: &Voice, id: TopicId, client: Option<Dependency>, clause: Clause) -> Text {
     let topic = voice.report.topic_summary(id);
-    let message = match (client.map(|client| is_guess(voice, client)), continues_headline) {
+    let message = match (client.map(|client| is_guess(voice, client)), clause) {
+        (None, Clause::Further) => "own.count.further",
+        (Some(false), Clause::Further) => "own.topic.further",
+        (Some(true), Clause::Further) => "own.topic.further.assumed",
         (None, _) => "own.count",
-        (Some(false), false) => "own.topic",
-        (Some(true), false) => "own.topic.assumed",
-        (Some(false), true) => "own.of",
-        (Some(true), true) => "own.of.assumed",
+        (Some(false), Clause::First) => "own.topic",
+        (Some(true), Clause::First) => "own.topic.assumed",
+        (Some(false), Clause::AfterHeadline) => "own.of",
+        (Some(true), Clause::AfterHeadline) => "own.of.assumed",
     };
     let count = NumberPiece::input(voice, Setting::Partitions(id), topic.partitions);
     let client = client.map(|client| Text::from(client_menu(voice, client, topic.client))).unwrap_or_default();

@@ -19,7 +19,7 @@ use crate::{
         Block, LegendEntry, Note, Piece, SaidChart, Sentence, Text, Voice,
         chart::{self, ChartKind},
         checks, fields,
-        headline::{nothing_to_compare, with_counts_and_pin, with_exclusions},
+        headline::{nothing_to_compare, with_counts_and_pin},
         legend::{Legend, Swatch},
         pair,
         table::{Cell, Highlight, Row, Table, TableBuilder},
@@ -34,6 +34,7 @@ const MAX_LISTED_COUNTS: usize = 6;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline,
+    caveat,
     checks: checks::co_partitioning,
     advice: pair::advice,
     charts,
@@ -43,7 +44,7 @@ pub(super) const TEXT: PanelText = PanelText {
     notes,
     preview: mapping::preview,
     question: mapping::question,
-    is_blank: |voice| voice.report.alignment.compared_keys() == 0,
+    is_blank: |voice| voice.report.alignment.compared_keys() == 0 && voice.report.possible().is_none(),
     ..super::DEFAULT
 };
 
@@ -71,21 +72,19 @@ fn headline(voice: &Voice) -> Sentence {
     with_counts_and_pin(voice, sentence)
 }
 
-/// The number of matching keys, the share that random keys would reach, and the partition counts at which all keys match.
+/// The number of matching keys, and the partition counts at which all keys match.
 fn comparison(voice: &Voice) -> Sentence {
-    let expected_by_chance = match voice.report.alignment.chance_of_match() {
-        Some(chance) if chance < 1.0 => {
-            voice.message_with("say.alignment.chance", &values![chance = voice.percent(chance)])
-        }
-        _ => Text::default(),
-    };
-    let detail = if voice.report.keys.has_only_record_counts() {
-        pair::missed_traffic(voice)
-    } else {
-        counts_where_all_keys_match(voice)
-    };
-    let explanation = Text::join([expected_by_chance, detail]);
-    pair::with_keys(voice, with_exclusions(voice, explanation))
+    let has_keys = can_try_other_counts(voice.report);
+    pair::with_keys(voice, if has_keys { counts_where_all_keys_match(voice) } else { pair::missed_traffic(voice) })
+}
+
+/// The share that random keys would reach, and the records that were not compared.
+fn caveat(voice: &Voice) -> Text {
+    let alignment = &voice.report.alignment;
+    let chance = alignment.chance_of_match().filter(|chance| *chance < 1.0 && alignment.compared_keys() > 0);
+    let chance =
+        chance.map(|chance| voice.message_with("say.alignment.chance", &values![chance = voice.percent(chance)]));
+    Text::join(chance.into_iter().chain([pair::exclusions(voice)]))
 }
 
 /// The partition counts of topic B at which every key would match.
@@ -117,6 +116,8 @@ fn counts_where_all_keys_match(voice: &Voice) -> Text {
 fn charts(voice: &Voice) -> Vec<SaidChart> {
     let kinds: &[ChartKind] = if voice.report.is_single() {
         &[]
+    } else if voice.report.possible().is_some() {
+        &[ChartKind::Mapping]
     } else if can_try_other_counts(voice.report) {
         &[ChartKind::Matrix, ChartKind::ByCount]
     } else {
@@ -127,7 +128,7 @@ fn charts(voice: &Voice) -> Vec<SaidChart> {
 
 /// One table for each of the [`charts`].
 fn shown_tables(voice: &Voice) -> &'static [&'static str] {
-    if voice.report.is_single() {
+    if voice.report.is_single() || (voice.report.settings.is_own && voice.report.possible().is_some()) {
         &[]
     } else if can_try_other_counts(voice.report) {
         &["alignment-by-count", "alignment"]
@@ -145,10 +146,13 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     if voice.report.is_single() {
         return Vec::new();
     }
+    if voice.report.possible().is_some() {
+        return mapping::legend(voice);
+    }
+    // The diagonal is outlined even where it has no keys.
     Legend::new(voice)
         .entry(Swatch::MatchingCell, "legend.same")
-        .entry(Swatch::MismatchedCell, "legend.other")
-        .entry(Swatch::ChanceLine, "legend.chance")
+        .entry_if(voice.report.alignment.mismatched_keys() > 0, Swatch::MismatchedCell, "legend.other")
         .finish()
 }
 

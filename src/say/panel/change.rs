@@ -9,7 +9,7 @@ use alloc::{
 };
 use core::cmp::Ordering;
 
-use super::{PanelText, missing};
+use super::{PanelText, mapping, missing};
 use crate::{
     report::{
         ChangeReport, Pick, Report,
@@ -19,11 +19,10 @@ use crate::{
         },
     },
     say::{
-        LegendEntry, Note, Sentence, Text, Voice,
+        Note, SaidChart, Sentence, Text, Voice,
         chart::{self, ChartKind},
         fields,
         headline::{no_fixed_partition, no_keys},
-        legend::{Legend, Swatch},
         marks,
         preview::{Preview, Unit},
         ranges,
@@ -39,16 +38,19 @@ const NEW_COUNT_SETTING: &str = "change";
 
 pub(super) const TEXT: PanelText = PanelText {
     headline,
-    charts: |voice| chart::describe(voice, &[ChartKind::Mapping, ChartKind::ByCount]),
-    shown_tables: |_| &["change", "change-curve", "change-flows"],
+    caveat: |voice| expectation(voice).unwrap_or_default(),
+    charts,
+    shown_tables: |voice| {
+        if voice.report.has_only_settings() { &[] } else { &["change", "change-curve", "change-flows"] }
+    },
     tables: &[("change", tables::keys), ("change-curve", tables::by_count), ("change-flows", tables::flows)],
-    legend,
+    legend: |voice| mapping::legend_with(voice, ["legend.stays", "legend.moves"]),
     notes,
     subject,
     mark,
     preview,
     question: missing::ask_for_settings,
-    is_blank: |voice| Resize::from_report(voice.report).is_none_or(|resize| resize.compared_keys == 0),
+    is_blank,
     ..super::DEFAULT
 };
 
@@ -141,32 +143,28 @@ fn without_keys(voice: &Voice, resize: &Resize) -> Option<Sentence> {
     let (lead, rest) = match resize.new_count.cmp(&resize.old_count) {
         Ordering::Equal => ("say.change.stay", Text::default()),
         Ordering::Less => ("own.change", voice.message("say.change.fewer")),
-        Ordering::Greater => {
-            ("own.change", Text::join([voice.message("own.change.why"), voice.message("say.change.order")]))
-        }
+        Ordering::Greater => ("own.change", voice.message("own.change.why")),
     };
     Some(Sentence::new(voice.message_with(lead, &values), rest))
 }
 
-/// For an increase, the risk to per-key ordering and the share of random keys that would stay. For a decrease, that it needs a new topic.
+/// For an increase, the risk to per-key ordering. For a decrease, that it needs a new topic.
 fn consequences(voice: &Voice, resize: &Resize) -> Text {
-    let Resize { old_count, new_count, .. } = *resize;
-    if new_count == old_count {
-        return Text::default();
+    match resize.new_count.cmp(&resize.old_count) {
+        Ordering::Less => voice.message("say.change.fewer"),
+        Ordering::Greater if resize.moving_keys > 0 => voice.message("say.change.order"),
+        _ => Text::default(),
     }
-    if new_count < old_count {
-        return voice.message("say.change.fewer");
-    }
-    let expected_to_stay = resize.comparison.alignment.chance_of_match();
-    let expectation = match expected_to_stay {
-        None => "say.change.noChance", // "No expected value is available for this partitioner."
-        // "12 is a multiple of 6, so 50% of random keys would stay."
-        Some(_) if resize.new_count_is_multiple() => "say.change.multiple",
-        Some(_) => "say.change.chance", // "For random keys, 25% would stay."
-    };
-    let ordering_risk = if resize.moving_keys > 0 { voice.message("say.change.order") } else { Text::default() };
-    let values = values![from = old_count, to = new_count, chance = voice.percent(expected_to_stay)];
-    Text::join([ordering_risk, voice.message_with(expectation, &values)])
+}
+
+/// The share of random keys that an increase would leave in place, since the given keys may be a sample.
+fn expectation(voice: &Voice) -> Option<Text> {
+    let resize = Resize::from_report(voice.report)?;
+    let Resize { old_count, new_count, compared_keys, .. } = resize;
+    let chance =
+        resize.comparison.alignment.chance_of_match().filter(|_| new_count > old_count && compared_keys > 0)?;
+    let id = if resize.new_count_is_multiple() { "say.change.multiple" } else { "say.change.chance" };
+    Some(voice.message_with(id, &values![from = old_count, to = new_count, chance = voice.percent(chance)]))
 }
 
 /// The changed topic, for captions.
@@ -176,12 +174,18 @@ fn subject(voice: &Voice) -> String {
     marks::topic_subject(voice, before_change)
 }
 
-fn legend(voice: &Voice) -> Vec<LegendEntry> {
-    Legend::new(voice)
-        .entry(Swatch::SolidLineWithDot, "legend.stays")
-        .entry(Swatch::DashedLine, "legend.moves")
-        .entry(Swatch::ChanceLine, "legend.chance")
-        .finish()
+fn charts(voice: &Voice) -> Vec<SaidChart> {
+    let kinds: &[_] = if voice.report.has_only_settings() {
+        &[ChartKind::Mapping]
+    } else {
+        &[ChartKind::Mapping, ChartKind::ByCount]
+    };
+    chart::describe(voice, kinds)
+}
+
+fn is_blank(voice: &Voice) -> bool {
+    Resize::from_report(voice.report)
+        .is_none_or(|resize| resize.compared_keys == 0 && resize.comparison.possible().is_none())
 }
 
 /// What happens to the keys that stay, to those that move, to existing records and to the other topic.

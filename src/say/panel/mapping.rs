@@ -14,6 +14,7 @@ use crate::{
         Report,
         kind::{MappingLayout, VerdictKind},
         panel::mapping::{MappingAnswer, answer, mismatched_traffic},
+        possible::Possible,
     },
     say::{
         LegendEntry, Piece, Sentence, Text, Voice,
@@ -36,10 +37,11 @@ const COMPARE_6_AND_8: [[&str; 2]; 4] = [["topics", "2"], ["a", "6"], ["b", "8"]
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline_sentence,
+    caveat: |voice| Text::join([layout_remark(voice), pair::exclusions(voice)]),
     checks: checks::co_partitioning,
     advice: pair::advice,
     charts: |voice| chart::describe(voice, &[ChartKind::Mapping]),
-    shown_tables: |_| &["mapping"],
+    shown_tables: |voice| if voice.report.has_only_settings() { &[] } else { &["mapping"] },
     tables: &[("mapping", table::keys), ("topics", topics::overview)],
     legend,
     notes: notes::all,
@@ -49,10 +51,10 @@ pub(super) const TEXT: PanelText = PanelText {
     ..super::DEFAULT
 };
 
-/// Whether no key has a fixed partition in either topic.
+/// Whether nothing is known about where keys go.
 fn no_key_has_partition(voice: &Voice) -> bool {
     let load = &voice.report.load;
-    load.a.keys + load.b.keys == 0
+    load.a.keys + load.b.keys == 0 && voice.report.possible().is_none()
 }
 
 /// How many keys match and why or, without a join, where the keys go.
@@ -68,11 +70,7 @@ fn headline_sentence(voice: &Voice) -> Sentence {
         MappingAnswer::Placed => pair::unjoined(voice),
         MappingAnswer::Verdict(_) if voice.report.has_only_settings() => pair::without_keys(voice),
         MappingAnswer::Verdict(_) if !has_comparable_keys => headline::nothing_to_compare(voice),
-        MappingAnswer::Verdict(verdict) => {
-            let rest = Text::join([explain(voice, verdict), layout_remark(voice)]);
-            // The exclusions are the null keys, the skipped keys and those without a fixed partition.
-            pair::with_keys(voice, headline::with_exclusions(voice, rest))
-        }
+        MappingAnswer::Verdict(verdict) => pair::with_keys(voice, explain(voice, verdict)),
     };
     // With three or more topics, the result for all of them comes first.
     let sentence = topics::headline(voice, sentence);
@@ -87,7 +85,7 @@ fn single_key_lookup(voice: &Voice) -> Option<Sentence> {
     let key_row = voice.report.keys.rows.iter().find(|row| row.key.is_some())?;
     let partition_in_a = key_row.a?;
     let lead = headline::key_lookup(voice, key, &partition_in_a.to_string());
-    Some(Sentence::new(lead, headline::with_exclusions(voice, Text::default())))
+    Some(Sentence::new(lead, Text::default()))
 }
 
 /// What the verdict means for a join.
@@ -116,7 +114,7 @@ fn explain(voice: &Voice, verdict: VerdictKind) -> Text {
         | VerdictKind::CountDiffers
         | VerdictKind::BytesDiffer
         | VerdictKind::HashDiffers
-        | VerdictKind::TopicsDiffer => Text::join([pair::causes(voice), pair::missed_traffic(voice)]),
+        | VerdictKind::TopicsDiffer => pair::cause_and_effect(voice),
     }
 }
 
@@ -124,14 +122,12 @@ fn explain(voice: &Voice, verdict: VerdictKind) -> Text {
 fn layout_remark(voice: &Voice) -> Text {
     let mapping = &voice.report.mapping;
     match mapping.layout() {
-        MappingLayout::WidestBands => voice.message_with(
+        MappingLayout::WidestBands if mapping.bands < mapping.pairs => voice.message_with(
             // "The chart shows the top {n} of {m} partition pairs, covering {share}."
             "say.mapping.widest",
             &values![n = mapping.bands, m = mapping.pairs, share = voice.percent(mapping.covers)],
         ),
-        // "Above 64 partitions, the chart is a matrix."
-        MappingLayout::Matrix => voice.message("say.mapping.matrix"),
-        MappingLayout::Partitions | MappingLayout::Lines | MappingLayout::Bands => Text::default(),
+        _ => Text::default(),
     }
 }
 
@@ -153,11 +149,13 @@ fn single_topic(voice: &Voice) -> Sentence {
         && let Some(only_key) = first_key_with_partition
     {
         headline::describe_key(voice, only_key)
+    } else if used_partitions == topic.partitions {
+        voice.plural_message("single.keys.all", &values, topic.partitions)
     } else {
         // "{n} keys go to {used} of {m} partitions."
         voice.message_with("single.keys", &values)
     };
-    Sentence::new(lead, headline::with_exclusions(voice, producer_remark(voice)))
+    Sentence::new(lead, producer_remark(voice))
 }
 
 /// "Its producer is {client} ({hash})."; nothing in an own scenario, whose headline has the client as an editable field.
@@ -194,21 +192,33 @@ pub(super) fn question(voice: &Voice) -> Sentence {
     Sentence { rest: button.into(), ..sentence }
 }
 
-fn legend(voice: &Voice) -> Vec<LegendEntry> {
-    // One key in one topic is shown on a strip of partitions, which needs no legend.
-    if voice.report.only_key_and_partition().is_some() {
-        return Vec::new();
-    }
-    let (matching_swatch, mismatched_swatch) = match voice.report.mapping.layout() {
-        // "each row: a partition, its share and its heaviest keys"
-        MappingLayout::Partitions => return Legend::new(voice).entry(Swatch::None, "legend.partitions").finish(),
-        MappingLayout::Lines => (Swatch::SolidLineWithDot, Swatch::DashedLineWithDiamond),
-        MappingLayout::Matrix => (Swatch::MatchingCell, Swatch::MismatchedCell),
-        MappingLayout::Bands | MappingLayout::WidestBands => (Swatch::MatchingBand, Swatch::MismatchedBand),
+pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
+    legend_with(voice, ["legend.level", "legend.crosses"])
+}
+
+/// The legend of the Mapping chart, with these messages for a match and a mismatch.
+pub(super) fn legend_with(voice: &Voice, [same, different]: [&str; 2]) -> Vec<LegendEntry> {
+    let report = voice.report.shown();
+    let Report { alignment, settings, .. } = report;
+    let swatches = match report.mapping.layout() {
+        _ if report.possible().is_some() => [Swatch::SolidLine, Swatch::DashedLine],
+        MappingLayout::Partitions | MappingLayout::Lines => [Swatch::SolidLineWithDot, Swatch::DashedLineWithDiamond],
+        MappingLayout::Matrix => [Swatch::MatchingCell, Swatch::MismatchedCell],
+        MappingLayout::Bands | MappingLayout::WidestBands => [Swatch::MatchingBand, Swatch::MismatchedBand],
     };
-    let same_partition = "legend.level";
-    let different_partition = "legend.crosses";
-    Legend::new(voice).entry(matching_swatch, same_partition).entry(mismatched_swatch, different_partition).finish()
+    let (has_match, has_mismatch, remark) = match report.possible() {
+        Some(Possible::FanOut(key)) => {
+            let in_both = settings.a.partitions.min(settings.b.partitions);
+            (key.a.or(key.b).is_some_and(|fixed| fixed < in_both), !report.is_single(), Some("legend.fanOut"))
+        }
+        Some(Possible::Pairs(_)) => (true, alignment.chance_of_match() != Some(1.0), Some("legend.possiblePairs")),
+        None if report.only_key_and_partition().is_some() => (false, false, None),
+        None if report.is_single() => (false, false, Some("legend.partitions")),
+        None => (alignment.matching_keys() > 0, alignment.mismatched_keys() > 0, None),
+    };
+    let legend =
+        Legend::new(voice).entry_if(has_match, swatches[0], same).entry_if(has_mismatch, swatches[1], different);
+    legend.entry_if(remark.is_some(), Swatch::None, remark.unwrap_or_default()).finish()
 }
 
 /// What a fix would change: the share of matching keys, and the traffic that a join misses. A fix of the assignor changes neither, so
@@ -225,6 +235,12 @@ pub(super) fn preview(preview: &Preview) -> Option<Sentence> {
     }
     let matching = preview.measure(Unit::Share, |report| report.alignment.matching_key_share());
     let missed = preview.measure(Unit::Share, mismatched_traffic);
-    let lead = preview.lead("preview.of.matches", matching)?;
-    Some(Sentence::new(lead, preview.detail("preview.missed", missed)))
+    let lead = preview.detail(if matching.after? < 1.0 { "preview.matches" } else { "preview.matches.all" }, matching);
+    let after = preview.voice.about(preview.after);
+    let rest = match preview.after.verdict.kind() {
+        VerdictKind::Aligned => pair::join_caveat(&after).unwrap_or_else(|| after.message("preview.joins")),
+        kind if missed.after == Some(0.0) => explain(&after, kind),
+        _ => preview.detail("preview.missed", missed),
+    };
+    Some(Sentence::new(lead, rest))
 }

@@ -1,0 +1,118 @@
+//! The Mapping chart without a key that has two fixed partitions: where records can go. Lengths are in CSS pixels.
+
+use alloc::string::{String, ToString};
+
+use super::lanes::Lanes;
+use crate::{
+    chart::{
+        geometry::{Point, Rect, curve},
+        key_labels, number,
+        pen::{Pen, SHORT_MISMATCH_DASH},
+        scene::{Anchor, Font},
+        side::Side,
+        state::States,
+        theme::Rgb,
+    },
+    order::OrderBy,
+    report::{
+        KeyRow, Report,
+        kind::PlacementKind,
+        possible::{Pairs, spread},
+    },
+    text::labels::fill,
+};
+
+const MAX_PAIRS: usize = 144;
+const MAX_RECORDS: usize = 64;
+const MAX_CHIPS: u32 = 12;
+const STROKE: f64 = 1.25;
+const MATCH_STROKE: f64 = 2.5;
+const END_RADIUS: f64 = 3.5;
+const CHIP_HEIGHT: f64 = 18.0;
+const PADDING: f64 = 8.0;
+/// From a line to the middle of the label above it.
+const LABEL_OFFSET: f64 = 12.0;
+
+/// A line for each pair of partitions that a key can have.
+pub(super) fn pairs(pen: &mut Pen, report: &Report, states: &States, pairs: Pairs) {
+    let lanes = Lanes::new(pen, report);
+    lanes.draw(pen, report, states);
+    let mut pairs = pairs.list(report, MAX_PAIRS);
+    pairs.order_by_key(|[a, b]| a == b);
+    for [a, b] in pairs {
+        let [from, to] = [(Side::A, a), (Side::B, b)].map(|(side, lane)| (lanes.rail_x(side), lanes.center_y(lane)));
+        draw_line(pen, from, to, Some(a == b));
+    }
+}
+
+/// One key, with a record in each partition of the topic whose producer ignores it.
+pub(super) fn fan_out(pen: &mut Pen, report: &Report, states: &States, key: &KeyRow) {
+    let (lanes, theme, labels) = (Lanes::new(pen, report), pen.theme, &pen.look.labels);
+    lanes.draw(pen, report, states);
+    let target = if key.routes()[Side::B].is_spread() && !report.is_single() { Side::B } else { Side::A };
+    let (source, count, fixed) = (target.opposite(), lanes.partition_counts[target], key.a.or(key.b));
+    let start = (lanes.rail_x(source), fixed.map_or(pen.look.height / 2.0, |lane| lanes.center_y(lane)));
+    let label = |side| key_labels::fit(report, key_labels::in_topic(key, side), lanes.max_key_chars());
+    let label_y = if lanes.has_header() { fixed.map_or(start.1, |lane| lanes.body_center_y(lane)) } else { start.1 };
+    lanes.text_at_rail(
+        pen,
+        source,
+        label_y.min(pen.look.height - PADDING),
+        Font::STRONG_KEY,
+        theme.ink,
+        &label(source),
+    );
+
+    let is_in_turn = key.routes()[target].placement == PlacementKind::RoundRobin;
+    let name = |lane: u32| fill(labels.record(), &if is_in_turn { (lane + 1).to_string() } else { String::new() });
+    let has_chips = count <= MAX_CHIPS && lanes.lane_height > CHIP_HEIGHT && !lanes.is_narrow;
+    let chip_width = Font::LABEL.text_width(&name(count - 1)).ceil() + 2.0 * PADDING;
+    let rail = lanes.rail_x(target);
+    let end_x = rail + target.inward() * if has_chips { chip_width + PADDING } else { 0.0 };
+    let matching = fixed.filter(|lane| *lane < count);
+    for lane in spread(count, MAX_RECORDS).filter(|lane| Some(*lane) != matching).chain(matching) {
+        let y = lanes.center_y(lane);
+        let color = draw_line(pen, start, (end_x, y), fixed.map(|fixed| fixed == lane));
+        if has_chips {
+            let chip = Rect::centered((end_x - target.inward() * chip_width / 2.0, y), chip_width, CHIP_HEIGHT);
+            let (fill, text) =
+                if Some(lane) == matching { (theme.on, theme.text_on_on) } else { (theme.surface, theme.ink) };
+            pen.path([(end_x, y), (rail, y)].into(), STROKE, color);
+            pen.fill_rect(chip, color);
+            pen.fill_rect(chip.inset(1.0), fill);
+            pen.text_centered(chip.center(), Font::LABEL, text, name(lane).trim());
+        }
+        if lanes.has_room_for_text() {
+            pen.circle((rail, y), END_RADIUS, color);
+            lanes.text_at_rail(pen, target, lanes.body_center_y(lane), Font::KEY, theme.ink2, &label(target));
+        }
+    }
+    pen.circle(start, END_RADIUS + 1.0, theme.ink);
+    let title = fill(labels.sent_times(), &number::count(count, labels));
+    let room = (end_x - start.0).abs() - Font::STRONG.text_width(&title) - 2.0 * PADDING;
+    let y = (start.1 - LABEL_OFFSET).max(PADDING);
+    if room > 0.0 {
+        annotate(pen, source, (start.0, y), theme.ink, &title);
+    }
+    if matching.is_some() && room > Font::STRONG.text_width(labels.by_chance()) + PADDING {
+        annotate(pen, target, (end_x, y), theme.on, labels.by_chance());
+    }
+}
+
+/// Text that runs inward from a point, on a background that hides the lines.
+fn annotate(pen: &mut Pen, side: Side, (x, y): Point, color: Rgb, text: &str) {
+    let (x, width) = (x + side.inward() * PADDING, Font::STRONG.text_width(text));
+    pen.fill_rect(Rect::centered((x + side.inward() * width / 2.0, y), width, 2.0 * PADDING), pen.theme.surface);
+    pen.text((x, y), side.select(Anchor::Start, Anchor::End), Font::STRONG, color, text);
+}
+
+/// Returns the line's colour. `is_match` is `None` with one topic.
+fn draw_line(pen: &mut Pen, from: Point, to: Point, is_match: Option<bool>) -> Rgb {
+    let color = is_match.map_or(pen.theme.ink3, |is_match| if is_match { pen.theme.on } else { pen.theme.off });
+    if is_match == Some(true) {
+        pen.path([from, to].into(), MATCH_STROKE, color);
+    } else {
+        pen.dashed_path(&curve(from, to), STROKE, color, SHORT_MISMATCH_DASH);
+    }
+    color
+}
