@@ -225,7 +225,6 @@ pub(super) fn report(scenario: &Scenario, budget: &Budget) -> Resumable<Option<P
     let recommended = Outcome::new(scenario, sweep, choice.count, choice.consumers, budget)?;
     let outcome_at = |count: u32| Outcome::new(scenario, sweep, count, group_size, budget);
 
-    let even_share = 1.0 / f64::from(group_size);
     let if_stable = better_outcome_if_stable(scenario, sweep, &choice, recommended.share, budget)?;
     Ok(Some(PlanReport {
         of: planned_topic_id(scenario).id(),
@@ -234,8 +233,8 @@ pub(super) fn report(scenario: &Scenario, budget: &Budget) -> Resumable<Option<P
         capacity_share: goal.capacity_share,
         min_consumers: goal.min_consumers,
         stable_keys: goal.stable_keys,
-        by_count: sweep.planned_rows(goal),
-        floor: if sweep.ignores_keys(goal) { even_share } else { sweep.heaviest_share().max(even_share) },
+        by_count: sweep.rows.clone(),
+        floor: sweep.heaviest_share().max(1.0 / f64::from(group_size)),
         heaviest_key: sweep.heaviest().key.map(label),
         heaviest_share: sweep.heaviest_share(),
         spread_share: sweep.spread_share(),
@@ -365,14 +364,7 @@ impl Outcome {
     fn new(scenario: &Scenario, sweep: &Sweep, count: u32, consumers: u32, budget: &Budget) -> Resumable<Self> {
         let load = source::load(scenario, &planned_topic(scenario).keyed, count, budget)?;
         let Moved { moved_keys, keys } = moved_keys(scenario, sweep, count, budget)?;
-        let busiest_share = |size| {
-            let row = if sweep.ignores_keys(Goal::of(scenario)) {
-                PlanRow::even(count, size)
-            } else {
-                PlanRow::new(&load, Group { size, ..sweep.parameters.group })
-            };
-            row.total_consumer_share
-        };
+        let busiest_share = |size| PlanRow::new(&load, Group { size, ..sweep.parameters.group }).share_on_given_keys();
         let share = busiest_share(consumers);
         Ok(Self {
             count,

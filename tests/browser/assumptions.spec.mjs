@@ -1,6 +1,6 @@
 // The controls with which an answer asks for a value. The rule and the sentences are tested natively.
 
-import { act, expect, field, open, sentence, test, verdict, violations } from './support.mjs';
+import { act, expect, field, open, test, verdict, violations } from './support.mjs';
 
 const NEW = 'v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters';
 const headline = (page) => page.locator('.says strong');

@@ -13,10 +13,12 @@ function faults() {
 
   for (const canvas of all('.view canvas')) {
     // The rails and axes at the edges are no marks.
+    // The list of one topic's keys starts further left.
+    const margin = report.settings.topics === 1 && canvas.dataset.chart === 'mapping' && innerWidth > 900 ? 0.12 : 0.3;
     const { width, height } = canvas;
     const copy = new OffscreenCanvas(width, height).getContext('2d');
     copy.drawImage(canvas, 0, 0);
-    const { data } = copy.getImageData(width * 0.3, 0, width * 0.4, height);
+    const { data } = copy.getImageData(width * margin, 0, width * (1 - 2 * margin), height);
     const isMark = (value, index) => Math.abs(value - data[index % 4]) > 64;
     if (!data.some(isMark)) found.push(`empty chart: ${canvas.dataset.chart}`);
   }

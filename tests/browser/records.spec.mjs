@@ -56,8 +56,11 @@ test('Play moves records, shows only finished steps with reduced motion, and pau
   await page.clock.install();
   await page.setViewportSize({ width: 390, height: 300 });
   await open(page, 'v1:panel=records', false);
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
   await act(page, 'play').click();
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 100);
+  // Whether the chart is on screen is known only after a real frame.
+  await page.screenshot();
+  await page.clock.runFor(100);
   const before = await picture(page);
   await page.clock.runFor(100);
   expect(await picture(page)).not.toBe(before);

@@ -56,6 +56,9 @@ test("a key is added, several when several lines are pasted, and a table when it
   // An own scenario inherits nothing from the example.
   await expect(keys).toHaveText(["BRIS", "ADRO"]);
   await field(page, "a").fill("6");
+  // Weighted keys open on Load.
+  await expect(page.getByRole("tab", { name: "Load" })).toHaveAttribute("aria-selected", "true");
+  await page.getByRole("tab", { name: "Mapping" }).click();
 
   // A few cells of a spreadsheet.
   await act(page, "edit").click();

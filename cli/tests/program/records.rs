@@ -31,7 +31,7 @@ fn no_panel_has_the_topics_of_the_example() {
         );
     }
     let pair = out("--b 4", Some(&records));
-    assert!(pair.contains("topic-a has 12 partitions, written by Java. topic-b has 4"), "{pair}");
+    assert!(pair.contains("topic-a has 12 partitions, written by Java; topic-b has 4"), "{pair}");
     assert_eq!(run("--expect aligned", Some(&records)).status, 2);
 }
 

@@ -37,8 +37,9 @@ const NARROW_MARGIN_BOTTOM: f64 = 3.0;
 const MIN_GUTTER: f64 = 132.0;
 const NARROW_MIN_GUTTER: f64 = 72.0;
 /// Long keys widen each gutter up to this fraction of the chart.
-const MAX_GUTTER_FRACTION: f64 = 0.33;
-const MAX_KEY_COLUMNS: usize = 18;
+const MAX_GUTTER_FRACTION: f64 = 0.38;
+const NARROW_MAX_GUTTER_FRACTION: f64 = 0.33;
+const MAX_KEY_COLUMNS: usize = 24;
 /// Between a gutter's edges and its text.
 const PADDING: f64 = 12.0;
 /// From the outer edge to the inner end of a partition number, in the phone layout.
@@ -124,7 +125,8 @@ impl Lanes {
         };
         // Long keys widen the gutter.
         let needed_gutter = (lanes.reserved_width() + Font::KEY.width(longest_key)).ceil();
-        let max_gutter = (chart_width * MAX_GUTTER_FRACTION).floor();
+        let max_gutter =
+            (chart_width * if is_narrow { NARROW_MAX_GUTTER_FRACTION } else { MAX_GUTTER_FRACTION }).floor();
         lanes.gutter = min_gutter.max(needed_gutter.min(max_gutter));
         lanes
     }

@@ -56,7 +56,7 @@ impl ChartedAssignment {
             partitions: topic.partitions.get(),
             owners: owners_of(id),
         });
-        let connects_keys = cells.is_empty() || cells.iter().any(|cell| cell.a != cell.b);
+        let connects_keys = cells.iter().any(|cell| cell.a != cell.b);
         let connections = if group_order.len() != 2 || scenario.join == Join::None || scenario.share_group {
             Vec::new()
         } else if connects_keys {

@@ -102,7 +102,16 @@ pub(crate) fn assumes_even_load(plan: &PlanReport) -> bool {
 
 /// Whether the recommended count leaves the busiest consumer above the [`TARGET`] share of its capacity.
 pub(crate) fn is_tight(plan: &PlanReport) -> bool {
-    plan.recommended.utilization.is_some_and(|utilization| utilization > TARGET * (1.0 + EPSILON))
+    // Capacity and load are both fractions of the topic's traffic.
+    let Some(consumer_capacity) = plan.capacity_share else { return false };
+    let Outcome { count: partitions, consumers, share: measured_busiest_load, .. } = plan.recommended;
+    let busiest_load = if assumes_even_load(plan) {
+        let most_partitions_per_consumer = partitions.div_ceil(consumers);
+        f64::from(most_partitions_per_consumer) / f64::from(partitions)
+    } else {
+        measured_busiest_load
+    };
+    busiest_load > consumer_capacity * TARGET * (1.0 + EPSILON)
 }
 
 /// The partition counts, the group, and the planned topic's producer, which has this `need` if the plan uses the load of the keys.

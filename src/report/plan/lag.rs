@@ -9,7 +9,7 @@
 use alloc::{string::String, vec, vec::Vec};
 use serde::Serialize;
 
-use super::{EPSILON, Goal, group::Group, parameters::planned_topic, source, sweep::is_small_sample};
+use super::{EPSILON, group::Group, parameters::planned_topic, source};
 use crate::{
     cache::{Budget, Resumable},
     order::descending,
@@ -95,13 +95,8 @@ impl LagPhase {
         for (partition, owner) in (0..).zip(owners) {
             consumers[owner as usize].push(partition);
         }
-        let traffic = source::traffic(scenario, &keyed, budget)?;
-        // As in the plan, the skew of a few unique ids is chance.
-        let rates = if is_small_sample(&traffic, &load, Group::of(scenario), Goal::of(scenario)) {
-            vec![records_per_second / f64::from(settings.partitions); load.by_partition.len()]
-        } else {
-            load.by_partition.iter().map(|key_weight| records_per_second * load.partition_share(*key_weight)).collect()
-        };
+        let rates =
+            load.by_partition.iter().map(|key_weight| records_per_second * load.partition_share(*key_weight)).collect();
         Ok(Self {
             until,
             settings: settings.text(),

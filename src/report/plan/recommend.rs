@@ -115,7 +115,7 @@ struct Selection {
 pub(super) fn recommend(sweep: &Sweep, goal: Goal) -> Choice {
     let group = sweep.parameters.group;
     let scorer = Scorer::new(sweep, goal);
-    let Selection { row, reason_to_stay } = select_row(&sweep.planned_rows(goal), sweep.parameters, scorer);
+    let Selection { row, reason_to_stay } = select_row(&sweep.rows, sweep.parameters, scorer);
 
     let beats_random_keys = is_clearly_lower(row.share_on_given_keys(), row.mean_share_on_random_keys());
     let reason = if group.is_share_group() {

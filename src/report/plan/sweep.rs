@@ -61,20 +61,6 @@ impl PlanRow {
         Self::with_trials(load, group, None)
     }
 
-    /// The row if every partition has the same load.
-    pub(super) fn even(count: u32, consumers: u32) -> Self {
-        let partition = 1.0 / f64::from(count);
-        let consumer = f64::from(count.div_ceil(consumers)) / f64::from(count);
-        Self {
-            count,
-            busiest_partition_share: partition,
-            busiest_consumer_share: consumer,
-            total_partition_share: partition,
-            total_consumer_share: consumer,
-            other_keys: Band { low: consumer, mean: consumer, high: consumer },
-        }
-    }
-
     /// The row for a load, with `other_keys` estimated from `trials` if there are any.
     pub(super) fn with_trials(load: &Load, group: Group, trials: Option<&Trials>) -> Self {
         let count = load.by_partition.len() as u32;
@@ -112,16 +98,6 @@ impl PlanRow {
     pub(super) fn pessimistic_share(&self, goal: Goal) -> f64 {
         if goal.stable_keys { self.total_consumer_share } else { self.total_consumer_share.max(self.other_keys.high) }
     }
-}
-
-fn every_key_occurs_once(traffic: &Traffic, load: &Load) -> bool {
-    traffic.heaviest(load).weight == ONE_RECORD && load.fixed_weight == ONE_RECORD * traffic.fixed_key_count() as u64
-}
-
-/// [`Sweep::is_small_sample`] for any traffic.
-pub(super) fn is_small_sample(traffic: &Traffic, load: &Load, group: Group, goal: Goal) -> bool {
-    let large_sample = LARGE_SAMPLE_KEYS_PER_CONSUMER * group.size as usize;
-    !goal.stable_keys && every_key_occurs_once(traffic, load) && traffic.fixed_key_count() < large_sample
 }
 
 /// The Monte Carlo trials with random keys; `None` if the keys have no effect on the consumers' loads.
@@ -203,25 +179,14 @@ impl Sweep {
 
     /// Every key occurs once if both the heaviest key and the mean key weigh one record.
     pub fn every_key_occurs_once(&self) -> bool {
-        every_key_occurs_once(&self.traffic, &self.load_at_last_count)
+        self.heaviest().weight == ONE_RECORD
+            && self.load_at_last_count.fixed_weight == ONE_RECORD * self.traffic.fixed_key_count() as u64
     }
 
     /// Whether the keys are a sample of unique ids that is too small to predict the load better than an even spread does.
     pub fn is_small_sample(&self, goal: Goal) -> bool {
-        is_small_sample(&self.traffic, &self.load_at_last_count, self.parameters.group, goal)
-    }
-
-    /// Whether an even spread replaces the load of the keys. The consumers of a share group get equal shares anyway.
-    pub fn ignores_keys(&self, goal: Goal) -> bool {
-        self.is_small_sample(goal) && !self.parameters.group.is_share_group()
-    }
-
-    /// The rows that the plan is based on.
-    pub fn planned_rows(&self, goal: Goal) -> Vec<PlanRow> {
-        if !self.ignores_keys(goal) {
-            return self.rows.clone();
-        }
-        self.rows.iter().map(|row| PlanRow::even(row.count, self.parameters.group.size)).collect()
+        let large_sample = LARGE_SAMPLE_KEYS_PER_CONSUMER * self.parameters.group.size as usize;
+        !goal.stable_keys && self.every_key_occurs_once() && self.traffic.fixed_key_count() < large_sample
     }
 
     /// Fills the remaining rows. `?` pauses when the budget runs out, so each step pays before it changes any state.

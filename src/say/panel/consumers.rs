@@ -250,12 +250,12 @@ fn consumer_of(report: &Report, pick: &Pick) -> Option<u32> {
 pub(super) fn preview(fix: &Preview) -> Option<Sentence> {
     let (voice, before, group) = (fix.voice, fix.voice.report, &fix.after.consumers);
     let is_joined = before.settings.is_joined();
-    let load = fix.detail("preview.consumer", fix.measure(Unit::Share, |report| report.consumers.busiest_share));
+    let busiest = fix.detail("preview.consumer", fix.measure(Unit::Share, |report| report.consumers.busiest_share));
     let [fewest, most] = group.partitions_each;
     let id = if fewest == most { "preview.group.equal" } else { "preview.group.unequal" };
     let division = voice.plural_message(id, &values![n = most, m = fewest], most);
     if !is_joined && group.idle >= before.consumers.idle {
-        return (!load.is_empty()).then(|| Sentence::new(load, division));
+        return (!busiest.is_empty()).then(|| Sentence::new(busiest, division));
     }
     if before.is_unset(Setting::Consumers) {
         return None;
@@ -267,7 +267,7 @@ pub(super) fn preview(fix: &Preview) -> Option<Sentence> {
     } else {
         fix.detail("preview.idle", fix.measure(Unit::Number, |report| Some(report.consumers.idle.into())))
     };
-    (!lead.is_empty()).then(|| Sentence::new(lead, if load.is_empty() { division } else { load }))
+    (!lead.is_empty()).then(|| Sentence::new(lead, if busiest.is_empty() { division } else { busiest }))
 }
 
 /// How many keys or, without keys, partition numbers would be co-located; empty if that is unknown.

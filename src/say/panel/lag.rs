@@ -12,6 +12,7 @@ use super::{
 use crate::{
     report::{
         Answer, Report,
+        kind::PlanReason,
         panel::lag::{LagAnswer, answer},
         plan::LagReport,
     },
@@ -70,7 +71,7 @@ fn headline(voice: &Voice) -> Sentence {
         LagAnswer::Drains => "plan.lead.lag-drains",
         LagAnswer::NoLag => "plan.lead.no-lag",
     };
-    let explanation = if !messages.uses_key_load() {
+    let explanation = if messages.plan.reason_kind() == PlanReason::EvenSpread {
         "plan.lag.even"
     } else if messages.plan.heaviest_share > messages.plan.limit {
         "plan.lag.hotKey"

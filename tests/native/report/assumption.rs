@@ -49,8 +49,9 @@ fn own(fields: &str) -> Report {
     report_listing(&scenario, issues, 50)
 }
 
-fn headline(Said { sentence, .. }: &Said) -> String {
-    Text::join([sentence.lead.clone(), sentence.printed_settings(), sentence.printed_explanation()]).plain()
+fn headline(Said { sentence, assumed, .. }: &Said) -> String {
+    Text::join([sentence.lead.clone(), sentence.printed_settings(), sentence.printed_explanation(), assumed.clone()])
+        .plain()
 }
 
 /// The edits of the first fix. A step that only collects input has none.

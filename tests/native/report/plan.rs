@@ -268,9 +268,9 @@ fn every_message_is_complete_in_both_languages() {
 fn another_consumer_is_named_if_it_does_as_well_as_more_partitions() {
     let keys = "rows=acme,2200;globex,900;initech,800;umbrella,700;hooli,600;stark,400;wayne,250;wonka,150";
     let report = reported(&format!("{keys}&a=4&members=3&plan.keys=stable&rate=1000&capacity=500&panel=plan"));
-    let sentence = voice(&report).sentence().plain();
-    assert!(sentence.contains("Adding one consumer instead gives 43.3%."), "{sentence}");
-    assert!(!voice(&reported(&tenants("plan.keys=stable"))).sentence().plain().contains("instead"));
+    let notes = |report| format!("{:?}", voice(&report).notes());
+    assert!(notes(report).contains("Adding one consumer instead gives 43.3%."));
+    assert!(!notes(reported(&tenants("plan.keys=stable"))).contains("one consumer instead"));
 }
 
 proptest! {
@@ -294,7 +294,7 @@ fn a_new_topic_is_sized_for_four_fifths_of_the_capacity() {
     let report = reported("panel=plan&rows=&plan.topic=new&members=2&rate=5,000&capacity=1000");
     let best = report.plan.as_ref().unwrap().recommended;
     assert_eq!((best.count, best.consumers), (7, 7));
-    assert!(voice(&report).sentence().plain().contains("sized for at most 80%"));
+    assert!(voice(&report).sentence().plain().contains("within 80% of its capacity"));
 }
 
 #[test]
@@ -326,15 +326,6 @@ fn a_dedicated_partition_cannot_be_removed_from_an_existing_topic() {
     let report = reported(&format!("{keys}&a=3&members=3&rate=1000&capacity=705&plan.keys=stable&panel=plan"));
     let dedicated = report.panel_fixes.iter().find(|fix| fix.id == "dedicated").unwrap();
     assert!(!dedicated.reversible && dedicated.risks.contains(&"irreversible"));
-}
-
-#[test]
-fn a_small_sample_is_planned_and_modelled_as_an_even_spread() {
-    let ids = rows((0..40).map(|id| format!("order-{id}")));
-    let plan = plan(&format!("{ids}&a=12&members=4&rate=1000&capacity=260&panel=lag"));
-    assert_close(plan.row(12).unwrap().total_consumer_share, 0.25, 1e-12);
-    assert_close(plan.current.unwrap().share, 0.25, 1e-12);
-    assert_close(plan.lag.unwrap().busiest_rate, 250.0, 1e-9);
 }
 
 #[test]

@@ -39,6 +39,7 @@ fn a_hot_empty_key_is_replaced_with_null_and_not_salted() {
             assert!(said.verdict.fixes[0].id == "null-key" && salt(&said).is_empty(), "{panel} {rows}");
         }
     }
-    let producer = say("rows=,40&a.seen=+9,40&panel=producer").sentence.plain();
+    let producer = say("rows=,40&a.seen=+9,40&panel=producer");
+    let producer = producer.sentence.plain() + &producer.assumed.plain();
     assert!(producer.contains("have empty keys") && producer.contains("Send null"), "{producer}");
 }

@@ -60,9 +60,10 @@ fn every_fix_has_a_preview_that_says_what_would_change() {
                 let voice = Voice::new(&before, words);
                 writeln!(out, "{link:.80} [{}, {}]", before.settings.panel, fix.id.replace('\n', "+")).unwrap();
                 if let Some(preview) = after.as_ref().map(|after| voice.preview(after, &fix.id)) {
-                    for text in [preview.lead.plain(), preview.rest.plain()] {
-                        assert!(text.contains(would) && !text.contains(['{', '–']), "{link}, {}: {text}", fix.id);
-                    }
+                    let text = preview.plain();
+                    // In Redis, braces are hash tags.
+                    let has_gap = text.contains('–') || (text.contains('{') && before.panel() != Panel::Redis);
+                    assert!(preview.lead.plain().contains(would) && !has_gap, "{link}, {}: {text}", fix.id);
                     writeln!(out, "  {}", preview.plain()).unwrap();
                     panels.push(before.panel());
                 }

@@ -44,7 +44,7 @@ fn debezium_links_keep_their_numbers_and_picking_it_sets_the_format() {
 #[test]
 fn more_partitions_help_a_hot_key_down_to_its_own_share() {
     let ticks = case("b=6&workload=ticks&panel=load");
-    mentions(&ticks.headline, &["57.5%", "not below 28.3%"]);
+    mentions(&ticks.headline, &["57.5%", "BBCA has 28.3%"]);
     let fix = ticks.fix("more-partitions-a");
     assert_eq!(fix.title, "Increase both topics to 8 partitions");
     mentions(&fix.not, &["from 57.5% to 33.3%"]);
