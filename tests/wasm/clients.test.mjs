@@ -19,7 +19,7 @@ for (const [link, expected] of [
   [`${MIXED}&join=global`, { verdict: 'bytes-differ' }],
   ['v1:b.client=kcat&join=global', { verdict: 'not-needed' }],
   ['v1:b.client=kcat&join=foreign-key', { verdict: 'hash-differs', fixes: '-X partitioner=murmur2_random' }],
-  ['v1:b=6&b.client=kcat', { verdict: 'hash-differs', sentence: 'Java hashes keys with murmur2, kcat with crc32' }],
+  ['v1:b=6&b.client=kcat', { verdict: 'hash-differs', sentence: 'Java hashes keys with murmur2 and kcat with crc32' }],
   [
     NUMBERS,
     {

@@ -20,7 +20,7 @@ for (const [fields, expected] of [
   ['members=9', { verdict: 'idle-members' }],
   [
     'members=9&join=none',
-    { sentence: '3 of 9 consumers are idle.', fixes: 'Use CooperativeStickyAssignor in the whole group' },
+    { sentence: '3 of 9 consumers are idle,', fixes: 'Use CooperativeStickyAssignor in the whole group' },
   ],
   ['join=none&panel=alignment', { sentence: 'The topics are not joined, so partitions need not match.' }],
   ['assignor=share', { verdict: 'pairs-shared', sentence: 'No consumer is guaranteed to get a key from both topics.' }],

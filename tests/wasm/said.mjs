@@ -11,7 +11,7 @@ export const english = new Language('en', readFileSync(new URL('../../www/pkg/en
 /** Evaluates a link. `table(id)` returns the rows, each cell under its column's id. */
 export function shown(link) {
   const view = new Session().evaluate(link, 1000);
-  const { sentence, verdict, issues } = view.say(english);
+  const { sentence, assumed, verdict, issues } = view.say(english);
   const table = (id) => {
     const { columns, rows } = view.table(english, id, 0, 1000).table;
     return rows.map(({ cells }) => Object.fromEntries(cells.map((cell, at) => [columns[at].id, plain(cell)])));
@@ -20,7 +20,7 @@ export function shown(link) {
     view,
     table,
     column: (id, name) => table(id).map((row) => row[name]),
-    sentence: [sentence.lead, sentence.counts, sentence.rest].map(plain).join(' '),
+    sentence: [sentence.lead, sentence.counts, sentence.rest, assumed].map(plain).join(' '),
     verdict: verdict.id,
     issues: issues.map(({ text }) => text).join(' '),
     lights: verdict.lights.map(({ id, state, value }) => `${id} ${state}: ${value}`).join('\n'),

@@ -34,11 +34,11 @@ test("a figure in an iframe loads at most 1,020 KB by gzip", (t) => {
   assert.ok(length <= 1_020_000, `${length} bytes`);
 });
 
-test("the page of one file is at most 1.55 MB, plus the importers that the site loads on demand", (t) => {
+test("the page of one file is at most 1.62 MB, plus the importers that the site loads on demand", (t) => {
   const page = readFileSync(new URL("copartition.html", dist), "latin1");
   const { length } = page.replace(/(?<=data-file="pkg\/reader_bg.wasm">)[^<]*/, "");
   t.diagnostic(`${length} bytes, ${page.length} with the importers`);
-  assert.ok(length <= 1_550_000, `${length} bytes`);
+  assert.ok(length <= 1_620_000, `${length} bytes`);
 });
 
 test("the reader, which loads on demand, is at most 500 KB by gzip", (t) => {

@@ -1,6 +1,5 @@
 // What the catalog knows about a client that a text mentions, with a sample key next to Java's.
 
-import { BLANK } from '../state/scenario.js';
 import { commandNode } from '../ui/command.js';
 import { el } from '../ui/dom.js';
 
@@ -13,7 +12,8 @@ const SAMPLE = { key: 'order-1', n: 12 };
 /** Nothing if the client gives the key no fixed partition. @param {Client} client @param {Words} words @param {Probe} probe */
 function sample({ id, name }, words, probe) {
   const [own, java] = [id, 'java'].map(
-    (client) => probe(`${BLANK}&rows=${SAMPLE.key}&a=${SAMPLE.n}&a.client=${client}`)?.report.keys.rows[0]?.a ?? null,
+    (client) =>
+      probe(`v1:topics=1&rows=${SAMPLE.key}&a=${SAMPLE.n}&a.client=${client}`)?.report.keys.rows[0]?.a ?? null,
   );
   if (own === null || java === null) return '';
   const cells = Array.from({ length: SAMPLE.n }, (_, at) =>

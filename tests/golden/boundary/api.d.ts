@@ -220,6 +220,17 @@ export interface ClientName {
     runBy: string[];
 }
 
+export interface ClientPair {
+    matching: number | null;
+    lines: [number, number][];
+}
+
+export interface ClientPairs {
+    clients: [string[], string[]];
+    keys: number;
+    cells: ClientPair[][];
+}
+
 export interface ClientRow {
     row: string;
     a: number | null;
@@ -841,6 +852,7 @@ export interface Report {
     panelFixes: Fix[];
     mapping: Mapping;
     alignment: AlignmentReport;
+    clientPairs?: ClientPairs;
     load: LoadReport;
     consumers: ConsumersReport;
     change: ChangeReport | null;
