@@ -121,7 +121,7 @@ test(
       ['load', 'add', KEYS, { a: '6' }, 'Hot key: ada'],
       ['plan', 'members', '4', {}, 'Use 4 partitions.'],
       ['redis', 'redis.command', 'MGET a b', {}, 'CROSSSLOT'],
-      ['producer', 'add', 'key,partition\nuser-42,4\nada,1', {}, 'match all 2 records'],
+      ['producer', 'add', 'key,partition\nuser-42,4\nada,1', {}, 'match the 2 records'],
     ])
       await test.step(question, async () => {
         await act(page, 'new').click();
