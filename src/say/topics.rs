@@ -20,17 +20,29 @@ use crate::scenario::TopicId;
 /// The maximum number of topics that a sentence names.
 const MAX_NAMED: usize = 3;
 
-/// Puts the answer about all topics before the headline about the compared pair. With two topics, that headline is returned unchanged.
+/// The answer about all topics and its main reason. With two topics, it is the headline about the pair.
 pub(super) fn headline(voice: &Voice, pair: Sentence) -> Sentence {
-    let Report { topics, settings, verdict, .. } = voice.report;
-    // The report lists the topics only if there are three or more.
-    let Some(reference) = topics.first() else { return pair };
-    let outliers: Vec<_> = voice.report.outliers().collect();
-    let in_largest_set = (topics.len() - outliers.len()) as u32;
-    if outliers.is_empty() && verdict.kind() != VerdictKind::Aligned {
-        // No topic stands out, so the pair's headline is the whole answer, as when the consumers are the problem.
-        return pair;
+    let Some(lead) = lead(voice) else { return pair };
+    Sentence::new(lead, details(voice, pair).into_iter().next().unwrap_or_default())
+}
+
+/// The details that [`headline`] has no room for. `pair` gives the headline about the pair.
+pub(super) fn caveat(voice: &Voice, pair: impl FnOnce(&Voice) -> Sentence) -> Text {
+    if lead(voice).is_none() {
+        return Text::default();
     }
+    Text::join(details(voice, pair(voice)).into_iter().skip(1))
+}
+
+/// `None` if the pair's headline is the whole answer: with two topics, or if no topic stands out, as when the consumers are the problem.
+fn lead(voice: &Voice) -> Option<Text> {
+    let Report { topics, settings, verdict, .. } = voice.report;
+    let outliers: Vec<_> = voice.report.outliers().collect();
+    // The report lists the topics only if there are three or more.
+    if topics.is_empty() || (outliers.is_empty() && verdict.kind() != VerdictKind::Aligned) {
+        return None;
+    }
+    let in_largest_set = (topics.len() - outliers.len()) as u32;
     let lead = if outliers.is_empty() {
         // "All {n} topics are co-partitioned."
         voice.count_if_any("topics.all", settings.topics)
@@ -42,17 +54,26 @@ pub(super) fn headline(voice: &Voice, pair: Sentence) -> Sentence {
         let values = values![names = list(voice, &outliers), n = in_largest_set];
         voice.plural_message("topics.outlier", &values, outliers.len() as u32)
     };
-    let why = outliers.first().map(|outlier| differences(voice, outlier, reference)).unwrap_or_default();
-    if !is_decided(voice.report, CheckKind::Partitioner) && verdict.kind() == VerdictKind::TopicsDiffer {
-        // Topics A and B match only for their assumed clients.
-        return Sentence::new(lead, why);
+    Some(lead)
+}
+
+/// How the first outlier differs, and then the result for the pair.
+fn details(voice: &Voice, pair: Sentence) -> Vec<Text> {
+    let Report { topics, settings, verdict, .. } = voice.report;
+    let compared = voice.report.outliers().next().zip(topics.first());
+    let mut details = compared.map(|(outlier, reference)| differences(voice, outlier, reference)).unwrap_or_default();
+    let is_elsewhere = verdict.kind() == VerdictKind::TopicsDiffer;
+    // Otherwise topics A and B match only for their assumed clients.
+    if !is_elsewhere || is_decided(voice.report, CheckKind::Partitioner) {
+        let names = values![a = voice.topic_name(&settings.a), b = voice.topic_name(&settings.b)];
+        // "Compared pair, {a} and {b}:"
+        details.push(Text::join([voice.message_with("topics.pair", &names), pair.lead]));
     }
-    // "Compared pair, {a} and {b}:"
-    let pair_introduction = voice
-        .message_with("topics.pair", &values![a = voice.topic_name(&settings.a), b = voice.topic_name(&settings.b)]);
     // The pair's explanation would be misleading if the problem is in other topics.
-    let pair_explanation = if verdict.kind() == VerdictKind::TopicsDiffer { Text::default() } else { pair.rest };
-    Sentence::new(lead, Text::join([why, pair_introduction, pair.lead, pair_explanation]))
+    if !is_elsewhere {
+        details.push(pair.rest);
+    }
+    details
 }
 
 /// The names of the first few topics, as in "a, b, c and 2 more".
@@ -63,7 +84,7 @@ pub(super) fn list(voice: &Voice, topics: &[&TopicRow]) -> String {
 }
 
 /// A sentence for each setting in which an outlier differs from a topic of the largest co-partitioned set.
-fn differences(voice: &Voice, outlier: &TopicRow, reference: &TopicRow) -> Text {
+fn differences(voice: &Voice, outlier: &TopicRow, reference: &TopicRow) -> Vec<Text> {
     let values = values![
         topic = voice.shorten(&outlier.name),
         other = voice.shorten(&reference.name),
@@ -73,7 +94,7 @@ fn differences(voice: &Voice, outlier: &TopicRow, reference: &TopicRow) -> Text 
         otherClient = names::title(&reference.client, &voice.words),
     ];
     let both_are_simulated = is_computed(&outlier.client) && is_computed(&reference.client);
-    Text::join(outlier.failed().filter(|check| is_decided(voice.report, *check)).map(|check| match check {
+    let sentences = outlier.failed().filter(|check| is_decided(voice.report, *check)).map(|check| match check {
         CheckKind::Key => voice.message_with("topics.differs.key", &values),
         // "{topic} has {partitions}; {other} has {m}."
         CheckKind::Count => voice.message_with("topics.differs.count", &values),
@@ -82,7 +103,8 @@ fn differences(voice: &Voice, outlier: &TopicRow, reference: &TopicRow) -> Text 
         CheckKind::Partitioner => voice.message_with("topics.differs.unknown", &values),
         // This check is about the group, not about a topic's settings.
         CheckKind::Consumers => Text::default(),
-    }))
+    });
+    sentences.filter(|sentence| !sentence.is_empty()).collect()
 }
 
 /// All topics, grouped into co-partitioned sets.

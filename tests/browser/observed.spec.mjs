@@ -28,7 +28,8 @@ test('a group description and recorded kcat output name the hot key and the prod
   expect(await page.locator('.frame').innerText()).not.toMatch(/BBCA|market-updates|notifications/);
 
   await paste(page, file('kcat-partition-0.txt'));
-  await expect(sentence(page)).toContainText(/merchant-17 makes partition 0 of payouts hot.*librdkafka/);
+  await expect(sentence(page)).toContainText(/merchant-17 makes partition 0 of payouts hot/);
+  await expect(page.locator('.assumed')).toContainText('librdkafka');
   await expect(page.locator('.fix')).toContainText('more specific key than merchant-17');
   expect(await page.locator('co-partition').evaluate((element) => element.link)).not.toMatch(/secret|192\.0/);
   await axe(page, 'co-partition');

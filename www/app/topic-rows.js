@@ -105,6 +105,7 @@ export class TopicRows {
   #rows = [];
   #joined = el('input', { type: 'checkbox', 'data-field': 'joined' });
   #joinedText = el('span');
+  #checkbox = el('label', {}, this.#joined, this.#joinedText);
   #joinRow;
   #kind;
 
@@ -115,7 +116,7 @@ export class TopicRows {
     this.#newRow = (/** @type {string} */ id) => new Row(id, context, edit, () => this.#add.focus());
     this.#joined.addEventListener('change', () => edit('join', this.#joined.checked ? 'keyed' : 'none'), { signal });
     this.#kind = new JoinSelect(context, edit);
-    this.#joinRow = el('div', { class: 'joined' }, el('label', {}, this.#joined, this.#joinedText), this.#kind.element);
+    this.#joinRow = el('div', { class: 'joined' }, this.#checkbox, this.#kind.element);
     this.element = el(
       'section',
       { class: 'topic-list' },
@@ -141,8 +142,11 @@ export class TopicRows {
     this.#joinRow.hidden = topics.length === 1;
     const isOtherKind = join !== 'keyed' && join !== 'none';
     this.#joined.checked = join !== 'none';
-    setText(this.#joinedText, words.text(isOtherKind ? 'page.joined' : 'page.joinedByKey'));
-    this.#kind.element.hidden = panel !== 'consumers' && !isOtherKind;
-    if (!this.#kind.element.hidden) this.#kind.update(now);
+    setText(this.#joinedText, words.text('page.joinedByKey'));
+    // The select replaces the checkbox where the kind of join matters, and stays while it has the focus.
+    const hasSelect = panel === 'consumers' || isOtherKind || this.#kind.element.matches(':focus-within');
+    this.#checkbox.hidden = hasSelect;
+    this.#kind.element.hidden = !hasSelect;
+    if (hasSelect) this.#kind.update(now);
   }
 }

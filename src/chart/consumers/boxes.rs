@@ -46,9 +46,9 @@ fn label_fits(columns: usize, width: f64) -> bool {
     Font::STRONG.width(columns) + TEXT_PADDING <= width
 }
 
-/// The keys that are hovered, focused or pinned. The boxes of their partitions are outlined.
+/// The keys that are hovered, focused or pinned, or the only key. The boxes of their partitions are outlined.
 pub(super) fn highlighted_keys<'a>(report: &'a Report, states: &States) -> Vec<&'a KeyRow> {
-    report.keys.rows.iter().filter(|key| states.key(key.id).is_highlighted()).collect()
+    report.keys.rows.iter().filter(|key| report.asks_about_one_key() || states.key(key.id).is_highlighted()).collect()
 }
 
 impl PartitionBox {

@@ -1,4 +1,4 @@
-//! The column of the Consumers chart that counts each consumer's co-located and split keys, or partition numbers. Each count has a line
+//! The column of the Consumers chart that counts each consumer's co-located and split keys, or partitions. Each count has a line
 //! of proportional length, in the style that the rails use. Lengths are in CSS pixels.
 
 use super::{
@@ -19,7 +19,8 @@ const MIN_LINE_LENGTH: f64 = 4.0;
 
 pub(super) fn draw(pen: &mut Pen, table: &Table, report: &Report) {
     let (theme, labels, charted) = (pen.theme, &pen.look.labels, &report.consumers.charted);
-    let Some(&max) = charted.connections.iter().flatten().max().filter(|max| **max > 0) else { return };
+    let connections = report.charted_connections();
+    let Some(&max) = connections.iter().flatten().max().filter(|max| **max > 0) else { return };
     let center = f64::midpoint(table.right, table.totals_left).round();
     let max_length = center - table.right - Font::STRONG.text_width(&number::count(max, labels)) - 3.0 * GAP;
     let length = |count: u64| (max_length * count as f64 / max as f64).max(MIN_LINE_LENGTH).round();
@@ -29,7 +30,7 @@ pub(super) fn draw(pen: &mut Pen, table: &Table, report: &Report) {
         pen.text_right((center - GAP, HEADING_Y), Font::LABEL, theme.ink3, labels.together());
         pen.text_left((center + GAP, HEADING_Y), Font::LABEL, theme.ink3, labels.parted());
     }
-    for (row, &[co_located, split]) in charted.connections.iter().enumerate() {
+    for (row, &[co_located, split]) in connections.iter().enumerate() {
         let y = table.center_y(row);
         if co_located > 0 {
             let start = center - length(co_located);

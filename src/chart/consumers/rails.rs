@@ -213,7 +213,10 @@ impl<'a> Rails<'a> {
     }
 
     fn draw_connections(&self, pen: &mut Pen, report: &Report) {
-        let pairs: Vec<_> = if report.consumers.charted.connects_keys {
+        let pairs: Vec<_> = if let Some(fan_out) = report.fan_out() {
+            let pair = |any| [0, 1].map(|topic| if topic == fan_out.spread_topic { any } else { fan_out.partition });
+            (0..MAX_PARTITIONS).map(pair).collect()
+        } else if report.consumers.charted.connects_keys {
             report.alignment.cells.iter().map(|cell| [cell.a, cell.b]).collect()
         } else {
             (0..MAX_PARTITIONS).map(|partition| [partition; 2]).collect()

@@ -15,7 +15,10 @@ use crate::{
         scene::Font,
         state::States,
     },
-    report::{MemberRow, Pick, Report},
+    report::{
+        MemberRow, Pick, Report,
+        panel::consumers::{ConsumersAnswer, answer},
+    },
     text::{Labels, labels::fill},
 };
 
@@ -40,7 +43,7 @@ const LOAD_COLUMN_WIDTH: f64 = 150.0;
 const TOTAL_COLUMN_WIDTH: f64 = 66.0;
 const LOAD_PADDING: f64 = 12.0;
 /// Reserved for the percentage after a bar.
-const LOAD_LABEL_WIDTH: f64 = 48.0;
+const LOAD_LABEL_WIDTH: f64 = 56.0;
 const BAR_HEIGHT: f64 = 6.0;
 const MIN_BAR_WIDTH: f64 = 2.0;
 const MEAN_STROKE: f64 = 1.5;
@@ -61,6 +64,10 @@ pub(super) fn idle_mark_width(labels: &Labels) -> f64 {
 pub(super) fn draw_idle_mark(pen: &mut Pen, (x, y): Point) {
     pen.triangle((x + IDLE_ICON_SIZE / 2.0, y + IDLE_ICON_SIZE / 2.0), IDLE_ICON_SIZE, pen.theme.off);
     pen.text_left((x + IDLE_ICON_SIZE + PADDING, y), Font::STRONG, pen.theme.off, pen.look.labels.idle());
+}
+
+fn has_room_for_bars(pen: &Pen, report: &Report) -> bool {
+    !pen.is_narrow() || report.is_single()
 }
 
 pub(super) struct Table<'a> {
@@ -87,7 +94,7 @@ impl<'a> Table<'a> {
         let row_height = clamp((available_height / row_count as f64).floor(), MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
         let totals_width = if is_share_group {
             0.0
-        } else if group.busiest_share.is_some() && !pen.is_narrow() {
+        } else if group.busiest_share.is_some() && has_room_for_bars(pen, report) {
             LOAD_COLUMN_WIDTH
         } else if group.idle > 0 {
             TOTAL_COLUMN_WIDTH.max(idle_mark_width(&pen.look.labels) + PADDING)
@@ -95,7 +102,7 @@ impl<'a> Table<'a> {
             TOTAL_COLUMN_WIDTH
         };
         let totals_left = pen.look.width - totals_width;
-        let has_connections = group.charted.connections.iter().flatten().any(|count| *count > 0);
+        let has_connections = report.charted_connections().iter().flatten().any(|count| *count > 0);
         let right = totals_left - if has_connections { pen.look.width * CONNECTIONS_FRACTION } else { 0.0 };
         let left = if pen.is_narrow() { NUMBER_COLUMN_WIDTH } else { NAME_COLUMN_WIDTH };
         Self { rows, row_height, left, right, totals_left, unlisted_idle, is_share_group }
@@ -166,25 +173,29 @@ impl<'a> Table<'a> {
         let heading = if busiest.is_some() { labels.traffic() } else { labels.partitions() };
         pen.text_right((right, HEADING_Y), Font::LABEL, theme.ink3, heading);
         for (index, row) in self.rows.iter().enumerate().filter(|(index, _)| !self.is_idle(*index)) {
-            let text =
-                row.share.map_or_else(|| number::count(row.partitions, labels), |share| number::percent(share, labels));
+            let text = row
+                .share
+                .map_or_else(|| number::count(row.partitions, labels), |share| number::percent_tenths(share, labels));
             pen.text_right((right, self.center_y(index)), Font::STRONG, theme.ink, &text);
         }
         if let Some(busiest) = busiest
-            && !pen.is_narrow()
+            && has_room_for_bars(pen, report)
         {
-            self.draw_bars(pen, busiest, report.consumers.fair_share);
+            self.draw_bars(pen, report, busiest);
         }
     }
 
     /// Draws each consumer's share of the traffic, scaled to the busiest, and a dotted line at the mean.
-    fn draw_bars(&self, pen: &mut Pen, busiest: f64, mean: f64) {
+    fn draw_bars(&self, pen: &mut Pen, report: &Report, busiest: f64) {
+        let mean = report.consumers.fair_share;
+        let hot = report.consumers.busiest.filter(|_| answer(report) == ConsumersAnswer::HotConsumer);
         let left = self.totals_left + LOAD_PADDING;
         let length = |share: f64| ((LOAD_COLUMN_WIDTH - LOAD_PADDING - LOAD_LABEL_WIDTH) * share / busiest).round();
         for (index, row) in self.rows.iter().enumerate() {
             if let Some(share) = row.share.filter(|share| *share > 0.0) {
                 let top = self.center_y(index) - BAR_HEIGHT / 2.0;
-                pen.rect(left, top, length(share).max(MIN_BAR_WIDTH), BAR_HEIGHT, pen.theme.edge);
+                let color = if hot == Some(row.member) { pen.theme.off } else { pen.theme.edge };
+                pen.rect(left, top, length(share).max(MIN_BAR_WIDTH), BAR_HEIGHT, color);
             }
         }
         self.draw_mean(pen, mean, left + length(mean));
@@ -199,7 +210,7 @@ impl<'a> Table<'a> {
             y += MEAN_DASH.length + MEAN_DASH.gap;
         }
         // `mean 25%`.
-        let text = format!("{} {}", pen.look.labels.fair(), number::percent(mean, &pen.look.labels));
+        let text = format!("{} {}", pen.look.labels.fair(), number::percent_tenths(mean, &pen.look.labels));
         let label_x = clamp(x, self.left, pen.look.width - Font::LABEL.text_width(&text) / 2.0);
         pen.text_centered((label_x, self.bottom() + FOOTER_OFFSET), Font::LABEL, pen.theme.ink3, &text);
     }

@@ -24,6 +24,7 @@ use crate::{
 };
 
 mod caveats;
+mod details;
 mod findings;
 mod labels;
 mod remarks;
@@ -31,6 +32,7 @@ mod steps;
 mod tables;
 mod template;
 
+use details::Details;
 use template::Template;
 
 /// The maximum number of links to problems in other panels.
@@ -38,6 +40,7 @@ const MAX_LINKED_PROBLEMS: usize = 2;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline,
+    caveat: small_print,
     fixes,
     other_problems: problems_in_other_panels,
     charts,
@@ -73,19 +76,17 @@ pub(in crate::say) fn caveats(voice: &Voice) -> Text {
     Text::join(hidden.chain(diagnosis.caveats.iter().filter_map(|caveat| caveats::text(voice, diagnosis, caveat))))
 }
 
-/// The panel's main finding, followed by its confidence (only for a problem), its explanation and its remarks.
+/// The panel's main finding, and one sentence about it.
 fn headline(voice: &Voice) -> Sentence {
     let Some(diagnosis) = voice.report.observations() else { return Sentence::default() };
     let finding = lead(diagnosis, voice.panel);
-    let messages = findings::messages(&finding);
-    let is_problem = finding.tone() == Tone::Problem;
-    let confidence = if is_problem { Some(findings::confidence(finding.confidence())) } else { None };
-    let remarks = finding.remarks.iter().map(|remark| remarks::message(*remark));
-    let detail_ids = confidence.into_iter().chain(messages.explanation).chain(remarks);
-    let template = Template::of_finding(voice, diagnosis, &finding);
-    let details =
-        detail_ids.map(|id| template.fill(id)).chain(crate::say::producers::how_it_partitions(voice, &finding));
-    Sentence::new(template.fill(messages.headline), Text::join(details))
+    Sentence::new(headline_of(voice, diagnosis, &finding), Details::of(voice, diagnosis, &finding).sentence)
+}
+
+/// Everything else about the panel's main finding.
+fn small_print(voice: &Voice) -> Text {
+    let Some(diagnosis) = voice.report.observations() else { return Text::default() };
+    Details::of(voice, diagnosis, &lead(diagnosis, voice.panel)).small_print
 }
 
 fn headline_of(voice: &Voice, diagnosis: &Diagnosis, finding: &Finding) -> Text {

@@ -11,6 +11,7 @@ use alloc::{
 
 use super::{PanelText, missing};
 use crate::{
+    assignor::Assignor,
     report::{
         Pick, Report, load,
         panel::{
@@ -68,9 +69,33 @@ fn question(voice: &Voice) -> Sentence {
     } else if voice.report.is_unset(Setting::Consumers) || settings.is_share_group() || group.members == 1 {
         Text::default()
     } else {
-        voice.count_if_any("own.known.fewestPartitions", group.members)
+        fewest_partitions(voice)
     };
     Sentence::new(lead, Text::join([rest, limit]))
+}
+
+/// How many partitions the group needs; nothing if the known partition counts are enough.
+fn fewest_partitions(voice: &Voice) -> Text {
+    let Report { consumers: group, settings, topics, .. } = voice.report;
+    let counts: Vec<_> = if topics.is_empty() {
+        TopicId::PAIR.into_iter().take(settings.topics as usize).map(|id| (id, settings.topic(id).partitions)).collect()
+    } else {
+        topics.iter().map(|topic| (TopicId::named(topic.id), topic.partitions)).collect()
+    };
+    let known =
+        counts.into_iter().filter(|(id, _)| !voice.report.is_unset(Setting::Partitions(*id))).map(|(_, count)| count);
+    // The range assignors of Sarama and kafka-go can give topics of different sizes to different consumers.
+    let starts_each_topic_at_first_consumer = headline::splits_each_topic(voice)
+        && !matches!(Assignor::from_id(settings.assignor), Some(Assignor::SaramaRange | Assignor::KafkaGoRange));
+    let (id, usable) = if starts_each_topic_at_first_consumer && !voice.report.is_single() {
+        ("own.known.fewestPerTopic", known.max().unwrap_or(0))
+    } else {
+        ("own.known.fewestPartitions", known.sum())
+    };
+    if usable >= group.members {
+        return Text::default();
+    }
+    voice.message_with(id, &values![n = group.members, assignor = headline::assignor_subject(voice)])
 }
 
 /// The pass/fail checks, which the page shows as lights: those of co-partitioning for a join, or else those of the group's balance.
@@ -180,9 +205,11 @@ fn idle_advice_without_join(voice: &Voice) -> String {
 
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let Report { settings, consumers, .. } = voice.report;
-    let charted = &consumers.charted;
-    let [has_co_located, has_split] = [0, 1].map(|kind| charted.connections.iter().any(|counts| counts[kind] > 0));
-    let (co_located, split) = if charted.connects_keys {
+    let connections = voice.report.charted_connections();
+    let [has_co_located, has_split] = [0, 1].map(|kind| connections.iter().any(|counts| counts[kind] > 0));
+    let (co_located, split) = if voice.report.fan_out().is_some() {
+        ("legend.fanOutTogether", "legend.fanOutSplit")
+    } else if consumers.charted.connects_keys {
         ("legend.keysTogether", "legend.keysSplit")
     } else {
         ("legend.bothSides", "legend.partedSides")

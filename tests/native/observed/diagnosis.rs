@@ -30,7 +30,11 @@ fn said(texts: &[&str], fields: &str) -> String {
     let voice = Voice::new(&report, &Words::of(Lang::En));
     let verdict = voice.verdict();
     let commands = verdict.fixes.into_iter().map(|fix| fix.command).chain(verdict.advice);
-    [voice.sentence().plain()].into_iter().chain(commands).collect::<Vec<_>>().join("\n")
+    [format!("{} {}", voice.sentence().plain(), voice.assumptions().plain())]
+        .into_iter()
+        .chain(commands)
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 fn recorded(name: &str) -> String {

@@ -3,7 +3,8 @@
 use copartition::{
     assignor::{Assignor, catalog},
     report::{ConsumersReport, Report, report, report_listing},
-    scenario::{Issue, link},
+    say::{Said, Voice, Words},
+    scenario::{Issue, Lang, link},
 };
 use proptest::prelude::*;
 
@@ -344,4 +345,43 @@ fn the_chart_has_the_topics_in_the_order_entered() {
     let group = consumers("v1:a=1&a.name=z&b=2&b.name=y&t3=3&t3.name=x&join=none&members=6&assignor=roundrobin");
     let owners: Vec<_> = group.charted.topics.into_iter().map(|topic| topic.owners).collect();
     assert_eq!(owners, [vec![Some(5)], vec![Some(3), Some(4)], vec![Some(0), Some(1), Some(2)]]);
+}
+
+fn said(fields: &str) -> Said {
+    Voice::new(&read(&format!("v1:panel=consumers&{fields}"), None), &Words::of(Lang::En)).all()
+}
+
+#[test]
+fn a_key_fans_out_if_a_client_ignores_it() {
+    let is_split = |fields| format!("{:?}", said(fields).legend).contains("one key, different consumers");
+    for fields in ["b=6&b.client=kafka-go", "a=60&b=60&a.client=kafka-go", "b=6&a.client=kafka-go&b.client=kafka-go"] {
+        assert!(is_split(fields), "{fields}");
+    }
+    assert!(!is_split("b=6&b.client=kafka-go&members=1"));
+}
+
+#[test]
+fn the_partitions_that_a_group_needs_depend_on_its_assignor() {
+    let limit = |fields| {
+        said(&format!("origin=own&rows=&topics=3&b=4&t3.name=x&join=none&members=8&{fields}&assumed=t3"))
+            .sentence
+            .rest
+            .plain()
+    };
+    assert!(limit("a=4&assignor=range").contains("unless one topic has at least 8 partitions"));
+    assert!(limit("a=2&assignor=roundrobin").contains("8 partitions in total"));
+    assert_eq!(limit("a=8&assignor=range"), "");
+    assert_eq!(limit("a=4&assignor=roundrobin"), "");
+}
+
+#[test]
+fn further_details_are_small_print() {
+    for (fields, detail) in [
+        ("t3=6", "Compared pair"),
+        ("observed=source+group;group+g;end+t+81200,79800,80500;lag+t+3,0,31500;owner+t+1,2,3", "Confidence"),
+    ] {
+        let said = said(fields);
+        assert!(!said.sentence.rest.is_empty() && !said.sentence.rest.plain().contains(". "), "{fields}");
+        assert!(said.assumed.plain().contains(detail), "{fields}");
+    }
 }

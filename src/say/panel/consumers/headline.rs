@@ -12,6 +12,7 @@ use crate::{
         panel::consumers::{ConsumersAnswer, answer},
     },
     say::{Sentence, Text, Voice, fields, headline, names, pair},
+    scenario::TopicId,
 };
 
 mod all_topics;
@@ -24,7 +25,7 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
     let report = voice.report;
     let answer = answer(report);
     let mut sentence = about_topics_a_and_b(voice, answer);
-    if report.has_three_or_more_topics() && !report.settings.is_share_group() && !report.has_only_settings() {
+    if all_topics::applies(report) {
         sentence = all_topics::sentence(voice, answer, sentence);
     }
     if has_rebalanced(voice) && !report.settings.is_share_group() {
@@ -48,7 +49,7 @@ fn about_topics_a_and_b(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
         ConsumersAnswer::NoKeys => headline::no_keys(voice),
         // `Unassigned` means that no key has a known consumer in both topics, for lack of keys or of fixed partitions.
         ConsumersAnswer::Unassigned(_) if keys.distinct == 0 => headline::no_keys(voice),
-        ConsumersAnswer::Unassigned(_) => headline::no_fixed_partition(voice),
+        ConsumersAnswer::Unassigned(_) => no_fixed_consumer(voice),
         ConsumersAnswer::ShareGroup => share_group(voice),
         ConsumersAnswer::ShareGroupBreaksJoin => share_group_breaks_join(voice),
         ConsumersAnswer::SingleKey => consumer_of_only_key(voice),
@@ -74,17 +75,18 @@ fn about_topics_a_and_b(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
 /// What the answer leaves out, such as records with a null key, and what it assumes about the order of the topics.
 pub(super) fn caveat(voice: &Voice) -> Text {
     let answer = answer(voice.report);
+    let of_topics = all_topics::caveat(voice, answer);
     if matches!(answer, ConsumersAnswer::NoKeys | ConsumersAnswer::Unassigned(_)) {
-        return Text::default();
+        return of_topics;
     }
     let idle = if answer == ConsumersAnswer::IdleConsumers { Text::default() } else { idle_consumers(voice) };
     let order =
         if voice.report.settings.is_joined() { co_location_caveat(voice) } else { random_topic_order_caveat(voice) };
-    headline::with_exclusions(voice, Text::join([idle, order]))
+    headline::with_exclusions(voice, Text::join([of_topics, idle, order]))
 }
 
 /// The assignor as the subject of a sentence: a class name such as `RangeAssignor`, or else "The range assignor".
-fn assignor_subject(voice: &Voice) -> Text {
+pub(super) fn assignor_subject(voice: &Voice) -> Text {
     let id = voice.report.settings.assignor;
     let name = names::users(id).first().map_or(id, |library| library.name);
     if name.starts_with(char::is_uppercase) {
@@ -100,6 +102,16 @@ fn split_numbers(voice: &Voice) -> Text {
     let common = group.common_partitions();
     let values = values![assignor = assignor_subject(voice), n = common - group.co_located_partitions(), m = common];
     voice.plural_message("say.consumers.splitNumbers", &values, common)
+}
+
+fn no_fixed_consumer(voice: &Voice) -> Sentence {
+    let (report, sentence) = (voice.report, headline::no_fixed_partition(voice));
+    let is_split = report.charted_connections().iter().any(|[_, split]| *split > 0);
+    let Some(fan_out) = report.fan_out().filter(|_| is_split) else { return sentence };
+    let [spread, other] =
+        [fan_out.spread_topic, 1 - fan_out.spread_topic].map(|index| report.settings.topic(TopicId::PAIR[index]));
+    let values = values![client = voice.client_name(spread), topic = voice.topic_name(other)];
+    Sentence::new(sentence.lead, headline::with_exclusions(voice, voice.message_with("say.consumers.fanOut", &values)))
 }
 
 fn share_group(voice: &Voice) -> Sentence {
@@ -205,7 +217,7 @@ fn idle_consumers(voice: &Voice) -> Text {
 }
 
 /// Whether the assignor divides each topic separately, and so favours the same consumers in all.
-fn splits_each_topic(voice: &Voice) -> bool {
+pub(super) fn splits_each_topic(voice: &Voice) -> bool {
     matches!(
         Assignor::from_id(voice.report.settings.assignor),
         Some(

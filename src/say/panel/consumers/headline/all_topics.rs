@@ -21,15 +21,26 @@ pub(super) fn sentence(voice: &Voice, answer: ConsumersAnswer, about_pair: Sente
     Sentence::new(lead, if is_about_load && !uneven.is_empty() { uneven } else { rest })
 }
 
+pub(super) fn applies(report: &Report) -> bool {
+    report.has_three_or_more_topics() && !report.settings.is_share_group() && !report.has_only_settings()
+}
+
+/// What a headline about outliers has no room for.
+pub(super) fn caveat(voice: &Voice, answer: ConsumersAnswer) -> Text {
+    if applies(voice.report) && is_about_outliers(voice.report, answer) {
+        topics::caveat(voice, |voice| super::about_topics_a_and_b(voice, answer))
+    } else {
+        Text::default()
+    }
+}
+
 fn widen_to_all_topics(voice: &Voice, answer: ConsumersAnswer, about_pair: Sentence) -> Sentence {
-    let has_outliers = voice.report.outliers().next().is_some();
+    if let Some([a, b]) = topics_split_by_assignor(voice.report).filter(|_| is_beyond_pair(answer)) {
+        // "Matching partitions of {a} and {b} are on different consumers."
+        return Sentence::new(with_topic_names(voice, "topics.split", a, b), Text::default());
+    }
     match answer {
-        ConsumersAnswer::TopicsDiffer => problem_beyond_pair(voice, about_pair),
-        // No key has a known consumer in the pair, so the answer is that of the Mapping panel, which found an outlier.
-        ConsumersAnswer::Unassigned(MappingAnswer::Verdict(VerdictKind::TopicsDiffer)) => {
-            problem_beyond_pair(voice, about_pair)
-        }
-        ConsumersAnswer::KeysSplit if has_outliers => lead_with_outliers(voice, about_pair),
+        _ if is_about_outliers(voice.report, answer) => topics::headline(voice, about_pair),
         ConsumersAnswer::KeysTogether if is_co_located_in_all_topics(voice.report) => {
             let topic_count = voice.report.settings.topics;
             // "Each key has the same consumer in all {n} topics."
@@ -41,18 +52,20 @@ fn widen_to_all_topics(voice: &Voice, answer: ConsumersAnswer, about_pair: Sente
     }
 }
 
-/// The headline if a topic other than A and B has a key on another consumer, either because of the assignor or because it is an outlier.
-fn problem_beyond_pair(voice: &Voice, about_pair: Sentence) -> Sentence {
-    match topics_split_by_assignor(voice.report) {
-        // "Matching partitions of {a} and {b} are on different consumers."
-        Some([a, b]) => Sentence::new(with_topic_names(voice, "topics.split", a, b), Text::default()),
-        None => lead_with_outliers(voice, about_pair),
-    }
+/// Whether a topic other than A and B has a key on another consumer, either because of the assignor or because it is an outlier.
+fn is_beyond_pair(answer: ConsumersAnswer) -> bool {
+    matches!(
+        answer,
+        ConsumersAnswer::TopicsDiffer | ConsumersAnswer::Unassigned(MappingAnswer::Verdict(VerdictKind::TopicsDiffer))
+    )
 }
 
-/// Names the outliers first, and then gives the result for the pair.
-fn lead_with_outliers(voice: &Voice, about_pair: Sentence) -> Sentence {
-    topics::headline(voice, about_pair)
+fn is_about_outliers(report: &Report, answer: ConsumersAnswer) -> bool {
+    if is_beyond_pair(answer) {
+        topics_split_by_assignor(report).is_none()
+    } else {
+        answer == ConsumersAnswer::KeysSplit && report.outliers().next().is_some()
+    }
 }
 
 /// Starts the headline with "Compared pair, {a} and {b}:", because it may not hold for the other topics.

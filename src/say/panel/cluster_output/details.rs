@@ -1,0 +1,57 @@
+//! Divides what is known about a finding between the sentence under its headline and the small print.
+
+use alloc::vec::Vec;
+
+use super::{findings, remarks, template::Template};
+use crate::{
+    observed::{
+        Diagnosis,
+        diagnose::{Finding, Remark},
+    },
+    say::{Piece, Text, Voice, producers},
+    tone::Tone,
+};
+
+pub(super) struct Details {
+    /// The result of the user's what-if, or how a configured client partitions, or else the start of the explanation.
+    pub sentence: Text,
+    /// The rest of the explanation, the remarks and, for a problem, the confidence.
+    pub small_print: Text,
+}
+
+impl Details {
+    pub fn of(voice: &Voice, diagnosis: &Diagnosis, finding: &Finding) -> Self {
+        let template = Template::of_finding(voice, diagnosis, finding);
+        let (what_if, others): (Vec<Remark>, _) =
+            finding.remarks.iter().partition(|remark| matches!(remark, Remark::SimulatedAssignment));
+        let describe = |remark| template.fill(remarks::message(remark));
+        let confidence = (finding.tone() == Tone::Problem).then(|| findings::confidence(finding.confidence()));
+        let mut texts = what_if
+            .into_iter()
+            .map(describe)
+            .chain(producers::how_it_partitions(voice, finding))
+            .chain(split_first_sentence(&template.fill_optional(findings::messages(finding).explanation)))
+            .chain(others.into_iter().map(describe))
+            .filter(|text| !text.is_empty());
+        let sentence = texts.next().unwrap_or_default();
+        Self { sentence, small_print: Text::join(texts.chain([template.fill_optional(confidence)])) }
+    }
+}
+
+/// The first sentence and the rest. A full stop in a key ends no sentence.
+fn split_first_sentence(text: &Text) -> [Text; 2] {
+    let (mut parts, mut current) = ([Text::default(), Text::default()], 0);
+    for piece in text.pieces() {
+        if let Piece::Text(plain) = piece
+            && current == 0
+            && let Some((end, start)) = plain.split_once(". ")
+        {
+            parts[0].extend([end, "."].concat());
+            parts[1].extend(start);
+            current = 1;
+        } else {
+            parts[current].extend(piece.clone());
+        }
+    }
+    parts
+}
