@@ -8,7 +8,7 @@ use alloc::{format, string::ToString};
 use self::layout::{Plot, Scale, TICK_LABEL_GAP};
 use super::{
     Goal, number,
-    pen::{GHOST_DASH, GHOST_STROKE, MEAN_DASH, Pen},
+    pen::{MEAN_DASH, Pen},
     scene::Font,
     side::Side,
     state::States,
@@ -55,7 +55,10 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, sides: &[
     let larger_mean = load.a.fair_share.max(load.b.fair_share);
     let goal_share = goal.map_or(0.0, |(multiple_of_mean, _)| multiple_of_mean * larger_mean);
     // Covering the previous report's tallest bar too makes the two reports comparable.
-    let scale = Scale::covering(load.peak().max(load.min_scale).max(previous_peak).max(goal_share));
+    let scale = Scale::covering(
+        load.peak().max(load.min_scale).max(previous_peak).max(goal_share),
+        layout::records(pen, report, sides),
+    );
     let plots = layout::plots(pen, report, sides, scale);
     for plot in &plots {
         draw_y_axis(pen, plot);
@@ -77,8 +80,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, sides: &[
     }
 }
 
-/// Draws the grid lines, and their labels unless another plot is on the left. Only the top label has a percent sign, unless
-/// the others could be mistaken for record counts.
+/// Draws the grid lines, and their labels unless another plot is on the left. Only the top label has a percent sign.
 fn draw_y_axis(pen: &mut Pen, plot: &Plot) {
     let (theme, labels) = (pen.theme, &pen.look.labels);
     let has_labels = pen.is_narrow() || plot.index == 0;
@@ -90,8 +92,8 @@ fn draw_y_axis(pen: &mut Pen, plot: &Plot) {
         if tick > 0 {
             pen.rect(plot.left, y, plot.right - plot.left, 1.0, theme.line);
         }
-        let text = if tick == top_tick || plot.records.is_some() {
-            number::percent(share, labels)
+        let text = if tick == top_tick || plot.scale.records.is_some() {
+            plot.scale.label(share, labels)
         } else {
             number::percent_digits(share, labels)
         };
@@ -108,14 +110,9 @@ fn draw_mean(pen: &mut Pen, plot: &Plot) {
     if mean <= plot.scale.max {
         pen.dashed_hline(plot.left, plot.right + LINE_OVERHANG, y, MEAN_STROKE, theme.ink, MEAN_DASH);
     }
-    // Two lines: `mean`, and its percentage.
+    // Two lines: `mean`, and its value.
     pen.text_left((x, y - MEAN_LABEL_LINE_HEIGHT / 2.0), Font::LABEL, theme.ink3, labels.fair());
-    pen.text_left(
-        (x, y + MEAN_LABEL_LINE_HEIGHT / 2.0),
-        Font::LABEL,
-        theme.ink3,
-        &number::percent_tenths(mean, labels),
-    );
+    pen.text_left((x, y + MEAN_LABEL_LINE_HEIGHT / 2.0), Font::LABEL, theme.ink3, &plot.scale.mean_label(mean, labels));
 }
 
 /// Draws a solid line at a multiple of the mean, with a halo that keeps it visible across the bars.
@@ -132,7 +129,7 @@ fn draw_ghosts(pen: &mut Pen, plot: &Plot, previous: &TopicLoad) {
         let y = plot.bar_top(old);
         if (bar.first, bar.last) == (old.first, old.last) && (plot.bar_top(bar) - y).abs() >= 1.0 {
             let ghost = plot.bar_rect(index, y, y).outset(GHOST_OVERHANG);
-            pen.dashed_hline(ghost.x, ghost.right(), y, GHOST_STROKE, pen.theme.ink2, GHOST_DASH);
+            pen.ghost_hline(ghost.x, ghost.right(), y);
         }
     }
 }
@@ -141,7 +138,7 @@ fn draw_axis_title(pen: &mut Pen, plot: &Plot) {
     let title = fill_all(pen.look.labels.partition_of(), &[("topic", &cut(&plot.topic.name, MAX_TOPIC_CHARS))]);
     let labels = &pen.look.labels;
     // The total gives the unit of the numbers above the bars.
-    let title = match plot.records {
+    let title = match plot.scale.records {
         Some(total) => format!("{title} · {}: {}", labels.records(), number::count(total, labels)),
         None => title,
     };

@@ -70,6 +70,8 @@ fn rests_on(fix: &Fix, setting: Setting, formats_differ: bool) -> bool {
         (Target::Key, Setting::Format(_)) => fix.kind() == FixKind::KeyFormat,
         // The fix copies the other topic's schema id. With equal formats, the ids are also the problem itself.
         (Target::Key, Setting::Schema(_)) => fix.kind() == FixKind::KeyFormat && (is_of_other_topic || !formats_differ),
+        // Without the client, Load proposes another key only if it helps whatever the hash is.
+        (Target::Load, Setting::Client(_)) => fix.kind() != FixKind::OtherKey,
         (Target::Partitioner, _) => matches!(setting, Setting::Client(_)),
         (Target::Count | Target::Key | Target::CrossSlot, _) => false,
         _ => true,

@@ -6,11 +6,10 @@ use crate::{
     scenario::partitions,
 };
 
-/// Says that an empty key is not a null key, and what to do; nothing unless it is hot.
+/// Says what to send instead of an empty key, and why; nothing unless it is hot.
 pub(super) fn explanation(voice: &Voice) -> Text {
     let Some(is_spread) = would_spread_null(voice) else { return Text::default() };
-    let advice = if is_spread { "emptyKey.sendNull" } else { "emptyKey.sendKey" };
-    Text::join([voice.message("emptyKey.cause"), voice.message(advice)])
+    voice.message(if is_spread { "emptyKey.sendNull" } else { "emptyKey.sendKey" })
 }
 
 /// The change to the producer, which a scenario cannot express.

@@ -43,7 +43,9 @@ impl SaidReading {
         let mut details = Vec::from([key_columns(reading, words), weight_column(reading, words)]);
         if let Some(column) = &reading.partition {
             // "partition {partition}"
-            details.push(words.say("reading.seen", &values![partition = column_name("partition", column, words)]));
+            details.push(
+                words.say("reading.seen", &values![partition = column_name("partition", column, reading, words)]),
+            );
         }
         details.extend(row_counts(reading, words));
 
@@ -82,7 +84,7 @@ fn key_columns(reading: &Reading, words: &Words) -> Text {
         if !names.is_empty() {
             names.extend(" + ");
         }
-        names.extend(column_name("key", column, words));
+        names.extend(column_name("key", column, reading, words));
     }
     words.say("reading.key", &values![key = names])
 }
@@ -90,20 +92,24 @@ fn key_columns(reading: &Reading, words: &Words) -> Text {
 /// The weight column, or "each row counts once"; empty if the input has no column that could be one.
 fn weight_column(reading: &Reading, words: &Words) -> Text {
     match &reading.weight {
-        Some(column) => words.say("reading.weight", &values![weight = column_name("weight", column, words)]),
+        Some(column) => words.say("reading.weight", &values![weight = column_name("weight", column, reading, words)]),
         None if reading.columns > 1 => overridable("weight", words.text("data.noWeight")).into(),
         None => Text::default(),
     }
 }
 
 /// The name of the column that is selected for `setting`, or "column 2" if it has none.
-fn column_name(setting: &'static str, column: &ReadColumn, words: &Words) -> Piece {
+fn column_name(setting: &'static str, column: &ReadColumn, reading: &Reading, words: &Words) -> Piece {
     let ReadColumn { name, place: index, .. } = column;
-    if name.is_empty() {
-        overridable(setting, words.say("data.column", &values![n = index.saturating_add(1)]).plain())
-    } else {
-        overridable(setting, name.clone())
-    }
+    let is_kcat_record = reading.form == "kcat" && reading.partition.as_ref().is_some_and(|column| column.place == 1);
+    let text = match index {
+        _ if !name.is_empty() => name.clone(),
+        // Numbers would be off by one after a length prefix (`%K`), which is not a column.
+        0 if is_kcat_record => "%k".into(),
+        1 if is_kcat_record => "%p".into(),
+        _ => words.say("data.column", &values![n = index.saturating_add(1)]).plain(),
+    };
+    overridable(setting, text)
 }
 
 /// The number of rows, followed by those of skipped lines, rejected rows and truncated keys unless they are zero.

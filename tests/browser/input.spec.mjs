@@ -100,6 +100,17 @@ test('a link has only the columns in use', async ({ page }) => {
   expect(await stored(page)).not.toContain('FAKETOK');
 });
 
+test('a second column is kept only if it is recognised as a key', async ({ page }) => {
+  await open(page, '', false);
+  for (const name of ['diagnosis', 'national_id']) {
+    await paste(page, `order_id,${name}\no-1,PRIVATE1\no-2,PRIVATE2\no-3,PRIVATE1\n`);
+    await expect(page.locator('.datain .candidates')).toContainText(name);
+    await expect(page.locator('[data-kept]')).toHaveText('Columns kept for the link: order_id.');
+    await expect.poll(() => stored(page)).toContain('o-3');
+    expect(await stored(page)).not.toContain('PRIVATE');
+  }
+});
+
 test('records replace the topics of the example', { tag: '@full' }, async ({ page }) => {
   await open(page, '', false);
   await paste(page, readFileSync(new URL('../fixtures/input/follow-up/console.txt', import.meta.url), 'utf8'));

@@ -290,4 +290,6 @@ test("a table of two candidate keys opens on Load, with a control for the key co
   await file(page).setInputFiles({ name: "orders.csv", mimeType: "text/csv", buffer: Buffer.from(["order_id,region", ...rows].join("\n")) });
   await page.locator('[data-field="load.key"]').selectOption("region");
   await expect(sentence(page)).toContainText("Hot key: us-east");
+  await expect(said(page)).toContainText("key region,");
+  await expect(page.locator("[data-kept]")).toHaveText("Columns kept for the link: order_id, region.");
 });

@@ -3,6 +3,7 @@
 import { topicsOf } from '../panels/topic-order.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
+import { columnName, placeOf } from './columns.js';
 import { Importer, MAX_COLUMNS } from './importer.js';
 import { UnrecognisedView } from './unrecognised-view.js';
 
@@ -73,6 +74,22 @@ function candidateOffers({ shape, extra = [], isLines }, words) {
   return [el('p', { class: 'candidates' }, words.text('import.candidates'), ...offers.slice(0, OFFERED_COLUMNS))];
 }
 
+/** Names the columns that a shared link can hold. @param {Import} current @param {Words} words */
+function keptColumns({ shape, table, extra = [] }, words) {
+  if (!shape || !table?.rowsRead || shape.columns.length < 2) return [];
+  const kept = [...shape.proposal.columns, shape.proposal.weight, ...extra, ...Object.values(shape.sight ?? {})];
+  const names = shape.columns.flatMap((_, place) => (kept.includes(place) ? [columnName(shape, place, words)] : []));
+  return [el('p', { class: 'hint', 'data-kept': true }, words.text('import.kept', { names: names.join(', ') }))];
+}
+
+/** The key columns, if the user has selected others since the import. @param {Import} current @param {readonly string[]} key */
+function changedKey({ shape, extra }, key) {
+  const places = key.map((name) => placeOf(shape, name));
+  if (!shape || !extra?.length || places.length === 0 || places.includes(-1)) return null;
+  if (places.join() === shape.proposal.columns.join()) return null;
+  return places.map((place) => ({ place, name: shape.columns[place].name }));
+}
+
 export class ImportStatus {
   #actions;
   #signal;
@@ -80,6 +97,8 @@ export class ImportStatus {
   #words = null;
   /** @type {{id: string, name: string}[]} */
   #topics = [];
+  /** The key columns of the topic that Load shows. @type {readonly string[]} */
+  #key = [];
   /** @type {import('./import-view.js').ImportView | null} */
   #view = null;
   /** @type {Offers | null} */
@@ -104,6 +123,7 @@ export class ImportStatus {
     this.#offers = offers;
     this.#words = words;
     this.#topics = topicsOf(report);
+    this.#key = report.settings[report.load.of].key;
     this.importer.follow(report);
     this.#render();
   }
@@ -158,9 +178,12 @@ export class ImportStatus {
     const { table, shape } = current;
     const name = current.name || words.text('data.pasted');
     const failure = failureText(current, words);
+    const key = changedKey(current, this.#key);
+    const reading = table && key ? JSON.stringify({ ...JSON.parse(table.reading), key }) : table?.reading;
+    const warnings = (table?.warnings ?? []).filter(({ kind }) => !key || kind !== 'key-column');
     const line = progress
       ? words.text('data.reading', { n: progress.rows })
-      : plain((table && this.#actions.read(table.reading)?.line) ?? []);
+      : plain((reading && this.#actions.read(reading)?.line) || []);
     setAttribute(this.summary, 'aria-label', words.text('data.label', { name }));
     patch(this.summary, [
       el(
@@ -179,12 +202,13 @@ export class ImportStatus {
       ...(current.failure ? [el('p', { class: 'issue' }, failure)] : []),
       ...candidateOffers(current, words),
       ...(shape ? [button('review', words.text('import.review'))] : []),
+      ...keptColumns(current, words),
     ]);
     patch(this.warnings, [
       ...(failure
         ? [el('p', {}, el('span', {}, `${name}: ${failure}`), button('close', words.text('import.dismiss')))]
         : []),
-      ...(table?.warnings ?? []).map((warning) => warningLine(warning, words)),
+      ...warnings.map((warning) => warningLine(warning, words)),
       ...(table?.seen && !current.topic ? [this.#topicQuestion(words)] : []),
     ]);
     if (!this.review.hidden) this.#view?.update({ current, name, line, topics: this.#topics, words });

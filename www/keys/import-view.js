@@ -1,6 +1,7 @@
 // The import view: the first rows with a role selector above each column, and the skipped rows with their reasons. Loaded on demand.
 
 import { el, patch, setAttribute } from '../ui/dom.js';
+import { columnName } from './columns.js';
 import { MAX_COLUMNS } from './importer.js';
 
 /** @typedef {import('./importer.js').Import} Import */
@@ -70,8 +71,8 @@ function preview({ current, words }) {
   const columns = current.shape?.columns ?? [];
   const roles = columns.map((_, place) => roleOf(current, place));
   const isFull = roles.filter((role) => role === 'key' || role === 'extra').length >= MAX_COLUMNS;
-  const heads = columns.map((column, place) => {
-    const [role, name] = [roles[place], column.name || words.text('data.column', { n: place + 1 })];
+  const heads = roles.map((role, place) => {
+    const name = current.shape ? columnName(current.shape, place, words) : '';
     // There is always a key: it moves when another column is made the key.
     const offered =
       role === 'key' ? [] : ROLES.filter((id) => (id === 'extra' ? !isFull : id !== 'ignore' || ROLES.includes(role)));

@@ -2,6 +2,7 @@
 
 import { fieldsOf, valueOf } from '../base/fields.js';
 import { selectTopic, topicsOf } from '../panels/topic-order.js';
+import { placeOf, recognisedKeys } from './columns.js';
 import { DataReader } from './reader.js';
 
 /** @typedef {import('./read.js').Known} Options */
@@ -45,8 +46,6 @@ const MAX_TYPED = 2_000_000;
 export const MAX_COLUMNS = 8;
 /** A second column multiplies the distinct rows, so a larger file keeps it only on request. */
 const MAX_PAIR_BYTES = 5_000_000;
-const NOT_A_CANDIDATE = /^$|key$|value|payload|message|body|note|name|mail|phone|pass|secret|token|card|ssn/i;
-const IDENTIFIER = /^[\p{L}\d_.: -]{0,40}$/u;
 /** This much of an unrecognised text is displayed. */
 const DISPLAYED_BYTES = 20_000;
 /** The page's export for spreadsheets starts with two byte order marks. */
@@ -68,21 +67,6 @@ function isTyped(text, { form, header, columns, proposal }, { banners, notes }) 
   // Anything but one number after a separator makes the separator part of a key.
   if (/[,\t](?! *[\d.]+ *$)/m.test(text)) return false;
   return form === 'lines' || (['comma', 'tab'].includes(form) && columns.length === 2 && proposal.weight === 1);
-}
-
-/**
- * The columns of a table that consists of two candidate keys, such as `order_id,region`; none for any other.
- * Whatever is kept goes into the link, so a column that may be a payload or a secret is kept only if the user chooses it.
- * @param {Shape} shape @param {number[]} places the columns besides the weight
- */
-function candidatePair({ header, sight, columns }, places) {
-  const isCandidate = (/** @type {number} */ place) => {
-    const { name, isNumber, examples } = columns[place];
-    return (
-      !NOT_A_CANDIDATE.test(name) && (!isNumber || /id$/i.test(name)) && examples.every((text) => IDENTIFIER.test(text))
-    );
-  };
-  return header && !sight && places.length === 2 && places.every(isCandidate) ? places : [];
 }
 
 /** Changes when the keys do, as after typing, a preset or undo. @param {Report} report */
@@ -291,7 +275,7 @@ export class Importer {
     // Observed records follow the topic's key column.
     const id = last.topic?.id;
     const [key, second] = id === 'a' || id === 'b' ? report.settings[id].key : [];
-    const place = shape?.columns.findIndex(({ name }, at) => (name || String(at + 1)) === key) ?? -1;
+    const place = placeOf(shape, key);
     if (
       this.current &&
       !this.#job &&
@@ -352,7 +336,7 @@ export class Importer {
       sight,
     } = shape;
     const others = [...shape.columns.keys()].filter((place) => place !== weight && place !== sight?.partition);
-    const wanted = next.extra ?? (next.blob.size <= MAX_PAIR_BYTES ? candidatePair(shape, others) : []);
+    const wanted = next.extra ?? (next.blob.size <= MAX_PAIR_BYTES ? recognisedKeys(shape, others) : []);
     const extra = others
       .filter((place) => wanted.includes(place) && !keys.includes(place))
       .slice(0, MAX_COLUMNS - keys.length);

@@ -1,7 +1,8 @@
 // Lines that bring keys here, to copy into a terminal or a query engine.
 
+import { commandNode } from '../ui/command.js';
 import { copyInto } from '../ui/controls.js';
-import { el, setAttribute, setText, sign } from '../ui/dom.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 
 /** What brings them, for a topic of this name. What stands around it is in the language files. @type {Record<string, (topic: string) => string>} */
 const LINES = {
@@ -19,7 +20,7 @@ export class Recipes {
   constructor(signal) {
     this.summary = el('summary');
     this.parts = Object.entries(LINES).map(([id, line]) => {
-      const [title, hint, code, copyText] = [el('b'), el('p', { class: 'hint' }), el('code', { tabindex: 0 }), el('span')];
+      const [title, hint, code, copyText] = [el('b'), el('p', { class: 'hint' }), el('div'), el('span')];
       const copy = el('button', { type: 'button', class: 'plain copy' }, sign('copy'), copyText);
       copy.addEventListener('click', async () => {
         // A page may forbid it; the line is there to be selected.
@@ -39,7 +40,7 @@ export class Recipes {
     for (const { id, line, title, hint, code, copy, copyText } of this.parts) {
       setText(title, words.text(`recipes.${id}`));
       setText(hint, words.text(`recipes.${id}.hint`));
-      setText(code, line(this.#topic));
+      if (code.textContent !== line(this.#topic)) patch(code, [commandNode(line(this.#topic))]);
       setText(copyText, words.text('fix.copyButton'));
       setAttribute(copy, 'aria-label', words.text('recipes.copy', { name: words.text(`recipes.${id}`) }));
     }

@@ -1,6 +1,6 @@
 //! The scales and plot areas of the Load chart, which has one bar chart per topic. Lengths are in CSS pixels.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 
 use crate::{
     chart::{
@@ -11,6 +11,7 @@ use crate::{
         side::Side,
     },
     report::{Report, TopicLoad, TopicSettings, load::Bar},
+    text::{Labels, number::write},
 };
 
 /// For the percentages above the bars.
@@ -34,23 +35,58 @@ const MAX_TICKS: f64 = 4.0;
 /// randomly assigned records, which are stacked on top, can take a bar above 1.
 #[derive(Clone, Copy)]
 pub(super) struct Scale {
-    /// The distance between grid lines: 1, 2 or 5 times a power of ten.
+    /// The distance between grid lines. In the unit of the labels, it is 1, 2 or 5 times a power of ten.
     pub step: f64,
     /// The top of the axis, a multiple of `step`.
     pub max: f64,
+    /// The number of records in each plot, if the labels are record counts and not percentages.
+    pub records: Option<u64>,
 }
 
 impl Scale {
     /// The smallest scale that contains this share.
-    pub fn covering(share: f64) -> Self {
+    pub fn covering(share: f64, records: Option<u64>) -> Self {
         /// Keeps rounding error in an exact multiple from adding a step.
         const EPSILON: f64 = 1e-9;
         let share = if share > 0.0 { share } else { 1.0 };
         let fractions = [0.000_5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5];
         let integers = (0..).map(|exponent| 10_f64.powi(exponent)).flat_map(|power| [power, power * 2.0, power * 5.0]);
-        let step = fractions.into_iter().chain(integers).find(|step| share <= step * MAX_TICKS).unwrap_or(share);
-        Self { step, max: (share / step - EPSILON).ceil().max(1.0) * step }
+        let covers = |step: &f64| share <= step * MAX_TICKS;
+        let step = match records {
+            Some(total) => integers.map(|count| count / total as f64).find(covers),
+            None => fractions.into_iter().chain(integers).find(covers),
+        };
+        let step = step.unwrap_or(share);
+        Self { step, max: (share / step - EPSILON).ceil().max(1.0) * step, records }
     }
+
+    /// A share in the unit of the axis.
+    pub fn label(self, share: f64, labels: &Labels) -> String {
+        match self.records {
+            Some(total) => number::count((share * total as f64).round() as u64, labels),
+            None => number::percent(share, labels),
+        }
+    }
+
+    /// Like [`Self::label`], with a decimal for a percentage or a small count.
+    pub fn mean_label(self, share: f64, labels: &Labels) -> String {
+        const MIN_ROUNDED: f64 = 100.0;
+        match self.records.map(|total| share * total as f64) {
+            Some(mean) if mean >= MIN_ROUNDED => self.label(share, labels),
+            Some(mean) => write(mean, 0, if mean < 1.0 { 3 } else { 1 }, labels.thousands(), labels.decimal()),
+            None => number::percent_tenths(share, labels),
+        }
+    }
+}
+
+/// The number of records in each plot, if the weights are counts, the plots can share an axis of them, and its labels fit.
+pub(super) fn records(pen: &Pen, report: &Report, sides: &[Side]) -> Option<u64> {
+    /// The fraction of the chart's width that a label may take.
+    const MAX_LABEL_WIDTH: f64 = 0.2;
+    let mut totals = sides.iter().map(|side| report.counted_records(report.load.topic(side.topic())));
+    let total = totals.next()??;
+    let fits = Font::LABEL.text_width(&number::count(total, &pen.look.labels)) <= pen.look.width * MAX_LABEL_WIDTH;
+    (fits && totals.all(|other| other == Some(total))).then_some(total)
 }
 
 /// One topic's bar chart.
@@ -60,8 +96,6 @@ pub(super) struct Plot<'a> {
     pub side: Side,
     pub topic: &'a TopicSettings,
     pub load: &'a TopicLoad,
-    /// The number of records in all bars, if the weights are counts.
-    pub records: Option<u64>,
     pub scale: Scale,
     pub left: f64,
     pub right: f64,
@@ -76,35 +110,24 @@ pub(super) struct Plot<'a> {
 pub(super) fn plots<'a>(pen: &Pen, report: &'a Report, sides: &[Side], scale: Scale) -> Vec<Plot<'a>> {
     let (width, height, count) = (pen.look.width, pen.look.height, sides.len() as f64);
     // Tick labels that would take a third of the chart get no extra margin, and are omitted.
-    let label_width = Font::LABEL.text_width(&number::percent(scale.max, &pen.look.labels)) + TICK_LABEL_GAP;
+    let label_width = Font::LABEL.text_width(&scale.label(scale.max, &pen.look.labels)) + TICK_LABEL_GAP;
     let margin_left = if label_width < width / 3.0 { label_width.max(MIN_MARGIN_LEFT) } else { MIN_MARGIN_LEFT };
+    // As a record count, the mean can be as wide as the top tick.
+    let margin_right = if scale.records.is_some() { MARGIN_RIGHT.max(label_width + 1.0) } else { MARGIN_RIGHT };
     let plot = |(index, &side): (u32, &Side)| {
         let (left, right, top, bottom) = if pen.is_narrow() {
             let row_height = height / count;
-            (margin_left, width - MARGIN_RIGHT, row_height * f64::from(index), row_height * f64::from(index + 1))
+            (margin_left, width - margin_right, row_height * f64::from(index), row_height * f64::from(index + 1))
         } else {
             let column_width = (width - margin_left) / count;
             let left = margin_left + column_width * f64::from(index);
-            (left, left + column_width - MARGIN_RIGHT, 0.0, height)
+            (left, left + column_width - margin_right, 0.0, height)
         };
         let (topic, load) = (report.settings.topic(side.topic()), report.load.topic(side.topic()));
         let pitch = (right - left) / load.bars.len().max(1) as f64;
         let bar_width = (pitch * BAR_FRACTION).min(MAX_BAR_WIDTH).min(pitch - 1.0).max(1.0).round();
         let (top, baseline) = (top + MARGIN_TOP, bottom - MARGIN_BOTTOM);
-        Plot {
-            index,
-            side,
-            topic,
-            load,
-            records: report.counted_records(load),
-            scale,
-            left,
-            right,
-            top,
-            baseline,
-            pitch,
-            bar_width,
-        }
+        Plot { index, side, topic, load, scale, left, right, top, baseline, pitch, bar_width }
     };
     (0..).zip(sides).map(plot).collect()
 }

@@ -105,7 +105,7 @@ fn choose_labelling(plot: &Plot, labels: &Labels) -> Labelling {
     };
     // Some languages write `17 %`. The width estimate counts that space as a whole character, but it is only half as wide.
     let overestimate = if labels.percent().contains(' ') { Font::STRONG.width(1) / 2.0 } else { 0.0 };
-    if let Some(total) = plot.records {
+    if let Some(total) = plot.scale.records {
         let format = Format::Records { total };
         Labelling { format, label_count: if all_fit(format, 0.0) { bars.len() } else { MAX_SPARSE_LABELS } }
     } else if all_fit(Format::Percent, overestimate) {

@@ -184,9 +184,12 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
     {
         fixes.push(increase(&[id], count));
     }
+    let mut choices = report.load.choices.clone();
+    if TopicId::PAIR.into_iter().take(scenario.topic_count()).any(|topic| report.is_unset(Setting::Client(topic))) {
+        choices.retain(|choice| helps_with_any_hash(report, choice, id));
+    }
     fixes.extend(
-        best_key(scenario, &report.load.choices, id, load, verifier.budget)?
-            .map(|choice| rekey(scenario, &choice, id, load)),
+        best_key(scenario, &choices, id, load, verifier.budget)?.map(|choice| rekey(scenario, &choice, id, load)),
     );
     // Another partition count is suggested only if co-partitioning does not already call for an increase.
     if co_partitioning_increase.is_none()
@@ -222,6 +225,27 @@ fn is_salted(choice: &ChoiceRow) -> bool {
     choice.salt > 0
 }
 
+/// Whether other key columns relieve a hot key by more than the luck of one hash function.
+///
+/// No hash takes the busiest partition below the hot key's share. Clients do differ on the empty key.
+fn helps_with_any_hash(report: &Report, choice: &ChoiceRow, id: TopicId) -> bool {
+    let (load, skew) = (report.load.topic(id), id.select(choice.a, choice.b));
+    let has_hot_key = load.skew() == Some(Skew::HotKey) && report.topic_with_hot_empty_key().is_none();
+    let is_even = skew.ratio.is_some_and(|ratio| ratio < load::HOT) && choice.keys >= MIN_KEYS_BEYOND_CHANCE;
+    // Otherwise another hash may put two heavy keys together.
+    let collisions = if is_even { 1.0 } else { 2.0 };
+    has_hot_key
+        && !is_salted(choice)
+        && choice.keys > load.keys
+        && is_clearly_lower(skew.busiest.map(|share| share * collisions), load.busiest_key_share)
+}
+
+/// Whether a key of several columns has no more values than one of them alone, so that their skews differ only by chance.
+fn has_redundant_column(choice: &ChoiceRow, choices: &[ChoiceRow]) -> bool {
+    let is_part = |other: &ChoiceRow| matches!(&other.key[..], [column] if choice.key.contains(column));
+    choice.key.len() > 1 && choices.iter().any(|other| is_part(other) && !is_salted(other) && other.keys == choice.keys)
+}
+
 /// The key or salt with the least skew, if that is clearly less than now. If the plan has a salt too, the plan's is taken.
 fn best_key(
     scenario: &Scenario,
@@ -236,7 +260,11 @@ fn best_key(
         let is_useless_salt = is_salted(choice) && load.is_unique;
         let skew = worst_skew(choice);
         let is_skew_known = skew > 0.0;
-        is_unused && !is_useless_salt && is_skew_known && is_clearly_lower(Some(skew), load.max_over_mean)
+        is_unused
+            && !is_useless_salt
+            && !has_redundant_column(choice, choices)
+            && is_skew_known
+            && is_clearly_lower(Some(skew), load.max_over_mean)
     };
     let best = choices.iter().filter(is_candidate).min_by(|one, other| worst_skew(one).total_cmp(&worst_skew(other)));
     if best.is_some_and(is_salted)

@@ -4,7 +4,8 @@
 use copartition::{
     partitioner::{self, PartitionCount, Placement},
     report::{Report, load::ChoiceRow, report},
-    scenario::{Scenario, link},
+    say::{SaidReading, Voice, Words},
+    scenario::{Lang, Scenario, link},
 };
 use proptest::prelude::*;
 
@@ -273,4 +274,40 @@ fn the_hotter_topic_is_drawn_unless_the_link_names_one() {
     }
     assert_eq!(read("v1:load.of=b&load.of=").link, "v1:");
     assert_eq!(issues("v1:load.of=c"), ["load.of not-a-choice a"]);
+}
+
+/// 100 orders, 70 of them from one region, written by an unknown client.
+fn orders(fields: &str) -> Report {
+    let rows: Vec<_> = (0..100).map(|order| format!("o-{order}+{}", if order < 70 { "us" } else { "eu" })).collect();
+    read(&format!(
+        "v1:origin=own&topics=1&a=12&assumed=a.client,members&panel=load&columns=order+region&rows={}&{fields}",
+        rows.join(";")
+    ))
+}
+
+#[test]
+fn another_column_is_offered_for_a_hot_key_before_the_client_is_known() {
+    let words = Words::of(Lang::En);
+    for client in ["", "&a.client=java", "&a.client=librdkafka-consistent-random"] {
+        let said = Voice::new(&orders(&format!("a.key=region{client}")), &words).all();
+        assert!(said.verdict.ranked()[0].set.contains(&["a.key", "order"].map(String::from)), "{client}");
+    }
+    // A salt's buckets depend on the hash.
+    let regions = read(&format!("v1:origin=own&topics=1&a=12&assumed=a.client,members&panel=load&{REGIONS}"));
+    assert!(Voice::new(&regions, &words).all().verdict.ranked().iter().all(|fix| fix.set.is_empty()));
+}
+
+#[test]
+fn only_a_column_or_a_long_list_of_unique_keys_is_said_to_spread_evenly() {
+    let says_so =
+        |report| format!("{:?}", Voice::new(&report, &Words::of(Lang::En)).all()).contains("Unique keys should");
+    assert!(says_so(orders("a.key=order")));
+    assert!(!says_so(read("v1:rows=a;b;c&panel=load")));
+}
+
+#[test]
+fn the_columns_of_kcat_are_named_by_their_placeholders() {
+    let (_, reading) = copartition::data::read(b"3\tann\t0\t7\t1760000000000\n3\tbob\t0\t8\t1760000000001\n");
+    let line = SaidReading::of(&reading, &Words::of(Lang::En)).line.plain();
+    assert_eq!(line, "kcat: key %k, each row counts once, partition %p, 2 rows");
 }

@@ -26,6 +26,9 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         _ if voice.report.keys.distinct == 0 => headline::no_keys(voice),
         // There are keys here, so `NoKeys` means that none has both traffic and a known partition.
         LoadAnswer::NoKeys | LoadAnswer::Spread => no_fixed_load(voice),
+        LoadAnswer::SmallSample if has_record_ids(voice, hotter.load) => {
+            inconclusive_sample(voice, hotter.load, "say.load.unique", "say.load.unique.rest")
+        }
         // "This sample is too small to judge the load. Every key occurs once, so the busiest partition's {share} is chance."
         LoadAnswer::SmallSample => {
             inconclusive_sample(voice, hotter.load, "say.load.small-sample", "say.load.small-sample.rest")
@@ -49,7 +52,8 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
 /// What a sample lacks, and the records that the shares exclude: skipped keys, null keys and keys without a fixed partition.
 pub(super) fn caveat(voice: &Voice) -> Text {
     let limit = match answer(voice.report) {
-        LoadAnswer::PartialSample | LoadAnswer::NoKeys => return Text::default(),
+        LoadAnswer::PartialSample => return commonest_key(voice),
+        LoadAnswer::NoKeys => return Text::default(),
         _ if voice.report.keys.distinct == 0 => return Text::default(),
         LoadAnswer::Spread => Text::default(),
         LoadAnswer::SmallSample => voice.message("say.load.small-sample.caveat"),
@@ -64,7 +68,22 @@ fn biased_sample(voice: &Voice) -> Sentence {
     let Some((topic, coverage)) = voice.report.biased_sample() else { return Sentence::default() };
     let say = |id| sample::say(voice, id, topic, coverage);
     let request = if coverage.weighting == Weighting::MissesTraffic { "sample.missesTraffic" } else { "sample.load" };
-    Sentence::new(say(sample::bias(topic, coverage)), Text::join([say(request), empty_key::explanation(voice)]))
+    Sentence::new(say(sample::bias(topic, coverage)), say(request))
+}
+
+/// What a biased sample does show: its commonest key, and the remedy if that is empty.
+fn commonest_key(voice: &Voice) -> Text {
+    let Some((topic, coverage)) = voice.report.biased_sample() else { return Text::default() };
+    let top = (coverage.weighting != Weighting::MissesTraffic)
+        .then(|| sample::say(voice, "sample.commonest", topic, coverage));
+    Text::join(top.into_iter().chain([empty_key::explanation(voice)]))
+}
+
+/// Whether keys that occur once each look like the ids of records, and not like a few typed examples.
+fn has_record_ids(voice: &Voice, load: &TopicLoad) -> bool {
+    const MIN_IN_LIST: u32 = 20;
+    const MIN_IN_TABLE: u32 = 5;
+    load.keys >= if voice.report.settings.columns.len() > 1 { MIN_IN_TABLE } else { MIN_IN_LIST }
 }
 
 /// No traffic has a fixed partition: the producers ignore keys or are not simulated, or every weight is zero.
