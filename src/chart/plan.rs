@@ -6,8 +6,14 @@
 //!
 //! The theme's `on` colours mark what is good, `off` marks a problem, and the others are greys.
 
-use alloc::{format, string::ToString, vec, vec::Vec};
+use alloc::{
+    format,
+    string::{String, ToString},
+    vec,
+    vec::Vec,
+};
 
+use self::names::{Names, Side};
 use super::{
     geometry::{Rect, clamp},
     hit::{FIRST_KEYBOARD_ROW, Layer},
@@ -23,9 +29,16 @@ use crate::report::{
     plan::{PlanReport, PlanRow},
 };
 
-/// The top of the y axis, relative to the largest share.
-const HEADROOM: f64 = 1.08;
+mod names;
+
+/// The top of the y axis, relative to the largest share. It leaves room for a name.
+const HEADROOM: f64 = 1.12;
+/// Ticks above 100%, allowing for rounding, have no label.
+const MAX_TICK: f64 = 1.0001;
 const CONSUMER_STROKE: f64 = 2.0;
+/// With more counts, a bold line would merge into a solid area.
+const MAX_BOLD_COUNTS: usize = 150;
+const DENSE_STROKE: f64 = 0.75;
 const PARTITION_STROKE: f64 = 1.25;
 const LIMIT_STROKE: f64 = 1.5;
 const LOWEST_SHARE_DASH: Dash = MEAN_DASH;
@@ -45,10 +58,6 @@ const MARKER_STROKE: f64 = 2.0;
 const MARKER_LABEL_Y: f64 = 10.0;
 const MARKER_LABEL_GAP: f64 = 0.5;
 
-/// From a line to the middle of its name.
-const NAME_OFFSET: f64 = 11.0;
-const NAME_HEIGHT: f64 = 14.0;
-
 /// Returns `None` if the report has no plan, or the chart is too small.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option<()> {
     let plan = report.plan.as_deref()?;
@@ -63,7 +72,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
         from: 0.0,
         to: max_share * HEADROOM,
         min_tick_step: Some(0.001),
-        label: &|share| number::percent_tenths(share, labels),
+        label: &|share| if share > MAX_TICK { String::new() } else { number::percent_tenths(share, labels) },
     };
     let plot = Plot::draw(pen, x, y, series(rows, &theme))?;
     plot.x_title(pen, labels.partition_count());
@@ -93,8 +102,8 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
             FIRST_KEYBOARD_ROW,
         );
     }
-    draw_markers(pen, &plot, plan, to);
-    draw_line_names(pen, &plot, plan);
+    let marker_xs = draw_markers(pen, &plot, plan, to);
+    draw_line_names(pen, &plot, plan, capacity, marker_xs);
     if let Some(row) = rows.iter().rfind(|row| states.is_hovered(&pick(row))) {
         draw_tooltip(pen, &plot, row, states);
     }
@@ -128,41 +137,27 @@ fn pick(row: &PlanRow) -> Pick {
 fn series(rows: &[PlanRow], theme: &Theme) -> Vec<Series> {
     let points = |share: fn(&PlanRow) -> f64| rows.iter().map(move |row| (f64::from(row.count), share(row)));
     let band = points(random_keys_low).rev().chain(points(random_keys_high));
+    let stroke = if rows.len() > MAX_BOLD_COUNTS { DENSE_STROKE } else { CONSUMER_STROKE };
     vec![
         Series::Area { points: band.collect(), color: theme.on },
         Series::Line { points: points(busiest_partition).collect(), stroke: PARTITION_STROKE, color: theme.edge },
-        Series::Line { points: points(busiest_consumer).collect(), stroke: CONSUMER_STROKE, color: theme.on },
+        Series::Line { points: points(busiest_consumer).collect(), stroke, color: theme.on },
     ]
 }
 
-/// Names the consumer's line above its right end, the partition's below its right end, and the lower bound below its left end.
-fn draw_line_names(pen: &mut Pen, plot: &Plot, plan: &PlanReport) {
-    let (theme, labels, area) = (pen.theme, &pen.look.labels, plot.area());
-    let (consumer, partition) = (labels.busiest_consumer(), labels.busiest_partition());
+fn draw_line_names(pen: &mut Pen, plot: &Plot, plan: &PlanReport, capacity: Option<f64>, marker_xs: Vec<f64>) {
+    let (theme, labels) = (pen.theme, &pen.look.labels);
+    let [consumer, partition, low, high] = [busiest_consumer, busiest_partition, random_keys_low, random_keys_high]
+        .map(|share| plan.by_count.iter().map(|row| plot.at(row.count.into(), share(row))).collect::<Vec<_>>());
+    let level = |share| vec![plot.at(0.0, share)];
+    let (floor, capacity) = (level(plan.floor), capacity.map(level));
+    let lines = [&consumer, &partition, &floor].into_iter().chain(&capacity);
+    let bands = lines.map(|line| [line.as_slice(); 2]).chain([[high.as_slice(), low.as_slice()]]).collect();
+    let mut names = Names { area: plot.area(), bands, marker_xs, placed: Vec::new() };
     let bound = format!("{} {}", labels.best_possible(), number::percent_tenths(plan.floor, labels));
-    let left = area.right() - Font::STRONG.text_width(consumer).max(Font::STRONG.text_width(partition));
-    // The highest and lowest point of a line, along the names.
-    let extent = |share: fn(&PlanRow) -> f64| {
-        let points = plan.by_count.iter().map(|row| plot.at(row.count.into(), share(row)));
-        points
-            .filter(|(x, _)| *x >= left)
-            .fold((area.bottom(), area.y), |(top, bottom), (_, y)| (top.min(y), bottom.max(y)))
-    };
-    let below_or_above = |(top, bottom): (f64, f64)| {
-        if bottom + NAME_OFFSET + NAME_HEIGHT / 2.0 <= area.bottom() { bottom + NAME_OFFSET } else { top - NAME_OFFSET }
-    };
-    let (_, floor_y) = plot.at(0.0, plan.floor);
-    let (top, bottom) = extent(busiest_partition);
-    let would_name_bound = (bottom..bottom + NAME_OFFSET + NAME_HEIGHT).contains(&floor_y);
-    let partition_y = if would_name_bound { top - NAME_OFFSET } else { below_or_above((top, bottom)) };
-    let consumer_y = (extent(busiest_consumer).0 - NAME_OFFSET).min(partition_y - NAME_HEIGHT);
-    let (bound_x, mut bound_y) = (area.x + NAME_OFFSET, below_or_above((floor_y, floor_y)));
-    if bound_x + Font::STRONG.text_width(&bound) > left && (bound_y - partition_y).abs() < NAME_HEIGHT {
-        bound_y = partition_y + NAME_HEIGHT;
-    }
-    pen.text_right((area.right(), consumer_y), Font::STRONG, theme.on, consumer);
-    pen.text_right((area.right(), partition_y), Font::STRONG, theme.ink3, partition);
-    pen.text_left((bound_x, bound_y), Font::STRONG, theme.ink, &bound);
+    names.draw(pen, &consumer, Side::Above, theme.on, labels.busiest_consumer());
+    names.draw(pen, &floor, Side::Below, theme.ink, &bound);
+    names.draw(pen, &partition, Side::Below, theme.ink3, labels.busiest_partition());
 }
 
 fn draw_tooltip(pen: &mut Pen, plot: &Plot, row: &PlanRow, states: &States) {
@@ -178,10 +173,11 @@ fn draw_tooltip(pen: &mut Pen, plot: &Plot, row: &PlanRow, states: &States) {
 }
 
 /// Marks the recommended, selected and current count, if they are below `axis_end`. Earlier labels take precedence.
-fn draw_markers(pen: &mut Pen, plot: &Plot, plan: &PlanReport, axis_end: f64) {
+/// Returns the markers' x coordinates.
+fn draw_markers(pen: &mut Pen, plot: &Plot, plan: &PlanReport, axis_end: f64) -> Vec<f64> {
     let (theme, labels, area) = (pen.theme, &pen.look.labels, plot.area());
     let recommended = plan.has_recommendation().then_some(&plan.recommended);
-    let mut placed = Vec::new();
+    let (mut placed, mut xs) = (Vec::new(), Vec::new());
     for (outcome, name, color) in [
         (recommended, labels.recommended(), theme.on),
         (plan.selected.as_ref(), labels.selected(), theme.ink),
@@ -192,12 +188,14 @@ fn draw_markers(pen: &mut Pen, plot: &Plot, plan: &PlanReport, axis_end: f64) {
         let (x, y) = plot.at(outcome.count.into(), busiest_consumer_share);
         pen.rect(x.round() - 0.5, area.y - MARKER_OVERHANG, 1.0, area.height + MARKER_OVERHANG, color);
         pen.ring((x, y), MARKER_RADIUS, MARKER_STROKE, color, theme.surface);
+        xs.push(x);
         let text = format!("{name}: {}", outcome.count);
         if let Some(span) = place_label(x, Font::STRONG.text_width(&text) / 2.0, &placed, pen.look.width) {
             pen.text_centered((span.center, MARKER_LABEL_Y), Font::STRONG, color, &text);
             placed.push(span);
         }
     }
+    xs
 }
 
 /// The horizontal extent of a marker's label.

@@ -363,3 +363,12 @@ test("redis: a wrapped command is shown whole on a phone", async ({ page }) => {
   const hidden = (input) => input.scrollHeight - input.clientHeight;
   await expect.poll(() => page.locator(".redis-bar textarea").evaluate(hidden)).toBe(0);
 });
+
+test("redis: an example's long command unfolds when it is focused", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, `v1:panel=redis&redis.command=MGET${"%20market:BBCA".repeat(12)}`, false);
+  const input = page.locator(".redis-bar textarea");
+  await expect(input).toHaveCSS("height", "24px");
+  await input.focus();
+  await expect(input).toHaveCSS("height", "48px");
+});

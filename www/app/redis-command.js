@@ -28,6 +28,7 @@ export class RedisCommand {
   /** Until the user chooses a server, the first typed command goes to the newest. The default command has one reply on all. */
   #isServerOpen = true;
   #isServerChosen = false;
+  #wasFocused = false;
   /** The example's key, while the command is about it and its patterns. @type {string | null} */
   #exampleKey = null;
 
@@ -48,6 +49,12 @@ export class RedisCommand {
       edit(field, text);
     };
     this.#text = new TextArea('redis.command', type, signal);
+    const unfold = () => {
+      this.#wasFocused = true;
+      this.#text.input.removeAttribute('data-folded');
+      fitHeight(this.#text.input);
+    };
+    this.#text.input.addEventListener('focus', unfold, { signal });
     this.#tags = button('switch', 'tags', () => edit('tags', this.#tags.ariaChecked === 'true' ? 'off' : 'on'), signal);
     this.#tags.role = 'switch';
     this.#selects = Object.entries({ server: chooseServer, client: edit, node: edit }).map(([id, change]) => {
@@ -81,6 +88,8 @@ export class RedisCommand {
       issue: issue(field),
       label: words.text('redis.askLabel'),
     });
+    const isFolded = !this.#wasFocused && !report.settings.isOwn && !command.text.includes('\n');
+    this.#text.input.toggleAttribute('data-folded', isFolded);
     fitHeight(this.#text.input);
     setAttribute(this.#text.input, 'placeholder', words.text('page.command'));
     this.#tags.hidden = literalKeys;

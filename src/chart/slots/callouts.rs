@@ -2,7 +2,7 @@
 //!
 //! Lengths are in CSS pixels.
 
-use alloc::format;
+use alloc::{format, vec, vec::Vec};
 
 use super::{layout::Plot, masters::BLOCK_BOTTOM};
 use crate::{
@@ -18,6 +18,9 @@ use crate::{
 };
 
 const STEM_STROKE: f64 = 2.0;
+/// The stems of nearby slots fork to this distance, so that they do not look like one slot.
+const MIN_STEM_GAP: f64 = 32.0;
+const FORK_HEIGHT: f64 = 16.0;
 const MARKER_SIZE: f64 = 10.0;
 const LINE_HEIGHT: f64 = 22.0;
 const PADDING: f64 = 12.0;
@@ -26,15 +29,21 @@ const CARD_HEIGHT: f64 = 56.0;
 
 pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let theme = pen.theme;
+    let stems = stems(plot, report);
+    let stem_x = |slot| stems.iter().find(|stem| stem.0 == slot).map(|stem| stem.1);
+    let fork_y = (BLOCK_BOTTOM + FORK_HEIGHT).min(plot.row(0).center_y() - f64::midpoint(CARD_HEIGHT, MARKER_SIZE));
+    let mut lower_stems = Vec::new();
     // From the bottom up, so that no stem crosses a card.
     for (index, row) in report.redis.rows.iter().enumerate().rev() {
         let Some(key) = row.keys.first() else { continue };
-        let (rect, pick, x) = (plot.row(index), Pick::Key { id: row.id }, plot.x(key.slot).round());
+        let (rect, pick, slot_x) = (plot.row(index), Pick::Key { id: row.id }, plot.x(key.slot).round());
+        let x = stem_x(key.slot).unwrap_or(slot_x);
         if plot.is_visible(key.slot) {
-            pen.rect(x - STEM_STROKE / 2.0, BLOCK_BOTTOM, STEM_STROKE, rect.center_y() - BLOCK_BOTTOM, theme.ink);
-            pen.fill_rect(Rect::centered((x, BLOCK_BOTTOM), MARKER_SIZE, MARKER_SIZE), theme.ink);
+            pen.path(vec![(slot_x, BLOCK_BOTTOM), (x, fork_y), (x, rect.center_y())], STEM_STROKE, theme.ink);
+            pen.fill_rect(Rect::centered((x, fork_y), MARKER_SIZE, MARKER_SIZE), theme.ink);
+            lower_stems.push(x);
         }
-        let card = draw_card(pen, rect, x, key);
+        let card = draw_card(pen, rect, x, key, &lower_stems);
         pen.outline(card, if states.key(row.id).is_highlighted() { STEM_STROKE } else { 1.0 }, theme.ink);
         if states.is_focused(&pick) {
             pen.focus_ring(rect);
@@ -44,8 +53,29 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, states: &States)
     }
 }
 
-/// Writes a key above its slot number, as close to `x` as the row allows. Returns the bounds.
-fn draw_card(pen: &mut Pen, row: Rect, x: f64, key: &RedisKey) -> Rect {
+/// Each visible slot, with the x coordinate of its stem, which stays below the slot's master.
+fn stems(plot: &Plot, report: &Report) -> Vec<(u16, f64)> {
+    let keys = report.redis.rows.iter().filter_map(|row| row.keys.first());
+    let mut slots: Vec<_> = keys.map(|key| key.slot).filter(|slot| plot.is_visible(*slot)).collect();
+    slots.sort_unstable();
+    slots.dedup();
+    let mut stems = Vec::new();
+    let mut min_x = plot.left;
+    for (index, &slot) in slots.iter().enumerate() {
+        let mut ranges = report.redis.masters.iter().flat_map(|master| master.ranges.iter().copied());
+        let [first, last] = ranges.find(|&[first, last]| (first..=last).contains(&slot)).unwrap_or([slot; 2]);
+        let (left, right) = (plot.clip(plot.x(first)), plot.clip(plot.x(last)));
+        let later = slots[index + 1..].iter().filter(|later| **later <= last).count();
+        let max_x = right - MARKER_SIZE - MIN_STEM_GAP * later as f64;
+        let x = clamp(plot.x(slot).min(max_x).max(min_x), left, right).round();
+        stems.push((slot, x));
+        min_x = x + MIN_STEM_GAP;
+    }
+    stems
+}
+
+/// Writes a key above its slot number, on its stem at `x` and, if there is room, clear of the other `stems`. Returns the bounds.
+fn draw_card(pen: &mut Pen, row: Rect, x: f64, key: &RedisKey, stems: &[f64]) -> Rect {
     let theme = pen.theme;
     let font = Font::STRONG_KEY;
     let parts = [&key.before, &key.hashed, &key.after];
@@ -59,7 +89,10 @@ fn draw_card(pen: &mut Pen, row: Rect, x: f64, key: &RedisKey) -> Rect {
     let key_width = font.text_width(&before) + hashed_width + font.text_width(&after);
     let slot = format!("{} {}", pen.look.labels.slot(), key.slot);
     let width = key_width.max(Font::MEDIUM.text_width(&slot)) + 2.0 * PADDING;
-    let center = clamp(x, width / 2.0, row.width - width / 2.0);
+    let reach = width / 2.0 - PADDING;
+    let centers = [x, x - reach, x + reach].map(|center| clamp(center, width / 2.0, row.width - width / 2.0));
+    let covered = |center: &f64| stems.iter().filter(|stem| (*stem - center).abs() < width / 2.0 + PADDING).count();
+    let center = centers.into_iter().min_by_key(covered).unwrap_or(x);
     let card = Rect::centered((center, row.center_y()), width, CARD_HEIGHT);
     pen.fill_rect(card, theme.surface);
     let left = center - key_width / 2.0 + font.text_width(&before);

@@ -140,8 +140,14 @@ fn common_slot_center(plot: &Plot, y: f64, slots: &[u16]) -> Option<Point> {
 
 /// The first key's square is filled, the second's is an outline, and any further one is an outline with a filled centre.
 fn draw_squares(pen: &mut Pen, plot: &Plot, y: f64, slots: &[u16], color: Rgb, background: Rgb) {
+    let stagger = (SQUARE_SIZE + HALO).min(plot.row_height - SQUARE_SIZE - HALO) / 2.0;
     // In reverse, so that the first keys are on top.
     for (index, &slot) in slots.iter().enumerate().rev().filter(|(_, slot)| plot.is_visible(**slot)) {
+        // Squares of nearby slots are staggered, so that they do not look like one slot.
+        let is_near = |other: u16| (plot.x(other) - plot.x(slot)).abs() < SQUARE_SIZE;
+        let has_lower = slots.iter().any(|&other| other < slot && is_near(other));
+        let has_higher = slots.iter().any(|&other| other > slot && is_near(other));
+        let y = y + stagger * (f64::from(has_lower) - f64::from(has_higher));
         let square = Rect::centered((plot.x(slot), y), SQUARE_SIZE, SQUARE_SIZE);
         pen.fill_rect(square.outset(HALO), background);
         pen.fill_rect(square, color);

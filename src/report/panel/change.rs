@@ -178,6 +178,19 @@ pub(crate) fn expected_to_move(change: &ChangeReport) -> Option<f64> {
     Some(1.0 - comparison.alignment.chance_of_match().filter(|_| hashes_keys)?)
 }
 
+/// The next multiple of the old count above an increased count, and the share of arbitrary keys that it moves; `None` unless that is less.
+#[cfg(feature = "say")]
+pub(crate) fn better_multiple(change: &ChangeReport) -> Option<(u32, f64)> {
+    use crate::{change::share_moved, partitioner::PartitionCount, scenario::MAX_PARTITIONS};
+
+    let settings = &change.before_and_after().settings;
+    let (old, new) = (settings.a.partitions, settings.b.partitions);
+    let count = new.checked_next_multiple_of(old).filter(|count| old < new && *count <= MAX_PARTITIONS)?;
+    let client = resolve(&settings.a.client)?;
+    let moved = share_moved(&client, PartitionCount::new(old)?, PartitionCount::new(count)?)?;
+    (moved < expected_to_move(change)?).then_some((count, moved))
+}
+
 /// The share of the keys that move if the topic gets this many partitions.
 pub(crate) fn moved_keys(change: &ChangeReport, count: u32) -> Option<f64> {
     // The selected partition count has its own comparison, and may be outside the range of the curve.

@@ -14,7 +14,7 @@ use crate::{
     report::{
         ChangeReport, Pick, Report,
         panel::{
-            change::{ChangeAnswer, answer, expected_to_move, moved_keys},
+            change::{ChangeAnswer, answer, better_multiple, expected_to_move, moved_keys},
             mapping::mismatched_traffic,
         },
     },
@@ -38,7 +38,7 @@ const NEW_COUNT_SETTING: &str = "change";
 
 pub(super) const TEXT: PanelText = PanelText {
     headline,
-    caveat: |voice| expectation(voice).unwrap_or_default(),
+    caveat: |voice| expectation(voice).or_else(|| multiple_hint(voice)).unwrap_or_default(),
     charts,
     shown_tables: |voice| {
         if voice.report.has_only_settings() { &[] } else { &["change", "change-curve", "change-flows"] }
@@ -143,7 +143,7 @@ fn without_keys(voice: &Voice, resize: &Resize) -> Option<Sentence> {
     let (lead, rest) = match resize.new_count.cmp(&resize.old_count) {
         Ordering::Equal => ("say.change.stay", Text::default()),
         Ordering::Less => ("own.change", voice.message("say.change.fewer")),
-        Ordering::Greater => ("own.change", voice.message("own.change.why")),
+        Ordering::Greater => ("own.change", voice.message("say.change.order")),
     };
     Some(Sentence::new(voice.message_with(lead, &values), rest))
 }
@@ -165,6 +165,14 @@ fn expectation(voice: &Voice) -> Option<Text> {
         resize.comparison.alignment.chance_of_match().filter(|_| new_count > old_count && compared_keys > 0)?;
     let id = if resize.new_count_is_multiple() { "say.change.multiple" } else { "say.change.chance" };
     Some(voice.message_with(id, &values![from = old_count, to = new_count, chance = voice.percent(chance)]))
+}
+
+/// Without keys, names a multiple of the old count that moves fewer keys.
+fn multiple_hint(voice: &Voice) -> Option<Text> {
+    let resize = Resize::from_report(voice.report).filter(|_| voice.report.has_only_settings())?;
+    let (count, moved) = better_multiple(resize.change)?;
+    let values = values![from = resize.old_count, to = count, share = voice.percent(moved)];
+    Some(voice.message_with("say.change.tryMultiple", &values))
 }
 
 /// The changed topic, for captions.

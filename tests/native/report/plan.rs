@@ -334,3 +334,23 @@ fn an_increase_beyond_a_joined_topic_gives_both_reasons() {
     let reason = voice(&report).sentence().rest.plain();
     assert_eq!(reason, "The join needs at least 18 partitions, and 20 divide evenly among 4 consumers.");
 }
+
+#[test]
+fn a_resize_without_keys_names_a_multiple_that_moves_fewer() {
+    use copartition::{
+        report::report,
+        say::{Voice, Words},
+        scenario::{Lang, link},
+    };
+
+    let caveat = |fields: &str| {
+        let (scenario, issues) =
+            link::read(&format!("v1:origin=own&topics=1&rows=&a=12&a.client=java&panel=change&{fields}"), None);
+        Voice::new(&report(&scenario, issues), &Words::of(Lang::En)).assumptions().plain()
+    };
+    assert!(caveat("change=18").contains("24, a multiple of 12, moves fewer keys: about 50%"));
+    assert!(caveat("change=25").contains("36, a multiple of 12, moves fewer keys: about 66.7%"));
+    for fields in ["change=8", "change=12", "change=24", "change=9999", "change=18&a.client=kafka-go"] {
+        assert!(!caveat(fields).contains("multiple"), "{fields}");
+    }
+}

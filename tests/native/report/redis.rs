@@ -4,7 +4,8 @@ use copartition::{
     hash::crc16,
     redis::{SLOTS, Slot, cluster::Cluster, server::Server, slot},
     report::{CommandRow, Report, report},
-    scenario::{link, preset},
+    say::{Voice, Words},
+    scenario::{Lang, link, preset},
 };
 
 fn read(link: &str) -> Report {
@@ -329,5 +330,16 @@ fn a_part_of_the_slots_is_shown_if_it_is_one() {
         let report = read(&format!("v1:slots={text}"));
         assert_eq!(report.settings.slots, [0, 16_383]);
         assert_eq!(issues(&report, "slots"), [("not-slots", text.to_owned(), vec![])]);
+    }
+}
+
+#[test]
+fn a_reply_is_explained_in_one_sentence() {
+    for command in ["NOSUCH a", "GET", "GET 'a", "GET a", "MULTI\nSET b 1\nSET a 1\nEXEC", "EVALSHA abc 1 b"] {
+        let report = read(&format!("v1:panel=redis&redis.node=0&redis.command={}", encoded(command.as_bytes())));
+        for lang in [Lang::En, Lang::Id] {
+            let rest = Voice::new(&report, &Words::of(lang)).sentence().rest.plain();
+            assert!(rest.ends_with('.') && !rest.contains(". "), "{rest}");
+        }
     }
 }

@@ -27,6 +27,20 @@ const MAX_DISPLAYED_SLOTS: usize = 6;
 /// A line that could not be parsed is shown up to this many characters.
 const MAX_LINE_LENGTH: usize = 80;
 
+/// The table's explanations of several sentences, each with the one sentence and the caveat that replace it below a headline.
+const SUMMARIES: &[(&str, &str, Option<&str>)] = &[
+    ("reply.unknown-command", "say.reply.unknown-command", None),
+    ("reply.wrong-arity", "say.reply.wrong-arity", None),
+    ("reply.try-again", "say.reply.try-again", Some("say.reply.try-again.caveat")),
+    ("reply.ask", "say.reply.ask", Some("say.reply.ask.caveat")),
+    ("reply.moved", "say.reply.moved", None),
+    ("reply.moved.transaction", "say.reply.moved.transaction", Some("say.reply.moved.transaction.caveat")),
+    ("reply.not-sent", "say.reply.not-sent", None),
+    ("reply.undeclared", "say.reply.undeclared", Some("say.reply.undeclared.caveat")),
+    ("reply.undeclared.same", "say.reply.undeclared.same", Some("say.reply.undeclared.same.caveat")),
+    ("reply.scattered", "say.reply.scattered", None),
+];
+
 /// One row per command, with its slots, the server's reply and the reason for it.
 pub(super) fn table(table: &TableBuilder) -> Table {
     let voice = table.voice;
@@ -171,8 +185,24 @@ const fn client_outcome_message(outcome: ClientOutcome) -> Option<&'static str> 
     }
 }
 
+fn summary_messages(row: &CommandRow) -> Option<(&'static str, Option<&'static str>)> {
+    let &(_, summary, caveat) = SUMMARIES.iter().find(|(reply, ..)| *reply == reply_message(row))?;
+    row.available_on.is_empty().then_some((summary, caveat))
+}
+
+/// The reason for a reply, in one sentence.
+pub(super) fn summarize_reply(voice: &Voice, row: &CommandRow) -> Text {
+    summary_messages(row)
+        .map_or_else(|| explain_reply(voice, row), |(id, _)| voice.message_with(id, &reply_values(row)))
+}
+
+/// What [`summarize_reply`] omits.
+pub(super) fn reply_caveat(voice: &Voice, row: &CommandRow) -> Option<Text> {
+    summary_messages(row)?.1.map(|id| voice.message(id))
+}
+
 /// Why the server replies to a command as it does.
-pub(super) fn explain_reply(voice: &Voice, row: &CommandRow) -> Text {
+fn explain_reply(voice: &Voice, row: &CommandRow) -> Text {
     // A lookup is `CLUSTER KEYSLOT key` or a bare key, so its key is the last word.
     let is_answered_lookup = row.lookup && row.reply_reason() == Some(Reason::Runs);
     if is_answered_lookup && let Some(word) = row.words.last() {
@@ -189,7 +219,7 @@ pub(super) fn explain_reply(voice: &Voice, row: &CommandRow) -> Text {
     voice.message_with(reply_message(row), &reply_values(row))
 }
 
-/// "{server} does not have this command. It is available in {servers}."
+/// "{server} does not have this command, which is available in {servers}."
 fn servers_with_command(voice: &Voice, row: &CommandRow) -> Text {
     let name = |id: &str| Server::from_id(id).map_or("", Server::name);
     let servers = row.available_on.iter().map(|id| name(id)).collect::<Vec<_>>().join(", ");

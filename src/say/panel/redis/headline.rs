@@ -5,7 +5,7 @@
 
 use alloc::string::ToString;
 
-use super::commands::{self, error_code, explain_reply, reply_values};
+use super::commands::{self, error_code, reply_values, summarize_reply};
 use crate::{
     redis::answer::Reason,
     report::{
@@ -36,7 +36,7 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
             Sentence::new(voice.message("say.redis.runs.oneMaster"), voice.message("say.redis.runs.oneMaster.rest"))
         }
         RedisAnswer::UndeclaredKey => {
-            let why = redis.command.first_with_undeclared_key().map(|row| explain_reply(voice, row));
+            let why = redis.command.first_with_undeclared_key().map(|row| summarize_reply(voice, row));
             // "The script accesses a key that is not in KEYS."
             Sentence::new(voice.message("say.redis.undeclared"), why.unwrap_or_default())
         }
@@ -65,17 +65,17 @@ fn editable_master_count(voice: &Voice) -> Text {
 fn all_accepted(voice: &Voice, rows: &[CommandRow]) -> Sentence {
     // A lookup, such as `CLUSTER KEYSLOT`, asks for a key's slot, so the reply itself is the answer.
     if rows.iter().all(|row| row.lookup) {
-        let mut replies = rows.iter().take(MAX_LOOKUPS).map(|row| explain_reply(voice, row));
+        let mut replies = rows.iter().take(MAX_LOOKUPS).map(|row| summarize_reply(voice, row));
         let first = replies.next().unwrap_or_default();
         return Sentence::new(first, Text::join(replies));
     }
     // Only the declared keys of a script are checked, so it may still fail when it runs.
     if rows.iter().any(|row| row.script) {
         // "The server accepts the declared keys."
-        return Sentence::new(voice.message("say.redis.declared"), voice.message("redis.script"));
+        return Sentence::new(voice.message("say.redis.declared"), voice.message("say.redis.declared.rest"));
     }
     let explanation = shared_tag_in_commands(voice, rows)
-        .unwrap_or_else(|| if let [only] = rows { explain_reply(voice, only) } else { Text::default() });
+        .unwrap_or_else(|| if let [only] = rows { summarize_reply(voice, only) } else { Text::default() });
     // "All commands run."
     Sentence::new(voice.plural_message("say.redis.runs", &[], rows.len() as u32), explanation)
 }
@@ -90,6 +90,7 @@ fn rejected(voice: &Voice, row: &CommandRow) -> Sentence {
         Some(Reason::Moved) if row.splits_transaction => voice.message("say.redis.transaction"),
         // "CROSSSLOT: the keys are in different slots.", or "the two keys".
         Some(Reason::CrossSlot) => voice.message(if row.keys > 2 { "say.redis.none.many" } else { "say.redis.none" }),
+        None => voice.message("say.redis.notSent"),
         // "{answer}: the command is rejected."
         _ => voice.message_with("say.redis.refused", &values![answer = error_code(row)]),
     };
@@ -105,7 +106,7 @@ fn rejected(voice: &Voice, row: &CommandRow) -> Sentence {
 /// The reason for an error. For `CROSSSLOT`, the slots of two keys and what is hashed.
 pub(super) fn why_rejected(voice: &Voice, row: &CommandRow) -> Text {
     let (Some(Reason::CrossSlot), [a, b, ..]) = (row.reply_reason(), &row.blamed[..]) else {
-        return explain_reply(voice, row);
+        return summarize_reply(voice, row);
     };
     let id = if a.master.is_some() && a.master == b.master {
         "say.redis.cross.sameMaster"
@@ -236,11 +237,16 @@ fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
     Sentence::new(voice.message_with(lead, &values), voice.message_with(rest, &values))
 }
 
-/// Warns if the keys seem to come from only one node.
+/// The small print of the reply in the headline, or a warning that the keys seem to come from only one node.
 pub(super) fn caveat(voice: &Voice) -> Text {
-    let is_partial =
-        matches!(answer(voice.report), RedisAnswer::LiteralKeys(_)) && seems_scanned_from_one_node(&voice.report.redis);
-    if is_partial { voice.message("literal.oneNode") } else { Text::default() }
+    let redis = &voice.report.redis;
+    let row = match answer(voice.report) {
+        RedisAnswer::LiteralKeys(_) if seems_scanned_from_one_node(redis) => return voice.message("literal.oneNode"),
+        RedisAnswer::UndeclaredKey => redis.command.first_with_undeclared_key(),
+        RedisAnswer::CommandSpansSlots | RedisAnswer::CommandRejected => redis.command.first_rejected(),
+        _ => None,
+    };
+    row.and_then(|row| commands::reply_caveat(voice, row)).unwrap_or_default()
 }
 
 /// Whether the keys look like the output of `redis-cli --scan`, which reads only one node.
@@ -256,29 +262,26 @@ pub(super) fn describe_key(voice: &Voice, id: u32) -> Option<Text> {
         let literal_key = row.keys.first()?;
         return Some(slot_and_master(voice, literal_key));
     };
-    // "{a} is in slot {slotA}, {b} in {slotB}."
+    // "{a} is in slot {slotA}, {b} in {slotB}"
     let mut slots = voice.message_with(
         "say.redis.pin",
         &values![a = marked_key(a), b = marked_key(b), slotA = a.slot.to_string(), slotB = b.slot.to_string()],
     );
     for key in further {
-        // "{key} is in slot {slot}."
+        // ", {key} in {slot}"
         slots.extend(
             voice.message_with("say.redis.pin.more", &values![key = marked_key(key), slot = key.slot.to_string()]),
         );
     }
     let is_same_slot = row.together;
     let conclusion = if is_same_slot {
-        // "Same slot: they can be used in one command."
         "say.redis.pin.on"
     } else if row.one_master {
-        // "They share a master, but a command needs a single slot."
-        if further.is_empty() { "say.redis.pin.same" } else { "say.redis.pin.same.many" }
+        "say.redis.pin.same"
     } else {
-        // "Different slots fail with CROSSSLOT."
-        if further.is_empty() { "say.redis.pin.off" } else { "say.redis.pin.off.many" }
+        "say.redis.pin.off"
     };
-    Some(Text::join([slots, voice.message(conclusion)]))
+    Some(voice.message_with(conclusion, &values![slots = slots]))
 }
 
 /// "{key} is in slot {slot}, on master {master}.", or "…, which no master serves."
