@@ -14,7 +14,7 @@ use super::{
     geometry::{Rect, clamp},
     hit::{FIRST_KEYBOARD_ROW, Layer},
     number,
-    pen::{GHOST_DASH, GHOST_STROKE, Pen, Tooltip},
+    pen::{Pen, Tooltip},
     scene::Font,
     share::share_heading,
     state::States,
@@ -208,14 +208,14 @@ fn draw_bar(pen: &mut Pen, plot: &Plot, bar: &Bar) {
 
 /// Marks each bar's height in the previous report, and the count that was current.
 fn draw_ghosts(pen: &mut Pen, plot: &Plot, previous: &Plot) {
-    let (color, half_width) = (pen.theme.ink2, plot.bar_width / 2.0 + GHOST_OVERHANG);
+    let half_width = plot.bar_width / 2.0 + GHOST_OVERHANG;
     for (bar, old) in plot.bars.iter().zip(&previous.bars).filter(|(bar, old)| bar.count == old.count) {
         let y = plot.y(old.share);
         if (plot.y(bar.share) - y).abs() >= 1.0 {
-            pen.dashed_hline(bar.center_x - half_width, bar.center_x + half_width, y, GHOST_STROKE, color, GHOST_DASH);
+            pen.ghost_hline(bar.center_x - half_width, bar.center_x + half_width, y);
         }
         if old.is_current && !bar.is_current {
-            pen.dashed_outline(bar.shade(pen.look.height), color);
+            pen.ghost_outline(bar.shade(pen.look.height));
         }
     }
 }

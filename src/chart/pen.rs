@@ -20,7 +20,7 @@ pub(super) const MEAN_DASH: Dash = Dash { length: 2.0, gap: 3.0 };
 /// For a key whose partition the producer chooses at random.
 pub(super) const RANDOM_DASH: Dash = Dash { length: 2.0, gap: 3.0 };
 /// For a *ghost*: a mark at its position in the previous report.
-pub(super) const GHOST_DASH: Dash = Dash { length: 1.5, gap: 4.0 };
+const GHOST_DASH: Dash = Dash { length: 1.5, gap: 4.0 };
 pub(super) const GHOST_STROKE: f64 = 1.5;
 const OUTLINE_DASH: Dash = Dash { length: 3.0, gap: 3.0 };
 
@@ -53,12 +53,15 @@ pub(super) struct Pen<'a> {
     pub look: &'a Look,
     pub scene: Scene,
     pub hits: Hits,
+    /// Whether a ghost has been drawn, so that the legend must explain it.
+    pub has_ghosts: bool,
 }
 
 impl<'a> Pen<'a> {
     /// Starts a chart by filling its background.
     pub fn new(look: &'a Look) -> Self {
-        let mut pen = Self { theme: Theme::of(look), look, scene: Scene::default(), hits: Hits::default() };
+        let mut pen =
+            Self { theme: Theme::of(look), look, scene: Scene::default(), hits: Hits::default(), has_ghosts: false };
         pen.rect(0.0, 0.0, look.width, look.height, pen.theme.surface);
         pen
     }
@@ -100,6 +103,24 @@ impl<'a> Pen<'a> {
             self.rect(rect.right() - 1.0, y, 1.0, height, color);
             y += length + gap;
         }
+    }
+
+    /// A line's position in the previous report.
+    pub fn ghost_path(&mut self, points: &[Point]) {
+        self.has_ghosts = true;
+        self.dashed_path(points, GHOST_STROKE, self.theme.ink2, GHOST_DASH);
+    }
+
+    /// A bar's height in the previous report.
+    pub fn ghost_hline(&mut self, left: f64, right: f64, y: f64) {
+        self.has_ghosts = true;
+        self.dashed_hline(left, right, y, GHOST_STROKE, self.theme.ink2, GHOST_DASH);
+    }
+
+    /// A box's position in the previous report.
+    pub fn ghost_outline(&mut self, rect: Rect) {
+        self.has_ghosts = true;
+        self.dashed_outline(rect, self.theme.ink2);
     }
 
     /// Marks the element with keyboard focus.

@@ -52,10 +52,10 @@ pub(super) fn qualify(voice: &Voice, headline: Sentence) -> Sentence {
     if panel::answer(voice.report, voice.panel) != Answer::UNCONFIRMED || super::panel::asks_for_input(voice) {
         return headline;
     }
-    let Sentence { counts, lead, rest } = headline;
+    let Sentence { counts, lead, .. } = headline;
     let decisive = panel::unset(voice.report, voice.panel).needed_for(&[Need::Verdict]);
     let condition = message(voice, "assumed.condition", &without_field(voice));
-    Sentence { counts, lead: question::about(voice, &decisive), rest: Text::join([condition, lead, rest]) }
+    Sentence { counts, lead: question::about(voice, &decisive), rest: Text::join([condition, lead]) }
 }
 
 /// The message `id` with the assumed values as `{list}`; empty if there are none.

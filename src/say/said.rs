@@ -26,7 +26,7 @@ pub struct Said {
     /// The assumptions and caveats of the answer, such as settings left over from an example; may be empty.
     pub assumed: Text,
     /// The [link fields](crate::scenario::link), such as `a.client`, whose values are assumed and affect the answer. `assumed` names
-    /// them or, in an own scenario, `sentence` does.
+    /// them, unless `sentence` shows them as editable fields.
     pub assumed_fields: Vec<String>,
     /// The answer, with its checks and fixes.
     pub verdict: SaidVerdict,

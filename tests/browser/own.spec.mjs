@@ -110,8 +110,29 @@ test('earlier positions are in the legend, and do not outlive their example', as
   await page.locator('co-partition').evaluate((element) => element.keepBefore());
   const entry = page.locator('.legend .earlier');
   await expect(entry).toBeHidden();
+  await page.locator('co-partition').evaluate((element) => element.edit('members', '2'));
+  await settled(page);
+  await expect(entry, 'no key has moved').toBeHidden();
   await page.locator('.controls .step:visible').first().click();
   await expect(entry).toBeVisible();
   await preset(page, 'growing-lag');
-  expect(await page.locator('[data-before]').count()).toBe(0);
+  expect(await entry.isVisible()).toBe(false);
+});
+
+test('a resize preview draws the change that its headline names', async ({ page }) => {
+  await open(page, `${OWN['40 UUIDs']}&b.client=java&panel=change&change=18`, false);
+  const partitions = page.locator('.keylist li b');
+  const asked = await partitions.allTextContents();
+  await act(page, 'preview').click();
+  await expect(page.locator('.says')).toContainText('from 12 to 18 partitions');
+  await expect(page.locator('.legend .entries')).toContainText('moves');
+  await expect(partitions).toHaveText(asked);
+});
+
+test('a replay with unknown clients has no all-clear sign', async ({ page }) => {
+  await open(page, `${OWN['unknown clients']}&panel=records&records.step=3`, false);
+  const sign = () => page.locator('.verdict').innerHTML();
+  const unconfirmed = await sign();
+  await go(page, `${OWN['40 UUIDs']}&b.client=java&assignor=range&panel=records&records.step=3`);
+  expect(await sign()).not.toBe(unconfirmed);
 });

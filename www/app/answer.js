@@ -65,14 +65,13 @@ export class Answer {
     const ofKey = key && (key.linesUp === null ? '' : key.linesUp ? 'on' : 'off');
     const { records } = now.report;
     const ofStep = records && said.charts.length > 0 ? signOf(records, records.step) : undefined;
-    setSign(this.#verdict, preview ? '' : (ofKey ?? ofStep ?? ofAnswer));
+    const ofDetail = id === 'assumed-value' ? null : (ofKey ?? ofStep);
+    setSign(this.#verdict, preview ? '' : (ofDetail ?? ofAnswer));
     const { counts, lead, rest } = said.sentence;
     // The sentence about a pinned key becomes the headline.
     this.#sentence.update(now, preview?.sentence ?? (key ? { counts, lead: rest, rest: lead } : said.sentence));
     patch(this.#assumed, nodes(said.assumed));
-    // The tag already says that a preset's cluster output is an example.
-    const isTagged = Boolean(now.state.scenario.example?.id && now.report.observed?.shown);
-    this.#assumed.hidden = said.assumed.length === 0 || preview !== null || isTagged;
+    this.#assumed.hidden = said.assumed.length === 0 || preview !== null;
     this.#showOrigin(now);
   }
 

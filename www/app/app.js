@@ -25,6 +25,9 @@ import { Toolbar } from './toolbar.js';
 const subjectOf = ({ report, state, preview }) =>
   `${report.settings.panel} ${state.scenario.example?.id} ${preview?.fix}`;
 
+/** Whether the answer is one key's partition. @param {import('../element/now.js').Now['report']} report */
+const isLookup = ({ settings, keys, load }) => settings.topics === 1 && keys.distinct === 1 && load.a.keys === 1;
+
 export class App {
   #context;
   #parts;
@@ -60,6 +63,7 @@ export class App {
     const startOver = () => {
       status.importer.clear();
       this.#sidebar.keys.closeEditor();
+      this.#disclosures.show(null);
       actions.send({ type: 'new' }, 'link');
       this.#entry.input.focus();
     };
@@ -182,7 +186,7 @@ export class App {
       'data-few-slots',
       report.settings.panel === 'redis' && report.redis.drawn <= 2 && !report.observed?.shown,
     );
-    setAttribute(this.element, 'data-lookup', report.settings.topics === 1 && report.keys.distinct === 1);
+    setAttribute(this.element, 'data-lookup', isLookup(report));
     setAttribute(this.element, 'data-empty', now.said.charts.length === 0 && !partsOf(report).figure);
     this.#toolbar.update(now);
     this.#entry.update(now, isStart);

@@ -118,8 +118,10 @@ export class FixBar {
     if (!hadFocus || (!moves && fix)) return;
     /** @type {HTMLElement | null} */
     const first = this.element.querySelector('[data-act="apply"], [data-act="preview"], [data-act="risks"]');
-    if (first) first.focus();
-    else this.#refocus();
+    if (!first) return this.#refocus();
+    first.focus();
+    // The chart gets its new height after this update, and may push the bar out of view.
+    if (!preview) requestAnimationFrame(() => this.element.scrollIntoView({ block: 'nearest' }));
   }
 
   /** @param {Fix} fix @param {Now} now */

@@ -1,7 +1,5 @@
 // What stood before a change: marks travel from there, and what moved leaves a trace, for a moment or for as long as it is kept.
 
-import { withoutFields } from './fields.js';
-
 /** @typedef {import('./engine.js').View} View */
 /** @typedef {{view: View | null, again: () => View | null}} Kept a picture to compare with, and how it is made again by another engine */
 
@@ -12,9 +10,6 @@ const TRACE = 1500;
 /** Changing only these fields moves no mark in a chart. */
 export const STILL = ['panel', 'pin', 'by', 'slots', 'records.step', 'lang', 'theme', 'a.name', 'b.name'];
 
-/** @param {View} view */
-const settingsOf = (view) => withoutFields(view.report().link, STILL).replace('v1:', '').replace(/^&/, '');
-
 export class Before {
   #ended;
   /** where marks come from for a moment @type {View | null} */
@@ -23,10 +18,6 @@ export class Before {
   #now = null;
   /** @type {Kept | null} */
   #kept = null;
-  /** Whether the scenario has changed since it was kept. */
-  #hasMoved = false;
-  /** The settings of the kept scenario. */
-  #keptSettings = '';
   /** when they set out; not before they are first drawn @type {number | null} */
   #since = -Infinity;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -40,11 +31,6 @@ export class Before {
   /** Whether something is kept to compare with. */
   get isKept() {
     return this.#kept !== null;
-  }
-
-  /** Whether charts have an earlier state to draw. */
-  get isDrawn() {
-    return this.#kept ? this.#hasMoved : this.#from !== null;
   }
 
   /** The picture that it is. @type {View | null} */
@@ -64,8 +50,6 @@ export class Before {
     this.settle();
     if (this.#kept?.view !== this.#now) this.#kept?.view?.free();
     this.#kept = kept;
-    this.#keptSettings = kept?.view ? settingsOf(kept.view) : '';
-    this.#hasMoved = false;
     this.#now?.forgetBefore();
   }
 
@@ -80,7 +64,6 @@ export class Before {
     const kept = this.#kept;
     if (kept) {
       kept.view ??= kept.again();
-      this.#hasMoved = settingsOf(now) !== this.#keptSettings;
       if (kept.view) now.setBefore(kept.view);
       else this.#kept = null;
       if (old !== kept.view) old?.free();

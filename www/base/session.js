@@ -180,7 +180,7 @@ export class Session {
   setPreview(link) {
     this.preview?.free();
     this.#preview = link === '' ? null : this.#session?.evaluate(this.#short(link), FIRST_ROWS) ?? null;
-    if (this.#preview) this.#view?.shareScale(this.#preview);
+    if (this.#preview) this.#view?.anchorPreview(this.#preview);
   }
 
   /** Evaluates another scenario over the same keys. The caller frees it. @param {string} link */

@@ -71,7 +71,7 @@ export class Charts {
     const view = session.preview ?? session.view;
     // Far from the screen it is drawn later. A static figure asks for its engine again when its width changes.
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
-    view.draw(this.#name(chart), canvas, {
+    const hasEarlier = view.draw(this.#name(chart), canvas, {
       ...size,
       ...this.#look,
       ...this.#goal,
@@ -80,6 +80,7 @@ export class Charts {
       focus: (canvas.matches(':focus-visible') && focus) || undefined,
       gone: session.before.gone,
     });
+    canvas.toggleAttribute('data-before', hasEarlier);
   }
 
   /** Draws the current scenario next to a preview. @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size */

@@ -305,7 +305,6 @@ export class Controller {
 
   #draw() {
     this.view?.draw();
-    this.view?.element.toggleAttribute('data-before', this.session.before.isDrawn && !this.store.preview);
     this.#mark();
     // Marks are still moving.
     if (this.session.before.gone < 1) this.loop.ask(DRAW);

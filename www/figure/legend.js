@@ -5,8 +5,6 @@ import { el, patch, setAttribute, setText } from '../ui/dom.js';
 
 /** Panels in which widths or tints can count keys or traffic. */
 const MEASURED = ['mapping', 'alignment', 'consumers', 'change'];
-/** Panels whose charts draw earlier positions. */
-const COMPARED = [...MEASURED, 'load', 'redis'];
 
 export class Legend {
   /**
@@ -18,19 +16,18 @@ export class Legend {
     this.list = el('ul', { class: 'entries' });
     this.hint = el('span', { class: 'pinhint' });
     this.measure = new Choice('by', measures, edit, signal);
-    /** Shown while the frame has `data-before`. */
+    /** Shown while a canvas has `data-before`. */
     this.earlier = el('span', { class: 'earlier' });
     this.element = el('div', { class: 'legend', part: 'legend' }, this.list, this.earlier);
   }
 
   /** @param {import('../element/now.js').Now} now */
-  update({ said: { legend, charts }, report, words, controls, still }) {
+  update({ said: { legend }, report, words, controls, still }) {
     const isObserved = report.observed?.shown ?? false;
     const { panel, by, join, topics } = report.settings;
     patch(this.list, legend.map(({ swatch, text }) =>
       el('li', {}, ...(swatch === '' ? [] : [el('span', { class: `swatch ${swatch}`, 'aria-hidden': 'true' })]), text)));
     setText(this.earlier, words.text('page.earlier'));
-    this.earlier.hidden = isObserved || charts.length === 0 || report.keys.rows.length === 0 || !COMPARED.includes(panel);
     setText(this.hint, words.text('legend.drag'));
     this.hint.hidden = still || isObserved || panel !== 'mapping' || report.mapping.form === 'matrix' || topics === 1;
     // Of records that were counted by partition no keys are known, and the load of members is traffic.

@@ -27,7 +27,8 @@ function resultId(matching, keys) {
 }
 
 /** @param {Now} now */
-export function clientPairs({ report, words, offers, controls }) {
+export function clientPairs({ report, words, offers, controls, preview }) {
+  const isInert = controls === 'none' || preview !== null;
   const { clients, keys, cells } = /** @type {Pairs} */ (report.clientPairs);
   const { a, b } = report.settings;
   const nameOf = (/** @type {string} */ id) => offers.clientNames.get(id)?.title ?? id;
@@ -40,7 +41,7 @@ export function clientPairs({ report, words, offers, controls }) {
     const result = words.text(resultId(matching, keys), { n: matching ?? 0, m: keys }, keys);
     const attributes = {
       type: 'button',
-      disabled: controls === 'none',
+      disabled: isInert,
       'aria-label': words.text('pairs.cell', {
         a: nameOf(ofA),
         b: nameOf(ofB),
@@ -74,5 +75,10 @@ export function clientPairs({ report, words, offers, controls }) {
     ...rows,
   );
   const hint = words.text('pairs.hint', { format: words.text(`format.${a.format}`) });
-  return el('div', { class: 'client-pairs' }, table, el('p', { class: 'hint' }, hint));
+  return el(
+    'div',
+    { class: 'client-pairs' },
+    table,
+    el('p', { class: 'hint' }, isInert ? hint : `${words.text('pairs.select')} ${hint}`),
+  );
 }

@@ -15,11 +15,22 @@ export function signOf(records, step) {
   return outcome ? SIGNS[outcome] : '';
 }
 
+/** Keys often differ only at their end, so this many characters stay when a key is shortened. */
+const TAIL = 2;
+
+/** A key that the style sheet shortens in the middle. @param {string} key */
+function shortenable(key) {
+  const [node, letters] = [keyNode(key), [...key]];
+  if (letters.length > TAIL)
+    node.replaceChildren(el('span', {}, letters.slice(0, -TAIL).join('')), letters.slice(-TAIL).join(''));
+  return node;
+}
+
 /** A step's name, and its output. @param {Records} records @param {Records['events'][number]} event @param {Words} words */
 function textsOf({ events, counts }, { kind, key, value }, words) {
   const values = events.filter((event) => event.kind === 'value').length;
   if (kind === 'value') return [words.text('records.values', { n: values }, values), ''];
-  if (kind === 'lookup') return [keyNode(key ?? words.text('keys.none')), String(value)];
+  if (kind === 'lookup') return [shortenable(key ?? words.text('keys.none')), String(value)];
   const output = { backlog: '', resize: counts.join(' → '), send: `v${value}`, read: `v${value}` };
   return [words.text(`records.event.${kind}`), output[kind]];
 }

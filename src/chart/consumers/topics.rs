@@ -111,7 +111,7 @@ impl Column<'_> {
             let rect = |row| Rect::centered((x, self.table.center_y(row)), width, self.box_size());
             pen.rect(x, MARGIN_TOP, 1.0, rect(row).y - MARGIN_TOP, pen.theme.edge);
             if let Some(old_row) = previous.and_then(row_in).filter(|old_row| *old_row != row) {
-                pen.dashed_outline(rect(old_row), pen.theme.edge);
+                pen.ghost_outline(rect(old_row));
             }
             self.draw_box(pen, partition..=partition, row, rect(row), states);
         }

@@ -14,7 +14,7 @@ use crate::{
         geometry::{Point, clamp, curve},
         hit::{Layer, Shape},
         number,
-        pen::{GHOST_DASH, GHOST_STROKE, Pen, Tooltip},
+        pen::{Pen, Tooltip},
         scene::{Font, snap_to_unit},
         side::Side,
         state::{State, States},
@@ -223,7 +223,7 @@ fn draw_ghosts(pen: &mut Pen, lanes: &Lanes, report: &Report) {
     let is_gone = |old: &&Cell| !report.alignment.cells.iter().any(|cell| (cell.a, cell.b) == (old.a, old.b));
     for old in previous.into_iter().filter(has_lanes).filter(is_gone).take(MAX_GHOSTS) {
         let [from, to] = Side::BOTH.map(|side| (lanes.rail_x(side), lanes.center_y(side.select(old.a, old.b))));
-        pen.dashed_path(&curve(from, to), GHOST_STROKE, pen.theme.ink2, GHOST_DASH);
+        pen.ghost_path(&curve(from, to));
     }
 }
 

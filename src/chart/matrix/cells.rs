@@ -154,7 +154,7 @@ fn draw_ghosts(pen: &mut Pen, grid: &Grid, cells: &[Cell]) {
     let Some(before) = &pen.look.before else { return };
     for old in &before.charted_report().alignment.cells {
         if old.a < grid.rows && old.b < grid.columns && !cells.iter().any(|cell| (cell.a, cell.b) == (old.a, old.b)) {
-            pen.dashed_outline(grid.cell(old.a, old.b), pen.theme.ink2);
+            pen.ghost_outline(grid.cell(old.a, old.b));
         }
     }
 }

@@ -29,7 +29,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report) {
         markers.extend(&old_slots);
         for slot in old_slots {
             let (x, text) = (plot.x(slot), fill(pen.look.labels.was(), &slot.to_string()));
-            pen.dashed_outline(Rect::centered((x, y), SIZE, SIZE), pen.theme.ink2);
+            pen.ghost_outline(Rect::centered((x, y), SIZE, SIZE));
             let label = Rect::new(x + SIZE, y - SIZE / 2.0, Font::LABEL.text_width(&text), SIZE);
             let covers_marker = markers.iter().any(|other| *other > slot && plot.x(*other) < label.right() + SIZE);
             if label.right() <= plot.right && !covers_marker {

@@ -50,14 +50,26 @@ pub(super) const TEXT: PanelText = PanelText {
 
 /// How many keys match, or why nothing can be compared.
 fn headline(voice: &Voice) -> Sentence {
-    let sentence = match answer(voice.report) {
+    let sentence = about_pair(voice);
+    if matches!(answer(voice.report), AlignmentAnswer::OneTopic) {
+        return sentence;
+    }
+    // With three or more topics, the answer about all of them comes before that about topics A and B.
+    let sentence = topics::headline(voice, sentence);
+    // Adds the editable partition counts, and describes the key that the user has selected, if any.
+    with_counts_and_pin(voice, sentence)
+}
+
+/// The headline about topics A and B.
+fn about_pair(voice: &Voice) -> Sentence {
+    match answer(voice.report) {
         AlignmentAnswer::OneTopic => {
             // "Alignment compares two topics. Add a topic to check whether they are co-partitioned."
-            return Sentence {
+            Sentence {
                 lead: voice.message("single.alignment"),
                 rest: voice.message("single.alignment.rest"),
                 counts: fields::partition_counts(voice),
-            };
+            }
         }
         AlignmentAnswer::NotJoined => pair::unjoined(voice),
         AlignmentAnswer::Compared(MappingAnswer::Verdict(_)) if voice.report.has_only_settings() => {
@@ -65,11 +77,7 @@ fn headline(voice: &Voice) -> Sentence {
         }
         AlignmentAnswer::Compared(_) if voice.report.alignment.compared_keys() == 0 => nothing_to_compare(voice),
         AlignmentAnswer::Compared(_) => comparison(voice),
-    };
-    // With three or more topics, the answer about all of them comes before that about topics A and B.
-    let sentence = topics::headline(voice, sentence);
-    // Adds the editable partition counts, and describes the key that the user has selected, if any.
-    with_counts_and_pin(voice, sentence)
+    }
 }
 
 /// The number of matching keys, and the partition counts at which all keys match.
@@ -84,7 +92,7 @@ fn caveat(voice: &Voice) -> Text {
     let chance = alignment.chance_of_match().filter(|chance| *chance < 1.0 && alignment.compared_keys() > 0);
     let chance =
         chance.map(|chance| voice.message_with("say.alignment.chance", &values![chance = voice.percent(chance)]));
-    Text::join(chance.into_iter().chain([pair::exclusions(voice)]))
+    Text::join([topics::caveat(voice, about_pair), chance.unwrap_or_default(), pair::exclusions(voice)])
 }
 
 /// The partition counts of topic B at which every key would match.
@@ -94,6 +102,10 @@ fn counts_where_all_keys_match(voice: &Voice) -> Text {
     // says "checked 1–128", so it must not list 500.
     let consecutive_rows = (1..).zip(&alignment.by_count).filter(|(count, row)| row.count == *count);
     let last_checked = consecutive_rows.count() as u32;
+    if last_checked < settings.a.partitions {
+        // The one count that is likely to match was not tried.
+        return pair::missed_traffic(voice);
+    }
     let counts_with_full_match = &alignment.all_line_up;
     let counts: Vec<_> = counts_with_full_match.iter().copied().filter(|count| *count <= last_checked).collect();
     let mut listed =

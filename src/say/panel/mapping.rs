@@ -14,7 +14,7 @@ use crate::{
         Report,
         kind::{MappingLayout, VerdictKind},
         panel::mapping::{MappingAnswer, answer, mismatched_traffic},
-        possible::Possible,
+        possible::{Pairs, Possible},
     },
     say::{
         LegendEntry, Piece, Sentence, Text, Voice,
@@ -37,7 +37,7 @@ const COMPARE_6_AND_8: [[&str; 2]; 4] = [["topics", "2"], ["a", "6"], ["b", "8"]
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline_sentence,
-    caveat: |voice| Text::join([layout_remark(voice), pair::exclusions(voice)]),
+    caveat: |voice| Text::join([topics::caveat(voice, about_pair), layout_remark(voice), pair::exclusions(voice)]),
     checks: checks::co_partitioning,
     advice: pair::advice,
     charts: |voice| chart::describe(voice, &[ChartKind::Mapping]),
@@ -62,8 +62,17 @@ fn headline_sentence(voice: &Voice) -> Sentence {
     if let Some(lookup) = single_key_lookup(voice) {
         return lookup;
     }
+    let sentence = about_pair(voice);
+    // With three or more topics, the result for all of them comes first.
+    let sentence = topics::headline(voice, sentence);
+    // Adds the editable partition counts, and the partitions of the key that the user pinned (selected).
+    headline::with_counts_and_pin(voice, sentence)
+}
+
+/// The headline about topics A and B.
+fn about_pair(voice: &Voice) -> Sentence {
     let has_comparable_keys = voice.report.alignment.compared_keys() > 0;
-    let sentence = match answer(voice.report) {
+    match answer(voice.report) {
         MappingAnswer::NoKeys | MappingAnswer::NotComputed => headline::nothing_to_compare(voice),
         // `Placed` means that there is no join to judge, so the headline only says where the keys go.
         MappingAnswer::Placed if voice.report.is_single() => single_topic(voice),
@@ -71,11 +80,7 @@ fn headline_sentence(voice: &Voice) -> Sentence {
         MappingAnswer::Verdict(_) if voice.report.has_only_settings() => pair::without_keys(voice),
         MappingAnswer::Verdict(_) if !has_comparable_keys => headline::nothing_to_compare(voice),
         MappingAnswer::Verdict(verdict) => pair::with_keys(voice, explain(voice, verdict)),
-    };
-    // With three or more topics, the result for all of them comes first.
-    let sentence = topics::headline(voice, sentence);
-    // Adds the editable partition counts, and the partitions of the key that the user pinned (selected).
-    headline::with_counts_and_pin(voice, sentence)
+    }
 }
 
 /// "KEY goes to partition N", for an own scenario with one topic and one key that has a fixed partition.
@@ -211,7 +216,13 @@ pub(super) fn legend_with(voice: &Voice, [same, different]: [&str; 2]) -> Vec<Le
             let in_both = settings.a.partitions.min(settings.b.partitions);
             (key.a.or(key.b).is_some_and(|fixed| fixed < in_both), !report.is_single(), Some("legend.fanOut"))
         }
-        Some(Possible::Pairs(_)) => (true, alignment.chance_of_match() != Some(1.0), Some("legend.possiblePairs")),
+        Some(Possible::Pairs(pairs)) => {
+            let remark = match pairs {
+                Pairs::SameHash => "legend.possiblePairs.sameHash",
+                Pairs::Independent => "legend.possiblePairs",
+            };
+            (true, alignment.chance_of_match() != Some(1.0), Some(remark))
+        }
         None if report.only_key_and_partition().is_some() => (false, false, None),
         None if report.is_single() => (false, false, Some("legend.partitions")),
         None => (alignment.matching_keys() > 0, alignment.mismatched_keys() > 0, None),

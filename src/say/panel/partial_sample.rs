@@ -5,12 +5,13 @@ use alloc::vec::Vec;
 use super::PanelText;
 use crate::{
     report::{evidence::Weighting, fix::command},
-    say::{SaidFix, Sentence, Text, Voice, empty_key, sample},
+    say::{SaidFix, Sentence, Voice, empty_key, sample},
     scenario::Panel,
 };
 
 /// Like a request for a missing setting, it has no charts, tables or notes.
-pub(super) const TEXT: PanelText = PanelText { headline, fixes, ..super::missing::TEXT };
+pub(super) const TEXT: PanelText =
+    PanelText { headline, caveat: empty_key::explanation, fixes, ..super::missing::TEXT };
 
 /// Says what the panel needs, and why the sample is not enough.
 fn headline(voice: &Voice) -> Sentence {
@@ -23,7 +24,7 @@ fn headline(voice: &Voice) -> Sentence {
     } else {
         ("sample.needsOffsets", sample::bias(topic, coverage))
     };
-    Sentence::new(say(request), Text::join([say(reason), empty_key::explanation(voice)]))
+    Sentence::new(say(request), say(reason))
 }
 
 /// The commands for what has not been pasted yet; none if the sample shows the load.

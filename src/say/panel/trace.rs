@@ -28,6 +28,7 @@ mod table;
 /// The functions that produce this panel's text. [`PanelText`] says when each is called.
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline_sentence,
+    caveat: |voice| if has_outlier(voice) { topics::caveat(voice, about_pair) } else { Text::default() },
     checks: checks::co_partitioning,
     advice: pair::advice,
     shown_tables: |_| &["trace"],
@@ -45,16 +46,24 @@ pub(super) const TEXT: PanelText = PanelText {
 
 /// Where the traced key goes and why, with the editable partition counts.
 fn headline_sentence(voice: &Voice) -> Sentence {
-    let has_keys = matches!(answer(voice.report), TraceAnswer::Traced(_));
-    let sentence = match &voice.report.trace {
-        Some(trace) if has_keys => about_key(voice, trace),
-        _ => headline::no_keys(voice),
-    };
+    let sentence = about_pair(voice);
     // With three or more topics, one that is not co-partitioned with the others is reported first.
-    let has_outlier = voice.report.verdict.kind() == VerdictKind::TopicsDiffer;
-    let sentence = if has_outlier { topics::headline(voice, sentence) } else { sentence };
+    let sentence = if has_outlier(voice) { topics::headline(voice, sentence) } else { sentence };
     let editable_settings = fields::partition_counts(voice);
     Sentence { counts: editable_settings, ..sentence }
+}
+
+fn has_outlier(voice: &Voice) -> bool {
+    voice.report.verdict.kind() == VerdictKind::TopicsDiffer
+}
+
+/// The headline about topics A and B.
+fn about_pair(voice: &Voice) -> Sentence {
+    let has_keys = matches!(answer(voice.report), TraceAnswer::Traced(_));
+    match &voice.report.trace {
+        Some(trace) if has_keys => about_key(voice, trace),
+        _ => headline::no_keys(voice),
+    }
 }
 
 /// The key's partitions, and the step at which they diverge.

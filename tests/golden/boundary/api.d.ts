@@ -1,3 +1,17 @@
+export class Classified {
+    free(): void;
+    [Symbol.dispose](): void;
+    clients(): string[];
+    extracted(): string | undefined;
+    hasSecret(): boolean;
+    static headBytes(): number;
+    kind(): string;
+    static maxBytes(): number;
+    needsRest(): boolean;
+    constructor(bytes: Uint8Array | number[]);
+    value(): string;
+}
+
 export class Language {
     free(): void;
     [Symbol.dispose](): void;
@@ -19,6 +33,24 @@ export class Lines {
     slots(): Uint32Array;
 }
 
+export class Reader {
+    free(): void;
+    [Symbol.dispose](): void;
+    begin(columns: Uint32Array | number[], weight: number | null | undefined, size: number): void;
+    feed(chunk: Uint8Array | number[]): void;
+    finish(): string;
+    constructor(head: Uint8Array | number[], form: string, header?: boolean | null);
+    reading(): string;
+    review(): string;
+    rows(): number;
+    see(key: number, partition: number, offset?: number | null, time?: number | null): void;
+    seed(seed: bigint): void;
+    seen(): Uint8Array | undefined;
+    shape(): string;
+    static sniff(head: Uint8Array | number[], settings: string): Reader | undefined;
+    table(): Uint8Array;
+}
+
 export class Session {
     free(): void;
     [Symbol.dispose](): void;
@@ -34,11 +66,12 @@ export class View {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
+    anchorPreview(preview: View): void;
     bounds(chart: string, pick: string): Float64Array;
     caption(language: Language, topic: string): string;
     compactFigure(language: Language, picture: string): string;
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
-    draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): void;
+    draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): boolean;
     figure(language: Language, picture: string): string;
     forgetBefore(): void;
     formatFor(topic: string, client: string): string | undefined;
@@ -57,7 +90,6 @@ export class View {
     see(topic: string, id: number, partition: string): string;
     sentence(language: Language, panel: string): string;
     setBefore(before: View): void;
-    shareScale(preview: View): void;
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
     table(language: Language, id: string, from: number, to: number): SortableTable | undefined;
 }
@@ -67,6 +99,8 @@ export function __wbg_reset_state(): void;
 export function chartHeight(chart: string, width: number): number;
 
 export function choices(): Choices;
+
+export function headLength(): number;
 
 export function qrCode(text: string): Uint8Array;
 

@@ -10,7 +10,7 @@ use crate::{
     chart::{
         geometry::{Point, curve},
         mapping::lanes::Lanes,
-        pen::{GHOST_DASH, GHOST_STROKE, Pen},
+        pen::{GHOST_STROKE, Pen},
         scene::{Anchor, Font},
         side::Side,
         state::State,
@@ -80,7 +80,7 @@ pub(super) fn draw_trails(pen: &mut Pen, lanes: &Lanes, key_lines: &[Line], ghos
             None => (lanes.rail_x(far_side), line.y[far_side]),
         };
         let trail = curve(far_end, ring_center(pen, lanes, ghosts, ghost));
-        pen.dashed_path(&trail, GHOST_STROKE, pen.theme.ink2, GHOST_DASH);
+        pen.ghost_path(&trail);
     }
 }
 

@@ -169,13 +169,16 @@ fn lines_from_top(key_lines: &[Line], side: Side, lane: u32, max_rows: usize) ->
     [matches, mismatches].concat()
 }
 
+/// Labels that extend over several thin lanes need space between them to show which lane is theirs.
+const SPARSE_LABEL_PITCH: f64 = 28.0;
+
 /// Labels keys greedily, heaviest first, and skips those whose label would overlap an earlier one.
 fn label_without_overlap(key_lines: &mut [Line]) {
     for side in Side::BOTH {
         let mut label_ys: Vec<f64> = Vec::new();
         for line in &mut *key_lines {
             let y = line.y[side];
-            line.has_label[side] = label_ys.iter().all(|label_y| (label_y - y).abs() >= MIN_LABEL_PITCH);
+            line.has_label[side] = label_ys.iter().all(|label_y| (label_y - y).abs() >= SPARSE_LABEL_PITCH);
             if line.has_label[side] {
                 label_ys.push(y);
             }

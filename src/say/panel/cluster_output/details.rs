@@ -13,7 +13,7 @@ use crate::{
 };
 
 pub(super) struct Details {
-    /// The result of the user's what-if, or how a configured client partitions, or else the start of the explanation.
+    /// The result of the user's what-if or sample, or how a configured client partitions, or else the start of the explanation.
     pub sentence: Text,
     /// The rest of the explanation, the remarks and, for a problem, the confidence.
     pub small_print: Text,
@@ -22,11 +22,13 @@ pub(super) struct Details {
 impl Details {
     pub fn of(voice: &Voice, diagnosis: &Diagnosis, finding: &Finding) -> Self {
         let template = Template::of_finding(voice, diagnosis, finding);
-        let (what_if, others): (Vec<Remark>, _) =
-            finding.remarks.iter().partition(|remark| matches!(remark, Remark::SimulatedAssignment));
+        let (follow_ups, others): (Vec<Remark>, _) = finding
+            .remarks
+            .iter()
+            .partition(|remark| matches!(remark, Remark::SimulatedAssignment | Remark::SampledKey));
         let describe = |remark| template.fill(remarks::message(remark));
         let confidence = (finding.tone() == Tone::Problem).then(|| findings::confidence(finding.confidence()));
-        let mut texts = what_if
+        let mut texts = follow_ups
             .into_iter()
             .map(describe)
             .chain(producers::how_it_partitions(voice, finding))
