@@ -12,6 +12,9 @@ export interface CoPartitionAttributes {
   theme?: string;
   controls?: string;
   compact?: boolean;
+  caption?: boolean;
+  concealed?: boolean;
+  'key-from'?: string;
   static?: boolean;
   step?: number | string | null;
   full?: string | null;
@@ -27,6 +30,21 @@ export interface CoPartitionSetAttributes {
 export interface CoPartitionValueAttributes {
   for: string;
   path: string;
+}
+
+/** The attributes of conditional prose. `equals` lists unformatted values, separated by `|`; the default is `true`. */
+export interface CoPartitionIfAttributes extends CoPartitionValueAttributes {
+  equals?: string;
+}
+
+/** The attributes of a question whose answer is the value at `path`. */
+export interface CoPartitionGuessAttributes extends CoPartitionValueAttributes {
+  /** Formatted values, separated by `|`. */
+  options: string;
+  /** Link fields that are applied before the answer is read. */
+  fields?: string;
+  /** The ids of elements that stay invisible until then, separated by spaces. */
+  reveals?: string;
 }
 
 /** The events, by their names. */
@@ -51,6 +69,10 @@ declare module 'react' {
       'co-partition-set': import('react').HTMLAttributes<HTMLElement> & CoPartitionSetAttributes;
       // @ts-ignore React is not installed
       'co-partition-value': import('react').HTMLAttributes<HTMLElement> & CoPartitionValueAttributes;
+      // @ts-ignore React is not installed
+      'co-partition-if': import('react').HTMLAttributes<HTMLElement> & CoPartitionIfAttributes;
+      // @ts-ignore React is not installed
+      'co-partition-guess': import('react').HTMLAttributes<HTMLElement> & CoPartitionGuessAttributes;
     }
   }
 }
@@ -68,6 +90,10 @@ declare module 'vue' {
     'co-partition-set': new () => { $props: import('vue').HTMLAttributes & CoPartitionSetAttributes };
     // @ts-ignore Vue is not installed
     'co-partition-value': new () => { $props: import('vue').HTMLAttributes & CoPartitionValueAttributes };
+    // @ts-ignore Vue is not installed
+    'co-partition-if': new () => { $props: import('vue').HTMLAttributes & CoPartitionIfAttributes };
+    // @ts-ignore Vue is not installed
+    'co-partition-guess': new () => { $props: import('vue').HTMLAttributes & CoPartitionGuessAttributes };
   }
 }
 
@@ -80,5 +106,9 @@ declare module 'svelte/elements' {
     'co-partition-set': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionSetAttributes;
     // @ts-ignore Svelte is not installed
     'co-partition-value': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionValueAttributes;
+    // @ts-ignore Svelte is not installed
+    'co-partition-if': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionIfAttributes;
+    // @ts-ignore Svelte is not installed
+    'co-partition-guess': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionGuessAttributes;
   }
 }

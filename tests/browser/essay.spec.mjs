@@ -2,67 +2,157 @@
 
 import { axe, expect, settled, sideways, test } from './support.mjs';
 
-const heights = (page) => page.locator('main > co-partition').evaluateAll((all) => all.map((one) => one.offsetHeight));
-const values = (page) => page.locator('co-partition-value').allTextContents();
+const boxes = (page) =>
+  page.locator('section, .stage, co-partition').evaluateAll((all) => all.map((one) => one.offsetHeight));
+const guessOf = (page, id) => page.locator(`co-partition-guess[for="${id}"]`);
+const yoursOf = (page, id) => page.locator(`co-partition-if[for="${id}"]:visible`);
 
-/** Scrolls to every figure, since each loads only near the screen. */
-async function readThrough(page) {
-  for (const figure of await page.locator('main > co-partition').all()) {
-    await figure.scrollIntoViewIfNeeded();
-    await expect(figure.locator('.frame')).toBeVisible();
-  }
-  await settled(page);
+/** Scrolls to a figure, since it loads only near the screen. */
+async function visit(figure) {
+  await figure.evaluate((one) => one.parentElement.scrollIntoView());
+  await expect(figure.locator('.frame')).toBeVisible();
+  await figure.evaluate((one) => one.settled);
 }
+
+async function post(page, markup) {
+  const body = `<!doctype html><html lang="en"><title>Post</title><script type="module" src="./co-partition-define.js"></script>${markup}`;
+  await page.route('**/post.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('/post.html');
+}
+
+/** What a phone's browser leaves for the page. */
+const SCREEN_HEIGHT = 720;
 
 for (const [name, width, colorScheme, tag] of [
   ['index', 390, 'light', []],
   ['id', 1280, 'dark', '@full'],
-  ['id', 390, 'dark', '@full'],
-  ['index', 1280, 'light', '@full'],
+  ['id', 320, 'dark', '@full'],
 ])
   test(
-    `${name}.html at ${width} px, ${colorScheme}: the prose is true and nothing moves`,
+    `${name}.html at ${width} px, ${colorScheme}: nothing moves, and a control is on screen with its effect`,
     { tag },
     async ({ page }) => {
-      await page.setViewportSize({ width, height: 800 });
+      await page.setViewportSize({ width, height: SCREEN_HEIGHT });
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       const engines = [];
       page.on('request', (request) => request.url().endsWith('.wasm') && engines.push(request.url()));
-      const source = await (await page.goto(`/essay/${name}.html`)).text();
-      const reserved = await heights(page);
-      await readThrough(page);
-      const written = [...source.matchAll(/>([^<]*)<\/co-partition-value>/g)].map(([, text]) => text);
-      expect(await values(page)).toEqual(written);
-      expect(await heights(page)).toEqual(reserved);
-      expect(reserved.filter((height) => height > 420)).toHaveLength(3);
-      expect(Math.max(...reserved)).toBeLessThanOrEqual(600);
-      expect([await sideways(page), engines.length]).toEqual([0, 1]);
-      await axe(page);
-      for (const button of await page.locator('co-partition-set').all()) await button.click();
+      const script = new Promise((resolve) => page.route('**/co-partition-define.js', resolve));
+      await page.goto(`/essay/${name}.html`, { waitUntil: 'commit' });
+      await expect(page.locator('body > footer')).toHaveCSS('padding-top', '32px');
+      const reserved = await boxes(page);
+      await (await script).continue();
+      for (const figure of await page.locator('co-partition').all()) await visit(figure);
+      expect(await boxes(page)).toEqual(reserved);
+      await axe(page, 'co-partition-guess');
+      for (const guess of await page.locator('co-partition-guess').all())
+        await guess.getByRole('button').last().click();
       await settled(page);
-      expect(await heights(page)).toEqual(reserved);
+      expect(await boxes(page)).toEqual(reserved);
+      expect([await sideways(page), engines.length]).toEqual([0, 1]);
+      // Whatever sets or follows a figure is in its stage.
+      await expect(page.locator('.prose [for]')).toHaveCount(0);
+      const stages = await page.locator('.stage').evaluateAll((all) => all.map((one) => one.offsetHeight));
+      expect(Math.max(...stages)).toBeLessThanOrEqual(SCREEN_HEIGHT);
+      await axe(page);
     },
   );
 
-test('a button in the prose sets the figure, and a value follows its controls', async ({ page }) => {
+test("an answer waits for the guess, and the reader's key carries through", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/essay/index.html');
-  const value = page.locator('co-partition-value[for="topics"]').first();
-  await page.getByRole('button', { name: 'Give both topics 6 partitions' }).press('Enter');
-  await expect(value).toHaveText('10 of 10');
-  await page.locator('#topics input[data-field="b"]').fill('7');
-  await expect(value).toHaveText('2 of 10');
+  await visit(page.locator('#hash'));
+  await page.getByRole('button', { name: 'jakarta' }).press('Enter');
+  await expect(page.locator('#hash input')).toHaveValue('jakarta');
+  const guess = guessOf(page, 'topics');
+  await visit(page.locator('#topics'));
+  await expect(guess.getByRole('button', { pressed: true })).toHaveCount(0);
+  await guess.getByRole('button', { name: '3' }).click();
+  await expect(page.locator('#topics-answer > p').first()).toBeHidden();
+  await expect(yoursOf(page, 'topics')).toHaveCount(0);
+  await guess.getByRole('button', { name: 'Lock in 3' }).press('Enter');
+  await expect(guess.getByRole('status')).toBeFocused();
+  await expect(page.locator('#topics-answer > p').first()).toBeVisible();
+  await expect(yoursOf(page, 'topics')).toHaveText('Your key jakarta matches: it goes to partition 1 in both topics.');
+  await page.locator('#topics .segments button').first().click();
+  await expect(page.locator('#topics .result')).toContainText(/All 10|10 of 10/);
+  await expect(guess.getByRole('status')).toHaveText('You guessed 3. The answer is 1.');
 });
 
+test('a guess with fields takes its answer from the changed figure', async ({ page }) => {
+  const guess =
+    '<co-partition-guess for="f" path="alignment.keysTogether" options="1|10" fields="b=6">?</co-partition-guess>';
+  await post(page, `${guess}${guess}<co-partition id="f" compact caption></co-partition>`);
+  // The second guess finds its fields applied already.
+  for (const one of await guessOf(page, 'f').all()) {
+    await one.getByRole('button', { name: 'Just show me' }).click();
+    await expect(one.getByRole('status')).toHaveText('The answer is 10.');
+  }
+});
+
+/** For each condition, the two values that it says are equal or not. */
+const COMPARED = {
+  matches: ['a', 'b'],
+  sameConsumer: ['consumerA', 'consumerB'],
+  moves: ['a', 'resized'],
+  sameSlot: ['slotA', 'slotB'],
+};
+
+for (const [name, key] of [
+  ['index', 'BBRI'],
+  ['index', 'jakarta'],
+  ['id', `}&é ${'long'.repeat(20)}`],
+])
+  test(
+    `${name}.html: the prose about ${key.slice(0, 8)} is true in every state`,
+    { tag: '@full' },
+    async ({ page }) => {
+      await page.setViewportSize({ width: 390, height: SCREEN_HEIGHT });
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.goto(`/essay/${name}.html`);
+      const reserved = await boxes(page);
+      await visit(page.locator('#hash'));
+      await page.locator('#hash input').fill(key);
+      await expect.poll(() => page.locator('#hash').evaluate((one) => one.report.yours.key)).toBe(key);
+      for (const figure of await page.locator('co-partition:has(+ .yours)').all()) {
+        await visit(figure);
+        const { id, controls, concealed } = await figure.evaluate((one) => ({
+          id: one.id,
+          controls: one.controls,
+          concealed: one.concealed,
+        }));
+        if (concealed) await guessOf(page, id).getByRole('button').last().click();
+        const [field, values] = controls.split('=');
+        for (const value of values.split('|')) {
+          await figure.evaluate((one, fields) => (one.apply(fields), one.settled), `${field}=${value}`);
+          const yours = await figure.evaluate((one) => one.report.yours);
+          const prose = yoursOf(page, id);
+          const compared = COMPARED[(await prose.getAttribute('path')).replace('yours.', '')];
+          const numbers = new Set(compared.map((one) => String(yours[one])));
+          await expect(prose.locator('co-partition-value')).toHaveText([key, ...numbers]);
+          expect(await boxes(page)).toEqual(reserved);
+        }
+      }
+    },
+  );
+
 test('a wrong id, field or path is named in the console', async ({ page, problems }) => {
-  const body = `<!doctype html><html lang="en"><title>Post</title><script type="module" src="./co-partition-define.js"></script>
-    <co-partition id="f" compact controls="a bee"></co-partition>
+  await post(
+    page,
+    `<co-partition id="f" compact controls="a bee"></co-partition>
     <co-partition-set for="g" fields="b=6">a</co-partition-set> <co-partition-set for="f" fields="bee=6">b</co-partition-set>
-    <co-partition-value for="f" path="no.such">kept</co-partition-value>`;
-  await page.route('**/post.html', (route) => route.fulfill({ contentType: 'text/html', body }));
-  await page.goto('/post.html');
-  await expect.poll(() => problems.length).toBe(4);
+    <co-partition-value for="f" path="no.such">kept</co-partition-value>
+    <co-partition-if for="f" path="nor.this">c</co-partition-if> <co-partition-guess for="f" reveals="h">d</co-partition-guess>`,
+  );
+  await expect.poll(() => problems.length).toBe(6);
   const logged = problems.splice(0).join('\n');
-  for (const part of ['cannot show bee', 'has the id "g"', '"bee" is not a link field', 'at the path "no.such"'])
+  for (const part of [
+    'cannot show bee',
+    'has the id "g"',
+    '"bee" is not a link field',
+    'at the path "no.such"',
+    '"nor.this"',
+    'has the id "h"',
+  ])
     expect(logged).toContain(part);
   await expect(page.locator('co-partition-value')).toHaveText('kept');
 });
@@ -77,10 +167,11 @@ test('an iframe takes compact and a list of controls', async ({ page }) => {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('the essay has its pictures, and its buttons and values are text', async ({ page }) => {
+  test('the essay has its figures and its answers', async ({ page }) => {
     await page.goto('/essay/index.html');
-    await expect(page.getByRole('img')).toHaveCount(8);
+    await expect(page.locator('co-partition figure:visible')).toHaveCount(11);
     await expect(page.getByRole('button')).toHaveCount(0);
-    await expect(page.locator('main')).toContainText('that holds for 1 of 10 keys');
+    await expect(page.locator('[data-hint]:visible')).toHaveCount(3);
+    await expect(yoursOf(page, 'topics')).toContainText('partitions 3 and 5');
   });
 });

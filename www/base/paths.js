@@ -7,6 +7,8 @@
 const SHARES =
   /(share|shareKeys|shareWeight|chance|busiestSlot|busiestMaster|movedKeys|movedWeight|gini|missShare\.\w+)$/i;
 const RATIOS = /(maxOverMean|ratioA|ratioB)$/;
+/** The reader's slots are identifiers, without a thousands separator. */
+const SLOTS = /slot[AB]$/;
 
 /** The value at a path; `undefined` if the report has no such path. @param {unknown} report @param {string} path */
 export function at(report, path) {
@@ -34,7 +36,7 @@ export function written(value, kind, words) {
  */
 export function formatted(report, name, words) {
   const format = (/** @type {unknown} */ value, /** @type {string} */ path) => {
-    if (typeof value === 'number') return written(value, kindOf(path), words);
+    if (typeof value === 'number') return SLOTS.test(path.trim()) ? String(value) : written(value, kindOf(path), words);
     if (typeof value === 'boolean') return words.text(value ? 'table.yes' : 'table.no');
     return typeof value === 'string' ? value : value === null ? '–' : undefined;
   };

@@ -1,5 +1,7 @@
 // The base of the elements that bind prose to a figure: they find it by the id in `for`, and follow its renders.
 
+import { loadWords } from '../base/words.js';
+
 /** @typedef {import('../co-partition.js').CoPartition} CoPartition */
 
 /** On a server there are no elements. The class then exists, and does nothing. */
@@ -33,9 +35,24 @@ export class Bound extends Base {
 
   /** The figure that `for` names. @returns {CoPartition | null} */
   get figure() {
-    const root = /** @type {Document | ShadowRoot} */ (this.getRootNode());
-    const found = root.getElementById?.(this.getAttribute('for') ?? '');
+    const found = this.findById(this.getAttribute('for') ?? '');
     return found && 'shareLink' in found ? /** @type {CoPartition} */ (found) : null;
+  }
+
+  /** The attribute `fields` in link syntax. Spaces may separate fields too. */
+  get linkFields() {
+    return (this.getAttribute('fields') ?? '').trim().replace(/\s+(?=[\w.]+=)/g, '&');
+  }
+
+  /** @param {string} id */
+  findById(id) {
+    return /** @type {Document | ShadowRoot} */ (this.getRootNode()).getElementById?.(id);
+  }
+
+  /** The messages in the language of the prose; `undefined` if they cannot be loaded, which the figure reports. */
+  loadWords() {
+    const lang = this.closest('[lang]')?.getAttribute('lang') ?? '';
+    return loadWords(lang.toLowerCase().slice(0, 2)).catch(() => undefined);
   }
 
   #follow() {
@@ -46,6 +63,10 @@ export class Bound extends Base {
 
   /** The figure has rendered a report. @param {CoPartition} _figure */
   onRender(_figure) {}
+
+  logMissingPath() {
+    this.logError(`the report of "${this.figure?.id}" has no value at the path "${this.getAttribute('path') ?? ''}".`);
+  }
 
   /** Tells the page's author of a mistake in the markup, once. @param {string} message */
   logError(message) {

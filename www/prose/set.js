@@ -28,17 +28,12 @@ export class CoPartitionSet extends Bound {
     const root = this.attachShadow({ mode: 'open' });
     root.adoptedStyleSheets = [sheet];
     root.append(button);
-    this.addEventListener('click', () => this.figure?.apply(this.#fields));
-  }
-
-  /** In link syntax. Spaces may separate fields too. */
-  get #fields() {
-    return (this.getAttribute('fields') ?? '').trim().replace(/\s+(?=[\w.]+=)/g, '&');
+    this.addEventListener('click', () => this.figure?.apply(this.linkFields));
   }
 
   /** The engine is loaded by now, so it can check the fields. */
   onRender() {
-    const fields = this.#fields;
+    const fields = this.linkFields;
     if (fields !== this.#validated) setTimeout(() => this.#validate(fields));
     this.#validated = fields;
   }

@@ -1,7 +1,6 @@
 // <co-partition-value for="ID" path="…">: a live value of a figure's report. Its text stays until the figure has rendered.
 
 import { formatted } from '../base/paths.js';
-import { loadWords } from '../base/words.js';
 import { setText } from '../ui/dom.js';
 import { Bound } from './bound.js';
 
@@ -10,13 +9,11 @@ export class CoPartitionValue extends Bound {
 
   /** @param {import('../co-partition.js').CoPartition} figure */
   async onRender(figure) {
-    const lang = this.closest('[lang]')?.getAttribute('lang') ?? '';
-    // The figure reports it if the messages cannot be loaded.
-    const words = await loadWords(lang.toLowerCase().slice(0, 2)).catch(() => null);
+    const words = await this.loadWords();
     if (!words) return;
     const path = this.getAttribute('path') ?? '';
     const text = formatted(figure.report, path, words);
     if (text !== undefined) setText(this, text);
-    else this.logError(`the report of "${figure.id}" has no value at the path "${path}".`);
+    else this.logMissingPath();
   }
 }

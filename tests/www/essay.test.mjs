@@ -1,0 +1,88 @@
+// Holds the numbers that are written in the essay to the engine. A fixed result is marked up as <data value="LINK PATH">.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+import { at, formatted } from '../../www/base/paths.js';
+import { Words } from '../../www/base/words.js';
+import { Session } from '../engine.mjs';
+
+const read = (name) => readFileSync(new URL(`../../www/${name}`, import.meta.url));
+const session = new Session();
+
+function reportOf(link) {
+  const report = session.evaluate(link, 100).report();
+  assert.deepEqual(report.issues, [], link);
+  return report;
+}
+
+/** The attributes and the content of each element with this tag. */
+function elements(html, tag) {
+  const found = [...html.matchAll(new RegExp(`<${tag}( [^>]*)?>([^]*?)</${tag}>`, 'g'))];
+  assert.ok(found.length > 0, tag);
+  return found.map(([, attributes = '', content]) => {
+    const pairs = [...attributes.replaceAll('&amp;', '&').matchAll(/([\w-]+)(?:="([^"]*)")?/g)];
+    return { ...Object.fromEntries(pairs.map(([, name, value]) => [name, value ?? true])), content };
+  });
+}
+
+for (const [name, lang] of [
+  ['index.html', 'en'],
+  ['id.html', 'id'],
+]) {
+  const html = String(read(`essay/${name}`));
+  const words = new Words(lang, String(read(`pkg/${lang}.json`)));
+  const links = Object.fromEntries(elements(html, 'co-partition').map(({ id, link }) => [id, link]));
+  const cells = (kind) => {
+    const table = elements(html, 'table').find((one) => one.class === kind);
+    return elements(table.content, 'tr')
+      .slice(1)
+      .map((row) => elements(row.content, 'td').map(({ content }) => content));
+  };
+
+  test(`${name}: fixed results are the engine's`, () => {
+    for (const { value, content } of elements(html, 'data')) {
+      const [link, path] = value.split(' ');
+      assert.equal(content, formatted(reportOf(link), path, words), value);
+    }
+    const unchecked = html.replace(/<(data|co-partition) [^]*?<\/\1>|<[^>]*>/g, '');
+    assert.doesNotMatch(unchecked, /\d%/);
+  });
+
+  test(`${name}: live prose is written in its figure's initial state`, () => {
+    for (const { for: id, path, content } of elements(html, 'co-partition-value'))
+      assert.equal(content, formatted(reportOf(links[id]), path, words), `${id} ${path}`);
+    for (const { for: id, path, equals, hidden } of elements(html, 'co-partition-if'))
+      assert.equal(!hidden, String(at(reportOf(links[id]), path)) === equals, `${id} ${path}`);
+  });
+
+  test(`${name}: each guess offers its answer, and the explanation starts with it`, () => {
+    for (const { for: id, path, options, fields } of elements(html, 'co-partition-guess')) {
+      const answer = formatted(reportOf(fields ? `${links[id]}&${fields}` : links[id]), path, words);
+      assert.ok(options.split('|').includes(answer), id);
+      assert.equal(elements(html.split(`id="${id}-answer"`)[1], 'data')[0].content, answer);
+    }
+  });
+
+  test(`${name}: the illustrations show the engine's results`, () => {
+    const { alignment, consumers, settings } = reportOf(links.topics);
+    const cycle = ({ partitions }) =>
+      Array.from({ length: alignment.chanceOf[1] }, (_, hash) => String(hash % partitions));
+    assert.deepEqual(cells('cycle'), [settings.a, settings.b].map(cycle));
+    assert.deepEqual(
+      cells('owners'),
+      consumers.rows.map(({ a, b }) => [a.join(', '), b.join(', ')]),
+    );
+    const hits = [...html.matchAll(/width="(\d+%)"[^>]*#hit/g)].map(([, width]) => width);
+    assert.deepEqual(
+      hits,
+      [1, 3].map((members) => words.share(reportOf(`v1:members=${members}`).consumers.shareWeight)),
+    );
+  });
+
+  test(`${name}: has a title card`, () => {
+    const card = read(`essay/${/"og:image" content="([^"]+)"/.exec(html)[1]}`);
+    assert.deepEqual([card.readUInt32BE(16), card.readUInt32BE(20)], [1200, 630]);
+  });
+}

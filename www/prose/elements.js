@@ -1,0 +1,14 @@
+// The elements for the prose around a figure, by the suffix of their tag.
+
+import { CoPartitionGuess } from './guess.js';
+import { CoPartitionIf } from './if.js';
+import { CoPartitionSet } from './set.js';
+import { CoPartitionValue } from './value.js';
+
+/** @type {Record<string, CustomElementConstructor>} */
+export const PROSE_ELEMENTS = {
+  guess: CoPartitionGuess,
+  if: CoPartitionIf,
+  set: CoPartitionSet,
+  value: CoPartitionValue,
+};
