@@ -3,7 +3,7 @@
 import { axe, expect, settled, sideways, test } from './support.mjs';
 
 const boxes = (page) =>
-  page.locator('section, .stage, co-partition').evaluateAll((all) => all.map((one) => one.offsetHeight));
+  page.locator('main > section, .stage, co-partition').evaluateAll((all) => all.map((one) => one.offsetHeight));
 const guessOf = (page, id) => page.locator(`co-partition-guess[for="${id}"]`);
 const yoursOf = (page, id) => page.locator(`co-partition-if[for="${id}"]:visible`);
 
@@ -172,6 +172,6 @@ test.describe('without JavaScript', () => {
     await expect(page.locator('co-partition figure:visible')).toHaveCount(11);
     await expect(page.getByRole('button')).toHaveCount(0);
     await expect(page.locator('[data-hint]:visible')).toHaveCount(3);
-    await expect(yoursOf(page, 'topics')).toContainText('partitions 3 and 5');
+    await expect(yoursOf(page, 'topics')).toContainText('partitions 3 and 7');
   });
 });
