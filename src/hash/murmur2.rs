@@ -28,8 +28,23 @@ const M: u32 = 0x5bd1_e995;
 /// ```
 #[inline(always)]
 pub fn murmur2(key: &[u8]) -> u32 {
+    observed(key, |_, _, _| {})
+}
+
+/// A step before the final mix.
+#[derive(Clone, Copy)]
+pub(crate) enum Stage {
+    Seed,
+    Block,
+    Tail,
+}
+
+/// [`murmur2()`], which calls `observe` with each stage, the word that it read and the state after it. An empty closure compiles away.
+#[inline(always)]
+pub(crate) fn observed(key: &[u8], observe: impl FnMut(Stage, u32, u32)) -> u32 {
     with_tail(
         key,
+        observe,
         #[inline(always)]
         |tail| {
             // The first, the middle and the last byte are all of one to three, and no branch has to guess how many there are.
@@ -41,25 +56,34 @@ pub fn murmur2(key: &[u8]) -> u32 {
 
 /// The hash with the one to three bytes left over made a word by `tail_word`.
 #[inline(always)]
-pub(super) fn with_tail(key: &[u8], tail_word: impl Fn(&[u8]) -> u32) -> u32 {
+pub(super) fn with_tail(key: &[u8], mut observe: impl FnMut(Stage, u32, u32), tail_word: impl Fn(&[u8]) -> u32) -> u32 {
     // Step 1: the length goes into the start value.
     let mut hash = SEED ^ key.len() as u32;
+    observe(Stage::Seed, 0, hash);
 
     // Step 2: whole blocks; four in a turn, since a browser takes as long for a turn as for a block.
     let mut tail = key;
     while let Some((blocks, rest)) = tail.split_first_chunk::<16>() {
-        (hash, tail) = (mix(mix(mix(mix(hash, blocks, 0), blocks, 1), blocks, 2), blocks, 3), rest);
+        hash = mix(hash, blocks, 0, &mut observe);
+        hash = mix(hash, blocks, 1, &mut observe);
+        hash = mix(hash, blocks, 2, &mut observe);
+        hash = mix(hash, blocks, 3, &mut observe);
+        tail = rest;
     }
     if let Some((blocks, rest)) = tail.split_first_chunk::<8>() {
-        (hash, tail) = (mix(mix(hash, blocks, 0), blocks, 1), rest);
+        hash = mix(hash, blocks, 0, &mut observe);
+        hash = mix(hash, blocks, 1, &mut observe);
+        tail = rest;
     }
     if let Some((block, rest)) = tail.split_first_chunk::<4>() {
-        (hash, tail) = (mix(hash, block, 0), rest);
+        (hash, tail) = (mix(hash, block, 0, &mut observe), rest);
     }
 
     // Step 3: the one to three bytes left over, low byte first.
     if !tail.is_empty() {
-        hash = (hash ^ tail_word(tail)).wrapping_mul(M);
+        let word = tail_word(tail);
+        hash = (hash ^ word).wrapping_mul(M);
+        observe(Stage::Tail, word, hash);
     }
 
     // Step 4: the last mix.
@@ -69,7 +93,10 @@ pub(super) fn with_tail(key: &[u8], tail_word: impl Fn(&[u8]) -> u32) -> u32 {
 
 /// The hash with one more of these blocks in it.
 #[inline(always)]
-fn mix(hash: u32, blocks: &[u8], nth: usize) -> u32 {
-    let word = u32::from_le_bytes(blocks.as_chunks().0[nth]).wrapping_mul(M);
-    hash.wrapping_mul(M) ^ (word ^ (word >> 24)).wrapping_mul(M)
+fn mix(hash: u32, blocks: &[u8], nth: usize, observe: &mut impl FnMut(Stage, u32, u32)) -> u32 {
+    let block = u32::from_le_bytes(blocks.as_chunks().0[nth]);
+    let word = block.wrapping_mul(M);
+    let hash = hash.wrapping_mul(M) ^ (word ^ (word >> 24)).wrapping_mul(M);
+    observe(Stage::Block, block, hash);
+    hash
 }

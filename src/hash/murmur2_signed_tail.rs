@@ -21,7 +21,9 @@ use super::murmur2::with_tail;
 /// assert_ne!(murmur2_signed_tail(b"BBCA\xe9"), murmur2(b"BBCA\xe9"));
 /// ```
 pub fn murmur2_signed_tail(key: &[u8]) -> u32 {
-    with_tail(key, |tail| {
-        tail.iter().rev().fold(0, |word, byte| (word << 8) ^ i32::from(byte.cast_signed())).cast_unsigned()
-    })
+    with_tail(
+        key,
+        |_, _, _| {},
+        |tail| tail.iter().rev().fold(0, |word, byte| (word << 8) ^ i32::from(byte.cast_signed())).cast_unsigned(),
+    )
 }

@@ -1,20 +1,29 @@
 //! Traces one key from its bytes to its partition in both topics, and lists its partition under every partitioner.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{boxed::Box, string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    Placements, Route,
+    Placements, Report, Route,
     consumers::{Owners, owner},
     kind::{Divergence, PlacementKind},
     label,
     placed::fixed_partition,
+    yours::YourKey,
 };
 use crate::{
     hash::{Digest, HashFn, hex},
     partitioner::{ALL, Partitioner, Rule, Trace},
-    scenario::{Scenario, Topic},
+    scenario::{Panel, Scenario, Topic, trace::TraceView},
 };
+
+mod hashing;
+mod slot;
+mod state;
+
+pub use hashing::{ComparedKey, HashTrace};
+pub use slot::{SlotKey, SlotTrace};
+pub use state::{ComparedState, HashState, HashStep, KeyExcerpt};
 
 /// The computation of one key's partition, step by step, in topics A and B. It is [`Report::trace`](super::Report::trace).
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -23,7 +32,8 @@ use crate::{
 pub struct TraceReport {
     /// The traced key's zero-based index in [`Scenario::rows`].
     ///
-    /// It is the key that [`View::pin`](crate::scenario::View::pin) selects, or else the one with the most traffic.
+    /// It is the key that [`View::pin`](crate::scenario::View::pin) selects, or else the one with the most traffic. While Trace is open,
+    /// [`Scenario::yours`] comes first, and has the id `u32::MAX`.
     pub id: u32,
     /// The traced key, [escaped for display](label()).
     pub key: String,
@@ -44,9 +54,19 @@ pub struct TraceReport {
     pub parts_at: Option<&'static str>,
     /// The key's partitions under every partitioner, in the order of [`ALL`]; empty if a key format rejects the key.
     pub clients: Vec<ClientRow>,
+    /// What Trace shows; `None` while another panel is open.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub view: Option<TraceView>,
+    /// The steps to the Redis slot; `None` unless Trace shows them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub slot: Option<Box<SlotTrace>>,
 }
 
 impl TraceReport {
+    pub(crate) const fn is_yours(&self) -> bool {
+        self.id == YourKey::ID
+    }
+
     pub(crate) fn divergence(&self) -> Option<Divergence> {
         self.parts_at.map(Divergence::named)
     }
@@ -88,6 +108,9 @@ pub struct TraceSide {
     /// The number of the consumer that reads the partition, from 0; `None` without a fixed partition or a known consumer.
     #[doc(alias = "consumer")]
     pub member: Option<u32>,
+    /// The states of the hash; `None` if the key is not hashed, or unless Trace shows its partition.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hashing: Option<Box<HashTrace>>,
 }
 
 impl TraceSide {
@@ -116,26 +139,50 @@ pub struct ClientRow {
 /// The maximum number of key bytes in [`TraceSide::bytes`].
 pub const MAX_BYTES: usize = 64;
 
-/// Traces the selected key, or else the heaviest that both key formats accept, or else the first. `None` without keys.
+/// The id, and the text in each topic, of the reader's key, or else the selected one, the heaviest that both formats accept, or the first.
+fn traced_key<'a>(scenario: &'a Scenario, placements: &'a Placements) -> Option<(u32, [&'a [u8]; 2])> {
+    if let Some(key) = scenario.yours.as_deref().filter(|_| scenario.view.panel == Panel::Trace) {
+        return Some((YourKey::ID, [key; 2]));
+    }
+    let heaviest_accepted = || placements.ranked().keys().find(|key| !key.is_skipped());
+    let key = placements.pinned().or_else(heaviest_accepted).or_else(|| placements.first_in_input())?;
+    Some((key.id, [key.key, key.key_b]))
+}
+
+/// Adds the intermediate states, which only the Trace panel shows.
+pub(super) fn add_states(scenario: &Scenario, placements: &Placements, report: &mut Report) {
+    let (Some(trace), Some((_, [key, key_b]))) = (&mut report.trace, traced_key(scenario, placements)) else { return };
+    trace.view = Some(scenario.trace.view);
+    if scenario.trace.view == TraceView::Slot {
+        trace.slot = Some(Box::new(slot::report(scenario, placements, key, &report.redis)));
+    } else {
+        let compare = scenario.trace.compare.as_deref();
+        trace.a.hashing = hashing::report(&scenario.a, key, compare).map(Box::new);
+        trace.b.hashing = hashing::report(&scenario.b, key_b, compare).map(Box::new);
+    }
+}
+
+/// Traces one key in both topics. `None` without keys.
 pub(super) fn report(
     scenario: &Scenario,
     placements: &Placements,
     [owners_a, owners_b]: &Owners,
 ) -> Option<TraceReport> {
-    let heaviest_accepted = || placements.ranked().keys().find(|key| !key.is_skipped());
-    let key = placements.pinned().or_else(heaviest_accepted).or_else(|| placements.first_in_input())?;
+    let (id, [key, key_b]) = traced_key(scenario, placements)?;
     // The serialized key, or `None` if the topic's key format rejects it.
-    let bytes_a = scenario.a.serializer().bytes(key.key).ok();
-    let bytes_b = scenario.b.serializer().bytes(key.key_b).ok();
+    let bytes_a = scenario.a.serializer().bytes(key).ok();
+    let bytes_b = scenario.b.serializer().bytes(key_b).ok();
     let a = trace_in_topic(&scenario.a, bytes_a.as_deref(), owners_a);
     let b = trace_in_topic(&scenario.b, bytes_b.as_deref(), owners_b);
-    let topics_have_different_keys = scenario.rows.has_key_per_topic();
+    let topics_have_different_keys = scenario.rows.has_key_per_topic() && id != YourKey::ID;
     let divergence =
         if bytes_a == bytes_b { divergence_after_bytes(scenario, &a, &b) } else { Some(Divergence::Bytes) };
     Some(TraceReport {
-        id: key.id,
-        key: label(key.key),
-        key_b: topics_have_different_keys.then(|| label(key.key_b)),
+        id,
+        view: None,
+        slot: None,
+        key: label(key),
+        key_b: topics_have_different_keys.then(|| label(key_b)),
         parts_at: divergence.map(Divergence::id),
         clients: match (bytes_a, bytes_b) {
             (Some(bytes_a), Some(bytes_b)) => client_rows(scenario, &bytes_a, &bytes_b),
@@ -201,6 +248,7 @@ fn trace_in_topic(topic: &Topic, bytes: Option<&[u8]>, owners: &[Option<u32>]) -
         partition: None,
         way: PlacementKind::Skipped.id(),
         member: None,
+        hashing: None,
     };
     let Some(bytes) = bytes else { return side };
     match topic.partitioner().trace(Some(bytes), topic.partitions) {

@@ -52,6 +52,8 @@ pub const ALL: &[Preset] = &[
         "written-by-sarama",
         "v1:a.name=clicks&b=6&b.name=profiles&a.seen=user-1002+2,2;user-1003+3;user-1007+5;user-1008+2;user-1011+4;user-1013+0;user-1019+2,2;user-1021+1,3;user-1022+4,2;user-1024+4,4;user-1027+5,2;user-1028+4;user-1030+1,2;user-1033+0,2;user-1034+5;user-1035+0;user-1037+4;user-1038+3;user-1039+4;user-1046+2;user-1047+1;user-1050+1;user-1051+2,2;user-1061+1;user-1066+0,2;user-1068+4;user-1070+5,3;user-1078+1,2;user-1087+5;user-1092+5;user-1096+1,3;user-1097+0&rows=user-1002,2;user-1003;user-1007;user-1008;user-1011;user-1013;user-1019,2;user-1021,3;user-1022,2;user-1024,4;user-1027,2;user-1028;user-1030,2;user-1033,2;user-1034;user-1035;user-1037;user-1038;user-1039;user-1046;user-1047;user-1050;user-1051,2;user-1061;user-1066,2;user-1068;user-1070,3;user-1078,2;user-1087;user-1092;user-1096,3;user-1097&panel=producer",
     ),
+    own("murmur2-steps", regions!("v1:topics=1&a=3&a.name=orders&panel=trace")),
+    own("kafka-vectors", "v1:topics=1&a.name=test&rows=21;foobar&panel=trace"),
     own("missing-mask", "v1:b=6&b.client=platformatic&panel=trace"),
     own("long-against-text", "v1:a.format=long&b=6&rows=1;2;3;5;8;13;21;34;55;89&panel=trace"),
     own("lucky-jakarta", regions!("v1:a.name=orders&b.name=payments&panel=alignment")),

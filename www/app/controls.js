@@ -4,6 +4,7 @@ import { ChangeBar } from '../panels/change-bar.js';
 import { GroupBar } from '../panels/group-bar.js';
 import { LoadBar } from '../panels/load.js';
 import { showCount } from '../panels/topic-fields.js';
+import { traceBar } from '../panels/trace/bar.js';
 import { Choice, NumberField } from '../ui/controls.js';
 import { badge, el, setText } from '../ui/dom.js';
 import { Menu } from '../ui/menu.js';
@@ -79,6 +80,7 @@ export class Controls {
       load: () => new LoadBar(edit, signal),
       consumers: () => group(context, edit),
       change: () => new ChangeBar(choices, edit, signal),
+      trace: () => traceBar(edit, signal),
       redis,
     };
     plan.fold = (controls) => {
@@ -90,7 +92,8 @@ export class Controls {
   }
 
   /** The panel whose controls apply; empty if there is nothing for them to change. @param {Now} now */
-  #shown({ report: { settings, observed, missing }, said }) {
+  #shown({ report: { settings, observed, missing, trace }, said }) {
+    if (settings.panel === 'trace') return trace && !observed?.shown ? 'trace' : '';
     if (settings.panel === 'redis') return observed?.shown && said.charts.length > 0 ? '' : 'redis';
     const isInSentence = settings.panel === 'mapping' && settings.isOwn;
     return observed?.shown || missing.length > 0 || said.charts.length === 0 || isInSentence ? '' : settings.panel;

@@ -1,5 +1,6 @@
 // The row below the chart: its legend, and the buttons that open the checks, a comparison and the table beneath it.
 
+import { valueOf } from '../base/fields.js';
 import { freshId } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
@@ -20,17 +21,23 @@ function hasMore({ report: { settings, observed, missing, redis }, said }) {
 }
 
 /** Whether one key is at hand, whose computation Trace can show. @param {Now} now */
-const canTrace = ({ report: { settings, keys, missing, observed } }) =>
-  ['mapping', 'alignment', 'load', 'consumers'].includes(settings.panel) &&
-  (settings.pin !== null || keys.distinct === 1) &&
-  missing.length === 0 &&
-  !observed?.shown;
+function canTrace({ report: { settings, keys, missing, observed, link, trace } }) {
+  if (missing.length > 0 || observed?.shown) return false;
+  // A typed command has keys of its own.
+  if (settings.panel === 'redis') return trace !== null && valueOf(link, 'redis.command') === '';
+  return (
+    ['mapping', 'alignment', 'load', 'consumers'].includes(settings.panel) &&
+    (settings.pin !== null || keys.distinct === 1)
+  );
+}
 
 export class Disclosures {
   #buttons;
   #trace;
   #details;
   #onOpen;
+  /** The view that Trace must switch to, to explain the open panel; empty if it already does. */
+  #traceView = '';
   /** What the user opened. It stays open in every panel that has it. @type {Id | null} */
   #chosen = null;
   /** What is open now. @type {Id | null} */
@@ -43,7 +50,7 @@ export class Disclosures {
    * @param {() => void} onOpen renders what has been opened
    * @param {(panel: string) => void} openPanel
    */
-  constructor({ signal }, legend, onOpen, openPanel) {
+  constructor({ actions, signal }, legend, onOpen, openPanel) {
     this.#onOpen = onOpen;
     this.#buttons = IDS.map((id) => {
       const pane = Object.assign(this.panes[id], { id: freshId(), className: 'pane', hidden: true });
@@ -51,7 +58,11 @@ export class Disclosures {
       setAttribute(toggle, 'aria-controls', pane.id);
       return toggle;
     });
-    this.#trace = button('link under', 'trace', () => openPanel('trace'), signal);
+    const openTrace = () => {
+      if (this.#traceView) actions.edit('trace.view', this.#traceView);
+      openPanel('trace');
+    };
+    this.#trace = button('link under', 'trace', openTrace, signal);
     const unfold = () => setAttribute(this.#details, 'aria-expanded', String(this.#details.ariaExpanded !== 'true'));
     this.#details = button('disclosure details', 'details', unfold, signal);
     setAttribute(this.#details, 'aria-expanded', 'false');
@@ -83,6 +94,8 @@ export class Disclosures {
       setAttribute(toggle, 'aria-expanded', String(this.open === id));
       this.panes[id].hidden = this.open !== id;
     }
+    const view = report.settings.panel === 'redis' ? 'slot' : 'hash';
+    this.#traceView = view === (valueOf(report.link, 'trace.view') || 'hash') ? '' : view;
     setText(this.#trace, words.text('page.trace'));
     this.#trace.hidden = !canTrace(now) || preview !== null;
     patch(this.#details, [sign('right'), words.text('page.details')]);

@@ -4,6 +4,8 @@ const PRESETS = {
   records: ['one-consumer', 'resize-order'],
   producer: ['written-by-sarama'],
   trace: [
+    'murmur2-steps',
+    'kafka-vectors',
     'missing-mask',
     'long-against-text',
     'kafkajs-357',

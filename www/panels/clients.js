@@ -1,12 +1,12 @@
 // The key of Trace on every client: the usual answers a line each, and as tables all of them and where any two clients agree.
 
 import { badge, el, setSign } from '../ui/dom.js';
-import { place } from './trace.js';
+import { place } from './trace/marks.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {import('../pkg/copartition.js').ClientRow} ClientRow */
-/** @typedef {import('./trace.js').Trace} Trace */
+/** @typedef {import('../pkg/copartition.js').TraceReport} Trace */
 
 /** So much of a key stands in a caption. */
 const MOST_OF_A_KEY = 24;
@@ -16,13 +16,13 @@ const [LINES, LETTERS] = [6, 90];
 /** What most clients answer; a figure in an article has no room for it. @param {Now} now */
 export function answers(now) {
   const { trace } = now.report;
-  return trace && trace.clients.length > 0 && now.controls === 'all' ? clientTable(trace, now, true) : null;
+  return trace && !trace.slot && trace.clients.length > 0 && now.controls === 'all' ? clientTable(trace, now, true) : null;
 }
 
 /** The same key on every client, and where any two of them agree. @param {Now} now */
 export function clientTables(now) {
   const { trace, agreement } = now.report;
-  if (!trace) return null;
+  if (!trace || trace.slot) return null;
   return el('div', {}, ...(trace.clients.length > 0 ? [clientTable(trace, now, false)] : []), ...(agreement.keys > 0 ? [agreementTable(now)] : []));
 }
 

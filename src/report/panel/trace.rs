@@ -10,7 +10,8 @@ use super::{
 use crate::{
     report::{
         agreement,
-        dependency::{Dependency, Need},
+        dependency::{self, Dependency, Need},
+        trace::{self, SlotTrace},
     },
     scenario::Setting,
 };
@@ -34,6 +35,8 @@ pub(crate) enum TraceAnswer {
     NeedsKeys,
     /// There are individual keys, so the answer is that of the Mapping panel.
     Traced(MappingAnswer),
+    /// The key is traced to its Redis slot, which is a lookup without a verdict.
+    Slot,
 }
 
 impl From<TraceAnswer> for Answer {
@@ -41,33 +44,62 @@ impl From<TraceAnswer> for Answer {
         match answer {
             TraceAnswer::NeedsKeys => Self::NEEDS_KEYS,
             TraceAnswer::Traced(answer) => answer.into(),
+            TraceAnswer::Slot => MappingAnswer::Placed.into(),
         }
     }
 }
 
+pub(crate) fn slot(report: &Report) -> Option<&SlotTrace> {
+    report.trace.as_ref()?.slot.as_deref()
+}
+
 pub(crate) fn answer(report: &Report) -> TraceAnswer {
-    if report.keys.has_only_record_counts() {
-        TraceAnswer::NeedsKeys
-    } else {
-        TraceAnswer::Traced(mapping::answer(report))
+    if slot(report).is_some() {
+        return TraceAnswer::Slot;
     }
+    let yours = report.trace.as_ref().filter(|trace| trace.is_yours());
+    TraceAnswer::Traced(match (yours, mapping::answer(report)) {
+        (None, _) if report.keys.has_only_record_counts() => return TraceAnswer::NeedsKeys,
+        (Some(trace), _) if trace.a.partition.and(trace.b.partition).is_none() => MappingAnswer::NotComputed,
+        (Some(_), MappingAnswer::NoKeys) => MappingAnswer::Placed,
+        (_, answer) => answer,
+    })
 }
 
 /// Those of Mapping, except that the steps are shown for an assumed client too. With a group, the last step is the consumer.
 fn dependencies(report: &Report) -> Vec<Dependency> {
+    if slot(report).is_some() {
+        return report.settings.layout.is_empty().then_some(Need::Detail.of(Setting::Masters)).into_iter().collect();
+    }
     let mut all = mapping::dependencies(report, Need::Verdict);
+    // The reader's key is routed even if there are no records.
+    if report.yours.is_some() {
+        for topic in dependency::compared_topics(report) {
+            for setting in [Setting::Client(topic), Setting::Format(topic)] {
+                if all.iter().all(|known| known.setting != setting) {
+                    all.push(Need::Detail.of(setting));
+                }
+            }
+        }
+    }
     if !report.settings.is_joined_by_key() && !report.is_unset(Setting::Consumers) {
         all.extend([Setting::Consumers, Setting::Assignor].map(|setting| Need::Detail.of(setting)));
     }
     all
 }
 
-/// Compares every pair of partitioners on the keys. While another panel is open, only a full report does so.
+/// Adds the states of the hash, and compares every pair of partitioners. While another panel is open, a full report only compares.
 fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
-    let is_wanted = context.scenario.view.panel == Panel::Trace || context.options.is_full_report();
+    let is_open = context.scenario.view.panel == Panel::Trace;
+    let is_wanted = is_open || context.options.is_full_report();
     if !context.has_keys() || !is_wanted {
         return Ok(None);
     }
     // The comparison never pauses, so it can wait until the report exists.
-    Ok(when_report_is_built(|report| report.agreement = agreement::report(context.scenario, &context.placements)))
+    Ok(when_report_is_built(move |report| {
+        report.agreement = agreement::report(context.scenario, &context.placements);
+        if is_open {
+            trace::add_states(context.scenario, &context.placements, report);
+        }
+    }))
 }

@@ -13,28 +13,35 @@ use crate::{
     report::{
         TraceReport, TraceSide,
         kind::{Divergence, PlacementKind, VerdictKind},
-        panel::trace::{TraceAnswer, answer},
+        panel::trace::{self, TraceAnswer, answer},
     },
     say::{
         LegendEntry, Sentence, Text, Voice, checks, fields, headline,
         legend::{Legend, Swatch},
         pair, topics,
     },
+    scenario::trace::TraceView,
 };
 
 mod notes;
+mod slot;
+mod states;
 mod table;
 
 /// The functions that produce this panel's text. [`PanelText`] says when each is called.
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline_sentence,
     caveat: |voice| if has_outlier(voice) { topics::caveat(voice, about_pair) } else { Text::default() },
-    checks: checks::co_partitioning,
-    advice: pair::advice,
-    shown_tables: |_| &["trace"],
-    tables: &[("trace", table::steps)],
+    checks: |voice| if is_slot(voice) { Vec::new() } else { checks::co_partitioning(voice) },
+    advice: |voice| if is_slot(voice) { None } else { pair::advice(voice) },
+    shown_tables,
+    tables: &[("trace", table::steps), ("trace-states", states::table)],
     legend,
-    notes: notes::all,
+    notes: |voice| if is_slot(voice) { Vec::new() } else { notes::all(voice) },
+    other_problems: |voice| if is_slot(voice) { Vec::new() } else { (super::DEFAULT.other_problems)(voice) },
+    subject: |voice| {
+        if is_slot(voice) { voice.plain_message("trace.view.slot") } else { (super::DEFAULT.subject)(voice) }
+    },
     // A fix is described by its effect on all keys, as in the Mapping panel.
     preview: mapping::preview,
     // The last three apply to a scenario that the user started from nothing: the headline that asks for a missing setting, the editable
@@ -46,6 +53,9 @@ pub(super) const TEXT: PanelText = PanelText {
 
 /// Where the traced key goes and why, with the editable partition counts.
 fn headline_sentence(voice: &Voice) -> Sentence {
+    if let Some(trace) = trace::slot(voice.report) {
+        return slot::headline(voice, trace);
+    }
     let sentence = about_pair(voice);
     // With three or more topics, one that is not co-partitioned with the others is reported first.
     let sentence = if has_outlier(voice) { topics::headline(voice, sentence) } else { sentence };
@@ -53,8 +63,22 @@ fn headline_sentence(voice: &Voice) -> Sentence {
     Sentence { counts: editable_settings, ..sentence }
 }
 
+fn is_slot(voice: &Voice) -> bool {
+    answer(voice.report) == TraceAnswer::Slot
+}
+
+fn shown_tables(voice: &Voice) -> &'static [&'static str] {
+    if is_slot(voice) {
+        &["trace-states"]
+    } else if states::unfolded(voice).is_some() {
+        &["trace", "trace-states"]
+    } else {
+        &["trace"]
+    }
+}
+
 fn has_outlier(voice: &Voice) -> bool {
-    voice.report.verdict.kind() == VerdictKind::TopicsDiffer
+    !is_slot(voice) && voice.report.verdict.kind() == VerdictKind::TopicsDiffer
 }
 
 /// The headline about topics A and B.
@@ -81,14 +105,15 @@ fn about_key(voice: &Voice, trace: &TraceReport) -> Sentence {
     }
     // If this holds for all keys, then it is caused by the producers and not by the traced key, so the headline is about them.
     let no_key_has_fixed_partition = report.alignment.compared_keys() == 0;
-    if no_key_has_fixed_partition {
+    if no_key_has_fixed_partition && !trace.is_yours() {
         return headline::no_fixed_partition(voice);
     }
-    let is_started_from_nothing = report.settings.is_own;
-    let only_asks_for_partition = is_started_from_nothing && report.is_single();
     let lead = match a.partition {
-        // "KEY goes to partition N", which the editable partition count and client complete.
-        Some(partition) if only_asks_for_partition => headline::key_lookup(voice, &trace.key, &partition.to_string()),
+        // "{key} goes to partition {a} of {n}."
+        Some(partition) if report.is_single() => voice.message_with(
+            "trace.partition.lead",
+            &values![key = key, a = partition.to_string(), n = report.settings.a.partitions],
+        ),
         _ => headline::partitions_of(voice, key, [a.route(), b.route()]),
     };
     Sentence::new(lead, Text::join([differing_setting(voice, trace), consumers_or_chance_match(voice, trace)]))
@@ -147,7 +172,8 @@ fn with_partition_counts(voice: &Voice, id: &str) -> Text {
 
 /// The lines belong to the chart of the steps, and the cells to the matrix that compares every two clients.
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
-    if voice.report.is_single() {
+    let view = voice.report.trace.as_ref().and_then(|trace| trace.view).unwrap_or_default();
+    if voice.report.is_single() || view != TraceView::Hash {
         return Vec::new();
     }
     Legend::new(voice)

@@ -75,7 +75,7 @@ pub(super) fn steps(table: &TableBuilder) -> Table {
         let a = cell(table, step, &trace.key, &report.settings.a, &trace.a);
         let b = cell(table, step, key_b, &report.settings.b, &trace.b);
         // Selecting the row of the key's text selects that key.
-        let pick = if step == Step::Text { Some(Pick::Key { id: trace.id }) } else { None };
+        let pick = if step == Step::Text && !trace.is_yours() { Some(Pick::Key { id: trace.id }) } else { None };
         Row::new([table.label(name), a, b])
             .describing(pick)
             .highlight_if(first_difference == Some(step), Highlight::Diverges)
@@ -160,12 +160,12 @@ fn partition_cell(table: &TableBuilder, topic: &TopicSettings, side: &TraceSide)
     table.route(side.route())
 }
 
-fn code(code: String) -> Cell {
+pub(super) fn code(code: String) -> Cell {
     Piece::Code { code }.into()
 }
 
 /// Hex digits in pairs, such as `42 42 43`. `hex` may be only the start of a key of `length` bytes, and an ellipsis then follows.
-fn spaced_bytes(hex: &str, length: u32) -> String {
+pub(super) fn spaced_bytes(hex: &str, length: u32) -> String {
     let pairs: Vec<_> = hex.as_bytes().chunks(2).map(String::from_utf8_lossy).collect();
     pairs.join(" ") + if length as usize > pairs.len() { " …" } else { "" }
 }
