@@ -40,6 +40,7 @@ mod shards;
 pub mod table;
 mod topic_id;
 mod topics;
+pub mod trace;
 pub(crate) mod weight;
 mod written;
 
@@ -136,6 +137,10 @@ pub struct Scenario {
     pub plan: plan::Plan,
     /// The settings of the record-by-record simulation of a join or a partition count increase, which [`Panel::Records`] selects.
     pub replay: replay::Replay,
+    /// The settings of [`Panel::Trace`].
+    pub trace: trace::TraceOptions,
+    /// The key that the reader of an article typed, before serialization. It is routed and drawn, but is in no count or share.
+    pub yours: Option<Vec<u8>>,
     /// The topic to chart when only one topic's load is shown: `Some(true)` for B, `Some(false)` for A, `None` for the one with the hotter
     /// partition.
     pub load_of_b: Option<bool>,
@@ -489,7 +494,7 @@ impl Default for Scenario {
             change: Change::default(),
             plan: plan::Plan::default(),
             replay: replay::Replay::default(),
-            load_of_b: None,
+trace: trace::TraceOptions::default(), yours: None, load_of_b: None,
             consumers: Consumers::default(),
             share_group: false,
             redis: Redis {

@@ -17,7 +17,7 @@ use super::{
     fix::{FixVerifier, Metrics},
     keys,
     kind::MappingLayout,
-    load, observed, panel, redis, settings, topics, trace, verdict,
+    load, observed, panel, redis, settings, topics, trace, verdict, yours,
 };
 use crate::{
     cache::{Budget, Job, Resumable},
@@ -170,6 +170,7 @@ fn shared_sections(
         observed: cluster_diagnosis,
         // One key's steps from its bytes to its partition.
         trace: if context.has_keys() { trace::report(scenario, placements, owners) } else { None },
+        yours: yours::report(scenario, owners),
         settings: settings::report(scenario, &link, placements.pinned_row),
         // `evaluate` and `analyze` fill in these six.
         client_pairs: None,

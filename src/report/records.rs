@@ -339,11 +339,13 @@ impl<'a> Row<'a> {
         if let Some(id) = placements.pinned_row {
             return Some(Self::new(placements, id));
         }
-        let typed_key = placements.scenario.view.pin.as_deref()?;
+        let scenario = placements.scenario;
+        let typed_key = scenario.view.pin.as_deref().or(scenario.yours.as_deref())?;
         if !accepts_key(placements) {
             return None;
         }
-        Some(Self { id: None, key_a: Some(typed_key), key_b: Some(typed_key) })
+        let listed = Self::heaviest(placements).into_iter().find(|row| row.key_a == Some(typed_key));
+        Some(listed.unwrap_or(Self { id: None, key_a: Some(typed_key), key_b: Some(typed_key) }))
     }
 }
 

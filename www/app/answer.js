@@ -1,6 +1,7 @@
 // The answer: whose scenario it is, the headline with its sign, one sentence, and any caveats.
 
 import { valueOf } from '../base/fields.js';
+import { signOfAnswer } from '../figure/answer-sign.js';
 import { signOf } from '../records/timeline.js';
 import { settingsOf } from '../state/scenario.js';
 import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
@@ -8,11 +9,6 @@ import { button } from '../ui/menu.js';
 import { nodes } from '../ui/said.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-
-/** The problems in which something differs. All others get the warning sign. */
-const MISMATCH = /differ|apart|parted|crossslot|several-writers|mismatch/;
-/** Answers that look something up rather than judge it. */
-const LOOKUPS = ['placed', 'one-topic', 'missing-value', 'no-keys', 'needs-keys', 'nothing-seen'];
 
 /** The key that the user typed into an example, while it is pinned. @param {Now} now */
 function typedKey({ state, report: { keys, settings } }) {
@@ -60,13 +56,11 @@ export class Answer {
     setAttribute(this.element, 'aria-label', words.text('verdict.label'));
     setAttribute(this.#verdict, 'data-verdict', id);
     setAttribute(this.#verdict, 'data-tone', tone);
-    const problem = MISMATCH.test(id) ? 'off' : 'hot';
-    const ofAnswer = LOOKUPS.includes(id) ? '' : tone === 'off' ? problem : tone;
     const ofKey = key && (key.linesUp === null ? '' : key.linesUp ? 'on' : 'off');
     const { records } = now.report;
     const ofStep = records && said.charts.length > 0 ? signOf(records, records.step) : undefined;
     const ofDetail = id === 'assumed-value' ? null : (ofKey ?? ofStep);
-    setSign(this.#verdict, preview ? '' : (ofDetail ?? ofAnswer));
+    setSign(this.#verdict, preview ? '' : (ofDetail ?? signOfAnswer(id, tone)));
     const { counts, lead, rest } = said.sentence;
     // The sentence about a pinned key becomes the headline.
     this.#sentence.update(now, preview?.sentence ?? (key ? { counts, lead: rest, rest: lead } : said.sentence));

@@ -1,9 +1,12 @@
-// The form that an element's attributes ask for: the full page, a figure or a compact figure, and which controls it has.
+// The form that an element's attributes ask for: the full page, a figure, or a compact figure with or without a caption, and which controls it has.
 
+/** The link fields whose value is one key. */
+export const KEY_FIELDS = ['pin', 'yours', 'trace.compare'];
 /** The link fields that `controls` can list; figure/fields.js builds their controls. */
 export const CONTROL_FIELDS = /** @type {const} */ ([
   ...['a', 'b', 'members', 'masters', 'change', 'backlog'],
-  ...['tags', 'story', 'lookup', 'rollout', 'by', 'join', 'assignor', 'rate', 'capacity', 'pin'],
+  ...['tags', 'story', 'lookup', 'rollout', 'by', 'join', 'assignor', 'rate', 'capacity'],
+  ...KEY_FIELDS,
   ...['a.client', 'a.format', 'a.key', 'a.salt', 'a.null'],
   ...['b.client', 'b.format', 'b.key', 'b.salt', 'b.null'],
 ]);
@@ -11,22 +14,26 @@ const LEVELS = ['all', 'basic', 'none'];
 
 /**
  * @typedef {object} Form
- * @property {'app' | 'figure' | 'compact'} kind
+ * @property {'app' | 'figure' | 'compact' | 'captioned'} kind
  * @property {string} level the built-in controls: `all`, `basic` or `none`
  * @property {string[]} fields the listed fields, which replace the built-in controls
+ * @property {Record<string, string[]>} options the values that are listed for a field, as in `b=6|8`
  * @property {string[]} unknown the listed names that are no such field
  */
 
-/** @param {{controls: string | null, isCompact: boolean, isStatic: boolean}} attributes @returns {Form} */
-export function formOf({ controls, isCompact, isStatic }) {
+/** @param {{controls: string | null, isCompact: boolean, hasCaption?: boolean, isStatic: boolean}} attributes @returns {Form} */
+export function formOf({ controls, isCompact, hasCaption, isStatic }) {
   const isLevel = LEVELS.includes(controls ?? '');
-  const names = isLevel || isStatic ? [] : [...new Set(controls?.split(/[\s,]+/).filter(Boolean))];
+  const listed = isLevel || isStatic ? [] : (controls?.match(/[^\s,]+/g) ?? []).map((item) => item.split('='));
+  const names = [...new Set(listed.map(([name]) => name))];
+  const options = Object.fromEntries(listed.flatMap(([name, values]) => (values ? [[name, values.split('|')]] : [])));
   const isField = (/** @type {string} */ name) => /** @type {readonly string[]} */ (CONTROL_FIELDS).includes(name);
   const fields = names.filter(isField);
   const usual = isCompact || fields.length > 0 ? 'none' : 'basic';
   const level = isStatic ? 'none' : isLevel && controls ? controls : usual;
-  const kind = level === 'all' ? 'app' : isCompact ? 'compact' : 'figure';
-  return { kind, level, fields, unknown: names.filter((name) => !isField(name)) };
+  const small = hasCaption ? 'captioned' : 'compact';
+  const kind = level === 'all' ? 'app' : isCompact ? small : 'figure';
+  return { kind, level, fields, options, unknown: names.filter((name) => !isField(name)) };
 }
 
 /** @param {Element} host */
@@ -34,6 +41,7 @@ export const formIn = (host) =>
   formOf({
     controls: host.getAttribute('controls'),
     isCompact: host.hasAttribute('compact'),
+    hasCaption: host.hasAttribute('caption'),
     isStatic: host.hasAttribute('static'),
   });
 

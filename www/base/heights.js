@@ -25,6 +25,8 @@ export const HEIGHTS = {
 };
 /** The fixed heights of a compact figure. A replay also has its headline and its player. @type {Record<string, Heights>} */
 export const COMPACT = { usual: [420, 420, 420, 420], records: [590, 590, 590, 540] };
+/** The height of a compact figure with a caption, for every panel and width. */
+export const CAPTIONED = 460;
 /** The form of the full page, whose height depends on its keys: at least so much. */
 export const WHOLE = 640;
 

@@ -83,7 +83,7 @@ function cut(text) {
 }
 
 /** Fields that tell others what a person typed, in the order in which they are named; words begin with `gives.`. */
-const TELLING = { rows: 'keys', 'redis.command': 'commands', pin: 'pin', 'redis.layout': 'addresses', observed: 'observed' };
+const TELLING = { rows: 'keys', yours: 'keys', 'trace.compare': 'keys', 'redis.command': 'commands', pin: 'pin', 'redis.layout': 'addresses', observed: 'observed' };
 
 /**
  * What a link gives away to whoever has it; what a preset says is nobody's. Whatever is said of that is asked for here.
@@ -94,10 +94,11 @@ export function givenAway(text, presets) {
   const known = new Set(presets.flatMap(({ link }) => splitLink(link)));
   const own = splitLink(text).filter((field) => !known.has(field) && !field.endsWith('='));
   const has = (/** @type {string} */ name) => own.some((field) => field.startsWith(`${name}=`));
-  return Object.entries(TELLING)
+  const kinds = Object.entries(TELLING)
     // A pinned key tells more than the other keys only where these are not in the link, which then has their number.
     .filter(([name]) => has(name) && (name !== 'pin' || has('data')))
     .map(([, what]) => what);
+  return [...new Set(kinds)];
 }
 
 /** Compressed bytes in the letters of base64url. @param {Uint8Array} bytes */

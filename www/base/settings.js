@@ -2,7 +2,7 @@
 
 import { COUNTS, countOf } from './counts.js';
 import { BETWEEN_NAMES, valueOf } from './fields.js';
-import { CONTROL_FIELDS } from './form.js';
+import { CONTROL_FIELDS, KEY_FIELDS } from './form.js';
 
 /** @typedef {import('./engine.js').Choices} Choices */
 /** @typedef {import('./engine.js').Report} Report */
@@ -47,6 +47,8 @@ export function settingOf(field, now, choices) {
     assignor: ['consumers.assignor', settings.assignor],
     rate: ['plan.field.rate', plan?.rate],
     capacity: ['plan.field.capacity', plan?.capacity],
+    yours: ['figure.yours', valueOf(report.link, 'yours')],
+    'trace.compare': ['figure.compare', valueOf(report.link, 'trace.compare')],
     pin: ['records.send', report.keys.rows.find(({ id }) => id === settings.pin)?.key],
   };
   const [caption, value, names] = known[field];
@@ -57,7 +59,7 @@ export function settingOf(field, now, choices) {
 
 /** The fields with a control that differ between two canonical links. @param {string} before @param {string} after */
 export const changedFields = (before, after) =>
-  CONTROL_FIELDS.filter((field) => field !== 'pin' && valueOf(before, field) !== valueOf(after, field));
+  CONTROL_FIELDS.filter((field) => !KEY_FIELDS.includes(field) && valueOf(before, field) !== valueOf(after, field));
 
 /** Fields with their values, such as "orders: 8 partitions". @param {string[]} fields @param {Shown} now @param {Choices} choices */
 export function settingsText(fields, now, choices) {

@@ -6,7 +6,7 @@ import { DRAW, WORK } from './loop.js';
 /** @typedef {{width: number, height: number, ratio: number, time?: number}} Size in CSS pixels; `time` is the second of the lag model */
 /**
  * @typedef {object} Context What charts need from their element.
- * @property {{controls: string | null, dataset: DOMStringMap}} host
+ * @property {{controls: string | null, caption: boolean, concealed: boolean, dataset: DOMStringMap}} host
  * @property {import('../base/session.js').Session} session
  * @property {{isStopped: boolean, ask: (what: number) => void}} loop
  * @property {{isDark: boolean, forcedColours: import('./room.js').Room['forcedColours']}} room
@@ -67,10 +67,11 @@ export class Charts {
 
   /** @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {Pick | null} focus */
   draw(chart, canvas, size, focus) {
-    const { session, room, loop, pointer } = this.#context;
+    const { host, session, room, loop, pointer } = this.#context;
     const view = session.preview ?? session.view;
     // Far from the screen it is drawn later. A static figure asks for its engine again when its width changes.
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
+    const { gone } = session.before;
     const hasEarlier = view.draw(this.#name(chart), canvas, {
       ...size,
       ...this.#look,
@@ -78,7 +79,9 @@ export class Charts {
       forced: room.forcedColours,
       hover: pointer.hovered ?? undefined,
       focus: (canvas.matches(':focus-visible') && focus) || undefined,
-      gone: session.before.gone,
+      // A figure with a caption shows one state, once its marks have arrived.
+      gone: host.caption && gone >= 1 ? -1 : gone,
+      concealed: host.caption && host.concealed,
     });
     canvas.toggleAttribute('data-before', hasEarlier);
   }

@@ -6,6 +6,7 @@ import { formIn } from '../base/form.js';
 import { Pointer, shownIn } from '../base/pointer.js';
 import { Session } from '../base/session.js';
 import { loadWords } from '../base/words.js';
+import { Captioned } from '../figure/captioned.js';
 import { Compact } from '../figure/compact.js';
 import { Frame } from '../figure/frame.js';
 import { stopTyping } from '../ui/controls.js';
@@ -46,7 +47,7 @@ export class Controller {
   #failure = null;
   /** Resolves once the element's distance from the screen is known. @type {Promise<void> | null} */
   #placed = null;
-  /** What is built, or being built: `app`, `figure`, `compact` or `lesson`. */
+  /** What is built, or being built: `app`, `figure`, `compact`, `captioned` or `lesson`. */
   #kind = '';
   /** @type {import('../lesson/lesson.js').Lesson | null} */
   #lesson = null;
@@ -59,7 +60,7 @@ export class Controller {
   );
   session = new Session(() => this.loop.ask(DRAW));
   pointer = new Pointer();
-  /** @type {Frame | Compact | import('../app/app.js').App | null} */
+  /** @type {Frame | Compact | Captioned | import('../app/app.js').App | null} */
   view = null;
   notice = '';
   /** Whether the requested language failed to load. */
@@ -93,7 +94,18 @@ export class Controller {
       };
       this.room.watch(moved, () => this.loop.ask(PAINT), signal);
     });
+    this.#followKey(signal);
     this.refresh();
+  }
+
+  /** Evaluates again when the reader's key changes in another figure. @param {AbortSignal} signal */
+  #followKey(signal) {
+    let key = this.store.carriedKey;
+    const onRender = () => {
+      if (key !== this.store.carriedKey) this.loop.ask(WORK);
+      key = this.store.carriedKey;
+    };
+    this.host.getRootNode().addEventListener('cp-render', onRender, { signal });
   }
 
   disconnect() {
@@ -234,7 +246,7 @@ export class Controller {
       return notice;
     };
     const context = { choices: offered, actions: this.actions, charts: this.charts, working, signal };
-    const View = module?.App ?? (this.#kind === 'compact' ? Compact : Frame);
+    const View = module?.App ?? { compact: Compact, captioned: Captioned }[this.#kind] ?? Frame;
     const view = (this.view ??= new View(context));
     /** @type {(() => unknown)[]} */
     const steps = [

@@ -25,6 +25,10 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {string | null} before the headline of the scenario that is kept for comparison
  * @property {string} controls `all`, `basic` or `none`
  * @property {string[]} fields the link fields that have a control instead; `controls` is then `none`
+ * @property {Record<string, string[]>} options the values that `controls` lists for a field
+ * @property {boolean} captioned whether the figure has a caption
+ * @property {import('../pkg/copartition.js').SaidCaption | null} caption its chart, legend and result
+ * @property {boolean} concealed whether it hides its result
  * @property {string} named the host page's `preset` attribute
  * @property {boolean} still whether the element is `static`
  * @property {boolean} touched whether the user has changed what the host page gave
@@ -41,6 +45,8 @@ export function nowOf({ host, store, session, pointer, charts, notice, lacksWord
   const asked = [...report.missing, ...(report.unconfirmed ?? [])];
   const said = view.say(language);
   const [after, fix] = [session.preview, store.preview?.fix];
+  const { kind, level, fields, options } = formIn(host);
+  const captioned = kind === 'captioned';
   return {
     state: store.state,
     report,
@@ -62,8 +68,12 @@ export function nowOf({ host, store, session, pointer, charts, notice, lacksWord
     notice: [issue && words.text(`link.${issue}`), lacksWords && words.text('state.noLanguage'), notice]
       .filter(Boolean)
       .join(' '),
-    controls: formIn(host).level,
-    fields: formIn(host).fields,
+    controls: level,
+    fields,
+    options,
+    captioned,
+    caption: captioned ? view.caption(language) : null,
+    concealed: captioned && host.concealed,
     named: host.preset,
     still: host.static,
     touched: store.untouched !== null,

@@ -98,12 +98,20 @@ export class Store {
     return asked?.toLowerCase().startsWith('id') ? 'id' : 'en';
   }
 
+  /** The reader's key in the figure that `key-from` names; empty if there is none. */
+  get carriedKey() {
+    const id = this.#host.getAttribute('key-from');
+    const source = id && /** @type {Document | ShadowRoot} */ (this.#host.getRootNode()).getElementById?.(id);
+    return source && 'link' in source ? valueOf(String(source.link), 'yours') : '';
+  }
+
   /** The link that the engine evaluates, with attributes and edits. @param {Field[]} [fields] further edits */
   asked(fields = []) {
     const attributes = FIELDS.flatMap((name) => {
       const value = this.#host.getAttribute(name);
       return value === null ? [] : [/** @type {Field} */ ([name, name === 'lang' ? this.language : value])];
     });
+    if (this.carriedKey !== '') attributes.push(['yours', this.carriedKey]);
     return linkOf(withFields({ ...this.scenario, link: this.#link }, fields), attributes);
   }
 

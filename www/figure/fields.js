@@ -5,10 +5,12 @@ import { settingOf } from '../base/settings.js';
 import { ClientSelect } from '../panels/client-select.js';
 import { Choice, NumberField, Select, TextField } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
+import { Segments } from './segments.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/controller.js').Context} Context */
 /** @typedef {import('../ui/controls.js').Edit} Edit */
+/** `update` returns the control's caption. @typedef {{element: HTMLElement, update: (now: Now) => string}} Control */
 
 /** The fields with a few values, which are buttons. @type {Record<string, string[]>} */
 const CHOICES = {
@@ -21,13 +23,14 @@ const CHOICES = {
 const SELECTS = /^(join|assignor|[ab]\.(format|key))$/;
 
 /**
- * A field's control. `update` returns its caption.
+ * A field's usual control.
  * @param {string} field @param {Context} context @param {Edit} edit
- * @returns {{element: HTMLElement, update: (now: Now) => string}}
+ * @returns {Control}
  */
 function controlOf(field, context, edit) {
   const { choices, signal } = context;
   const state = (/** @type {Now} */ now) => ({ draft: now.draft(field), issue: now.issue(field) });
+  if (field === 'yours') return keyInput(context, edit);
   if (COUNTS.includes(field)) {
     const count = new NumberField(field, edit, signal);
     const update = (/** @type {Now} */ now) => {
@@ -57,11 +60,55 @@ function controlOf(field, context, edit) {
   return { element: control instanceof TextField ? control.input : control.element, update };
 }
 
+/** The reader's key. While the input is empty, the figure shows the author's. @param {Context} context @param {Edit} edit @returns {Control} */
+function keyInput({ choices, signal }, edit) {
+  /** @type {string | undefined} */
+  let initial;
+  const text = new TextField('yours', (field, key) => edit(field, key || (initial ?? '')), signal);
+  text.input.autocapitalize = 'off';
+  const update = (/** @type {Now} */ now) => {
+    const { caption, value } = settingOf('yours', now, choices);
+    initial ??= value;
+    text.input.placeholder = initial || now.words.text('figure.yours.hint');
+    text.update({ value, label: caption, draft: undefined, issue: '' });
+    return caption;
+  };
+  return { element: text.input, update };
+}
+
+/** @param {string} field @param {readonly string[]} values @param {Context} context @param {Edit} edit @returns {Control} */
+function segmentsOf(field, values, { choices, signal }, edit) {
+  const segments = new Segments(field, values, edit, signal);
+  const update = (/** @type {Now} */ now) => {
+    const { caption, value, name = String } = settingOf(field, now, choices);
+    const isCount = COUNTS.includes(field);
+    segments.update(value, isCount ? countOf(field, now, choices).label : caption, isCount ? String : name);
+    return caption;
+  };
+  return { element: segments.element, update };
+}
+
+/** The values that a field offers as segments, if any. @param {string} field @param {Now} now @returns {string[] | undefined} */
+function valuesOf(field, { options, captioned, report }) {
+  if (options[field] || !captioned) return options[field];
+  return field.endsWith('.key')
+    ? report.settings.columns.map((name, index) => name || String(index + 1))
+    : CHOICES[field];
+}
+
+/** The label of a topic's setting where it is the figure's only text, as in "orders is keyed by". @param {string} field @param {Now} now */
+function phraseOf(field, { captioned, fields, report, words }) {
+  const [side, setting = 'count'] = field.split('.');
+  const id = { count: 'figure.count', client: 'figure.client', key: 'figure.key' }[setting];
+  if (!captioned || fields.length !== 1 || !id || (side !== 'a' && side !== 'b')) return undefined;
+  return words.text(id, { topic: report.settings[side].name });
+}
+
 export class Fields {
   #context;
   #edit;
-  /** @type {Map<string, {element: HTMLElement, update: (now: Now) => void}>} */
-  #made = new Map();
+  /** @type {{element: HTMLElement, update: (now: Now) => void}[]} */
+  #controls = [];
   #shown = '';
   element = el('div', { class: 'fields', hidden: true });
 
@@ -71,27 +118,34 @@ export class Fields {
     this.#edit = edit;
   }
 
-  /** @param {string} field */
-  #make(field) {
-    const control = controlOf(field, this.#context, this.#edit);
+  /** @param {string} field @param {string[] | undefined} values */
+  #make(field, values) {
+    const control = values
+      ? segmentsOf(field, values, this.#context, this.#edit)
+      : controlOf(field, this.#context, this.#edit);
     const caption = el('span', { 'aria-hidden': 'true' });
     // The notice shows the issues, so there is no text for the control to refer to.
     for (const input of [control.element, ...control.element.children]) input.removeAttribute('aria-describedby');
-    const made = {
+    return {
       element: el('div', { 'data-control': field }, caption, control.element),
-      update: (/** @type {Now} */ now) => setText(caption, control.update(now)),
+      update: (/** @type {Now} */ now) => {
+        const label = control.update(now);
+        setText(caption, phraseOf(field, now) ?? label);
+      },
     };
-    this.#made.set(field, made);
-    return made;
   }
 
   /** @param {Now} now @param {readonly string[]} fields */
   update(now, fields) {
-    const controls = fields.map((field) => this.#made.get(field) ?? this.#make(field));
-    if (this.#shown !== fields.join()) this.element.replaceChildren(...controls.map(({ element }) => element));
-    this.#shown = fields.join();
+    const values = fields.map((field) => valuesOf(field, now));
+    const wanted = JSON.stringify([fields, values]);
+    if (this.#shown !== wanted) {
+      this.#controls = fields.map((field, index) => this.#make(field, values[index]));
+      this.element.replaceChildren(...this.#controls.map(({ element }) => element));
+    }
+    this.#shown = wanted;
     this.element.hidden = fields.length === 0;
     this.element.part.toggle('controls', fields.length > 0);
-    for (const control of controls) control.update(now);
+    for (const control of this.#controls) control.update(now);
   }
 }

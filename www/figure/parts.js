@@ -152,7 +152,8 @@ export class Parts {
     const { figure } = partsOf(drawn.report);
     // Elsewhere, steppers or cards name the topics.
     const needsNames =
-      controls === 'all' && (report.settings.isOwn || now.preview || report.settings.panel !== 'mapping');
+      now.captioned ||
+      (controls === 'all' && (report.settings.isOwn || now.preview || report.settings.panel !== 'mapping'));
     patch(this.instead, figure ? [figure(drawn)] : needsNames ? railNames(drawn) : []);
   }
 }

@@ -6,14 +6,17 @@ import { badge, el } from '../ui/dom.js';
 /** @typedef {import('../element/now.js').Now} Now */
 
 /** @param {Now} now */
-function differences({ report, words, offers }) {
+function differences({ report, words, offers, fields }) {
   const { a, b } = shownIn(report).settings;
   const counts = [a, b].map(({ partitions: n }) => words.text('say.partitions', { n }, n));
   if (report.change) return ['rails.before', 'rails.after'].map((id) => words.text(id));
   const keys = [a, b].map(({ key }) => key.join(' + '));
-  const clients = [a, b].map(({ client }) => offers.clientNames.get(client)?.title ?? client);
+  const clients = [a, b].map(
+    ({ client }) => `${offers.clientNames.get(client)?.title ?? client} · ${offers.hash(client)}`,
+  );
   const formats = [a, b].map(({ format }) => words.text(`format.${format}`));
-  return [keys, counts, clients, formats].find(([one, other]) => one !== other) ?? counts;
+  const controlled = { key: keys, client: clients, format: formats }[fields[0]?.split('.')[1] ?? ''];
+  return [keys, counts, clients, formats].find(([one, other]) => one !== other) ?? controlled ?? counts;
 }
 
 /** Nothing if the first chart has no two rails. @param {Now} now */

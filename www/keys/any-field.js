@@ -3,7 +3,7 @@
 import { isKeys, needsClassifying } from './typed.js';
 
 /** The fields whose text goes into the link as it is. The others validate theirs. */
-const FREE_TEXT = ['add', 'rows', 'pin', 'redis.command'];
+const FREE_TEXT = ['add', 'rows', 'pin', 'yours', 'trace.compare', 'redis.command'];
 
 /** Whether the text is what the field asks for. @param {string} field @param {string} text @param {import('./read.js').Detected} found */
 function belongsIn(field, text, { kind, value, extracted, hasSecret }) {

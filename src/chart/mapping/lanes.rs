@@ -26,6 +26,7 @@ use crate::{
         theme::Rgb,
     },
     report::{MAX_LANES, Report, kind::MappingLayout},
+    scenario::Measure,
     text::labels::fill,
 };
 
@@ -110,7 +111,8 @@ impl Lanes {
         let lane_height = if lane_count > MAX_LANES.into() { exact_height } else { exact_height.floor().max(1.0) };
         // The other layout in this frame draws bands of many keys, which have no key labels.
         let has_line_per_key = report.mapping.layout() == MappingLayout::Lines || report.possible().is_some();
-        let longest_key = if has_line_per_key { key_labels::widest(report).min(MAX_KEY_COLUMNS) } else { 0 };
+        let yours = if report.yours.is_some() { pen.look.labels.yours().chars().count() } else { 0 };
+        let longest_key = if has_line_per_key { key_labels::widest(report).max(yours).min(MAX_KEY_COLUMNS) } else { 0 };
         let has_header = is_narrow && longest_key > MAX_SHORT_KEY_COLUMNS && lane_height >= MIN_HEIGHT_FOR_HEADER;
         let header_height = if has_header { HEADER_HEIGHT } else { 0.0 };
         let chart_width = pen.look.width;
@@ -278,6 +280,10 @@ impl Lanes {
         let load = report.load.topic(side.topic());
         // Lanes that are tall enough for a share are few enough to have a bar each.
         let share = load.bars.get(lane as usize).and_then(|bar| bar_share(report, load, bar));
+        // A share of the keys adds nothing where each key is drawn.
+        let share = share.filter(|_| {
+            report.settings.measure() == Measure::Traffic || report.mapping.layout() != MappingLayout::Lines
+        });
         if self.has_header() {
             self.text_at_edge(pen, side, self.top(lane) + HEADER_TEXT_Y, font, theme.ink, &text);
         } else if self.is_narrow && self.lane_count() <= MAX_LANES {

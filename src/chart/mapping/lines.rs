@@ -84,6 +84,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     for overflow in &overflows {
         draw_overflow(pen, &lanes, overflow);
     }
+    key_lines.retain(|line| !line.is_yours());
     add_hit_regions(pen, &lanes, &key_lines);
     draw_tooltips(pen, &lanes, &key_lines, states);
 }
@@ -97,15 +98,17 @@ fn stroke_width(lanes: &Lanes, report: &Report, line: &Line) -> f64 {
     if lanes.is_narrow {
         stroke *= NARROW_STROKE_SCALE;
     }
-    if line.is_match() {
+    if line.is_match() || line.is_yours() {
         stroke = stroke.max(MIN_MATCH_STROKE);
     }
     if line.state.is_highlighted() { stroke + HIGHLIGHT_EXTRA_STROKE } else { stroke }
 }
 
-/// Grey for a stub, the success colour for a match, and the problem colour for a mismatch.
+/// Ink for the reader's key, grey for a stub, the success colour for a match, and the problem colour for a mismatch.
 fn outcome_color(pen: &Pen, line: &Line) -> Rgb {
-    if line.stub_side().is_some() {
+    if line.is_yours() {
+        pen.theme.ink
+    } else if line.stub_side().is_some() {
         pen.theme.ink3
     } else if line.is_match() {
         pen.theme.on
@@ -129,7 +132,7 @@ fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {
         if line.has_label[side] {
             pen.random_icon(ends[side.opposite()], color);
         }
-    } else if !line.is_match() {
+    } else if !line.is_match() && !line.is_yours() {
         let dash = if lanes.is_narrow { SHORT_MISMATCH_DASH } else { MISMATCH_DASH };
         pen.dashed_path(&curve(from, to), stroke, color, dash);
     } else if is_horizontal {
@@ -164,6 +167,7 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     let (theme, is_highlighted) = (pen.theme, line.state.is_highlighted());
     let (font, color) = match line.state {
         State::Dim => (Font::KEY, theme.ink3),
+        _ if line.is_yours() => (Font::STRONG_KEY, theme.ink),
         _ if line.is_match() => (Font::STRONG_KEY, theme.on),
         State::Plain => (Font::KEY, theme.ink),
         State::Pinned | State::Hover => (Font::STRONG_KEY, theme.ink),
@@ -172,7 +176,8 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     let color = if is_empty_key && !is_highlighted { theme.ink3 } else { color };
     for side in Side::BOTH {
         if line.has_label[side] && line.partitions[side].is_some() {
-            let label = key_labels::fit(report, key_labels::in_topic(line.key, side), lanes.max_key_chars());
+            let key = if line.is_yours() { pen.look.labels.yours() } else { key_labels::in_topic(line.key, side) };
+            let label = key_labels::fit(report, key, lanes.max_key_chars());
             lanes.text_at_rail(pen, side, line.y[side], font, color, &label);
         }
     }

@@ -252,6 +252,7 @@ fn before_and_after_scenario(scenario: &Scenario, budget: &Budget) -> Resumable<
         b: Topic { partitions: count, ..topic.clone() },
         literal_keys: Some(has_literal_redis_keys),
         change: scenario.change,
+        yours: scenario.yours.clone(),
         plan: scenario.plan.clone(),
         redis: scenario.redis.clone(),
         // The Alignment panel computes the matching keys for every partition count of topic B.

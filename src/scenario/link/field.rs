@@ -18,6 +18,7 @@ use crate::{
         consumers::{MAX_MEMBERS, SHARE_GROUP},
         issue, layout, partitions, plan,
         replay::{MAX_BACKLOG, Rollout, Store, Story},
+        trace::TraceView,
     },
 };
 
@@ -118,6 +119,12 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
             let found = Lang::from_id(text).map(|choice| view.lang = Some(choice));
             choice(field, text, found, view.lang.map_or(AUTOMATIC, Lang::id), issues);
         }
+        "trace.view" => {
+            let found = TraceView::from_id(text).map(|view| scenario.trace.view = view);
+            choice(field, text, found, scenario.trace.view.id(), issues);
+        }
+        "trace.compare" => scenario.trace.compare = (!value.is_empty()).then_some(bytes),
+        "yours" => scenario.yours = (!value.is_empty()).then_some(bytes),
         "pin" => view.pin = (!value.is_empty()).then_some(bytes),
         _ => issue::record(issues, "link", "unknown-field", field, ""),
     }

@@ -20,6 +20,7 @@ use crate::{
     scenario::{
         Lang, Measure, Panel, Scenario, Setting, Theme, TopicId, layout, plan,
         replay::{Replay, Rollout, Store, Story},
+        trace::TraceView,
     },
 };
 
@@ -123,8 +124,10 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     out.text("panel", view.panel.id(), Panel::default().id());
     out.text("by", view.measure.map(Measure::id).unwrap_or_default(), "");
     out.text("slots", &view.slots.map(slots_text).unwrap_or_default(), "");
-    let pin = view.pin.as_deref();
-    out.put("pin", &encode(pin.unwrap_or_default(), PLAIN), pin.is_none());
+    out.text("trace.view", scenario.trace.view.id(), TraceView::default().id());
+    for (field, key) in [("trace.compare", &scenario.trace.compare), ("yours", &scenario.yours), ("pin", &view.pin)] {
+        out.put(field, &encode(key.as_deref().unwrap_or_default(), PLAIN), key.is_none());
+    }
     out.text("lang", view.lang.map(Lang::id).unwrap_or_default(), "");
     out.text("theme", view.theme.id(), Theme::default().id());
     // Last, because a later field is no longer assumed.

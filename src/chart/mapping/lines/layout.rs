@@ -10,13 +10,17 @@ use alloc::vec::Vec;
 use crate::{
     chart::{
         geometry::Point,
-        mapping::{lanes::Lanes, link::Link},
+        key_labels,
+        mapping::{
+            lanes::{LANE_GAP, Lanes},
+            link::Link,
+        },
         scene::snap_to_unit,
         side::Side,
         state::State,
     },
     order::OrderBy,
-    report::{KeyRow, Pick, Report},
+    report::{KeyRow, Pick, Report, yours::YourKey},
 };
 
 // The vertical distance between the rows of a lane.
@@ -58,6 +62,11 @@ impl Link for Line<'_> {
 }
 
 impl Line<'_> {
+    /// Whether it is the reader's key, which is not counted and cannot be selected.
+    pub fn is_yours(&self) -> bool {
+        self.key.id == YourKey::ID
+    }
+
     /// For a stub, the side that has a partition.
     pub fn stub_side(&self) -> Option<Side> {
         Side::BOTH.into_iter().find(|side| self.partitions[side.opposite()].is_none())
@@ -97,13 +106,22 @@ pub(super) fn lay_out<'a>(
     report: &'a Report,
     state_of: impl Fn(u32) -> State,
 ) -> (Vec<Line<'a>>, Vec<Overflow>) {
-    let keys = report.keys.rows.iter().filter(|key| key.a.is_some() || key.b.is_some());
+    // The reader's key is first, so that it has a label in a full lane.
+    let yours = report.yours.iter().map(|yours| &yours.row);
+    let keys = yours.chain(&report.keys.rows).filter(|key| key.a.is_some() || key.b.is_some());
     let mut key_lines: Vec<_> = keys
         .map(|key| Line { key, partitions: [key.a, key.b], y: [0.0; 2], has_label: [true; 2], state: state_of(key.id) })
         .collect();
     let mut overflows = Vec::new();
     for lane in 0..lanes.lane_count() {
         lay_out_lane(lanes, lane, &mut key_lines, &mut overflows);
+    }
+    for side in Side::BOTH {
+        for index in 0..key_lines.len() {
+            if let Some(owner) = shared_end(&key_lines, index, side) {
+                (key_lines[index].y[side], key_lines[index].has_label[side]) = (key_lines[owner].y[side], false);
+            }
+        }
     }
     if !lanes.has_room_for_text() {
         // No lane can label all of its keys, but a few labels still fit by extending over the neighbouring lanes.
@@ -112,15 +130,30 @@ pub(super) fn lay_out<'a>(
     (key_lines, overflows)
 }
 
+/// The index of another line from whose end this one starts. If the topics have different keys, a key can have several lines.
+///
+/// A match keeps its own end, so that it stays horizontal.
+fn shared_end(key_lines: &[Line], index: usize, side: Side) -> Option<usize> {
+    let end = |index: usize| (key_labels::in_topic(key_lines[index].key, side), key_lines[index].partitions[side]);
+    let has_two_keys = |index: usize| key_lines[index].key.key_b.is_some();
+    if !has_two_keys(index) || key_lines[index].is_match() {
+        return None;
+    }
+    let with_same_end = (0..key_lines.len()).filter(|&other| has_two_keys(other) && end(other) == end(index));
+    with_same_end.min_by_key(|&other| !key_lines[other].is_match()).filter(|owner| *owner != index)
+}
+
 /// Centres the rows of one lane, on both sides.
 fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mut Vec<Overflow>) {
     let has_room_for_text = lanes.has_room_for_text();
     let padding = if has_room_for_text && !lanes.has_header() { PADDING } else { TIGHT_PADDING };
     let available = lanes.lane_height - lanes.header_height - padding;
-    let (max_rows, max_pitch) = if has_room_for_text {
-        (((available / MIN_LABEL_PITCH) as usize).max(1), MAX_LABEL_PITCH)
+    let (max_rows, min_pitch, max_pitch) = if has_room_for_text {
+        // A full lane gives up its padding before it omits a label.
+        let unpadded = available + padding - LANE_GAP;
+        (((unpadded / MIN_LABEL_PITCH) as usize).max(1), MIN_LABEL_PITCH, MAX_LABEL_PITCH)
     } else {
-        (MAX_UNLABELLED_ROWS, UNLABELLED_PITCH)
+        (MAX_UNLABELLED_ROWS, 0.0, UNLABELLED_PITCH)
     };
     let orders = Side::BOTH.map(|side| lines_from_top(key_lines, side, lane, max_rows));
     let has_match = key_lines.iter().any(|line| line.partitions == [Some(lane); 2]);
@@ -130,7 +163,7 @@ fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mu
         let wanted_rows = if has_match { order.len().max(orders[side.opposite()].len()) } else { order.len() };
         let rows = wanted_rows.clamp(1, max_rows);
         let last_row = rows - 1;
-        let pitch = max_pitch.min(available / rows as f64);
+        let pitch = max_pitch.min(available / rows as f64).max(min_pitch);
         let first_y = lanes.body_center_y(lane) - pitch * last_row as f64 / 2.0;
         let row_y = |row: usize| first_y + pitch * row as f64;
         let has_overflow = order.len() > rows;
@@ -153,6 +186,7 @@ fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mu
 /// first, so the lightest mismatches overflow.
 fn lines_from_top(key_lines: &[Line], side: Side, lane: u32, max_rows: usize) -> Vec<usize> {
     let in_lane = (0..key_lines.len()).filter(|&index| key_lines[index].partitions[side] == Some(lane));
+    let in_lane = in_lane.filter(|&index| shared_end(key_lines, index, side).is_none());
     let (matches, mut mismatches): (Vec<_>, Vec<_>) = in_lane.partition(|&index| key_lines[index].is_match());
     let mismatches_with_own_row = if matches.len() + mismatches.len() <= max_rows {
         mismatches.len()
