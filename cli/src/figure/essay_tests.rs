@@ -1,4 +1,4 @@
-//! The essay's fallbacks are the compact figures of its links. `BLESS=1` rewrites them; read the difference.
+//! The essay's fallbacks are the captioned figures of its links. `BLESS=1` rewrites them; read the difference.
 
 use std::{env, fs, path::Path};
 
@@ -36,8 +36,16 @@ fn each_figure_of_the_essay_holds_its_own_picture() {
             let (tag, rest) = (format!(" {}", part.split_once('>').unwrap().0), part.split_once(END).unwrap().1);
             let link = attribute(&tag, "link");
             let (lang, picture) = (Some(lang), Picture::File);
-            let figure =
-                Figure::new(Asked { link, panel: None, lang, theme: None, width: None, picture, compact: true });
+            let figure = Figure::new(Asked {
+                link,
+                panel: None,
+                lang,
+                theme: None,
+                width: None,
+                picture,
+                compact: true,
+                caption: true,
+            });
             assert_eq!(figure.issues(), []);
             let stem = format!("figures/{}.{}", attribute(&tag, "id"), lang.unwrap().id());
             let mut files = figure.files(&stem, &format!("<co-partition{tag}>\n"), END);
@@ -48,7 +56,7 @@ fn each_figure_of_the_essay_holds_its_own_picture() {
             }
             figures += 1;
         }
-        assert!((6..=8).contains(&figures), "{figures} figures in {name}");
+        assert_eq!(figures, 11, "{name}");
         assert_file(&folder.join(name), &expected);
     }
 }
