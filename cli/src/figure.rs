@@ -52,7 +52,7 @@ impl Order {
             Source::Preset(id, link) => ("preset", *id, *link),
             Source::Link(link) => ("link", link.as_str(), link.as_str()),
         };
-        let &Self { panel, lang, theme, width, picture, compact, .. } = self;
+        let &Self { panel, lang, theme, width, picture, compact, caption, .. } = self;
         let figure = Figure::new(Asked {
             link: link.to_owned(),
             panel,
@@ -61,6 +61,7 @@ impl Order {
             width: width.map(f64::from),
             picture,
             compact,
+            caption,
         });
         for issue in figure.issues() {
             eprintln!("warning: {}", terminal::escape(&format!("{}: {}", issue.field, issue.text)));
@@ -74,7 +75,8 @@ impl Order {
             lang.map(|lang| ("lang", lang.id())),
             theme.map(|theme| ("theme", theme.id())),
             self.controls.as_deref().map(|controls| ("controls", controls)),
-            compact.then_some(("compact", "")),
+            (compact || caption).then_some(("compact", "")),
+            caption.then_some(("caption", "")),
         ];
         let set = set.into_iter().flatten().map(|(name, value)| format!(" {name}=\"{}\"", escape(value)));
         figure.files(name, &format!("<co-partition{}>\n", set.collect::<String>()), "</co-partition>\n")

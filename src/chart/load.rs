@@ -21,6 +21,7 @@ use crate::{
 mod bars;
 mod layout;
 mod totals;
+pub(super) mod units;
 
 /// How far the mean and goal lines extend beyond the plot on the right.
 const LINE_OVERHANG: f64 = 4.0;

@@ -13,6 +13,7 @@ mod ghosts;
 mod keys;
 mod layout;
 mod masters;
+pub(super) mod pairs;
 mod summary;
 
 /// Draws the chart from back to front.

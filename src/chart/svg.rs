@@ -7,7 +7,7 @@ use plotters::{backend::SVGBackend, style::RGBColor};
 use plotters_backend::{DrawingBackend, DrawingErrorKind};
 
 use super::{
-    Chart, Look, MONO, SANS,
+    Chart, Drawing, Look, MONO, SANS, SimpleChart,
     scene::UNIT,
     surface::{Heat, Surface},
     theme::Rgb,
@@ -50,10 +50,20 @@ impl Surface for SVGBackend<'_> {
 ///
 /// The output is byte-identical on every platform. It is empty if rendering fails.
 pub fn svg(chart: Chart, report: &Report, look: &Look) -> String {
+    render(Drawing::Full(chart), report, look)
+}
+
+/// Like [`svg`], for a captioned figure: with a small input, the Load and Redis panels have a simpler chart in place of `chart`.
+pub fn captioned_svg(chart: Chart, report: &Report, look: &Look) -> String {
+    render(SimpleChart::of(report).map_or(Drawing::Full(chart), Drawing::Simple), report, look)
+}
+
+fn render(drawing: Drawing, report: &Report, look: &Look) -> String {
     let size = ((look.width * UNIT).round() as u32, (look.height * UNIT).round() as u32);
     let mut raw = String::new();
     let mut backend = SVGBackend::with_string(&mut raw, size);
-    let is_rendered = super::draw(chart, &mut backend, report, look).is_ok() && backend.present().is_ok();
+    let is_rendered =
+        super::draw_with(drawing, &mut backend, report, look, None, None).is_ok() && backend.present().is_ok();
     drop(backend);
     // Drops plotters' opening `<svg>` tag, which `finish` replaces. The closing tag stays.
     let body = raw.split_once('>').map_or("", |(_, body)| body);

@@ -8,7 +8,7 @@
 
 use alloc::{format, string::String};
 
-use super::{Piece, SaidTable, Sentence, Text, Voice};
+use super::{Piece, SaidTable, Sentence, Text, Voice, caption::SaidCaption};
 
 /// The maximum number of table rows in an [HTML figure](Voice::figure) or a Markdown summary. Use [`Voice::csv`] for more.
 pub const TAKEN_ROWS: usize = 50;
@@ -43,8 +43,17 @@ impl Voice<'_> {
 
     /// Like [`figure`](Self::figure), with only the headline as its caption, and no table.
     pub fn compact_figure(&self, picture: &str) -> String {
-        let (lang, headline) = (self.words.lang().id(), html(&self.sentence().lead));
-        format!("<figure lang=\"{lang}\">\n{picture}<figcaption>{headline}</figcaption>\n</figure>\n")
+        self.figure_above(picture, &self.sentence().lead)
+    }
+
+    /// Like [`compact_figure`](Self::compact_figure), with a short result line as its caption.
+    pub fn captioned_figure(&self, picture: &str) -> String {
+        self.figure_above(picture, &SaidCaption::of(self).line)
+    }
+
+    fn figure_above(&self, picture: &str, caption: &Text) -> String {
+        let (lang, caption) = (self.words.lang().id(), html(caption));
+        format!("<figure lang=\"{lang}\">\n{picture}<figcaption>{caption}</figcaption>\n</figure>\n")
     }
 
     /// A `<table>` whose first column holds the row headers, followed by the number of omitted rows, if any.

@@ -155,7 +155,7 @@ labels! {
     stale = "stale",
     /// Marks a [`stored`](Self::stored) value that is the key's newest: `newest`.
     newest = "newest",
-    /// The title of the option to add partitions while records are still unread, in [`Chart::Records`](crate::chart::Chart::Records): `add partitions now`.
+    /// The title of the option to add partitions while records are still unread, in [`Chart::Records`](crate::chart::Chart::Records): `add now`.
     add_now = "addNow",
     /// The title of the option to consume all records before adding partitions, in [`Chart::Records`](crate::chart::Chart::Records): `drain first`.
     drain_first = "drainFirst",
@@ -197,6 +197,8 @@ labels! {
     sent_times = "sentTimes",
     /// Marks a record that happens to match: `matches by chance`.
     by_chance = "byChance",
+    /// Marks the reader's key: `yours`.
+    yours = "yours",
 }
 
 impl Labels {

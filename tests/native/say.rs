@@ -1,6 +1,7 @@
 //! The text of reports, and the message catalog.
 
 mod answers;
+mod caption;
 mod message_ids;
 mod messages;
 pub mod preview;

@@ -35,6 +35,9 @@ pub struct Order {
     /// Make a compact figure: the chart and its headline, without the table
     #[arg(long)]
     pub compact: bool,
+    /// Make a captioned figure: one chart and a line with the result. Implies --compact
+    #[arg(long)]
+    pub caption: bool,
     /// Controls of the interactive figure: all, basic, none, or link fields such as "a b"
     #[arg(long, value_name = "CONTROLS")]
     pub controls: Option<String>,

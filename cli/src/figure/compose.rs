@@ -1,6 +1,6 @@
 //! A figure with its pictures, as files.
 
-use copartition::chart::{Chart, Look, svg};
+use copartition::chart::{Chart, Look, captioned_svg, svg};
 use copartition::report::{Pick, Report, report, report_listing};
 use copartition::say::{SaidIssue, Voice, Words, escape};
 use copartition::scenario::{Lang, Panel, Theme, link};
@@ -26,6 +26,7 @@ pub struct Asked {
     pub width: Option<f64>,
     pub picture: Picture,
     pub compact: bool,
+    pub caption: bool,
 }
 
 /// A file of a figure.
@@ -71,8 +72,11 @@ impl Figure {
             (None, _) => vec![(NARROW, "")],
         };
         let drawn = widths.into_iter().map(|(width, ending)| {
-            let height =
-                if self.asked.compact && chart != Chart::Records { COMPACT_HEIGHT } else { chart.height(width) };
+            let height = if (self.asked.compact || self.asked.caption) && chart != Chart::Records {
+                COMPACT_HEIGHT
+            } else {
+                chart.height(width)
+            };
             (File { name: format!("{name}{ending}.svg"), text: self.draw(chart, width, height) }, width, height)
         });
         drawn.collect()
@@ -85,7 +89,8 @@ impl Figure {
             pin: self.report.settings.pin.and_then(|id| Pick::from_id(&format!("key:{id}"))),
             ..Look::new(chart, width, Voice::new(&self.report, &self.words).labels())
         };
-        svg(chart, self.report.shown(), &look)
+        let render = if self.asked.caption { captioned_svg } else { svg };
+        render(chart, self.report.shown(), &look)
     }
 
     /// The files of this name: pictures, and the HTML, with these lines before and after the figure.
@@ -104,7 +109,13 @@ impl Figure {
             (Picture::Inline, [(file, ..), ..]) => inlined(&file.text, &label),
             (Picture::File, [first, rest @ ..]) => linked(first, rest, &label),
         };
-        if self.asked.compact { voice.compact_figure(&picture) } else { voice.figure(&picture) }
+        if self.asked.caption {
+            voice.captioned_figure(&picture)
+        } else if self.asked.compact {
+            voice.compact_figure(&picture)
+        } else {
+            voice.figure(&picture)
+        }
     }
 }
 

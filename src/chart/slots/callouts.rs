@@ -2,7 +2,7 @@
 //!
 //! Lengths are in CSS pixels.
 
-use alloc::{format, vec, vec::Vec};
+use alloc::{format, string::String, vec, vec::Vec};
 
 use super::{layout::Plot, masters::BLOCK_BOTTOM};
 use crate::{
@@ -78,13 +78,7 @@ fn stems(plot: &Plot, report: &Report) -> Vec<(u16, f64)> {
 fn draw_card(pen: &mut Pen, row: Rect, x: f64, key: &RedisKey, stems: &[f64]) -> Rect {
     let theme = pen.theme;
     let font = Font::STRONG_KEY;
-    let parts = [&key.before, &key.hashed, &key.after];
-    let available = font.columns_in(row.width - 2.0 * (PADDING + HASHED_PADDING));
-    // The longest parts are shortened first.
-    let lengths = parts.map(|part| columns(part));
-    let fits = |limit: &usize| lengths.iter().map(|length| length.min(limit)).sum::<usize>() <= available;
-    let limit = (1..=available).rev().find(fits).unwrap_or(1);
-    let [before, hashed, after] = parts.map(|part| cut(part, limit));
+    let [before, hashed, after] = fit(key, font.columns_in(row.width - 2.0 * (PADDING + HASHED_PADDING)));
     let hashed_width = font.text_width(&hashed) + 2.0 * HASHED_PADDING;
     let key_width = font.text_width(&before) + hashed_width + font.text_width(&after);
     let slot = format!("{} {}", pen.look.labels.slot(), key.slot);
@@ -105,4 +99,13 @@ fn draw_card(pen: &mut Pen, row: Rect, x: f64, key: &RedisKey, stems: &[f64]) ->
     }
     pen.text_centered((center, card.bottom() - CARD_HEIGHT / 4.0), Font::MEDIUM, theme.ink, &slot);
     card
+}
+
+/// The text before, in and after a key's hashed part, in `available` columns. The longest parts are shortened first.
+pub(super) fn fit(key: &RedisKey, available: usize) -> [String; 3] {
+    let parts = [&key.before, &key.hashed, &key.after];
+    let lengths = parts.map(|part| columns(part));
+    let fits = |limit: &usize| lengths.iter().map(|length| length.min(limit)).sum::<usize>() <= available;
+    let limit = (1..=available).rev().find(fits).unwrap_or(1);
+    parts.map(|part| cut(part, limit))
 }

@@ -24,9 +24,10 @@ impl crate::report::Report {
     pub(crate) fn counted_records(&self, load: &super::TopicLoad) -> Option<u64> {
         let partitions = load.rows.iter().map(|row| row.weight);
         let are_whole = partitions.chain(load.heaviest.iter().map(|key| key.weight)).all(|weight| weight % 1.0 == 0.0);
-        let total = weight(load.total) as u64;
+        let total = weight(load.total).round() as u64;
         let may_be_percentages = total == 100 && !load.is_unique;
-        (self.settings.is_own && are_whole && total > 0 && !may_be_percentages).then_some(total)
+        let is_counted = self.load.is_counted.unwrap_or(self.settings.is_own && are_whole && !may_be_percentages);
+        (is_counted && total > 0).then_some(total)
     }
 }
 

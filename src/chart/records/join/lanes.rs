@@ -28,6 +28,7 @@ use crate::{
 const CHIP_INSET: f64 = 5.0;
 /// On each side of a partition's number.
 const NUMBER_PADDING: f64 = 8.0;
+const MIN_NUMBER_PADDING: f64 = 2.0;
 /// The space for the number of records that do not fit, such as `+3`.
 const OVERFLOW_WIDTH: f64 = 18.0;
 /// Estimated text widths are generous, so the label of collapsed partitions may exceed its lane by this much.
@@ -134,6 +135,8 @@ fn draw_records(pen: &mut Pen, frame: &Frame, side: Side, Lane { partitions, rec
         let position = (x(offset + OVERFLOW_WIDTH / 2.0), lane.center_y());
         pen.text_centered(position, Font::LABEL, pen.theme.ink3, &format!("+{}", total - shown.len()));
     }
-    let position = (x(lane.width - NUMBER_PADDING - number_width / 2.0), lane.center_y());
+    // In a short lane, the number moves outwards to clear that record.
+    let padding = (lane.width - offset - number_width).clamp(MIN_NUMBER_PADDING, NUMBER_PADDING);
+    let position = (x(lane.width - padding - number_width / 2.0), lane.center_y());
     pen.text_centered(position, Font::MEDIUM, pen.theme.ink2, &number);
 }

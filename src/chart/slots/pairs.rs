@@ -1,0 +1,117 @@
+//! The Slots chart of a captioned figure: a row for each pair, with the full names of both keys and their slots.
+//!
+//! Lengths are in CSS pixels.
+
+use alloc::{format, string::ToString};
+
+use super::callouts::fit;
+use crate::{
+    chart::{
+        geometry::{Point, Rect},
+        hit::Layer,
+        pen::{Pen, SHORT_MISMATCH_DASH},
+        scene::Font,
+        state::States,
+    },
+    report::{Pick, Report, redis::RedisKey},
+    text::shorten::columns,
+};
+
+const LAST_SLOT: u16 = 16_383;
+const HEADER_HEIGHT: f64 = 22.0;
+const MAX_ROW_HEIGHT: f64 = 48.0;
+const LINE_HEIGHT: f64 = 14.0;
+const MARKER_SIZE: f64 = 10.0;
+const STROKE: f64 = 2.0;
+const ICON_RADIUS: f64 = 7.0;
+const GAP: f64 = 6.0;
+const SLOT_WIDTH: f64 = 47.0;
+/// The fraction of the chart's width that the names may take.
+const MAX_NAMES_FRACTION: f64 = 0.48;
+
+pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States) {
+    let (theme, width, rows) = (pen.theme, pen.look.width, &report.redis.rows);
+    // Every name has room for braces, so that the axis stays in place when hash tags are toggled.
+    let length = |key: &RedisKey| columns(&key.hashed) + (columns(&key.before) + columns(&key.after)).max("{}".len());
+    let longest = rows.iter().flat_map(|row| &row.keys).map(length).max().unwrap_or(0);
+    let max_width = width * MAX_NAMES_FRACTION;
+    let name_columns = longest.min(Font::KEY.columns_in(max_width));
+    let name_width = (MARKER_SIZE + GAP + Font::KEY.width(name_columns)).ceil();
+    let is_stacked = 2.0 * name_width > max_width;
+    let (left, slots_width) = if is_stacked {
+        (name_width + SLOT_WIDTH + GAP, 0.0)
+    } else {
+        (2.0 * (name_width + 2.0 * GAP), SLOT_WIDTH + GAP)
+    };
+    let icon_x = width - slots_width - ICON_RADIUS - 1.0;
+    let right = icon_x - ICON_RADIUS - slots_width - GAP;
+    let slot_x = |slot: u16| (left + (right - left) * f64::from(slot) / f64::from(LAST_SLOT)).round();
+    let row_height = ((pen.look.height - HEADER_HEIGHT) / rows.len().max(1) as f64).floor().min(MAX_ROW_HEIGHT);
+
+    pen.text_right(
+        (left + GAP, HEADER_HEIGHT / 2.0),
+        Font::LABEL,
+        theme.ink3,
+        &format!("{} 0", pen.look.labels.slot()),
+    );
+    pen.text_centered((right, HEADER_HEIGHT / 2.0), Font::LABEL, theme.ink3, &LAST_SLOT.to_string());
+    for (index, row) in (0..).zip(rows) {
+        let [first, second] = &row.keys[..] else { continue };
+        let rect = Rect::new(0.0, HEADER_HEIGHT + row_height * f64::from(index), width, row_height);
+        let (y, pick) = (rect.center_y(), Pick::Key { id: row.id });
+        if states.key(row.id).is_highlighted() {
+            pen.fill_rect(rect, theme.sunken);
+        }
+        pen.rect(0.0, rect.y, width, 1.0, theme.line);
+        for x in [left, right] {
+            pen.rect(x, rect.y, 1.0, row_height, theme.line);
+        }
+        let (font, color) = if row.together { (Font::STRONG, theme.on) } else { (Font::LABEL, theme.ink2) };
+        for (key, is_first) in [(first, true), (second, false)] {
+            let (x, y, slot_right) = match (is_stacked, is_first) {
+                (true, true) => (0.0, y - LINE_HEIGHT / 2.0, left - GAP),
+                (true, false) => (0.0, y + LINE_HEIGHT / 2.0, left - GAP),
+                (false, true) => (0.0, y, icon_x - ICON_RADIUS - GAP),
+                (false, false) => (left / 2.0, y, width - GAP),
+            };
+            draw_marker(pen, (x + MARKER_SIZE / 2.0, y), is_first);
+            draw_name(pen, (x + MARKER_SIZE + GAP, y), key, name_columns);
+            pen.text_right((slot_right, y), font, color, &key.slot.to_string());
+        }
+        let (a, b) = (slot_x(first.slot), slot_x(second.slot));
+        if row.together {
+            pen.circle((a, y), ICON_RADIUS - 1.0, theme.on);
+            pen.match_icon((icon_x, y), ICON_RADIUS);
+        } else {
+            // Nearby slots are staggered, so that they do not look like one.
+            let stagger = if (a - b).abs() <= MARKER_SIZE { LINE_HEIGHT / 2.0 - 1.0 } else { 0.0 };
+            pen.dashed_hline(a.min(b), a.max(b), y, STROKE, theme.off, SHORT_MISMATCH_DASH);
+            draw_marker(pen, (a, y - stagger), true);
+            draw_marker(pen, (b, y + stagger), false);
+            pen.mismatch_icon((icon_x, y), ICON_RADIUS);
+        }
+        if states.is_focused(&pick) {
+            pen.focus_ring(rect);
+        }
+        pen.hits.add_rect(pick, rect, Layer::Back, index);
+    }
+}
+
+fn draw_marker(pen: &mut Pen, center: Point, is_filled: bool) {
+    let square = Rect::centered(center, MARKER_SIZE, MARKER_SIZE);
+    pen.fill_rect(square, pen.theme.ink);
+    if !is_filled {
+        pen.fill_rect(square.inset(STROKE), pen.theme.surface);
+    }
+}
+
+/// Writes a key with its hash tag in bold.
+fn draw_name(pen: &mut Pen, (mut x, y): Point, key: &RedisKey, available: usize) {
+    let theme = pen.theme;
+    let hashed_font = if key.before.is_empty() { Font::KEY } else { Font::STRONG_KEY };
+    let parts = [(Font::KEY, theme.ink3), (hashed_font, theme.ink), (Font::KEY, theme.ink3)];
+    for (text, (font, color)) in fit(key, available).iter().zip(parts).filter(|(text, _)| !text.is_empty()) {
+        pen.text_left((x, y), font, color, text);
+        x += font.text_width(text);
+    }
+}

@@ -1,0 +1,75 @@
+//! What a captioned figure shows: one chart, a legend if the chart needs one, and a line with the result.
+
+use alloc::vec::Vec;
+use serde::Serialize;
+
+use super::{
+    LegendEntry, SaidChart, Text, Voice,
+    legend::{Legend, Swatch},
+    panel::chart_area_text,
+};
+use crate::{choice::choice, report::Report, scenario::Panel};
+
+mod line;
+
+/// The most pairs of Redis keys that fit with their full names.
+const MAX_PAIRS: u32 = 11;
+
+choice! {
+    /// The charts that take the place of a panel's own in a captioned figure, if the input is small.
+    pub(crate) enum SimpleChart {
+        LoadUnits = "load-units",
+        SlotPairs = "slot-pairs",
+    }
+}
+
+impl SimpleChart {
+    pub(crate) fn of(report: &Report) -> Option<Self> {
+        let has_few_pairs = report.redis.more == 0 && report.redis.pairs <= MAX_PAIRS;
+        match Panel::named(report.settings.panel) {
+            _ if report.observations().is_some() => None,
+            Panel::Load if report.load.units.is_some() => Some(Self::LoadUnits),
+            Panel::Redis if has_few_pairs && line::is_about_pairs(report) => Some(Self::SlotPairs),
+            _ => None,
+        }
+    }
+}
+
+/// The content of a captioned figure.
+#[derive(Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+pub struct SaidCaption {
+    /// The result, as one sentence.
+    pub line: Text,
+    /// The tone of the verdict.
+    pub tone: &'static str,
+    pub chart: Option<SaidChart>,
+    pub legend: Vec<LegendEntry>,
+}
+
+impl SaidCaption {
+    pub(crate) fn of(voice: &Voice) -> Self {
+        let simple = SimpleChart::of(voice.report);
+        let chart = (chart_area_text(voice).charts)(voice).into_iter().next();
+        let chart = chart.map(|chart| SaidChart { id: simple.map_or(chart.id, SimpleChart::id), ..chart });
+        let legend = match (simple, voice.panel) {
+            _ if chart.is_none() => Vec::new(),
+            (Some(SimpleChart::LoadUnits), _) => units_legend(voice),
+            (Some(SimpleChart::SlotPairs), _) | (None, Panel::Records) => Vec::new(),
+            (None, Panel::Mapping | Panel::Change) if voice.report.possible().is_none() => Vec::new(),
+            (None, _) => voice.legend(),
+        };
+        Self { line: line::result(voice), tone: voice.verdict().tone, chart, legend }
+    }
+}
+
+fn units_legend(voice: &Voice) -> Vec<LegendEntry> {
+    let load = &voice.report.load;
+    let Some(units) = &load.units else { return Vec::new() };
+    let unit = if units.may_be_percentages { "caption.unit.percent" } else { "caption.unit.record" };
+    let legend = Legend::new(voice).entry(Swatch::FaintSquareA, unit);
+    let Some(marked) = &units.marked else { return legend.finish() };
+    let swatch = if load.a.has_hot_key() { Swatch::HotBar } else { Swatch::SquareA };
+    let text = voice.message_with("caption.unit.marked", &values![key = voice.words.short_key(Some(marked))]);
+    legend.push(swatch, text.plain()).finish()
+}

@@ -1,0 +1,123 @@
+//! The result line of a captioned figure. Where a count would not tell the whole result, it is the lead of the headline.
+
+use alloc::string::ToString;
+
+use crate::{
+    report::{
+        Answer, Report,
+        kind::VerdictKind,
+        panel::{self, load::LoadAnswer, mapping::MappingAnswer, records::RecordsAnswer, redis::RedisAnswer},
+    },
+    say::{
+        Text, Voice, assumed,
+        panel::{asks_for_input, diagnoses_cluster_output},
+    },
+    scenario::{Panel, replay::Rollout},
+};
+
+pub(super) fn result(voice: &Voice) -> Text {
+    if diagnoses_cluster_output(voice) || asks_for_input(voice) || voice.report.answer == Answer::UNCONFIRMED {
+        return voice.sentence().lead;
+    }
+    let line = match voice.panel {
+        Panel::Mapping => mapping(voice),
+        Panel::Load => load(voice),
+        Panel::Redis => redis(voice),
+        Panel::Records => resize(voice).or_else(|| join(voice)),
+        _ => None,
+    };
+    // The figure has no small print, and no fields that would mark what is assumed.
+    let is_assumed = voice.report.settings.is_own && !assumed::dependencies(voice).is_empty();
+    let remark = is_assumed.then(|| voice.message("caption.assumed"));
+    Text::join([line.unwrap_or_else(|| voice.sentence().lead)].into_iter().chain(remark))
+}
+
+fn mapping(voice: &Voice) -> Option<Text> {
+    let Report { alignment, keys, settings, .. } = voice.report;
+    let MappingAnswer::Verdict(verdict) = panel::mapping::answer(voice.report) else { return None };
+    let (matching, compared) = (alignment.matching_keys(), alignment.compared_keys());
+    let id = match verdict {
+        VerdictKind::Aligned => "caption.mapping",
+        VerdictKind::AlignedByLuck => "caption.mapping.luck",
+        VerdictKind::SplitByConsumers => "caption.mapping.split",
+        VerdictKind::CountDiffers | VerdictKind::HashDiffers | VerdictKind::BytesDiffer if matching < compared => {
+            "caption.mapping"
+        }
+        _ => return None,
+    };
+    if settings.topics > 2 || compared == 0 || keys.has_only_record_counts() {
+        return None;
+    }
+    if let [row] = &keys.rows[..]
+        && compared == 1
+        && row.key_b.is_none()
+    {
+        let values = values![
+            key = voice.words.short_key(row.key.as_deref()),
+            a = row.a?.to_string(),
+            b = row.b?.to_string(),
+            topicA = voice.topic_name(&settings.a),
+            topicB = voice.topic_name(&settings.b),
+        ];
+        return Some(voice.message_with("caption.mapping.key", &values));
+    }
+    (compared > 1).then(|| voice.plural_message(id, &values![n = matching, m = compared], matching))
+}
+
+fn load(voice: &Voice) -> Option<Text> {
+    let (load, units) = (&voice.report.load.a, voice.report.load.units.as_ref());
+    let is_known = match panel::load::answer(voice.report) {
+        LoadAnswer::Measured(_) => true,
+        // A count of these records claims nothing about the whole topic.
+        LoadAnswer::SmallSample => units.is_some_and(|units| units.total > 1),
+        _ => false,
+    };
+    if !is_known || !voice.report.is_single() || load.spread_weight() > 0.0 {
+        return None;
+    }
+    let ratio = voice.words.ratio(load.max_over_mean);
+    Some(match units.filter(|units| !units.may_be_percentages) {
+        Some(units) => {
+            let busiest = units.partitions.get(load.busiest? as usize)?.records;
+            voice.message_with("caption.load", &values![n = busiest, m = units.total, ratio = ratio])
+        }
+        None => {
+            voice.message_with("caption.load.share", &values![share = voice.percent(load.busiest_share), ratio = ratio])
+        }
+    })
+}
+
+/// Whether the Redis panel's answer is about pairs of keys, and not about commands or masters.
+pub(super) fn is_about_pairs(report: &Report) -> bool {
+    matches!(panel::redis::answer(report), RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsSpanSlots)
+        && report.redis.rows.iter().all(|row| row.keys.len() == 2)
+}
+
+fn redis(voice: &Voice) -> Option<Text> {
+    let (together, pairs) = (voice.report.redis.keys_in_one_slot(), voice.report.redis.input_keys());
+    (is_about_pairs(voice.report) && pairs > 1)
+        .then(|| voice.plural_message("caption.redis", &values![n = together, m = pairs], together))
+}
+
+/// The outcome of the whole replay, at every step.
+fn join(voice: &Voice) -> Option<Text> {
+    let id = match panel::records::answer(voice.report) {
+        RecordsAnswer::LookupsHit => "caption.join.hit",
+        RecordsAnswer::LookupsHitByLuck => "caption.join.luck",
+        RecordsAnswer::LookupsMiss => "caption.join.miss",
+        _ => return None,
+    };
+    Some(voice.message_with(id, &values![share = voice.percent(panel::records::miss_share(voice.report))]))
+}
+
+fn resize(voice: &Voice) -> Option<Text> {
+    let resize = voice.report.records.as_ref()?.resize.as_ref()?;
+    let id = match (panel::records::answer(voice.report), resize.rollout) {
+        (RecordsAnswer::StaleValue, _) => "caption.resize.stale",
+        (RecordsAnswer::OrderKeptByLuck, _) => "caption.resize.luck",
+        (_, Rollout::Now) => "caption.resize.stays",
+        (_, Rollout::Drain) => "caption.resize.drain",
+        (_, Rollout::NewTopic) => "caption.resize.newTopic",
+    };
+    Some(voice.message_with(id, &values![key = voice.words.short_key(Some(&resize.key))]))
+}

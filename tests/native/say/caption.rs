@@ -1,0 +1,26 @@
+//! The result lines of captioned figures.
+
+use copartition::{
+    report::report,
+    say::{Voice, Words},
+    scenario::{Lang, link},
+};
+
+#[test]
+fn the_line_gives_the_result_of_each_state() {
+    for (fields, expected) in [
+        ("b=8", "1 of 10 keys has matching partitions."),
+        ("b=6", "10 of 10 keys have matching partitions."),
+        ("panel=redis&tags=off", "0 of 10 pairs share a slot."),
+        ("panel=redis&tags=on", "10 of 10 pairs share a slot."),
+        ("panel=load&topics=1&a=3&workload=orders&a.key=region", "86 of 120 records, 2.15×"),
+        ("panel=load&topics=1&a=3&rows=jakarta,70;bandung,30", "70% of the traffic, 2.10×"),
+        ("panel=records&members=1", "only by luck"),
+        ("panel=records&topics=1&change=8&pin=BBCA", "stale value"),
+        ("panel=records&topics=1&change=8&pin=BBCA&rollout=drain", "newest value"),
+    ] {
+        let (scenario, issues) = link::read(&format!("v1:{fields}"), None);
+        let html = Voice::new(&report(&scenario, issues), &Words::of(Lang::En)).captioned_figure("");
+        assert!(html.contains(expected), "{fields}: {html}");
+    }
+}
