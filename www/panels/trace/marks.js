@@ -129,11 +129,12 @@ export function partitionStrip(count, keys, scale = count) {
     scale > MAX_CELLS
       ? part(
           'number-line',
-          ...keys.flatMap(({ partition }, index) => (partition === null ? [] : [needle(partition, count, index > 0)])),
+          ...keys.flatMap(({ partition }, index) => (partition === null ? [] : [needle(partition, scale, index > 0)])),
         )
       : part('partition-cells', ...Array.from({ length: count }, (_, number) => cell(number)));
   strip.ariaHidden = 'true';
   if (scale <= MAX_CELLS) strip.style.setProperty('--cells', String(scale));
+  else strip.style.backgroundSize = `${(count / scale) * 100}%`;
   return strip;
 }
 
