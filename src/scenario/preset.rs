@@ -88,6 +88,10 @@ pub const ALL: &[Preset] = &[
         "observed-idle-consumers",
         "v1:topics=1&a=3&a.name=orders&observed=source+group;note+example;group+billing;held++1,1,1,0,0,0;end+orders+81200,79800,80500;lag+orders+12,9,14;owner+orders+1,2,3&members=6&panel=consumers",
     ),
+    own(
+        "symbol-or-user",
+        "v1:b=6&b.key=userId&columns=symbol+userId&rows=BBCA+maya;BBCA+gita;BBCA+rina;BBCA+ani;BBCA+budi;BBCA+lina;TLKM+dewi;TLKM+citra",
+    ),
     reported(
         "kafkajs-357",
         "tulios/kafkajs#357",

@@ -324,6 +324,7 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
   const sentence = await page.evaluate(() => document.querySelector("co-partition").sentence);
   const link = await page.evaluate(() => document.querySelector("co-partition").link);
   await act(page, "embed").click();
+  await page.getByRole("button", { name: "Standard" }).click();
   const code = await copied(page, act(page, "copy-element"));
   const frame = await copied(page, act(page, "copy-frame"));
   await page.keyboard.press("Escape");
@@ -408,7 +409,7 @@ test("a frame that may not save says so, and shows what it made", { tag: "@full"
   await expect(inner.locator(".share")).toContainText("Downloads are blocked in this frame. Copy the selected text");
   await expect(inner.locator(".share img")).toBeHidden();
   await expect(inner.locator(".share textarea")).toBeFocused();
-  expect(await inner.locator(".share textarea").inputValue()).toMatch(/^key,market-updates,notifications,lines up,weight\nBBCA,/);
+  expect(await inner.locator(".share textarea").inputValue()).toMatch(/^key,market-updates,notifications,match,weight\nBBCA,/);
   problems.splice(0);
 });
 
@@ -474,6 +475,7 @@ test("a whole figure for an article is copied, with a word about addresses that 
   await open(page, "v1:pin=UNVR");
   await openBox(page);
   await act(page, "embed").click();
+  await page.getByRole("button", { name: "Standard" }).click();
   const code = await copied(page, act(page, "copy-figure"));
   await expect(page.getByRole("dialog")).toContainText("URLs point to this computer");
   expect(code.trimEnd().split("\n").every((line) => line.trim() !== "")).toBe(true);
@@ -510,7 +512,7 @@ test("the embed preview follows theme and width, and the iframe fits a phone wit
   await openBox(page);
   await act(page, "embed").click();
   const dialog = page.getByRole("dialog");
-  for (const name of ["Dark", "Phone"]) await dialog.getByRole("button", { name }).click();
+  for (const name of ["Standard", "Dark", "Phone"]) await dialog.getByRole("button", { name }).click();
   await expect(dialog.locator(".frame[data-dark]")).toHaveCSS("width", "328px");
   const [iframe] = (await copied(page, act(page, "copy-frame"))).split("\n");
   await axe(page, "co-partition");

@@ -7,9 +7,9 @@ const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 /** @param {string} text */
 const html = (text) => text.replace(/[&<>"]/g, (character) => ENTITIES[character]);
 
-/** @typedef {import('./embed-form.js').Attributes} Attributes */
+/** @typedef {import('./embed-idea.js').Attributes} Attributes */
 
-/** Attributes as HTML, each after a space. @param {Attributes} attributes */
+/** Attributes as HTML, each after a space. @param {Record<string, string>} attributes */
 export const attributesCode = (attributes) => Object.entries(attributes).map(([name, value]) => (value ? ` ${name}="${html(value)}"` : ` ${name}`)).join('');
 
 /** Where the README puts the folder, for a page that came from no server. */

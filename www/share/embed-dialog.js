@@ -1,17 +1,18 @@
 // The embed dialog: a preview, its options, and the ways to put a figure on another page.
 
 import { choices } from '../base/engine.js';
-import { splitLink, withoutFields } from '../base/fields.js';
-import { roomOf } from '../base/heights.js';
+import { fieldNames, splitLink, valueOf, withoutFields } from '../base/fields.js';
+import { CAPTIONED, roomOf } from '../base/heights.js';
 import { givenAway, toFragment } from '../base/link.js';
 import { freshId } from '../ui/controls.js';
 import { copy } from '../ui/copy.js';
-import { el, setAttribute } from '../ui/dom.js';
+import { el } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { RESIZE_SCRIPT, elementCode, figureCode, frameCode, iframeTag, isLocal, siteOf } from './address.js';
-import { choiceRow, formRows } from './embed-form.js';
+import { choiceRow, embedForm } from './embed-form.js';
 import { EmbedPreview, WIDTHS } from './embed-preview.js';
-import { NARROW, inlined } from './figure.js';
+import { captionedFallback, panelFallback } from './embed-static.js';
+import { NARROW } from './figure.js';
 import { fileName, maySave, save } from './files.js';
 import { loadRuntime, standalonePage } from './standalone.js';
 import { inLine } from './strip.js';
@@ -20,6 +21,8 @@ const NAME = 'Copartition';
 const CHART_WIDTHS = { narrow: NARROW, wide: 608 };
 /** Events that the figure behind the dialog, or its page, would take for its own. */
 const CONTAINED_EVENTS = ['cp-ready', 'cp-render', 'cp-change', 'cp-pin', 'cp-error', 'keydown', 'drop'];
+
+const titleOf = (/** @type {string} */ lead) => `${NAME}: ${inLine(lead)}`;
 
 /** Built for the scenario that is shown, and discarded when it closes. */
 export class EmbedDialog {
@@ -31,8 +34,10 @@ export class EmbedDialog {
   #theme;
   #width = innerWidth < 700 ? 'phone' : 'article';
   #height;
-  /** @type {import('./embed-form.js').Attributes} */
+  /** @type {import('./embed-idea.js').Attributes} */
   #attributes = {};
+  /** Link fields that replace the scenario's. @type {string[]} */
+  #fields = [];
   #closed = new AbortController();
   #status = el('p', { role: 'status' });
   #code = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
@@ -76,18 +81,18 @@ export class EmbedDialog {
     // Closing the Share menu first focuses its button, to which the dialog then returns.
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
     const isAssumed = said.assumedFields.length > 0 && !report.settings.isOwn;
-    body.append(isAssumed ? this.#confirmation(dialog) : this.#options(await choices()));
+    const form = embedForm(this.#shown, await choices(), (embed) => this.#choose(embed), this.#closed.signal);
+    body.append(isAssumed ? this.#confirmation(dialog) : this.#options(report.linkComplete ? form.rows : []));
     dialog.showModal();
     if (isAssumed || !report.linkComplete) return;
 
     const preview = this.#preview;
-    preview.figure.link = this.#link;
     const width = this.#choice('embed.width', Object.keys(WIDTHS), this.#width, (name) =>
       preview.resize((this.#width = name)),
     );
     width.append(el('span', { class: 'hint' }, words.text('embed.previewHint')));
+    await this.#choose(form.initial);
     body.prepend(el('div', { class: 'embed-stage' }, width, preview.element));
-    await this.#setAttributes(this.#attributes);
   }
 
   /** Asks the author about values from the example, so that readers are not told about them. @param {HTMLDialogElement} dialog */
@@ -109,31 +114,29 @@ export class EmbedDialog {
     );
   }
 
-  /** Previews a size and controls, and measures the height that they need. @param {import('./embed-form.js').Attributes} attributes */
-  async #setAttributes(attributes) {
+  /** Previews a figure, and measures the height that it needs. @param {import('./embed-idea.js').Embed} embed */
+  async #choose({ attributes, fields }) {
     this.#attributes = attributes;
+    this.#fields = fields;
     this.#showResult('', '');
     const preview = this.#preview;
     const measure = () => {
-      setAttribute(preview.figure, 'compact', attributes.compact ?? null);
-      setAttribute(preview.figure, 'controls', attributes.controls ?? null);
-      return preview.measure();
+      preview.show(this.#link, attributes);
+      return 'caption' in attributes ? CAPTIONED : preview.measure();
     };
     // One measurement at a time, since each resizes the preview.
     await (this.#height = this.#height.then(measure));
     preview.resize(this.#width);
   }
 
-  /** @param {import('../base/engine.js').Choices} offered */
-  #options(offered) {
+  /** @param {HTMLElement[]} formRows */
+  #options(formRows) {
     const { words, report, presets } = this.#shown;
     const what = words.list(givenAway(report.link, presets).map((id) => words.text(`gives.${id}`)));
     return el(
       'div',
       { class: 'embed-options' },
-      ...(report.linkComplete
-        ? formRows(this.#shown, offered, (to) => this.#setAttributes(to), this.#closed.signal)
-        : []),
+      ...formRows,
       this.#choice('page.theme', ['auto', 'light', 'dark'], this.#theme, (theme) => {
         this.#theme = this.#preview.figure.theme = theme;
         this.#showResult('', '');
@@ -191,14 +194,16 @@ export class EmbedDialog {
   /** The scenario with the chosen theme, in the language that the author sees. */
   get #link() {
     const { report, words } = this.#shown;
-    const fields = splitLink(withoutFields(report.link, ['theme']));
+    const replaced = ['theme', ...this.#fields.flatMap(fieldNames)];
+    const fields = [...splitLink(withoutFields(report.link, replaced)), ...this.#fields];
     if (words.lang !== 'en') fields.push(`lang=${words.lang}`);
     if (this.#theme !== 'auto') fields.push(`theme=${this.#theme}`);
     return `v1:${[...new Set(fields)].join('&')}`;
   }
 
-  get #title() {
-    return `${NAME}: ${inLine(this.#shown.lead)}`;
+  /** A captioned figure has the same height at every width. */
+  get #resizeScript() {
+    return 'caption' in this.#attributes ? '' : RESIZE_SCRIPT;
   }
 
   async #elementCode() {
@@ -206,7 +211,7 @@ export class EmbedDialog {
       site: this.#site,
       link: await toFragment(this.#link),
       attributes: this.#attributes,
-      sentence: this.#shown.text,
+      sentence: (await this.#fallback()).text,
       name: NAME,
     });
   }
@@ -218,37 +223,26 @@ export class EmbedDialog {
         site: this.#site,
         link,
         attributes: this.#attributes,
-        title: this.#title,
+        title: titleOf((await this.#fallback()).lead),
         height: await this.#height,
-      }) + RESIZE_SCRIPT
+      }) + this.#resizeScript
     );
   }
 
   async #figureCode() {
     const { dark, report } = this.#shown;
-    const figure = this.#staticFigure(this.#chart(NARROW, this.#theme === 'auto' ? dark : this.#theme === 'dark'));
+    const isDark = this.#theme === 'auto' ? dark : this.#theme === 'dark';
+    const figure = (await this.#fallback((svg) => svg(NARROW, isDark))).html();
     return report.linkComplete
       ? figureCode({ site: this.#site, link: await toFragment(this.#link), attributes: this.#attributes, figure })
       : figure;
   }
 
-  /** The panel's first chart as SVG; empty if it has none. @param {number} width @param {boolean} dark */
-  #chart(width, dark) {
-    const [chart] = this.#shown.said.charts;
-    if (!chart) return '';
-    const height = this.#stage.height(chart.id, width);
-    const draw = (/** @type {HTMLCanvasElement} */ canvas) =>
-      this.#stage.picture(chart.id, canvas, width, height, 1, dark);
-    // The chart paints its own background.
-    return inlined({ width, height, draw, label: chart.label, surface: 'none' });
-  }
-
-  /** Summary, charts and table as HTML. @param {string} charts */
-  #staticFigure(charts) {
-    const whole = this.#stage.whole();
-    const figure = whole?.figure(charts, 'compact' in this.#attributes) ?? '';
-    whole?.free();
-    return figure;
+  /** @param {import('./embed-static.js').Charts} charts */
+  async #fallback(charts = () => '') {
+    return 'caption' in this.#attributes
+      ? captionedFallback(this.#stage, this.#link, charts)
+      : panelFallback(this.#stage, 'compact' in this.#attributes, charts);
   }
 
   /** @param {Promise<string>} code */
@@ -270,27 +264,32 @@ export class EmbedDialog {
   async #download(runtime) {
     const { words, report, preset } = this.#shown;
     const theme = this.#theme;
-    const charts = (theme === 'auto' ? ['light', 'dark'] : [theme]).flatMap((scheme) =>
-      Object.entries(CHART_WIDTHS).map(
-        ([size, width]) => `<div class="${size} ${scheme}">${this.#chart(width, scheme === 'dark')}</div>`,
-      ),
+    const schemes = theme === 'auto' ? ['light', 'dark'] : [theme];
+    const { lead, html } = await this.#fallback((svg) =>
+      schemes
+        .flatMap((scheme) =>
+          Object.entries(CHART_WIDTHS).map(
+            ([size, width]) => `<div class="${size} ${scheme}">${svg(width, scheme === 'dark')}</div>`,
+          ),
+        )
+        .join(''),
     );
     const full = this.#site && !isLocal(this.#site) ? this.#stage.full() : null;
     const content = {
       link: this.#link,
       attributes: this.#attributes,
-      title: this.#title,
+      title: titleOf(lead),
       lang: words.lang,
       theme,
       full,
-      figure: this.#staticFigure(charts.join('')),
+      figure: html(),
     };
-    const name = fileName([report.settings.panel, preset?.id], 'html');
+    const name = fileName([valueOf(this.#link, 'panel') || report.settings.panel, preset?.id], 'html');
     save(new Blob([standalonePage(content, runtime)], { type: 'text/html' }), name);
     if (!maySave()) return this.#showResult(words.text('embed.blocked'), '');
     this.#showResult(
       words.text('embed.saved', { name }),
-      iframeTag(name, this.#title, await this.#height) + (runtime ? RESIZE_SCRIPT : ''),
+      iframeTag(name, titleOf(lead), await this.#height) + (runtime ? this.#resizeScript : ''),
     );
   }
 

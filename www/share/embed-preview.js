@@ -1,6 +1,6 @@
 // The live figure in the embed dialog, which also measures the height that an iframe needs.
 
-import { el } from '../ui/dom.js';
+import { el, setAttribute } from '../ui/dom.js';
 
 /** The text column of a 360-pixel phone and of a typical article. @type {Record<string, number>} */
 export const WIDTHS = { phone: 328, article: 640 };
@@ -15,6 +15,13 @@ export class EmbedPreview {
     this.figure = new /** @type {typeof import('../co-partition.js').CoPartition} */ (host.constructor)();
     this.figure.toggleAttribute('data-preview', true);
     this.element = el('div', { class: 'embed-preview' }, this.figure);
+  }
+
+  /** @param {string} link @param {import('./embed-idea.js').Attributes} attributes */
+  show(link, { compact, caption, controls }) {
+    this.figure.link = link;
+    for (const [name, value] of Object.entries({ compact, caption, controls }))
+      setAttribute(this.figure, name, value ?? null);
   }
 
   /** @param {string} name a key of WIDTHS */

@@ -14,6 +14,7 @@ body { max-width: 960px; margin: 0 auto; font: 13px/18px system-ui, sans-serif; 
 figure { margin: 0; padding: 0 16px; overflow-x: auto; }
 p { margin: 6px 0; }
 strong { font-size: 19px; line-height: 24px; }
+[caption] :is(figcaption, strong) { font-size: 15px; }
 caption, th, td { padding: 2px 12px 2px 0; text-align: start; }
 @media (width < 560px) { .wide { display: none; } }
 @media (width >= 560px) { .narrow { display: none; } }
@@ -53,7 +54,7 @@ export async function loadRuntime(full) {
 }
 
 /**
- * @param {{link: string, attributes?: import('./embed-form.js').Attributes, title: string, lang: string, theme: string, figure: string, full: string | null}} content `figure` is HTML
+ * @param {{link: string, attributes?: import('./embed-idea.js').Attributes, title: string, lang: string, theme: string, figure: string, full: string | null}} content `figure` is HTML
  * @param {Runtime | null} runtime null for a static file
  */
 export function standalonePage({ link, attributes = {}, title, lang, theme, figure, full }, runtime) {

@@ -1,0 +1,114 @@
+// The embed dialog's default figure: how few actions it takes, and that each export works on another site.
+
+import { readFileSync } from 'node:fs';
+
+import { serve } from '../hosts/server.mjs';
+import { act, axe, copiesOnlyAtPress, expect, open, settled, sideways, test } from './support.mjs';
+
+const click = (selector) => (page) => page.locator(selector).click();
+const example = (id) => [click('[data-menu="examples"]'), click(`.examples-menu [data-preset="${id}"]`)];
+const EMBED = [click('[data-menu="share"]'), click('[data-act="embed"]')];
+const readerTypes = (page) => page.getByLabel('The reader types a key').click();
+const kafkajs = (page) => page.locator('select[data-field="assignor"]:visible').selectOption('kafkajs');
+
+/** The clicks and selections that set up each figure of essay/figures.html. */
+const FIGURES = {
+  'same-key': [...example('aligned'), ...EMBED],
+  'one-key': [...EMBED, readerTypes],
+  'key-column': [...example('symbol-or-user'), ...EMBED],
+  client: [...example('wrong-client'), ...EMBED],
+  'hash-tags': [click('[role="tab"][data-panel="redis"]'), ...EMBED],
+  assignor: [...example('round-robin-trap'), kafkajs, ...EMBED],
+  murmur2: [...example('murmur2-steps'), ...EMBED],
+  'hot-region': [...example('hot-region'), ...EMBED],
+  'shop-orders': [...example('shop-orders'), ...EMBED],
+};
+
+async function perform(page, actions) {
+  await copiesOnlyAtPress(page);
+  for (const action of actions) {
+    await action(page);
+    await settled(page);
+  }
+}
+
+async function shownCode(page) {
+  const box = page.locator('.embed-options textarea');
+  await expect(box).toBeVisible();
+  return box.inputValue();
+}
+
+for (const [id, setup] of Object.entries(FIGURES))
+  test(`the figure ${id} takes at most six actions`, { tag: id === 'one-key' ? [] : '@full' }, async ({ page }) => {
+    const actions = [...setup, click('[data-act="copy-element"]')];
+    expect(actions.length).toBeLessThanOrEqual(6);
+    await open(page, '', false);
+    await perform(page, actions);
+    const [, attributes, result] = /<co-partition (.*)>\s*<p>(.*)<\/p>/.exec(await shownCode(page));
+    const gallery = readFileSync(new URL('../../www/essay/figures.html', import.meta.url), 'utf8');
+    expect(new RegExp(`<co-partition id="${id}" (.*)>`).exec(gallery)[1]).toBe(attributes);
+    await expect(page.locator('.embed-preview .result')).toHaveText(result);
+  });
+
+for (const name of ['figures.html', 'figures.id.html'])
+  test(`${name} shows nine figures, each with its own markup and fallback`, { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 800 });
+    await page.goto(`/essay/${name}`);
+    for (const id of Object.keys(FIGURES)) {
+      const figure = page.locator(`#${id}`);
+      await figure.scrollIntoViewIfNeeded();
+      await expect(figure.locator('.result')).toHaveText(
+        await figure.evaluate((host) => host.querySelector('figcaption, p').textContent),
+      );
+      await expect(figure).toHaveCSS('height', '460px');
+      const [link, controls] = [await figure.getAttribute('link'), await figure.getAttribute('controls')];
+      await expect(page.locator(`#${id} + pre`)).toContainText(
+        `link="${link.replaceAll('&', '&amp;')}" compact caption controls="${controls}"`,
+      );
+    }
+    expect(await sideways(page)).toBe(0);
+    await axe(page);
+  });
+
+for (const kind of ['copy-element', 'copy-frame', 'copy-figure', 'download'])
+  test(
+    `${kind} shows its result on another origin`,
+    { tag: kind === 'copy-frame' ? [] : '@full' },
+    async ({ page, browser }, info) => {
+      const site = await serve(process.env.SITE ?? 'www', { headers: { 'access-control-allow-origin': '*' } });
+      await page.goto(`${site.address}/#v1:panel=redis`);
+      await perform(page, EMBED);
+      const saving = kind === 'download' && page.waitForEvent('download');
+      await act(page, kind).click();
+      const file = await saving;
+      if (file) await file.saveAs(info.outputPath(file.suggestedFilename()));
+      // An unbundled site has no engine to put in a file.
+      const isStatic = file && (await page.getByText('The file will be static').isVisible());
+      const blog = await serve(info.outputPath(), { page: `<meta charset="utf-8">${await shownCode(page)}` });
+      const isFramed = kind === 'copy-frame' || kind === 'download';
+      const visit = async (reader) => {
+        await reader.goto(`${blog.address}/page.html`);
+        return isFramed ? reader.frameLocator('iframe') : reader;
+      };
+
+      const figure = await visit(page);
+      if (!isStatic) {
+        await expect(figure.locator('.result')).toContainText('0 of 10');
+        await expect(figure.locator('.result')).not.toContainText('10 of 10');
+        await figure.locator('button[data-value="on"]').click();
+        await expect(figure.locator('.result')).toContainText('10 of 10');
+      }
+      await expect(page.locator(isFramed ? 'iframe' : 'co-partition')).toHaveCSS('height', '460px');
+      if (isFramed) expect(await figure.locator('html').evaluate((root) => root.scrollHeight)).toBe(460);
+
+      if (kind === 'copy-figure' || kind === 'download') {
+        const noScript = await browser.newPage({ javaScriptEnabled: false });
+        const fallback = await visit(noScript);
+        await expect(fallback.locator('figcaption')).toHaveText(/^0 of 10/);
+        await expect(fallback.getByRole('img')).toContainText('9301');
+        expect((await fallback.locator('figure').boundingBox()).height).toBeLessThanOrEqual(460);
+        await noScript.close();
+      }
+      await Promise.all([site.close(), blog.close()]);
+    },
+  );

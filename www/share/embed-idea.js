@@ -1,0 +1,125 @@
+// Chooses the one control of a captioned figure, the values that it lists, and the link fields that it needs.
+
+import { linkField, valueOf } from '../base/fields.js';
+import { offeredFields } from '../base/form.js';
+
+/** @typedef {import('../base/engine.js').Report} Report */
+/** The element's attributes, which are also an iframe's parameters. @typedef {{compact?: '', caption?: '', controls?: string}} Attributes */
+/** `fields` are encoded, and replace those of the scenario's link. @typedef {{attributes: Attributes, fields: string[]}} Embed */
+
+/** One client for each common hash: murmur2, CRC32 and FNV-1a. */
+const CLIENTS = ['java', 'confluent-kafka-python', 'sarama-hash'];
+/** The number of segments that a control aims for. */
+const SEGMENTS = 3;
+/** The initial key if the scenario has none. Both text and number formats accept it. */
+const ANY_KEY = '42';
+
+/** @template T @param {T[]} values */
+const distinct = (values) => [...new Set(values)];
+
+/** @param {Report} report */
+const isAboutSlots = ({ settings, trace }) =>
+  settings.panel === 'redis' || (settings.panel === 'trace' && trace?.view === 'slot');
+
+/** Topic B's fields that differ from topic A's. @param {Report} report */
+function differingFields({ settings: { a, b, topics } }) {
+  if (topics === 1) return [];
+  const differs = {
+    'b.key': String(a.key) !== String(b.key),
+    b: a.partitions !== b.partitions,
+    'b.format': a.format !== b.format,
+    'b.client': a.client !== b.client,
+  };
+  return Object.entries(differs).flatMap(([field, isDifferent]) => (isDifferent ? [field] : []));
+}
+
+/** The fields that the open panel's result depends on most, best first. @param {Report} report @returns {string[]} */
+function leadingFields(report) {
+  const { settings, load, records, trace, verdict } = report;
+  const differing = differingFields(report);
+  switch (settings.panel) {
+    case 'mapping':
+    case 'alignment':
+      return [...differing, settings.topics === 1 ? 'a' : 'b'];
+    case 'trace':
+      if (isAboutSlots(report)) return ['tags'];
+      return [...differing, trace?.view === 'hash' && trace.a.hashing ? 'trace.compare' : 'yours'];
+    case 'consumers':
+      return verdict.id === 'parted-consumers' || settings.assignor !== 'range' ? ['assignor'] : differing;
+    case 'load':
+      return [
+        ...(settings[load.of === 'b' ? 'b' : 'a'].salt > 1 ? [`${load.of}.salt`] : []),
+        ...(settings.columns.length > 1 ? [`${load.of}.key`] : []),
+        load.of,
+      ];
+    case 'records':
+      return records?.story === 'join' ? ['members', ...differing] : ['rollout'];
+    case 'producer':
+      return ['a.client'];
+    default:
+      return [];
+  }
+}
+
+/** The controls that an author can choose from: link fields, then `none`. The first is preselected. @param {Report} report */
+export function controlChoices(report) {
+  // No setting changes a measurement, and a control would present an unset value's placeholder as a fact.
+  if (report.observed?.shown || report.missing.length > 0) return ['none'];
+  const { panel } = report.settings;
+  const others = offeredFields(report).filter((field) => {
+    if (panel === 'load') return field.startsWith(report.load.of);
+    return panel !== 'trace' || !isAboutSlots(report);
+  });
+  return distinct([...leadingFields(report), ...others, 'yours', 'none']);
+}
+
+/**
+ * The values to list, which include the current one; empty if the field's usual control is better.
+ * @param {string} field @param {Report} report @param {number} maxPartitions @returns {(string | number)[]}
+ */
+function listedValues(field, { settings, verdict }, maxPartitions) {
+  const own = settings[field.startsWith('b') ? 'b' : 'a'];
+  const topics = settings.topics === 1 || settings.panel === 'load' ? [own] : [settings.a, settings.b];
+  if (field === 'a' || field === 'b') {
+    const counts = topics.map(({ partitions }) => partitions);
+    const least = Math.min(...counts);
+    // A multiple keeps some keys in place, and a nearby count moves most of them.
+    const others = [least * 2, least + 2, least + 1, least - 1].filter((n) => n >= 1 && n <= maxPartitions);
+    return distinct([...counts, ...others])
+      .slice(0, SEGMENTS)
+      .sort((x, y) => x - y);
+  }
+  if (field.endsWith('.client'))
+    return distinct([...topics.map(({ client }) => client), ...CLIENTS]).slice(0, SEGMENTS);
+  if (field.endsWith('.format')) return topics.map(({ format }) => format);
+  if (field.endsWith('.salt')) return [0, own.salt || 4];
+  if (field !== 'assignor') return [];
+  // Only a fix is known to exist in the consumer's library.
+  const fixed = verdict.fixes.find(({ id }) => id === 'assignor')?.assignor;
+  return fixed ? distinct([settings.assignor, fixed]) : [];
+}
+
+/** @param {string} control @param {Report} report */
+function linkFields(control, report) {
+  const { link, settings, load, trace } = report;
+  if (control === 'yours') {
+    const key = valueOf(link, 'yours') || trace?.key || ANY_KEY;
+    return ['panel=trace', `trace.view=${isAboutSlots(report) ? 'slot' : 'route'}`, linkField('yours', key)];
+  }
+  // Load's result is about the hotter topic, so a second one would hide the reader's improvement. Only A can stand alone.
+  const isOfFirst = settings.panel === 'load' && load.of === 'a' && !report.observed?.shown;
+  return isOfFirst && settings.topics > 1 ? ['topics=1'] : [];
+}
+
+/**
+ * The captioned figure with one of the `controlChoices`.
+ * @param {string} control @param {Report} report @param {{maxPartitions: number}} limits @returns {Embed}
+ */
+export function captionedEmbed(control, report, { maxPartitions }) {
+  const values = listedValues(control, report, maxPartitions);
+  const controls = values.length > 1 ? `${control}=${values.join('|')}` : control;
+  return {
+    attributes: { compact: '', caption: '', ...(control !== 'none' && { controls }) },
+    fields: linkFields(control, report),
+  };
+}
