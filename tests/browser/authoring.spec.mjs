@@ -38,6 +38,28 @@ test('a two-step lesson with own keys needs no syntax', async ({ page }) => {
   await expect(page.locator('[data-answer] h2')).toHaveText('Idle consumers: 2 of 7.');
 });
 
+test('a step is not shared while its answer has no chart or rests on an unset value', async ({ page }) => {
+  await open(page, 'v1:origin=own&a=2&b=2&rows=x,5;y&assumed=members', false);
+  const step = await capture(page);
+  for (const [label, issue] of [
+    ['traffic that misses the join', 'no result for this value'],
+    ['idle consumers', 'values that you have not set'],
+  ]) {
+    await step.getByLabel('Value to guess').selectOption({ label });
+    await expect(step).toContainText(issue);
+    await expect(step).not.toContainText('Correct answer');
+    for (const name of ['Copy lesson link', 'Save as a file', 'Start lesson']) {
+      await button(page, name).click();
+      await expect(step.getByLabel('Value to guess')).toBeFocused();
+    }
+  }
+  await button(step, 'Use these values').click();
+  await expect(step).toContainText('Correct answer: 1 of 3');
+  await button(page, 'Start lesson').click();
+  await button(page, 'Skip to the answer').click();
+  await expect(page.locator('canvas[data-chart="consumers"]')).toBeVisible();
+});
+
 test('a draft from 2e7c920 opens whole', async ({ page }) => {
   const step = { link: 'v1:a=12', lead: 'L', question: 'Q', figure: 'load.a.gini', guesses: ['0-9%'], take: 'T' };
   const draft = { title: 'Old', steps: [{ ...step, changes: ['rows=x'], texts: ['X'], bet: 1 }] };

@@ -175,7 +175,10 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
   }
   await expect(page.getByLabel("key format", { exact: true })).toBeDisabled();
   await page.getByRole("button", { name: "Show a solution" }).click();
-  await expect(page.locator(".solution")).toContainText("19, 1.24×");
+  await expect(page.locator(".solution")).toContainText("customer, 1.2×");
+  await page.getByRole("button", { name: "Undo" }).click();
+  await page.getByLabel("key column", { exact: true }).selectOption("customer");
+  await expect(page.locator(".solution")).toContainText("Solved. A hash cannot split a key");
   await page.getByRole("button", { name: "Next puzzle" }).click();
   await page.getByLabel("partitions", { exact: true }).fill("8");
   await expect(page.locator("[data-solved]")).toHaveCount(1);
@@ -333,4 +336,31 @@ test("a lesson draft survives reloading and closing until it is discarded", asyn
   await page.getByRole("button", { name: "Discard draft" }).click();
   await expect(page.getByLabel("Lesson title")).toHaveValue("");
   await expect(page.getByLabel("Question")).toHaveValue(/^How many keys/);
+});
+
+for (const name of ["own", "talk.json"]) {
+  test(`the code for an article holds the whole lesson ${name}`, async ({ page, context }) => {
+    const json = { steps: [{ link: "v1:", question: 'Pairs <b> & "50%"?', figure: "redis.together of redis.pairs" }] };
+    await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.route("**/talk.json", (route) => route.fulfill({ json }));
+    await open(page, `/#v1:lesson=${name}&lesson.step=2${name === "own" ? `&lesson.text=${encodeURIComponent(JSON.stringify(json))}` : ""}`);
+    await page.getByRole("button", { name: "Copy for an article" }).click();
+    await expect(page.locator("[data-done]")).toHaveCount(1);
+    const code = await page.evaluate(() => navigator.clipboard.readText());
+    expect(code).toContain("<p>Pairs that share a slot: 0 of 10.</p>");
+    await page.unroute("**/talk.json");
+    await page.route("**/post.html", (route) => route.fulfill({ contentType: "text/html", body: `<!doctype html><title>Post</title>${code}` }));
+    await open(page, "/blog/post.html");
+    await expect(page.locator(".ask h2")).toHaveText(json.steps[0].question);
+    await page.locator("[data-guess]").first().click();
+    await expect(page.locator("[data-answer] h2")).toHaveText("Pairs that share a slot: 0 of 10.");
+    await expect(page.locator('canvas[data-chart="slots"]')).toBeVisible();
+  });
+}
+
+test("step 11 has its chart on the way back from its replay", async ({ page }) => {
+  await open(page, `${place("partitions", 11, "en")}&lesson.guess=0&lesson.change=3`);
+  await expect(page.locator(".found .lead")).toHaveText("Replay the resize");
+  await press(page, "PageUp");
+  await expect(page.locator('canvas[data-chart="mapping"]')).toBeVisible();
 });

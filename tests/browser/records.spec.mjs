@@ -106,3 +106,20 @@ test(
     await expect(page).toHaveURL(/change=12/);
   },
 );
+
+test('while a record moves, the headline is about it and its cell has no result yet', async ({ page }) => {
+  await page.clock.install();
+  await open(page, 'v1:panel=records', false);
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
+  await act(page, 'play').click();
+  await page.screenshot();
+  await page.clock.runFor(500);
+  await expect(sentence(page)).toContainText('TLKM’s price');
+  await expect(page.locator('[data-step="4"]')).not.toHaveAttribute('data-played');
+  await page.clock.runFor(1700);
+  await expect(sentence(page)).toContainText('BMRI');
+  await expect(page.locator('[data-step="4"]')).toHaveAttribute('data-played');
+  await page.clock.resume();
+  await page.locator('[data-step="5"]').click();
+  await expect(page.locator('[data-step="5"]')).toHaveAttribute('data-played');
+});

@@ -10,9 +10,12 @@ import { compared, figure, filled, guess, guessesFor, isRight, told } from "../.
 import { Unreadable, coursesOf, written } from "../../www/lesson/course.js";
 import { linkOf, placeIn, sameFields, scenariosOf } from "../../www/lesson/place.js";
 import { best, changed, changes, isSolved } from "../../www/lesson/puzzle.js";
+import { reveal } from "../../www/lesson/reveal.js";
 import { supposition } from "../../www/lesson/supposed.js";
-import { stepFor } from "../../www/lesson/values.js";
-import { changeName, headline } from "../../www/lesson/view.js";
+import { completed } from "../../www/lesson/unset.js";
+import { VALUES, stepFor } from "../../www/lesson/values.js";
+import { changeName } from "../../www/lesson/view.js";
+import { plain } from "../../www/ui/said.js";
 import { Language, Session, choices } from "../engine.mjs";
 
 const read = (name) => readFileSync(new URL(`../../${name}`, import.meta.url), "utf8");
@@ -73,9 +76,9 @@ test("the hour teaches what it says it does", () => {
     ["No", "", "34.3%"],
     ["60 to 100%", "70%", "70%", "70%"],
     ["40 to 60%", "48%", "48%", "26.1%"],
-    ["0 to 2", "0 of 10", "10 of 10", "10 of 10"],
+    ["0 to 2", "0 of 10", "10 of 10", "10 of 10", "0 of 10"],
     ["3", "3 of 9", "0 of 6", "6 of 12"],
-    ["6 to 8", "7 of 10", "8 of 10", "7 of 10"],
+    ["6 to 8", "7 of 10", "8 of 10", "7 of 10", ""],
     ["No", "", "10 of 10", "5 of 5"],
   ]);
 });
@@ -141,11 +144,11 @@ test("each puzzle is open at first, and one change solves it", () => {
   }
 });
 
-test("the best salt is found by trying, and a second change is one too many", () => {
+test("the key with many small values beats every salt, and a second change is one too many", () => {
   const { puzzle, link } = english.courses.get("puzzles").steps[0];
   const found = best(puzzle, link, work);
-  assert.deepEqual([found.setting.name, found.value, found.figure.toFixed(2)], ["salt", "19", "1.24"]);
-  const twice = changed(found.link, puzzle.settings[2], "json");
+  assert.deepEqual([found.setting.name, found.value, found.figure.toFixed(2)], ["key", "customer", "1.20"]);
+  const twice = changed(found.link, puzzle.settings[3], "json");
   assert.ok(!isSolved(puzzle, work(twice), twice, link));
 });
 
@@ -186,13 +189,10 @@ test("a suggested question about load names its topic", () => {
   assert.equal(question, "How much traffic does the busiest partition of orders get?");
 });
 
-test("each reveal answers its own question, and each button names its change", () => {
+test("each button names its change", () => {
   const { words, courses } = english;
   const now = (step) => ({ words, step, reports: shown(step, english).reports, place: { change: step.bet }, choices: choices() });
   const steps = courses.get("partitions").steps;
-  assert.equal(headline(now(steps[3])), "6 partitions, the same as the first topic.");
-  assert.equal(headline(now(steps[6])), "The busiest partition gets 70% of the traffic.");
-  assert.equal(headline(now(steps[9])), "Idle consumers: 3 of 9.");
   assert.equal(changeName(now(steps[2]), 1), "7 partitions");
   const [own] = written('{"steps": [{"link": "v1:", "question": "?", "changes": ["b=7"]}]}', "own").steps;
   assert.equal(changeName(now(own), 1), "notifications: 7 partitions");
@@ -215,4 +215,80 @@ test("every view is captured as a step with several guesses, of which one is rig
     const { guesses, right } = shown(written(JSON.stringify({ steps: [captured] }), "own").steps[0], english);
     assert.ok(guesses.length > 1 && right.length === 1 && !captured.link.includes("lang"), `${panel}, ${topics}`);
   }
+});
+
+const ownStep = (fields) => written(JSON.stringify({ steps: [{ question: "?", ...fields }] }), "own").steps[0];
+
+/** A reveal's panel and headline, its charts, and the values that it assumes. */
+function revealed(step, change = step.bet) {
+  const { links, reports, unset } = completed(step, scenariosOf(step, "v1:", 0), work);
+  const view = session.evaluate(links[change], 48);
+  const { sentence, charts } = view.say(english.language);
+  view.free();
+  const { headline } = reveal({ words: english.words, step, reports }, change, sentence);
+  return { text: `${reports[change].settings.panel}: ${plain(headline)}`, charts, unset, report: reports[change] };
+}
+
+test("the chart and headline of every built-in reveal are about its question", () => {
+  const steps = ["partitions", "sizing"].flatMap((name) => english.courses.get(name).steps);
+  assert.deepEqual(steps.map((step) => revealed(step).text), [
+    "trace: Always the same one. BBCA goes to partition 0 of 6.",
+    "load: The busiest partition gets 54% of the traffic.",
+    "mapping: Only 1 of 10 keys has matching partitions.",
+    "alignment: 6 partitions, the same as the first topic.",
+    "mapping: None of the 10 keys has matching partitions.",
+    "mapping: No. Only 2 of 5 keys have matching partitions.",
+    "load: The busiest partition gets 70% of the traffic.",
+    "load: The busiest partition gets 48% of the traffic.",
+    "consumers: No key has the same consumer in both topics.",
+    "consumers: Idle consumers: 3 of 9.",
+    "change: 7 of 10 keys move when you go from 6 partitions to 12.",
+    "redis: No. CROSSSLOT: the two keys are in different slots.",
+    "plan: The busiest consumer gets 76% of the traffic.",
+    "lag: No. Lag grows by 216 records/s.",
+    "lag: It drains gradually. The backlog drains in 33 s.",
+  ]);
+  assert.equal(revealed(steps[5], 1).text, "mapping: 34.3% of the traffic has matching partitions.");
+  assert.match(revealed(steps[10], 3).text, /^records: BBCA v3 overtook v2/);
+});
+
+test("a value is revealed in a panel that shows it, whichever the link has", () => {
+  for (const { path, panels } of VALUES) for (const panel of choices().panels) {
+    const { report } = revealed(ownStep({ link: `v1:panel=${panel}`, figure: path }));
+    assert.ok(panels.includes(report.settings.panel) && typeof figure(report, path).value === "number", `${path}, ${panel}`);
+  }
+  assert.equal(revealed(ownStep({ link: "v1:", figure: "redis.together of redis.pairs" })).text, "redis: Pairs that share a slot: 0 of 10.");
+  assert.equal(revealed(ownStep({ link: "v1:join=global" })).text, "mapping: Keys with matching partitions: 1 of 10.");
+  assert.match(revealed(ownStep({ link: "v1:", figure: "load.a.gini" })).text, /^load: The answer is [\d.]+%/);
+  assert.match(revealed(ownStep({ link: "v1:panel=load" })).text, /^load: Uneven load/);
+});
+
+test("a shared step with unset values lists them, and has a chart and an answer", () => {
+  const link = "v1:origin=own&topics=3&join=keyed&rows=x,5;y&assumed=a,b,t3,a.client,b.client,t3.client,members,masters";
+  for (const { path } of VALUES) {
+    const { unset, charts, report } = revealed(ownStep({ link, figure: path }));
+    assert.ok(unset.length > 0 && charts.length > 0, path);
+    assert.doesNotMatch(report.answer.id, /^(missing|assumed)-value/, path);
+    assert.deepEqual(report.issues, [], path);
+  }
+});
+
+test("every solution of a puzzle has an explanation", () => {
+  for (const { step: { puzzle, link }, name, words } of stepsOf("puzzles")) for (const setting of puzzle.settings) {
+    const found = best({ ...puzzle, settings: [setting] }, link, work);
+    assert.equal(setting.name in puzzle.why, found !== null, `${name}, ${setting.name}`);
+    if (found) assert.doesNotMatch(filled(puzzle.why[setting.name], work(found.link), null, words), /[{}]/);
+  }
+});
+
+test("a released link to a salted solution is still solved", () => {
+  const [step] = english.courses.get("puzzles").steps;
+  const [link] = scenariosOf(step, "v1:a=3&b=3&rows=jakarta,70;bandung,10;surabaya,8;medan,7;makassar,5&panel=load&a.salted=hot&b.salted=hot&a.salt=19&b.salt=19", 0);
+  const report = work(link);
+  assert.deepEqual([report.issues, report.load.a.maxOverMean.toFixed(2), isSolved(step.puzzle, report, link, step.link)], [[], "1.24", true]);
+});
+
+test("literal Redis keys are asked about their slots, since they form no pairs", () => {
+  const step = ownStep(stepFor(work("v1:origin=own&masters=3&rows={u}a;{u}b;c&panel=redis"), english.words));
+  assert.equal(told(shown(step, english).wanted, english.words), "2 of 3");
 });

@@ -64,7 +64,7 @@ function ranged(from, to, kind, words) {
 
 /**
  * The guesses of a step: those that it has, or the whole in equal parts without a gap.
- * @param {string[] | undefined} lines @param {Figure} figure @param {Words} words
+ * @param {string[] | undefined} lines @param {Figure} figure @param {Words} words @returns {Guess[]}
  */
 export function guessesFor(lines, figure, words) {
   if (lines?.length) return lines.map((line) => guess(line, words));

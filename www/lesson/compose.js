@@ -154,8 +154,9 @@ export class Composer {
   #isValid() {
     this.#isSubmitted = true;
     this.#render();
-    /** @type {HTMLElement | null} */ (this.element.querySelector('[aria-invalid]'))?.focus();
-    return flaws(this.#draft).length === 0;
+    const invalid = /** @type {HTMLElement | null} */ (this.element.querySelector('[aria-invalid]'));
+    invalid?.focus();
+    return invalid === null && flaws(this.#draft).length === 0;
   }
 
   /** @param {string} own */

@@ -2,6 +2,7 @@
 
 import { encodeValue, fieldsIn } from '../base/fields.js';
 import { load } from '../base/files.js';
+import { panelsOf } from './values.js';
 
 /** @typedef {{set: import('./place.js').Fields, type: string | null, text: string}} Change fields that are set together, or one that a person types */
 /**
@@ -10,6 +11,7 @@ import { load } from '../base/files.js';
  * @property {string} lead
  * @property {string} question
  * @property {string} figure a place of the report, see asked.js
+ * @property {string[]} panels those that can show the answer; any if the author chose the chart, or named no figure
  * @property {string} result what each change comes to
  * @property {string} answer the headline that answers the question, where the engine's does not
  * @property {string} shows link fields for the revealed figure alone, such as another panel
@@ -19,7 +21,7 @@ import { load } from '../base/files.js';
  * @property {string} take the sentence to take home
  * @property {import('./puzzle.js').Puzzle} [puzzle] what is to be reached, in place of a question
  */
-/** @typedef {{name: string, title: string, steps: Step[]}} Course */
+/** @typedef {{name: string, title: string, steps: Step[], text?: string}} Course `text` is the JSON of one that is not built in */
 /** @typedef {{where: string, code: string, given: string}} Wrong what cannot be in a lesson; words begin with `lesson.bad.` */
 
 /** A lesson that cannot be read, with all that is wrong with it. */
@@ -69,8 +71,8 @@ export function coursesOf(all, said) {
     return stepOf({ ...does, ...says, guesses, texts: says.changes, changes: does.changes });
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
-    const { goals: says, ...texts } = said.puzzles[name];
-    return { ...stepOf({ link: does.link, ...texts }), puzzle: { ...does, says, names: said.puzzles.settings } };
+    const { goals: says, why, ...texts } = said.puzzles[name];
+    return { ...stepOf({ link: does.link, ...texts }), puzzle: { ...does, says, why, names: said.puzzles.settings } };
   });
   return new Map([
     ...Object.entries(all.lessons).map(([name, steps]) => /** @type {[string, Course]} */ ([name, { name, title: said.lessons[name], steps: steps.map(step) }])),
@@ -79,9 +81,10 @@ export function coursesOf(all, said) {
 }
 
 /** @param {any} given @returns {Step} */
-function stepOf({ link = 'v1:', lead = '', question = '', figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, guesses = [], changes = [], texts = [], take = '' }) {
+export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, guesses = [], changes = [], texts = [], take = '' }) {
   return {
     link, lead, question, figure, result, answer, shows, bet, guesses, take,
+    panels: named && !shows ? panelsOf(named) : [],
     changes: changes.map((/** @type {any} */ change, /** @type {number} */ at) => changeOf(change, texts[at])),
   };
 }
@@ -126,7 +129,7 @@ export function written(text, name) {
   }
   const wrong = flaws(given);
   if (wrong.length > 0) throw new Unreadable(wrong);
-  return { name, title: given.title ?? '', steps: given.steps.map(stepOf) };
+  return { name, title: given.title ?? '', steps: given.steps.map(stepOf), text: JSON.stringify(given) };
 }
 
 /** What is wrong with a lesson, each with where it stands. @param {any} given @returns {Wrong[]} */

@@ -1,5 +1,6 @@
 // The facts above a lesson's figure that are needed to reason about the question.
 
+import { isUnset } from '../base/settings.js';
 import { badge, el } from '../ui/dom.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -8,10 +9,11 @@ import { badge, el } from '../ui/dom.js';
 const MAX_WEIGHTS = 10;
 
 /**
- * Each topic with its partition count, and with its client where the clients differ.
+ * Each topic with its partition count, and with its client where the clients differ or the author has set none.
  * @param {Report} report @param {Words} words @param {import('../base/engine.js').Offers} offers
  */
-export function topicHeadings({ settings, change }, words, offers) {
+export function topicHeadings(report, words, offers) {
+  const { settings, change } = report;
   if (settings.panel === 'redis') return [];
   const { a, b } = change ? change.held.settings : settings;
   const topics = settings.topics === 1 && !change ? [a] : [a, b];
@@ -23,7 +25,9 @@ export function topicHeadings({ settings, change }, words, offers) {
       topics.length > 1 && !change ? badge('AB'[side]) : '',
       el('b', {}, change ? words.text(side === 0 ? 'lesson.before' : 'lesson.after') : name),
       el('span', {}, ...count.map((part, index) => (index % 2 ? el('b', {}, part) : part))),
-      a.client === b.client ? '' : el('small', {}, offers.clientNames.get(client)?.title ?? client),
+      a.client === b.client && !isUnset(report, change ? 'a.client' : `${'ab'[side]}.client`)
+        ? ''
+        : el('small', {}, offers.clientNames.get(client)?.title ?? client),
     );
   });
 }

@@ -1,10 +1,12 @@
 // What a lesson gives to those in the room and after it: a code for their phones, a sheet, and the code that puts it into an article.
 
-import { lessonCode, siteOf } from '../share/address.js';
+import { siteOf } from '../share/address.js';
 import { plain } from '../ui/said.js';
+import { articleCode } from './article.js';
 import { filled } from './asked.js';
 import { codeOf } from './code.js';
-import { ASKING, linkOf, sameFields, scenariosOf } from './place.js';
+import { ASKING, linkOf, sameFields } from './place.js';
+import { reveal, revealedLink } from './reveal.js';
 import { sheet } from './sheet.js';
 
 export class Handout {
@@ -34,24 +36,20 @@ export class Handout {
     const { element, course } = this.#lesson;
     const { words } = this.#session;
     element.querySelector('.sheet')?.remove();
-    if (course && words) element.append(sheet(course, words, (step) => scenariosOf(step, 'v1:', 0).map((link) => this.#lesson.evaluate(link)), (step) => this.code(step)));
+    if (course && words) element.append(sheet(course, words, (step) => this.#lesson.work(step), (step) => this.code(step)));
   }
 
   /** The code that puts the lesson into an article, with its first question for readers without scripts. */
   article() {
-    const { course, place } = this.#lesson;
+    const { course } = this.#lesson;
     const { words } = this.#session;
-    const [step] = course?.steps ?? [];
-    if (!words || !step) return '';
-    const links = scenariosOf(step, 'v1:', 0);
-    const [first, after] = [0, step.bet].map((change) => this.#lesson.evaluate(links[change]));
-    return lessonCode({
+    if (!words || !course?.steps.length) return '';
+    const { step, links, reports } = this.#lesson.work(course.steps[0]);
+    const { headline } = reveal({ words, step, reports }, step.bet, this.#lesson.sentence(revealedLink(step, links[step.bet])));
+    return articleCode(course, words, {
       site: siteOf(this.#host.full),
-      lesson: place.lesson,
-      lang: words.lang,
-      question: [step.lead, step.question].map((text) => filled(text, first, after, words)).join(' '),
-      show: words.text('lesson.skip'),
-      answer: plain(this.#lesson.sentence(links[step.bet]).lead),
+      question: filled(`${step.lead} ${step.question}`.trim(), reports[0], reports[step.bet], words),
+      answer: step.puzzle ? Object.values(step.puzzle.why)[0] : plain(headline),
     });
   }
 }

@@ -17,8 +17,10 @@ import { NEW, PUZZLES, Unreadable, courseOf, courses } from './course.js';
 import { Handout } from './handout.js';
 import { ASKING, linkOf, placeIn, scenariosOf } from './place.js';
 import { Remote } from './remote.js';
+import { revealedLink } from './reveal.js';
 import { Side } from './side.js';
 import { questionReport } from './supposed.js';
+import { completed, unsetText } from './unset.js';
 import * as view from './view.js';
 
 /** @typedef {import('./place.js').Place} Place */
@@ -49,6 +51,8 @@ export class Lesson {
   #composer = null;
   /** @type {Course | null} */
   #course = null;
+  /** @type {import('../base/engine.js').Choices | null} */
+  #choices = null;
   #place = placeIn('v1:');
   /** the scenarios of the step, as links: its own, and one for each change @type {string[]} */
   #scenarios = [];
@@ -125,6 +129,7 @@ export class Lesson {
     setWords(words);
     this.#place = place;
     this.#course = course;
+    this.#choices = offered;
     const theme = ['light', 'dark'].find((id) => id === valueOf(asked, 'theme')) ?? 'auto';
     for (const [name, value] of Object.entries({ lang: words.lang, 'data-dark': theme === 'auto' ? isDark() : theme === 'dark', 'data-whole': this.#isWhole, 'data-presents': place.presents }))
       setAttribute(this.element, name, value);
@@ -160,15 +165,16 @@ export class Lesson {
     const { place, step, words } = now;
     place.change = Math.min(Math.max(place.change, place.guess === null ? 0 : step.bet), step.changes.length);
     this.#scenarios = scenariosOf(step, asked, place.change);
-    const reports = this.#scenarios.map((link) => this.evaluate(link));
+    const worked = this.work(step, this.#scenarios);
+    const { links, reports } = worked;
     // A link may leave out what its step has anyway; whoever is handed this one may know no lessons.
     this.#context.store.dispatch({ type: 'lesson', link: linkOf(place, this.#scenarios[place.change], asked) });
     const isOpen = place.guess !== null || step.puzzle !== undefined;
     if (figure(reports[0], step.figure).value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
     const { offers } = this.#session.speech;
-    const drawn = `${this.#scenarios[place.change]}${step.shows && `&${step.shows}`}`;
+    const drawn = revealedLink(step, links[place.change]);
     if (step.puzzle) this.#attempts.show({ words, step, link: this.#scenarios[0], report: reports[0], begun: this.evaluate(step.link), isLast: place.step === now.course.steps.length, offers });
-    else this.talk.replaceChildren(place.guess === null ? view.question({ ...now, reports }) : view.answer({ ...now, reports, offers }, this.sentence(drawn)));
+    else this.talk.replaceChildren(place.guess === null ? view.question({ ...now, ...worked }) : view.answer({ ...now, ...worked, offers }, this.sentence(drawn)));
     const shown = isOpen ? reports[place.change] : questionReport(step, reports);
     const goal = step.puzzle?.goals.find((goal) => goal.figure?.endsWith('maxOverMean'))?.below;
     if (isOpen) this.#side.answer(step.shows ? this.evaluate(drawn) : shown, drawn, words, theme, goal);
@@ -181,16 +187,31 @@ export class Lesson {
     return this.#session.evaluate(link, NO_DATA, FIRST_ROWS, () => null);
   }
 
-  /** What the engine says of a scenario. @param {string} link */
+  /** Evaluates a step and its changes. Its introduction then names any value that had to be assumed. @param {import('./course.js').Step} step */
+  work(step, scenarios = scenariosOf(step, 'v1:', 0)) {
+    const { links, reports, unset } = completed(step, scenarios, (link) => this.evaluate(link));
+    const { words, speech: { offers } } = this.#session;
+    if (unset.length === 0 || !words || !this.#choices) return { step, links, reports };
+    const assumed = words.text('lesson.assumes', { settings: unsetText(unset, { report: reports[0], words, offers }, this.#choices) });
+    return { step: { ...step, lead: `${step.lead} ${assumed}`.trim() }, links, reports, assumed };
+  }
+
+  /** The engine's headline for a scenario. @param {string} link */
   sentence(link) {
+    return this.#said(link).sentence;
+  }
+
+  /** @param {string} link */
+  #said(link) {
     this.evaluate(link);
-    return /** @type {import('../base/engine.js').View} */ (this.#session.view).say(this.#session.speech.language).sentence;
+    return /** @type {import('../base/engine.js').View} */ (this.#session.view).say(this.#session.speech.language);
   }
 
   /** @param {Open} now @param {string} theme */
   async #compose({ words, choices }, theme) {
     const { Composer } = await import('./compose.js');
-    const tools = { words, choices, theme, offers: this.#session.speech.offers, evaluate: (/** @type {string} */ link) => this.evaluate(link) };
+    const hasChart = (/** @type {string} */ link) => this.#said(link).charts.length > 0;
+    const tools = { words, choices, theme, hasChart, offers: this.#session.speech.offers, evaluate: (/** @type {string} */ link) => this.evaluate(link) };
     this.#composer ??= new Composer(this, () => this.#side.newFigure(), tools);
     this.#side.clear();
     if (this.#composer.element.parentNode !== this.talk) this.talk.replaceChildren(this.#composer.element);

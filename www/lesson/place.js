@@ -52,6 +52,10 @@ export function linkOf({ lesson, step, guess, change, presents, own }, scenario,
 /** What a link says of the scenario alone. @param {string} link @returns {Fields} */
 export const scenarioIn = (link) => new Map([...fieldsIn(link)].filter(([name]) => !BESIDE.test(name)));
 
+/** A scenario in one of these panels, if there are any. @param {Fields} fields @param {string[]} panels @returns {Fields} */
+export const inPanel = (fields, panels) =>
+  (panels.length === 0 || panels.includes(fields.get('panel') ?? 'mapping') ? fields : new Map([...fields, ['panel', panels[0]]]));
+
 /** A link's scenario as one text, whatever the order of its fields. @param {string} link */
 const sorted = (link) => [...scenarioIn(link)].map((field) => field.join('=')).sort().join('&');
 
@@ -64,8 +68,9 @@ export const sameFields = (one, other) => sorted(one) === sorted(other);
  * @param {import('./course.js').Step} step @param {string} link @param {number} change
  * @returns {string[]} links
  */
-export function scenariosOf({ link: own, changes }, link, change) {
+export function scenariosOf({ link: own, changes, panels, puzzle }, link, change) {
   const [before, given] = [scenarioIn(own), scenarioIn(link)];
+  if (puzzle?.formerRows && valueOf(link, 'rows') === puzzle.formerRows) given.delete('rows');
   // A link that describes a second topic keeps it, even where the step has only one.
   if (before.get('topics') === '1' && !given.has('topics') && topicIds(link).includes('b')) {
     before.delete('topics');
@@ -79,5 +84,6 @@ export function scenariosOf({ link: own, changes }, link, change) {
     else first.set(name, value);
   }
   const typed = (/** @type {string | null} */ name) => (name === null || made.type !== name ? [] : [/** @type {[string, string]} */ ([name, given.get(name) ?? ''])]);
-  return [first, ...changes.map(({ set, type }) => new Map([...first, ...set, ...typed(type)]))].map(linkWith);
+  const asked = inPanel(first, panels);
+  return [asked, ...changes.map(({ set, type }) => new Map([...asked, ...set, ...typed(type)]))].map(linkWith);
 }

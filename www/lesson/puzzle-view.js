@@ -51,6 +51,7 @@ export function puzzle(now) {
   const { words, step, step: { puzzle, link: start }, link, report, begun, tries, solution, isLast } = now;
   const say = (/** @type {string} */ text, of = report) => filled(text, of, null, words);
   const changed = changes(puzzle, link, start).length;
+  const why = changes(puzzle, link, start).map(({ name }) => say(puzzle.why[name] ?? '')).join(' ');
   const isDone = isSolved(puzzle, report, link, start);
   const goal = (/** @type {boolean} */ isMet, /** @type {string} */ text) =>
     el('li', { 'data-met': isMet }, el('span', { class: 'icon' }, sign(isMet ? 'on' : 'hot')), text, el('span', { class: 'hidden' }, ` (${words.text(isMet ? 'lesson.puzzle.met' : 'lesson.puzzle.open')})`));
@@ -61,7 +62,7 @@ export function puzzle(now) {
       ...puzzle.goals.map((one, at) => goal(isMet(one, report, link, start), say(puzzle.says[at]))),
       goal(changed <= puzzle.most, words.text('lesson.puzzle.free', { n: changed, m: puzzle.most }, changed))),
     el('ul', { class: 'settings' }, ...puzzle.settings.map((setting, at) => control(now, setting, at))),
-    el('p', { class: 'solution', role: 'status' }, [isDone ? words.text('lesson.puzzle.solved') : '', solution].filter(Boolean).join(' ')),
+    el('p', { class: 'solution', role: 'status' }, ...(isDone ? [el('b', {}, words.text('lesson.puzzle.solved')), ` ${why} `] : []), solution),
     ...(tries.length > 0 ? [scale(tries, puzzle.goals[0], report, words)] : []),
     el('div', { class: 'ways' },
       button('undo', { class: 'plain', disabled: changed === 0 }, words.text('lesson.puzzle.undo')),

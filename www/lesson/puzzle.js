@@ -23,7 +23,10 @@ import { scenarioIn } from './place.js';
  * @property {string[]} [of] what can be chosen
  * @property {string[]} [candidates] values of a free-text setting for the solver to try
  */
-/** @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], names: Record<string, string>}} Puzzle */
+/**
+ * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], names: Record<string, string>, why: Record<string, string>, formerRows?: string}} Puzzle
+ * `why` explains a solution, by the name of its setting. `formerRows` are in released links: the same traffic, without the other columns.
+ */
 /** @typedef {(link: string) => Report} Work */
 
 /** What a setting has in a scenario, as text. @param {Setting} setting @param {string} link @param {string} start */

@@ -15,12 +15,11 @@ const FEW = 8;
 /**
  * @param {import('./course.js').Course} course
  * @param {import('../base/words.js').Words} words
- * @param {(step: import('./course.js').Step) => import('../base/engine.js').Report[]} work works a step and its changes out
+ * @param {(step: import('./course.js').Step) => Pick<import('./view.js').Now, 'step' | 'reports'>} work works a step and its changes out
  * @param {(step: number) => SVGElement | null} code
  */
 export function sheet(course, words, work, code) {
-  const steps = course.steps.map((step, at) => {
-    const reports = work(step);
+  const steps = course.steps.map(work).map(({ step, reports }, at) => {
     const now = /** @type {import('./view.js').Now} */ (/** @type {unknown} */ ({ words, step, reports }));
     const say = (/** @type {string} */ text) => filled(text, reports[0], reports[step.bet] ?? reports[0], words);
     const { a, b } = (reports[0].change?.held ?? reports[0]).settings;

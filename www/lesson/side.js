@@ -64,6 +64,8 @@ export class Side {
   /** @param {Report} report @param {string} link @param {Words} words @param {string} theme @param {number} [goal] a puzzle's load limit, as a multiple of the mean */
   answer(report, link, words, theme, goal) {
     const { panel } = report.settings;
+    // A figure keeps the hidden charts of its earlier panels, and `data-first` would count them.
+    if (this.#figure && this.drawn.dataset.panel !== panel) this.clear();
     setAttribute(this.drawn, 'data-panel', panel);
     const isNew = this.#figure === null;
     const figure = (this.#figure ??= this.newFigure());

@@ -1,12 +1,16 @@
 // One step in the lesson editor: its chart, the value to guess, its texts and its changes.
 
-import { fieldsIn, linkField, linkWith } from '../base/fields.js';
+import { fieldNames, linkField, splitLink, withoutFields } from '../base/fields.js';
 import { offeredFields } from '../base/form.js';
 import { fromFragment } from '../base/link.js';
 import { changedFields, settingOf, settingsText } from '../base/settings.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { figure, told } from './asked.js';
+import { flaws, stepOf } from './course.js';
 import { FormField, action } from './form-field.js';
+import { scenariosOf } from './place.js';
+import { revealedLink } from './reveal.js';
+import { completed, placeholder, unsetText } from './unset.js';
 import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -21,14 +25,16 @@ import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
  * @property {import('../base/engine.js').Choices} choices
  * @property {string} theme
  * @property {(link: string) => Report} evaluate
+ * @property {(link: string) => boolean} hasChart
  */
 
 /** The fields that are typed. A list has one item per line. */
 const TEXTS = /** @type {const} */ (['lead', 'question', 'take', 'link']);
 const LISTS = /** @type {const} */ (['guesses', 'changes']);
 
-/** @param {string} link @param {string} fields */
-const withFields = (link, fields) => linkWith(new Map([...fieldsIn(link), ...fieldsIn(fields)]));
+/** The fields go last, where they override `assumed`. @param {string} link @param {string} fields */
+const withFields = (link, fields) =>
+  `v1:${[withoutFields(link, fieldNames(fields)), fields].flatMap(splitLink).join('&')}`;
 
 export class StepEditor {
   #step;
@@ -44,6 +50,7 @@ export class StepEditor {
   #changes = el('ul', { class: 'recorded' });
   #pending = el('div', { class: 'pending', role: 'status' });
   #summary = el('summary');
+  #accept = action(() => this.#acceptUnset());
   #remove;
 
   /**
@@ -64,7 +71,17 @@ export class StepEditor {
     chart.addEventListener('cp-render', () => this.#showPending());
     const [lead, question, take, link, guesses, changes] = [...TEXTS, ...LISTS].map((name) => fields[name].element);
     const advanced = el('details', {}, this.#summary, lead, guesses, changes, link);
-    const texts = el('div', {}, this.#value.element, this.#answer, question, take, advanced, this.#remove);
+    const texts = el(
+      'div',
+      {},
+      this.#value.element,
+      this.#accept,
+      this.#answer,
+      question,
+      take,
+      advanced,
+      this.#remove,
+    );
     this.element = el('fieldset', {}, this.#legend, el('div', {}, chart, this.#pending, this.#changes), texts);
   }
 
@@ -123,6 +140,37 @@ export class StepEditor {
     );
   }
 
+  /** The step as learners will get it. While a field is malformed, only its scenario counts. */
+  #work() {
+    const isReadable = flaws({ steps: [this.#step] }).every(({ code }) => code === 'no-question');
+    const step = stepOf(isReadable ? this.#step : { link: this.#step.link });
+    const scenarios = scenariosOf(step, 'v1:', 0);
+    return { step, start: scenarios[0], ...completed(step, scenarios, this.#tools().evaluate) };
+  }
+
+  #acceptUnset() {
+    const { reports, unset } = this.#work();
+    this.#step.link = withFields(this.#step.link, unset.map((field) => placeholder(reports[0], field)).join('&'));
+    this.#onEdit(true);
+    this.#value.input.focus({ preventScroll: true });
+  }
+
+  /** The correct answer, or why the step cannot be shared. */
+  #check() {
+    const tools = this.#tools();
+    const { words, choices, hasChart } = tools;
+    const { step, start, links, reports, unset } = this.#work();
+    const bet = Math.min(step.bet, step.changes.length);
+    const asked = figure(reports[bet], step.figure);
+    const hasResult = asked.value !== undefined && asked.of !== 0 && hasChart(revealedLink(step, links[bet]));
+    const refuse = (/** @type {string} */ issue, isUnset = false) => ({ start, issue, isUnset, answer: '' });
+    if (step.panels.length > 0 && valueAt(step.figure) && !hasResult) return refuse(words.text('lesson.make.noChart'));
+    if (asked.value === undefined) return refuse(words.text('lesson.bad.no-figure', { given: step.figure }));
+    const settings = unsetText(unset, { ...tools, report: reports[0] }, choices);
+    if (settings) return refuse(words.text('lesson.make.unset', { settings }), true);
+    return { start, issue: '', isUnset: false, answer: told(asked, words) };
+  }
+
   /** @param {number} index */
   #removeChange(index) {
     const step = this.#step;
@@ -136,29 +184,30 @@ export class StepEditor {
   update(number, issueOf) {
     const [step, chart, { words, theme, evaluate }] = [this.#step, this.#chart, this.#tools()];
     const say = (/** @type {string} */ id, values = {}) => words.text(`lesson.make.${id}`, values);
-    const report = evaluate(step.link);
+    const { start, issue, isUnset, answer } = this.#check();
+    const report = evaluate(start);
     setAttribute(chart, 'lang', words.lang);
     chart.dataset.panel = report.settings.panel;
     chart.theme = theme;
     chart.controls = offeredFields(report).join(' ');
-    if (this.#given !== step.link) chart.link = this.#given = step.link;
+    if (this.#given !== start) chart.link = this.#given = start;
 
     const path = step.figure ?? VALUES[0].path;
     const options = new Map(valuesOf(report).map(({ id, path }) => [path, say(id)]));
     if (!options.has(path)) options.set(path, path);
     this.#value.input.replaceChildren(...[...options].map(([value, name]) => el('option', { value }, name)));
-    const asked = figure(step.bet ? evaluate(withFields(step.link, step.changes?.[step.bet - 1] ?? '')) : report, path);
-    const issue = asked.value === undefined ? words.text('lesson.bad.no-figure', { given: path }) : issueOf('figure');
-    this.#value.update(say('figure'), path, issue);
+    this.#value.update(say('figure'), path, issueOf('figure') || issue);
     this.#value.input.value = path;
-    setText(this.#answer, told(asked, words) && say('answer', { value: told(asked, words) }));
+    this.#accept.hidden = !isUnset;
+    setText(this.#accept, say('accept'));
+    setText(this.#answer, answer && say('answer', { value: answer }));
 
     for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
     for (const name of LISTS) this.#fields[name].update(say(name), [step[name] ?? []].flat().join('\n'), issueOf(name));
     // An error must not be hidden in the closed section.
     this.element.querySelector('details:has([aria-invalid])')?.setAttribute('open', '');
     const rows = (step.changes ?? []).map((change, index) => {
-      const after = evaluate(withFields(step.link, change));
+      const after = evaluate(withFields(start, change));
       const fields = changedFields(report.link, after.link);
       const text = fields.length > 0 ? this.#describe(fields, after) : change;
       const remove = action(() => this.#removeChange(index), '×');

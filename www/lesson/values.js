@@ -2,7 +2,7 @@
 
 import { linkWith } from '../base/fields.js';
 import { at } from '../base/paths.js';
-import { scenarioIn } from './place.js';
+import { inPanel, scenarioIn } from './place.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /**
@@ -11,7 +11,14 @@ import { scenarioIn } from './place.js';
  * @property {string} path
  * @property {string[]} panels those whose chart shows it
  * @property {boolean} [needsPair] whether it compares two topics
+ * @property {boolean} [literalKeys] whether it is only for literal Redis keys, which form no pairs, or only for patterns
+ * @property {string[]} [needs] the fields that it depends on, even where its panel has an answer without them
+ * @property {string[]} [statedBy] the answers of the report whose headline states it
+ * @property {string[]} [explainedBy] those whose headline only explains it. Any other is about something else.
  */
+
+const MATCHES = ['aligned', 'aligned-by-luck', 'count-differs', 'hash-differs', 'bytes-differ', 'key-differs'];
+const LOADS = ['hot-key', 'hot-partition', 'too-few-keys', 'even-load'];
 
 /** @type {Value[]} */
 export const VALUES = [
@@ -20,22 +27,76 @@ export const VALUES = [
     path: 'alignment.keysTogether of alignment.keys',
     panels: ['mapping', 'alignment'],
     needsPair: true,
+    statedBy: MATCHES,
   },
-  { id: 'missed', path: 'records.missShare.consumer', panels: ['records'], needsPair: true },
-  { id: 'busiest', path: 'load.a.busiestShare', panels: ['load'] },
-  { id: 'skew', path: 'load.a.maxOverMean', panels: ['load'] },
-  { id: 'consumers', path: 'consumers.keysTogether of consumers.keys', panels: ['consumers'], needsPair: true },
-  { id: 'idle', path: 'consumers.idle of consumers.members', panels: ['consumers'] },
-  { id: 'consumerLoad', path: 'consumers.busiestShare', panels: ['consumers', 'plan', 'lag'] },
-  { id: 'moved', path: 'change.held.alignment.keysApart of change.held.alignment.keys', panels: ['change'] },
-  { id: 'slots', path: 'redis.together of redis.pairs', panels: ['redis'] },
+  {
+    id: 'traffic',
+    path: 'alignment.shareWeight',
+    panels: ['mapping', 'alignment'],
+    needsPair: true,
+    explainedBy: MATCHES,
+  },
+  {
+    id: 'missed',
+    path: 'records.missShare.consumer',
+    panels: ['records'],
+    needsPair: true,
+    needs: ['members'],
+    explainedBy: ['lookups-hit', 'lookups-miss'],
+  },
+  { id: 'busiest', path: 'load.a.busiestShare', panels: ['load'], explainedBy: LOADS },
+  { id: 'skew', path: 'load.a.maxOverMean', panels: ['load'], explainedBy: LOADS },
+  {
+    id: 'consumers',
+    path: 'consumers.keysTogether of consumers.keys',
+    panels: ['consumers'],
+    needsPair: true,
+    statedBy: ['pairs-together', 'pairs-parted'],
+  },
+  { id: 'idle', path: 'consumers.idle of consumers.members', panels: ['consumers'], explainedBy: ['idle-members'] },
+  {
+    id: 'consumerLoad',
+    path: 'consumers.busiestShare',
+    panels: ['consumers', 'plan', 'lag'],
+    explainedBy: ['hot-member'],
+  },
+  {
+    id: 'moved',
+    path: 'change.held.alignment.keysApart of change.held.alignment.keys',
+    panels: ['change'],
+    statedBy: ['keys-move'],
+  },
+  {
+    id: 'slots',
+    literalKeys: false,
+    path: 'redis.together of redis.pairs',
+    panels: ['redis'],
+    explainedBy: ['crossslot', 'one-slot', 'uneven-masters'],
+  },
+  {
+    id: 'slotsUsed',
+    path: 'redis.slotsUsed of keys.distinct',
+    panels: ['redis'],
+    literalKeys: true,
+    statedBy: ['placed'],
+  },
 ];
+
+/** The panels that show a path, or else its part of the report; none if that is unknown. @param {string} path */
+export function panelsOf(path) {
+  const part = `${path.split('.')[0]}.`;
+  return valueAt(path)?.panels ?? VALUES.flatMap((value) => (value.path.startsWith(part) ? value.panels : []));
+}
 
 /** @param {string | undefined} path */
 export const valueAt = (path) => VALUES.find((value) => value.path === path);
 
-/** The values that a scenario's topics allow. @param {Report} report */
-export const valuesOf = ({ settings }) => VALUES.filter(({ needsPair }) => !needsPair || settings.topics > 1);
+/** The values that a scenario's topics and keys allow. @param {Report} report */
+export const valuesOf = ({ settings }) =>
+  VALUES.filter(
+    ({ needsPair, literalKeys = settings.literalKeys }) =>
+      (!needsPair || settings.topics > 1) && literalKeys === settings.literalKeys,
+  );
 
 /** The suggested question. The load is that of topic A, so the question names it. @param {string} id @param {Report} report @param {import('../base/words.js').Words} words */
 export const questionOf = (id, report, words) => words.text(`lesson.question.${id}`, { topic: report.settings.a.name });
@@ -44,7 +105,7 @@ export const questionOf = (id, report, words) => words.text(`lesson.question.${i
 export function stepFor(report, words) {
   const known = valuesOf(report).filter(({ path }) => typeof at(report, path.split(' of ')[0]) === 'number');
   const shown = known.find(({ panels }) => panels.includes(report.settings.panel));
-  const { id, path } = shown ?? known[0] ?? VALUES[0];
-  const link = linkWith(scenarioIn(report.link));
+  const { id, path, panels } = shown ?? known[0] ?? VALUES[0];
+  const link = linkWith(inPanel(scenarioIn(report.link), panels));
   return { link, question: questionOf(id, report, words), figure: path, guesses: [], changes: [], take: '' };
 }

@@ -5,7 +5,7 @@ import { el, sign } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 import { compared, figure, filled, guessesFor, isRight, told } from './asked.js';
 import { NEW } from './course.js';
-import { valueAt } from './values.js';
+import { reveal } from './reveal.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {import('../base/words.js').Words} Words */
@@ -17,7 +17,7 @@ import { valueAt } from './values.js';
  * @property {import('./course.js').Step} step
  * @property {Report[]} reports of the question, and after each of its changes
  */
-/** @typedef {Now & {offers: import('../base/engine.js').Offers, choices: import('../base/engine.js').Choices}} Revealed */
+/** @typedef {Now & {assumed?: string, offers: import('../base/engine.js').Offers, choices: import('../base/engine.js').Choices}} Revealed */
 
 /** Up to so many are shown as cells to count. */
 const CELLS = 12;
@@ -58,15 +58,6 @@ export function question(now) {
     button('next', { class: 'quiet' }, words.text('lesson.skip')));
 }
 
-/** The answer to the step's own question; empty where the engine's headline gives it. @param {Now} now */
-export function headline(now) {
-  const { words, step, place: { change }, reports } = now;
-  if (change === step.bet && step.answer) return say(now, step.answer);
-  const path = change === step.bet ? step.figure : step.result;
-  const [id, value] = [`lesson.answer.${valueAt(path)?.id}`, told(figure(reports[change], path), words)];
-  return words.has(id) && value ? words.text(id, { value }) : '';
-}
-
 /** A change's button: the author's text, or else the settings that it makes. @param {Revealed} now @param {number} at from 1 */
 export function changeName(now, at) {
   const { step, reports, choices } = now;
@@ -76,17 +67,17 @@ export function changeName(now, at) {
 }
 
 /** The answer beside the guess, what can be changed, and what to take home. @param {Revealed} now @param {import('../pkg/copartition.js').Sentence} sentence what the engine says */
-export function answer(now, { lead, rest }) {
+export function answer(now, sentence) {
   const { words, step, place, course } = now;
   const isLast = place.change >= step.changes.length || step.changes[place.change]?.type !== null;
-  const own = headline(now);
-  // The engine's headline explains a value, but not an answer that the author has written.
-  const why = own === '' ? rest : step.answer && place.change === step.bet ? [] : lead;
+  const { headline, why } = reveal(now, place.change, sentence);
+  const isOtherView = now.reports[place.change].settings.panel !== (now.reports[step.bet] ?? now.reports[0]).settings.panel && place.change > 0;
   const next = words.text(place.step < course.steps.length ? 'lesson.next' : 'lesson.end');
   return el('section', { class: 'found', 'data-answer': true },
-    el('p', { class: 'lead' }, say(now, step.question)),
-    el('h2', { tabindex: -1 }, ...whole(own ? [own] : lead)),
+    el('p', { class: 'lead' }, isOtherView ? changeName(now, place.change) : say(now, step.question)),
+    el('h2', { tabindex: -1 }, ...whole(headline)),
     el('p', { class: 'why' }, ...whole(why)),
+    now.assumed ? el('p', { class: 'assumes' }, now.assumed) : '',
     ...(place.change === step.bet ? comparison(now) : []),
     ...(step.changes.length > 0 ? [changes(now)] : []),
     step.take && el('div', { class: 'take', 'data-last': isLast }, el('p', {}, words.text('lesson.take')), el('strong', {}, say(now, step.take))),

@@ -1,4 +1,5 @@
 // Plays a replay. The step is in the link; only the time between two steps is kept here.
+// A step goes into the link when it starts, so that the headline is about the record that is moving.
 
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
 import { Player } from '../ui/player.js';
@@ -52,13 +53,11 @@ export class Playback {
   /** @param {Records | undefined} records @param {import('../base/words.js').Words} words */
   update(records, words) {
     // The step was changed from elsewhere: by Undo, a link, or another key or story.
-    const hasJumped = records?.step !== this.#records?.step && records?.step !== this.time;
+    const hasJumped = records?.step !== this.#records?.step && records?.step !== Math.ceil(this.#position);
     const isOther = hasJumped || records?.story !== this.#records?.story;
     [this.#records, this.#words] = [records, words];
     if (isOther || records?.step === this.time) this.time = undefined;
     if (isOther) this.#player.setPlaying(false);
-    if (!records) return;
-    patch(this.#cells, cells(records, words));
     this.render();
   }
 
@@ -84,12 +83,13 @@ export class Playback {
     if (!records || step > records.steps) return false;
     this.#wait -= milliseconds;
     if (this.#wait > 0) return true;
-    this.time = reducesMotion ? step : this.#position + milliseconds / durationOf(records, step);
-    if (this.time < step) {
-      this.#redraw();
-      return true;
-    }
-    this.#arrive(step);
+    const before = this.#position;
+    this.time = reducesMotion ? step : Math.min(before + milliseconds / durationOf(records, step), step);
+    if (Math.ceil(this.time) > Math.ceil(before)) this.#commit(step);
+    else this.#redraw();
+    if (this.time < step) return true;
+    if (records.step === step) this.time = undefined;
+    this.render();
     this.#wait = reducesMotion ? STILL : holdOf(records, step);
     return step < Math.min(this.#last, records.steps);
   }
@@ -109,8 +109,10 @@ export class Playback {
   render() {
     const [records, words, player] = [this.#records, this.#words, this.#player];
     if (!records || !words) return;
-    const [step, { steps }] = [Math.floor(this.#position), records];
-    const start = step === steps ? 'player.replay' : 'plan.play';
+    const [step, { steps }] = [Math.ceil(this.#position), records];
+    const isAtEnd = this.#position === steps;
+    patch(this.#cells, cells(records, this.#position, words));
+    const start = isAtEnd ? 'player.replay' : 'plan.play';
     player.show({
       action: words.text(player.isPlaying ? 'plan.pause' : start),
       label: words.text('records.steps'),
@@ -122,6 +124,6 @@ export class Playback {
     setAttribute(this.#back, 'aria-label', words.text('player.back'));
     setAttribute(this.#forward, 'aria-label', words.text('player.forward'));
     setAttribute(this.#back, 'aria-disabled', this.#position === 0 && 'true');
-    setAttribute(this.#forward, 'aria-disabled', step === steps && 'true');
+    setAttribute(this.#forward, 'aria-disabled', isAtEnd && 'true');
   }
 }

@@ -35,14 +35,14 @@ function textsOf({ events, counts }, { kind, key, value }, words) {
   return [words.text(`records.event.${kind}`), output[kind]];
 }
 
-/** The slider is the keyboard's way to the same steps, so the cells are no tab stops. @param {Records} records @param {Words} words */
-export const cells = (records, words) =>
+/** The slider is the keyboard's way to the same steps, so the cells are no tab stops. @param {Records} records @param {number} time in steps @param {Words} words */
+export const cells = (records, time, words) =>
   records.events
     .filter((event) => event === eventOf(records, event.step))
     .map((event) => {
       const { step, outcome } = event;
       const [name, output] = textsOf(records, event, words);
-      const isPlayed = step <= records.step;
+      const isPlayed = step <= time;
       const mark = isPlayed ? signOf(records, step) : '';
       const result = mark && el('span', { class: 'hidden' }, words.text(`records.outcome.${outcome}`));
       const attributes = { 'data-step': step, 'data-played': isPlayed, 'data-sign': mark };
