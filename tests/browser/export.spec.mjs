@@ -409,7 +409,7 @@ test("a frame that may not save says so, and shows what it made", { tag: "@full"
   await expect(inner.locator(".share")).toContainText("Downloads are blocked in this frame. Copy the selected text");
   await expect(inner.locator(".share img")).toBeHidden();
   await expect(inner.locator(".share textarea")).toBeFocused();
-  expect(await inner.locator(".share textarea").inputValue()).toMatch(/^key,market-updates,notifications,match,weight\nBBCA,/);
+  expect(await inner.locator(".share textarea").inputValue()).toMatch(/^key,market-updates,notifications,lines up,weight\nBBCA,/);
   problems.splice(0);
 });
 

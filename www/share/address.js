@@ -68,19 +68,6 @@ export function elementCode({ site, link, attributes = {}, sentence, name }) {
 export const figureCode = ({ site, link, attributes = {}, figure }) =>
   `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>\n<co-partition link="${html(link)}"${attributesCode(attributes)}>\n${figure}</co-partition>\n`;
 
-/**
- * A lesson in an article. Without scripts it asks as well, and holds the answer behind a fold.
- * @param {{site: string | null, lesson: string, lang: string, question: string, show: string, answer: string}} what
- */
-export const lessonCode = ({ site, lesson, lang, question, show, answer }) => [
-  `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>`,
-  `<co-partition lesson="${html(lesson)}" lang="${lang}">`,
-  `  <p>${html(question)}</p>`,
-  `  <details><summary>${html(show)}</summary><p>${html(answer)}</p></details>`,
-  '</co-partition>',
-  '',
-].join('\n');
-
 /** Shrinks an iframe to its content. On a site that removes scripts, the iframe keeps the height that a phone needs. */
 export const RESIZE_SCRIPT = `<script>addEventListener('message', ({ source, data }) => { if (data?.type === 'copartition:height') for (const frame of document.querySelectorAll('iframe')) if (frame.contentWindow === source) frame.height = Math.min(data.height, 4000); });</script>\n`;
 
