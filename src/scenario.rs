@@ -494,7 +494,9 @@ impl Default for Scenario {
             change: Change::default(),
             plan: plan::Plan::default(),
             replay: replay::Replay::default(),
-trace: trace::TraceOptions::default(), yours: None, load_of_b: None,
+            trace: trace::TraceOptions::default(),
+            yours: None,
+            load_of_b: None,
             consumers: Consumers::default(),
             share_group: false,
             redis: Redis {

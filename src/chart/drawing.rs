@@ -1,7 +1,7 @@
 //! Everything that can be drawn: a [`Chart`], or the simpler form that it has in a captioned figure.
 
 use super::Chart;
-use crate::say::caption::SimpleChart;
+use crate::report::simple_chart::SimpleChart;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Drawing {

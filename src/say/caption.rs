@@ -8,32 +8,9 @@ use super::{
     legend::{Legend, Swatch},
     panel::chart_area_text,
 };
-use crate::{choice::choice, report::Report, scenario::Panel};
+use crate::{report::simple_chart::SimpleChart, scenario::Panel, tone::Tone};
 
 mod line;
-
-/// The most pairs of Redis keys that fit with their full names.
-const MAX_PAIRS: u32 = 11;
-
-choice! {
-    /// The charts that take the place of a panel's own in a captioned figure, if the input is small.
-    pub(crate) enum SimpleChart {
-        LoadUnits = "load-units",
-        SlotPairs = "slot-pairs",
-    }
-}
-
-impl SimpleChart {
-    pub(crate) fn of(report: &Report) -> Option<Self> {
-        let has_few_pairs = report.redis.more == 0 && report.redis.pairs <= MAX_PAIRS;
-        match Panel::named(report.settings.panel) {
-            _ if report.observations().is_some() => None,
-            Panel::Load if report.load.units.is_some() => Some(Self::LoadUnits),
-            Panel::Redis if has_few_pairs && line::is_about_pairs(report) => Some(Self::SlotPairs),
-            _ => None,
-        }
-    }
-}
 
 /// The content of a captioned figure.
 #[derive(Serialize)]
@@ -59,7 +36,17 @@ impl SaidCaption {
             (None, Panel::Mapping | Panel::Change) if voice.report.possible().is_none() => Vec::new(),
             (None, _) => voice.legend(),
         };
-        Self { line: line::result(voice), tone: voice.verdict().tone, chart, legend }
+        Self { line: line::result(voice), tone: tone(voice).id(), chart, legend }
+    }
+}
+
+/// That of the verdict, except that a traced key can match although its topics are not co-partitioned.
+fn tone(voice: &Voice) -> Tone {
+    let trace = voice.report.trace.as_ref().filter(|_| voice.panel == Panel::Trace);
+    let key_matches = trace.is_some_and(|trace| trace.a.partition.is_some() && trace.a.partition == trace.b.partition);
+    match Tone::named(voice.verdict().tone) {
+        Tone::Problem if key_matches => Tone::Risk,
+        tone => tone,
     }
 }
 

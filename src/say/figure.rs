@@ -46,9 +46,16 @@ impl Voice<'_> {
         self.figure_above(picture, &self.sentence().lead)
     }
 
-    /// Like [`compact_figure`](Self::compact_figure), with a short result line as its caption.
+    /// Like [`compact_figure`](Self::compact_figure), with a short result line as its caption. Without a picture, Trace has a table.
     pub fn captioned_figure(&self, picture: &str) -> String {
-        self.figure_above(picture, &SaidCaption::of(self).line)
+        let steps = match self.tables() {
+            _ if !picture.is_empty() => None,
+            [.., "trace-states"] => self.table("trace-states"),
+            ["trace"] => self.table("trace-route"),
+            _ => None,
+        };
+        let steps = steps.map(|table| self.html_table(&table));
+        self.figure_above(steps.as_deref().unwrap_or(picture), &SaidCaption::of(self).line)
     }
 
     fn figure_above(&self, picture: &str, caption: &Text) -> String {

@@ -73,3 +73,8 @@ test('a concealed figure tells nobody its result', async ({ page }) => {
   await figure.evaluate((element) => (element.concealed = false));
   await expect(result(figure)).toContainText('1 of 10');
 });
+
+test("a standard figure's lookup reads in order", async ({ page }) => {
+  await article(page, { figure: `<co-partition controls="none" link="${OWN['one key']}"></co-partition>` });
+  await expect(page.locator('.says')).toContainText('goes to partition 10 of 12 partitions');
+});

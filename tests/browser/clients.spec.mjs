@@ -100,7 +100,7 @@ test("a key that its format cannot take is left out, counted, and kept as typed"
   await expect(issue).toContainText("Skipped “abc”: not a valid number for this format.");
   await expect(issue).toContainText("out of range for this format.");
   await expect(select(page, "a.format")).toHaveAttribute("aria-invalid", "true");
-  await expect(sentence(page)).toContainText("2 keys were skipped");
+  await expect(page.locator(".answer")).toContainText("2 keys were skipped");
   const rows = await table(page, "mapping");
   expect(rows.find((row) => row.key === "abc")).toMatchObject({ a: "skipped", b: "skipped", "lines-up": "skipped" });
   await expect(page.locator('textarea[data-field="rows"]')).toHaveValue("1,3\n2,1\nabc,4\n99999999999999999999,1\n");
@@ -144,7 +144,7 @@ test("a share of null keys is set for a topic, within its limits", { tag: "@full
   await open(page, "v1:b.client=librdkafka-random&panel=load");
   await rare(page, "a");
   await field(page, "a.null").fill("20");
-  await expect(sentence(page)).toContainText("Records with a null key (weight 25) go to a random partition.");
+  await expect(page.locator(".answer")).toContainText("Records with a null key (weight 25) go to a random partition.");
   expect((await table(page, "load"))[0].random).toBe("≈ 4.17");
   await field(page, "a.null").fill("100");
   await expect(await issueOf(field(page, "a.null"))).toHaveText("100 is above the maximum. Using 99.");

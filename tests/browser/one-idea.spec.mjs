@@ -112,3 +112,19 @@ for (const kind of ['copy-element', 'copy-frame', 'copy-figure', 'download'])
       await Promise.all([site.close(), blog.close()]);
     },
   );
+
+test('an own lesson shows its result on another origin', { tag: '@full' }, async ({ page, context }, info) => {
+  const lesson = { steps: [{ link: 'v1:', question: 'How many pairs?', figure: 'redis.together of redis.pairs' }] };
+  const site = await serve(process.env.SITE ?? 'www', { headers: { 'access-control-allow-origin': '*' } });
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(
+    `${site.address}/#v1:lesson=own&lesson.step=2&lesson.text=${encodeURIComponent(JSON.stringify(lesson))}`,
+  );
+  await page.getByRole('button', { name: 'Copy for an article' }).click();
+  await expect(page.locator('[data-done]')).toHaveCount(1);
+  const blog = await serve(info.outputPath(), { page: await page.evaluate(() => navigator.clipboard.readText()) });
+  await page.goto(`${blog.address}/page.html`);
+  await page.locator('[data-guess]').first().click();
+  await expect(page.locator('[data-answer] h2')).toHaveText('Pairs that share a slot: 0 of 10.');
+  await Promise.all([site.close(), blog.close()]);
+});

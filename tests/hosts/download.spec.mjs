@@ -19,6 +19,7 @@ for (const source of ['site', 'single-file page']) {
     await page.goto(`${url}#v1:a=4&b=4&rows=eu;us;${encodeURIComponent(KEY)}`);
     await menu(page, 'share');
     await page.locator('[data-act="embed"]').click();
+    await page.getByRole('button', { name: 'Standard' }).click();
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.locator('[data-act="download"]').click(),

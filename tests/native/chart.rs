@@ -5,7 +5,9 @@
 use std::{cell::RefCell, collections::BTreeSet, env, fs, path::Path, path::PathBuf, rc::Rc};
 
 use copartition::{
-    chart::{Before, Chart, Forced, Hits, Labels, Look, Step, Surface, Theme, UNIT, draw, surface::Heat, svg},
+    chart::{
+        Before, Chart, Forced, Hits, Labels, Look, Step, Surface, Theme, UNIT, captioned_svg, draw, surface::Heat, svg,
+    },
     report::{Pick, Report, report},
     scenario::link,
 };
@@ -19,6 +21,10 @@ use serde_json::Value;
 /// A picture to compare: file, chart, width, link, and what is said in [`Told`].
 const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("mapping-default", Chart::Mapping, WIDE, "v1:", ""),
+    ("mapping-yours", Chart::Mapping, PHONE, "v1:by=keys&yours=order-1062", ""),
+    ("mapping-shared-key", Chart::Mapping, WIDE, "v1:b=6&b.key=u&columns=s+u&rows=BBCA+1;BBCA+2;BBCA+3;TLKM+4", ""),
+    ("load-units", Chart::Load, WIDE, "v1:topics=1&a=3&workload=orders&panel=load", "caption"),
+    ("slot-pairs", Chart::Slots, PHONE, "v1:panel=redis", "caption id dark"),
     ("mapping-dark", Chart::Mapping, WIDE, "v1:", "dark"),
     ("mapping-pinned", Chart::Mapping, WIDE, "v1:", "pin=key:0 hover=key:7"),
     ("mapping-focused", Chart::Mapping, WIDE, "v1:by=keys", "focus=key:1"),
@@ -110,7 +116,7 @@ const PASTED: &str = "v1:redis.layout=a:1@0-1999,4000-8191%0Ab:1@2000-3999,9000-
 const HOT_REGION: &str =
     "v1:a=3&b=3&a.name=orders&b.name=payments&rows=jakarta,70;bandung,10;surabaya,8;medan,7;makassar,5";
 
-/// How a picture is asked for: `dark`, `forced`, `id` for the language, `keys=` so many generated ones in place of those
+/// How a picture is asked for: `dark`, `forced`, `caption`, `id` for the language, `keys=` so many generated ones in place of those
 /// of the link, `height=` in place of the preferred one, what is hovered, pinned and focused, and the link of what stood before with how far the marks have gone since.
 #[derive(Clone, Copy)]
 struct Told<'a>(&'a str);
@@ -181,7 +187,8 @@ fn pictures_are_those_of_the_golden_files() {
     let mut differing = Vec::new();
     for &(name, chart, width, text, told) in GOLDEN {
         let told = Told(told);
-        let drawn = svg(chart, told.report(text).shown(), &told.look(chart, width));
+        let render = if told.has("caption") { captioned_svg } else { svg };
+        let drawn = render(chart, told.report(text).shown(), &told.look(chart, width));
         let file = project(&format!("tests/golden/charts/{name}.svg"));
         if bless {
             fs::write(&file, &drawn).expect("golden file");

@@ -12,3 +12,5 @@ mod records;
 mod redis;
 mod salt;
 mod sample;
+mod trace;
+mod yours;

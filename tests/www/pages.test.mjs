@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -18,6 +18,7 @@ function site(...address) {
   const folder = mkdtempSync(join(tmpdir(), "copartition-"));
   after(() => rmSync(folder, { recursive: true }));
   copyFileSync(join(root, "www/index.html"), join(folder, "index.html"));
+  cpSync(join(root, "www/essay"), join(folder, "essay"), { recursive: true });
   execFileSync(process.execPath, [join(root, "xtask/pack/pages.mjs"), folder, ...address]);
   return folder;
 }
@@ -48,6 +49,7 @@ test("each preset and each lesson has a page with title, answer and a picture at
     assert.equal(refresh, `0; url=../#v1:lesson=${lesson}`);
   }
   assert.match(head(folder, "six-against-eight")["og:description"], /^Only 1 of 10 keys has matching partitions\. /);
+  assert.equal(head(folder, "essay")["og:image"], "https://example.org/keys/essay/card.en.png");
   assert.equal(head(folder)["copartition-pages"], "https://example.org/keys/");
   assert.equal(head(folder)["og:image"], "https://example.org/keys/six-against-eight/card.png");
 });
@@ -57,5 +59,5 @@ test("a site that knows no address names none", () => {
   const { "og:title": title, "og:image": image } = head(folder, "hot-region");
   assert.ok(title && image === undefined);
   assert.ok(!existsSync(join(folder, "hot-region/oembed.json")));
-  assert.equal(readdirSync(folder).length, presets.length + 4 + 1);
+  assert.equal(readdirSync(folder).length, presets.length + 4 + 2);
 });

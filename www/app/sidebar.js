@@ -1,5 +1,6 @@
 // The keys, pasted output and topics. On a narrow screen they are a sheet at the bottom.
 
+import { showsSlots } from '../base/settings.js';
 import { KeyList } from '../keys/list.js';
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
@@ -49,7 +50,7 @@ export class Sidebar {
   /** @param {Now} now */
   update(now) {
     const { report, words } = now;
-    const [isRedis, { distinct }, { topics }] = [report.settings.panel === 'redis', report.keys, report.settings];
+    const [isRedis, { distinct }, { topics }] = [showsSlots(report), report.keys, report.settings];
     this.keys.update(now);
     if (isRedis && !this.#redis) this.#topics.element.after((this.#redis = this.#makeRedis()).element);
     if (this.#redis) this.#redis.element.hidden = !isRedis;

@@ -36,6 +36,7 @@ export function settingOf(field, now, choices) {
   }
   const [side, setting] = field.split('.');
   if (side === 'a' || side === 'b') return topicSetting(side, setting, now, choices);
+  const compared = (report.trace?.slot ?? report.trace?.a.hashing)?.compared;
   /** The caption's message, the value, and the start of the values' messages. @type {Record<string, [string, unknown, string?]>} */
   const known = {
     tags: ['redis.tags', settings.tags ? 'on' : 'off', 'redis'],
@@ -48,7 +49,7 @@ export function settingOf(field, now, choices) {
     rate: ['plan.field.rate', plan?.rate],
     capacity: ['plan.field.capacity', plan?.capacity],
     yours: ['figure.yours', valueOf(report.link, 'yours')],
-    'trace.compare': ['figure.compare', valueOf(report.link, 'trace.compare')],
+    'trace.compare': ['figure.compare', valueOf(report.link, 'trace.compare') || compared?.key],
     pin: ['records.send', report.keys.rows.find(({ id }) => id === settings.pin)?.key],
   };
   const [caption, value, names] = known[field];
@@ -69,3 +70,7 @@ export function settingsText(fields, now, choices) {
 
 /** Whether a field has only a placeholder, in the user's own scenario. @param {Report} report @param {string} field */
 export const isUnset = ({ settings, origins }, field) => settings.isOwn && Boolean(origins?.assumed.includes(field));
+
+/** Whether the open panel is about Redis slots, and the report lists them. @param {Report} report */
+export const showsSlots = ({ settings, trace, redis }) =>
+  settings.panel === 'redis' || (Boolean(trace?.slot) && redis.rows.length > 0);

@@ -82,7 +82,9 @@ function segmentsOf(field, values, { choices, signal }, edit) {
   const update = (/** @type {Now} */ now) => {
     const { caption, value, name = String } = settingOf(field, now, choices);
     const isCount = COUNTS.includes(field);
-    segments.update(value, isCount ? countOf(field, now, choices).label : caption, isCount ? String : name);
+    const shortName = (/** @type {string} */ id) =>
+      isCount ? id : (field === 'assignor' && now.offers.assignorNames.get(id)?.short) || name(id);
+    segments.update(value, isCount ? countOf(field, now, choices).label : caption, shortName);
     return caption;
   };
   return { element: segments.element, update };

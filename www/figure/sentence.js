@@ -14,6 +14,7 @@ const KEY_SETS = ['stable', 'changing'];
 export class Sentence {
   #context;
   #edit;
+  #isPage;
   /** The controls stay the same elements while the words around them change. @type {Map<string, any>} */
   #controls = new Map();
   #counts = el('span', { class: 'given' });
@@ -32,9 +33,8 @@ export class Sentence {
   constructor(context, edit, isPage) {
     this.#context = context;
     this.#edit = edit;
+    this.#isPage = isPage;
     this.element.append(this.question, el('p', { class: 'says' }, this.#lead, ' ', this.#why), this.#before);
-    // The page's headline is the answer. An article's starts with the counts, since they are what can be set.
-    (isPage ? this.#why : this.#lead).prepend(this.#counts);
     setAttribute(this.#lead, 'role', isPage ? 'heading' : null);
     setAttribute(this.#lead, 'aria-level', isPage ? 2 : null);
   }
@@ -45,6 +45,9 @@ export class Sentence {
     const control = (/** @type {string} */ field) => this.#control(field, now);
     const handle = now.controls === 'none' || now.preview ? undefined : control;
     setText(this.question, question);
+    // An example in an article starts with its counts. The settings of an own scenario continue its headline.
+    const parent = this.#isPage || now.report.settings.isOwn ? this.#why : this.#lead;
+    if (this.#counts.parentNode !== parent) parent.prepend(this.#counts);
     // In spans of their own, words can wrap while a comma stays with its control.
     const settings = [...nodes(counts, handle), ' '].map((node) =>
       typeof node === 'string' ? el('span', {}, node) : node,

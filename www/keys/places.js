@@ -1,6 +1,6 @@
 // What the key list shows next to each key in the open panel: its partitions, consumers or slots, and whether they match.
 
-import { isUnset } from '../base/settings.js';
+import { isUnset, showsSlots } from '../base/settings.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../pkg/copartition.js').KeyRow} KeyRow */
@@ -23,7 +23,7 @@ export function columnsOf({ report, words }) {
   const { panel, topics, join, assignor, literalKeys } = settings;
   const isJudged = join !== 'none' && !['load', 'plan', 'lag'].includes(panel);
   const heads = (/** @type {string} */ only) => (topics === 1 ? [words.text(only)] : ['A', 'B']);
-  if (panel === 'redis') {
+  if (showsSlots(report)) {
     const of = (/** @type {KeyRow} */ row) => {
       const pair = redis.rows.find(({ id }) => id === row.id);
       return { at: pair?.keys.slice(0, 2).map(({ slot }) => slot) ?? [null, null], matches: pair?.together ?? null };

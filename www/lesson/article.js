@@ -1,7 +1,7 @@
 // The code that puts a lesson into an article.
 
 import { linkField } from '../base/fields.js';
-import { el } from '../ui/dom.js';
+import { xml } from '../share/svg.js';
 import { OWN } from './course.js';
 
 /**
@@ -12,12 +12,11 @@ import { OWN } from './course.js';
 export function articleCode({ name, text }, words, { site, question, answer }) {
   // The article's site has neither the author's link nor their file, so the code holds the whole lesson.
   const source = text ? `link="v1:lesson=${OWN}&amp;${linkField('lesson.text', text)}"` : `lesson="${name}"`;
-  const disclosure = el('details', {}, el('summary', {}, words.text('lesson.skip')), el('p', {}, answer));
   return [
-    `<script type="module" src="${site?.replaceAll('&', '&amp;') ?? 'copartition/'}co-partition-define.js"></script>`,
+    `<script type="module" src="${xml(site ?? 'copartition/')}co-partition-define.js"></script>`,
     `<co-partition ${source} lang="${words.lang}">`,
-    `  ${el('p', {}, question).outerHTML}`,
-    `  ${disclosure.outerHTML}`,
+    `  <p>${xml(question)}</p>`,
+    `  <details><summary>${xml(words.text('lesson.skip'))}</summary><p>${xml(answer)}</p></details>`,
     '</co-partition>',
     '',
   ].join('\n');

@@ -106,6 +106,9 @@ function linkFields(control, report) {
     const key = valueOf(link, 'yours') || trace?.key || ANY_KEY;
     return ['panel=trace', `trace.view=${isAboutSlots(report) ? 'slot' : 'route'}`, linkField('yours', key)];
   }
+  // The result line counts keys, so the chart does too.
+  if (settings.panel === 'mapping' && settings.topics > 1 && !valueOf(link, 'by') && !report.keys.counted)
+    return ['by=keys'];
   // Load's result is about the hotter topic, so a second one would hide the reader's improvement. Only A can stand alone.
   const isOfFirst = settings.panel === 'load' && load.of === 'a' && !report.observed?.shown;
   return isOfFirst && settings.topics > 1 ? ['topics=1'] : [];

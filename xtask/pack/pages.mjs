@@ -105,3 +105,9 @@ for (const { id, link } of choices().presets) {
   const pages = address && meta('name', { 'copartition-pages': address });
   await writeFile(index, (await readFile(index, 'utf8')).replace('  <meta name="color-scheme"', (next) => cardTags(preset) + pages + next));
 }
+
+// Link previews need the absolute URL of the essay's title card.
+for (const name of address ? ['index.html', 'id.html'] : []) {
+  const path = join(site, 'essay', name);
+  await writeFile(path, (await readFile(path, 'utf8')).replace('content="card.', `content="${xml(address)}essay/card.`));
+}

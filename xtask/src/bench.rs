@@ -12,7 +12,7 @@ pub fn check() -> Result {
     project::run(command("rustc").args("--edition 2024 -O tests/bench/copy.rs --out-dir target/bench".split(' ')))?;
     // The external imports are URLs, which the browser resolves.
     let bundle = "tests/bench/*.mjs --bundle --format=esm --platform=node --packages=external \
-                  --external:/tests/* --external:/www/* --external:/element/* --external:/duckdb.js \
+                  --external:/tests/* --external:/www/* --external:/base/* --external:/element/* --external:/duckdb.js \
                   --outdir=target/bench/scripts";
     project::run(command(tools::npm().ok_or("npm is missing")?).args(["exec", "--", "esbuild"]).args(bundle.split(' ')))
 }

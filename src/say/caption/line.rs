@@ -6,13 +6,19 @@ use crate::{
     report::{
         Answer, Report,
         kind::VerdictKind,
-        panel::{self, load::LoadAnswer, mapping::MappingAnswer, records::RecordsAnswer, redis::RedisAnswer},
+        panel::{self, load::LoadAnswer, mapping::MappingAnswer, records::RecordsAnswer},
+        simple_chart::is_about_pairs,
+        trace::HashStep,
     },
     say::{
         Text, Voice, assumed,
         panel::{asks_for_input, diagnoses_cluster_output},
     },
-    scenario::{Panel, replay::Rollout},
+    scenario::{
+        Panel,
+        replay::{Rollout, Store},
+        trace::TraceView,
+    },
 };
 
 pub(super) fn result(voice: &Voice) -> Text {
@@ -23,6 +29,7 @@ pub(super) fn result(voice: &Voice) -> Text {
         Panel::Mapping => mapping(voice),
         Panel::Load => load(voice),
         Panel::Redis => redis(voice),
+        Panel::Trace => flipped_bits(voice),
         Panel::Records => resize(voice).or_else(|| join(voice)),
         _ => None,
     };
@@ -64,6 +71,15 @@ fn mapping(voice: &Voice) -> Option<Text> {
     (compared > 1).then(|| voice.plural_message(id, &values![n = matching, m = compared], matching))
 }
 
+/// Where the traced key goes, and how the comparison key changes its hash.
+fn flipped_bits(voice: &Voice) -> Option<Text> {
+    let trace =
+        voice.report.trace.as_ref().filter(|trace| trace.view == Some(TraceView::Hash) && voice.report.is_single())?;
+    let hash = trace.a.hashing.as_ref()?.states.iter().find(|state| state.step == HashStep::Hash)?;
+    let flipped = voice.message_with("caption.flipped", &values![n = hash.compared.as_ref()?.flipped]);
+    Some(Text::join([voice.sentence().lead, flipped]))
+}
+
 fn load(voice: &Voice) -> Option<Text> {
     let (load, units) = (&voice.report.load.a, voice.report.load.units.as_ref());
     let is_known = match panel::load::answer(voice.report) {
@@ -87,22 +103,20 @@ fn load(voice: &Voice) -> Option<Text> {
     })
 }
 
-/// Whether the Redis panel's answer is about pairs of keys, and not about commands or masters.
-pub(super) fn is_about_pairs(report: &Report) -> bool {
-    matches!(panel::redis::answer(report), RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsSpanSlots)
-        && report.redis.rows.iter().all(|row| row.keys.len() == 2)
-}
-
 fn redis(voice: &Voice) -> Option<Text> {
     let (together, pairs) = (voice.report.redis.keys_in_one_slot(), voice.report.redis.input_keys());
-    (is_about_pairs(voice.report) && pairs > 1)
-        .then(|| voice.plural_message("caption.redis", &values![n = together, m = pairs], together))
+    let count = voice.plural_message("caption.redis", &values![n = together, m = pairs], together);
+    let effect = voice.message(if together < pairs { "caption.redis.split" } else { "caption.redis.together" });
+    (is_about_pairs(voice.report) && pairs > 1).then(|| Text::join([count, effect]))
 }
 
 /// The outcome of the whole replay, at every step.
 fn join(voice: &Voice) -> Option<Text> {
+    let has_one_store =
+        voice.report.consumers.present.len() == 1 && voice.report.records.as_ref()?.store() == Store::Consumer;
     let id = match panel::records::answer(voice.report) {
         RecordsAnswer::LookupsHit => "caption.join.hit",
+        RecordsAnswer::LookupsHitByLuck if has_one_store => "caption.join.alone",
         RecordsAnswer::LookupsHitByLuck => "caption.join.luck",
         RecordsAnswer::LookupsMiss => "caption.join.miss",
         _ => return None,

@@ -35,7 +35,7 @@ pub(super) const TEXT: PanelText = PanelText {
     checks: |voice| if is_slot(voice) { Vec::new() } else { checks::co_partitioning(voice) },
     advice: |voice| if is_slot(voice) { None } else { pair::advice(voice) },
     shown_tables,
-    tables: &[("trace", table::steps), ("trace-states", states::table)],
+    tables: &[("trace", table::steps), ("trace-route", table::route), ("trace-states", states::table)],
     legend,
     notes: |voice| if is_slot(voice) { Vec::new() } else { notes::all(voice) },
     other_problems: |voice| if is_slot(voice) { Vec::new() } else { (super::DEFAULT.other_problems)(voice) },

@@ -11,11 +11,13 @@ fn the_line_gives_the_result_of_each_state() {
     for (fields, expected) in [
         ("b=8", "1 of 10 keys has matching partitions."),
         ("b=6", "10 of 10 keys have matching partitions."),
-        ("panel=redis&tags=off", "0 of 10 pairs share a slot."),
+        ("panel=redis&tags=off", "0 of 10 pairs share a slot. MGET across slots fails with CROSSSLOT."),
         ("panel=redis&tags=on", "10 of 10 pairs share a slot."),
         ("panel=load&topics=1&a=3&workload=orders&a.key=region", "86 of 120 records, 2.15×"),
         ("panel=load&topics=1&a=3&rows=jakarta,70;bandung,30", "70% of the traffic, 2.10×"),
-        ("panel=records&members=1", "only by luck"),
+        ("rows=BBCA", "partition 0"),
+        ("panel=trace&topics=1&a=3&yours=jakarta", "partition 1 of 3. 22 of 32 bits differ."),
+        ("panel=records&members=1", "one consumer reads every partition"),
         ("panel=records&topics=1&change=8&pin=BBCA", "stale value"),
         ("panel=records&topics=1&change=8&pin=BBCA&rollout=drain", "newest value"),
     ] {

@@ -26,6 +26,8 @@ const MAX_CARD_PITCH: f64 = 96.0;
 const TITLE_LINE_Y: f64 = 15.0;
 const CHIPS_Y: f64 = 38.0;
 const VERDICT_Y: f64 = 61.0;
+/// In a lower card, the lines move closer together.
+const FULL_CARD_HEIGHT: f64 = 75.0;
 // In the narrow layout: the start of each part, from the right edge of the card.
 const NARROW_CHIPS_OFFSET: f64 = 178.0;
 const NARROW_VERDICT_OFFSET: f64 = 78.0;
@@ -66,7 +68,8 @@ impl Card {
             [left, rect.right() - NARROW_CHIPS_OFFSET, rect.right() - NARROW_VERDICT_OFFSET]
                 .map(|x| (x, rect.center_y()))
         } else {
-            [TITLE_LINE_Y, CHIPS_Y, VERDICT_Y].map(|y| (left, rect.y + y))
+            let scale = (rect.height / FULL_CARD_HEIGHT).min(1.0);
+            [TITLE_LINE_Y, CHIPS_Y, VERDICT_Y].map(|y| (left, rect.y + (y * scale).round()))
         };
         Self { rect, title, chips, verdict }
     }

@@ -58,6 +58,18 @@ const STEPS: [(Step, &str); 13] = [
 
 /// The steps of the traced key, with the first difference highlighted. Without a key, the table has no rows and no caption.
 pub(super) fn steps(table: &TableBuilder) -> Table {
+    let has_group = !table.voice.report.is_unset(Setting::Consumers);
+    selected_steps(table, |step| has_group || step != Step::Consumer)
+}
+
+/// The main steps, for a small figure.
+pub(super) fn route(table: &TableBuilder) -> Table {
+    selected_steps(table, |step| {
+        matches!(step, Step::Text | Step::Bytes | Step::HashName | Step::Dividend | Step::Divisor | Step::Partition)
+    })
+}
+
+fn selected_steps(table: &TableBuilder, is_shown: impl Fn(Step) -> bool) -> Table {
     let Voice { report, words, .. } = table.voice;
     let [a, b] = table.topic_columns();
     let columns = [table.text_column("step", "table.step"), a, b];
@@ -66,8 +78,7 @@ pub(super) fn steps(table: &TableBuilder) -> Table {
         empty.caption = Text::default();
         return empty;
     };
-    let has_group = !report.is_unset(Setting::Consumers);
-    let shown_steps = STEPS.into_iter().filter(|(step, _)| has_group || *step != Step::Consumer);
+    let shown_steps = STEPS.into_iter().filter(|(step, _)| is_shown(*step));
     let first_difference = trace.divergence().and_then(highlighted_step);
     // The report has a key for topic B only if it differs from that of topic A.
     let key_b = trace.key_b.as_ref().unwrap_or(&trace.key);
