@@ -161,12 +161,14 @@ pub fn text(voice: &Voice, table: Option<&SaidTable>, rows: usize, hints: &str) 
         out += "\n";
         out += &table::text(table);
     }
-    let is_printed = |table: &SaidTable| {
-        table.id == "trace-states" || table.columns.first().is_some_and(|column| column.id == "extracted")
-    };
-    for further in voice.tables().iter().skip(1).filter_map(|id| voice.part_of_table(id, 0..rows)).filter(is_printed) {
-        out += "\n";
-        out += &table::text(&further);
+    let is_extracted = |table: &SaidTable| table.columns.first().is_some_and(|column| column.id == "extracted");
+    for further in voice.tables().iter().skip(1).filter_map(|id| voice.part_of_table(id, 0..rows)) {
+        if further.id == "trace-states" {
+            // Only the caption names the compared key.
+            out += &format!("\n{}\n{}", further.caption.plain(), table::text(&further));
+        } else if is_extracted(&further) {
+            out += &format!("\n{}", table::text(&further));
+        }
     }
     out += &plan_details(voice);
     // Alone, an imperative title would read as a recommendation.

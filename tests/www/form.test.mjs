@@ -17,8 +17,10 @@ const wordsOf = (lang) => new Words(lang, readFileSync(new URL(`../../www/pkg/${
 const reportOf = (link) => new Session().evaluate(link, 48).report();
 
 test('controls is a level or a list of fields, and a compact figure has none by default', () => {
-  const form = (controls, isCompact = false, isStatic = false) =>
-    Object.values(formOf({ controls, isCompact, isStatic })).join('|');
+  const form = (controls, isCompact = false, isStatic = false) => {
+    const { kind, level, fields, unknown } = formOf({ controls, isCompact, isStatic });
+    return [kind, level, fields, unknown].join('|');
+  };
   assert.equal(form(null), 'figure|basic||');
   assert.equal(form('whatever'), 'figure|basic||whatever');
   assert.equal(form('a b a'), 'figure|none|a,b|');
@@ -26,6 +28,12 @@ test('controls is a level or a list of fields, and a compact figure has none by 
   assert.equal(form('basic', true), 'compact|basic||');
   assert.equal(form('all', true), 'app|all||');
   assert.equal(form('tags', true, true), 'compact|none||');
+});
+
+test('a field can list its values, and only a compact figure has a caption', () => {
+  const { kind, fields, options } = formOf({ controls: 'a b=6|8', isCompact: true, hasCaption: true });
+  assert.deepEqual([kind, fields, options], ['captioned', ['a', 'b'], { b: ['6', '8'] }]);
+  assert.equal(formOf({ controls: null, hasCaption: true }).kind, 'figure');
 });
 
 test('a path is formatted for its kind and language, unless it names no value', () => {

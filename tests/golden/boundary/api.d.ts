@@ -1,17 +1,3 @@
-export class Classified {
-    free(): void;
-    [Symbol.dispose](): void;
-    clients(): string[];
-    extracted(): string | undefined;
-    hasSecret(): boolean;
-    static headBytes(): number;
-    kind(): string;
-    static maxBytes(): number;
-    needsRest(): boolean;
-    constructor(bytes: Uint8Array | number[]);
-    value(): string;
-}
-
 export class Language {
     free(): void;
     [Symbol.dispose](): void;
@@ -33,24 +19,6 @@ export class Lines {
     slots(): Uint32Array;
 }
 
-export class Reader {
-    free(): void;
-    [Symbol.dispose](): void;
-    begin(columns: Uint32Array | number[], weight: number | null | undefined, size: number): void;
-    feed(chunk: Uint8Array | number[]): void;
-    finish(): string;
-    constructor(head: Uint8Array | number[], form: string, header?: boolean | null);
-    reading(): string;
-    review(): string;
-    rows(): number;
-    see(key: number, partition: number, offset?: number | null, time?: number | null): void;
-    seed(seed: bigint): void;
-    seen(): Uint8Array | undefined;
-    shape(): string;
-    static sniff(head: Uint8Array | number[], settings: string): Reader | undefined;
-    table(): Uint8Array;
-}
-
 export class Session {
     free(): void;
     [Symbol.dispose](): void;
@@ -68,7 +36,8 @@ export class View {
     [Symbol.dispose](): void;
     anchorPreview(preview: View): void;
     bounds(chart: string, pick: string): Float64Array;
-    caption(language: Language, topic: string): string;
+    caption(language: Language): SaidCaption;
+    captionedFigure(language: Language, picture: string): string;
     compactFigure(language: Language, picture: string): string;
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
     draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): boolean;
@@ -99,8 +68,6 @@ export function __wbg_reset_state(): void;
 export function chartHeight(chart: string, width: number): number;
 
 export function choices(): Choices;
-
-export function headLength(): number;
 
 export function qrCode(text: string): Uint8Array;
 
@@ -306,6 +273,18 @@ export interface CommandRow {
     otherSlot: Word | null;
 }
 
+export interface ComparedKey {
+    key: string;
+    flipped: number | null;
+    side: TraceSide;
+}
+
+export interface ComparedState {
+    bytes: number[];
+    value: number;
+    flipped: number;
+}
+
 export interface ConsumersReport {
     members: number;
     present: number[];
@@ -413,6 +392,7 @@ export interface DrawOptions {
     time?: number;
     goal?: number;
     goalLabel?: string;
+    concealed?: boolean;
 }
 
 export interface Event {
@@ -494,6 +474,22 @@ export interface Found {
     coverage: Coverage;
 }
 
+export interface HashState {
+    step: HashStep;
+    number: number;
+    bytes: number[];
+    word: number;
+    value: number;
+    compared: ComparedState | null;
+}
+
+export interface HashTrace {
+    input: KeyExcerpt;
+    states: HashState[];
+    quotient: number | null;
+    compared: ComparedKey | null;
+}
+
 export interface HeavyKey {
     id: number;
     key: string;
@@ -538,6 +534,12 @@ export interface Issue {
 export interface JoinSeen {
     keys: number;
     apart: number;
+}
+
+export interface KeyExcerpt {
+    bytes: number[];
+    text: string;
+    length: number;
 }
 
 export interface KeyRow {
@@ -893,6 +895,7 @@ export interface Report {
     plan?: PlanReport;
     records?: RecordsReport;
     trace: TraceReport | null;
+    yours?: YourKey;
     agreement: Agreement;
     redis: RedisReport;
     evidence: Evidence;
@@ -924,6 +927,13 @@ export interface Said {
     measures: SaidMeasure[];
     tables: string[];
     notes: Note[];
+}
+
+export interface SaidCaption {
+    line: Text;
+    tone: string;
+    chart: SaidChart | null;
+    legend: LegendEntry[];
 }
 
 export interface SaidChart {
@@ -1078,12 +1088,27 @@ export interface Slice {
     explained: number[];
 }
 
+export interface SlotKey {
+    key: string;
+    before: KeyExcerpt;
+    hashed: KeyExcerpt;
+    after: KeyExcerpt;
+    slot: number;
+    master: number | null;
+}
+
 export interface SlotRow {
     slot: number;
     master: number | null;
     keys: number;
     share: number | null;
     key: string;
+}
+
+export interface SlotTrace {
+    traced: SlotKey;
+    states: HashState[];
+    compared: SlotKey | null;
 }
 
 export interface SortableTable {
@@ -1173,6 +1198,8 @@ export interface TraceReport {
     b: TraceSide;
     partsAt: string | null;
     clients: ClientRow[];
+    view?: TraceView;
+    slot?: SlotTrace;
 }
 
 export interface TraceSide {
@@ -1187,6 +1214,7 @@ export interface TraceSide {
     partition: number | null;
     way: string;
     member: number | null;
+    hashing?: HashTrace;
 }
 
 export interface Verdict {
@@ -1204,11 +1232,28 @@ export interface Word {
     blamed: boolean;
 }
 
+export interface YourKey {
+    key: string;
+    a: number | null;
+    b: number | null;
+    matches: boolean | null;
+    consumerA: number | null;
+    consumerB: number | null;
+    sameConsumer: boolean | null;
+    resized: number | null;
+    moves: boolean | null;
+    slotA: number | null;
+    slotB: number | null;
+    sameSlot: boolean | null;
+}
+
 export type Block = { text: Text } | { list: Text[] } | { code: string } | { bars: ShareBar[] };
 
 export type EventKind = "value" | "lookup" | "backlog" | "resize" | "send" | "read";
 
 export type EventOutcome = "hit" | "luck" | "miss" | "stale" | "newest";
+
+export type HashStep = "seed" | "block" | "tail" | "byte" | "hash" | "sign" | "slot";
 
 export type MissCause = "null-key" | "key" | "salt" | "bytes" | "partitioner" | "count" | "assignor";
 
@@ -1221,3 +1266,5 @@ export type Store = "consumer" | "partition" | "global";
 export type Story = "join" | "resize";
 
 export type Text = Piece[];
+
+export type TraceView = "hash" | "route" | "slot";
