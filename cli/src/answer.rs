@@ -165,7 +165,7 @@ pub fn text(voice: &Voice, table: Option<&SaidTable>, rows: usize, hints: &str) 
     for further in voice.tables().iter().skip(1).filter_map(|id| voice.part_of_table(id, 0..rows)) {
         if further.id == "trace-states" {
             // Only the caption names the compared key.
-            out += &format!("\n{}\n{}", further.caption.plain(), table::text(&further));
+            out += &format!("\n{}\n{}", escape(&further.caption.plain()), table::text(&further));
         } else if is_extracted(&further) {
             out += &format!("\n{}", table::text(&further));
         }

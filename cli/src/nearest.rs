@@ -134,7 +134,9 @@ pub fn nearest(given: &str, names: Vec<(String, String)>) -> Vec<String> {
     let likeness = |(name, text): &(String, String)| {
         // Who knows the client and not its id has typed a part of it.
         let is_part = given.len() > 2 && (name.contains(&given) || text.to_lowercase().contains(&given));
-        strsim::jaro_winkler(&given, &name.to_lowercase()) + if is_part { 1.0 } else { 0.0 }
+        // A language, as in `kafka-python`, means the libraries rather than their partitioners or versions.
+        let is_last_word = name.rsplit('-').next() == Some(&given);
+        strsim::jaro_winkler(&given, &name.to_lowercase()) + f64::from(is_part) + f64::from(is_last_word)
     };
     let mut rated: Vec<_> = names.into_iter().map(|name| (likeness(&name), name.0)).collect();
     rated.retain(|(likeness, _)| *likeness > ALIKE);
@@ -153,6 +155,9 @@ mod tests {
         assert_eq!(client("sarama-hsh")[0], "sarama-hash");
         assert_eq!(client("kafkajs1")[0], "kafkajs-1");
         assert!(client("Sarama").iter().all(|id| id.starts_with("sarama")), "{:?}", client("Sarama"));
+        for library in ["kafka-python", "confluent-kafka-python"] {
+            assert!(client("python").contains(&library.into()), "{:?}", client("python"));
+        }
         assert_eq!(client("zzzz"), [""; 0]);
         assert_eq!(nearest("b.cleint", plain(FIELDS.iter().copied()))[0], "b.client");
         assert_eq!(nearest("of", choices("tags")), ["on", "off"]);

@@ -101,6 +101,7 @@ test("the order holds while things change, and for rows that come later", { tag:
   // The lightest have the smallest numbers: the first rows that come are none of those that will stand first.
   await typeKeys(page, keys.map((key, at) => `${key},${at + 1}`).join("\n"));
   await field(page, "a").fill("6");
+  await panel(page, "mapping");
   await expect(rows(page, "mapping")).toHaveCount(300);
   await expect.poll(() => column(page, "mapping", "key")).toEqual(keys);
   await field(page, "a").fill("7");

@@ -229,7 +229,7 @@ test("a host sets looks by parts and custom properties, and no more than that", 
   const common = ["charts", "controls", "figure", "frame", "legend", "notice", "sentence", "tables"];
   expect(await parts()).toEqual([...common, "footer", "full"].sort());
   await element.evaluate((element) => { element.controls = "all"; });
-  await expect.poll(parts).toEqual([...common, "fix", "keys", "tabs", "toolbar", "verdict"].sort());
+  await expect.poll(parts).toEqual([...common, "fix", "footer", "full", "keys", "tabs", "toolbar", "verdict"].sort());
 });
 
 for (const scheme of ["light", "dark"]) {

@@ -66,6 +66,8 @@ test("odd keys and wrong weights are shown, routed, told apart and said", { tag:
   await open(page);
   const huge = "x".repeat(65536);
   await typeKeys(page, `nul\0key,1\n"cr\r\nlf",1\n😀,1\n\u202eabc,1\n"",2\n,3\nBBCA ,1\n${huge},1\ndup,1\ndup,2.5\n<img src=x onerror=alert(1)>,1\n`);
+  // Lines that may not be keys are classified after a pause.
+  await expect.poll(() => column(page, "mapping", "key")).toContain("dup");
   const keys = await column(page, "mapping", "key");
   expect(keys.slice(0, 2)).toEqual(["dup", '""']);
   expect(keys).toEqual(expect.arrayContaining(["nul␀key", "cr␍␊lf".replace("␍␊", "␊"), "😀", "\\u{202e}abc", "BBCA·", "null key", "<img src=x onerror=alert(1)>"]));
@@ -73,7 +75,7 @@ test("odd keys and wrong weights are shown, routed, told apart and said", { tag:
   const rows = await table(page, "mapping");
   expect(rows[0].weight).toBe("3.5");
   expect(rows.at(-1)).toEqual({ key: "null key", a: "random", b: "random", "lines-up": "random", weight: "3" });
-  await expect(sentence(page)).toContainText("Records with a null key (weight 3) go to a random partition.");
+  await expect(page.locator(".assumed")).toContainText("Records with a null key (weight 3) go to a random partition.");
   expect(await page.locator(".frame img").count()).toBe(0);
 
   // Half a surrogate pair is what the Java client makes of it.
@@ -122,7 +124,7 @@ test("thousands of partitions become groups and say so", { tag: "@full" }, async
   await open(page, "v1:a=10000&b=500&panel=alignment");
   expect((await column(page, "alignment", "a")).every((cell) => /^\d+–\d+$/.test(cell))).toBe(true);
   await panel(page, "mapping");
-  await expect(sentence(page)).toContainText("Above 64 partitions, the chart is a matrix.");
+  await expect(page.locator(".assumed")).toContainText("Above 64 partitions, the chart is a matrix.");
   await panel(page, "load");
   await expect(page.locator('[data-table="load"] + .more')).toHaveText("9,000 more");
 });

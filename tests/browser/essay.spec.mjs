@@ -113,7 +113,7 @@ for (const [name, key] of [
       await visit(page.locator('#hash'));
       await page.locator('#hash input').fill(key);
       await expect.poll(() => page.locator('#hash').evaluate((one) => one.report.yours.key)).toBe(key);
-      for (const figure of await page.locator('co-partition:has(+ .yours)').all()) {
+      for (const figure of await page.locator('co-partition[controls]:has(+ .yours)').all()) {
         await visit(figure);
         const { id, controls, concealed } = await figure.evaluate((one) => ({
           id: one.id,

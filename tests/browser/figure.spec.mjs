@@ -48,8 +48,7 @@ const ofFigure = (page, html) => page.evaluate(([html, most]) => {
   const [lead, reason] = figure.querySelectorAll("figcaption p");
   return {
     lead: text(lead),
-    // The page says this in the label above its answer.
-    reason: text(reason).replace(" This is example output.", ""),
+    reason: text(reason),
     // Behind it stands in brackets what it is of.
     caption: text(figure.querySelector("caption")).slice(0, -text(figure.querySelector("caption small")).length).trim(),
     heads: cells(figure.querySelector("thead tr")),
@@ -110,6 +109,8 @@ async function host(page, body, files, policy = "default-src 'none'; img-src 'se
 for (const picture of ["file", "inline"])
   for (const width of [320, 768])
     test(`two figures stand in a strict page without scripts, ${picture}, ${width} px`, { tag: "@full" }, async ({ page }) => {
+      // The first call compiles the CLI.
+      test.setTimeout(300_000);
       await page.setViewportSize({ width, height: 800 });
       const files = figures("six-against-eight", "hot-region", "--picture", picture);
       await host(page, files.get("six-against-eight.html") + files.get("hot-region.html"), files);

@@ -27,8 +27,8 @@ test("every example is chosen by keyboard alone, and shows its name, question an
     await expect(page.locator(".origin .asks"), id).toHaveText(WORDS[`question.${id}`]);
     await expect(button, id).toBeFocused();
     const [shown, sentence, answer] = await page.locator("co-partition").evaluate(({ shadowRoot, sentence, report }) => {
-      const parts = shadowRoot.querySelectorAll(".says > strong, .says > span > :last-child");
-      return [[...parts].map(({ textContent }) => textContent).join(" ").trim(), sentence, report.answer.id];
+      const parts = shadowRoot.querySelectorAll(".says > strong, .says > span > :last-child, .assumed:not([hidden])");
+      return [[...parts].map(({ textContent }) => textContent).filter(Boolean).join(" ").trim(), sentence, report.answer.id];
     });
     expect(shown, id).toBe(sentence);
     await expect(page.locator("[data-verdict]"), id).toHaveAttribute("data-verdict", answer);

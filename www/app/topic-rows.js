@@ -39,9 +39,7 @@ function summaryOf(id, { report, words, offers }) {
   if (!topic) return [];
   const { key = [], salt = 0, nullShare = 0 } = id === 'a' || id === 'b' ? report.settings[id] : {};
   const details = [
-    isUnset(report, `${id}.client`)
-      ? words.text('own.which.client')
-      : (offers.clientNames.get(topic.client)?.title ?? topic.client),
+    isUnset(report, `${id}.client`) ? words.text('own.which.client') : offers.title(topic.client),
     topic.format !== 'text' && words.text(`format.${topic.format}`),
     report.settings.columns.length > 1 && key.join(' + '),
     salt > 1 && `${words.text('topic.salt')} ${salt}`,

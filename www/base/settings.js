@@ -16,7 +16,7 @@ function topicSetting(side, setting, { report: { settings }, words, offers }, ch
   const keys = [...new Set([...settings.columns, key.join(BETWEEN_NAMES)])];
   /** @type {Record<string, Omit<Setting, 'caption'>>} */
   const values = {
-    client: { value: client, name: (id) => offers.clientNames.get(id)?.title ?? id },
+    client: { value: client, name: (id) => offers.title(id) },
     format: { value: format, ids: choices.formats, name: (id) => words.text(`format.${id}`) },
     key: { value: key.join(BETWEEN_NAMES), ids: keys, name: (id) => id.replaceAll(BETWEEN_NAMES, ' + ') },
     salt: { value: String(salt) },

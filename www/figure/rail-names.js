@@ -11,9 +11,7 @@ function differences({ report, words, offers, fields }) {
   const counts = [a, b].map(({ partitions: n }) => words.text('say.partitions', { n }, n));
   if (report.change) return ['rails.before', 'rails.after'].map((id) => words.text(id));
   const keys = [a, b].map(({ key }) => key.join(' + '));
-  const clients = [a, b].map(
-    ({ client }) => `${offers.clientNames.get(client)?.title ?? client} · ${offers.hash(client)}`,
-  );
+  const clients = [a, b].map(({ client }) => `${offers.title(client)} · ${offers.hash(client)}`);
   const formats = [a, b].map(({ format }) => words.text(`format.${format}`));
   const controlled = { key: keys, client: clients, format: formats }[fields[0]?.split('.')[1] ?? ''];
   return [keys, counts, clients, formats].find(([one, other]) => one !== other) ?? controlled ?? counts;

@@ -29,7 +29,7 @@ export class UnrecognisedView {
     if (!input) return patch(this.element, []);
     const clients = input.clients.flatMap((id) => {
       const facts = offers.facts(id);
-      return facts ? [{ ...facts, id, name: offers.clientNames.get(id)?.title ?? id }] : [];
+      return facts ? [{ ...facts, id, name: offers.title(id) }] : [];
     });
     // A text names a library without its versions or partitioner.
     const names = [...new Set(clients.map(({ name }) => name.replace(/( [<>≤≥(·]|[:,]| \d+\.).*/, '')))];

@@ -27,7 +27,7 @@ export function topicHeadings(report, words, offers) {
       el('span', {}, ...count.map((part, index) => (index % 2 ? el('b', {}, part) : part))),
       a.client === b.client && !isUnset(report, change ? 'a.client' : `${'ab'[side]}.client`)
         ? ''
-        : el('small', {}, offers.clientNames.get(client)?.title ?? client),
+        : el('small', {}, offers.title(client)),
     );
   });
 }

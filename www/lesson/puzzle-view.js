@@ -26,7 +26,7 @@ import { button } from './view.js';
 
 /** What a value is called. @param {Setting} setting @param {string} value @param {Pick<Open, 'words' | 'offers'>} now */
 function called({ name }, value, { words, offers }) {
-  if (name === 'client') return offers.clientNames.get(value)?.title ?? value;
+  if (name === 'client') return offers.title(value);
   if (name === 'assignor') return offers.assignorNames.get(value)?.title ?? value;
   return name === 'format' ? words.text(`format.${value}`) : value;
 }

@@ -31,7 +31,7 @@ export function clientPairs({ report, words, offers, controls, preview }) {
   const isInert = controls === 'none' || preview !== null;
   const { clients, keys, cells } = /** @type {Pairs} */ (report.clientPairs);
   const { a, b } = report.settings;
-  const nameOf = (/** @type {string} */ id) => offers.clientNames.get(id)?.title ?? id;
+  const nameOf = (/** @type {string} */ id) => offers.title(id);
   /** Whether the user has chosen another client. @param {'a' | 'b'} side @param {string} id */
   const isRuledOut = (side, id) => !report.missing.includes(`${side}.client`) && report.settings[side].client !== id;
   /** @param {string} scope @param {string} id */

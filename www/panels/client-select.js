@@ -78,7 +78,7 @@ export class ClientSelect extends Select {
       const key = report.missing.includes(side) ? '' : (report.keys.rows.find((row) => row.key !== null)?.key ?? '');
       const puts = (/** @type {string} */ id) => {
         const n = key === '' || (side !== 'a' && side !== 'b') ? null : actions.partitionBy(side, id);
-        return n === null ? '' : words.text('picker.puts', { client: offers.clientNames.get(id)?.title ?? id, key, n });
+        return n === null ? '' : words.text('picker.puts', { client: offers.title(id), key, n });
       };
       const take = (/** @type {string} */ id) => {
         actions.edit(`${side}.client`, id);

@@ -135,7 +135,7 @@ function agreementTable({ report, said, words, offers }) {
   };
   const head = el('tr', {}, el('td', {}), ...classes.map((_, at) => el('th', { scope: 'col', class: letters[at] ? 'hand' : '', title: name(at) }, String(at + 1), el('span', { class: 'hidden' }, ` ${name(at)}`))));
   const body = classes.map((rows, row) => el('tr', { 'data-rows': rows.join(' ') },
-    el('th', { scope: 'row', 'data-col': 'client', class: letters[row] ? 'hand' : '', title: rows.map((id) => offers.clientNames.get(id)?.title ?? id).join(', ') },
+    el('th', { scope: 'row', 'data-col': 'client', class: letters[row] ? 'hand' : '', title: rows.map((id) => offers.title(id)).join(', ') },
       el('span', { class: 'place' }, String(row + 1)), ...[...letters[row]].map((letter) => badge(letter === 'A' ? 'A' : 'B')), name(row)),
     ...classes.map((_, column) => cell(row, column))));
   const caption = el('caption', {}, el('b', {}, words.text('table.agreement', { n: keys }, keys)), ' ',

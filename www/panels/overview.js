@@ -27,7 +27,7 @@ class Row {
     setText(this.name, topic.name);
     const values = {
       count: words.number(topic.partitions),
-      partitioner: offers.clientNames.get(topic.client)?.title ?? topic.client,
+      partitioner: offers.title(topic.client),
       key: words.text(`format.${topic.format}`),
     };
     for (const [index, [check, text]] of Object.entries(values).entries()) {

@@ -52,7 +52,7 @@ function topic(side, found, now) {
 }
 
 /** The client's name, with what it takes to choose it. @param {string} id @param {Now} now */
-const title = (id, { offers }) => offers.clientNames.get(id)?.title ?? id;
+const title = (id, { offers }) => offers.title(id);
 
 /** Where records were seen at the left, where a rule puts them at the right: what is level fits. @param {Against} against @param {Found} found @param {string} topic @param {Now} now */
 function lanes({ client, explained, lanes: count, flows }, found, topic, now) {
@@ -200,7 +200,7 @@ function causes({ report, words, offers }) {
   const { causes } = report.evidence;
   if (causes.length === 0) return el('div');
   const losses = [...new Set(causes.map(({ missing }) => missing))].filter((missing) => missing !== 'none');
-  const named = (/** @type {string} */ kind, /** @type {string} */ value) => (kind === 'client' ? offers.clientNames.get(value)?.title ?? value : kind === 'format' ? words.text(`format.${value}`) : value);
+  const named = (/** @type {string} */ kind, /** @type {string} */ value) => (kind === 'client' ? offers.title(value) : kind === 'format' ? words.text(`format.${value}`) : value);
   return el('div', { class: 'causes' }, el('p', {}, el('b', {}, words.text('producer.missing'))), el('p', { class: 'hint' }, words.text('producer.causes', { topic: report.settings.a.name })),
     ...losses.map((missing) => el('details', { 'data-missing': missing }, el('summary', {}, words.text(`missing.${missing}`)),
       el('dl', {}, ...causes.filter((cause) => cause.missing === missing).flatMap(({ kind, share, values }) => [

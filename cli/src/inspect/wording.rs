@@ -38,6 +38,11 @@ fn counted(id: &str, count: u32, words: &Words) -> String {
 /// Where two topics have their shared keys, and why.
 pub fn pair(Pair { topics, join }: &Pair, words: &Words) -> String {
     let [a, b] = topics.map(|topic| &*topic.offsets.name);
+    if let Some(empty) = topics.iter().find(|topic| topic.sample.records == 0)
+        && join.verdict == JoinVerdict::Undecided
+    {
+        return words.with("cli.inspect.pair.noRecords", &[("a", a), ("b", b), ("topic", &empty.offsets.name)], 1);
+    }
     let id = match (join.keys, join.apart) {
         (0, _) => "cli.inspect.pair.noKeys",
         (_, 0) => "cli.inspect.pair.together",

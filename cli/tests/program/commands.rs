@@ -150,3 +150,11 @@ fn partitions_written_as_floats_identify_the_producer() {
         include_str!("../../../docs/samples/order-partitions.csv").replace('\n', ".0\n").replacen(".0", "", 1);
     assert!(out("panel=producer", Some(records.as_bytes())).contains("librdkafka’s partitioner: 30 of 30"));
 }
+
+#[test]
+fn a_trace_lists_the_states_of_both_keys() {
+    let text = out("murmur2-steps", None);
+    for part in ["murmur2 states for jakarta, compared with Jakarta", "0xc5e8c329", "0x3da9f77f"] {
+        assert!(text.contains(part), "{text}");
+    }
+}

@@ -46,7 +46,10 @@ fn healthy_topics_pass_every_check() {
     assert_has(&out, &["The topics are co-partitioned.", "600 of 600 shared keys", "Sampled 1,200 records"]);
     let found = &cluster.json("")["inspect"];
     assert_eq!([&found["topics"][0]["problems"], &found["joins"], &found["gaps"]], [&json!([]); 3]);
-    assert_has(&cluster.inspect("orders payments --max-mb 0 --expect aligned", 2).out, &["partial", "Cannot tell"]);
+    assert_has(
+        &cluster.inspect("orders payments --max-mb 0 --expect aligned", 2).out,
+        &["partial", "Cannot tell", "no record of orders was read"],
+    );
 }
 
 #[test]
