@@ -134,9 +134,9 @@ pub fn nearest(given: &str, names: Vec<(String, String)>) -> Vec<String> {
     let likeness = |(name, text): &(String, String)| {
         // Who knows the client and not its id has typed a part of it.
         let is_part = given.len() > 2 && (name.contains(&given) || text.to_lowercase().contains(&given));
-        // A language, as in `kafka-python`, means the libraries rather than their partitioners or versions.
-        let is_last_word = name.rsplit('-').next() == Some(&given);
-        strsim::jaro_winkler(&given, &name.to_lowercase()) + f64::from(is_part) + f64::from(is_last_word)
+        // The first or last word counts most: `python` means `kafka-python` rather than `kafka-python-legacy`.
+        let is_edge_word = name.starts_with(&format!("{given}-")) || name.rsplit('-').next() == Some(&given);
+        strsim::jaro_winkler(&given, &name.to_lowercase()) + f64::from(is_part) + f64::from(is_edge_word)
     };
     let mut rated: Vec<_> = names.into_iter().map(|name| (likeness(&name), name.0)).collect();
     rated.retain(|(likeness, _)| *likeness > ALIKE);

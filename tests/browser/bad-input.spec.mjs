@@ -65,12 +65,12 @@ test("what is typed while the tables are completed is shown", { tag: "@full" }, 
 test("odd keys and wrong weights are shown, routed, told apart and said", { tag: "@full" }, async ({ page }) => {
   await open(page);
   const huge = "x".repeat(65536);
-  await typeKeys(page, `nul\0key,1\n"cr\r\nlf",1\n😀,1\n\u202eabc,1\n"",2\n,3\nBBCA ,1\n${huge},1\ndup,1\ndup,2.5\n<img src=x onerror=alert(1)>,1\n`);
+  await typeKeys(page, `nul\0key,1\n"cr\r\nlf",1\n😀,1\n\u202eabc,1\n"",2\n,3\nBBCA ,1\n${huge},1\ndup,1\ndup,2.5\n<img><script>alert(1)</script>,1\n`);
   // Lines that may not be keys are classified after a pause.
   await expect.poll(() => column(page, "mapping", "key")).toContain("dup");
   const keys = await column(page, "mapping", "key");
   expect(keys.slice(0, 2)).toEqual(["dup", '""']);
-  expect(keys).toEqual(expect.arrayContaining(["nul␀key", "cr␍␊lf".replace("␍␊", "␊"), "😀", "\\u{202e}abc", "BBCA·", "null key", "<img src=x onerror=alert(1)>"]));
+  expect(keys).toEqual(expect.arrayContaining(["nul␀key", "cr␍␊lf".replace("␍␊", "␊"), "😀", "\\u{202e}abc", "BBCA·", "null key", "<img><script>alert(1)</script>"]));
   expect(keys.find((key) => key.startsWith("xxx"))).toBe(`${"x".repeat(120)}…`);
   const rows = await table(page, "mapping");
   expect(rows[0].weight).toBe("3.5");
@@ -120,11 +120,11 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   await expect(page.locator(".answer > .issue")).toContainText("The original 100,000 keys did not fit in the link.");
 });
 
-test("thousands of partitions become groups and say so", { tag: "@full" }, async ({ page }) => {
+test("thousands of partitions become groups, and omitted rows are counted", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:a=10000&b=500&panel=alignment");
   expect((await column(page, "alignment", "a")).every((cell) => /^\d+–\d+$/.test(cell))).toBe(true);
   await panel(page, "mapping");
-  await expect(page.locator(".assumed")).toContainText("Above 64 partitions, the chart is a matrix.");
+  expect(await page.locator("co-partition").evaluate(({ report }) => report.mapping.form)).toBe("matrix");
   await panel(page, "load");
   await expect(page.locator('[data-table="load"] + .more')).toHaveText("9,000 more");
 });

@@ -9,6 +9,7 @@ export class Language {
     constructor(lang: string, json: string);
     partitioners(): SaidGroup[];
     reading(reading: string): SaidReading;
+    title(client: string): string;
 }
 
 export class Lines {

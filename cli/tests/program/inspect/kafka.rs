@@ -46,10 +46,7 @@ fn healthy_topics_pass_every_check() {
     assert_has(&out, &["The topics are co-partitioned.", "600 of 600 shared keys", "Sampled 1,200 records"]);
     let found = &cluster.json("")["inspect"];
     assert_eq!([&found["topics"][0]["problems"], &found["joins"], &found["gaps"]], [&json!([]); 3]);
-    assert_has(
-        &cluster.inspect("orders payments --max-mb 0 --expect aligned", 2).out,
-        &["partial", "Cannot tell", "no record of orders was read"],
-    );
+    assert_has(&cluster.inspect("orders payments --max-mb 0 --expect aligned", 2).out, &["partial", "Cannot tell"]);
 }
 
 #[test]
@@ -97,6 +94,7 @@ fn the_overview_lists_problems_first() {
     problems[..3].sort_unstable();
     assert_eq!(problems, ["empty-keys", "hot-key", "several-writers", "", ""]);
     assert_has(&cluster.inspect("--match s$ --internal --markdown", 0).out, &["schemas |", "would break a join"]);
+    assert_has(&cluster.inspect("orders unused", 0).out, &["no record of unused was read"]);
     // Half the traffic, but only a quarter of the sample.
     let out = cluster.inspect("tenants --max-skew 2", 1).out;
     let share: f64 = out.split("acme has about ").nth(1).unwrap().split('%').next().unwrap().parse().unwrap();
