@@ -131,8 +131,8 @@ test('a resize preview draws the change that its headline names', async ({ page 
 
 test('a replay with unknown clients has no all-clear sign', async ({ page }) => {
   await open(page, `${OWN['unknown clients']}&panel=records&records.step=3`, false);
-  const sign = () => page.locator('.verdict').innerHTML();
-  const unconfirmed = await sign();
+  const sign = page.locator('.verdict');
+  await expect(sign).toHaveAttribute('data-sign', 'random');
   await go(page, `${OWN['40 UUIDs']}&b.client=java&assignor=range&panel=records&records.step=3`);
-  expect(await sign()).not.toBe(unconfirmed);
+  await expect(sign).toHaveAttribute('data-sign', 'on');
 });
