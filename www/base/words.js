@@ -98,10 +98,11 @@ export class Words {
     return this.#fill(/** @type {any} */ (this.#entries).chart[name], values);
   }
 
-  /** The short labels that charts carry, each on a line behind its name. @param {boolean} ofRows whether rows are counted, and not keys @param {Record<string, string>} [others] */
-  labels(ofRows, others = {}) {
+  /** The labels for a report's charts, as lines of `name=text`. @param {import('./engine.js').Report | null} report */
+  labels(report) {
     const { chart, 'chart@rows': rows } = /** @type {any} */ (this.#entries);
-    return Object.entries({ ...chart, ...(ofRows ? rows : {}), ...others }).map((entry) => entry.join('=')).join('\n');
+    const overrides = report?.change ? { now: this.text('change.new') } : report?.keys.byRow ? rows : {};
+    return Object.entries({ ...chart, ...overrides }).map((entry) => entry.join('=')).join('\n');
   }
 
   /** Several things in a sentence. @param {string[]} names */

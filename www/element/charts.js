@@ -132,10 +132,6 @@ export class Charts {
   get #look() {
     const { session, pointer } = this.#context;
     const { words, report } = session;
-    const labels = words?.labels(
-      !report?.change && Boolean(report?.keys.byRow),
-      report?.change ? { now: words.text('change.new') } : {},
-    );
-    return { dark: this.isDark, labels: labels ?? '', pin: pointer.pinnedIn(report) ?? undefined };
+    return { dark: this.isDark, labels: words?.labels(report) ?? '', pin: pointer.pinnedIn(report) ?? undefined };
   }
 }

@@ -39,15 +39,11 @@ export async function captionedFallback(stage, link, charts) {
   const { language } = speechOf(await engine(), words);
   const { view, report } = stage.scene(link);
   const { line, chart } = view.caption(language);
-  const labels = words.labels(
-    !report.change && report.keys.byRow,
-    report.change ? { now: words.text('change.new') } : {},
-  );
   const look = {
     height: CAPTIONED_CHART_HEIGHT,
     ratio: 1,
     gone: -1,
-    labels,
+    labels: words.labels(report),
     pin: report.settings.pin === null ? undefined : `key:${report.settings.pin}`,
   };
   const picture = charts((width, dark) =>

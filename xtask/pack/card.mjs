@@ -51,7 +51,7 @@ function picture({ view, words }, id, top) {
   while (chartHeight(id, width) * (ROOM / width) < height && width > 480) width -= 4;
   const scale = Math.min(ROOM / width, height / chartHeight(id, width));
   const { canvas, recorder } = recordingCanvas(width, chartHeight(id, width), SANS);
-  const labels = words.labels(!report.change && report.keys.byRow, report.change ? { now: words.text('change.new') } : {});
+  const labels = words.labels(report);
   view.draw(id, canvas, { width, height: chartHeight(id, width), ratio: 1, dark: false, labels, gone: -1 });
   return `<g transform="translate(${MARGIN + (ROOM - width * scale) / 2} ${top}) scale(${scale})">${recorder.marks}</g>`;
 }
