@@ -1,5 +1,6 @@
 //! What was asked for, as one link. What is not known in it ends with an error: kept at something else, it would give a wrong answer.
 
+use std::collections::BTreeMap;
 use std::env;
 use std::ffi::OsStr;
 use std::fmt::Display;
@@ -34,6 +35,8 @@ pub struct Asked {
     pub sources: Vec<Source>,
     /// The fields that the user set. Those of a preset are example values.
     explicit: Vec<String>,
+    /// The flag that set a field, by the field's name. Errors name what the user typed.
+    flags: BTreeMap<&'static str, &'static str>,
     /// Whether a link or preset was given.
     pub has_scenario: bool,
     /// Columns to read besides those that the topics are keyed by.
@@ -48,6 +51,7 @@ impl Asked {
             words: words(args.lang),
             sources: Vec::new(),
             explicit: Vec::new(),
+            flags: BTreeMap::new(),
             has_scenario,
             extra_columns: Vec::new(),
         };
@@ -63,15 +67,20 @@ impl Asked {
         if asked.sources.is_empty() {
             asked.sources.extend(Source::redirected());
         }
-        let flags = [
-            args.partitions.or(args.a).map(|count| field("a", count)),
-            args.b.map(|count| field("b", count)),
-            args.client.as_ref().or(args.a_client.as_ref()).map(|id| field("a.client", id)),
-            args.b_client.as_ref().map(|id| field("b.client", id)),
-            args.consumers.map(|count| field("members", count)),
-        ];
-        for flag in flags.iter().flatten() {
-            asked.add(flag, true);
+        let count = |value: Option<u32>| value.map(|count| count.to_string());
+        for (flag, name, value) in [
+            ("--partitions", "a", count(args.partitions)),
+            ("--a", "a", count(args.a)),
+            ("--b", "b", count(args.b)),
+            ("--client", "a.client", args.client.clone()),
+            ("--a-client", "a.client", args.a_client.clone()),
+            ("--b-client", "b.client", args.b_client.clone()),
+            ("--consumers", "members", count(args.consumers)),
+        ] {
+            if let Some(value) = value {
+                asked.add(&field(name, value), true);
+                asked.flags.insert(name, flag);
+            }
         }
         let settings = asked.settings();
         if let Some(lang) = settings.view.lang.filter(|_| args.lang.is_none()) {
@@ -134,8 +143,9 @@ impl Asked {
     pub fn refuse(&self, issues: &[Issue], columns: &[String]) -> Result {
         let Some(issue) = issues.iter().find(|issue| !NOTES.contains(&issue.code)) else { return Ok(()) };
         let Issue { field, code, given, kept, .. } = issue;
+        let typed = self.flags.get(&**field).copied().unwrap_or(field);
         let say = |id: &str| {
-            let values = [("field", &**field), ("given", &*label(given.as_bytes())), ("kept", kept)];
+            let values = [("field", typed), ("given", &*label(given.as_bytes())), ("kept", kept)];
             self.words.with(id, &values, issue.count)
         };
         let (said, names) = match *code {

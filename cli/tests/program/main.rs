@@ -175,6 +175,8 @@ fn what_is_not_known_is_an_error_with_the_nearest_names() {
         ("panel=maping", "Did you mean mapping?"),
         ("a=0", "Invalid value “0” for a. The minimum is 1."),
         ("--a 0", "expected a whole number from 1 to 10000"),
+        ("--client zzzz", "Invalid value “zzzz” for --client."),
+        ("--b-client zzzz", "Invalid value “zzzz” for --b-client."),
         ("b.client=zzzz --lang id", "Nilai “zzzz” tidak valid untuk b.client."),
         ("v2:a=3", "Link version v2"),
         ("v1z:eJwrN7QCAAIBAOI", "The link is damaged"),
