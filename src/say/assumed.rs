@@ -24,11 +24,16 @@ pub(super) fn dependencies(voice: &Voice) -> Vec<Dependency> {
     all
 }
 
+/// Every assumption, for output without editable fields.
+pub(super) fn all(voice: &Voice) -> Text {
+    let id = if voice.report.settings.is_own { "assumed.sentence" } else { "assumed.list" };
+    message(voice, id, &dependencies(voice))
+}
+
 /// The assumptions that the headline and its fields do not name.
 pub(super) fn caveat(voice: &Voice) -> Text {
     if !super::panel::is_editable(voice) {
-        let id = if voice.report.settings.is_own { "assumed.sentence" } else { "assumed.list" };
-        return message(voice, id, &dependencies(voice));
+        return all(voice);
     }
     if [Answer::UNCONFIRMED, Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&panel::answer(voice.report, voice.panel)) {
         return Text::default();

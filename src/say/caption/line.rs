@@ -34,8 +34,7 @@ pub(super) fn result(voice: &Voice) -> Text {
         _ => None,
     };
     // The figure has no small print, and no fields that would mark what is assumed.
-    let is_assumed = voice.report.settings.is_own && !assumed::dependencies(voice).is_empty();
-    let remark = is_assumed.then(|| voice.message("caption.assumed"));
+    let remark = voice.report.settings.is_own.then(|| assumed::all(voice));
     Text::join([line.unwrap_or_else(|| voice.sentence().lead)].into_iter().chain(remark))
 }
 

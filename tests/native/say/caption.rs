@@ -16,6 +16,7 @@ fn the_line_gives_the_result_of_each_state() {
         ("panel=load&topics=1&a=3&workload=orders&a.key=region", "86 of 120 records, 2.15×"),
         ("panel=load&topics=1&a=3&rows=jakarta,70;bandung,30", "70% of the traffic, 2.10×"),
         ("rows=BBCA", "partition 0"),
+        ("origin=own&topics=1&a=12&rows=user-42&assumed=a.client", "This assumes the Java client"),
         ("panel=trace&topics=1&a=3&yours=jakarta", "partition 1 of 3. The hashes differ in 22 of 32 bits."),
         ("panel=records&members=1", "one consumer reads every partition"),
         ("panel=records&topics=1&change=8&pin=BBCA", "stale value"),
