@@ -24,9 +24,9 @@ const GROUP_SECONDS: u64 = 10;
 const OPENED_TOPICS: usize = 10;
 
 /// Two compared topics.
-pub struct Pair<'a> {
-    pub topics: [&'a Topic; 2],
-    pub join: Join,
+struct Pair<'a> {
+    topics: [&'a Topic; 2],
+    join: Join,
 }
 
 struct Survey<'a> {
@@ -114,7 +114,7 @@ impl Survey<'_> {
         if self.group.is_some() {
             document.report(report, MAX_ROWS, words);
         }
-        let pairs: Vec<_> = self.pairs.iter().map(|pair| wording::pair(pair, words)).collect();
+        let pairs: Vec<_> = self.pairs.iter().map(|pair| wording::pair(pair.topics, &pair.join, words)).collect();
         if let Some(Pair { join, .. }) = self.worst_pair() {
             let (style, id) = match join.verdict {
                 JoinVerdict::Aligned => (GREEN, "cli.inspect.aligned"),

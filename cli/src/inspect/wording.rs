@@ -2,10 +2,8 @@
 
 use copartition::input::snapshot::Group;
 use copartition::say::{SaidColumn, SaidRow, SaidTable, Text, Voice, Words, names};
-use copartition::survey::{Encoding, JoinVerdict, Topic};
+use copartition::survey::{Encoding, Join, JoinVerdict, Topic};
 use copartition_inspect::{Error, Gap};
-
-use super::kafka::Pair;
 
 pub fn error(error: &Error, words: &Words) -> String {
     let (id, detail) = match error {
@@ -36,7 +34,7 @@ fn counted(id: &str, count: u32, words: &Words) -> String {
 }
 
 /// Where two topics have their shared keys, and why.
-pub fn pair(Pair { topics, join }: &Pair, words: &Words) -> String {
+pub fn pair(topics: [&Topic; 2], join: &Join, words: &Words) -> String {
     let [a, b] = topics.map(|topic| &*topic.offsets.name);
     if let Some(empty) = topics.iter().find(|topic| topic.sample.records == 0)
         && join.verdict == JoinVerdict::Undecided
