@@ -88,17 +88,20 @@ pub(super) fn issue(voice: &Voice, issue: &Issue) -> SaidIssue {
     // A cleared number field gets "Enter a number", because there is no value to show.
     let is_empty_number = issue.code == "not-a-number" && invalid_value.is_empty();
     let id = if is_empty_number { "issue.empty".into() } else { format!("issue.{}", issue.code) };
+    let unchanged = (!fallback.is_empty()).then(|| voice.message_with("issue.unchanged", &values![kept = &*fallback]));
     let max_characters_in_link = link::MAX_TEXT as u32;
     let values = values![
         // The invalid value, and the one that is used instead.
         given = shown_value(voice, issue, invalid_value),
         kept = fallback,
+        unchanged = unchanged.unwrap_or_default(),
         lines = line_numbers(voice, issue),
         most = max_characters_in_link,
         // The number of affected lines or keys.
         n = issue.count,
     ];
-    SaidIssue { field: issue.field.clone(), text: voice.plural_message(&id, &values, issue.count).plain() }
+    let text = voice.plural_message(&id, &values, issue.count).plain();
+    SaidIssue { field: issue.field.clone(), text: text.trim_end().into() }
 }
 
 /// The numbers of the affected lines, as in "3, 7", followed by "…" if the issue does not list them all.

@@ -109,3 +109,15 @@ fn a_ticket_has_topics_fix_and_table() {
         assert!(text.contains(part), "{part} in {text}");
     }
 }
+
+#[test]
+fn an_error_names_the_previous_value_only_if_there_is_one() {
+    for (lang, link, expected) in [
+        (Lang::En, "v1:a=x", "“x” is not a number. Still using 6."),
+        (Lang::En, "v1:assumed=x", "“x” is not a valid option."),
+        (Lang::Id, "v1:a=x", "“x” bukan angka. Tetap memakai 6."),
+        (Lang::Id, "v1:assumed=x", "“x” bukan salah satu pilihan."),
+    ] {
+        assert_eq!(Voice::new(&read(link), &Words::of(lang)).all().issues[0].text, expected);
+    }
+}
