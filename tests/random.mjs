@@ -150,7 +150,7 @@ try {
   while (Date.now() < end && !failure) {
     for (let times = 0; times < ROUND && Date.now() < end && !failure; times += 1) {
       // What is covered or gone by now is not to be used.
-      await act(page).catch((error) => { if (!/Timeout|detached|not visible|Execution context|outside of the viewport/.test(error.message)) failure ||= error.message; });
+      await act(page).catch((error) => { if (!/Timeout|detached|not attached|not visible|Execution context|outside of the viewport/.test(error.message)) failure ||= error.message; });
       if (!page.url().startsWith(url)) await page.goto(url);
     }
     if (!failure) sizes.push(await memory(page, client));
