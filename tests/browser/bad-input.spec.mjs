@@ -1,6 +1,6 @@
 // What people type that is wrong, odd, huge or hostile: the nearest picture, a sentence beside the field, nothing lost.
 
-import { act, closeMenu, column, expect, field, go, menu, open, panel, sentence, settled, table, test, typeKeys } from "./support.mjs";
+import { act, closeMenu, column, disclose, expect, field, go, menu, open, panel, sentence, settled, table, test, typeKeys } from "./support.mjs";
 
 /** The sentence beside a field. */
 const issue = (page, id) =>
@@ -118,6 +118,23 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   // Without what the tab keeps of them, as when somebody else opens the link.
   await open(page, "v1:b=12&data=100000");
   await expect(page.locator(".answer > .issue")).toContainText("The original 100,000 keys did not fit in the link.");
+});
+
+// Skipped content makes selecting thousands of lines take seconds in Chromium.
+test("no content is skipped while the keys are edited", async ({ page }) => {
+  const editor = page.locator('textarea[data-field="rows"]');
+  for (const id of ["mapping", "consumers"]) {
+    await open(page, `v1:workload=uniform&events=5000&keys=500&panel=${id}`);
+    await disclose(page, "more");
+    await disclose(page, "table");
+    if (!(await editor.isVisible())) await act(page, "edit").click();
+    await editor.press("Tab");
+    const values = await page
+      .locator(".frame *")
+      .evaluateAll((all) => all.map((one) => getComputedStyle(one, one.matches("details") ? "::details-content" : null).contentVisibility));
+    expect([...new Set(values)], id).toEqual(["visible"]);
+    await expect(page.locator(".recipes > :not(summary)").first()).toBeHidden();
+  }
 });
 
 test("thousands of partitions become groups, and omitted rows are counted", { tag: "@full" }, async ({ page }) => {
