@@ -5,6 +5,7 @@ use alloc::{
     string::{String, ToString},
 };
 
+use super::scene::Font;
 use crate::{
     copartition::Cell,
     report::Report,
@@ -41,6 +42,12 @@ pub fn percent_digits(share: f64, labels: &Labels) -> String {
 /// An inclusive range of partitions or consumers: `4–7`, or `4` if it has only one.
 pub fn range(first: u32, last: u32) -> String {
     if last > first { format!("{first}–{last}") } else { first.to_string() }
+}
+
+/// The longest of `no partition 4–7`, `no 4–7` and `4–7` that fits in a width.
+pub fn missing_partitions(range: String, width: f64, labels: &Labels) -> String {
+    let texts = [labels.no_partition(), labels.no_partition_short()].map(|template| fill(template, &range));
+    texts.into_iter().find(|text| Font::LABEL.words_fit(text, width)).unwrap_or(range)
 }
 
 /// `1 key`, `1,000 keys`.

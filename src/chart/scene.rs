@@ -118,6 +118,12 @@ impl Font {
         self.width(columns(text))
     }
 
+    /// Whether lowercase words fit in a width. They are narrower than [`width`](Self::width) allows for.
+    pub fn words_fit(self, text: &str, width: f64) -> bool {
+        const LOWERCASE_FACTOR: f64 = 0.85;
+        self.text_width(text) * LOWERCASE_FACTOR <= width
+    }
+
     /// The number of characters that fit in a width.
     pub fn columns_in(self, width: f64) -> usize {
         (width / self.width(1)) as usize

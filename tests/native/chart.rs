@@ -73,6 +73,7 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("records-miss", Chart::Records, PAGE, "v1:panel=records", "hover=key:0"),
     ("records-stores", Chart::Records, WIDE, "v1:lookup=partition&panel=records", "id dark"),
     ("records-folded", Chart::Records, PHONE, "v1:a=48&b=64&members=12&panel=records", "keys=1000"),
+    ("records-small", Chart::Records, 288.0, "v1:a=12&b=16&panel=records", "id height=290"),
     ("records-resize", Chart::Records, WIDE, "resize-order", ""),
     ("records-new-topic", Chart::Records, PHONE, "resize-order&rollout=new-topic&backlog=50000", "id"),
     ("load-64-300", Chart::Load, WIDE, "v1:a=64&b=300", "keys=1000"),
@@ -219,6 +220,20 @@ fn a_key_leaves_no_trace_of_another_that_looks_alike() {
         };
         assert_eq!(drawn(Some(&other)), drawn(None));
         assert_ne!(drawn(Some(&one)), drawn(None), "the key itself has moved");
+    }
+}
+
+#[test]
+fn the_label_of_missing_partitions_is_shortened_to_fit_its_box() {
+    for (link, lang, width, label) in [
+        ("v1:a=6&b=8", "id", WIDE, ">tanpa partition 6<"),
+        ("v1:a=12&b=16", "id", WIDE, ">tanpa 12–15<"),
+        ("v1:a=12&b=16", "id", PHONE, ">12–15<"),
+        ("v1:a=12&b=16", "en", WIDE, ">no partition 12–15<"),
+        ("v1:a=12&b=16", "en", PHONE, ">no 12–15<"),
+    ] {
+        let drawn = svg(Chart::Mapping, &reported(link, None), &Told(lang).look(Chart::Mapping, width));
+        assert!(drawn.contains(label), "{link}: no {label}");
     }
 }
 

@@ -27,7 +27,6 @@ use crate::{
     },
     report::{MAX_LANES, Report, kind::MappingLayout},
     scenario::Measure,
-    text::labels::fill,
 };
 
 const MARGIN_TOP: f64 = 14.0;
@@ -313,8 +312,6 @@ impl Lanes {
         let (theme, labels) = (pen.theme, &pen.look.labels);
         let missing = self.partition_counts[side]..self.lane_count();
         let lanes_per_box = if self.lane_height >= MIN_HEIGHT_FOR_SEPARATE_BOXES { 1 } else { missing.len().max(1) };
-        // `no 7` or `no partition 7`.
-        let template = if self.is_narrow { labels.no_partition_short() } else { labels.no_partition() };
         for first in missing.step_by(lanes_per_box) {
             let last = first + lanes_per_box as u32 - 1;
             let (top, bottom) = (self.top(first), self.top(last) + self.lane_height - LANE_GAP);
@@ -322,7 +319,8 @@ impl Lanes {
             pen.dashed_outline(rect, theme.line2);
             if rect.height >= MIN_HEIGHT_FOR_TEXT - LANE_GAP {
                 let y = if last == first { rect.center_y() } else { rect.center_y().min(top + MISSING_RANGE_LABEL_Y) };
-                self.text_at_edge(pen, side, y, Font::LABEL, theme.ink3, &fill(template, &number::range(first, last)));
+                let text = number::missing_partitions(number::range(first, last), rect.width - PADDING, labels);
+                self.text_at_edge(pen, side, y, Font::LABEL, theme.ink3, &text);
             }
         }
     }

@@ -5,7 +5,7 @@
 
 use alloc::{format, string::String};
 
-use super::{frame::Frame, layout::Arrangement};
+use super::{frame::Frame, layout::Arrangement, lookup};
 use crate::{
     chart::{
         geometry::Rect,
@@ -99,7 +99,10 @@ pub(super) fn draw_cause(pen: &mut Pen, frame: &Frame) {
         Some(MissCause::NullKey) => labels.no_key(),
     };
     if frame.layout.arrangement == Arrangement::NarrowColumns {
-        let text = format!("{}: {}", labels.cause(), name.replace('|', " "));
+        let name = name.replace('|', " ");
+        let long = format!("{}: {name}", labels.cause());
+        let available = output.right() - lookup::output_chip(frame).right();
+        let text = if Font::STRONG.words_fit(&long, available) { long } else { name };
         return pen.text_right((output.right(), output.center_y()), Font::STRONG, theme.off, &text);
     }
     let card = Rect { x: frame.layout.producers[Side::A].x, ..output };

@@ -15,13 +15,13 @@ use super::{
 use crate::{
     chart::{
         geometry::Rect,
+        number,
         pen::Pen,
         records::marks::{CHIP_GAP, CONNECTOR_STROKE, Chip, Emphasis, chip_rect, chip_width},
         scene::Font,
         side::Side,
     },
     report::records::Lookup,
-    text::labels::fill,
 };
 
 /// From the store's end of a lane to its first chip.
@@ -31,10 +31,6 @@ const NUMBER_PADDING: f64 = 8.0;
 const MIN_NUMBER_PADDING: f64 = 2.0;
 /// The space for the number of records that do not fit, such as `+3`.
 const OVERFLOW_WIDTH: f64 = 18.0;
-/// Estimated text widths are generous, so the label of collapsed partitions may exceed its lane by this much.
-const LABEL_SLACK: f64 = 12.0;
-/// Narrower lanes say `no 7` instead of `no partition 7`.
-const MIN_WIDTH_FOR_LONG_LABEL: f64 = 130.0;
 
 /// Draws the lanes that feed one store, in both topics.
 pub(super) fn draw(pen: &mut Pen, frame: &Frame, group: &StoreGroup) {
@@ -68,7 +64,7 @@ fn draw_lane(pen: &mut Pen, frame: &Frame, side: Side, lane @ Lane { partitions,
     } else {
         // `partitions 4–7`, or only `4–7`.
         let label = partitions.partitions_label(&pen.look.labels);
-        let is_too_long = Font::LABEL.text_width(&label) >= rect.width + LABEL_SLACK;
+        let is_too_long = !Font::LABEL.words_fit(&label, rect.width);
         let text = if is_too_long && partitions.is_contiguous() { partitions.range_text() } else { label };
         pen.text_centered(rect.center(), Font::LABEL, color, &text);
     }
@@ -78,14 +74,8 @@ fn draw_lane(pen: &mut Pen, frame: &Frame, side: Side, lane @ Lane { partitions,
 fn draw_missing_partition(pen: &mut Pen, counterpart: &Lane) {
     let (labels, rect) = (&pen.look.labels, Rect { x: pen.look.width - counterpart.rect.right(), ..counterpart.rect });
     pen.dashed_outline(rect, pen.theme.line2);
-    let template =
-        if rect.width < MIN_WIDTH_FOR_LONG_LABEL { labels.no_partition_short() } else { labels.no_partition() };
-    pen.text_centered(
-        rect.center(),
-        Font::LABEL,
-        pen.theme.ink3,
-        &fill(template, &counterpart.partitions.range_text()),
-    );
+    let text = number::missing_partitions(counterpart.partitions.range_text(), rect.width, labels);
+    pen.text_centered(rect.center(), Font::LABEL, pen.theme.ink3, &text);
 }
 
 /// Draws a partition's records, the oldest nearest the store, and its number at the far end.

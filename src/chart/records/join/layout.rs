@@ -67,6 +67,9 @@ mod columns {
     pub const MAX_STORE_WIDTH: f64 = 400.0;
     /// Between a producer and its lanes, and between those and the stores.
     pub const ROUTE_LENGTH: f64 = 16.0;
+    pub const MIN_ROUTE_LENGTH: f64 = 10.0;
+    /// For a store's title, one record and its note. In a short chart, the routes shrink to leave this much.
+    pub const STORE_CONTENT_HEIGHT: f64 = 78.0;
     pub const LANE_HEIGHT: f64 = 26.0;
     pub const MAX_LANE_PITCH: f64 = 48.0;
     pub const LANE_GAP: f64 = 3.0;
@@ -184,12 +187,12 @@ impl Layout {
         self.output = Rect::snapped(0.0, output_y, width, columns::OUTPUT_HEIGHT);
         let producer_y = [0.0, output_y - columns::PRODUCER_TO_OUTPUT - columns::PRODUCER_HEIGHT];
         self.producers = producer_y.map(|y| Rect::snapped(0.0, y, width, columns::PRODUCER_HEIGHT));
-        let lane_y = [
-            self.producers[Side::A].bottom() + columns::ROUTE_LENGTH,
-            self.producers[Side::B].y - columns::ROUTE_LENGTH - columns::LANE_HEIGHT,
-        ];
-        let store_y = lane_y[Side::A] + columns::LANE_HEIGHT + columns::ROUTE_LENGTH;
-        let store_height = lane_y[Side::B] - columns::ROUTE_LENGTH - store_y;
+        let (top, bottom) = (self.producers[Side::A].bottom(), self.producers[Side::B].y);
+        let four_routes = bottom - top - 2.0 * columns::LANE_HEIGHT - columns::STORE_CONTENT_HEIGHT;
+        let route = (four_routes / 4.0).floor().clamp(columns::MIN_ROUTE_LENGTH, columns::ROUTE_LENGTH);
+        let lane_y = [top + route, bottom - route - columns::LANE_HEIGHT];
+        let store_y = lane_y[Side::A] + columns::LANE_HEIGHT + route;
+        let store_height = lane_y[Side::B] - route - store_y;
 
         let count = self.groups.len() as f64;
         let expanded = self.groups.iter().filter(|group| group.stores.is_expanded).count() as f64;

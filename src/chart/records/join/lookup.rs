@@ -191,19 +191,27 @@ fn draw_note_below(pen: &mut Pen, chip: Rect, note: &str) {
 /// Shows the value that the join emits, or `…` while the lookup is under way.
 fn draw_output(pen: &mut Pen, frame: &Frame) {
     let (rect, title, lookup) = (frame.layout.output, pen.look.labels.output(), frame.followed_lookup);
-    let width = chip_width("null") + OUTPUT_CHIP_EXTRA_WIDTH;
-    let chip = if frame.layout.arrangement == Arrangement::NarrowColumns {
+    if frame.layout.arrangement == Arrangement::NarrowColumns {
         pen.text_left((0.0, rect.center_y()), Font::LABEL, pen.theme.ink3, title);
-        chip_rect(NARROW_OUTPUT_CHIP_X, rect.center_y(), width)
     } else {
         pen.panel(rect, Emphasis::Normal);
         pen.text_centered((rect.center_x(), rect.y + OUTPUT_TITLE_Y), Font::STRONG, pen.theme.ink, title);
-        chip_rect(rect.center_x() - width / 2.0, rect.y + OUTPUT_CHIP_Y, width)
-    };
+    }
+    let chip = output_chip(frame);
     let (style, known_from) = if lookup.hit { (Chip::Hit, LOOKUP_STORE_ARRIVAL) } else { (Chip::Wrong, ARROW_END) };
     if frame.lookup_progress > known_from {
         pen.chip(chip, style, &lookup.found.map_or_else(|| "null".into(), |value| value.to_string()));
     } else {
         pen.chip(chip, Chip::Faded, "…");
+    }
+}
+
+/// Where the join's output value is drawn.
+pub(super) fn output_chip(frame: &Frame) -> Rect {
+    let (rect, width) = (frame.layout.output, chip_width("null") + OUTPUT_CHIP_EXTRA_WIDTH);
+    if frame.layout.arrangement == Arrangement::NarrowColumns {
+        chip_rect(NARROW_OUTPUT_CHIP_X, rect.center_y(), width)
+    } else {
+        chip_rect(rect.center_x() - width / 2.0, rect.y + OUTPUT_CHIP_Y, width)
     }
 }
