@@ -30,6 +30,13 @@ pub(super) fn all(voice: &Voice) -> Text {
     message(voice, id, &dependencies(voice))
 }
 
+/// The assumptions apart from those about the consumer group.
+pub(super) fn without_group(voice: &Voice) -> Text {
+    let mut assumed = dependencies(voice);
+    assumed.retain(|dependency| !matches!(dependency.setting, Setting::Consumers | Setting::Assignor));
+    message(voice, "assumed.sentence", &assumed)
+}
+
 /// The assumptions that the headline and its fields do not name.
 pub(super) fn caveat(voice: &Voice) -> Text {
     if !super::panel::is_editable(voice) {

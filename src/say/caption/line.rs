@@ -33,8 +33,13 @@ pub(super) fn result(voice: &Voice) -> Text {
         Panel::Records => resize(voice).or_else(|| join(voice)),
         _ => None,
     };
+    let alignment = &voice.report.alignment;
+    let counts_mismatches =
+        voice.panel == Panel::Mapping && line.is_some() && alignment.matching_keys() < alignment.compared_keys();
+    // Partitions differ whichever consumers read them.
+    let assumptions = if counts_mismatches { assumed::without_group } else { assumed::all };
     // The figure has no small print, and no fields that would mark what is assumed.
-    let remark = voice.report.settings.is_own.then(|| assumed::all(voice));
+    let remark = voice.report.settings.is_own.then(|| assumptions(voice));
     Text::join([line.unwrap_or_else(|| voice.sentence().lead)].into_iter().chain(remark))
 }
 
