@@ -128,3 +128,33 @@ test('an own lesson shows its result on another origin', { tag: '@full' }, async
   await expect(page.locator('[data-answer] h2')).toHaveText('Pairs that share a slot: 0 of 10.');
   await Promise.all([site.close(), blog.close()]);
 });
+
+test('a closed dialog is garbage-collected', async ({ page }) => {
+  await open(page, '', false);
+  for (let round = 0; round < 3; round += 1) {
+    await perform(page, EMBED);
+    // A locator could hold on to the dialog.
+    await page.waitForFunction(() => {
+      const dialog = document.querySelector('co-partition').shadowRoot.querySelector('dialog:has(.embed-preview)');
+      if (dialog) window.firstDialog ??= new WeakRef(dialog);
+      return dialog !== null;
+    });
+    await page.keyboard.press('Escape');
+  }
+  const isCollected = () => page.requestGC().then(() => page.evaluate(() => window.firstDialog.deref() === undefined));
+  await expect.poll(isCollected).toBe(true);
+});
+
+test('the dialog does not open if the view is replaced while it loads', async ({ page, problems }) => {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route('**/share/embed-dialog.js', (route) => released.then(() => route.continue()));
+  await open(page, '', false);
+  await perform(page, EMBED);
+  await page.locator('co-partition').evaluate((element) => element.setAttribute('controls', 'basic'));
+  await settled(page);
+  release();
+  await page.evaluate(() => import('./share/embed-dialog.js').then(() => new Promise(requestAnimationFrame)));
+  expect(problems).toEqual([]);
+  await expect(page.locator('.embed-dialog')).toHaveCount(0);
+});

@@ -88,7 +88,7 @@ export class ClientSelect extends Select {
     } catch {
       // Offline, the browser's own list still works.
       this.#picker = null;
-      select.showPicker?.();
+      if (select.isConnected) select.showPicker?.();
     }
   }
 }

@@ -166,7 +166,8 @@ export class ShareBox {
   async #embed() {
     const module = await import('./embed-dialog.js').catch(() => null);
     this.#answer(module ? '' : this.#shown.words.text('share.failed'));
-    if (module && !this.#shown.frame.querySelector('.embed-dialog')) await new module.EmbedDialog(this.#stage).open();
+    const { frame } = this.#shown;
+    if (module && frame.isConnected && !frame.querySelector('.embed-dialog')) await new module.EmbedDialog(this.#stage).open();
   }
 
   /** @param {Shown} now */

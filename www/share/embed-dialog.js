@@ -103,7 +103,7 @@ export class EmbedDialog {
       this.#stage.edit('assumed', '');
       await /** @type {import('../co-partition.js').CoPartition} */ (host).settled;
       dialog.close();
-      await new EmbedDialog(this.#stage).open();
+      if (frame.isConnected) await new EmbedDialog(this.#stage).open();
     };
     return el(
       'div',

@@ -41,12 +41,15 @@ function oneControl(now, choices, onChange) {
     if (field === 'yours') return words.text('embed.yours');
     return COUNTS.includes(field) ? countOf(field, now, choices).label : settingOf(field, now, choices).caption;
   };
-  const element = el(
+  const group = el(
     'div',
     { class: 'embed-fields', role: 'radiogroup', 'aria-labelledby': name },
     el('b', { id: name }, words.text('embed.control')),
     ...radios.map((radio) => el('label', {}, radio, labelOf(radio.value))),
   );
+  // Without a form, Chromium keeps removed radio buttons in the shadow root's group, and with them the whole dialog.
+  const element = el('form', {}, group);
+  element.addEventListener('submit', (event) => event.preventDefault());
   element.addEventListener('change', onChange);
   return { element, value: () => radios.find(({ checked }) => checked)?.value ?? 'none' };
 }
