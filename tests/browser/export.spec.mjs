@@ -184,6 +184,17 @@ test("a picture that the browser cannot make is refused in words", { tag: "@full
   await expect(share(page)).toContainText("At 4× the image exceeds this browser's size limit.");
 });
 
+test("a chart is exported while the review of an import hides it", async ({ page }) => {
+  await open(page, "v1:origin=own&topics=1&a=12");
+  await page.locator('co-partition input[type="file"]').setInputFiles({ name: "orders.csv", mimeType: "text/csv", buffer: Buffer.from("region,count\nmedan,5\nbali,2\n") });
+  await page.locator('[data-act="review"]').first().click();
+  await expect(page.locator(".main")).toBeHidden();
+  await openBox(page);
+  await share(page).locator('[data-value="1"]').click();
+  expect((await saved(page, act(page, "save-png"))).bytes.readUInt32BE(16)).toBe(692 + 32);
+  expect((await saved(page, act(page, "save-svg"))).bytes.toString()).toContain(">medan");
+});
+
 test("an SVG is well-formed whatever the keys hold", async ({ page }) => {
   await open(page, "v1:rows=%3Cb%3E%26%22%27;a%00b%0D;%EF%BF%BE;%EF%BF%BFy;%E2%80%AEx;%ED%A0%80z;%5D%5D%3E;%F0%9F%98%80");
   await openBox(page);

@@ -6,6 +6,9 @@ import { Rails } from './rails.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
+/** The width of an exported chart while all charts are hidden, as during the review of an import. */
+const HIDDEN_WIDTH = 692;
+
 export class ChartArea {
   #context;
   #time;
@@ -83,7 +86,7 @@ export class ChartArea {
     const { charts } = this.#context;
     const canvasOf = (/** @type {string} */ id) => this.#charts.get(id)?.view.canvas;
     return said.charts.map(({ id, title }) => {
-      const width = canvasOf(id)?.clientWidth || (canvasOf(said.charts[0].id)?.clientWidth ?? 0);
+      const width = canvasOf(id)?.clientWidth || canvasOf(said.charts[0].id)?.clientWidth || HIDDEN_WIDTH;
       const height = canvasOf(id)?.clientHeight || charts.height(id, width);
       return { id, width, height, title: title ?? words.text(`tabs.${report.settings.panel}`) };
     });
