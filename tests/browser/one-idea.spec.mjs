@@ -145,7 +145,7 @@ test('a closed dialog is garbage-collected', async ({ page }) => {
   await expect.poll(isCollected).toBe(true);
 });
 
-test('the dialog does not open if the view is replaced while it loads', async ({ page, problems }) => {
+test('no dialog opens if the view is replaced while it loads', { tag: '@source' }, async ({ page, problems }) => {
   let release;
   const released = new Promise((resolve) => (release = resolve));
   await page.route('**/share/embed-dialog.js', (route) => released.then(() => route.continue()));
