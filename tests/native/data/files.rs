@@ -414,7 +414,7 @@ fn one_line_says_what_was_read() {
             "console consumer: key column 2, each row counts once, partition Partition, 2 rows, 1 line skipped",
             "console consumer: key kolom 2, tiap baris dihitung satu, partition Partition, 2 baris data, 1 baris dilewati",
         ),
-        (b"c-7\n", "plain text: 1 row", "teks biasa: 1 baris data"),
+        (b"c-7\n", "lines: 1 row", "baris teks: 1 baris data"),
         (
             b"+---+-----+\n|key|count|\n+---+-----+\n|a..|    1|\n|a...|   2|\n+---+-----+\n",
             "Spark table: key key, weight count, 2 rows, 1 key was truncated by the tool, so its partition is wrong",
