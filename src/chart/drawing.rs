@@ -1,4 +1,4 @@
-//! Everything that can be drawn: a [`Chart`], or the simpler form that it has in a captioned figure.
+//! Everything that can be drawn: a [`Chart`], its small companion, or the simpler form that it has in a captioned figure.
 
 use super::Chart;
 use crate::report::simple_chart::SimpleChart;
@@ -6,6 +6,9 @@ use crate::report::simple_chart::SimpleChart;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Drawing {
     Full(Chart),
+    /// Mapping, Matrix or Load as a companion beside another chart.
+    #[cfg_attr(not(any(test, all(feature = "wasm", target_arch = "wasm32"))), expect(dead_code))]
+    Small(Chart),
     #[cfg_attr(not(any(feature = "svg", all(feature = "wasm", target_arch = "wasm32"))), expect(dead_code))]
     Simple(SimpleChart),
 }
@@ -13,14 +16,22 @@ pub(crate) enum Drawing {
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 impl Drawing {
     pub fn from_id(id: &str) -> Option<Self> {
+        if let Some(id) = id.strip_suffix("-small") {
+            return [Chart::Mapping, Chart::Matrix, Chart::Load]
+                .into_iter()
+                .find(|chart| chart.id() == id)
+                .map(Self::Small);
+        }
         Chart::from_id(id).map(Self::Full).or_else(|| SimpleChart::from_id(id).map(Self::Simple))
     }
 
     /// The preferred height for a width, both in CSS pixels.
     pub fn height(self, width: f64) -> f64 {
         const SIMPLE_HEIGHT: f64 = 340.0;
+        const SMALL_HEIGHT: f64 = 150.0;
         match self {
             Self::Full(chart) => chart.height(width),
+            Self::Small(_) => SMALL_HEIGHT,
             Self::Simple(_) => SIMPLE_HEIGHT,
         }
     }

@@ -55,13 +55,21 @@ pub(super) struct Pen<'a> {
     pub hits: Hits,
     /// Whether a ghost has been drawn, so that the legend must explain it.
     pub has_ghosts: bool,
+    /// Whether the chart is a small companion, which has no key labels, tooltips or ghosts.
+    pub is_small: bool,
 }
 
 impl<'a> Pen<'a> {
     /// Starts a chart by filling its background.
     pub fn new(look: &'a Look) -> Self {
-        let mut pen =
-            Self { theme: Theme::of(look), look, scene: Scene::default(), hits: Hits::default(), has_ghosts: false };
+        let mut pen = Self {
+            theme: Theme::of(look),
+            look,
+            scene: Scene::default(),
+            hits: Hits::default(),
+            has_ghosts: false,
+            is_small: false,
+        };
         pen.rect(0.0, 0.0, look.width, look.height, pen.theme.surface);
         pen
     }

@@ -6,7 +6,7 @@
 
 use alloc::vec::Vec;
 
-use super::Look;
+use super::{Extras, Look};
 use crate::{
     order::ascending,
     report::{KeyRow, Pick, Report},
@@ -89,15 +89,27 @@ pub(super) struct States<'a> {
     hover: Selection<'a>,
     focus: Selection<'a>,
     pin: Selection<'a>,
+    /// The key being typed.
+    pub draft: Option<&'a KeyRow>,
+    /// The keys that the user typed into an example.
+    pub typed: Vec<&'a KeyRow>,
     /// The number of adjacent partitions that the report aggregates into one row or column. It is 1 unless the topics are very large.
     group_size: u32,
 }
 
 impl<'a> States<'a> {
-    pub fn new(report: &'a Report, look: &'a Look) -> Self {
+    pub fn new(report: &'a Report, look: &'a Look, extras: &Extras<'a>) -> Self {
         let group_size = report.alignment.group.max(1);
         let select = |pick: &'a Option<Pick>| Selection::new(pick.as_ref(), report, group_size);
-        Self { hover: select(&look.hover), focus: select(&look.focus), pin: select(&look.pin), group_size }
+        let typed = extras.typed.iter().filter_map(|id| report.keys.rows.iter().find(|row| row.id == *id)).collect();
+        Self {
+            hover: select(&look.hover),
+            focus: select(&look.focus),
+            pin: select(&look.pin),
+            draft: extras.draft,
+            typed,
+            group_size,
+        }
     }
 
     fn state(&self, covers_mark: impl Fn(&Selection) -> bool) -> State {

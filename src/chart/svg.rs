@@ -7,7 +7,7 @@ use plotters::{backend::SVGBackend, style::RGBColor};
 use plotters_backend::{DrawingBackend, DrawingErrorKind};
 
 use super::{
-    Chart, Drawing, Look, MONO, SANS, SimpleChart,
+    Chart, Drawing, Extras, Look, MONO, SANS, SimpleChart,
     scene::UNIT,
     surface::{Heat, Surface},
     theme::Rgb,
@@ -63,7 +63,7 @@ fn render(drawing: Drawing, report: &Report, look: &Look) -> String {
     let mut raw = String::new();
     let mut backend = SVGBackend::with_string(&mut raw, size);
     let is_rendered =
-        super::draw_with(drawing, &mut backend, report, look, None, None).is_ok() && backend.present().is_ok();
+        super::draw_with(drawing, &mut backend, report, look, &Extras::default()).is_ok() && backend.present().is_ok();
     drop(backend);
     // Drops plotters' opening `<svg>` tag, which `finish` replaces. The closing tag stays.
     let body = raw.split_once('>').map_or("", |(_, body)| body);
