@@ -94,17 +94,31 @@ fn links_of_d94ca61_open_whole_and_survive_being_shared_again() {
     assert_links_open_whole("d94ca61", 48);
 }
 
-/// Some facts show only in findings, which are not held, so the report cannot prove that they were read.
 #[test]
-fn cluster_output_of_d94ca61_keeps_every_fact() {
+fn links_of_d84342d8_open_whole_and_survive_being_shared_again() {
+    assert_links_open_whole("d84342d8", 32);
+}
+
+/// Some facts show only in findings, which are not held, so the report cannot prove that they were read.
+fn assert_cluster_output_keeps_every_fact(release: &str) {
     let facts = |link: &str| -> BTreeSet<String> {
         let fields = link.trim_start_matches("v1:").split('&').filter_map(|field| field.strip_prefix("observed="));
         fields.flat_map(|facts| facts.split(';')).map(str::to_owned).collect()
     };
-    for (link, _) in blocks(&file("tests/links/d94ca61.txt")) {
+    for (link, _) in blocks(&file(&format!("tests/links/{release}.txt"))) {
         let shared = link::write(&link::read(link, None).0).0;
         assert!(facts(link).is_subset(&facts(&shared)), "{link} became {shared}");
     }
+}
+
+#[test]
+fn cluster_output_of_d94ca61_keeps_every_fact() {
+    assert_cluster_output_keeps_every_fact("d94ca61");
+}
+
+#[test]
+fn cluster_output_of_d84342d8_keeps_every_fact() {
+    assert_cluster_output_keeps_every_fact("d84342d8");
 }
 
 #[test]

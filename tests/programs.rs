@@ -1,8 +1,7 @@
 //! Programs as other people wrote them against the first release, one for each part of the library. They are never edited to fit:
 //! where one no longer builds, or comes to something else, the library has broken what people have built on it.
 //!
-//! Enums may gain variants and structs may gain fields, which all of this bears, but for structs that callers write out in full: a
-//! new field there breaks them, and so it does here.
+//! Only `#[non_exhaustive]` enums may gain variants. Structs may gain fields, except those that callers write as full literals.
 
 use std::{fs, path::Path};
 
@@ -52,11 +51,17 @@ mod signatures;
 #[path = "programs/signatures_2e7c920.rs"]
 mod signatures_2e7c920;
 #[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/signatures_d84342d8.rs"]
+mod signatures_d84342d8;
+#[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_d94ca61.rs"]
 mod signatures_d94ca61;
 #[cfg(feature = "data")]
 #[path = "programs/sniff.rs"]
 mod sniff;
+#[cfg(feature = "data")]
+#[path = "programs/survey.rs"]
+mod survey;
 #[cfg(feature = "svg")]
 #[path = "programs/svg.rs"]
 mod svg;

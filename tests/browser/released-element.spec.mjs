@@ -425,3 +425,63 @@ test("the full page has the part `toolbar`, and the slots `share` and `settings`
   }
   expect(shown.sort()).toEqual(["settings", "share"]);
 });
+
+// What d84342d8 added, as docs/embed.md and docs/workshop.md describe it.
+
+test("a captioned figure has its height and the listed values, and follows the reader's key", async ({ page }) => {
+  await article(page, {
+    figure: `${RECORD_EVENTS}<co-partition id="key" link="v1:topics=1&amp;panel=trace&amp;trace.view=route&amp;yours=jakarta" compact caption controls="yours"></co-partition>
+      <co-partition id="topics" link="v1:" key-from="key" compact caption controls="b=6|8|12"></co-partition>`,
+  });
+  await ready(page, 2);
+  const [source, figure] = [page.locator("#key"), page.locator("#topics")];
+  expect(await figure.evaluate((element) => [element.caption, element.concealed, element.keyFrom, element.offsetHeight])).toEqual([true, false, "key", 460]);
+  await expect(part(figure, "caption")).toBeVisible();
+
+  const yours = () => figure.evaluate((element) => element.report.yours);
+  await expect.poll(yours).toMatchObject({ key: "jakarta" });
+  await part(source, "controls").locator("input").fill("BBCA");
+  await expect.poll(yours).toMatchObject({ key: "BBCA", a: 0, b: 2 });
+  await part(figure, "controls").getByText("12", { exact: true }).filter({ visible: true }).click();
+  await expect.poll(() => figure.evaluate((element) => element.report.settings.b.partitions)).toBe(12);
+
+  await source.evaluate((element) => { Object.assign(element, { controls: "trace.compare", link: "v1:topics=1&panel=trace&trace.compare=medan" }); });
+  await expect(part(source, "controls").locator("input")).toHaveValue("medan");
+});
+
+test("a guess reveals its figure and prose and applies its fields, and conditional prose follows", async ({ page }) => {
+  await article(page, {
+    figure: `${RECORD_EVENTS}<co-partition-guess for="topics" path="alignment.keysTogether" options="1|5|10" fields="b=6" reveals="why">How many?</co-partition-guess>
+      <co-partition id="topics" link="v1:yours=BBCA" compact caption concealed></co-partition>
+      <p id="why">The partition counts are equal.</p>
+      <co-partition-if id="differs" for="topics" path="settings.b.partitions" equals="7|8" hidden>They differ.</co-partition-if>
+      <co-partition-if id="matches" for="topics" path="yours.matches">Your key matches.</co-partition-if>`,
+  });
+  await ready(page);
+  const guess = page.locator("co-partition-guess");
+  const shown = () => Promise.all(["#why", "#differs", "#matches"].map((id) => page.locator(id).isVisible()));
+  await expect(part(guess, "option")).toHaveText(["1", "5", "10"]);
+  await expect.poll(shown).toEqual([false, true, false]);
+
+  await part(guess, "option").nth(1).click();
+  await part(guess, "button").click();
+  await expect(part(guess, "result")).toContainText("10");
+  await expect(page.locator("#topics")).not.toHaveAttribute("concealed");
+  await expect.poll(shown).toEqual([true, false, true]);
+});
+
+test("a frame takes the flag `caption` and the values of a control", async ({ page }) => {
+  await page.goto("/embed.html?compact&caption&controls=b%3D6%7C8%7C12#v1:");
+  const figure = page.locator("co-partition");
+  await expect(part(figure, "caption")).toBeVisible();
+  expect(await figure.evaluate((element) => [element.caption, element.controls])).toEqual([true, "b=6|8|12"]);
+});
+
+test("a custom lesson that was copied into an article asks and answers its question", async ({ page }) => {
+  await article(page, {
+    figure: `<co-partition link="v1:lesson=own&amp;lesson.text=%7b%22title%22%3a%22Our%20topics%22%2c%22steps%22%3a%5b%7b%22link%22%3a%22v1%3aa%3d4%26b%3d4%26rows%3dx%3by%3bz%22%2c%22question%22%3a%22How%20many%20match%3f%22%2c%22figure%22%3a%22alignment.keysTogether%22%2c%22guesses%22%3a%5b%220%20%3d%20No%20key%22%2c%223%20%3d%20Every%20key%22%5d%2c%22answer%22%3a%22We%20count%20%7balignment.keysTogether%7d.%22%7d%5d%7d" lang="en"></co-partition>`,
+  });
+  await expect(page.getByRole("heading", { name: "How many match?" })).toBeVisible();
+  await page.getByRole("button", { name: "Every key" }).click();
+  await expect(page.getByRole("heading", { name: "We count 3." })).toBeVisible();
+});

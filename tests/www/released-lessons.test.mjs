@@ -4,8 +4,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { courseOf } from '../../www/lesson/course.js';
-import { placeIn } from '../../www/lesson/place.js';
+import { valueOf } from '../../www/base/fields.js';
+import { courseOf, coursesOf } from '../../www/lesson/course.js';
+import { placeIn, scenariosOf } from '../../www/lesson/place.js';
 
 test('a step number opens the same step', () => {
   const { lessons, puzzles } = JSON.parse(readFileSync(new URL('../../www/lesson/lessons.json', import.meta.url)));
@@ -63,4 +64,19 @@ test('a lesson of d94ca61 keeps its answer and the fields of its reveal', async 
   const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
   for (const [name, value] of Object.entries(step)) assert.deepEqual(steps[0][name], value, name);
   assert.ok(!steps[1].answer && !steps[1].shows, 'both are optional');
+});
+
+test('links of d84342d8 open the replay of a step and the key column of a puzzle', () => {
+  const read = (name) => JSON.parse(readFileSync(new URL(`../../www/lesson/${name}.json`, import.meta.url)));
+  const courses = coursesOf(read('lessons'), read('en'));
+  const released = {
+    'v1:lesson=partitions&lesson.step=9&lesson.guess=0&lesson.change=3': { panel: 'records' },
+    'v1:lesson=partitions&lesson.step=11&lesson.guess=0&lesson.change=3': { panel: 'records', story: 'resize' },
+    'v1:lesson=puzzles&a.key=customer&b.key=customer': { 'a.key': 'customer', columns: 'region+status+customer' },
+  };
+  for (const [link, fields] of Object.entries(released)) {
+    const { lesson, step, change } = placeIn(link);
+    const scenario = scenariosOf(courses.get(lesson).steps[step - 1], link, change)[change];
+    for (const [name, value] of Object.entries(fields)) assert.equal(valueOf(scenario, name), value, link);
+  }
 });

@@ -95,3 +95,22 @@ test("TypeScript accepts the members and the event that d94ca61 added", () => {
   const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
   assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
 });
+
+test("the example figures and the essay's preview cards of d84342d8 keep their file names", () => {
+  const names = ["figures.html", "figures.id.html", "figures.css", "card.en.png", "card.id.png"];
+  const files = [join(root, "www"), join(dist, "site")].flatMap((site) => names.map((name) => join(site, "essay", name)));
+  assert.deepEqual(files.filter((file) => !existsSync(file)), []);
+});
+
+test("TypeScript accepts the members that d84342d8 added", () => {
+  const page = join(project, "d84342d8.ts");
+  ts.sys.writeFile(page, `import { CoPartition } from "copartition";
+    declare const figure: CoPartition;
+    figure.caption = !figure.caption;
+    figure.concealed = !figure.concealed;
+    figure.keyFrom = "key";
+    const key: string | undefined = figure.report?.yours?.key;`);
+  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
+  const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
+  assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
+});

@@ -1,6 +1,6 @@
 //! What scripts rely on, recorded from the CLI of de58252. The recordings are never edited to fit.
 //! What 2e7c920 added is recorded from its CLI, at the end of each file and in `csv-starts.jsonl` and `lists.txt`.
-//! What d94ca61 added follows it, recorded in the same way.
+//! What d94ca61 and d84342d8 added follows it, recorded in the same way.
 
 use serde_json::Value;
 
