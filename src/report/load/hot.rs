@@ -1,0 +1,29 @@
+//! What the Load chart and its legend mark as hot. It follows the Load panel's answer, whichever panel is open and whatever is assumed.
+
+use crate::{
+    report::{
+        Report,
+        kind::Skew,
+        panel::load::{LoadAnswer, answer},
+    },
+    scenario::TopicId,
+};
+
+impl Report {
+    /// Whether a topic's busiest partition is hot. A small or partial sample has no verdict.
+    pub(crate) fn is_skewed(&self, topic: TopicId) -> bool {
+        matches!(answer(self), LoadAnswer::Measured(_))
+            && self.load.topic(topic).skew().is_some_and(|skew| skew != Skew::Even)
+    }
+
+    /// Whether the heaviest key of a topic's busiest partition is coloured.
+    pub(crate) fn colors_hot_key(&self, topic: TopicId) -> bool {
+        self.is_skewed(topic) && self.load.topic(topic).has_hot_key()
+    }
+
+    /// Whether a topic's whole busiest partition is coloured: it is hot without a hot key, and the other topic is no more skewed.
+    pub(crate) fn colors_hot_partition(&self, topic: TopicId) -> bool {
+        let (load, other) = (self.load.topic(topic), self.load.topic(topic.other()));
+        self.is_skewed(topic) && !load.has_hot_key() && load.max_over_mean >= other.max_over_mean
+    }
+}
