@@ -72,19 +72,24 @@ pub(super) fn clamp(value: f64, min: f64, max: f64) -> f64 {
 }
 
 /// An S-shaped cubic Bézier curve with horizontal tangents at both ends, as a polyline.
-pub(super) fn curve((x0, y0): Point, (x1, y1): Point) -> Vec<Point> {
+pub(super) fn curve(from: Point, to: Point) -> Vec<Point> {
     const SEGMENTS: usize = 40;
+    curve_with(SEGMENTS, from, to)
+}
+
+/// A [`curve`] with this number of segments.
+pub(super) fn curve_with(segments: usize, (x0, y0): Point, (x1, y1): Point) -> Vec<Point> {
     /// The distance from an end to its control point, as a fraction of the curve's width.
     const HANDLE: f64 = 0.46;
 
     let handle = (x1 - x0) * HANDLE;
     let point = |segment: usize| {
-        let t = segment as f64 / SEGMENTS as f64;
+        let t = segment as f64 / segments as f64;
         let s = 1.0 - t;
         let bezier = |p0: f64, p1: f64, p2: f64, p3: f64| {
             s * s * s * p0 + 3.0 * s * s * t * p1 + 3.0 * s * t * t * p2 + t * t * t * p3
         };
         (bezier(x0, x0 + handle, x1 - handle, x1), bezier(y0, y0, y1, y1))
     };
-    (0..=SEGMENTS).map(point).collect()
+    (0..=segments).map(point).collect()
 }

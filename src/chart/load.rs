@@ -1,11 +1,11 @@
 //! The Load chart: a bar per partition for its share of the topic's traffic, with a dotted line at the mean.
 //!
-//! Two topics share one y scale. They are side by side, or stacked in the phone layout. This file draws the axes and reference lines,
-//! [`bars`] the bars, and [`totals`] the percentages above them. Lengths are in CSS pixels.
+//! Two topics share one y scale. [`layout`] arranges them. This file draws the axes and reference lines, [`bars`] the bars, [`totals`] the
+//! percentages above them, and [`marks`] single keys. Lengths are in CSS pixels.
 
 use alloc::{format, string::ToString};
 
-use self::layout::{Plot, Scale, TICK_LABEL_GAP};
+use self::layout::{Plot, Scale, Style, TICK_LABEL_GAP};
 use super::{
     Goal, number,
     pen::{MEAN_DASH, Pen},
@@ -20,6 +20,7 @@ use crate::{
 
 mod bars;
 mod layout;
+mod marks;
 mod totals;
 pub(super) mod units;
 
@@ -40,6 +41,7 @@ const GHOST_OVERHANG: f64 = 2.0;
 // From the baseline down to the middle of the partition numbers, and of the axis title.
 const PARTITION_LABEL_OFFSET: f64 = 14.0;
 const AXIS_TITLE_OFFSET: f64 = 32.0;
+const SMALL_LABEL_OFFSET: f64 = 10.0;
 
 /// The maximum length of a topic's name.
 const MAX_TOPIC_CHARS: usize = 18;
@@ -51,22 +53,21 @@ const FIRST_LABEL_OVERHANG: f64 = 8.0;
 
 /// Draws a plot for each of `sides`. `goal` adds a line at a multiple of the mean.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, sides: &[Side], goal: Option<Goal>) {
-    let load = &report.load;
-    let previous_peak = pen.look.before.as_ref().map_or(0.0, |before| before.charted_report().load.peak());
-    let larger_mean = load.a.fair_share.max(load.b.fair_share);
-    let goal_share = goal.map_or(0.0, |(multiple_of_mean, _)| multiple_of_mean * larger_mean);
-    // Covering the previous report's tallest bar too makes the two reports comparable.
-    let scale = Scale::covering(
-        load.peak().max(load.min_scale).max(previous_peak).max(goal_share),
-        layout::records(pen, report, sides),
-    );
-    let plots = layout::plots(pen, report, sides, scale);
+    // Randomly assigned records can take a bar above 100%, which only an axis shows.
+    let style = Style::choose(pen, sides, goal.is_some() || report.load.peak() > 1.0);
+    let scale = if style == Style::Small { Scale::small(report) } else { scale(pen, report, sides, goal) };
+    let plots = layout::plots(pen, report, sides, scale, style);
     for plot in &plots {
-        draw_y_axis(pen, plot);
+        if style == Style::Axes {
+            draw_y_axis(pen, plot);
+        }
         bars::draw(pen, plot, report, states);
         pen.rect(plot.left, plot.baseline, plot.right - plot.left, 1.0, pen.theme.edge);
         draw_mean(pen, plot);
         draw_axis_title(pen, plot);
+        if style == Style::Small {
+            continue;
+        }
         if let Some(previous) = pen.look.ghost_report() {
             draw_ghosts(pen, plot, previous.load.topic(plot.side.topic()));
         }
@@ -76,9 +77,31 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, sides: &[
     }
     // These texts come last, so that no line crosses them. Drawing them together saves font changes, which are slow on a canvas.
     for plot in &plots {
-        totals::draw(pen, plot, report);
-        draw_partition_numbers(pen, plot);
+        if style != Style::Small && plot.load.total > 0 {
+            totals::draw(pen, plot);
+        }
+        if plot.has_numbers {
+            // A shared axis has the numbers of the topic with more partitions.
+            let longer = plots.iter().find(|other| !other.has_numbers && other.right > plot.right);
+            draw_partition_numbers(pen, longer.unwrap_or(plot), plot.baseline);
+        }
     }
+    for plot in &plots {
+        marks::draw(pen, plot, states);
+    }
+}
+
+/// The scale of a full-size chart.
+fn scale(pen: &Pen, report: &Report, sides: &[Side], goal: Option<Goal>) -> Scale {
+    let load = &report.load;
+    let previous_peak = pen.look.before.as_ref().map_or(0.0, |before| before.charted_report().load.peak());
+    let larger_mean = load.a.fair_share.max(load.b.fair_share);
+    let goal_share = goal.map_or(0.0, |(multiple_of_mean, _)| multiple_of_mean * larger_mean);
+    // Covering the previous report's tallest bar too makes the two reports comparable.
+    Scale::covering(
+        load.peak().max(load.min_scale).max(previous_peak).max(goal_share),
+        layout::records(pen, report, sides),
+    )
 }
 
 /// Draws the grid lines, and their labels unless another plot is on the left. Only the top label has a percent sign.
@@ -104,9 +127,15 @@ fn draw_y_axis(pen: &mut Pen, plot: &Plot) {
     }
 }
 
-/// Draws a dotted line at the mean share, labelled in the right margin.
+/// Draws a dotted line at the mean share, labelled in the right margin if there is one.
 fn draw_mean(pen: &mut Pen, plot: &Plot) {
     let (theme, labels, mean) = (pen.theme, &pen.look.labels, plot.mean());
+    if plot.style != Style::Axes {
+        if mean <= plot.scale.max && plot.load.total > 0 && !plot.is_countable {
+            pen.dashed_hline(plot.left, plot.right, plot.mean_y() + 0.5, 1.0, theme.ink, MEAN_DASH);
+        }
+        return;
+    }
     let (x, y) = (plot.right + LINE_LABEL_OFFSET, plot.mean_y().max(plot.top - MAX_MEAN_OVERSHOOT));
     if mean <= plot.scale.max {
         pen.dashed_hline(plot.left, plot.right + LINE_OVERHANG, y, MEAN_STROKE, theme.ink, MEAN_DASH);
@@ -135,20 +164,44 @@ fn draw_ghosts(pen: &mut Pen, plot: &Plot, previous: &TopicLoad) {
     }
 }
 
+/// Names a plot's topic. Without a y axis, a second line has the mean.
 fn draw_axis_title(pen: &mut Pen, plot: &Plot) {
-    let title = fill_all(pen.look.labels.partition_of(), &[("topic", &cut(&plot.topic.name, MAX_TOPIC_CHARS))]);
-    let labels = &pen.look.labels;
+    let (color, labels, width) = (pen.theme.ink3, &pen.look.labels, plot.right - plot.left);
+    let title = fill_all(labels.partition_of(), &[("topic", &cut(&plot.topic.name, MAX_TOPIC_CHARS))]);
     // The total gives the unit of the numbers above the bars.
-    let title = match plot.scale.records {
-        Some(total) => format!("{title} · {}: {}", labels.records(), number::count(total, labels)),
-        None => title,
+    let with_total = |text: &str| match plot.scale.records {
+        Some(total) => format!("{text} · {}: {}", labels.records(), number::count(total, labels)),
+        None => text.to_string(),
     };
-    let position = (f64::midpoint(plot.left, plot.right), plot.baseline + AXIS_TITLE_OFFSET);
-    pen.text_centered(position, Font::LABEL, pen.theme.ink3, &title);
+    let (x, y) = (f64::midpoint(plot.left, plot.right), plot.baseline + AXIS_TITLE_OFFSET);
+    match plot.style {
+        Style::Axes => pen.text_centered((x, y), Font::LABEL, color, &with_total(&title)),
+        Style::Small => {
+            pen.text_left((0.0, plot.baseline - Font::STRONG.size() / 2.0), Font::STRONG, color, plot.side.letter());
+        }
+        Style::Pair => {
+            let mean = format!("{} {}", labels.fair(), plot.scale.mean_label(plot.mean(), labels));
+            for (y, long, short) in
+                [(y, title, &plot.topic.name), (y + MEAN_LABEL_LINE_HEIGHT, with_total(&mean), &mean)]
+            {
+                let text = if !pen.is_narrow() && Font::LABEL.text_width(&long) <= width {
+                    long
+                } else {
+                    cut(short, Font::LABEL.columns_in(width))
+                };
+                pen.text_centered((x, y), Font::LABEL, color, &text);
+            }
+        }
+    }
 }
 
 /// Numbers the partitions at a step that fits: 1, 2 or 5 times a power of ten.
-fn draw_partition_numbers(pen: &mut Pen, plot: &Plot) {
+fn draw_partition_numbers(pen: &mut Pen, plot: &Plot, baseline: f64) {
+    let (font, color, offset) = if pen.is_small {
+        (Font::LABEL, pen.theme.ink3, SMALL_LABEL_OFFSET)
+    } else {
+        (Font::STRONG, pen.theme.ink, PARTITION_LABEL_OFFSET)
+    };
     let Some(last) = plot.load.bars.last().map(|bar| bar.last) else { return };
     let pitch = plot.pitch / f64::from(plot.load.partitions_per_bar());
     let gap = if plot.has_thin_bars() { THIN_BAR_LABEL_GAP } else { PARTITION_LABEL_GAP };
@@ -158,9 +211,10 @@ fn draw_partition_numbers(pen: &mut Pen, plot: &Plot) {
     for partition in (0..=last).step_by(step as usize) {
         let text = partition.to_string();
         let half_width = Font::STRONG.text_width(&text) / 2.0;
-        let x = plot.left + (pitch * (f64::from(partition) + 0.5)).max(half_width - FIRST_LABEL_OVERHANG);
-        if partition == 0 || x + half_width <= plot.right + LINE_OVERHANG {
-            pen.text_centered((x, plot.baseline + PARTITION_LABEL_OFFSET), Font::STRONG, pen.theme.ink, &text);
+        let x =
+            plot.left + (pitch * (f64::from(partition) + 0.5)).max(half_width - FIRST_LABEL_OVERHANG.min(plot.left));
+        if partition == 0 || x + half_width <= (plot.right + LINE_OVERHANG).min(pen.look.width) {
+            pen.text_centered((x, baseline + offset), font, color, &text);
         }
     }
 }

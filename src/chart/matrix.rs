@@ -7,12 +7,18 @@ use crate::report::Report;
 mod cells;
 mod heat;
 mod labels;
+mod marks;
 
 /// The largest partition count at which cells are rendered one by one.
 const MAX_CELL_PARTITIONS: u32 = 24;
+const SMALL_MAX_CELL_PARTITIONS: u32 = 16;
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
-    if report.settings.a.partitions.max(report.settings.b.partitions) <= MAX_CELL_PARTITIONS {
+    if pen.is_small && report.is_single() {
+        return;
+    }
+    let limit = if pen.is_small { SMALL_MAX_CELL_PARTITIONS } else { MAX_CELL_PARTITIONS };
+    if report.settings.a.partitions.max(report.settings.b.partitions) <= limit {
         cells::compose(pen, report, states);
     } else {
         heat::compose(pen, report, states);

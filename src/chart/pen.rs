@@ -3,7 +3,7 @@
 use alloc::{string::ToString, vec, vec::Vec};
 
 use super::{
-    Look,
+    Before, Look,
     geometry::{Point, Rect},
     hit::Hits,
     scene::{Anchor, Dash, Font, Mark, Scene, to_units},
@@ -55,7 +55,7 @@ pub(super) struct Pen<'a> {
     pub hits: Hits,
     /// Whether a ghost has been drawn, so that the legend must explain it.
     pub has_ghosts: bool,
-    /// Whether the chart is a small companion, which has no key labels, tooltips or ghosts.
+    /// Whether the chart is a small companion, which has few labels, and no tooltips or ghosts.
     pub is_small: bool,
 }
 
@@ -79,6 +79,11 @@ impl<'a> Pen<'a> {
         super::is_narrow(self.look.width)
     }
 
+    /// The previous state, which a small chart ignores.
+    pub fn before(&self) -> Option<&'a Before> {
+        self.look.before.as_ref().filter(|_| !self.is_small)
+    }
+
     /// Fills a rectangle, unless it is empty.
     pub fn fill_rect(&mut self, rect: Rect, color: Rgb) {
         if rect.width > 0.0 && rect.height > 0.0 {
@@ -89,6 +94,19 @@ impl<'a> Pen<'a> {
     /// Shorthand for [`fill_rect`](Self::fill_rect).
     pub fn rect(&mut self, x: f64, y: f64, width: f64, height: f64, color: Rgb) {
         self.fill_rect(Rect { x, y, width, height }, color);
+    }
+
+    /// Fills a rectangle with slightly rounded corners, as one polygon.
+    pub fn rounded_rect(&mut self, rect: Rect, radius: f64, color: Rgb) {
+        const QUARTER_CIRCLE: [Point; 4] = [(1.0, 0.0), (0.866, 0.5), (0.5, 0.866), (0.0, 1.0)];
+        let (inner, mut arc, mut points) = (rect.inset(radius), QUARTER_CIRCLE, Vec::new());
+        for (x, y) in
+            [(inner.right(), inner.bottom()), (inner.x, inner.bottom()), (inner.x, inner.y), (inner.right(), inner.y)]
+        {
+            points.extend(arc.map(|(dx, dy)| (x + dx * radius, y + dy * radius)));
+            arc = arc.map(|(dx, dy)| (-dy, dx));
+        }
+        self.polygon(points, color, 1.0);
     }
 
     /// Outlines a rectangle on its inside. It uses four filled rectangles, which the canvas snaps to device pixels.
@@ -268,8 +286,11 @@ impl<'a> Pen<'a> {
         self.scene.marks.push(Mark::Heat(Heat { place, size, columns, ground: background, cells }));
     }
 
-    /// Draws a tooltip around a point, shifted to stay inside the chart. Returns its bounds.
+    /// Draws a tooltip around a point, shifted to stay inside the chart. Returns its bounds. A small chart has none.
     pub fn tooltip(&mut self, (x, y): Point, Tooltip { name, value, color, has_focus_ring }: Tooltip) -> Rect {
+        if self.is_small {
+            return Rect::default();
+        }
         let (Theme { surface, ink, .. }, font) = (self.theme, Font::STRONG_KEY);
         let gap = if name.is_empty() || value.is_empty() { 0.0 } else { TOOLTIP_GAP };
         let width = (font.text_width(name) + gap + font.text_width(value) + 2.0 * TOOLTIP_PADDING).ceil();

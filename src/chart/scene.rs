@@ -25,6 +25,7 @@ pub const UNIT: f64 = 8.0;
 pub(super) const TEXT_SCALE: f64 = 1.24;
 
 /// A drawing primitive, in CSS pixels. Shapes are filled.
+#[cfg_attr(test, derive(PartialEq))]
 pub(super) enum Mark {
     Rect {
         rect: Rect,
@@ -65,7 +66,7 @@ pub(super) enum Mark {
 }
 
 /// A dash pattern, in CSS pixels.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub(super) struct Dash {
     pub length: f64,
     pub gap: f64,

@@ -21,3 +21,9 @@ pub(super) fn share_heading<'a>(report: &Report, labels: &'a Labels) -> &'a str 
         Measure::Traffic => labels.traffic(),
     }
 }
+
+/// Whether the input is more than a list of keys that each occur once.
+#[expect(clippy::float_cmp, reason = "a key without a weight has exactly 1")]
+pub(super) fn has_weights(report: &Report) -> bool {
+    report.keys.has_only_record_counts() || report.keys.rows.iter().any(|row| row.weight != 1.0)
+}

@@ -30,6 +30,11 @@ impl Side {
         self.select(TopicId::A, TopicId::B)
     }
 
+    /// The topic's name in a small chart.
+    pub fn letter(self) -> &'static str {
+        self.select("A", "B")
+    }
+
     /// The sign of an x offset from this side towards the other.
     pub fn inward(self) -> f64 {
         self.select(1.0, -1.0)

@@ -6,7 +6,10 @@
 
 use alloc::vec::Vec;
 
-use super::{Extras, Look};
+use super::{
+    Extras, Look,
+    marked::{MarkedKey, Role},
+};
 use crate::{
     order::ascending,
     report::{KeyRow, Pick, Report},
@@ -74,8 +77,8 @@ impl<'a> Selection<'a> {
         }
     }
 
-    fn is_single_key_or_pair(&self) -> bool {
-        matches!(self.pick, Some(Pick::Key { .. } | Pick::Pair { .. }))
+    fn is_pair(&self) -> bool {
+        matches!(self.pick, Some(Pick::Pair { .. }))
     }
 }
 
@@ -90,9 +93,9 @@ pub(super) struct States<'a> {
     focus: Selection<'a>,
     pin: Selection<'a>,
     /// The key being typed.
-    pub draft: Option<&'a KeyRow>,
+    draft: Option<&'a KeyRow>,
     /// The keys that the user typed into an example.
-    pub typed: Vec<&'a KeyRow>,
+    typed: Vec<&'a KeyRow>,
     /// The number of adjacent partitions that the report aggregates into one row or column. It is 1 unless the topics are very large.
     group_size: u32,
 }
@@ -124,6 +127,28 @@ impl<'a> States<'a> {
         }
     }
 
+    /// The keys that a chart must show individually, from back to front. Each is listed once.
+    pub fn marked_keys(&self) -> Vec<MarkedKey<'a>> {
+        let mut marked: Vec<_> = self.typed.iter().map(|&key| MarkedKey { key, role: Role::Typed }).collect();
+        for selection in [&self.pin, &self.hover, &self.focus] {
+            if let (Some(Pick::Key { .. }), Some(&key)) = (selection.pick, selection.keys.first()) {
+                marked.retain(|other| other.key.id != key.id);
+                marked.push(MarkedKey { key, role: Role::Selected });
+            }
+        }
+        marked.extend(self.draft.map(|key| MarkedKey { key, role: Role::Draft }));
+        marked
+    }
+
+    /// Whether the user typed this key into an example.
+    pub fn is_typed(&self, id: u32) -> bool {
+        self.typed.iter().any(|key| key.id == id)
+    }
+
+    pub fn has_typed_keys(&self) -> bool {
+        !self.typed.is_empty()
+    }
+
     /// The state of the key with this id.
     pub fn key(&self, id: u32) -> State {
         self.state(|selection| selection.has_key(id))
@@ -149,11 +174,11 @@ impl<'a> States<'a> {
         [&self.hover, &self.focus, &self.pin].iter().all(|selection| selection.pick.is_none())
     }
 
-    /// Whether the selection that causes this state is one key or pair of partitions, rather than a whole partition or consumer.
-    pub fn is_single_selection(&self, state: State) -> bool {
+    /// Whether the selection that causes this state is a pair of partitions, rather than a key, partition or consumer.
+    pub fn is_pair_selection(&self, state: State) -> bool {
         match state {
-            State::Hover => self.hover.is_single_key_or_pair() || self.focus.is_single_key_or_pair(),
-            State::Pinned => self.pin.is_single_key_or_pair(),
+            State::Hover => self.hover.is_pair() || self.focus.is_pair(),
+            State::Pinned => self.pin.is_pair(),
             State::Dim | State::Plain => false,
         }
     }

@@ -228,8 +228,9 @@ fn the_label_of_missing_partitions_is_shortened_to_fit_its_box() {
     for (link, lang, width, label) in [
         ("v1:a=6&b=8", "id", WIDE, ">tanpa partition 6<"),
         ("v1:a=12&b=16", "id", WIDE, ">tanpa 12–15<"),
-        ("v1:a=12&b=16", "id", PHONE, ">12–15<"),
-        ("v1:a=12&b=16", "en", WIDE, ">no partition 12–15<"),
+        ("v1:a=12&b=16", "id", 288.0, ">12–15<"),
+        ("v1:a=6&b=8", "en", WIDE, ">no partition 6<"),
+        ("v1:a=12&b=16", "en", WIDE, ">no 12–15<"),
         ("v1:a=12&b=16", "en", PHONE, ">no 12–15<"),
     ] {
         let drawn = svg(Chart::Mapping, &reported(link, None), &Told(lang).look(Chart::Mapping, width));
@@ -333,7 +334,7 @@ fn contrast(one: [u8; 3], other: [u8; 3]) -> f64 {
 #[test]
 fn marks_are_hit_where_they_are_drawn() {
     // UNVR runs level through the middle of lane 3, from rail to rail, and has its name on both sides.
-    let unvr = [110.0, 140.0, 346.0, 550.0, 582.0].map(|x| (Chart::Mapping, x, 174.5, "key:7"));
+    let unvr = [110.0, 140.0, 346.0, 550.0, 582.0].map(|x| (Chart::Mapping, x, 170.75, "key:7"));
     let others = [
         (Chart::Mapping, 15.0, 30.0, "partition:a:0:0"),
         (Chart::Mapping, 685.0, 375.0, "partition:b:7:7"),
@@ -603,9 +604,24 @@ fn charts_fit_the_heights_of_the_page() {
     for fields in ["", "topics=1", "a=24&b=32&members=12", "a=300&b=64&members=200", "join=none", "assignor=share"] {
         let report = reported(&format!("v1:{fields}"), None);
         for &chart in Chart::ALL {
-            for (width, told) in [(358.0, "id height=340"), (358.0, "height=560"), (910.0, "id height=560")] {
+            for (width, told) in
+                [(358.0, "id height=340"), (664.0, "height=440"), (358.0, "height=560"), (910.0, "id height=560")]
+            {
                 let error = check(chart, &report, &Told(told).look(chart, width)).err();
                 assert_eq!(error, None, "{chart:?} {fields} {width} {told}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_three_key_charts_fit_a_phone_below_the_topic_bar() {
+    for keys in ["", "keys=0", "keys=40", "keys=1000"] {
+        for (a, b) in COUNTS.into_iter().flat_map(|a| [(a, a), (a, 8)]) {
+            let report = Told(keys).report(&format!("v1:a={a}&b={b}"));
+            for chart in [Chart::Mapping, Chart::Matrix, Chart::Load] {
+                let error = check(chart, &report, &Told("height=290").look(chart, 358.0)).err();
+                assert_eq!(error, None, "{chart:?} {a} {b} {keys}");
             }
         }
     }

@@ -1,10 +1,10 @@
 //! The stacked bars of the Load chart. From the bottom, a partition's bar has a segment for each heavy key, a striped remainder for all
-//! other keys, and a dashed outline for records that the producer assigns at random. Only a hot key and the buckets of the
-//! heaviest salted key are coloured.
+//! other keys, and a dashed outline for records that the producer assigns at random. Only a hot key or partition and the buckets of
+//! the heaviest salted key are coloured. Keys that were typed into an example are in ink.
 //!
 //! Lengths are in CSS pixels.
 
-use super::layout::{MARGIN_TOP, Plot};
+use super::layout::{HIGHLIGHT_OUTSET, MARGIN_TOP, Plot};
 use crate::{
     chart::{
         geometry::Rect,
@@ -30,10 +30,10 @@ const MIN_EXPECTED_TICK_WIDTH: f64 = 2.0;
 const MAX_EXPECTED_TICK_WIDTH: f64 = 12.0;
 const EXPECTED_TICK_STROKE: f64 = 2.0;
 
-/// Thinner segments are merged into the remainder.
-const MIN_SEGMENT_HEIGHT: f64 = 3.0;
+/// Thinner bars have no room for an outline, and would hide their colour.
+const MIN_DISTINCT_WIDTH: f64 = 3.0;
+
 const SEGMENT_GAP: f64 = 1.0;
-const HIGHLIGHT_OUTSET: f64 = 2.0;
 const HIGHLIGHT_GAP: f64 = 0.5;
 const MIN_STRIPED_HEIGHT: f64 = 4.0;
 const STRIPE_PITCH: f64 = 3.0;
@@ -41,6 +41,8 @@ const STRIPE_PITCH: f64 = 3.0;
 const MIN_LABELLED_HEIGHT: f64 = 16.0;
 /// A shorter label would not identify the key.
 const MIN_LABEL_CHARS: usize = 7;
+/// A key of up to `MIN_LABEL_CHARS` is still recognizable at this length.
+const MIN_SHORT_LABEL_CHARS: usize = 5;
 const LABEL_PADDING: f64 = 8.0;
 /// A label is centred within this distance from the top of its segment.
 const LABEL_BOX_HEIGHT: f64 = 22.0;
@@ -48,12 +50,25 @@ const LABEL_BOX_HEIGHT: f64 = 22.0;
 const MEAN_CLEARANCE: f64 = 9.0;
 
 pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
-    let bars = Bars { plot, report, states };
+    let bars = Bars {
+        plot,
+        report,
+        states,
+        has_hot_key: report.colors_hot_key(plot.side.topic()),
+        has_hot_partition: report.colors_hot_partition(plot.side.topic()),
+    };
     pen.scene.marks.reserve(2 * plot.load.bars.len());
     for (index, bar) in plot.load.bars.iter().enumerate() {
-        bars.draw_column(pen, index, bar);
+        if !pen.is_small {
+            bars.draw_column(pen, index, bar);
+        }
         bars.draw_bar(pen, index, bar);
-        bars.draw_expected_tick(pen, index, bar);
+        if !pen.is_small {
+            bars.draw_expected_tick(pen, index, bar);
+        }
+    }
+    if plot.pitch < MIN_DISTINCT_WIDTH && !states.has_pinned_keys() {
+        bars.widen_hot_part(pen);
     }
 }
 
@@ -61,6 +76,8 @@ struct Bars<'a> {
     plot: &'a Plot<'a>,
     report: &'a Report,
     states: &'a States<'a>,
+    has_hot_key: bool,
+    has_hot_partition: bool,
 }
 
 impl Bars<'_> {
@@ -83,58 +100,85 @@ impl Bars<'_> {
         let plot = self.plot;
         // `bar.share` has only the records with a fixed partition. The randomly assigned ones are on top of it.
         let random_part = plot.bar_rect(index, plot.bar_top(bar), plot.y(bar.share));
-        if random_part.height >= MIN_RANDOM_HEIGHT {
+        if random_part.width < MIN_DISTINCT_WIDTH {
+            pen.fill_rect(random_part, pen.theme.line);
+        } else if random_part.height >= MIN_RANDOM_HEIGHT {
             pen.dashed_outline(random_part, pen.theme.edge);
         }
         if bar.share <= 0.0 {
-            return pen
-                .fill_rect(plot.bar_rect(index, plot.baseline - EMPTY_BAR_HEIGHT, plot.baseline), pen.theme.edge);
-        }
-        let (mut stacked_share, mut segments) = (0.0, 0);
-        // A piece is one key's part of the bar, heaviest first.
-        for piece in &bar.pieces {
-            let rect = plot.bar_rect(index, plot.y(stacked_share + piece.share), plot.y(stacked_share));
-            let is_top_key = top_key_rank(piece).is_some();
-            if rect.height < MIN_SEGMENT_HEIGHT || (plot.has_thin_bars() && !is_top_key) {
-                break;
+            if !pen.is_small {
+                pen.fill_rect(plot.bar_rect(index, plot.baseline - EMPTY_BAR_HEIGHT, plot.baseline), pen.theme.edge);
             }
-            self.draw_segment(pen, rect, bar, piece);
+            return;
+        }
+        let (mut stacked_share, segments) = (0.0, plot.segments(bar));
+        for piece in segments {
+            let rect = plot.bar_rect(index, plot.y(stacked_share + piece.share), plot.y(stacked_share));
+            self.draw_segment(pen, rect, index, piece);
             pen.hits.add_rect(Pick::Key { id: piece.id }, rect, Layer::Front, plot.index);
             stacked_share += piece.share;
-            segments += 1;
         }
         let remainder = plot.bar_rect(index, plot.y(bar.share).min(plot.baseline - 1.0), plot.y(stacked_share));
         if remainder.height >= 1.0 {
-            self.draw_remainder(pen, remainder, bar, &bar.pieces[..segments]);
+            self.draw_remainder(pen, remainder, index, segments);
         }
     }
 
     /// Whether this is the key that makes the topic's busiest partition hot.
-    fn is_hot_key(&self, bar: &Bar, piece: &Piece) -> bool {
-        let load = self.plot.load;
-        let is_busiest = load.busiest.is_some_and(|busiest| (bar.first..=bar.last).contains(&busiest));
-        load.has_hot_key() && is_busiest && Some(piece.share) == load.busiest_key_share
+    fn is_hot_key(&self, index: usize, piece: &Piece) -> bool {
+        self.has_hot_key && self.plot.hot_bar == Some(index) && Some(piece.share) == self.plot.load.busiest_key_share
     }
 
-    fn draw_segment(&self, pen: &mut Pen, slot: Rect, bar: &Bar, piece: &Piece) {
+    fn is_hot_partition(&self, index: usize) -> bool {
+        self.has_hot_partition && self.plot.hot_bar == Some(index)
+    }
+
+    /// Draws the hot key or partition again, over its neighbours.
+    fn widen_hot_part(&self, pen: &mut Pen) {
+        let plot = self.plot;
+        let Some(index) = plot.hot_bar.filter(|_| self.has_hot_key || self.has_hot_partition) else { return };
+        let share =
+            if self.has_hot_key { plot.load.busiest_key_share } else { plot.load.bars.get(index).map(|bar| bar.share) };
+        let rect = plot.bar_rect(index, plot.y(share.unwrap_or(0.0)), plot.baseline);
+        pen.fill_rect(Rect { x: rect.x - 1.0, width: MIN_DISTINCT_WIDTH, ..rect }, pen.theme.off);
+    }
+
+    /// Pale colours would not show in a thin bar, and forced-colours mode has none.
+    fn needs_strong_color(&self, pen: &Pen) -> bool {
+        self.plot.has_thin_bars() || pen.look.forced.is_some()
+    }
+
+    /// A hot partition keeps a tint while another key is pinned.
+    fn dim_color(&self, pen: &Pen, index: usize) -> Rgb {
+        if self.is_hot_partition(index) && pen.look.forced.is_none() { pen.theme.off_mid } else { pen.theme.line }
+    }
+
+    fn draw_segment(&self, pen: &mut Pen, slot: Rect, index: usize, piece: &Piece) {
         let (theme, state) = (pen.theme, self.states.key(piece.id));
         let is_salted_heaviest_key = self.plot.topic.salt > 0 && top_key_rank(piece) == Some(0);
-        // Pale colours would not show in a thin bar, and forced-colours mode has none.
-        let needs_strong_color = self.plot.has_thin_bars() || pen.look.forced.is_some();
+        let is_ink = if pen.is_small { state.is_highlighted() } else { self.states.is_typed(piece.id) };
         let (background, text_color) = if state == State::Dim {
-            (theme.line, theme.ink2)
-        } else if self.is_hot_key(bar, piece) {
+            (self.dim_color(pen, index), theme.ink2)
+        } else if self.is_hot_key(index, piece) {
             (theme.off, theme.text_on_off)
+        } else if is_ink {
+            (theme.ink, theme.surface)
         } else if state == State::Pinned {
             (theme.ink2, theme.surface)
-        } else if needs_strong_color {
+        } else if self.is_hot_partition(index) {
+            (theme.off, theme.text_on_off)
+        } else if self.needs_strong_color(pen) {
             (theme.rest, theme.rest_text)
         } else if is_salted_heaviest_key {
             (theme.off_mid, theme.ink)
         } else {
             (theme.line2, theme.ink)
         };
-        let rect = Rect { y: slot.y + SEGMENT_GAP, height: slot.height - SEGMENT_GAP, ..slot };
+        let gap = if pen.is_small && !self.plot.is_countable { 0.0 } else { SEGMENT_GAP };
+        let rect = Rect { y: slot.y + gap, height: slot.height - gap, ..slot };
+        if pen.is_small {
+            return pen.fill_rect(rect, background);
+        }
         if state == State::Hover {
             pen.fill_rect(rect.outset(HIGHLIGHT_OUTSET), theme.ink);
             pen.fill_rect(rect.outset(HIGHLIGHT_GAP), theme.surface);
@@ -155,11 +199,13 @@ impl Bars<'_> {
         let key = self.plot.side.select(row.key.as_ref(), key_in_b);
         let Some(key) = key.filter(|key| !key.is_empty()) else { return };
         let Some(y) = label_y(rect, self.plot.mean_y()) else { return };
+        let is_short = Font::KEY.text_width(key) <= Font::KEY.width(MIN_LABEL_CHARS);
         // Fragments of many equally heavy ids would tell nothing. The tooltip has the key.
-        if self.plot.load.is_unique && self.plot.load.keys > 1 && Font::KEY.text_width(key) > max_width {
+        if !is_short && self.plot.load.is_unique && self.plot.load.keys > 1 && Font::KEY.text_width(key) > max_width {
             return;
         }
-        let text = key_labels::fit(self.report, key, Font::KEY.columns_in(max_width).max(MIN_LABEL_CHARS));
+        let min_chars = if is_short { MIN_SHORT_LABEL_CHARS } else { MIN_LABEL_CHARS };
+        let text = key_labels::fit(self.report, key, Font::KEY.columns_in(max_width).max(min_chars));
         let width = Font::KEY.text_width(&text);
         if width + 2.0 * LABEL_PADDING <= rect.width {
             pen.text_left((rect.x + LABEL_PADDING, y), Font::STRONG_KEY, color, &text);
@@ -169,21 +215,30 @@ impl Bars<'_> {
     }
 
     /// Draws the keys without a segment as one block, outlined if one of them is highlighted.
-    fn draw_remainder(&self, pen: &mut Pen, rect: Rect, bar: &Bar, segments: &[Piece]) {
-        let theme = pen.theme;
+    fn draw_remainder(&self, pen: &mut Pen, rect: Rect, index: usize, segments: &[Piece]) {
+        let (theme, bar) = (pen.theme, &self.plot.load.bars[index]);
         let is_highlighted = self.states.any_highlighted_key(|key| {
             self.plot.side.select(key.a, key.b).is_some_and(|partition| (bar.first..=bar.last).contains(&partition))
                 && !segments.iter().any(|segment| segment.id == key.id)
         });
-        if is_highlighted {
+        if is_highlighted && !pen.is_small {
             pen.fill_rect(
                 Rect { y: rect.y - 1.0, height: rect.height + 1.0, ..rect.outset(HIGHLIGHT_OUTSET) },
                 theme.ink,
             );
         }
-        pen.fill_rect(rect, if self.states.has_pinned_keys() && !is_highlighted { theme.line } else { theme.rest });
+        let color = if self.states.has_pinned_keys() && !is_highlighted {
+            self.dim_color(pen, index)
+        } else if self.is_hot_partition(index) {
+            theme.off
+        } else if pen.is_small && !self.needs_strong_color(pen) {
+            theme.line2
+        } else {
+            theme.rest
+        };
+        pen.fill_rect(rect, color);
         // Stripes distinguish many light keys from one heavy key.
-        if !self.plot.has_thin_bars() && rect.height > MIN_STRIPED_HEIGHT {
+        if !pen.is_small && !self.plot.has_thin_bars() && rect.height > MIN_STRIPED_HEIGHT {
             let mut y = rect.y + STRIPE_PITCH - 1.0;
             while y < rect.bottom() {
                 pen.fill_rect(Rect { y, height: 1.0, ..rect }, theme.surface);

@@ -4,13 +4,16 @@ use alloc::{string::String, vec::Vec};
 
 use crate::{
     chart::{
-        geometry::Rect,
+        geometry::{Rect, clamp},
         number,
         pen::Pen,
         scene::{Font, fast_round},
         side::Side,
     },
-    report::{Report, TopicLoad, TopicSettings, load::Bar},
+    report::{
+        Report, TopicLoad, TopicSettings,
+        load::{Bar, Piece},
+    },
     text::{Labels, number::write},
 };
 
@@ -29,7 +32,61 @@ const BAR_FRACTION: f64 = 0.92;
 const MAX_BAR_WIDTH: f64 = 120.0;
 /// Thinner bars get less detail.
 pub(super) const MIN_DETAILED_BAR_WIDTH: f64 = 12.0;
+/// From a hovered segment to the outside of its outline.
+pub(super) const HIGHLIGHT_OUTSET: f64 = 2.0;
 const MAX_TICKS: f64 = 4.0;
+/// Thinner segments are merged into the remainder.
+pub(super) const MIN_SEGMENT_HEIGHT: f64 = 3.0;
+
+/// In the phone layout, a lower chart has its topics side by side.
+const MIN_STACKED_HEIGHT: f64 = 400.0;
+/// For the partition numbers and a title of two lines.
+const PAIR_MARGIN_BOTTOM: f64 = 56.0;
+/// Between two plots, as a fraction of the chart's width.
+const PAIR_GAP_FRACTION: f64 = 0.07;
+/// The least part of the width that the topic with fewer bars gets.
+const MIN_PAIR_FRACTION: f64 = 0.4;
+
+/// For the topic's letter.
+const SMALL_MARGIN_LEFT: f64 = 18.0;
+/// Above each plot, for the marker of a key.
+const SMALL_MARGIN_TOP: f64 = 10.0;
+/// For the partition numbers.
+const SMALL_MARGIN_BOTTOM: f64 = 16.0;
+/// Up to this many keys per partition are countable squares in a small chart.
+const MAX_SQUARES: u32 = 8;
+const MIN_SQUARE_ROWS: u32 = 3;
+
+/// How the plots are arranged and labelled.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Style {
+    /// With a y axis, and the label of the mean in the right margin. The phone layout stacks two topics.
+    Axes,
+    /// Two topics side by side, from edge to edge. The totals above the bars replace the y axis.
+    Pair,
+    /// A companion: stacked topics, without values.
+    Small,
+}
+
+impl Style {
+    pub fn choose(pen: &Pen, sides: &[Side], needs_axes: bool) -> Self {
+        let is_stacked = pen.is_narrow() && pen.look.height >= MIN_STACKED_HEIGHT;
+        if pen.is_small {
+            Self::Small
+        } else if sides.len() == 1 || is_stacked || needs_axes {
+            Self::Axes
+        } else {
+            Self::Pair
+        }
+    }
+}
+
+/// The share of one key, if the keys are unweighted and few enough to count.
+fn countable_share(report: &Report) -> Option<f64> {
+    let load = [&report.load.a, &report.load.b].into_iter().find(|load| load.is_unique)?;
+    let keys = f64::from(load.keys);
+    ((report.load.peak() * keys).round() <= MAX_SQUARES.into()).then_some(1.0 / keys)
+}
 
 /// The y axis, in shares of a topic's traffic. Shares are relative to the records with a fixed partition, so
 /// randomly assigned records, which are stacked on top, can take a bar above 1.
@@ -58,6 +115,13 @@ impl Scale {
         };
         let step = step.unwrap_or(share);
         Self { step, max: (share / step - EPSILON).ceil().max(1.0) * step, records }
+    }
+
+    /// The scale of a small chart, which has no ticks and ends at the tallest bar.
+    pub fn small(report: &Report) -> Self {
+        let min = countable_share(report).map_or(0.0, |share| share * f64::from(MIN_SQUARE_ROWS));
+        let max = Some(report.load.peak().max(min)).filter(|max| *max > 0.0).unwrap_or(1.0);
+        Self { step: max, max, records: None }
     }
 
     /// A share in the unit of the axis.
@@ -97,6 +161,13 @@ pub(super) struct Plot<'a> {
     pub topic: &'a TopicSettings,
     pub load: &'a TopicLoad,
     pub scale: Scale,
+    pub style: Style,
+    /// Whether each key is a square of a small chart.
+    pub is_countable: bool,
+    /// Whether the partition numbers are below this plot, rather than shared with the next.
+    pub has_numbers: bool,
+    /// The index of the bar that is marked as hot.
+    pub hot_bar: Option<usize>,
     pub left: f64,
     pub right: f64,
     pub top: f64,
@@ -106,30 +177,96 @@ pub(super) struct Plot<'a> {
     pub bar_width: f64,
 }
 
-/// Places the topics' plots side by side, or one above the other in the phone layout.
-pub(super) fn plots<'a>(pen: &Pen, report: &'a Report, sides: &[Side], scale: Scale) -> Vec<Plot<'a>> {
-    let (width, height, count) = (pen.look.width, pen.look.height, sides.len() as f64);
+/// Lays out a plot for each of `sides`.
+pub(super) fn plots<'a>(pen: &Pen, report: &'a Report, sides: &[Side], scale: Scale, style: Style) -> Vec<Plot<'a>> {
+    let is_countable = style == Style::Small && countable_share(report).is_some();
+    let plot = |(index, &side): (u32, &Side)| {
+        let area = match style {
+            Style::Axes => area_with_axes(pen, scale, index, sides.len()),
+            Style::Pair => pair_area(pen, report, side),
+            Style::Small => small_area(pen, report, side, sides.len()),
+        };
+        let id = side.topic();
+        let (topic, load) = (report.settings.topic(id), report.load.topic(id));
+        let pitch = area.width / load.bars.len().max(1) as f64;
+        let bar_width = (pitch * BAR_FRACTION).min(MAX_BAR_WIDTH).min(pitch - 1.0).max(1.0).round();
+        let is_hot = if style == Style::Axes {
+            report.is_skewed(id)
+        } else {
+            report.colors_hot_key(id) || report.colors_hot_partition(id)
+        };
+        let hot_bar = load.busiest.filter(|_| is_hot).map(|busiest| (busiest / load.partitions_per_bar()) as usize);
+        let has_numbers = style != Style::Small || !can_share_numbers(report) || sides.last() == Some(&side);
+        let (left, right, top, baseline) = (area.x, area.right(), area.y, area.bottom());
+        Plot {
+            index,
+            side,
+            topic,
+            load,
+            scale,
+            style,
+            is_countable,
+            has_numbers,
+            hot_bar,
+            left,
+            right,
+            top,
+            baseline,
+            pitch,
+            bar_width,
+        }
+    };
+    (0..).zip(sides).map(plot).collect()
+}
+
+/// Both topics have bars of the same width, unless one has many more.
+fn pair_area(pen: &Pen, report: &Report, side: Side) -> Rect {
+    let bars = |side: Side| report.load.topic(side.topic()).bars.len().max(1) as f64;
+    let fraction = clamp(bars(side) / (bars(Side::A) + bars(Side::B)), MIN_PAIR_FRACTION, 1.0 - MIN_PAIR_FRACTION);
+    let width = (pen.look.width * (1.0 - PAIR_GAP_FRACTION) * fraction).floor();
+    let left = side.select(HIGHLIGHT_OUTSET, pen.look.width - width - HIGHLIGHT_OUTSET);
+    Rect::new(left, MARGIN_TOP, width, pen.look.height - MARGIN_TOP - PAIR_MARGIN_BOTTOM)
+}
+
+/// Whether the plots of a small chart have one x axis. They do unless that would squeeze one of them.
+fn can_share_numbers(report: &Report) -> bool {
+    const MAX_RATIO: u32 = 4;
+    let (a, b) = (report.settings.a.partitions, report.settings.b.partitions);
+    a.max(b) <= MAX_RATIO * a.min(b)
+}
+
+fn small_area(pen: &Pen, report: &Report, side: Side, count: usize) -> Rect {
+    let partitions = |side: Side| f64::from(report.settings.topic(side.topic()).partitions);
+    let (fraction, shared_margin, own_margin) = if can_share_numbers(report) {
+        ((partitions(side) / partitions(side.opposite())).min(1.0), SMALL_MARGIN_BOTTOM, 0.0)
+    } else {
+        (1.0, 0.0, SMALL_MARGIN_BOTTOM)
+    };
+    let row_height = ((pen.look.height - shared_margin) / count as f64).floor();
+    Rect {
+        x: SMALL_MARGIN_LEFT,
+        y: side.select(0.0, row_height) + SMALL_MARGIN_TOP,
+        width: (pen.look.width - SMALL_MARGIN_LEFT) * fraction,
+        height: row_height - SMALL_MARGIN_TOP - own_margin,
+    }
+}
+
+fn area_with_axes(pen: &Pen, scale: Scale, index: u32, count: usize) -> Rect {
+    let (width, height, count) = (pen.look.width, pen.look.height, count as f64);
     // Tick labels that would take a third of the chart get no extra margin, and are omitted.
     let label_width = Font::LABEL.text_width(&scale.label(scale.max, &pen.look.labels)) + TICK_LABEL_GAP;
     let margin_left = if label_width < width / 3.0 { label_width.max(MIN_MARGIN_LEFT) } else { MIN_MARGIN_LEFT };
     // As a record count, the mean can be as wide as the top tick.
     let margin_right = if scale.records.is_some() { MARGIN_RIGHT.max(label_width + 1.0) } else { MARGIN_RIGHT };
-    let plot = |(index, &side): (u32, &Side)| {
-        let (left, right, top, bottom) = if pen.is_narrow() {
-            let row_height = height / count;
-            (margin_left, width - margin_right, row_height * f64::from(index), row_height * f64::from(index + 1))
-        } else {
-            let column_width = (width - margin_left) / count;
-            let left = margin_left + column_width * f64::from(index);
-            (left, left + column_width - margin_right, 0.0, height)
-        };
-        let (topic, load) = (report.settings.topic(side.topic()), report.load.topic(side.topic()));
-        let pitch = (right - left) / load.bars.len().max(1) as f64;
-        let bar_width = (pitch * BAR_FRACTION).min(MAX_BAR_WIDTH).min(pitch - 1.0).max(1.0).round();
-        let (top, baseline) = (top + MARGIN_TOP, bottom - MARGIN_BOTTOM);
-        Plot { index, side, topic, load, scale, left, right, top, baseline, pitch, bar_width }
+    let (left, right, top, bottom) = if pen.is_narrow() {
+        let row_height = height / count;
+        (margin_left, width - margin_right, row_height * f64::from(index), row_height * f64::from(index + 1))
+    } else {
+        let column_width = (width - margin_left) / count;
+        let left = margin_left + column_width * f64::from(index);
+        (left, left + column_width - margin_right, 0.0, height)
     };
-    (0..).zip(sides).map(plot).collect()
+    Rect::new(left, top + MARGIN_TOP, right - left, bottom - top - MARGIN_TOP - MARGIN_BOTTOM)
 }
 
 impl Plot<'_> {
@@ -159,6 +296,18 @@ impl Plot<'_> {
     /// The part of a bar between two y coordinates.
     pub fn bar_rect(&self, bar_index: usize, top: f64, bottom: f64) -> Rect {
         Rect::new(fast_round(self.center_x(bar_index) - self.bar_width / 2.0), top, self.bar_width, bottom - top)
+    }
+
+    /// The keys of a bar that get their own segment, heaviest first. A thin bar has segments only for the topic's five heaviest keys.
+    pub fn segments<'b>(&self, bar: &'b Bar) -> &'b [Piece] {
+        let mut stacked = 0.0;
+        let fits = |piece: &&Piece| {
+            let bottom = self.y(stacked);
+            stacked += piece.share;
+            bottom - self.y(stacked) >= MIN_SEGMENT_HEIGHT
+                && (!self.has_thin_bars() || self.is_countable || piece.hue.is_some())
+        };
+        &bar.pieces[..bar.pieces.iter().take_while(fits).count()]
     }
 
     pub fn has_thin_bars(&self) -> bool {

@@ -3,7 +3,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::layout::{MIN_DETAILED_BAR_WIDTH, Plot};
+use super::layout::{MIN_DETAILED_BAR_WIDTH, Plot, Style};
 use crate::{
     chart::{
         geometry::{Point, clamp},
@@ -12,10 +12,7 @@ use crate::{
         scene::Font,
     },
     order::descending,
-    report::{Report, load::HOT, panel},
-    scenario::Panel,
     text::Labels,
-    tone::Tone,
 };
 
 /// From the top of a bar to the middle of its label.
@@ -61,16 +58,18 @@ struct Labelling {
     label_count: usize,
 }
 
-pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report) {
+pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
     let (labels, bars) = (&pen.look.labels, &plot.load.bars);
     let Labelling { format, label_count } = choose_labelling(plot, labels);
     let is_sparse = label_count < bars.len();
-    // A small or partial sample has no verdict, so no partition is marked as hot.
-    let has_verdict = panel::answer(report, Panel::Load).severity() != Tone::Undecided;
-    let has_hot_partition = has_verdict && plot.load.max_over_mean.is_some_and(|ratio| ratio >= HOT);
-    let busiest_first = descending(bars.iter().map(|bar| (bar.share * SORT_SCALE) as u64));
+    // If a bar has several partitions, the hot one need not be in the tallest bar.
+    let busiest_first = descending(
+        bars.iter()
+            .enumerate()
+            .map(|(index, bar)| if plot.hot_bar == Some(index) { u64::MAX } else { (bar.share * SORT_SCALE) as u64 }),
+    );
     let mut label_xs: Vec<f64> = Vec::new();
-    for (rank, index) in busiest_first.into_iter().take(label_count).map(|index| index as usize).enumerate() {
+    for index in busiest_first.into_iter().take(label_count).map(|index| index as usize) {
         let bar = &bars[index];
         let text = format.text(bar.share, labels);
         let mut x = plot.center_x(index);
@@ -84,7 +83,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report) {
             }
             label_xs.push(x);
         }
-        if has_hot_partition && rank == 0 {
+        if plot.hot_bar == Some(index) {
             draw_hot_label(pen, plot, (x, bar_top), &text);
             continue;
         }
@@ -96,7 +95,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report) {
     }
 }
 
-/// Dropping the percent sign is preferred to dropping labels.
+/// Dropping the percent sign is preferred to dropping labels, if the y axis shows the unit.
 fn choose_labelling(plot: &Plot, labels: &Labels) -> Labelling {
     let bars = &plot.load.bars;
     let all_fit = |format: Format, overestimate: f64| {
@@ -110,7 +109,7 @@ fn choose_labelling(plot: &Plot, labels: &Labels) -> Labelling {
         Labelling { format, label_count: if all_fit(format, 0.0) { bars.len() } else { MAX_SPARSE_LABELS } }
     } else if all_fit(Format::Percent, overestimate) {
         Labelling { format: Format::Percent, label_count: bars.len() }
-    } else if all_fit(Format::PercentDigits, 0.0) {
+    } else if plot.style == Style::Axes && all_fit(Format::PercentDigits, 0.0) {
         Labelling { format: Format::PercentDigits, label_count: bars.len() }
     } else {
         Labelling { format: Format::Percent, label_count: MAX_SPARSE_LABELS }
@@ -119,6 +118,11 @@ fn choose_labelling(plot: &Plot, labels: &Labels) -> Labelling {
 
 /// Shifts a label's centre horizontally, away from the y axis and from the mean's label.
 fn keep_inside(plot: &Plot, (x, y): Point, text: &str) -> f64 {
+    if plot.style == Style::Pair {
+        let half_width = Font::MEDIUM.text_width(text) / 2.0;
+        return clamp(x, plot.left + half_width, plot.right - half_width);
+    }
+
     let half_width = Font::STRONG.text_width(text) / 2.0;
     let is_near_mean = (y - plot.mean_y()).abs() < MEAN_LABEL_CLEARANCE;
     let max_x =

@@ -7,6 +7,7 @@ use alloc::{format, vec, vec::Vec};
 
 use super::{
     lanes::{LANE_GAP, Lanes},
+    lines::overlay::{self, Occupied},
     link::{Link, TooltipTarget, back_to_front, tooltip_targets},
 };
 use crate::{
@@ -21,7 +22,6 @@ use crate::{
     },
     copartition::Cell,
     report::{Pick, Report},
-    text::shorten::cut,
 };
 
 /// The space above and below the bands of a lane, as a fraction of its height.
@@ -51,8 +51,8 @@ const MAX_GHOSTS: usize = 12;
 /// A tooltip this close to the previous one moves down by `TOOLTIP_SHIFT`.
 const MIN_TOOLTIP_DISTANCE: f64 = 30.0;
 const TOOLTIP_SHIFT: f64 = 32.0;
-const TOOLTIP_KEY_COLUMNS: usize = 40;
-const NARROW_TOOLTIP_KEY_COLUMNS: usize = 18;
+/// A larger number of keys fits in the gutter only without its unit.
+const MAX_COUNT_WITH_UNIT: u32 = 9_999;
 
 struct Band<'a> {
     /// The report's entry for this pair of partitions.
@@ -122,9 +122,12 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
         }
     }
     draw_ghosts(pen, &lanes, report);
-    draw_key_counts(pen, &lanes, report);
-    add_hit_regions(pen, &lanes, &bands);
+    let occupied = draw_key_counts(pen, &lanes, report);
+    if !lanes.is_small {
+        add_hit_regions(pen, &lanes, &bands);
+    }
     draw_tooltips(pen, &lanes, &bands, report, states);
+    overlay::draw(pen, &lanes, report, states, occupied);
 }
 
 /// The bands that end in one partition.
@@ -198,10 +201,15 @@ fn draw_straight_band(pen: &mut Pen, lanes: &Lanes, band: &Band) {
 }
 
 fn draw_curved_band(pen: &mut Pen, lanes: &Lanes, band: &Band) {
-    let color = if band.state == State::Dim { pen.theme.line2 } else { pen.theme.off };
+    let color = match band.state {
+        State::Dim => pen.theme.line2,
+        // In a small chart, the full colour would hide the lines of single keys.
+        State::Plain if lanes.is_small && pen.look.forced.is_none() => pen.theme.off_mid,
+        _ => pen.theme.off,
+    };
     let curve_at = |depth: f64| {
         let [from, to] = band.ends(lanes, depth);
-        curve(from, to)
+        lanes.curve(from, to)
     };
     if band.thickness < MIN_FILLED_THICKNESS {
         let stroke = clamp(band.thickness, MIN_THICKNESS, THIN_STROKE) + band.extra_stroke();
@@ -217,7 +225,7 @@ fn draw_curved_band(pen: &mut Pen, lanes: &Lanes, band: &Band) {
 
 /// Draws dotted lines for the largest bands of the previous report that no longer exist.
 fn draw_ghosts(pen: &mut Pen, lanes: &Lanes, report: &Report) {
-    let Some(before) = &pen.look.before else { return };
+    let Some(before) = pen.before() else { return };
     let previous = before.charted_report().alignment.widest(report.settings.measure());
     let has_lanes = |old: &&Cell| old.a < lanes.partition_counts[Side::A] && old.b < lanes.partition_counts[Side::B];
     let is_gone = |old: &&Cell| !report.alignment.cells.iter().any(|cell| (cell.a, cell.b) == (old.a, old.b));
@@ -228,17 +236,22 @@ fn draw_ghosts(pen: &mut Pen, lanes: &Lanes, report: &Report) {
 }
 
 /// Labels each partition with its number of keys, unless the input has only record counts.
-fn draw_key_counts(pen: &mut Pen, lanes: &Lanes, report: &Report) {
+fn draw_key_counts(pen: &mut Pen, lanes: &Lanes, report: &Report) -> Occupied {
+    let mut occupied = Occupied::default();
     if !lanes.has_room_for_text() || report.keys.has_only_record_counts() {
-        return;
+        return occupied;
     }
     let (color, labels) = (pen.theme.ink2, &pen.look.labels);
+    let has_unit = !lanes.is_narrow
+        && report.load.a.bars.iter().chain(&report.load.b.bars).all(|bar| bar.keys <= MAX_COUNT_WITH_UNIT);
     for side in Side::BOTH {
         for (lane, bar) in (0..).zip(&report.load.topic(side.topic()).bars) {
-            let text = if lanes.is_narrow { number::count(bar.keys, labels) } else { number::keys(bar.keys, labels) };
+            let text = if has_unit { number::keys(bar.keys, labels) } else { number::count(bar.keys, labels) };
             lanes.text_at_rail(pen, side, lanes.center_y(lane), Font::LABEL, color, &text);
+            occupied.rows[side].push(lanes.center_y(lane));
         }
     }
+    occupied
 }
 
 /// The keyboard order is each partition of topic A followed by its bands, and then the partitions of topic B.
@@ -257,17 +270,15 @@ fn add_hit_regions(pen: &mut Pen, lanes: &Lanes, bands: &[Band]) {
     }
 }
 
-/// A tooltip shows a selected key and its partitions, or a selected band's partitions and number of keys.
+/// A tooltip shows a selected band's partitions and number of keys. A selected key has its own line and tooltip.
 fn draw_tooltips(pen: &mut Pen, lanes: &Lanes, bands: &[Band], report: &Report, states: &States) {
-    let key_columns = if lanes.is_narrow { NARROW_TOOLTIP_KEY_COLUMNS } else { TOOLTIP_KEY_COLUMNS };
     let mut previous_y: Option<f64> = None;
     for TooltipTarget { link: band, cause: pick } in tooltip_targets(pen.look, bands) {
-        let partitions = format!("{} → {}", band.cell.a, band.cell.b);
-        let row = report.keys.rows.iter().find(|row| pick == Pick::Key { id: row.id });
-        let (name, value) = match row.and_then(|row| row.key.as_deref()) {
-            Some(key) => (cut(key, key_columns), partitions),
-            None => (partitions, number::cell_amount(report, band.cell, &pen.look.labels)),
-        };
+        if matches!(pick, Pick::Key { .. }) {
+            continue;
+        }
+        let name = format!("{} → {}", band.cell.a, band.cell.b);
+        let value = number::cell_amount(report, band.cell, &pen.look.labels);
         let [from, to] = band.center_line_ends(lanes);
         let (x, mut y) = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
         if previous_y.is_some_and(|previous| (previous - y).abs() < MIN_TOOLTIP_DISTANCE) {

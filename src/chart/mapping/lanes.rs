@@ -11,16 +11,16 @@
 //! topic's traffic or keys is below its number. Lanes that are too thin for text are shaded, separated and numbered in *blocks*. A rail
 //! ends in a short crossbar, its *foot*, below the topic's last partition. Lengths are in CSS pixels.
 
-use alloc::string::ToString;
+use alloc::{string::ToString, vec::Vec};
 
 use crate::{
     chart::{
-        geometry::Rect,
+        geometry::{Point, Rect, clamp, curve, curve_with},
         hit::Layer,
         key_labels, number,
         pen::Pen,
         scene::{Anchor, Font},
-        share::bar_share,
+        share::{bar_share, has_weights},
         side::Side,
         state::States,
         theme::Rgb,
@@ -29,13 +29,16 @@ use crate::{
     scenario::Measure,
 };
 
-const MARGIN_TOP: f64 = 14.0;
-const MARGIN_BOTTOM: f64 = 8.0;
-const NARROW_MARGIN_TOP: f64 = 11.0;
-const NARROW_MARGIN_BOTTOM: f64 = 3.0;
+/// Above and below the lanes.
+const MARGIN: f64 = 1.0;
+/// Replaces `MARGIN` if numbers and markers are taller than their lanes.
+const THIN_LANE_MARGIN: f64 = 7.0;
 
-const MIN_GUTTER: f64 = 132.0;
-const NARROW_MIN_GUTTER: f64 = 72.0;
+/// The width of the page's steppers, which are above the gutters.
+const MIN_GUTTER: f64 = 124.0;
+const NARROW_MIN_GUTTER_FRACTION: f64 = 0.26;
+/// On each side of a partition number in a small chart.
+const SMALL_PADDING: f64 = 3.0;
 /// Long keys widen each gutter up to this fraction of the chart.
 const MAX_GUTTER_FRACTION: f64 = 0.38;
 const NARROW_MAX_GUTTER_FRACTION: f64 = 0.33;
@@ -44,9 +47,10 @@ const MAX_KEY_COLUMNS: usize = 24;
 const PADDING: f64 = 12.0;
 /// From the outer edge to the inner end of a partition number, in the phone layout.
 const NARROW_NUMBER_END: f64 = 22.0;
-// The space between the outer `PADDING` and the key labels, by what it holds.
+/// The space for a partition number, between the outer `PADDING` and the key labels.
 const NUMBER_WIDTH: f64 = 28.0;
-const SHARE_WIDTH: f64 = 52.0;
+/// Between a share and the key labels.
+const SHARE_GAP: f64 = 6.0;
 /// Between a partition number and the key labels, in the phone layout.
 const NARROW_NUMBER_GAP: f64 = 8.0;
 /// Between the outer edge and the key labels, if the partition number is in a header above them.
@@ -58,6 +62,8 @@ const MAX_GAPLESS_HEIGHT: f64 = 2.0;
 // The lane height that each detail needs.
 /// For two partition numbers per block instead of one.
 const MIN_HEIGHT_FOR_HALF_BLOCK_NUMBERS: f64 = 10.0;
+/// From one partition number to the next, in a small chart.
+const SMALL_NUMBER_PITCH: f64 = 11.0;
 const MIN_HEIGHT_FOR_TEXT: f64 = 15.0;
 const MIN_HEIGHT_FOR_LARGE_NUMBER: f64 = 20.0;
 const MIN_HEIGHT_FOR_SHARE: f64 = 34.0;
@@ -67,8 +73,7 @@ const MIN_HEIGHT_FOR_SEPARATE_BOXES: f64 = 34.0;
 const MIN_HEIGHT_FOR_SPACED_SHARE: f64 = 40.0;
 const MIN_HEIGHT_FOR_HEADER: f64 = 42.0;
 
-/// In the phone layout, keys longer than this move the partition number into a header above them.
-const MAX_SHORT_KEY_COLUMNS: usize = 5;
+/// In the phone layout, keys that do not fit beside the partition number move it into a header above them.
 const HEADER_HEIGHT: f64 = 18.0;
 const HEADER_TEXT_Y: f64 = 11.0;
 // From the middle of a lane down to its number, and to the share below that.
@@ -83,13 +88,26 @@ const RAIL_STROKE: f64 = 2.0;
 const RAIL_FOOT_WIDTH: f64 = 10.0;
 const PIN_MARKER_WIDTH: f64 = 3.0;
 
-/// The layout of the lanes, which all have the same height.
+/// The width of the longest share, at any partition count; `None` if shares would add nothing to the keys that are drawn or counted.
+fn share_width(pen: &Pen, report: &Report) -> Option<f64> {
+    let is_informative =
+        report.settings.measure() == Measure::Traffic || report.mapping.layout() != MappingLayout::Lines;
+    let smallest = report.keys.rows.iter().filter_map(|row| row.share).filter(|share| *share > 0.0).fold(1.0, f64::min);
+    let width = |share| Font::LABEL.text_width(&number::percent(share, &pen.look.labels));
+    let largest = report.keys.rows.first().and_then(|row| row.share).unwrap_or(1.0);
+    (is_informative && has_weights(report)).then(|| width(smallest).max(width(largest)).max(width(1.0)))
+}
+
+/// The layout of the lanes, which fill the chart. Their heights differ by at most a pixel.
 pub(super) struct Lanes {
     pub partition_counts: [u32; 2],
     pub lane_height: f64,
     /// The height at the top of each lane that is reserved for its number; 0 if the number is next to the keys.
     pub header_height: f64,
     pub is_narrow: bool,
+    pub is_small: bool,
+    /// The width that each partition's share needs; `None` if shares are not shown.
+    share_width: Option<f64>,
     margin_top: f64,
     /// The distance from each outer edge to its rail.
     gutter: f64,
@@ -98,37 +116,44 @@ pub(super) struct Lanes {
 
 impl Lanes {
     pub fn new(pen: &Pen, report: &Report) -> Self {
-        let is_narrow = pen.is_narrow();
-        let (margin_top, margin_bottom, min_gutter) = if is_narrow {
-            (NARROW_MARGIN_TOP, NARROW_MARGIN_BOTTOM, NARROW_MIN_GUTTER)
-        } else {
-            (MARGIN_TOP, MARGIN_BOTTOM, MIN_GUTTER)
-        };
+        let (is_narrow, is_small, chart_width) = (pen.is_narrow(), pen.is_small, pen.look.width);
         let partition_counts = [report.settings.a.partitions, report.settings.b.partitions];
-        let lane_count = f64::from(partition_counts[Side::A].max(partition_counts[Side::B]).max(1));
-        let exact_height = (pen.look.height - margin_top - margin_bottom) / lane_count;
-        let lane_height = if lane_count > MAX_LANES.into() { exact_height } else { exact_height.floor().max(1.0) };
+        let lane_count = partition_counts[Side::A].max(partition_counts[Side::B]).max(1);
+        let height_within = |margin: f64| (pen.look.height - 2.0 * margin).max(1.0) / f64::from(lane_count);
+        let min_height = if is_small { SMALL_NUMBER_PITCH } else { MIN_HEIGHT_FOR_TEXT };
+        let margin_top = if height_within(MARGIN) < min_height { THIN_LANE_MARGIN } else { MARGIN };
+        let lane_height = height_within(margin_top);
+        let mut lanes = Self {
+            partition_counts,
+            lane_height,
+            header_height: 0.0,
+            is_narrow,
+            is_small,
+            share_width: share_width(pen, report).filter(|_| lane_height >= MIN_HEIGHT_FOR_SHARE && !is_narrow),
+            margin_top,
+            gutter: MIN_GUTTER,
+            chart_width,
+        };
+        if is_small {
+            let digits = (lane_count - 1).to_string().len().max(2);
+            lanes.gutter = (Font::LABEL.width(digits) + 2.0 * SMALL_PADDING).ceil();
+            return lanes;
+        }
+        if is_narrow {
+            lanes.gutter = (chart_width * NARROW_MIN_GUTTER_FRACTION).floor();
+        }
         // The other layout in this frame draws bands of many keys, which have no key labels.
         let has_line_per_key = report.mapping.layout() == MappingLayout::Lines || report.possible().is_some();
         let yours = if report.yours.is_some() { pen.look.labels.yours().chars().count() } else { 0 };
         let longest_key = if has_line_per_key { key_labels::widest(report).max(yours).min(MAX_KEY_COLUMNS) } else { 0 };
-        let has_header = is_narrow && longest_key > MAX_SHORT_KEY_COLUMNS && lane_height >= MIN_HEIGHT_FOR_HEADER;
-        let header_height = if has_header { HEADER_HEIGHT } else { 0.0 };
-        let chart_width = pen.look.width;
-        let mut lanes = Self {
-            partition_counts,
-            lane_height,
-            header_height,
-            is_narrow,
-            margin_top,
-            gutter: min_gutter,
-            chart_width,
-        };
+        if is_narrow && longest_key > lanes.max_key_chars() && lane_height >= MIN_HEIGHT_FOR_HEADER {
+            lanes.header_height = HEADER_HEIGHT;
+        }
         // Long keys widen the gutter.
         let needed_gutter = (lanes.reserved_width() + Font::KEY.width(longest_key)).ceil();
         let max_gutter =
             (chart_width * if is_narrow { NARROW_MAX_GUTTER_FRACTION } else { MAX_GUTTER_FRACTION }).floor();
-        lanes.gutter = min_gutter.max(needed_gutter.min(max_gutter));
+        lanes.gutter = clamp(needed_gutter, lanes.gutter, max_gutter);
         lanes
     }
 
@@ -142,17 +167,19 @@ impl Lanes {
         (self.lane_count() / MAX_BLOCKS).next_power_of_two().max(MIN_LANES_PER_BLOCK)
     }
 
-    /// Whether each lane is tall enough for a line of text.
+    /// Whether each lane has room for a line of text beside its number.
     pub fn has_room_for_text(&self) -> bool {
-        self.lane_height >= MIN_HEIGHT_FOR_TEXT
+        self.lane_height >= MIN_HEIGHT_FOR_TEXT && !self.is_small
     }
 
     pub fn has_header(&self) -> bool {
         self.header_height > 0.0
     }
 
-    fn has_shares(&self) -> bool {
-        self.lane_height >= MIN_HEIGHT_FOR_SHARE && !self.is_narrow
+    /// A curve between the rails. A small chart needs fewer segments.
+    pub fn curve(&self, from: Point, to: Point) -> Vec<Point> {
+        const SMALL_SEGMENTS: usize = 14;
+        if self.is_small { curve_with(SMALL_SEGMENTS, from, to) } else { curve(from, to) }
     }
 
     /// The part of a gutter's width that key labels cannot use.
@@ -163,8 +190,8 @@ impl Lanes {
             PADDING + Font::STRONG.text_width(&self.lane_count().to_string()) + NARROW_NUMBER_GAP
         } else if self.is_narrow {
             NARROW_NUMBER_END + NARROW_NUMBER_GAP
-        } else if self.has_shares() {
-            PADDING + SHARE_WIDTH
+        } else if let Some(width) = self.share_width {
+            PADDING + width + SHARE_GAP
         } else {
             PADDING + NUMBER_WIDTH
         };
@@ -173,11 +200,16 @@ impl Lanes {
 
     /// The maximum length of a key label.
     pub fn max_key_chars(&self) -> usize {
-        Font::KEY.columns_in(self.gutter - self.reserved_width())
+        Font::KEY.columns_in(self.label_width())
+    }
+
+    /// The width that a gutter has for key labels.
+    pub fn label_width(&self) -> f64 {
+        self.gutter - self.reserved_width()
     }
 
     pub fn top(&self, lane: u32) -> f64 {
-        self.margin_top + f64::from(lane) * self.lane_height
+        (self.margin_top + f64::from(lane) * self.lane_height).round()
     }
 
     pub fn center_y(&self, lane: u32) -> f64 {
@@ -222,12 +254,12 @@ impl Lanes {
     pub fn draw(&self, pen: &mut Pen, report: &Report, states: &States) {
         let step = if self.has_room_for_text() { 1 } else { self.block() };
         // The extra step draws the line below the last lane.
-        for lane in (0..self.lane_count() + step).step_by(step as usize) {
+        for lane in (0..self.lane_count() + step).step_by(step as usize).filter(|_| !self.is_small) {
             let y = self.top(lane.min(self.lane_count()));
             pen.rect(self.gutter, y, self.chart_width - 2.0 * self.gutter, 1.0, pen.theme.line);
         }
         for side in Side::BOTH.into_iter().take(report.settings.topics as usize) {
-            for lane in 0..self.partition_counts[side] {
+            for lane in (0..self.partition_counts[side]).step_by(self.lanes_per_background() as usize) {
                 self.draw_background(pen, side, lane, states);
             }
             // After all backgrounds, because a number can be taller than its lane.
@@ -237,13 +269,19 @@ impl Lanes {
             self.draw_missing_partitions(pen, side);
             let (x, bottom) = (self.rail_x(side), self.top(self.partition_counts[side]));
             pen.rect(x - RAIL_STROKE / 2.0, 0.0, RAIL_STROKE, bottom, pen.theme.ink);
-            pen.rect(x - RAIL_FOOT_WIDTH / 2.0, bottom - RAIL_STROKE, RAIL_FOOT_WIDTH, RAIL_STROKE, pen.theme.ink);
+            if !self.is_small {
+                pen.rect(x - RAIL_FOOT_WIDTH / 2.0, bottom - RAIL_STROKE, RAIL_FOOT_WIDTH, RAIL_STROKE, pen.theme.ink);
+            }
         }
+    }
+
+    fn lanes_per_background(&self) -> u32 {
+        if self.lane_count() > MAX_LANES { self.block() } else { 1 }
     }
 
     fn draw_background(&self, pen: &mut Pen, side: Side, lane: u32, states: &States) {
         let (theme, pick) = (pen.theme, side.partition_pick(lane));
-        let is_in_odd_block = !self.has_room_for_text() && (lane / self.block()) % 2 == 1;
+        let is_in_odd_block = self.number_step() > 1 && (lane / self.block()) % 2 == 1;
         // Three greys, from the strongest to the faintest.
         let color = if states.is_hovered(&pick) {
             theme.line2
@@ -252,7 +290,9 @@ impl Lanes {
         } else {
             theme.sunken
         };
-        let height = if self.lane_height > MAX_GAPLESS_HEIGHT { self.lane_height - LANE_GAP } else { self.lane_height };
+        let end = (lane + self.lanes_per_background()).min(self.partition_counts[side]);
+        let gap = if self.lane_height > MAX_GAPLESS_HEIGHT { LANE_GAP } else { 0.0 };
+        let height = self.top(end) - self.top(lane) - gap;
         let rect = self.rect_at_edge(side, self.top(lane), self.gutter - RAIL_STROKE / 2.0, height);
         pen.fill_rect(rect, color);
         if states.is_pinned(&pick) {
@@ -266,6 +306,7 @@ impl Lanes {
     /// The number of lanes from one partition number to the next.
     fn number_step(&self) -> u32 {
         match self.lane_height {
+            _ if self.is_small => number::label_step(self.lane_height, SMALL_NUMBER_PITCH),
             MIN_HEIGHT_FOR_TEXT.. => 1,
             MIN_HEIGHT_FOR_HALF_BLOCK_NUMBERS.. => self.block() / 2,
             _ => self.block(),
@@ -279,16 +320,14 @@ impl Lanes {
         let load = report.load.topic(side.topic());
         // Lanes that are tall enough for a share are few enough to have a bar each.
         let share = load.bars.get(lane as usize).and_then(|bar| bar_share(report, load, bar));
-        // A share of the keys adds nothing where each key is drawn.
-        let share = share.filter(|_| {
-            report.settings.measure() == Measure::Traffic || report.mapping.layout() != MappingLayout::Lines
-        });
-        if self.has_header() {
+        if self.is_small {
+            pen.text_centered((self.x(side, self.gutter / 2.0), y), Font::LABEL, theme.ink3, &text);
+        } else if self.has_header() {
             self.text_at_edge(pen, side, self.top(lane) + HEADER_TEXT_Y, font, theme.ink, &text);
         } else if self.is_narrow && self.lane_count() <= MAX_LANES {
             let anchor = side.select(Anchor::End, Anchor::Start);
             pen.text((self.x(side, NARROW_NUMBER_END), y), anchor, font, theme.ink, &text);
-        } else if self.has_shares()
+        } else if self.share_width.is_some()
             && let Some(share) = share
         {
             let is_spaced = self.lane_height >= MIN_HEIGHT_FOR_SPACED_SHARE;
@@ -314,10 +353,10 @@ impl Lanes {
         let lanes_per_box = if self.lane_height >= MIN_HEIGHT_FOR_SEPARATE_BOXES { 1 } else { missing.len().max(1) };
         for first in missing.step_by(lanes_per_box) {
             let last = first + lanes_per_box as u32 - 1;
-            let (top, bottom) = (self.top(first), self.top(last) + self.lane_height - LANE_GAP);
+            let (top, bottom) = (self.top(first), self.top(last + 1) - LANE_GAP);
             let rect = self.rect_at_edge(side, top, self.gutter - RAIL_STROKE / 2.0, bottom - top);
             pen.dashed_outline(rect, theme.line2);
-            if rect.height >= MIN_HEIGHT_FOR_TEXT - LANE_GAP {
+            if rect.height >= MIN_HEIGHT_FOR_TEXT - LANE_GAP && !self.is_small {
                 let y = if last == first { rect.center_y() } else { rect.center_y().min(top + MISSING_RANGE_LABEL_Y) };
                 let text = number::missing_partitions(number::range(first, last), rect.width - PADDING, labels);
                 self.text_at_edge(pen, side, y, Font::LABEL, theme.ink3, &text);

@@ -8,7 +8,7 @@
 
 use alloc::{format, string::ToString, vec, vec::Vec};
 
-use self::layout::{Line, MIN_LABEL_PITCH, Overflow, UNLABELLED_PITCH};
+use self::layout::{Emphasis, Line, MIN_LABEL_PITCH, Overflow, UNLABELLED_PITCH};
 use super::{
     lanes::Lanes,
     link::{Link, TooltipTarget, back_to_front, tooltip_targets},
@@ -20,6 +20,7 @@ use crate::{
         key_labels, number,
         pen::{MISMATCH_DASH, Pen, RANDOM_DASH, SHORT_MISMATCH_DASH, Tooltip},
         scene::{Font, UNIT},
+        share::has_weights,
         side::Side,
         state::{State, States},
         theme::Rgb,
@@ -35,22 +36,31 @@ use crate::{
 
 mod ghosts;
 mod layout;
+pub(super) mod overlay;
 
 const BASE_STROKE: f64 = 1.25;
 /// Added for each percent of the traffic, or of the keys, that the line represents.
 const STROKE_PER_PERCENT: f64 = 0.105;
 const MAX_STROKE: f64 = 6.0;
+/// Without weights, a thick line would only say that there are few keys.
+const MAX_UNWEIGHTED_STROKE: f64 = 2.0;
 const MAX_STUB_STROKE: f64 = 3.0;
 const MIN_MATCH_STROKE: f64 = 2.5;
 const NARROW_STROKE_SCALE: f64 = 0.8;
 const HIGHLIGHT_EXTRA_STROKE: f64 = 1.0;
+const TYPED_STROKE: f64 = 3.0;
+/// For the lines of a small chart, and those of an example beside typed keys.
+const THIN_STROKE: f64 = 1.0;
+const THIN_MATCH_STROKE: f64 = 1.5;
+/// For the strokes and end markers of the keys that stand out in a small chart.
+const SMALL_SCALE: f64 = 0.7;
 
 const START_RADIUS: f64 = 3.25;
 const MATCH_END_RADIUS: f64 = 4.25;
 const MISMATCH_END_RADIUS: f64 = 5.0;
 // The width of the background-coloured rim that separates an end marker from the rail.
 const CIRCLE_HALO: f64 = 1.5;
-const DIAMOND_HALO: f64 = 2.0;
+const DIAMOND_HALO: f64 = 1.75;
 
 const HIT_HALF_WIDTH: f64 = 1.5;
 /// Extends a key label's hit region to the rail.
@@ -65,16 +75,17 @@ const NARROW_TOOLTIP_KEY_COLUMNS: usize = 24;
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let lanes = Lanes::new(pen, report);
     lanes.draw(pen, report, states);
-    let (mut key_lines, overflows) = layout::lay_out(&lanes, report, |id| states.key(id));
+    let (mut key_lines, overflows) = layout::lay_out(&lanes, report, states);
     // A ghost marks the partition that a key had in the previous report.
-    let ghosts = ghosts::apply_transition(pen, &mut key_lines);
+    let ghosts = ghosts::apply_transition(pen, &mut key_lines, states);
 
     ghosts::draw_trails(pen, &lanes, &key_lines, &ghosts);
-    let stacked = back_to_front(&key_lines);
+    let mut stacked = back_to_front(&key_lines);
+    stacked.order_by_key(|line| (line.state, line.emphasis));
     for line in &stacked {
         draw_line(pen, &lanes, line, stroke_width(&lanes, report, line));
     }
-    for line in &stacked {
+    for line in stacked.iter().filter(|line| !lanes.is_small || line.state.is_highlighted()) {
         draw_end_markers(pen, &lanes, line);
     }
     ghosts::draw_rings(pen, &lanes, &key_lines, &ghosts);
@@ -84,9 +95,11 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     for overflow in &overflows {
         draw_overflow(pen, &lanes, overflow);
     }
+    let occupied = overlay::Occupied::by_lines(&key_lines);
     key_lines.retain(|line| !line.is_yours());
     add_hit_regions(pen, &lanes, &key_lines);
     draw_tooltips(pen, &lanes, &key_lines, states);
+    overlay::draw(pen, &lanes, report, states, occupied);
 }
 
 fn stroke_width(lanes: &Lanes, report: &Report, line: &Line) -> f64 {
@@ -94,14 +107,27 @@ fn stroke_width(lanes: &Lanes, report: &Report, line: &Line) -> f64 {
         Measure::Keys => 1.0 / f64::from(report.keys.distinct.max(1)),
         Measure::Traffic => line.key.share.unwrap_or(0.0),
     };
-    let mut stroke = (BASE_STROKE + STROKE_PER_PERCENT * share * 100.0).min(MAX_STROKE);
+    let max_stroke = if has_weights(report) { MAX_STROKE } else { MAX_UNWEIGHTED_STROKE };
+    let mut stroke = (BASE_STROKE + STROKE_PER_PERCENT * share * 100.0).min(max_stroke);
     if lanes.is_narrow {
         stroke *= NARROW_STROKE_SCALE;
     }
     if line.is_match() || line.is_yours() {
         stroke = stroke.max(MIN_MATCH_STROKE);
     }
+    if line.emphasis == Emphasis::Typed {
+        stroke = TYPED_STROKE;
+    }
+    if line.is_yours() || line.emphasis == Emphasis::Typed {
+        stroke *= mark_scale(lanes);
+    } else if lanes.is_small || line.emphasis == Emphasis::Example {
+        stroke = if line.is_match() { THIN_MATCH_STROKE } else { THIN_STROKE };
+    }
     if line.state.is_highlighted() { stroke + HIGHLIGHT_EXTRA_STROKE } else { stroke }
+}
+
+fn mark_scale(lanes: &Lanes) -> f64 {
+    if lanes.is_small { SMALL_SCALE } else { 1.0 }
 }
 
 /// Ink for the reader's key, grey for a stub, the success colour for a match, and the problem colour for a mismatch.
@@ -134,22 +160,22 @@ fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {
         }
     } else if !line.is_match() && !line.is_yours() {
         let dash = if lanes.is_narrow { SHORT_MISMATCH_DASH } else { MISMATCH_DASH };
-        pen.dashed_path(&curve(from, to), stroke, color, dash);
+        pen.dashed_path(&lanes.curve(from, to), stroke, color, dash);
     } else if is_horizontal {
         pen.hline(from.0, to.0, from.1, stroke, color);
     } else {
         // During a transition from the previous report, the ends of a match are still at different heights.
-        pen.path(curve(from, to), stroke, color);
+        pen.path(lanes.curve(from, to), stroke, color);
     }
 }
 
 /// A line starts with a dot. It ends with a larger dot for a match, or a diamond for a mismatch.
 fn draw_end_markers(pen: &mut Pen, lanes: &Lanes, line: &Line) {
-    let (color, halo) = (line_color(pen, line), pen.theme.surface);
+    let (color, halo, scale) = (line_color(pen, line), pen.theme.surface, mark_scale(lanes));
     let ends = line.ends(lanes);
     let mut dot = |center: Point, radius: f64| {
-        pen.circle(center, radius + CIRCLE_HALO, halo);
-        pen.circle(center, radius, color);
+        pen.circle(center, (radius + CIRCLE_HALO) * scale, halo);
+        pen.circle(center, radius * scale, color);
     };
     if let Some(side) = line.stub_side() {
         return dot(ends[side], START_RADIUS);
@@ -158,8 +184,8 @@ fn draw_end_markers(pen: &mut Pen, lanes: &Lanes, line: &Line) {
     if line.is_match() {
         dot(ends[Side::B], MATCH_END_RADIUS);
     } else {
-        pen.diamond(ends[Side::B], MISMATCH_END_RADIUS + DIAMOND_HALO, halo);
-        pen.diamond(ends[Side::B], MISMATCH_END_RADIUS, color);
+        pen.diamond(ends[Side::B], (MISMATCH_END_RADIUS + DIAMOND_HALO) * scale, halo);
+        pen.diamond(ends[Side::B], MISMATCH_END_RADIUS * scale, color);
     }
 }
 
@@ -168,9 +194,12 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     let (font, color) = match line.state {
         State::Dim => (Font::KEY, theme.ink3),
         _ if line.is_yours() => (Font::STRONG_KEY, theme.ink),
+        State::Plain if line.emphasis == Emphasis::Example => {
+            (Font::KEY, if line.is_match() { theme.on } else { theme.ink2 })
+        }
         _ if line.is_match() => (Font::STRONG_KEY, theme.on),
-        State::Plain => (Font::KEY, theme.ink),
-        State::Pinned | State::Hover => (Font::STRONG_KEY, theme.ink),
+        State::Plain if line.emphasis == Emphasis::Normal => (Font::KEY, theme.ink),
+        _ => (Font::STRONG_KEY, theme.ink),
     };
     let is_empty_key = line.key.key.as_deref().is_some_and(str::is_empty);
     let color = if is_empty_key && !is_highlighted { theme.ink3 } else { color };

@@ -10,10 +10,12 @@ use crate::{
     chart::{
         geometry::Rect,
         hit::Layer,
-        key_labels, number,
+        key_labels,
+        marked::{MarkedKey, Role},
+        number,
         pen::Pen,
         scene::Font,
-        share::bar_share,
+        share::{bar_share, has_weights},
         side::Side,
         state::{State, States},
     },
@@ -22,23 +24,50 @@ use crate::{
     text::labels::fill,
 };
 
-const MIN_BOX_HEIGHT: f64 = 22.0;
 const MAX_BOX_HEIGHT: f64 = 184.0;
-const MIN_BOX_WIDTH: f64 = 220.0;
 /// The top margin, the gap between columns, and the padding of text.
 const GAP: f64 = 8.0;
 const ROW_GAP: f64 = 2.0;
-const HEADER_WIDTH: f64 = 104.0;
 const HEADER_BORDER: f64 = 2.0;
 const LINE_HEIGHT: f64 = 18.0;
-/// Reserved at the right of a box for the number of keys that do not fit.
-const OVERFLOW_WIDTH: f64 = 60.0;
+/// A box with less room has only its number of keys.
+const MIN_KEY_COLUMNS: usize = 4;
+
+/// The lengths that differ in a small chart.
+struct Sizes {
+    margin_top: f64,
+    min_box_height: f64,
+    min_box_width: f64,
+    header_width: f64,
+    /// Reserved at the right of a box for the number of keys that do not fit.
+    overflow_width: f64,
+}
+
+impl Sizes {
+    fn new(pen: &Pen, report: &Report) -> Self {
+        if !pen.is_small {
+            return Self {
+                margin_top: GAP,
+                min_box_height: 22.0,
+                min_box_width: 220.0,
+                header_width: 104.0,
+                overflow_width: 60.0,
+            };
+        }
+        let header_width =
+            (Font::LABEL.text_width(&report.settings.a.partitions.to_string()) + GAP + HEADER_BORDER).ceil();
+        let most_keys = report.load.a.bars.iter().map(|bar| bar.keys).max().unwrap_or(0);
+        let overflow_width = Font::LABEL.text_width(&number::count(most_keys, &pen.look.labels)) + 2.0 * GAP;
+        Self { margin_top: 0.0, min_box_height: 15.0, min_box_width: header_width + 58.0, header_width, overflow_width }
+    }
+}
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
-    let (width, height) = (pen.look.width, pen.look.height - GAP);
-    let max_rows = ((height / MIN_BOX_HEIGHT) as usize).max(2);
-    let max_columns = ((width / MIN_BOX_WIDTH) as usize).max(1);
-    let shown = shown_partitions(report, max_rows * max_columns);
+    let sizes = Sizes::new(pen, report);
+    let (width, height) = (pen.look.width, pen.look.height - sizes.margin_top);
+    let max_rows = ((height / sizes.min_box_height) as usize).max(2);
+    let max_columns = ((width / sizes.min_box_width) as usize).max(1);
+    let shown = shown_partitions(report, states, max_rows * max_columns);
     let omitted = report.settings.a.partitions - shown.len() as u32;
     let boxes = shown.len() + usize::from(omitted > 0);
     let columns = boxes.div_ceil(max_rows);
@@ -47,53 +76,84 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let row_pitch = (height / rows as f64).floor().min(MAX_BOX_HEIGHT);
     let box_rect = |index: usize| Rect {
         x: column_pitch * (index / rows) as f64,
-        y: GAP + row_pitch * (index % rows) as f64,
+        y: sizes.margin_top + row_pitch * (index % rows) as f64,
         width: column_pitch - GAP,
         height: row_pitch - ROW_GAP,
     };
+    let mut labels_by_box = Vec::new();
     for (index, &partition) in shown.iter().enumerate() {
-        draw_box(pen, report, states, partition, box_rect(index));
-        draw_keys(pen, report, states, partition, box_rect(index));
+        draw_box(pen, &sizes, report, states, partition, box_rect(index));
+        labels_by_box.push(draw_keys(pen, &sizes, report, states, partition, box_rect(index)));
     }
     if omitted > 0 {
         let (rect, labels) = (box_rect(shown.len()), &pen.look.labels);
-        let text = fill(labels.more_partitions(), &number::count(omitted, labels));
-        pen.text_left((rect.x + GAP, rect.y + MIN_BOX_HEIGHT / 2.0), Font::LABEL, pen.theme.ink3, &text);
+        let text =
+            fill(if pen.is_small { labels.more() } else { labels.more_partitions() }, &number::count(omitted, labels));
+        pen.text_left((rect.x + GAP, rect.y + sizes.min_box_height / 2.0), Font::LABEL, pen.theme.ink3, &text);
+    }
+    for marked in states.marked_keys().into_iter().filter(|marked| marked.role != Role::Typed) {
+        if let Some(index) = shown.iter().position(|&partition| Some(partition) == marked.key.a) {
+            let rect = box_rect(index);
+            let body = Rect { x: rect.x + sizes.header_width, width: rect.width - sizes.header_width, ..rect };
+            draw_marked_key(pen, marked, body, &labels_by_box[index]);
+        } else if marked.key.a.is_some() {
+            // The last box stands for the omitted partitions.
+            let (rect, pill) = (box_rect(shown.len()), marked.pill_with_partition(width));
+            pill.draw(pen, (rect.right() - pill.width() / 2.0, rect.center_y()));
+        }
     }
 }
 
-/// All partitions if they fit. Otherwise those of the pinned and the heaviest keys, leaving one box for the number of the others.
-fn shown_partitions(report: &Report, capacity: usize) -> Vec<u32> {
+/// Names a key that has no label: after the last label of its box, or at the right end if the box is full.
+fn draw_marked_key(pen: &mut Pen, marked: MarkedKey, body: Rect, labels: &[(u32, Rect)]) {
+    if labels.iter().any(|&(id, _)| id == marked.key.id) {
+        return;
+    }
+    let pill = marked.pill(Side::A, body.width);
+    let (left, y) = labels.last().map_or((body.x, body.center_y()), |(_, last)| (last.right(), last.center_y()));
+    pill.draw(pen, ((left + GAP / 2.0).min(body.right() - pill.width()) + pill.width() / 2.0, y));
+}
+
+/// All partitions if they fit. Otherwise those of the pinned, typed and heaviest keys, leaving one box for the number of the others.
+fn shown_partitions(report: &Report, states: &States, capacity: usize) -> Vec<u32> {
     let partition_count = report.settings.a.partitions;
     if partition_count as usize <= capacity {
         return (0..partition_count).collect();
     }
     let max_shown = capacity - 1;
     let heaviest_first = &report.keys.rows;
-    let pinned = heaviest_first.iter().filter(|row| Some(row.id) == report.settings.pin);
+    let pinned = heaviest_first.iter().filter(|row| Some(row.id) == report.settings.pin || states.is_typed(row.id));
     let mut shown: Vec<u32> = Vec::new();
     for partition in pinned.chain(heaviest_first).filter_map(|row| row.a) {
         if shown.len() < max_shown && !shown.contains(&partition) {
             shown.push(partition);
         }
     }
+    if shown.is_empty() {
+        shown.extend(0..max_shown as u32);
+    }
     shown.order_by(Ord::cmp);
     shown
 }
 
-fn draw_box(pen: &mut Pen, report: &Report, states: &States, partition: u32, rect: Rect) {
+fn draw_box(pen: &mut Pen, sizes: &Sizes, report: &Report, states: &States, partition: u32, rect: Rect) {
     let (theme, pick, load) = (pen.theme, Side::A.partition_pick(partition), &report.load.a);
-    let header = Rect { width: HEADER_WIDTH, ..rect };
+    let header = Rect { width: sizes.header_width, ..rect };
     pen.fill_rect(rect, theme.chrome);
     pen.fill_rect(header, if states.is_selected(&pick) { theme.line2 } else { theme.sunken });
     pen.rect(header.right() - HEADER_BORDER, rect.y, HEADER_BORDER, rect.height, theme.ink);
-    pen.text_left((rect.x + GAP, rect.center_y()), Font::NUMBER, theme.ink, &partition.to_string());
+    let (padding, font, color) =
+        if pen.is_small { (GAP / 2.0, Font::LABEL, theme.ink3) } else { (GAP, Font::NUMBER, theme.ink) };
+    pen.text_left((rect.x + padding, rect.center_y()), font, color, &partition.to_string());
     // Above `MAX_BARS`, the report has shares only for groups of partitions.
     if report.settings.a.partitions <= MAX_BARS
+        && (!pen.is_small || report.keys.has_only_record_counts())
+        && has_weights(report)
         && let Some(share) = load.bars.get(partition as usize).and_then(|bar| bar_share(report, load, bar))
     {
         let text = number::percent(share, &pen.look.labels);
-        pen.text_right((header.right() - GAP, rect.center_y()), Font::LABEL, theme.ink3, &text);
+        let right = if pen.is_small { rect.right() } else { header.right() };
+        pen.text_right((right - GAP, rect.center_y()), Font::LABEL, theme.ink3, &text);
     }
     if states.is_focused(&pick) {
         pen.focus_ring(rect);
@@ -125,6 +185,9 @@ struct Word {
 /// Wraps as many keys as fit into `max_lines` lines.
 fn wrap(report: &Report, keys: &[&KeyRow], line_width: f64, max_lines: usize) -> Vec<Word> {
     let mut words = Vec::new();
+    if Font::KEY.columns_in(line_width - GAP) < MIN_KEY_COLUMNS {
+        return words;
+    }
     let (mut line, mut offset) = (0, 0.0);
     for key in keys {
         let text =
@@ -143,22 +206,35 @@ fn wrap(report: &Report, keys: &[&KeyRow], line_width: f64, max_lines: usize) ->
 }
 
 /// Draws the keys that fit into a partition's box, and `+3` for the others, or `…` if their number is unknown.
-fn draw_keys(pen: &mut Pen, report: &Report, states: &States, partition: u32, rect: Rect) {
+///
+/// Returns the id and area of each key that it drew.
+fn draw_keys(
+    pen: &mut Pen,
+    sizes: &Sizes,
+    report: &Report,
+    states: &States,
+    partition: u32,
+    rect: Rect,
+) -> Vec<(u32, Rect)> {
     let (theme, labels) = (pen.theme, &pen.look.labels);
-    let keys: Vec<_> = report.keys.rows.iter().filter(|row| row.a == Some(partition) && row.key.is_some()).collect();
+    let mut keys: Vec<_> =
+        report.keys.rows.iter().filter(|row| row.a == Some(partition) && row.key.is_some()).collect();
+    keys.order_by_key(|key| !states.is_typed(key.id));
     let total = key_count(&report.load.a, partition);
     let max_lines = ((rect.height / LINE_HEIGHT) as usize).max(1);
     let has_line_per_key = total.is_some_and(|total| total as usize <= max_lines);
-    let overflow_width = if has_line_per_key { 0.0 } else { OVERFLOW_WIDTH };
-    let words = wrap(report, &keys, rect.width - HEADER_WIDTH - GAP - overflow_width, max_lines);
+    let overflow_width = if has_line_per_key { 0.0 } else { sizes.overflow_width };
+    let words = wrap(report, &keys, rect.width - sizes.header_width - GAP - overflow_width, max_lines);
     let lines = words.last().map_or(0, |word| word.line + 1);
     let top = rect.y + (rect.height - LINE_HEIGHT * lines as f64) / 2.0;
+    let mut drawn = Vec::new();
     for word in &words {
-        let (x, y) = (rect.x + HEADER_WIDTH + GAP + word.offset, top + LINE_HEIGHT * word.line as f64);
+        let (x, y) = (rect.x + sizes.header_width + GAP + word.offset, top + LINE_HEIGHT * word.line as f64);
         let pick = Pick::Key { id: word.key_id };
         let region = Rect::new(x - GAP / 2.0, y, word.width + GAP, LINE_HEIGHT);
         let (font, color) = match states.key(word.key_id) {
             State::Dim => (Font::KEY, theme.ink3),
+            State::Plain if states.is_typed(word.key_id) => (Font::STRONG_KEY, theme.ink),
             State::Plain if report.keys.distinct > 1 => (Font::KEY, theme.ink),
             // Highlighted, or the topic's only key.
             _ => (Font::STRONG_KEY, theme.on),
@@ -168,6 +244,7 @@ fn draw_keys(pen: &mut Pen, report: &Report, states: &States, partition: u32, re
             pen.focus_ring(region);
         }
         pen.hits.add_rect(pick, region, Layer::Front, partition);
+        drawn.push((word.key_id, region));
     }
     let has_unlisted_keys = report.keys.more > 0;
     let overflow = match total {
@@ -175,7 +252,8 @@ fn draw_keys(pen: &mut Pen, report: &Report, states: &States, partition: u32, re
             fill(labels.more(), &number::count(total - words.len() as u32, labels))
         }
         None if keys.len() > words.len() || has_unlisted_keys => "…".into(),
-        _ => return,
+        _ => return drawn,
     };
     pen.text_right((rect.right() - GAP / 2.0, rect.center_y()), Font::LABEL, theme.ink3, &overflow);
+    drawn
 }

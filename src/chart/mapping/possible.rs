@@ -2,7 +2,10 @@
 
 use alloc::string::{String, ToString};
 
-use super::lanes::Lanes;
+use super::{
+    lanes::Lanes,
+    lines::overlay::{self, Occupied},
+};
 use crate::{
     chart::{
         geometry::{Point, Rect, curve},
@@ -23,6 +26,7 @@ use crate::{
 };
 
 const MAX_PAIRS: usize = 144;
+const SMALL_MAX_PAIRS: usize = 48;
 const MAX_RECORDS: usize = 64;
 const MAX_CHIPS: u32 = 12;
 const STROKE: f64 = 1.25;
@@ -37,12 +41,13 @@ const LABEL_OFFSET: f64 = 12.0;
 pub(super) fn pairs(pen: &mut Pen, report: &Report, states: &States, pairs: Pairs) {
     let lanes = Lanes::new(pen, report);
     lanes.draw(pen, report, states);
-    let mut pairs = pairs.list(report, MAX_PAIRS);
+    let mut pairs = pairs.list(report, if lanes.is_small { SMALL_MAX_PAIRS } else { MAX_PAIRS });
     pairs.order_by_key(|[a, b]| a == b);
     for [a, b] in pairs {
         let [from, to] = [(Side::A, a), (Side::B, b)].map(|(side, lane)| (lanes.rail_x(side), lanes.center_y(lane)));
         draw_line(pen, from, to, Some(a == b));
     }
+    overlay::draw(pen, &lanes, report, states, Occupied::default());
 }
 
 /// One key, with a record in each partition of the topic whose producer ignores it.
@@ -54,14 +59,18 @@ pub(super) fn fan_out(pen: &mut Pen, report: &Report, states: &States, key: &Key
     let start = (lanes.rail_x(source), fixed.map_or(pen.look.height / 2.0, |lane| lanes.center_y(lane)));
     let label = |side| key_labels::fit(report, key_labels::in_topic(key, side), lanes.max_key_chars());
     let label_y = if lanes.has_header() { fixed.map_or(start.1, |lane| lanes.body_center_y(lane)) } else { start.1 };
-    lanes.text_at_rail(
-        pen,
-        source,
-        label_y.min(pen.look.height - PADDING),
-        Font::STRONG_KEY,
-        theme.ink,
-        &label(source),
-    );
+    let mut occupied = Occupied::default();
+    occupied.rows[source].push(label_y);
+    if !lanes.is_small {
+        lanes.text_at_rail(
+            pen,
+            source,
+            label_y.min(pen.look.height - PADDING),
+            Font::STRONG_KEY,
+            theme.ink,
+            &label(source),
+        );
+    }
 
     let is_in_turn = key.routes()[target].placement == PlacementKind::RoundRobin;
     let name = |lane: u32| fill(labels.record(), &if is_in_turn { (lane + 1).to_string() } else { String::new() });
@@ -91,12 +100,18 @@ pub(super) fn fan_out(pen: &mut Pen, report: &Report, states: &States, key: &Key
     let title = fill(labels.sent_times(), &number::count(count, labels));
     let room = (end_x - start.0).abs() - Font::STRONG.text_width(&title) - 2.0 * PADDING;
     let y = (start.1 - LABEL_OFFSET).max(PADDING);
-    if room > 0.0 {
+    if room > 0.0 && !lanes.is_small {
         annotate(pen, source, (start.0, y), theme.ink, &title);
     }
     if matching.is_some() && room > Font::STRONG.text_width(labels.by_chance()) + PADDING {
         annotate(pen, target, (end_x, y), theme.on, labels.by_chance());
     }
+    // The fan is this key's line.
+    occupied.keys.push(key.id);
+    if states.key(key.id).is_highlighted() {
+        pen.ring(start, END_RADIUS + 1.0, MATCH_STROKE, theme.ink, theme.surface);
+    }
+    overlay::draw(pen, &lanes, report, states, occupied);
 }
 
 /// Text that runs inward from a point, on a background that hides the lines.

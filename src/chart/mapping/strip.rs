@@ -8,6 +8,7 @@ use crate::{
         geometry::{Rect, clamp},
         hit::{FIRST_KEYBOARD_ROW, Layer},
         key_labels,
+        marked::{MarkedKey, PILL_HEIGHT, Role},
         pen::Pen,
         scene::Font,
         side::Side,
@@ -61,6 +62,9 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, key: &Key
         strip.draw_axis(pen);
     }
     strip.draw_key(pen, report, states, key);
+    for marked in states.marked_keys().into_iter().filter(|marked| marked.role == Role::Draft) {
+        strip.draw_draft(pen, marked);
+    }
 }
 
 impl Strip {
@@ -121,6 +125,17 @@ impl Strip {
         }
     }
 
+    /// Outlines the draft's cell, and names it at the bottom of the strip.
+    fn draw_draft(&self, pen: &mut Pen, draft: MarkedKey) {
+        let Some(cell) = draft.key.a.map(|partition| self.cell(partition)) else { return };
+        pen.outline(cell, LEADER_STROKE, pen.theme.ink);
+        if self.numbers_fit() {
+            draft.pill(Side::A, self.rect.width).draw(pen, (cell.center_x(), cell.bottom() + MARGIN_BOTTOM / 2.0));
+        } else {
+            draft.pill_with_partition(self.rect.width).draw(pen, (cell.center_x(), cell.bottom() - PILL_HEIGHT / 2.0));
+        }
+    }
+
     fn draw_key(&self, pen: &mut Pen, report: &Report, states: &States, key: &KeyRow) {
         let max_columns = Font::KEY.columns_in(self.rect.width - LABEL_PADDING);
         let text = key_labels::fit(report, key.key.as_deref().unwrap_or_default(), max_columns);
@@ -133,6 +148,8 @@ impl Strip {
         let pick = Pick::Key { id: key.id };
         if states.is_focused(&pick) {
             pen.focus_ring(label);
+        } else if states.is_selected(&pick) {
+            pen.outline(label, 1.0, pen.theme.ink);
         }
         pen.hits.add_rect(pick, label, Layer::Front, FIRST_KEYBOARD_ROW);
     }

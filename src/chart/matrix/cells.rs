@@ -1,7 +1,7 @@
 //! The Matrix chart for few partitions: a grid with topic A's partitions as rows and topic B's as columns.
 //!
 //! Each cell shows its only key, or its number of keys. The diagonal, where the partitions match, is outlined. Row totals are bars on
-//! the right, and column totals are percentages below. Lengths are in CSS pixels.
+//! the right, and column totals are percentages below. A small chart has a mark per key instead of text. Lengths are in CSS pixels.
 
 use alloc::{
     format,
@@ -10,7 +10,13 @@ use alloc::{
     vec::Vec,
 };
 
-use super::labels::{COLUMN_LABEL_Y, FOCUS_OUTSET, MAX_NAME_CHARS, TITLE_Y, axis_title, draw_tooltip, with_arrow};
+use super::{
+    labels::{
+        COLUMN_LABEL_Y, FOCUS_OUTSET, MAX_NAME_CHARS, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, TITLE_Y, axis_title,
+        draw_letters, draw_tooltip, with_arrow,
+    },
+    marks,
+};
 use crate::{
     chart::{
         geometry::{Rect, clamp},
@@ -23,7 +29,7 @@ use crate::{
         state::{State, States},
     },
     copartition::Cell,
-    report::{Pick, Report, TopicLoad},
+    report::{MAX_LINES, Pick, Report, TopicLoad},
     text::{
         Labels,
         shorten::{self, cut},
@@ -72,6 +78,7 @@ const COLUMN_TOTAL_OFFSET: f64 = 9.0;
 
 struct Grid {
     left: f64,
+    top: f64,
     column_pitch: f64,
     row_pitch: f64,
     rows: u32,
@@ -82,21 +89,25 @@ impl Grid {
     fn new(pen: &Pen, report: &Report) -> Self {
         let (rows, columns) = (report.settings.a.partitions, report.settings.b.partitions);
         let name_width = Font::LABEL.text_width(&cut(&report.settings.a.name, MAX_NAME_CHARS)) + ROW_LABEL_GAP;
-        let (left, margin_right) = if pen.is_narrow() {
+        let (left, margin_right) = if pen.is_small {
+            (SMALL_MARGIN_LEFT, -CELL_GAP)
+        } else if pen.is_narrow() {
             (NARROW_MARGIN_LEFT, 0.0)
         } else {
             (clamp(name_width, MIN_MARGIN_LEFT, MAX_MARGIN_LEFT).ceil(), MARGIN_RIGHT)
         };
+        let (top, margin_bottom) =
+            if pen.is_small { (CELL_GAP, SMALL_MARGIN_BOTTOM - CELL_GAP) } else { (MARGIN_TOP, MARGIN_BOTTOM) };
         let pitch = |length: f64, cells: u32| clamp((length / f64::from(cells)).floor(), MIN_PITCH, MAX_PITCH);
         let column_pitch = pitch(pen.look.width - left - margin_right, columns);
-        let row_pitch = pitch(pen.look.height - MARGIN_TOP - MARGIN_BOTTOM, rows);
-        Self { left, column_pitch, row_pitch, rows, columns }
+        let row_pitch = pitch(pen.look.height - top - margin_bottom, rows);
+        Self { left, top, column_pitch, row_pitch, rows, columns }
     }
 
     fn cell(&self, row: u32, column: u32) -> Rect {
         Rect {
             x: self.left + f64::from(column) * self.column_pitch,
-            y: MARGIN_TOP + f64::from(row) * self.row_pitch,
+            y: self.top + f64::from(row) * self.row_pitch,
             width: self.column_pitch - CELL_GAP,
             height: self.row_pitch - CELL_GAP,
         }
@@ -115,22 +126,34 @@ impl Grid {
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let grid = Grid::new(pen, report);
     let cells = &report.alignment.cells;
-    draw_titles(pen, &grid, report);
-    draw_partition_numbers(pen, &grid);
-    draw_totals(pen, &grid, report, states);
+    let area = grid.cell(0, 0).union(grid.cell(grid.rows - 1, grid.columns - 1));
+    if pen.is_small {
+        draw_letters(pen, area);
+    } else {
+        draw_titles(pen, &grid, report);
+        draw_partition_numbers(pen, &grid);
+        draw_totals(pen, &grid, report, states);
+    }
     draw_empty_grid(pen, &grid, states);
     draw_ghosts(pen, &grid, cells);
     draw_cells(pen, &grid, report, states);
-    add_hit_regions(pen, &grid, cells, states);
+    if !pen.is_small {
+        add_hit_regions(pen, &grid, cells, states);
+    }
     if !grid.has_room_for_text() {
         for cell in cells.iter().filter(|cell| states.is_hovered(&pick(cell))) {
             draw_tooltip(pen, report, cell, grid.cell(cell.a, cell.b), &format!("{} → {}", cell.a, cell.b));
         }
     }
+    marks::draw_marked_keys(pen, report, states, area, &|a, b| grid.cell(a, b));
 }
 
 fn pick(cell: &Cell) -> Pick {
     Pick::Pair { a: cell.a, b: cell.b }
+}
+
+fn diagonal_stroke(pen: &Pen) -> f64 {
+    if pen.is_small { 1.0 } else { DIAGONAL_STROKE }
 }
 
 fn draw_empty_grid(pen: &mut Pen, grid: &Grid, states: &States) {
@@ -141,7 +164,7 @@ fn draw_empty_grid(pen: &mut Pen, grid: &Grid, states: &States) {
             if row == column {
                 let is_dim = states.pair(row, column) == State::Dim;
                 pen.fill_rect(rect, theme.surface);
-                pen.outline(rect, DIAGONAL_STROKE, if is_dim { theme.line2 } else { theme.on });
+                pen.outline(rect, diagonal_stroke(pen), if is_dim { theme.line2 } else { theme.on });
             } else {
                 pen.fill_rect(rect, theme.chrome);
             }
@@ -151,7 +174,7 @@ fn draw_empty_grid(pen: &mut Pen, grid: &Grid, states: &States) {
 
 /// Outlines the cells that had keys in the previous report and are now empty.
 fn draw_ghosts(pen: &mut Pen, grid: &Grid, cells: &[Cell]) {
-    let Some(before) = &pen.look.before else { return };
+    let Some(before) = pen.before() else { return };
     for old in &before.charted_report().alignment.cells {
         if old.a < grid.rows && old.b < grid.columns && !cells.iter().any(|cell| (cell.a, cell.b) == (old.a, old.b)) {
             pen.ghost_outline(grid.cell(old.a, old.b));
@@ -165,13 +188,15 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
     let share = |cell: &Cell| report.alignment.share_of(cell, report.settings.measure());
     let largest_mismatch = cells.iter().filter(|cell| cell.a != cell.b).map(share).fold(0.0, f64::max);
     let min_heavy_share = HEAVY_SHARE.min(HEAVY_FRACTION_OF_LARGEST * largest_mismatch);
+    let is_countable =
+        pen.is_small && report.alignment.compared_keys() <= MAX_LINES && !report.keys.has_only_record_counts();
     for cell in cells {
         let (rect, state, is_match) = (grid.cell(cell.a, cell.b), states.pair(cell.a, cell.b), cell.a == cell.b);
         let (background, border) = if state == State::Dim {
-            (theme.chrome, theme.line2)
+            (if pen.is_small && !is_countable { theme.line } else { theme.chrome }, theme.line2)
         } else if is_match {
-            (theme.on_mid, theme.on)
-        } else if share(cell) >= min_heavy_share {
+            (if is_countable { theme.on_tint } else { theme.on_mid }, theme.on)
+        } else if share(cell) >= min_heavy_share && !is_countable {
             (theme.off_mid, theme.off)
         } else {
             (theme.off_tint, theme.off)
@@ -180,7 +205,7 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
         if state.is_highlighted() {
             pen.outline(rect, HIGHLIGHT_STROKE, border);
         } else if is_match {
-            pen.outline(rect, DIAGONAL_STROKE, border);
+            pen.outline(rect, diagonal_stroke(pen), border);
         } else if background == theme.surface {
             // In forced-colours mode the tints equal the chart's background, so only an outline shows the cell.
             pen.outline(rect, 1.0, border);
@@ -188,14 +213,18 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
         if states.is_focused(&pick(cell)) {
             pen.focus_ring(rect.outset(FOCUS_OUTSET));
         }
-        if let Some((text, font)) = cell_text(grid, report, cell, &pen.look.labels) {
+        if is_countable {
+            marks::draw_countable(pen, cell, rect, border);
+        } else if !pen.is_small
+            && let Some((text, font)) = cell_text(grid, report, states, cell, &pen.look.labels)
+        {
             pen.text_centered(rect.center(), font, if state == State::Dim { theme.ink3 } else { theme.ink }, &text);
         }
     }
 }
 
 /// The first of these that fits: the cell's only key, `3 keys`, or `3`. If the input has only record counts, it is a percentage.
-fn cell_text(grid: &Grid, report: &Report, cell: &Cell, labels: &Labels) -> Option<(String, Font)> {
+fn cell_text(grid: &Grid, report: &Report, states: &States, cell: &Cell, labels: &Labels) -> Option<(String, Font)> {
     if !grid.has_room_for_text() {
         return None;
     }
@@ -208,7 +237,10 @@ fn cell_text(grid: &Grid, report: &Report, cell: &Cell, labels: &Labels) -> Opti
         && let Some(key) = row.key.as_deref().filter(|key| !key.is_empty())
         && max_chars >= shorten::columns(key).min(MIN_KEY_CHARS)
     {
-        return Some((key_labels::fit(report, key, max_chars), Font::KEY));
+        return Some((
+            key_labels::fit(report, key, max_chars),
+            if states.is_typed(row.id) { Font::STRONG_KEY } else { Font::KEY },
+        ));
     }
     let mut texts = vec![number::cell_amount(report, cell, labels)];
     if are_keys_known {

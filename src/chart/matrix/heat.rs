@@ -11,7 +11,13 @@
 
 use alloc::{format, string::String, vec, vec::Vec};
 
-use super::labels::{COLUMN_LABEL_Y, FOCUS_OUTSET, MAX_NAME_CHARS, TITLE_Y, axis_title, draw_tooltip, with_arrow};
+use super::{
+    labels::{
+        COLUMN_LABEL_Y, FOCUS_OUTSET, MAX_NAME_CHARS, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, TITLE_Y, axis_title,
+        draw_letters, draw_tooltip, with_arrow,
+    },
+    marks,
+};
 use crate::{
     chart::{
         geometry::{Rect, clamp},
@@ -25,11 +31,12 @@ use crate::{
         theme::{Rgb, Theme},
     },
     copartition::Cell,
-    report::{Pick, Report},
+    report::{MAX_LINES, Pick, Report},
     text::shorten::cut,
 };
 
 const MARGIN_TOP: f64 = 44.0;
+const SMALL_MARGIN_TOP: f64 = 5.0;
 const MARGIN_RIGHT: f64 = 4.0;
 const MARGIN_BOTTOM: f64 = 6.0;
 const MIN_MARGIN_LEFT: f64 = 28.0;
@@ -141,10 +148,14 @@ struct Plot {
 
 impl Plot {
     fn new(pen: &Pen, report: &Report) -> Self {
-        let left = label_width(report, report.settings.a.partitions).ceil().max(MIN_MARGIN_LEFT);
-        let rows = Axis::new(report, Side::A, MARGIN_TOP, pen.look.height - MARGIN_TOP - MARGIN_BOTTOM);
+        let (left, top, margin_bottom) = if pen.is_small {
+            (SMALL_MARGIN_LEFT, SMALL_MARGIN_TOP, SMALL_MARGIN_BOTTOM)
+        } else {
+            (label_width(report, report.settings.a.partitions).ceil().max(MIN_MARGIN_LEFT), MARGIN_TOP, MARGIN_BOTTOM)
+        };
+        let rows = Axis::new(report, Side::A, top, pen.look.height - top - margin_bottom);
         let columns = Axis::new(report, Side::B, left, pen.look.width - left - MARGIN_RIGHT);
-        Self { area: Rect::new(left, MARGIN_TOP, columns.length, rows.length), rows, columns }
+        Self { area: Rect::new(left, top, columns.length, rows.length), rows, columns }
     }
 
     /// The area of the tile that contains partition `a` of topic A and partition `b` of topic B.
@@ -159,12 +170,17 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     draw_bitmap(pen, &plot, report, states);
     draw_diagonal(pen, &plot);
     draw_dots(pen, &plot, report, states);
-    draw_titles(pen, report);
-    draw_partition_labels(pen, &plot, report);
-    add_hit_regions(pen, &plot, report);
+    if pen.is_small {
+        draw_letters(pen, plot.area);
+    } else {
+        draw_titles(pen, report);
+        draw_partition_labels(pen, &plot, report);
+        add_hit_regions(pen, &plot, report);
+    }
     if !states.is_idle() {
         draw_selection(pen, &plot, report, states);
     }
+    marks::draw_marked_keys(pen, report, states, plot.area, &|a, b| plot.tile(a, b));
 }
 
 fn draw_bitmap(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
@@ -193,12 +209,15 @@ fn draw_dots(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     const MAX_DOTS: usize = 1_000;
     const MIN_RADIUS: f64 = 2.0;
     const FULL_RADIUS: f64 = 14.0;
+    const SMALL_FULL_RADIUS: f64 = 5.0;
+    let (max_dots, full_radius) =
+        if pen.is_small { (MAX_LINES as usize, SMALL_FULL_RADIUS) } else { (MAX_DOTS, FULL_RADIUS) };
     let (cells, tile) = (&report.alignment.cells, plot.tile(0, 0));
-    if cells.len() > MAX_DOTS || tile.width.min(tile.height) >= 2.0 * MIN_RADIUS {
+    if cells.len() > max_dots || tile.width.min(tile.height) >= 2.0 * MIN_RADIUS {
         return;
     }
     for cell in cells {
-        let radius = FULL_RADIUS * report.alignment.share_of(cell, report.settings.measure()).sqrt();
+        let radius = full_radius * report.alignment.share_of(cell, report.settings.measure()).sqrt();
         let color = cell_color(&pen.theme, cell, 1.0, states.pair(cell.a, cell.b));
         pen.circle(plot.tile(cell.a, cell.b).center(), radius.max(MIN_RADIUS), color);
     }
@@ -302,9 +321,9 @@ fn add_hit_regions(pen: &mut Pen, plot: &Plot, report: &Report) {
 /// Outlines the hovered, focused and pinned cells, rows and columns, and shows the hovered cell's tooltip.
 fn draw_selection(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let cells = &report.alignment.cells;
-    // Only the cell of a selected key or pair gets a ring. A selected partition has its whole row or column outlined below.
-    let has_selected_key_or_pair = |cell: &&Cell| states.is_single_selection(states.pair(cell.a, cell.b));
-    for cell in cells.iter().filter(has_selected_key_or_pair) {
+    // Only the cell of a selected pair gets a ring. A selected partition has its whole row or column outlined below.
+    let is_selected_pair = |cell: &&Cell| states.is_pair_selection(states.pair(cell.a, cell.b));
+    for cell in cells.iter().filter(is_selected_pair) {
         pen.focus_ring(plot.tile(cell.a, cell.b).outset(FOCUS_OUTSET));
     }
     for axis in [&plot.rows, &plot.columns] {

@@ -7,6 +7,7 @@ use crate::{
         geometry::Rect,
         number,
         pen::{Pen, Tooltip},
+        scene::Font,
         side::Side,
     },
     copartition::Cell,
@@ -23,6 +24,22 @@ pub(super) const COLUMN_LABEL_Y: f64 = 33.0;
 pub(super) const FOCUS_OUTSET: f64 = 3.0;
 /// From a cell's edge to the middle of its tooltip.
 const TOOLTIP_OFFSET: f64 = 24.0;
+
+// For the topics' letters in a small chart.
+pub(super) const SMALL_MARGIN_LEFT: f64 = 18.0;
+pub(super) const SMALL_MARGIN_BOTTOM: f64 = 14.0;
+
+/// Names the axes of a small chart.
+pub(super) fn draw_letters(pen: &mut Pen, area: Rect) {
+    let color = pen.theme.ink3;
+    pen.text_left((0.0, area.center_y()), Font::STRONG, color, Side::A.letter());
+    pen.text_centered(
+        (area.center_x(), area.bottom() + SMALL_MARGIN_BOTTOM / 2.0 + 1.0),
+        Font::STRONG,
+        color,
+        Side::B.letter(),
+    );
+}
 
 /// `notifications, 8 partitions`.
 pub(super) fn axis_title(topic: &TopicSettings, labels: &Labels) -> String {

@@ -13,7 +13,7 @@ use crate::{
         pen::{GHOST_STROKE, Pen},
         scene::{Anchor, Font},
         side::Side,
-        state::State,
+        state::{State, States},
     },
     report::kind::MappingLayout,
     text::labels::fill,
@@ -39,14 +39,14 @@ pub(super) struct Ghost {
 }
 
 /// Moves each line back towards its previous position by the part of the transition that remains. Returns the ghosts.
-pub(super) fn apply_transition(pen: &Pen, key_lines: &mut [Line]) -> Vec<Ghost> {
-    let Some(before) = &pen.look.before else { return Vec::new() };
+pub(super) fn apply_transition(pen: &Pen, key_lines: &mut [Line], states: &States) -> Vec<Ghost> {
+    let Some(before) = pen.before() else { return Vec::new() };
     let previous = before.charted_report();
     let progress = before.progress();
     if previous.mapping.layout() != MappingLayout::Lines {
         return Vec::new();
     }
-    let (old_lines, _) = lay_out(&Lanes::new(pen, previous), previous, |_| State::Plain);
+    let (old_lines, _) = lay_out(&Lanes::new(pen, previous), previous, states);
     // Quadratic ease-out.
     let remaining = (1.0 - progress) * (1.0 - progress);
     let mut ghosts = Vec::new();

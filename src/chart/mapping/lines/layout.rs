@@ -17,7 +17,7 @@ use crate::{
         },
         scene::snap_to_unit,
         side::Side,
-        state::State,
+        state::{State, States},
     },
     order::OrderBy,
     report::{KeyRow, Pick, Report, yours::YourKey},
@@ -25,7 +25,7 @@ use crate::{
 
 // The vertical distance between the rows of a lane.
 const MAX_LABEL_PITCH: f64 = 16.0;
-pub(super) const MIN_LABEL_PITCH: f64 = 12.0;
+pub(super) const MIN_LABEL_PITCH: f64 = 11.5;
 pub(super) const UNLABELLED_PITCH: f64 = 4.0;
 /// The height of a lane that its rows leave free.
 const PADDING: f64 = 8.0;
@@ -45,6 +45,15 @@ pub(super) struct Line<'a> {
     /// Whether there is room to write the key next to this end of the line.
     pub has_label: [bool; 2],
     pub state: State,
+    pub emphasis: Emphasis,
+}
+
+/// How a line stands out once the user has typed keys into an example, in ascending order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Emphasis {
+    Example,
+    Normal,
+    Typed,
 }
 
 impl Link for Line<'_> {
@@ -61,8 +70,20 @@ impl Link for Line<'_> {
     }
 }
 
-impl Line<'_> {
-    /// Whether it is the reader's key, which is not counted and cannot be selected.
+impl<'a> Line<'a> {
+    /// A line that has yet to be positioned.
+    pub fn new(key: &'a KeyRow, states: &States) -> Self {
+        let emphasis = if states.is_typed(key.id) {
+            Emphasis::Typed
+        } else if states.has_typed_keys() && key.id != YourKey::ID {
+            Emphasis::Example
+        } else {
+            Emphasis::Normal
+        };
+        Self { key, partitions: [key.a, key.b], y: [0.0; 2], has_label: [true; 2], state: states.key(key.id), emphasis }
+    }
+
+    /// Whether it is the reader's key or the draft, which is not counted and cannot be selected.
     pub fn is_yours(&self) -> bool {
         self.key.id == YourKey::ID
     }
@@ -72,9 +93,9 @@ impl Line<'_> {
         Side::BOTH.into_iter().find(|side| self.partitions[side.opposite()].is_none())
     }
 
-    /// The key, or `""` if it is empty or null.
+    /// The key, or `""` if it is empty. A row without a key has no label.
     pub fn label(&self) -> &str {
-        self.key.key.as_deref().filter(|key| !key.is_empty()).unwrap_or("\"\"")
+        self.key.key.as_deref().map_or("", |key| if key.is_empty() { "\"\"" } else { key })
     }
 
     /// The left and right end.
@@ -99,19 +120,12 @@ pub(super) struct Overflow {
 }
 
 /// Returns a line for each key that has a partition in either topic, heaviest first, and the overflow rows.
-///
-/// `state_of` gives the state of the key with an id.
-pub(super) fn lay_out<'a>(
-    lanes: &Lanes,
-    report: &'a Report,
-    state_of: impl Fn(u32) -> State,
-) -> (Vec<Line<'a>>, Vec<Overflow>) {
-    // The reader's key is first, so that it has a label in a full lane.
+pub(super) fn lay_out<'a>(lanes: &Lanes, report: &'a Report, states: &States) -> (Vec<Line<'a>>, Vec<Overflow>) {
+    // The reader's key and typed keys are first, so that they have a label in a full lane.
     let yours = report.yours.iter().map(|yours| &yours.row);
     let keys = yours.chain(&report.keys.rows).filter(|key| key.a.is_some() || key.b.is_some());
-    let mut key_lines: Vec<_> = keys
-        .map(|key| Line { key, partitions: [key.a, key.b], y: [0.0; 2], has_label: [true; 2], state: state_of(key.id) })
-        .collect();
+    let mut key_lines: Vec<_> = keys.map(|key| Line::new(key, states)).collect();
+    key_lines.order_by_key(|line| line.emphasis == Emphasis::Example);
     let mut overflows = Vec::new();
     for lane in 0..lanes.lane_count() {
         lay_out_lane(lanes, lane, &mut key_lines, &mut overflows);
@@ -123,7 +137,7 @@ pub(super) fn lay_out<'a>(
             }
         }
     }
-    if !lanes.has_room_for_text() {
+    if !lanes.has_room_for_text() && !lanes.is_small {
         // No lane can label all of its keys, but a few labels still fit by extending over the neighbouring lanes.
         label_without_overlap(&mut key_lines);
     }
@@ -147,7 +161,7 @@ fn shared_end(key_lines: &[Line], index: usize, side: Side) -> Option<usize> {
 fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mut Vec<Overflow>) {
     let has_room_for_text = lanes.has_room_for_text();
     let padding = if has_room_for_text && !lanes.has_header() { PADDING } else { TIGHT_PADDING };
-    let available = lanes.lane_height - lanes.header_height - padding;
+    let available = (lanes.lane_height - lanes.header_height - padding).max(0.0);
     let (max_rows, min_pitch, max_pitch) = if has_room_for_text {
         // A full lane gives up its padding before it omits a label.
         let unpadded = available + padding - LANE_GAP;

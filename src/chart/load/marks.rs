@@ -1,0 +1,54 @@
+//! Points at the bars of the [marked keys](crate::chart::marked) in the Load chart. Lengths are in CSS pixels.
+
+use alloc::vec;
+
+use super::layout::{MARGIN_TOP, MIN_SEGMENT_HEIGHT, Plot};
+use crate::chart::{
+    geometry::{Point, clamp},
+    marked::{MarkedKey, PILL_HEIGHT, Role},
+    pen::Pen,
+    state::States,
+};
+
+const RADIUS: f64 = 4.5;
+// From the top of a bar to above its total.
+const TOTAL_HEIGHT: f64 = 17.0;
+const HOT_TOTAL_HEIGHT: f64 = 32.0;
+
+pub(super) fn draw(pen: &mut Pen, plot: &Plot, states: &States) {
+    for marked in states.marked_keys() {
+        let Some(partition) = plot.side.select(marked.key.a, marked.key.b) else { continue };
+        let index = (partition / plot.load.partitions_per_bar()) as usize;
+        let Some(bar) = plot.load.bars.get(index) else { continue };
+        let (x, top) = (plot.center_x(index), plot.bar_top(bar));
+        let has_segment = plot.segments(bar).iter().any(|piece| piece.id == marked.key.id);
+        match marked.role {
+            Role::Typed if pen.is_small || has_segment => {}
+            Role::Typed => {
+                let y = plot.y(bar.share).min(plot.baseline - MIN_SEGMENT_HEIGHT);
+                pen.fill_rect(plot.bar_rect(index, y, y + MIN_SEGMENT_HEIGHT), pen.theme.ink);
+            }
+            Role::Draft if pen.is_small => pen.diamond((x, top - RADIUS - 1.0), RADIUS, pen.theme.ink),
+            Role::Selected if pen.is_small => draw_pointer(pen, (x, top - 2.0)),
+            Role::Selected if has_segment && !plot.has_thin_bars() => {}
+            Role::Selected | Role::Draft => draw_flag(pen, plot, marked, index, top),
+        }
+    }
+}
+
+/// A triangle that points down, positioned by its tip.
+fn draw_pointer(pen: &mut Pen, (x, y): Point) {
+    let x = clamp(x, RADIUS, pen.look.width - RADIUS);
+    pen.polygon(vec![(x, y), (x - RADIUS, y - RADIUS - 1.0), (x + RADIUS, y - RADIUS - 1.0)], pen.theme.ink, 1.0);
+}
+
+/// A pill with a pointer, above a bar's total. If the bar is too tall for that, it is on the bar.
+fn draw_flag(pen: &mut Pen, plot: &Plot, marked: MarkedKey, index: usize, bar_top: f64) {
+    let (x, height) = (plot.center_x(index), PILL_HEIGHT + RADIUS);
+    let above = bar_top - if plot.hot_bar == Some(index) { HOT_TOTAL_HEIGHT } else { TOTAL_HEIGHT };
+    let tip = if above - height > plot.top - MARGIN_TOP { above } else { bar_top + height + 2.0 };
+    let pill = marked.pill(plot.side, plot.right - plot.left);
+    let center_x = clamp(x, plot.left + pill.width() / 2.0, plot.right - pill.width() / 2.0);
+    pill.draw(pen, (center_x, tip - RADIUS - PILL_HEIGHT / 2.0));
+    draw_pointer(pen, (x, tip));
+}

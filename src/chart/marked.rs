@@ -1,0 +1,96 @@
+//! Keys that a chart shows individually, however many keys it has, and the pills that name them.
+//!
+//! Their marks are drawn last and take no part in the layout, so typing or hovering moves nothing. Lengths are in CSS pixels.
+
+use alloc::{
+    format,
+    string::{String, ToString},
+};
+
+use super::{
+    geometry::{Point, Rect, clamp},
+    key_labels,
+    pen::Pen,
+    scene::Font,
+    side::Side,
+};
+use crate::{report::KeyRow, text::shorten::cut};
+
+pub(super) const PILL_HEIGHT: f64 = 18.0;
+const PADDING: f64 = 5.0;
+const CORNER_RADIUS: f64 = 4.0;
+/// The background-coloured rim that separates a pill from the marks below it.
+const HALO: f64 = 1.0;
+const MAX_COLUMNS: usize = 24;
+
+/// Why a key is marked.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// The user added it to an example.
+    Typed,
+    /// It is hovered, focused or pinned.
+    Selected,
+    /// It is being typed, and is not in the report.
+    Draft,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct MarkedKey<'a> {
+    pub key: &'a KeyRow,
+    pub role: Role,
+}
+
+impl MarkedKey<'_> {
+    /// The label of the key as it is in one topic, shortened to `max_width`.
+    pub fn pill(self, side: Side, max_width: f64) -> Pill {
+        self.pill_ending_in("", side, max_width)
+    }
+
+    /// A [pill](Self::pill) that also names the partition in topic A, for a chart that does not number it.
+    pub fn pill_with_partition(self, max_width: f64) -> Pill {
+        let partition = self.key.a.map_or_else(|| "?".into(), |partition| partition.to_string());
+        self.pill_ending_in(&format!(" → {partition}"), Side::A, max_width)
+    }
+
+    fn pill_ending_in(self, suffix: &str, side: Side, max_width: f64) -> Pill {
+        let room = max_width - 2.0 * (PADDING + HALO) - Font::KEY.text_width(suffix);
+        let key = match key_labels::in_topic(self.key, side) {
+            "" if self.key.key.is_none() => "∅",
+            "" => "\"\"",
+            key => key,
+        };
+        Pill {
+            text: cut(key, Font::KEY.columns_in(room).min(MAX_COLUMNS)) + suffix,
+            is_filled: self.role == Role::Draft,
+        }
+    }
+}
+
+/// A key's name in a rounded box, which is filled with ink for the draft and otherwise outlined.
+pub(super) struct Pill {
+    text: String,
+    is_filled: bool,
+}
+
+impl Pill {
+    pub fn width(&self) -> f64 {
+        (Font::KEY.text_width(&self.text) + 2.0 * PADDING).ceil()
+    }
+
+    /// Draws the pill around a point, shifted to stay inside the chart.
+    pub fn draw(&self, pen: &mut Pen, (x, y): Point) {
+        let (theme, width) = (pen.theme, self.width());
+        let start =
+            |center: f64, size: f64, limit: f64| clamp((center - size / 2.0).round(), HALO, limit - size - HALO);
+        let rect =
+            Rect::new(start(x, width, pen.look.width), start(y, PILL_HEIGHT, pen.look.height), width, PILL_HEIGHT);
+        pen.rounded_rect(rect.outset(HALO), CORNER_RADIUS + HALO, theme.surface);
+        pen.rounded_rect(rect, CORNER_RADIUS, theme.ink);
+        if self.is_filled {
+            pen.text_centered(rect.center(), Font::KEY, theme.surface, &self.text);
+        } else {
+            pen.rounded_rect(rect.inset(1.0), CORNER_RADIUS - 1.0, theme.surface);
+            pen.text_centered(rect.center(), Font::STRONG_KEY, theme.ink, &self.text);
+        }
+    }
+}

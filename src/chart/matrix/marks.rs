@@ -1,0 +1,113 @@
+//! Single keys in both layouts of the Matrix chart: a dot for a match, and a diamond for a mismatch. Lengths are in CSS pixels.
+
+use crate::{
+    chart::{
+        geometry::{Point, Rect, clamp},
+        marked::{MarkedKey, PILL_HEIGHT, Role},
+        pen::Pen,
+        side::Side,
+        state::States,
+        theme::Rgb,
+    },
+    copartition::Cell,
+    report::Report,
+};
+
+const MIN_RADIUS: f64 = 2.0;
+const MIN_DRAFT_RADIUS: f64 = 3.5;
+const MAX_RADIUS: f64 = 4.5;
+/// Gives a dot about the area of a diamond.
+const DOT_SCALE: f64 = 0.75;
+const HALO: f64 = 1.5;
+const RING_STROKE: f64 = 2.0;
+/// The minimum width and height of the ring around a selected key's cell.
+const MIN_RING_SIZE: f64 = 10.0;
+/// Between a cell and its pill.
+const PILL_GAP: f64 = 2.0;
+
+fn draw_key(pen: &mut Pen, center: Point, radius: f64, is_match: bool, color: Rgb) {
+    if is_match {
+        pen.circle(center, radius * DOT_SCALE, color);
+    } else {
+        pen.diamond(center, radius, color);
+    }
+}
+
+/// Draws a mark for each key of a cell, or fills the cell if they would be too small.
+pub(super) fn draw_countable(pen: &mut Pen, cell: &Cell, rect: Rect, color: Rgb) {
+    let (keys, inner) = (cell.keys as u32, rect.inset(1.0));
+    let radius_with = |rows: u32| {
+        (inner.width / f64::from(keys.div_ceil(rows))).min(inner.height / f64::from(rows)).min(2.0 * MAX_RADIUS) / 2.0
+    };
+    let rows = (1..=keys).fold(1, |best, rows| if radius_with(rows) > radius_with(best) { rows } else { best });
+    let (columns, radius) = (keys.div_ceil(rows), radius_with(rows));
+    if radius < MIN_RADIUS {
+        return pen.fill_rect(rect, color);
+    }
+    let offset = |index: u32, count: u32| radius * (f64::from(2 * index + 1) - f64::from(count));
+    for key in 0..keys {
+        let center = (rect.center_x() + offset(key % columns, columns), rect.center_y() + offset(key / columns, rows));
+        draw_key(pen, center, radius, cell.a == cell.b, color);
+    }
+}
+
+/// Marks the cells of the selected keys and the draft. A key with a partition in only one topic has its whole row or column.
+///
+/// `area` is the matrix, and `cell_rect` gives the part of it for a partition of topic A and one of topic B.
+pub(super) fn draw_marked_keys(
+    pen: &mut Pen,
+    report: &Report,
+    states: &States,
+    area: Rect,
+    cell_rect: &dyn Fn(u32, u32) -> Rect,
+) {
+    for marked in states.marked_keys().into_iter().filter(|marked| marked.role != Role::Typed) {
+        let (a, b) = (marked.key.a, marked.key.b);
+        let rect = match (a, b) {
+            (Some(a), Some(b)) => cell_rect(a, b),
+            (Some(a), None) => Rect { x: area.x, width: area.width, ..cell_rect(a, 0) },
+            (None, Some(b)) => Rect { y: area.y, height: area.height, ..cell_rect(0, b) },
+            (None, None) => area,
+        };
+        let keys_in_cell = report
+            .alignment
+            .cells
+            .iter()
+            .find(|cell| (Some(cell.a), Some(cell.b)) == (a, b))
+            .map_or(0, |cell| cell.keys);
+        let ring = Rect::centered(rect.center(), rect.width.max(MIN_RING_SIZE), rect.height.max(MIN_RING_SIZE));
+        let is_draft_in_cell = marked.role == Role::Draft && a.and(b).is_some();
+        if is_draft_in_cell && (pen.is_small || rect.height < PILL_HEIGHT) {
+            draw_draft(pen, rect, a == b, keys_in_cell > 0);
+        } else {
+            pen.outline(ring, RING_STROKE, pen.theme.ink);
+        }
+        if !pen.is_small {
+            draw_pill(pen, marked, ring, keys_in_cell > u64::from(marked.role != Role::Draft));
+        }
+    }
+}
+
+/// In a cell with other keys, the draft is in the top right corner.
+fn draw_draft(pen: &mut Pen, cell: Rect, is_match: bool, has_other_keys: bool) {
+    let radius = clamp(cell.width.min(cell.height) / 2.0 - 1.0, MIN_DRAFT_RADIUS, MAX_RADIUS);
+    let (x, y) = cell.center();
+    let center = if has_other_keys { (x.max(cell.right() - radius), y.min(cell.y + radius)) } else { (x, y) };
+    draw_key(pen, center, radius + HALO, is_match, pen.theme.surface);
+    draw_key(pen, center, radius, is_match, pen.theme.ink);
+}
+
+/// A pill is inside its cell if it hides nothing there, and otherwise next to it, towards the middle of the chart.
+fn draw_pill(pen: &mut Pen, marked: MarkedKey, cell: Rect, has_other_keys: bool) {
+    let offset = f64::midpoint(cell.height, PILL_HEIGHT) + PILL_GAP;
+    let dy = if !has_other_keys && cell.height >= PILL_HEIGHT {
+        0.0
+    } else if cell.height >= 3.0 * PILL_HEIGHT {
+        -PILL_HEIGHT
+    } else if cell.y > pen.look.height / 2.0 {
+        -offset
+    } else {
+        offset
+    };
+    marked.pill(Side::A, pen.look.width).draw(pen, (cell.center_x(), cell.center_y() + dy));
+}

@@ -1,0 +1,246 @@
+//! Properties of the drawings that only the page can ask for: small charts, the draft and typed keys.
+
+use alloc::{format, rc::Rc, string::String, vec::Vec};
+
+use super::{
+    Before, Chart, Drawing, Extras, Look, Theme, compose,
+    geometry::Rect,
+    scene::{Anchor, Font, Mark},
+    theme::Rgb,
+};
+use crate::{
+    data,
+    report::{KeyRow, Pick, Report, report},
+    say::{Voice, Words},
+    scenario::{Lang, Table, TopicId, link},
+};
+
+const CHARTS: [Chart; 3] = [Chart::Mapping, Chart::Matrix, Chart::Load];
+const PAGE: [f64; 2] = [664.0, 440.0];
+const PHONE: [f64; 2] = [358.0, 290.0];
+const SMALL: [[f64; 2]; 4] = [[208.0, 150.0], [170.0, 95.0], [208.0, 90.0], [300.0, 220.0]];
+const TREES: &str = "rows=aspen;willow;cedar;birch;maple";
+
+struct Case {
+    name: String,
+    report: Report,
+    draft: KeyRow,
+    look: Look,
+}
+
+impl Case {
+    /// `keys` replaces the link's keys with this many unweighted ones.
+    fn new(fields: &str, keys: Option<u32>) -> Self {
+        let rows = keys.map(|keys| (0..keys).map(|key| format!("k{key}")).collect::<Vec<_>>().join("\n"));
+        let (scenario, issues) = link::read(&format!("v1:yours=cypr&{fields}"), rows.as_deref().map(str::as_bytes));
+        let mut report = report(&scenario, issues);
+        let draft = report.yours.take().expect("the reader's key").row;
+        let look = Look::new(Chart::Mapping, 0.0, Voice::new(&report, &Words::of(Lang::En)).labels());
+        Self { name: format!("{fields} with {keys:?} keys"), report, draft, look }
+    }
+
+    fn marks(&self, drawing: Drawing, [width, height]: [f64; 2], extras: &Extras) -> Vec<Mark> {
+        compose(drawing, &self.report, &Look { width, height, ..self.look.clone() }, extras).scene.marks
+    }
+
+    fn plain(&self, drawing: Drawing, size: [f64; 2]) -> Vec<Mark> {
+        self.marks(drawing, size, &Extras::default())
+    }
+
+    fn typing(&self, drawing: Drawing, size: [f64; 2]) -> Vec<Mark> {
+        self.marks(drawing, size, &Extras { draft: Some(&self.draft), ..Extras::default() })
+    }
+
+    /// Each chart at each size, with a description for failures.
+    fn views(&self) -> Vec<(Drawing, [f64; 2], String)> {
+        let mut views = Vec::new();
+        for chart in CHARTS.into_iter().filter(|chart| *chart != Chart::Matrix || !self.report.is_single()) {
+            let view = |drawing, size| (drawing, size, format!("{chart:?} at {size:?}, {}", self.name));
+            views.extend([PAGE, PHONE].map(|size| view(Drawing::Full(chart), size)));
+            views.extend(SMALL.map(|size| view(Drawing::Small(chart), size)));
+        }
+        views
+    }
+}
+
+fn every_layout() -> impl Iterator<Item = Case> {
+    [
+        "a=1&b=1",
+        "a=6&b=8",
+        "a=16&b=3",
+        "a=48&b=64",
+        "a=10000&b=500",
+        "topics=1",
+        "topics=1&a=500",
+        "b.client=librdkafka-random",
+    ]
+    .into_iter()
+    .flat_map(|fields| [0, 1, 12, 1_000].map(|keys| Case::new(fields, Some(keys))))
+}
+
+fn rects(marks: &[Mark], fill: Rgb) -> Vec<Rect> {
+    marks
+        .iter()
+        .filter_map(|mark| match *mark {
+            Mark::Rect { rect, color } if color == fill => Some(rect),
+            _ => None,
+        })
+        .collect()
+}
+
+fn font_of(marks: &[Mark], part: &str) -> Option<Font> {
+    marks.iter().find_map(|mark| match mark {
+        Mark::Text { text, font, .. } if text.contains(part) => Some(*font),
+        _ => None,
+    })
+}
+
+#[test]
+fn the_draft_is_drawn_in_every_layout_and_moves_nothing() {
+    for case in every_layout() {
+        for (drawing, size, name) in case.views() {
+            let (plain, typing) = (case.plain(drawing, size), case.typing(drawing, size));
+            assert!(plain.len() > 2 && typing.len() > plain.len() && typing.starts_with(&plain), "{name}");
+            assert!(matches!(drawing, Drawing::Small(_)) || font_of(&typing, "cypr").is_some(), "{name}");
+        }
+    }
+}
+
+#[test]
+fn the_lightest_key_is_marked_in_every_layout_when_hovered() {
+    for mut case in every_layout() {
+        let Some(key) = case.report.keys.rows.last().cloned() else { continue };
+        for (drawing, size, name) in case.views() {
+            case.look.hover = None;
+            let plain = case.plain(drawing, size);
+            case.look.hover = Some(Pick::Key { id: key.id });
+            let hovered = case.plain(drawing, size);
+            assert!(hovered != plain, "{name}");
+            if drawing == Drawing::Full(Chart::Mapping) {
+                assert!(font_of(&hovered, key.key.as_deref().expect("a key")).is_some(), "{name}");
+            }
+        }
+    }
+}
+
+#[test]
+fn small_charts_keep_their_text_inside_and_have_few_marks_and_no_ghosts() {
+    let before = Before { report: Rc::new(Case::new("a=5&b=7", Some(12)).report), gone: 0.5 };
+    for mut case in every_layout() {
+        for (drawing, size, name) in case.views().into_iter().filter(|view| matches!(view.0, Drawing::Small(_))) {
+            case.look.before = None;
+            let marks = case.typing(drawing, size);
+            assert!(marks.len() < 2_000, "{name}: {} marks", marks.len());
+            for mark in &marks {
+                let Mark::Text { position: (x, y), anchor, font, text, .. } = mark else { continue };
+                let width = font.text_width(text);
+                let left = match anchor {
+                    Anchor::Start => *x,
+                    Anchor::Middle => x - width / 2.0,
+                    Anchor::End => x - width,
+                };
+                assert!(left >= 0.0 && left + width <= size[0] && (9.0..=size[1]).contains(y), "{name}: {text}");
+            }
+            case.look.before = Some(before.clone());
+            assert!(case.typing(drawing, size) == marks, "{name}");
+        }
+    }
+}
+
+#[test]
+fn few_keys_can_be_counted_in_small_charts() {
+    let case = Case::new(TREES, None);
+    for size in SMALL {
+        let matrix = case.plain(Drawing::Small(Chart::Matrix), size);
+        assert_eq!(matrix.iter().filter(|mark| matches!(mark, Mark::Circle { .. })).count(), 1);
+        assert_eq!(matrix.iter().filter(|mark| matches!(mark, Mark::Polygon { .. })).count(), 4);
+        assert_eq!(rects(&case.plain(Drawing::Small(Chart::Load), size), Theme::LIGHT.line2).len(), 2 * 5);
+    }
+}
+
+#[test]
+fn a_typed_key_is_bold_in_mapping_and_ink_in_load() {
+    for keys in [12, 40, 1_000] {
+        let case = Case::new("", Some(keys));
+        let key = case.report.keys.rows.iter().rfind(|key| key.a != key.b).expect("a mismatch");
+        let marks = |chart| case.marks(Drawing::Full(chart), PAGE, &Extras { typed: &[key.id], ..Extras::default() });
+        assert!(
+            font_of(&marks(Chart::Mapping), key.key.as_deref().expect("a key")) == Some(Font::STRONG_KEY),
+            "{keys}"
+        );
+        assert_eq!(rects(&marks(Chart::Load), Theme::LIGHT.ink).len(), 2, "{keys}");
+    }
+}
+
+#[test]
+fn load_colours_the_hot_key_or_else_the_hot_partition() {
+    for (fields, is_partition, segments) in
+        [("", true, 3), ("b=6", true, 6), ("rows=a,90;b,5;c,5", false, 2), (TREES, false, 0)]
+    {
+        let case = Case::new(fields, None);
+        assert_eq!(case.report.colors_hot_partition(TopicId::A), is_partition, "{fields}");
+        for (drawing, size) in [(Drawing::Full(Chart::Load), PAGE), (Drawing::Small(Chart::Load), SMALL[0])] {
+            assert_eq!(rects(&case.plain(drawing, size), Theme::LIGHT.off).len(), segments, "{fields}");
+        }
+    }
+}
+
+#[test]
+fn assumptions_joins_and_the_open_panel_change_no_mark() {
+    let own =
+        |fields| Case::new(&format!("origin=own&topics=2&a=6&b=8&rows=birch,9;maple,9;a,7;b,7;c,7&{fields}"), None);
+    let given = own("join=keyed");
+    for other in ["assumed=a,b,a.client,b.client", "join=none", "panel=load", "panel=alignment&by=traffic"].map(own) {
+        for (drawing, size, name) in other.views() {
+            assert!(other.plain(drawing, size) == given.plain(drawing, size), "{name}");
+        }
+    }
+}
+
+#[test]
+fn rails_stay_below_the_steppers_as_keys_are_added() {
+    for (fields, keys) in [("", Some(0)), (TREES, None), ("rows=BBCA,24;sycamore", None), ("b=7", Some(1_000))] {
+        let marks = Case::new(fields, keys).plain(Drawing::Full(Chart::Mapping), PAGE);
+        let rails: Vec<_> =
+            rects(&marks, Theme::LIGHT.ink).into_iter().filter(|rect| rect.height > rect.width).collect();
+        assert_eq!(rails.iter().map(|rail| rail.center_x()).collect::<Vec<_>>(), [124.0, 540.0], "{fields}");
+        assert!(rails[1].bottom() >= PAGE[1] - 1.0, "{fields}");
+        assert_eq!(font_of(&marks, "%").is_some(), fields.contains(','), "only weighted keys have shares");
+    }
+}
+
+#[test]
+fn record_counts_are_not_drawn_as_countable_keys() {
+    let file = b"v1:a=6&b=8,b,records\n0,0,900\n1,3,50\n2,4,50\n";
+    let shape = data::look(file);
+    let choice = shape.proposal();
+    let mut gatherer = data::Gatherer::new(&shape, &choice);
+    gatherer.feed(file);
+    let mut table = gatherer.finish();
+    table.names = choice.columns.iter().map(|column| shape.columns[*column as usize].name.clone()).collect();
+    let table = Table::from_bytes(&table.to_bytes()).expect("a table");
+    let (scenario, issues) = link::read_with("v1:", Some((Rc::new(table), Vec::new())), None);
+    let case = Case { report: report(&scenario, issues), ..Case::new("", None) };
+    assert!(case.report.keys.has_only_record_counts());
+    let [mapping, matrix, load] = CHARTS.map(|chart| case.plain(Drawing::Small(chart), SMALL[0]));
+    assert_eq!(rects(&mapping, Theme::LIGHT.on_mid).len(), 1);
+    assert!(!matrix.iter().any(|mark| matches!(mark, Mark::Circle { .. } | Mark::Polygon { .. })));
+    assert_eq!(rects(&load, Theme::LIGHT.off).len(), 1);
+}
+
+#[test]
+fn a_keystroke_with_a_thousand_keys_repaints_few_marks() {
+    let case = Case::new("", Some(1_000));
+    let count = |chart, open| {
+        if chart == open {
+            case.typing(Drawing::Full(chart), PAGE)
+        } else {
+            case.typing(Drawing::Small(chart), SMALL[0])
+        }
+        .len()
+    };
+    for (open, limit) in [(Chart::Mapping, 600), (Chart::Matrix, 600), (Chart::Load, 2_000)] {
+        let marks: usize = CHARTS.into_iter().map(|chart| count(chart, open)).sum();
+        assert!(marks < limit, "{open:?}: {marks}");
+    }
+}
