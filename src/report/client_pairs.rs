@@ -10,7 +10,8 @@ use super::{
 use crate::scenario::{Client, Scenario, Setting, Topic, TopicId};
 
 /// One client for each widespread default: murmur2, CRC-32, FNV-1a and round-robin.
-const COMMON_CLIENTS: [&str; 4] = ["java", "librdkafka-consistent-random", "sarama-hash", "kafka-go-round-robin"];
+pub(crate) const COMMON_CLIENTS: [&str; 4] =
+    ["java", "librdkafka-consistent-random", "sarama-hash", "kafka-go-round-robin"];
 const MAX_KEYS: usize = 1_000;
 /// The number of generated keys, if the user has none.
 const SAMPLE_KEYS: usize = 100;
@@ -28,6 +29,19 @@ pub struct ClientPairs {
     pub keys: u32,
     /// One row for each client of topic A, with a cell for each client of topic B.
     pub cells: Vec<Vec<ClientPair>>,
+}
+
+#[cfg(feature = "say")]
+impl ClientPairs {
+    /// The first client that would change the number of matching keys if it wrote `topic`, and that number.
+    pub(crate) fn alternative(&self, topic: TopicId, settings: &super::Settings) -> Option<(&str, u32)> {
+        let current = |id: TopicId| self.clients[id.index()].iter().position(|one| *one == settings.topic(id).client);
+        let (row, column) = (current(TopicId::A)?, current(TopicId::B)?);
+        self.clients.get(topic.index())?.iter().enumerate().find_map(|(index, client)| {
+            let matching = self.cells[topic.select(index, row)][topic.select(column, index)].matching?;
+            (Some(matching) != self.cells[row][column].matching).then_some((client.as_str(), matching))
+        })
+    }
 }
 
 /// The result for one pair of clients.

@@ -16,9 +16,9 @@ pub(crate) enum Need {
     Detail,
     /// For a fix. The answer stands and names the value, but no fix that depends on it is offered.
     Fix,
-    /// For the verdict. The answer is a question for the value, followed by the result for the assumed one.
+    /// For the verdict. The answer is undecided, and gives the result for the assumed value.
     Verdict,
-    /// For any result. The answer is a question for the value, and there is no chart.
+    /// For any result. The answer is undecided. Only a conditional voice gives the result for the assumed value.
     Result,
 }
 

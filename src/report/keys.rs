@@ -14,7 +14,7 @@ use super::{
     consumers::{self, Owners},
     context::Context,
     label, load,
-    placed::{Placed, fixed_partition},
+    placed::{Placed, Placements, fixed_partition},
     share, weight,
 };
 use crate::report::kind::{MappingLayout, PlacementKind};
@@ -233,37 +233,45 @@ pub(super) fn report(context: &Context, owners: &Owners, with_exact_bytes: bool)
 }
 
 /// The listed keys except the null key, by *rank*: their position by traffic, from 0.
-fn ranked_rows(context: &Context, [owners_a, owners_b]: &Owners, with_exact_bytes: bool) -> Resumable<Vec<KeyRow>> {
+fn ranked_rows(context: &Context, owners: &Owners, with_exact_bytes: bool) -> Resumable<Vec<KeyRow>> {
     let Context { scenario, placements, options, budget, .. } = context;
     let row_kind = RowKind::of(scenario);
     let hues = load::Hues::of(scenario, &scenario.a, budget)?;
-    let key_row = |(rank, key): (usize, Placed)| {
-        let [label_a, label_b] = row_kind.labels(&scenario.rows, &key);
-        let thousandths = key.weight;
-        KeyRow {
-            id: key.id,
-            key: label_a,
-            key_b: label_b,
-            weight: weight(thousandths),
-            share: if key.is_skipped() { None } else { share(thousandths, placements.total_weight) },
-            // A pair's key can be null in one topic. It may then have a partition to display, but `partition` is `None`, so it gets no
-            // consumer.
-            a: key.a.displayed_partition(),
-            b: key.b.displayed_partition(),
-            member_a: consumers::owner(owners_a, key.a.partition),
-            member_b: consumers::owner(owners_b, key.b.partition),
-            way_a: key.placement_id(&key.a),
-            way_b: key.placement_id(&key.b),
-            lines_up: if scenario.single { None } else { key.is_match() },
-            hue: if row_kind == RowKind::Key { hues.get(rank, key.key) } else { None },
-            name: if with_exact_bytes { scenario.rows.name(key.id as usize).map(Cow::into_owned) } else { None },
-        }
+    let key_row = |(rank, key): (usize, Placed)| KeyRow {
+        hue: if row_kind == RowKind::Key { hues.get(rank, key.key) } else { None },
+        name: if with_exact_bytes { scenario.rows.name(key.id as usize).map(Cow::into_owned) } else { None },
+        ..row(placements, owners, &key)
     };
     let page = options.keys.clone();
     let ranks = page.unwrap_or(0..options.max_rows);
     let ranked = placements.ranked();
     let keys_with_rank = (ranks.start..).zip(ranked.keys_from(ranks.start));
     Ok(keys_with_rank.take(ranks.len()).map(key_row).collect())
+}
+
+/// A key's row, without its colour and its exact bytes.
+pub(super) fn row(placements: &Placements, [owners_a, owners_b]: &Owners, key: &Placed) -> KeyRow {
+    let scenario = placements.scenario;
+    let [label_a, label_b] = RowKind::of(scenario).labels(&scenario.rows, key);
+    let thousandths = key.weight;
+    KeyRow {
+        id: key.id,
+        key: label_a,
+        key_b: label_b,
+        weight: weight(thousandths),
+        share: if key.is_skipped() { None } else { share(thousandths, placements.total_weight) },
+        // A pair's key can be null in one topic. It may then have a partition to display, but `partition` is `None`, so it gets no
+        // consumer.
+        a: key.a.displayed_partition(),
+        b: key.b.displayed_partition(),
+        member_a: consumers::owner(owners_a, key.a.partition),
+        member_b: consumers::owner(owners_b, key.b.partition),
+        way_a: key.placement_id(&key.a),
+        way_b: key.placement_id(&key.b),
+        lines_up: if scenario.single { None } else { key.is_match() },
+        hue: None,
+        name: None,
+    }
 }
 
 /// Whether the list has a place for the null key. It ranks after all other keys, and a page has it only if it includes that rank.

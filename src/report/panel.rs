@@ -124,8 +124,13 @@ pub(crate) fn answer(report: &Report, panel: Panel) -> Answer {
     } else if needs_wider_sample(report, panel) {
         Answer::PARTIAL_SAMPLE
     } else {
-        unset.qualify((model(panel).answer)(report))
+        unset.qualify(computed_answer(report, panel))
     }
+}
+
+/// A panel's answer if every assumed value is right.
+pub(crate) fn computed_answer(report: &Report, panel: Panel) -> Answer {
+    (model(panel).answer)(report)
 }
 
 /// The fixes that the open panel offers.

@@ -63,6 +63,9 @@ const MAX_CANDIDATES: usize = 1_000;
 pub struct RecordsReport {
     /// Whether a join or a resize is replayed.
     pub story: Story,
+    /// Whether the new partition count of a resize is only the default, so that the user has described no resize.
+    #[serde(skip)]
+    pub(crate) is_count_suggested: bool,
     /// The current position, from 0 to `steps`: the events up to and including this step have happened.
     ///
     /// See [`Replay::step`](crate::scenario::replay::Replay::step) for the default.

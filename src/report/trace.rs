@@ -162,6 +162,25 @@ pub(super) fn add_states(scenario: &Scenario, placements: &Placements, report: &
     }
 }
 
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+impl TraceReport {
+    /// Removes the second key from every step.
+    pub(crate) fn remove_comparison(&mut self) {
+        let mut states = Vec::new();
+        for hashing in self.a.hashing.iter_mut().chain(&mut self.b.hashing) {
+            hashing.compared = None;
+            states.extend(&mut hashing.states);
+        }
+        if let Some(slot) = &mut self.slot {
+            slot.compared = None;
+            states.extend(&mut slot.states);
+        }
+        for state in states {
+            state.compared = None;
+        }
+    }
+}
+
 /// Traces one key in both topics. `None` without keys.
 pub(super) fn report(
     scenario: &Scenario,

@@ -58,8 +58,11 @@ impl YourKey {
     pub(crate) const ID: u32 = u32::MAX;
 }
 
-pub(super) fn report(scenario: &Scenario, [owners_a, owners_b]: &Owners) -> Option<Box<YourKey>> {
-    let key = scenario.yours.as_deref()?;
+pub(super) fn report(scenario: &Scenario, owners: &Owners) -> Option<Box<YourKey>> {
+    Some(Box::new(route(scenario, scenario.yours.as_deref()?, owners)))
+}
+
+pub(super) fn route(scenario: &Scenario, key: &[u8], [owners_a, owners_b]: &Owners) -> YourKey {
     let placements = [&scenario.a, &scenario.b].map(|topic| place(topic, key, topic.partitions));
     let [a, b] = placements.map(|placement| placement.and_then(fixed_partition));
     let [way_a, way_b] = placements.map(|placement| placement.map_or(PlacementKind::Skipped.id(), Placement::id));
@@ -86,7 +89,7 @@ pub(super) fn report(scenario: &Scenario, [owners_a, owners_b]: &Owners) -> Opti
         hue: None,
         name: None,
     };
-    Some(Box::new(YourKey {
+    YourKey {
         key: label(key),
         a,
         b,
@@ -100,7 +103,7 @@ pub(super) fn report(scenario: &Scenario, [owners_a, owners_b]: &Owners) -> Opti
         slot_b,
         same_slot: are_equal(slot_a, slot_b),
         row,
-    }))
+    }
 }
 
 /// `None` if the topic's key format rejects the key.

@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 use core::mem::discriminant;
 
-use super::{Sentence, Text, Voice, fields, names, question};
+use super::{Sentence, Text, Voice, conditional, fields, names, question};
 use crate::{
     key::Format,
     report::{
@@ -11,7 +11,7 @@ use crate::{
         dependency::{Dependency, Need},
         panel,
     },
-    scenario::{Panel, Setting},
+    scenario::{Panel, Setting, TopicId},
 };
 
 /// A value that is assumed for more topics than this is given with their number instead of their names.
@@ -42,7 +42,10 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     if !super::panel::is_editable(voice) {
         return all(voice);
     }
-    if [Answer::UNCONFIRMED, Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&panel::answer(voice.report, voice.panel)) {
+    let is_in_question = !voice.is_conditional && panel::answer(voice.report, voice.panel) == Answer::UNCONFIRMED;
+    if is_in_question
+        || [Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&panel::computed_answer(voice.report, voice.panel))
+    {
         return Text::default();
     }
     // Without keys nothing is hashed, so a join that fails regardless assumes no client.
@@ -54,9 +57,16 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     Text::join(open_clients.into_iter().chain([message(voice, "assumed.sentence", &assumed)]))
 }
 
-/// The assumed values that no editable field shows.
+/// The assumed values that neither the headline's condition nor an editable field shows.
 fn without_field(voice: &Voice) -> Vec<Dependency> {
-    dependencies(voice).into_iter().filter(|dependency| !fields::own::shows_assumed_value(*dependency)).collect()
+    let mut assumed = dependencies(voice);
+    if voice.is_conditional {
+        let conditions = conditional::conditions(voice);
+        assumed.retain(|one| conditions.iter().all(|named| named.setting != one.setting));
+    } else {
+        assumed.retain(|one| !fields::own::shows_assumed_value(*one));
+    }
+    assumed
 }
 
 /// If the verdict of an own scenario depends on an assumed value, asks for it, and gives the result for that value.
@@ -71,21 +81,43 @@ pub(super) fn qualify(voice: &Voice, headline: Sentence) -> Sentence {
 }
 
 /// The message `id` with the assumed values as `{list}`; empty if there are none.
-fn message(voice: &Voice, id: &str, assumed: &[Dependency]) -> Text {
+pub(super) fn message(voice: &Voice, id: &str, assumed: &[Dependency]) -> Text {
     if assumed.is_empty() {
         return Text::default();
     }
     let all = panel::dependencies(voice.report, voice.panel);
+    let (pair, assumed) = split_pair_of_counts(voice, assumed);
+    // A value for some of the topics comes last, so that its topics do not run into the next value.
+    let (mut for_all, mut for_some) = (Vec::from_iter(pair), Vec::new());
     // Dependencies are sorted, so one setting of several topics is adjacent.
-    let phrases = assumed.chunk_by(|one, next| value(voice, *one) == value(voice, *next)).map(|same| {
+    for same in assumed.chunk_by(|one, next| value(voice, *one) == value(voice, *next)) {
         let value = value(voice, same[0]);
         let is_same_kind = |other: &&Dependency| discriminant(&other.setting) == discriminant(&same[0].setting);
         if all.iter().filter(is_same_kind).count() == same.len() {
-            return value;
+            for_all.push(value);
+        } else {
+            for_some.push(
+                voice.message_with("assumed.for", &values![value = value, topics = topic_names(voice, same)]).plain(),
+            );
         }
-        voice.message_with("assumed.for", &values![value = value, topics = topic_names(voice, same)]).plain()
-    });
-    voice.message_with(id, &values![list = list(voice, phrases.collect())])
+    }
+    voice.message_with(id, &values![list = list(voice, [for_all, for_some].concat())])
+}
+
+/// "6 vs 8 partitions" and the other values, if the list starts with the different counts of the only two topics.
+fn split_pair_of_counts<'a>(voice: &Voice, assumed: &'a [Dependency]) -> (Option<String>, &'a [Dependency]) {
+    let [a, b] = voice.pair().map(|topic| topic.settings.partitions);
+    match assumed {
+        [first, second, others @ ..]
+            if [first, second].map(|one| (one.setting, one.need))
+                == TopicId::PAIR.map(|topic| (Setting::Partitions(topic), Need::Result))
+                && a != b
+                && !voice.report.has_three_or_more_topics() =>
+        {
+            (Some(voice.message_with("assumed.counts", &values![a = a, b = b]).plain()), others)
+        }
+        _ => (None, assumed),
+    }
 }
 
 fn topic_names(voice: &Voice, dependencies: &[Dependency]) -> String {
@@ -102,8 +134,8 @@ fn value(voice: &Voice, Dependency { setting, need }: Dependency) -> String {
     let topic = report.topic_summary(setting.topic().unwrap_or_default());
     let text = match setting {
         Setting::Topics => voice.message("assumed.topics"),
-        // An own scenario has a result without a count only in a plan.
-        Setting::Partitions(_) if report.settings.is_own => voice.message("assumed.newTopic"),
+        // Only a plan has a result without a count.
+        Setting::Partitions(_) if need < Need::Result && report.is_unset(setting) => voice.message("assumed.newTopic"),
         Setting::Partitions(_) => voice.count_if_any("say.partitions", topic.partitions),
         // Without a group size the assignment is not checked, so an ideal one is assumed.
         Setting::Consumers if need == Need::Detail && report.is_unset(setting) => {

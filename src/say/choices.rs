@@ -92,6 +92,7 @@ const PROGRAMMING_LANGUAGES: &[(&str, &[&str])] = &[
             "Java",
             "Kafka Streams",
             "Kafka Connect",
+            "Spring Kafka",
             "Spring",
             "ksqlDB",
             "Debezium",

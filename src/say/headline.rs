@@ -9,6 +9,7 @@ use super::{Sentence, Text, Voice, fields, names, voice::Topic};
 use crate::{
     partitioner::{Rule, catalog::resolve},
     report::{KeyRow, NoKey, Report, Route, TopicSettings, is_computed, kind::PlacementKind},
+    scenario::Panel,
 };
 
 /// The headline if there are no keys. It asks for some, unless the input has only null or skipped keys.
@@ -174,9 +175,24 @@ pub(super) fn only_key<'a>(voice: &Voice<'a>) -> Option<&'a str> {
     voice.report.keys.rows.iter().find_map(|row| row.key.as_deref())
 }
 
+/// If the user looks up a single key, its Redis slot, which needs no partition count.
+pub(super) fn slot_of_only_key(voice: &Voice) -> Option<Text> {
+    let is_lookup = only_key(voice).is_some();
+    // The Redis panel can also insert each key into a pattern before hashing it. That slot would not be the one of the user's key.
+    let is_hashed_as_typed = voice.report.settings.literal_keys;
+    if !is_lookup || !is_hashed_as_typed || voice.panel == Panel::Redis {
+        return None;
+    }
+    let example_row = voice.report.redis.example()?;
+    let slot = example_row.keys.first()?.slot;
+    Some(voice.message_with("own.slot", &values![slot = slot.to_string()]))
+}
+
 /// "BBCA goes to partition 0", without a full stop. The editable settings continue it: "of 6 partitions, written by Java."
+/// A conditional voice has no such settings, so its sentence is complete.
 pub(super) fn key_lookup(voice: &Voice, key: &str, partition: &str) -> Text {
-    voice.message_with("own.key", &values![key = voice.words.short_key(Some(key)), a = partition])
+    let id = if voice.is_conditional { "say.key.one" } else { "own.key" };
+    voice.message_with(id, &values![key = voice.words.short_key(Some(key)), a = partition])
 }
 
 /// Replaces a headline's explanation with a description of the pinned key, if there is one.

@@ -9,16 +9,15 @@
 //!
 //! Types named `Said…` are the localized, display-ready forms of report data.
 
-use alloc::{
-    string::{String, ToString},
-    vec::Vec,
-};
+use alloc::{string::String, vec::Vec};
 use core::ops::Range;
 
 use super::{
     LegendEntry, Note, Said, SaidFix, SaidMeasure, SaidNext, SaidTable, SaidVerdict, Sentence, SortableTable, Text,
-    Voice, assumed, headline, notes,
-    panel::{self, chart_area_text, cluster_output, diagnoses_cluster_output, displayed_text, regular_text},
+    Voice, assumed, conditional, headline, notes,
+    panel::{
+        self, chart_area_text, cluster_output, diagnoses_cluster_output, displayed_text, drawn_text, regular_text,
+    },
     preview::Preview,
     question, said, sample,
     table::{Table, TableBuilder},
@@ -36,7 +35,10 @@ impl Voice<'_> {
     /// The headline: the result of the [open panel](crate::scenario::Panel) and its explanation.
     #[doc(alias = "headline")]
     pub fn sentence(&self) -> Sentence {
-        let headline = (displayed_text(self).headline)(self);
+        if self.is_conditional && panel::is_editable(self) {
+            return conditional::headline(self);
+        }
+        let headline = (drawn_text(self).headline)(self);
         if !panel::is_editable(self) {
             return headline;
         }
@@ -89,7 +91,9 @@ impl Voice<'_> {
             fixes.iter_mut().for_each(disable_preview);
         }
         let mut links_to_other_panels = (text.other_problems)(self);
-        links_to_other_panels.extend(slot_of_only_key(self));
+        // A conditional voice has the slot in the explanation of Mapping.
+        let slot = headline::slot_of_only_key(self).filter(|_| !self.is_conditional);
+        links_to_other_panels.extend(slot.map(|text| SaidNext { panel: Panel::Redis.id(), text: text.plain() }));
         let checks = if answer == Answer::UNCONFIRMED { Vec::new() } else { (text.checks)(self) };
         SaidVerdict {
             id: answer.id,
@@ -132,7 +136,8 @@ impl Voice<'_> {
     pub fn preview(&self, after: &Report, fix: &str) -> Sentence {
         if !after.missing.is_empty() || after.answer == Answer::UNCONFIRMED {
             // The fix removes the known cause. Its effect would be computed from placeholders.
-            return Sentence::new(self.message("preview.undecided"), Voice::new(after, &self.words).sentence().lead);
+            let after = Voice { is_conditional: self.is_conditional, ..Voice::new(after, &self.words) };
+            return Sentence::new(self.message("preview.undecided"), after.sentence().lead);
         }
         let edits = find_fix(self, fix).map(|fix| fix.set).unwrap_or_default();
         // "With salting, …" or "With this fix, …"
@@ -259,7 +264,7 @@ impl Voice<'_> {
 
     /// The text alternative of the chart with this [id](super::SaidChart::id), for screen readers. It does not repeat the headline.
     pub fn chart_label(&self, chart: &str) -> String {
-        (displayed_text(self).chart_label)(self, chart)
+        (drawn_text(self).chart_label)(self, chart)
     }
 
     /// A caption that says what was analyzed: the topics and their settings, or the Redis key patterns.
@@ -288,7 +293,7 @@ impl Voice<'_> {
     /// ```
     #[doc(alias = "tooltip")]
     pub fn mark(&self, pick: &Pick) -> Text {
-        (displayed_text(self).mark)(self, pick).unwrap_or_default()
+        (drawn_text(self).mark)(self, pick).unwrap_or_default()
     }
 
     /// The problems diagnosed in the output of a cluster's tools, besides the one in the [headline](Self::sentence): up to eight, one
@@ -304,7 +309,7 @@ impl Voice<'_> {
             // The scenario has no result to qualify yet, but pasted cluster output can still have caveats.
             return cluster_output::caveats(self);
         }
-        let of_panel = (displayed_text(self).caveat)(self);
+        let of_panel = (drawn_text(self).caveat)(self);
         Text::join([of_panel, cluster_output::caveats(self), sample::caveats(self), assumed::caveat(self)])
     }
 
@@ -399,21 +404,4 @@ enum Purpose {
     Confirm,
     /// They make a change that the user is trying out, which is not a recommendation.
     WhatIf,
-}
-
-/// If the user looks up a single key, a link to the Redis panel with the key's slot, which needs no partition count.
-fn slot_of_only_key(voice: &Voice) -> Option<SaidNext> {
-    let is_lookup = headline::only_key(voice).is_some();
-    // The Redis panel can also insert each key into a pattern before hashing it. That slot would not be the one of the user's key.
-    let is_hashed_as_typed = voice.report.settings.literal_keys;
-    if !is_lookup || !is_hashed_as_typed || voice.panel == Panel::Redis {
-        return None;
-    }
-    let example_row = voice.report.redis.example()?;
-    let slot = example_row.keys.first()?.slot;
-    // "In Redis Cluster, this key is in slot {slot}."
-    Some(SaidNext {
-        panel: Panel::Redis.id(),
-        text: voice.message_with("own.slot", &values![slot = slot.to_string()]).plain(),
-    })
 }

@@ -33,7 +33,7 @@ pub(super) fn with_keys(voice: &Voice, explanation: Text) -> Sentence {
         Sentence::new(voice.message("say.globalBytes"), explanation)
     } else if report.verdict.kind() == VerdictKind::BytesDiffer && report.alignment.mismatched_keys() == 0 {
         Sentence::new(voice.message("say.bytesOnly"), explanation)
-    } else if counts_differ(report) && !is_decided(report, CheckKind::Partitioner) {
+    } else if !voice.is_conditional && counts_differ(report) && !is_decided(report, CheckKind::Partitioner) {
         Sentence::new(different_counts(voice), Text::join([matching_keys(voice), explanation]))
     } else {
         Sentence::new(matching_keys(voice), explanation)

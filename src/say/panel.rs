@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     report::{self, Answer, Pick, panel::needs_wider_sample},
-    scenario::Panel,
+    scenario::{Panel, Setting},
 };
 
 mod alignment;
@@ -113,8 +113,14 @@ fn lacks_setting(voice: &Voice) -> bool {
     !report::panel::unset(voice.report, voice.panel).missing().is_empty()
 }
 
+/// Whether a missing setting is asked for. Key patterns always are, since the report has no result for assumed ones.
+fn asks_for_setting(voice: &Voice) -> bool {
+    let missing = report::panel::unset(voice.report, voice.panel).missing();
+    missing.iter().any(|setting| !voice.is_conditional || matches!(setting, Setting::Pattern(_)))
+}
+
 fn lacks_keys(voice: &Voice) -> bool {
-    [Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&voice.report.answer)
+    [Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&report::panel::computed_answer(voice.report, voice.panel))
 }
 
 fn text(panel: Panel) -> &'static PanelText {
@@ -138,11 +144,16 @@ pub(super) fn regular_text(voice: &Voice) -> &'static PanelText {
     text(voice.panel)
 }
 
-/// The text that is displayed: the panel's regular text, unless a diagnosis of cluster output or a request for input replaces it.
+/// The text of the verdict, with its checks, fixes and notes. It is [`drawn_text`], except that a missing setting always withholds them.
 pub(super) fn displayed_text(voice: &Voice) -> &'static PanelText {
+    if lacks_setting(voice) { &missing::TEXT } else { drawn_text(voice) }
+}
+
+/// The text of the headline and the charts: the panel's regular text, unless a diagnosis of cluster output or a request for input replaces it.
+pub(super) fn drawn_text(voice: &Voice) -> &'static PanelText {
     if diagnoses_cluster_output(voice) {
         &cluster_output::TEXT
-    } else if lacks_setting(voice) {
+    } else if asks_for_setting(voice) {
         &missing::TEXT
     } else if needs_wider_sample(voice.report, voice.panel) {
         &partial_sample::TEXT
@@ -151,10 +162,13 @@ pub(super) fn displayed_text(voice: &Voice) -> &'static PanelText {
     }
 }
 
-/// Like [`displayed_text`], for the charts, tables, legend and measures. In an own scenario they are hidden while they would be empty.
+/// Like [`drawn_text`], for the charts, tables, legend and measures. In an own scenario they are hidden while they would be empty.
 pub(super) fn chart_area_text(voice: &Voice) -> &'static PanelText {
-    let is_blank = is_editable(voice) && (regular_text(voice).is_blank)(voice);
-    if is_blank { &DEFAULT } else { displayed_text(voice) }
+    // These charts show their partitions without any key, and the key that is being typed.
+    let is_always_drawn =
+        voice.is_conditional && matches!(voice.panel, Panel::Mapping | Panel::Alignment | Panel::Load);
+    let is_blank = !is_always_drawn && is_editable(voice) && (regular_text(voice).is_blank)(voice);
+    if is_blank { &DEFAULT } else { drawn_text(voice) }
 }
 
 /// Whether the headline comes with editable settings: in an own scenario, unless it shows a diagnosis of cluster output.
@@ -164,7 +178,7 @@ pub(super) fn is_editable(voice: &Voice) -> bool {
 
 /// Whether the panel asks for a missing setting, the offsets or a wider sample, instead of answering.
 pub(super) fn asks_for_input(voice: &Voice) -> bool {
-    lacks_setting(voice) || needs_wider_sample(voice.report, voice.panel)
+    asks_for_setting(voice) || needs_wider_sample(voice.report, voice.panel)
 }
 
 /// The table with this id. A diagnosis offers only the tables that it displays; otherwise those of every panel are available.

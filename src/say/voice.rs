@@ -29,6 +29,8 @@ pub struct Voice<'a> {
     pub(super) words: Words,
     /// The maximum width of a topic name, in terminal columns.
     pub(super) name_width: usize,
+    /// See [`Voice::conditional`].
+    pub(super) is_conditional: bool,
 }
 
 /// The parts of a report that describe topic A or B.
@@ -57,7 +59,34 @@ impl<'a> Voice<'a> {
             ("@rows", report.change.is_none() && report.keys.counts_rows()),
         ];
         let variants = variants.into_iter().filter(|(_, applies)| *applies).map(|(suffix, _)| suffix).collect();
-        Self { report, panel: report.panel(), words: words.with_variants(variants), name_width: MAX_NAME_WIDTH }
+        Self {
+            report,
+            panel: report.panel(),
+            words: words.with_variants(variants),
+            name_width: MAX_NAME_WIDTH,
+            is_conditional: false,
+        }
+    }
+
+    /// Answers for assumed values, with a conditional headline and the usual charts, instead of asking for them.
+    ///
+    /// The [verdict](Self::verdict) stays undecided, and has no fix that rests on an assumed value.
+    ///
+    /// ```
+    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};
+    ///
+    /// let (scenario, issues) = link::read("v1:origin=own&b=6&join=keyed&rows=x;y;z&assumed=a.client,b.client", None);
+    /// let headline = Voice::new(&report(&scenario, issues), &Words::of(Lang::En)).conditional().sentence();
+    /// assert_eq!(headline.lead.plain(), "If both topics are written by Java, all 3 keys match.");
+    /// ```
+    #[must_use]
+    pub fn conditional(self) -> Self {
+        Self { is_conditional: true, ..self }
+    }
+
+    /// A formatter that also uses the messages with this suffix.
+    pub(super) fn with_variant(&self, suffix: &'static str) -> Self {
+        Self { words: self.words.with_variant(suffix), ..self.clone() }
     }
 
     /// Disables the shortening of topic names, for exports.

@@ -47,6 +47,7 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
         story: if scenario.single { Story::Resize } else { scenario.replay.story },
         of: resized_topic_id,
         counts: [resized_topic.partitions.get(), new_count.get()],
+        is_count_suggested: scenario.change.count.is_none(),
         lookup: store,
         accepts_key: can_replay_typed_key,
         ..RecordsReport::default()

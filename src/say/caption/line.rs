@@ -12,7 +12,7 @@ use crate::{
     },
     say::{
         Text, Voice, assumed,
-        panel::{asks_for_input, diagnoses_cluster_output},
+        panel::{asks_for_input, diagnoses_cluster_output, is_editable},
     },
     scenario::{
         Panel,
@@ -22,7 +22,8 @@ use crate::{
 };
 
 pub(super) fn result(voice: &Voice) -> Text {
-    if diagnoses_cluster_output(voice) || asks_for_input(voice) || voice.report.answer == Answer::UNCONFIRMED {
+    let is_undecided = [Answer::MISSING_VALUE, Answer::UNCONFIRMED].contains(&voice.report.answer);
+    if diagnoses_cluster_output(voice) || asks_for_input(voice) || is_undecided {
         return voice.sentence().lead;
     }
     let line = match voice.panel {
@@ -36,6 +37,9 @@ pub(super) fn result(voice: &Voice) -> Text {
     let alignment = &voice.report.alignment;
     let counts_mismatches =
         voice.panel == Panel::Mapping && line.is_some() && alignment.matching_keys() < alignment.compared_keys();
+    if line.is_none() && voice.is_conditional && is_editable(voice) {
+        return Text::join([voice.sentence().lead, assumed::caveat(voice)]);
+    }
     // Partitions differ whichever consumers read them.
     let assumptions = if counts_mismatches { assumed::without_group } else { assumed::all };
     // The figure has no small print, and no fields that would mark what is assumed.

@@ -116,7 +116,7 @@ fn headline(voice: &Voice) -> Sentence {
         ChangeAnswer::KeysMove => "say.change",      // "{n} of {m} keys move when …"
     };
     // In a scenario that the user started from nothing, the old count is edited in a separate sentence.
-    let old_count_is_edited_elsewhere = voice.report.settings.is_own;
+    let old_count_is_edited_elsewhere = super::is_editable(voice) && !voice.is_conditional;
     let old_count_value = if old_count_is_edited_elsewhere {
         Value::from(old_count)
     } else {

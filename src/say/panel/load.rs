@@ -88,7 +88,8 @@ fn advice(voice: &Voice) -> Option<String> {
 
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let topics = voice.pair();
-    let has_hot_key = topics.iter().any(|topic| topic.load.has_hot_key());
+    let has_hot_key = topics.iter().any(|topic| voice.report.colors_hot_key(topic.id));
+    let has_hot_partition = topics.iter().any(|topic| voice.report.colors_hot_partition(topic.id));
     let has_salt = topics.iter().any(|topic| topic.settings.salt > 0);
     let has_generated_keys = !voice.report.settings.workload.is_empty();
     let has_spread_records = topics.iter().any(|topic| topic.load.spread_weight() > 0.0);
@@ -96,6 +97,7 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let groups_partitions = topics.iter().any(|topic| topic.load.partitions_per_bar() > 1);
     Legend::new(voice)
         .entry_if(has_hot_key, Swatch::HotBar, "legend.hot")
+        .entry_if(has_hot_partition, Swatch::HotBar, "legend.hotPartition")
         .entry_if(has_salt, Swatch::MismatchedCell, "legend.salted") // The salt buckets of the heaviest key.
         .entry(Swatch::DottedLine, "legend.fair") // The mean load.
         .entry_if(has_remainder, Swatch::StripedBar, "legend.rest") // All but the heaviest keys.

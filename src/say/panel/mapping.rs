@@ -3,10 +3,7 @@
 //! A key *matches* if it has the same partition number in topics A and B. An *own scenario* is one that the user started from nothing
 //! instead of from an example; its settings are edited in the headline.
 
-use alloc::{
-    string::{String, ToString},
-    vec::Vec,
-};
+use alloc::{string::ToString, vec::Vec};
 
 use super::{PanelText, consumers, missing};
 use crate::{
@@ -17,7 +14,7 @@ use crate::{
         possible::{Pairs, Possible},
     },
     say::{
-        LegendEntry, Piece, Sentence, Text, Voice,
+        LegendEntry, Sentence, Text, Voice,
         chart::{self, ChartKind},
         checks, headline,
         legend::{Legend, Swatch},
@@ -25,15 +22,11 @@ use crate::{
         preview::{Preview, Unit},
         sample, topics,
     },
-    scenario::TopicId,
+    scenario::{Setting, TopicId},
 };
 
 mod notes;
 mod table;
-
-/// The edits that switch to two topics with 6 and 8 partitions, joined by key. Each is a setting's name in the scenario's URL form, and its
-/// new value. The button's messages, `own.compare` and `own.compare.title`, also say 6 and 8, so change them together.
-const COMPARE_6_AND_8: [[&str; 2]; 4] = [["topics", "2"], ["a", "6"], ["b", "8"], ["join", "keyed"]];
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline_sentence,
@@ -90,7 +83,7 @@ fn single_key_lookup(voice: &Voice) -> Option<Sentence> {
     let key_row = voice.report.keys.rows.iter().find(|row| row.key.is_some())?;
     let partition_in_a = key_row.a?;
     let lead = headline::key_lookup(voice, key, &partition_in_a.to_string());
-    Some(Sentence::new(lead, Text::default()))
+    Some(Sentence::new(lead, headline::slot_of_only_key(voice).filter(|_| voice.is_conditional).unwrap_or_default()))
 }
 
 /// What the verdict means for a join.
@@ -163,10 +156,10 @@ fn single_topic(voice: &Voice) -> Sentence {
     Sentence::new(lead, producer_remark(voice))
 }
 
-/// "Its producer is {client} ({hash})."; nothing in an own scenario, whose headline has the client as an editable field.
+/// "Its producer is {client} ({hash})."; nothing if the client is assumed, or an editable field shows it.
 fn producer_remark(voice: &Voice) -> Text {
     let settings = &voice.report.settings;
-    if settings.is_own {
+    if voice.report.is_unset(Setting::Client(TopicId::A)) || (super::is_editable(voice) && !voice.is_conditional) {
         return Text::default();
     }
     let topic = &settings.a;
@@ -176,25 +169,13 @@ fn producer_remark(voice: &Voice) -> Text {
     )
 }
 
-/// Asks for a missing setting of an own scenario. If there are keys and only one topic, a button, "Compare 6 and 8", replaces the
-/// explanation.
+/// Asks for a missing setting of an own scenario.  
 pub(super) fn question(voice: &Voice) -> Sentence {
     if voice.report.settings.is_joined() {
         // A join can be checked without keys.
         return missing::ask_for_settings(voice);
     }
-    let sentence = missing::ask_for_lookup(voice);
-    if voice.report.has_no_records() || !voice.report.is_single() {
-        return sentence;
-    }
-    let edits = COMPARE_6_AND_8.map(|edit| edit.map(String::from)).to_vec();
-    // A button that applies the edits when it is clicked.
-    let button = Piece::Set {
-        set: edits,
-        text: voice.plain_message("own.compare"),
-        title: voice.plain_message("own.compare.title"),
-    };
-    Sentence { rest: button.into(), ..sentence }
+    missing::ask_for_lookup(voice)
 }
 
 pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {

@@ -7,7 +7,7 @@ use alloc::string::ToString;
 
 use crate::{
     report::records::{Event, EventKind, EventOutcome, RecordsReport, Resize},
-    say::{Sentence, Text, Voice},
+    say::{Sentence, Text, Voice, conditional},
     scenario::replay::Rollout,
 };
 
@@ -42,7 +42,14 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) 
         Some(event) => messages(event, resize),
         None => Messages::lead_only("resize.start"), // "{topic} is about to grow from {from} to {to} partitions."
     };
-    Sentence::new(say(lead), explanation.map(say).unwrap_or_default())
+    let lead = match event.map(|event| event.kind) {
+        _ if !records.is_count_suggested => say(lead),
+        // The backlog is there before the resize.
+        Some(EventKind::Backlog) => say(lead),
+        None | Some(EventKind::Resize) => say("resize.whatIf"),
+        Some(_) => conditional::under(voice, say("resize.if"), &voice.with_variant("@if").message_with(lead, &values)),
+    };
+    Sentence::new(lead, explanation.map(say).unwrap_or_default())
 }
 
 /// The time to drain the backlog, and whether that backlog is real or an example.

@@ -1,0 +1,146 @@
+//! The captions of the small charts that accompany Mapping, Alignment and Load.
+
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
+
+use serde::Serialize;
+
+use super::{Text, Voice, panel::diagnoses_cluster_output};
+use crate::{
+    report::{
+        Origin,
+        dependency::Need,
+        panel::{self, load::LoadAnswer},
+    },
+    scenario::{Panel, TopicId},
+};
+
+/// Each panel with its small chart. A panel's place goes to Mapping while it is open, so that the other one stays put.
+const COMPANIONS: [(Panel, &str); 2] = [(Panel::Alignment, "matrix-small"), (Panel::Load, "load-small")];
+const MAPPING: (Panel, &str) = (Panel::Mapping, "mapping-small");
+
+/// A small chart of a panel that is not open.
+#[derive(Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+pub struct Companion {
+    /// The id of its panel.
+    pub panel: &'static str,
+    /// The id of its chart.
+    pub chart: &'static str,
+    /// Its result, in a few words.
+    pub caption: String,
+    /// Whether it shows a load that is hot whatever the assumed values are.
+    pub is_hot: bool,
+}
+
+impl Companion {
+    /// The companions of the open panel; empty if it has none.
+    pub(crate) fn all(voice: &Voice) -> Vec<Self> {
+        let applies = |panel| panel != Panel::Alignment || !voice.report.is_single();
+        let has_companions = matches!(voice.panel, Panel::Mapping | Panel::Alignment | Panel::Load);
+        if !has_companions || !applies(voice.panel) || diagnoses_cluster_output(voice) {
+            return Vec::new();
+        }
+        let shown = COMPANIONS.into_iter().map(|one| if one.0 == voice.panel { MAPPING } else { one });
+        let companion = |(panel, chart): (Panel, _)| Self {
+            panel: panel.id(),
+            chart,
+            caption: caption(voice, panel).plain(),
+            is_hot: panel == Panel::Load && panel::answer(voice.report, panel).is_problem(),
+        };
+        shown.filter(|(panel, _)| applies(*panel)).map(companion).collect()
+    }
+}
+
+fn caption(voice: &Voice, panel: Panel) -> Text {
+    let report = voice.report;
+    let is_assumed = panel::dependencies(report, panel)
+        .iter()
+        .any(|one| one.need >= Need::Verdict && report.origin(one.setting) == Origin::Assumed);
+    let voice = &if is_assumed { voice.with_variant("@if") } else { voice.clone() };
+    if report.has_no_records() {
+        voice.message("companion.noKeys")
+    } else if panel == Panel::Load {
+        load(voice)
+    } else {
+        placement(voice, panel)
+    }
+}
+
+fn placement(voice: &Voice, panel: Panel) -> Text {
+    let report = voice.report;
+    let (compared, matching) = (report.alignment.compared_keys(), report.alignment.matching_keys());
+    if compared == 0 {
+        voice.message("companion.notFixed")
+    } else if report.is_single() {
+        let count = report.settings.a.partitions;
+        voice.message_with("companion.used", &values![n = count - report.load.a.empty_partitions(), m = count])
+    } else if report.keys.counts_rows() {
+        let share = voice.percent(report.alignment.matching_traffic_share());
+        voice.message_with("companion.traffic", &values![share = share])
+    } else if panel == Panel::Mapping || matching == compared {
+        voice.plural_message("companion.matching", &values![n = matching, m = compared], compared)
+    } else {
+        voice.plural_message("companion.misaligned", &values![n = compared - matching, m = compared], compared)
+    }
+}
+
+fn load(voice: &Voice) -> Text {
+    let id = voice.report.load.hotter_topic().unwrap_or(TopicId::A);
+    let load = voice.report.load.topic(id);
+    match panel::load::answer(voice.report) {
+        LoadAnswer::NoKeys => voice.message("companion.noLoad"),
+        LoadAnswer::Spread => voice.message("companion.notFixed"),
+        LoadAnswer::PartialSample | LoadAnswer::OnePartitionSample => voice.message("companion.partial"),
+        LoadAnswer::SmallSample => {
+            let most = voice.topics().flat_map(|topic| &topic.load.rows).map(|row| row.keys).max();
+            voice.count_if_any("companion.most", most.unwrap_or(0))
+        }
+        LoadAnswer::Measured(_) => {
+            let values = values![
+                n = load.busiest.unwrap_or(0).to_string(),
+                topic = id.select("A", "B"),
+                share = voice.percent(load.busiest_share)
+            ];
+            voice.message_with("companion.busiest", &values)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::{format, string::String, vec::Vec};
+
+    use super::Companion;
+    use crate::{
+        report::report,
+        say::{Voice, Words},
+        scenario::{Lang, link},
+    };
+
+    const OWN: &str = "v1:origin=own&join=keyed&rows=maple;birch;cedar;willow;aspen";
+
+    fn captions(text: &str) -> Vec<String> {
+        let report = report(&link::read(text, None).0, Vec::new());
+        let all = Companion::all(&Voice::new(&report, &Words::of(Lang::En)));
+        all.iter().map(|one| format!("{}{} {}", one.panel, if one.is_hot { "!" } else { ":" }, one.caption)).collect()
+    }
+
+    #[test]
+    fn each_of_the_three_panels_shows_the_other_two() {
+        assert_eq!(captions("v1:"), ["alignment: 9 of 10 keys misaligned", "load! Partition 0 of A: 54%"]);
+        assert_eq!(captions("v1:panel=load"), ["alignment: 9 of 10 keys misaligned", "mapping: 1 of 10 keys matching"]);
+        assert_eq!(captions("v1:topics=1"), ["load! Partition 0 has 54%"]);
+        assert!(captions("v1:panel=consumers").is_empty());
+    }
+
+    #[test]
+    fn a_small_sample_and_an_assumed_value_get_no_verdict() {
+        let assumed = captions(&format!("{OWN}&b=6&assumed=a.client"));
+        assert_eq!(assumed, ["alignment: 5 of 5 keys would match", "load: At most 2 keys per partition"]);
+        assert!(captions(&format!("{OWN}&rows=hot,90;cold,1&assumed=a"))[1].starts_with("load:"));
+    }
+}
