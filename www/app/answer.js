@@ -1,88 +1,97 @@
-// The answer: whose scenario it is, the headline with its sign, one sentence, and any caveats.
+// The answer: whose scenario it is, the headline with its sign, and one sentence.
 
 import { valueOf } from '../base/fields.js';
 import { signOfAnswer } from '../figure/answer-sign.js';
 import { signOf } from '../records/timeline.js';
 import { settingsOf } from '../state/scenario.js';
-import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
-import { button } from '../ui/menu.js';
-import { nodes } from '../ui/said.js';
+import { el, patch, setAttribute, setSign } from '../ui/dom.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
+/** The answers that another value of an assumed setting could reverse. */
+const CONDITIONAL = ['missing-value', 'assumed-value'];
+
 /** The key that the user typed into an example, while it is pinned. @param {Now} now */
-function typedKey({ state, report: { keys, settings } }) {
-  const row = keys.rows.find(({ id }) => id === settings.pin);
-  const isTyped = row?.key && state.scenario.example?.added.includes(row.key);
-  return isTyped && ['mapping', 'alignment'].includes(settings.panel) ? row : undefined;
+function typedKey({ state, typed, report: { keys, settings } }) {
+  const applies = state.scenario.example && ['mapping', 'alignment'].includes(settings.panel);
+  return applies ? keys.rows.find(({ id }) => id === settings.pin && typed.includes(id)) : undefined;
+}
+
+/** The name of the sign before the headline; empty if there is none. @param {Now} now */
+function signName(now) {
+  const {
+    report: { records, link },
+    said,
+    preview,
+  } = now;
+  const [{ id, tone }, key] = [said.verdict, typedKey(now)];
+  if (preview) return '';
+  const isSuggestedResize = records?.resize && valueOf(link, 'change') === '';
+  if (CONDITIONAL.includes(id) || isSuggestedResize) return 'random';
+  if (key) return key.linesUp === null ? '' : key.linesUp ? 'on' : 'off';
+  return (records && said.charts.length > 0 ? signOf(records, records.step) : undefined) ?? signOfAnswer(id, tone);
+}
+
+/** The sentence about a typed key becomes the headline. @param {Now} now */
+function sentenceOf(now) {
+  const { sentence } = now.said;
+  return (
+    now.preview?.sentence ?? (typedKey(now) ? { ...sentence, lead: sentence.rest, rest: sentence.lead } : sentence)
+  );
+}
+
+/** The scenario's tags, and the question of an unchanged example. @param {Now} now @param {readonly import('../state/scenario.js').Preset[]} presets */
+function origin({ state, report, words, preview }, presets) {
+  const { example } = state.scenario;
+  const preset = presets.find(({ id }) => id === example?.id);
+  const isUnchanged = preset && settingsOf(preset.link) === settingsOf(report.link);
+  const name = preset && words.text('page.exampleNamed', { name: words.text(`presets.${preset.id}`) });
+  const label = !name ? words.text('page.example') : isUnchanged ? name : words.text('page.changed', { name });
+  const isAsked = isUnchanged && !preview && (valueOf(preset.link, 'panel') || 'mapping') === report.settings.panel;
+  const tags = [
+    ...(preview ? [el('span', { class: 'tag solid' }, words.text('page.preview.tag'))] : []),
+    el('span', { class: example ? 'tag' : 'tag own' }, example ? label : words.text('page.own')),
+  ];
+  return [
+    el('span', { class: 'tags' }, ...tags),
+    el('span', { class: 'asks' }, isAsked ? words.text(`question.${preset.id}`) : ''),
+  ];
 }
 
 export class Answer {
   #presets;
   #sentence;
-  #tags = el('span', { class: 'tags' });
-  #question = el('span', { class: 'asks' });
-  #adopt;
+  /** The text and window width that were last fitted. */
+  #fitted = '';
+  #origin = el('p', { class: 'origin' });
   #verdict = el('div', { class: 'verdict', part: 'verdict' });
-  #assumed = el('p', { class: 'assumed', hidden: true });
 
-  /**
-   * @param {import('../element/controller.js').Context} context
-   * @param {import('../figure/sentence.js').Sentence} sentence
-   * @param {() => void} adopt starts an own scenario with the keys that were typed into the example
-   * @param {HTMLElement[]} messages
-   */
-  constructor({ choices, signal }, sentence, adopt, messages) {
+  /** @param {import('../element/controller.js').Context} context @param {import('../figure/sentence.js').Sentence} sentence */
+  constructor({ choices, signal }, sentence) {
+    addEventListener('resize', () => this.fit(), { signal });
     this.#presets = choices.presets;
     this.#sentence = sentence;
-    this.#adopt = button('plain', 'adopt', adopt, signal);
-    const origin = el('p', { class: 'origin' }, this.#tags, this.#question, this.#adopt);
-    this.element = el(
-      'section',
-      { class: 'answer' },
-      origin,
-      this.#verdict,
-      sentence.element,
-      this.#assumed,
-      ...messages,
-    );
+    this.element = el('section', { class: 'answer' }, this.#origin, this.#verdict, sentence.element);
   }
 
   /** @param {Now} now */
   update(now) {
-    const { said, words, preview } = now;
-    const { id, tone } = said.verdict;
-    const key = typedKey(now);
-    setAttribute(this.element, 'aria-label', words.text('verdict.label'));
+    const { id, tone } = now.said.verdict;
+    setAttribute(this.element, 'aria-label', now.words.text('verdict.label'));
     setAttribute(this.#verdict, 'data-verdict', id);
     setAttribute(this.#verdict, 'data-tone', tone);
-    const ofKey = key && (key.linesUp === null ? '' : key.linesUp ? 'on' : 'off');
-    const { records } = now.report;
-    const ofStep = records && said.charts.length > 0 ? signOf(records, records.step) : undefined;
-    const ofDetail = id === 'assumed-value' ? null : (ofKey ?? ofStep);
-    setSign(this.#verdict, preview ? '' : (ofDetail ?? signOfAnswer(id, tone)));
-    const { counts, lead, rest } = said.sentence;
-    // The sentence about a pinned key becomes the headline.
-    this.#sentence.update(now, preview?.sentence ?? (key ? { counts, lead: rest, rest: lead } : said.sentence));
-    patch(this.#assumed, nodes(said.assumed));
-    this.#assumed.hidden = said.assumed.length === 0 || preview !== null;
-    this.#showOrigin(now);
+    setSign(this.#verdict, signName(now));
+    this.#sentence.update(now, sentenceOf(now));
+    patch(this.#origin, origin(now, this.#presets));
   }
 
-  /** @param {Now} now */
-  #showOrigin({ state: { scenario }, report, words, preview }) {
-    const { example } = scenario;
-    const preset = this.#presets.find(({ id }) => id === example?.id);
-    const isUnchanged = preset && settingsOf(preset.link) === settingsOf(report.link);
-    const name = preset && words.text('page.exampleNamed', { name: words.text(`presets.${preset.id}`) });
-    const label = !name ? words.text('page.example') : isUnchanged ? name : words.text('page.changed', { name });
-    patch(this.#tags, [
-      ...(preview ? [el('span', { class: 'tag solid' }, words.text('page.preview.tag'))] : []),
-      el('span', { class: example ? 'tag' : 'tag own' }, example ? label : words.text('page.own')),
-    ]);
-    const isAsked = isUnchanged && !preview && (valueOf(preset.link, 'panel') || 'mapping') === report.settings.panel;
-    setText(this.#question, isAsked ? words.text(`question.${preset.id}`) : '');
-    setText(this.#adopt, words.text('page.adopt'));
-    this.#adopt.hidden = !example?.added || preview !== null;
+  /** Sets a long answer in smaller type, so that it does not move the topic bar. */
+  fit() {
+    const { element, text } = this.#sentence;
+    const wanted = `${innerWidth} ${text}`;
+    if (wanted === this.#fitted || !element.offsetParent) return;
+    this.#fitted = wanted;
+    setAttribute(this.element, 'data-tight', false);
+    setAttribute(this.element, 'data-tight', element.offsetHeight > parseFloat(getComputedStyle(element).minHeight));
   }
 }

@@ -1,22 +1,25 @@
-// The full page, for `controls="all"`: toolbar, input, sidebar, and one view with its answer, chart and fix.
+// The full page, for `controls="all"`: toolbar, input, sidebar, and one view with its answer, topic bar, charts and footer.
 
+import { isBlank } from '../base/origin.js';
 import { Parts } from '../figure/parts.js';
 import { showContent } from '../figure/tables.js';
 import { Entry } from '../keys/entry.js';
 import { partsOf } from '../panels/panels.js';
 import { Zoom } from '../panels/zoom.js';
 import { freshId } from '../ui/controls.js';
-import { el, setAttribute } from '../ui/dom.js';
+import { el, setAttribute, setText } from '../ui/dom.js';
 import { Answer } from './answer.js';
+import { Companions } from './companions.js';
 import { Comparison } from './comparison.js';
 import { Controls } from './controls.js';
-import { Disclosures } from './disclosures.js';
-import { FixBar } from './fix-bar.js';
+import { Details } from './details.js';
+import { Footer } from './footer.js';
 import { RedisCommand } from './redis-command.js';
 import { Sidebar } from './sidebar.js';
-import { Start, isBlank } from './start.js';
+import { Start } from './start.js';
 import { Tabs } from './tabs.js';
 import { Toolbar } from './toolbar.js';
+import { TopicBar } from './topic-bar.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../base/engine.js').Pick} Pick */
@@ -24,9 +27,6 @@ import { Toolbar } from './toolbar.js';
 /** What a view is about: another panel, example or preview starts at its top. @param {Now} now */
 const subjectOf = ({ report, state, preview }) =>
   `${report.settings.panel} ${state.scenario.example?.id} ${preview?.fix}`;
-
-/** Whether the answer is one key's partition. @param {import('../element/now.js').Now['report']} report */
-const isLookup = ({ settings, keys, load }) => settings.topics === 1 && keys.distinct === 1 && load.a.keys === 1;
 
 export class App {
   #context;
@@ -37,10 +37,12 @@ export class App {
   #sidebar;
   #tabs;
   #answer;
+  #topics;
   #controls;
   #comparison;
-  #disclosures;
-  #fix;
+  #companions;
+  #details;
+  #footer;
   /** Made when the Redis panel is first shown. @type {{command: RedisCommand, zoom: Zoom} | null} */
   #redisParts = null;
   /** Loaded with the first cluster output. @type {Promise<import('./observed-bar.js').ObservedBar> | null} */
@@ -49,59 +51,70 @@ export class App {
   #stage = el('div', { class: 'stage' });
   #charts = el('div', { class: 'charts', part: 'charts' });
   #below = el('div', { class: 'below' });
-  /** Whether the next answer's first empty field takes the focus. */
-  #asksNext = false;
+  #settings = el('div', { class: 'view-settings', part: 'controls' });
+  #draftLegend = el('span', { class: 'drafted', hidden: true });
 
   /** @param {import('../element/controller.js').Context} context */
   constructor(context) {
     const { actions, signal } = (this.#context = context);
     const parts = (this.#parts = new Parts(context, true));
-    const { frame, plan, records, legend, tables } = parts;
-    this.element = frame;
+    const { edit } = parts.plan;
+    this.element = parts.frame;
     this.announcer = parts.announcer;
-    const { status } = (this.#entry = new Entry(context, frame));
-    const startOver = () => {
-      status.importer.clear();
-      this.#sidebar.keys.closeEditor();
-      this.#disclosures.show(null);
-      actions.send({ type: 'new' }, 'link');
-      this.#entry.input.focus();
-    };
-    const adopt = () => {
-      this.#asksNext = true;
-      actions.send({ type: 'adopt' }, 'link');
-    };
-    this.#toolbar = new Toolbar(context, parts.share, startOver);
-    this.#start = new Start(context, this.#entry);
-    this.#sidebar = new Sidebar(context, {
-      edit: plan.edit,
-      importer: status.importer,
-      command: () => this.#redis.command,
-    });
-    this.#tabs = new Tabs(plan.edit, this.#view, signal);
+    const startOver = () => this.#startOver();
+    const command = () => this.#redis.command;
     const openPanel = (/** @type {string} */ panel) => {
       this.#tabs.follow(panel);
       actions.edit('panel', panel);
     };
-    this.#answer = new Answer(context, parts.sentence, adopt, [status.warnings, parts.notice.element]);
-    this.#controls = new Controls(context, plan, () => this.#redis.command);
+    this.#entry = new Entry(context, this.element);
+    this.#toolbar = new Toolbar(context, parts.share, startOver);
+    this.#start = new Start(context, this.#entry, startOver);
+    this.#sidebar = new Sidebar(context, { edit, entry: this.#entry, command });
+    this.#tabs = new Tabs(edit, this.#view, signal);
+    this.#answer = new Answer(context, parts.sentence);
+    this.#topics = new TopicBar(context, edit);
+    this.#controls = new Controls(context, parts.plan, command);
     this.#comparison = new Comparison(context);
-    const {
-      panes,
-      row,
-      element: opened,
-    } = (this.#disclosures = new Disclosures(context, legend.element, () => this.#refresh(), openPanel));
-    this.#fix = new FixBar(context, () => this.#tabs.focus(), openPanel);
+    this.#companions = new Companions(context, openPanel);
+    this.#details = new Details(context, parts.legend.element, () => this.#refresh(), openPanel);
+    this.#footer = new Footer(context, {
+      refocus: () => this.#tabs.focus(),
+      openPanel,
+      compareClients: () => this.#details.compareClients(),
+    });
+    this.#layOutView();
+    this.#layOutPage();
+    this.#listen(signal);
+  }
 
-    const main = el('div', { class: 'main-chart' }, this.#comparison.after, parts.instead);
+  #layOutView() {
+    const { plan, records, legend, tables, instead, help, notice } = this.#parts;
+    const { panes, row } = this.#details;
+    const main = el('div', { class: 'main-chart' }, this.#comparison.after, instead);
     main.append(records.counts, plan.playback, records.playback, records.controls);
-    this.#charts.append(this.#comparison.element, main, parts.help);
+    this.#charts.append(this.#comparison.element, main, this.#companions.element, help);
+    this.#settings.append(this.#topics.element, this.#controls.element);
+    legend.list.after(this.#draftLegend);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
-    const figure = el('div', { class: 'screenful' }, this.#answer.element, this.#controls.element, this.#charts, row);
-    this.#view.append(figure, opened);
-    this.#stage.append(this.#view, this.#fix.also, this.#fix.element);
-    frame.append(
+    const messages = [this.#entry.status.warnings, notice.element];
+    const screenful = el(
+      'div',
+      { class: 'screenful' },
+      this.#answer.element,
+      this.#settings,
+      ...messages,
+      this.#charts,
+      row,
+    );
+    this.#view.append(screenful, this.#details.element);
+    this.#stage.append(this.#view, this.#footer.element);
+  }
+
+  #layOutPage() {
+    const { status } = this.#entry;
+    this.element.append(
       this.#toolbar.element,
       this.#start.head,
       this.#entry.element,
@@ -113,7 +126,15 @@ export class App {
       status.review,
       this.announcer.element,
     );
-    this.#listen(signal);
+  }
+
+  #startOver() {
+    this.#entry.status.importer.clear();
+    this.#sidebar.keys.closeEditor();
+    this.#details.show(null);
+    this.#start.isLeft = false;
+    this.#context.actions.send({ type: 'new' }, 'link');
+    this.#entry.input.focus();
   }
 
   /** @param {AbortSignal} signal */
@@ -130,14 +151,23 @@ export class App {
     const answer = this.#answer.element;
     const holdHeight = () => (answer.style.minHeight = `${answer.offsetHeight}px`);
     for (const type of ['pointerdown', 'keydown'])
-      this.#controls.element.addEventListener(type, holdHeight, { signal, capture: true });
+      this.#settings.addEventListener(type, holdHeight, { signal, capture: true });
+    for (const type of ['pointerdown', 'focusin'])
+      this.element.addEventListener(type, (event) => this.#sidebar.dismiss(event), { signal });
+    // The first keystroke is drawn too.
+    const leaveStart = () => {
+      if (!this.element.hasAttribute('data-start')) return;
+      this.#start.isLeft = true;
+      this.#refresh();
+    };
+    this.#entry.input.addEventListener('input', leaveStart, { signal });
     this.#charts.addEventListener('click', chooseFile, { signal });
     this.element.addEventListener('keydown', escape, { signal });
     // A message moves to the notice when its field goes out of sight, with a popover or the key editor.
     const showNotice = () => this.#showNotice();
     this.element.addEventListener('toggle', showNotice, { signal, capture: true });
     this.#sidebar.keys.element.addEventListener('click', showNotice, { signal });
-    addEventListener('beforeprint', () => this.#disclosures.show('table'), { signal });
+    addEventListener('beforeprint', () => this.#details.show('table'), { signal });
   }
 
   get #redis() {
@@ -145,8 +175,8 @@ export class App {
       const { choices, actions, signal } = this.#context;
       const command = new RedisCommand(this.#context, this.#parts.tables.view('redis-command'));
       const zoom = new Zoom(choices.minSlots, actions.edit, signal);
-      this.#disclosures.panes.more.append(command.replies);
-      this.#disclosures.row.children[0].after(zoom.element);
+      this.#details.panes.more.append(command.replies);
+      this.#details.row.children[0].after(zoom.element);
       this.#redisParts = { command, zoom };
     }
     return this.#redisParts;
@@ -176,8 +206,8 @@ export class App {
     const { report, words, preview } = now;
     const previous = parts.now;
     const drawn = preview ? { ...now, report: preview.report, said: preview.said } : now;
-    const wasStart = this.element.hasAttribute('data-start');
-    const isStart = isBlank(report) && !this.#sidebar.keys.isEditing;
+    if (!isBlank(report)) this.#start.isLeft = false;
+    const isStart = isBlank(report) && !this.#start.isLeft && !this.#sidebar.keys.isEditing;
     parts.update(now, drawn);
     setAttribute(this.element, 'data-start', isStart);
     setAttribute(this.element, 'data-preview', preview !== null);
@@ -186,24 +216,24 @@ export class App {
       'data-few-slots',
       report.settings.panel === 'redis' && report.redis.drawn <= 2 && !report.observed?.shown,
     );
-    setAttribute(this.element, 'data-lookup', isLookup(report));
     setAttribute(this.element, 'data-empty', now.said.charts.length === 0 && !partsOf(report).figure);
     this.#toolbar.update(now);
     this.#entry.update(now, isStart);
     this.#start.update(words);
     this.#tabs.update(now);
     this.#answer.update(now);
+    this.#topics.update(drawn);
     this.#controls.update(now);
-    this.#disclosures.update(now);
+    this.#details.update(now);
     this.#comparison.update(now);
-    const more = this.#disclosures.open === 'more' ? this.#below : null;
+    this.#companions.update(now, Boolean(this.#comparison.element.hidden));
+    const more = this.#details.open === 'more' ? this.#below : null;
     parts.area.update(drawn, (index) => (index === 0 ? parts.plan.playback : more));
     parts.instead.inert = preview !== null;
-    this.#fix.update(now);
-    parts.fix = this.#fix.shown;
+    this.#footer.update(now);
+    parts.fix = this.#footer.shown;
     if (report.observed || this.#observed) this.#showObserved();
     if (previous && subjectOf(previous) !== subjectOf(now)) this.#showTop(now);
-    if (this.#asksNext || (wasStart && !isStart && report.settings.isOwn)) this.#focusNeeded(report);
   }
 
   /** @param {Now} now */
@@ -211,20 +241,9 @@ export class App {
     const answer = this.#answer.element;
     answer.style.minHeight = '';
     // The keyboard focus stays in sight.
-    if (this.#fix.element.querySelector(':focus-visible')) return;
+    if (this.#footer.element.querySelector(':focus-visible')) return;
     this.#view.scrollTop = this.#stage.scrollTop = 0;
     if (preview) answer.scrollIntoView({ block: 'nearest' });
-  }
-
-  /** Focuses the field that the answer needs next. Keys come first, unless counts alone give an answer. @param {Now['report']} report */
-  #focusNeeded({ keys, missing, settings: { panel, join } }) {
-    this.#asksNext = false;
-    const hasKeys = keys.distinct > 0;
-    const needsOnlyCounts = join !== 'none' || ['plan', 'consumers', 'change'].includes(panel);
-    const field = hasKeys || needsOnlyCounts ? missing[0] : panel === 'redis' && 'redis.command';
-    /** @type {HTMLElement | null} */
-    const input = this.#view.querySelector(`[data-field="${field}"]`);
-    (input ?? this.#entry.input).focus();
   }
 
   #showObserved() {
@@ -247,7 +266,7 @@ export class App {
     const { now, tables } = this.#parts;
     if (!now) return;
     const { report, said, words } = now;
-    const [{ panel }, { open, panes }] = [report.settings, this.#disclosures];
+    const [{ panel }, { open, panes }] = [report.settings, this.#details];
     this.#sidebar.update(now);
     // Trace has no chart, so its comparison of clients is in sight.
     const isTrace = panel === 'trace';
@@ -281,14 +300,28 @@ export class App {
     if (!now) return;
     this.#parts.now = now;
     // Other keys to partition by may be known only now.
-    this.#fix.update(now);
-    this.#parts.fix = this.#fix.shown;
+    this.#footer.update(now);
+    this.#parts.fix = this.#footer.shown;
     this.updateRest();
   }
 
   draw() {
+    this.#showDraft();
+    this.#answer.fit();
     this.#comparison.draw();
     this.#parts.area.draw();
+    this.#companions.draw();
+  }
+
+  /** Repeats the key that is being typed in the list, the input and the legend. */
+  #showDraft() {
+    const { now } = this.#parts;
+    if (!now) return;
+    const row = this.#companions.element.hidden ? null : this.#context.actions.drafted();
+    this.#sidebar.keys.showDraft(row, now);
+    this.#entry.showDraft(row, now);
+    setText(this.#draftLegend, now.words.text('page.legend.draft'));
+    this.#draftLegend.hidden = !row;
   }
 
   /** The arguments of the last `mark`, for a table that opens later. @type {Parameters<App['mark']>} */

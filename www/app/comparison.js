@@ -1,6 +1,6 @@
 // In a preview, the current chart next to the one with the fix.
 
-import { ChartView } from '../figure/chart-view.js';
+import { ChartView, PASSIVE } from '../figure/chart-view.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 
 /** The panels whose charts are compared side by side. */
@@ -39,10 +39,7 @@ export class Comparison {
     const stage = {
       height: (id, width) => charts.height(id, width),
       draw: (id, canvas, width, height, ratio) => charts.drawCurrent(id, canvas, { width, height, ratio }),
-      hit: () => null,
-      step: () => null,
-      hover() {},
-      pin() {},
+      ...PASSIVE,
     };
     const view = new ChartView(id, stage, signal);
     setAttribute(view.canvas, 'data-chart', `${id}-current`);

@@ -1,12 +1,11 @@
-// The one row of controls above the chart. Each panel's controls are made when it is first shown.
+// A panel's own controls, below the topic bar. They are made when the panel is first shown.
 
 import { ChangeBar } from '../panels/change-bar.js';
 import { GroupBar } from '../panels/group-bar.js';
 import { LoadBar } from '../panels/load.js';
-import { showCount } from '../panels/topic-fields.js';
 import { traceBar } from '../panels/trace/bar.js';
-import { Choice, NumberField } from '../ui/controls.js';
-import { badge, el, setText } from '../ui/dom.js';
+import { Choice } from '../ui/controls.js';
+import { el } from '../ui/dom.js';
 import { Menu } from '../ui/menu.js';
 import { PLAN_VIEWS } from './tabs.js';
 
@@ -14,26 +13,6 @@ import { PLAN_VIEWS } from './tabs.js';
 /** @typedef {import('../element/controller.js').Context} Context */
 /** @typedef {import('../ui/controls.js').Edit} Edit */
 /** @typedef {{element: HTMLElement, update: (now: Now, draft: Now['draft'], issue: Now['issue']) => void}} Bar */
-
-/** Mapping's steppers, each above its topic's partitions. @param {Context} context @param {Edit} edit @returns {Bar} */
-function ends({ choices, signal }, edit) {
-  const sides = /** @type {const} */ (['a', 'b']).map((id) => {
-    const [count, name] = [new NumberField(id, edit, signal), el('b')];
-    const title = el('p', {}, badge(id.toUpperCase()), name);
-    return { id, count, name, element: el('div', { class: `end ${id}` }, count.stepper, title) };
-  });
-  const issues = sides.map(({ count }) => count.issue.element);
-  return {
-    element: el('div', { class: 'ends' }, ...sides.map(({ element }) => element), ...issues),
-    update(now) {
-      sides[1].element.hidden = now.report.settings.topics === 1;
-      for (const { id, count, name } of sides) {
-        setText(name, now.report.settings[id].name);
-        showCount(count, id, now, choices.maxPartitions);
-      }
-    },
-  };
-}
 
 /** Puts some controls behind a button. @param {string} name @param {Element[]} controls @param {AbortSignal} signal */
 const folded = (name, controls, signal) =>
@@ -49,8 +28,6 @@ function group({ choices, signal }, edit) {
     update(now, draft, issue) {
       const { settings } = now.report;
       bar.update(now, draft, issue);
-      // An own scenario has the consumers in its sentence.
-      bar.membersRow.hidden = settings.isOwn;
       const step = { n: settings.step, m: settings.steps.split(';').length };
       menu.update(now, settings.steps ? now.words.text('page.rebalanceStep', step) : now.words.text('page.rebalance'));
     },
@@ -76,7 +53,6 @@ export class Controls {
     this.#views = new Choice('panel', PLAN_VIEWS, edit, signal);
     this.#views.element.classList.add('planviews');
     this.#make = {
-      mapping: () => ends(context, edit),
       load: () => new LoadBar(edit, signal),
       consumers: () => group(context, edit),
       change: () => new ChangeBar(choices, edit, signal),
@@ -88,15 +64,14 @@ export class Controls {
       if (this.#now) this.update(this.#now);
       return menu.element;
     };
-    this.element = el('div', { class: 'controls', part: 'controls' }, this.#views.element, plan.controls);
+    this.element = el('div', { class: 'controls' }, this.#views.element, plan.controls);
   }
 
   /** The panel whose controls apply; empty if there is nothing for them to change. @param {Now} now */
-  #shown({ report: { settings, observed, missing, trace }, said }) {
+  #shown({ report: { settings, observed, trace }, said }) {
     if (settings.panel === 'trace') return trace && !observed?.shown ? 'trace' : '';
     if (settings.panel === 'redis') return observed?.shown && said.charts.length > 0 ? '' : 'redis';
-    const isInSentence = settings.panel === 'mapping' && settings.isOwn;
-    return observed?.shown || missing.length > 0 || said.charts.length === 0 || isInSentence ? '' : settings.panel;
+    return observed?.shown || said.charts.length === 0 ? '' : settings.panel;
   }
 
   /** @param {Now} now */
@@ -108,7 +83,6 @@ export class Controls {
     this.element.hidden = now.preview !== null;
     this.#views.element.hidden = !PLAN_VIEWS.includes(panel);
     this.#views.update(panel, words.text('plan.views'), (id) => words.text(`plan.view.${id}`));
-    if (report.missing.length > 0) this.#plan.controls.hidden = true;
     this.#rates?.update(now, words.text('page.rates'));
     if (this.#make[shown] && !this.#made[shown])
       this.#plan.controls.after((this.#made[shown] = this.#make[shown]()).element);

@@ -1,7 +1,8 @@
 // Questions that need only counts. Each is answered in its row, and opens its view.
 
 import { linkField } from '../base/fields.js';
-import { BLANK } from '../state/scenario.js';
+import { BLANK } from '../state/own.js';
+import { stepByArrows } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 import { plain } from '../ui/said.js';
@@ -63,6 +64,7 @@ export class CountQuestion {
       label: el('span'),
       input: el('input', { type: 'text', inputmode: 'numeric', placeholder: '?', autocomplete: 'off' }),
     }));
+    for (const { input } of this.#counts) stepByArrows(input, 1, signal);
     this.#open = button('bare', `open-${question.id}`, () => open(this.#fields), signal);
     this.#open.append(sign('right'));
     const inputs = el('div', {}, ...this.#counts.map(({ label, input }) => el('label', {}, label, input)));

@@ -1,13 +1,29 @@
-// The Examples menu: every preset by subject, and the way to the lessons.
+// The Examples menu: the essay, ten presets by subject, the others behind a fold, and the way to the lessons.
 
 import { valueOf } from '../base/fields.js';
-import { el, setAttribute, setText, sign } from '../ui/dom.js';
+import { el, patch, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 import { enterAt, oneStop } from '../ui/one-stop.js';
 
 /** @typedef {import('../base/engine.js').Choices['presets'][number]} Preset */
+/** @typedef {import('../element/now.js').Now} Now */
 
-const COLUMNS = [['joins', 'redis'], ['load', 'consumers'], ['reports']];
+const COLUMNS = [
+  ['joins', 'redis'],
+  ['load', 'consumers', 'reports'],
+];
+const FIRST = [
+  'six-against-eight',
+  'aligned',
+  'wrong-client',
+  'long-against-text',
+  'hot-region',
+  'more-partitions',
+  'how-many-partitions',
+  'too-many-consumers',
+  'observed-hot-partition',
+  'crossslot',
+];
 
 /** @param {Preset} preset */
 function groupOf({ id, link, source }) {
@@ -18,44 +34,66 @@ function groupOf({ id, link, source }) {
   return ['load', 'change', 'plan', 'lag'].includes(panel) || valueOf(link, 'story') === 'resize' ? 'load' : 'joins';
 }
 
-/** @param {import('../element/controller.js').Context} context @param {import('../ui/menu.js').Menu} menu @returns {import('../ui/menu.js').Content} */
-export function examples({ choices, actions, signal }, menu) {
-  const question = el('p', { class: 'asks', 'aria-hidden': 'true' });
-  const items = choices.presets.map((preset) => {
-    const open = () => {
-      menu.close();
-      actions.open(preset.link);
-    };
-    const item = button('item', 'example', open, signal);
-    item.dataset.preset = preset.id;
-    for (const type of ['pointerover', 'focus'])
-      item.addEventListener(type, () => setText(question, item.getAttribute('aria-description') ?? ''), { signal });
-    return { preset, item };
-  });
-  const titles = new Map(COLUMNS.flat().map((group) => [group, el('h3', { 'aria-level': 2 })]));
-  const section = (/** @type {string} */ group) => [
-    titles.get(group) ?? '',
-    ...items.filter(({ preset }) => groupOf(preset) === group).map(({ item }) => item),
-  ];
-  const list = el('div', { class: 'columns' }, ...COLUMNS.map((groups) => el('div', {}, ...groups.flatMap(section))));
-  oneStop(list, signal);
-  const lessons = button('item', 'lessons', () => actions.openLesson('partitions'), signal);
-  return {
-    element: el('div', {}, list, question, lessons),
-    update({ state, words }) {
-      for (const [group, title] of titles) setText(title, words.text(`page.group.${group}`));
-      const current = items.find(({ preset }) => preset.id === state.scenario.example?.id);
-      for (const { preset, item } of items) {
-        setText(item, words.text(`presets.${preset.id}`));
-        setAttribute(item, 'aria-description', words.text(`question.${preset.id}`));
-        setAttribute(item, 'aria-current', item === current?.item ? 'true' : null);
-      }
-      enterAt(
-        items.map(({ item }) => item),
-        current?.item,
-      );
-      setText(question, current ? words.text(`question.${current.preset.id}`) : '');
-      lessons.replaceChildren(el('b', {}, words.text('page.lessons')), sign('right'));
-    },
+/** @param {Preset} preset @param {Now} now */
+function item({ id }, { state, words }) {
+  const attributes = {
+    type: 'button',
+    class: 'item',
+    'data-preset': id,
+    'aria-description': words.text(`question.${id}`),
+    'aria-current': id === state.scenario.example?.id ? 'true' : null,
   };
+  return el('button', attributes, words.text(`presets.${id}`));
+}
+
+/** Presets under the headings of their subjects. @param {Preset[]} presets @param {Now} now */
+function columns(presets, now) {
+  const section = (/** @type {string} */ group) => {
+    const items = presets.filter((preset) => groupOf(preset) === group).map((preset) => item(preset, now));
+    return items.length > 0 ? [el('h3', { 'aria-level': 2 }, now.words.text(`page.group.${group}`)), ...items] : [];
+  };
+  return COLUMNS.map((groups) => el('div', {}, ...groups.flatMap(section)));
+}
+
+/** @param {import('../element/controller.js').Context} context @param {import('../ui/menu.js').Menu} menu @returns {import('../ui/menu.js').Content} */
+export function examples({ choices: { presets }, actions, signal }, menu) {
+  const lists = [true, false].map((isFirst) => ({
+    presets: presets.filter(({ id }) => FIRST.includes(id) === isFirst),
+    list: el('div', { class: 'columns' }),
+  }));
+  const [first, rest] = lists;
+  const summary = el('summary');
+  const folded = el('details', {}, summary, rest.list);
+  const question = el('p', { class: 'asks', 'aria-hidden': 'true' });
+  const lessons = button('item', 'lessons', () => actions.openLesson('partitions'), signal);
+  const showQuestion = (/** @type {Element | null} */ item) =>
+    setText(question, item?.getAttribute('aria-description') ?? '');
+  const open = (/** @type {Event} */ { target }) => {
+    const preset = presets.find(({ id }) => id === /** @type {HTMLElement} */ (target).dataset.preset);
+    if (!preset) return;
+    menu.close();
+    actions.open(preset.link);
+  };
+  for (const { list } of lists) {
+    oneStop(list, signal);
+    list.addEventListener('click', open, { signal });
+    for (const type of ['pointerover', 'focusin'])
+      list.addEventListener(type, ({ target }) => showQuestion(/** @type {Element} */ (target)), { signal });
+  }
+  const element = el('div', {}, el('slot', { name: 'examples' }), first.list, folded, question, lessons);
+  const update = (/** @type {Now} */ now) => {
+    for (const { presets, list } of lists) {
+      patch(list, columns(presets, now));
+      const items = [...list.querySelectorAll('button')];
+      enterAt(
+        items,
+        items.find(({ ariaCurrent }) => ariaCurrent),
+      );
+    }
+    if (folded.querySelector('[aria-current]')) folded.open = true;
+    showQuestion(element.querySelector('[aria-current]'));
+    setText(summary, now.words.text('page.moreExamples', { n: rest.presets.length }));
+    patch(lessons, [el('b', {}, now.words.text('page.lessons')), sign('right')]);
+  };
+  return { element, update };
 }

@@ -23,8 +23,8 @@ export class ObservedBar {
     this.group = new Select('observed.group', select, signal);
     this.topic = new Select('observed.topic', select, signal);
     this.assignor = new Select('observed.assignor', edit, signal);
-    this.members = new SmallNumber('observed.members', edit, signal);
-    this.interval = new SmallNumber('observed.interval', edit, signal);
+    this.members = new SmallNumber('observed.members', edit, signal, 1);
+    this.interval = new SmallNumber('observed.interval', edit, signal, 1);
     this.view = new Choice('observed.view', ['observed', 'computed'], edit, signal);
     this.labels = {
       group: labelled(this.group.element),

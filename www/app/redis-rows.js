@@ -1,8 +1,9 @@
 // The sidebar in the Redis panel: the key patterns and the cluster, each a row with a popover.
 
-import { isUnset } from '../base/settings.js';
+import { asAssumed } from '../base/origin.js';
+import { Count } from '../panels/count.js';
 import { LayoutBox, MorePatterns, PatternCard } from '../panels/redis-card.js';
-import { Choice, NumberField } from '../ui/controls.js';
+import { Choice } from '../ui/controls.js';
 import { badge, el, setText } from '../ui/dom.js';
 import { Menu, setting } from '../ui/menu.js';
 
@@ -21,7 +22,7 @@ function pattern(id, { choices, actions: { edit }, signal }) {
 
 /** @param {Context} context @param {import('./redis-command.js').RedisCommand} command @returns {import('../ui/menu.js').Content} */
 function cluster({ choices, actions: { edit }, signal }, command) {
-  const masters = new NumberField('masters', edit, signal);
+  const masters = new Count('masters', choices, edit, signal);
   const keys = new Choice('redis.keys', ['patterns', 'literal'], edit, signal);
   const layout = new LayoutBox(edit, signal);
   const rows = [setting(masters.stepper), setting(keys.element)];
@@ -41,15 +42,7 @@ function cluster({ choices, actions: { edit }, signal }, command) {
       const { settings } = report;
       ['redis.masters', 'literal.mode'].forEach((id, row) => setText(rows[row].label, words.text(id)));
       rows[0].element.hidden = settings.layout !== '';
-      masters.update({
-        value: settings.masters,
-        most: choices.maxMasters,
-        draft: draft('masters'),
-        issue: issue('masters'),
-        label: words.text('redis.mastersLabel'),
-        fewer: words.text('redis.fewer'),
-        more: words.text('redis.more'),
-      });
+      masters.show(now);
       const mode = settings.literalKeys ? 'literal' : 'patterns';
       keys.update(mode, words.text('literal.modeLabel'), (id) => words.text(`literal.mode.${id}`));
       command.updateSender(now);
@@ -91,7 +84,7 @@ export class RedisRows {
     }
     setText(this.#more, morePatterns && `+${morePatterns.split(';').length}`);
     const value = words.text('assumed.masters', { n }, n);
-    setText(this.#masters, isUnset(report, 'masters') ? words.text('assumed.marked', { value }) : value);
+    setText(this.#masters, asAssumed(now, 'masters', value) || value);
     this.#cluster.update(now, words.text('page.cluster'));
   }
 }

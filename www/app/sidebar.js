@@ -1,21 +1,39 @@
-// The keys, pasted output and topics. On a narrow screen they are a sheet at the bottom.
+// The keys and pasted output. On a narrow screen, a button beside the input opens them as a sheet.
 
 import { showsSlots } from '../base/settings.js';
 import { KeyList } from '../keys/list.js';
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
+import { JoinControls } from './join-controls.js';
 import { RedisRows } from './redis-rows.js';
 import { privacy } from './start.js';
-import { TopicRows } from './topic-rows.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
 /** A URL without what does not select the page. @param {string} url */
 const pageOf = (url) => url.replace(/(index\.html)?([?#].*)?$/, '');
 
+/** @param {Now} now */
+function drawerLabel({ state, report: { keys, observed }, words }) {
+  const n = keys.distinct;
+  if (n === 0) return words.text(observed ? 'observed.control.sources' : 'page.ownKeys');
+  return words.text(state.scenario.example ? 'page.exampleKeys' : 'page.keyCount', { n }, n);
+}
+
+/** @param {Now} now */
+function fullPageLink({ full, words }) {
+  const hidden = !full || pageOf(full) === pageOf(location.href);
+  return el(
+    'a',
+    { class: 'full', part: 'full', href: full, hidden, target: '_blank', rel: 'noopener' },
+    words.text('foot.full'),
+  );
+}
+
 export class Sidebar {
   #drawer;
-  #topics;
+  #file;
+  #join;
   #makeRedis;
   /** @type {RedisRows | null} */
   #redis = null;
@@ -23,23 +41,33 @@ export class Sidebar {
 
   /**
    * @param {import('../element/controller.js').Context} context
-   * @param {{edit: import('../ui/controls.js').Edit, importer: import('../keys/importer.js').Importer, command: () => import('./redis-command.js').RedisCommand}} parts
+   * @param {{edit: import('../ui/controls.js').Edit, entry: import('../keys/entry.js').Entry, command: () => import('./redis-command.js').RedisCommand}} parts
    */
-  constructor(context, { edit, importer, command }) {
-    this.keys = new KeyList(context, importer);
-    this.#topics = new TopicRows(context, edit);
+  constructor(context, { edit, entry, command }) {
+    const { actions, signal } = context;
+    const keepTyped = () => {
+      actions.send({ type: 'adopt' }, 'link');
+      // The button goes with the example. On a phone, the input would open the keyboard.
+      if (!this.#closeSheet()) entry.input.focus();
+    };
+    this.keys = new KeyList(context, entry.status.importer, keepTyped);
+    this.#join = new JoinControls(context, edit);
     this.#makeRedis = () => new RedisRows(context, command());
-    this.#drawer = button('drawer', 'sheet', () => this.#open(this.#drawer.ariaExpanded !== 'true'), context.signal);
-    const body = el('div', { class: 'sheet-body' }, this.keys.element, this.#topics.element, this.#footer);
+    this.#drawer = button('drawer', 'sheet', () => this.#open(this.#drawer.ariaExpanded !== 'true'), signal);
+    this.#file = button('link under', 'file', () => entry.chooseFile(), signal);
+    const body = el('div', { class: 'sheet-body' }, this.#file, this.#join.element, this.keys.element, this.#footer);
     this.element = el('div', { class: 'sheet', part: 'keys' }, this.#drawer, body);
     this.#open(false);
     const escape = (/** @type {KeyboardEvent} */ { key, defaultPrevented, target }) => {
       const isInMenu = target instanceof Element && target.closest('.menu-anchor:has(:popover-open)');
-      if (key !== 'Escape' || defaultPrevented || isInMenu || !this.#drawer.offsetParent) return;
-      this.#open(false);
-      this.#drawer.focus();
+      if (key === 'Escape' && !defaultPrevented && !isInMenu) this.#closeSheet();
     };
-    this.element.addEventListener('keydown', escape, { signal: context.signal });
+    this.element.addEventListener('keydown', escape, { signal });
+  }
+
+  /** Closes the sheet, which covers the view, when the pointer or the focus goes elsewhere. @param {Event} event */
+  dismiss(event) {
+    if (!event.composedPath().includes(this.element)) this.#open(false);
   }
 
   /** @param {boolean} isOpen */
@@ -47,21 +75,23 @@ export class Sidebar {
     setAttribute(this.#drawer, 'aria-expanded', String(isOpen));
   }
 
+  /** Returns `false` if the screen is wide, and has no sheet. */
+  #closeSheet() {
+    this.#open(false);
+    this.#drawer.focus();
+    return this.#drawer.offsetParent !== null;
+  }
+
   /** @param {Now} now */
   update(now) {
-    const { report, words } = now;
-    const [isRedis, { distinct }, { topics }] = [showsSlots(report), report.keys, report.settings];
+    const isRedis = showsSlots(now.report);
     this.keys.update(now);
-    if (isRedis && !this.#redis) this.#topics.element.after((this.#redis = this.#makeRedis()).element);
+    if (isRedis && !this.#redis) this.#footer.before((this.#redis = this.#makeRedis()).element);
     if (this.#redis) this.#redis.element.hidden = !isRedis;
-    this.#topics.element.hidden = isRedis;
-    (isRedis ? this.#redis : this.#topics)?.update(now);
-    const counts = [words.text('page.keyCount', { n: distinct }, distinct)];
-    if (!isRedis) counts.push(words.text('page.topicCount', { n: topics }, topics));
-    const title = el('b', {}, words.text(isRedis ? 'page.sheet.redis' : 'page.sheet'));
-    patch(this.#drawer, [title, el('small', {}, counts.join(', ')), sign('down')]);
-    const hidden = !now.full || pageOf(now.full) === pageOf(location.href);
-    const full = { class: 'full', part: 'full', href: now.full, hidden, target: '_blank', rel: 'noopener' };
-    patch(this.#footer, [privacy(words), el('a', full, words.text('foot.full'))]);
+    this.#join.element.hidden = isRedis;
+    (isRedis ? this.#redis : this.#join)?.update(now);
+    patch(this.#file, [now.words.text('data.file')]);
+    patch(this.#drawer, [drawerLabel(now), sign('down')]);
+    patch(this.#footer, [privacy(now.words), fullPageLink(now)]);
   }
 }

@@ -23,15 +23,6 @@ const QUESTIONS = {
   producer: [['panel', 'producer']],
 };
 
-/** Whether nothing has been entered or chosen yet. @param {Now['report']} report */
-export const isBlank = ({ settings, keys, observed }) =>
-  settings.isOwn &&
-  settings.panel === 'mapping' &&
-  settings.topics === 1 &&
-  settings.assumed.includes('a') &&
-  keys.rows.length === 0 &&
-  !observed;
-
 /** @param {Now['words']} words */
 export const privacy = (words) => el('p', { class: 'privacy' }, sign('lock'), words.text('page.privacy'));
 
@@ -39,17 +30,19 @@ export class Start {
   #rows;
   #all;
   #title = el('h2');
+  /** Whether the user has chosen a question or started to type. */
+  isLeft = false;
   head = el('div', { class: 'start-head' });
   questions = el('div', { class: 'start-questions' });
 
-  /** @param {import('../element/controller.js').Context} context @param {import('../keys/entry.js').Entry} entry */
-  constructor(context, entry) {
+  /** @param {import('../element/controller.js').Context} context @param {import('../keys/entry.js').Entry} entry @param {() => void} startOver */
+  constructor(context, entry, startOver) {
     const { actions, signal } = context;
     const { importer, unrecognised } = entry.status;
     const open = (/** @type {import('../state/scenario.js').Field[]} */ fields) => {
       importer.clear();
-      actions.send({ type: 'new' }, 'link');
-      actions.send({ type: 'set', fields }, 'link');
+      this.isLeft = true;
+      actions.send({ type: 'ask', fields }, 'link');
       entry.input.focus();
     };
     const choose = (/** @type {Event} */ event) => {
@@ -63,7 +56,7 @@ export class Start {
       part.addEventListener('click', choose, { signal, capture: true });
     unrecognised.probe = actions.probe;
     this.#rows = COUNT_QUESTIONS.map((question) => new CountQuestion(context, question, QUESTIONS[question.id], open));
-    this.#all = button('link under', 'all-questions', () => open([]), signal);
+    this.#all = button('link under', 'all-questions', startOver, signal);
     /** Takes the place of `questions` below unrecognised text. */
     this.counts = el(
       'div',

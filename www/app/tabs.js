@@ -12,11 +12,12 @@ export const PLAN_VIEWS = ['plan', 'change', 'lag'];
 /** @param {string} panel */
 const tabOf = (panel) => (PLAN_VIEWS.includes(panel) ? 'plan' : panel);
 
-/** Trace opens from a key, and Producer needs records with partitions. @param {Now['report']} report */
-const offered = ({ settings, evidence }) =>
-  TABS.filter(
-    (id) => id === settings.panel || (id === 'producer' ? Boolean(evidence.a ?? evidence.b) : id !== 'trace'),
-  );
+/** Trace opens from a key, Producer needs records with partitions, and Alignment two topics. @param {Now['report']} report */
+function offered({ settings, evidence }) {
+  /** @type {Record<string, boolean>} */
+  const applies = { trace: false, producer: Boolean(evidence.a ?? evidence.b), alignment: settings.topics > 1 };
+  return TABS.filter((id) => id === settings.panel || (applies[id] ?? true));
+}
 
 export class Tabs {
   #list = el('div', { class: 'tabs', part: 'tabs', role: 'tablist' });

@@ -1,6 +1,7 @@
 // The value, limit and labels of each count that a stepper or the sentence can set.
 
 import { valueOf } from './fields.js';
+import { isAssumed } from './origin.js';
 
 export const COUNTS = ['a', 'b', 'members', 'masters', 'change', 'backlog'];
 /** The same limit as in src/scenario/replay.rs. */
@@ -38,5 +39,6 @@ export function countOf(field, { report, words }, limits) {
   ];
   const word = (/** @type {string} */ id) => words.text(id, { topic: name });
   const [fewer, more] = [word(`${steps}.fewer`), word(`${steps}.more`)];
-  return { value, most, caption: caption ? word(caption) : name, label: word(label), fewer, more };
+  const assumed = isAssumed(report, field) ? words.text('page.assumedCount') : '';
+  return { value, most, assumed, caption: caption ? word(caption) : name, label: word(label), fewer, more };
 }

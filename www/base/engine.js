@@ -50,6 +50,8 @@ export const choices = async () => (offered ??= (await engine()).choices());
  * @property {import('../pkg/copartition.js').SaidGroup[]} assignors
  * @property {(client: string) => string} title
  * @property {(client: string) => string} hash
+ * @property {(client: string) => string[]} libraries the other well-known ones with this client's partitioner
+ * @property {string[]} commonClients
  * @property {(client: string) => import('../pkg/copartition.js').ClientFacts | undefined} facts
  * @property {Map<string, import('../pkg/copartition.js').ClientName>} clientNames
  * @property {Map<string, import('../pkg/copartition.js').AssignorName>} assignorNames
@@ -64,7 +66,7 @@ export function speechOf(engine, words) {
   if (!speech) {
     const language = new engine.Language(words.lang, words.json);
     const named = (/** @type {any[]} */ rows) => new Map(rows.map((row) => [row.id, row]));
-    const offers = { clients: language.partitioners(), assignors: language.assignors(), title: (/** @type {string} */ client) => language.title(client), hash: (/** @type {string} */ client) => language.hash(client), facts: (/** @type {string} */ client) => language.facts(client), clientNames: named(language.clientNames()), assignorNames: named(language.assignorNames()) };
+    const offers = { clients: language.partitioners(), assignors: language.assignors(), title: (/** @type {string} */ client) => language.title(client), hash: (/** @type {string} */ client) => language.hash(client), libraries: (/** @type {string} */ client) => language.libraries(client), commonClients: engine.commonClients(), facts: (/** @type {string} */ client) => language.facts(client), clientNames: named(language.clientNames()), assignorNames: named(language.assignorNames()) };
     speech = { language, offers };
     spoken.set(words.lang, speech);
   }

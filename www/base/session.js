@@ -155,13 +155,15 @@ export class Session {
    * @param {Data} data
    * @param {number} listed so many rows of each table
    * @param {(report: Report) => 'travels' | 'moves' | null} how whether something moved, and can be seen on its way
+   * @param {(view: View) => void} [adjust] runs before the report is read
    * @returns {Report}
    */
-  evaluate(link, data, listed, how) {
+  evaluate(link, data, listed, how, adjust) {
     const begun = performance.now();
     const isSame = link === this.#link && data === this.#handed;
     const session = this.#hand(data);
     const view = session.evaluate(this.#short(link), listed);
+    adjust?.(view);
     const report = view.report();
     this.before.follow(view, this.#view, how(report));
     this.#view = view;

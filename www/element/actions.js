@@ -19,7 +19,7 @@ const PAUSE = 200;
 const TOO_SLOW_FOR_HINTS = 150;
 /** The actions that bring in the user's data, and all that start another scenario in place of an example. */
 const IMPORTS = ['paste-lines', 'paste-table', 'paste-output'];
-const STARTS = [...IMPORTS, 'new', 'adopt', 'open'];
+const STARTS = [...IMPORTS, 'new', 'ask', 'adopt', 'open'];
 
 /** @typedef {ReturnType<typeof actionsOf>} Actions */
 
@@ -113,6 +113,13 @@ export function actionsOf(controller) {
       if (pick) controller.view?.announcer.say(session.describe(pick));
       loop.ask(DRAW);
     },
+    /** Draws the key of a line that is being typed. @param {string} line */
+    draft(line) {
+      store.draft = line;
+      loop.ask(DRAW, true);
+    },
+    /** Where that key would go. */
+    drafted: () => (store.draft && !store.preview && session.view?.draft(store.draft)) || null,
     /** Goes back to what the host page gave, or else to the default scenario in the same panel. */
     reset() {
       const isOwn = host.controls === 'all' && !host.hasAttribute('link') && !host.hasAttribute('preset');

@@ -11,6 +11,8 @@ import { DRAW, WORK } from './loop.js';
  * @property {{isStopped: boolean, ask: (what: number) => void}} loop
  * @property {{isDark: boolean, forcedColours: import('./room.js').Room['forcedColours']}} room
  * @property {import('../base/pointer.js').Pointer} pointer
+ * @property {{draft: string, scenario: import('../state/scenario.js').Scenario}} store
+ * @property {{typed: number[]}} evaluator
  */
 
 /** The height that the slot chart needs for its header and for each key, in pixels; see src/chart/slots.rs. */
@@ -28,10 +30,10 @@ export class Charts {
     this.#context = context;
   }
 
-  /** The engine's name of a chart. The full page draws the load of one topic, and has a switch for the other. @param {string} chart */
+  /** The engine's name of a chart. A preview compares the load of one topic, now and with the fix. @param {string} chart */
   #name(chart) {
-    const { host, session } = this.#context;
-    return chart === 'load' && host.controls === 'all' && session.report ? `load-${session.report.load.of}` : chart;
+    const { session } = this.#context;
+    return chart === 'load' && session.preview && session.report ? `load-${session.report.load.of}` : chart;
   }
 
   /** The preview's view while there is one. It is evaluated again if another element has restarted the engine. */
@@ -71,16 +73,18 @@ export class Charts {
     const view = session.preview ?? session.view;
     // Far from the screen it is drawn later. A static figure asks for its engine again when its width changes.
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
-    const { gone } = session.before;
+    const { gone, isKept } = session.before;
+    const showsOneState = host.caption || (this.#hasCompanions && !isKept);
     const hasEarlier = view.draw(this.#name(chart), canvas, {
       ...size,
       ...this.#look,
       ...this.#goal,
+      ...this.#userKeys,
       forced: room.forcedColours,
       hover: pointer.hovered ?? undefined,
       focus: (canvas.matches(':focus-visible') && focus) || undefined,
-      // A figure with a caption shows one state, once its marks have arrived.
-      gone: host.caption && gone >= 1 ? -1 : gone,
+      // Once the marks have arrived, their earlier positions go.
+      gone: showsOneState && gone >= 1 ? -1 : gone,
       concealed: host.caption && host.concealed,
     });
     canvas.toggleAttribute('data-before', hasEarlier);
@@ -120,6 +124,21 @@ export class Charts {
     const { session, room } = this.#context;
     const theme = session.report?.settings.theme;
     return theme === 'light' || theme === 'dark' ? theme === 'dark' : room.isDark;
+  }
+
+  /** The key that is being typed, and those that were typed into an example.   */
+  get #userKeys() {
+    const { session, store, evaluator } = this.#context;
+    if (session.preview || !this.#hasCompanions) return {};
+    const typed = store.scenario.example ? evaluator.typed : [];
+    // The newest is pinned for its headline. It is already bold, so it need not dim the others.
+    const isNewestPinned = this.#look.pin === `key:${typed[0]}`;
+    return { draft: store.draft, typed, ...(isNewestPinned && { pin: undefined }) };
+  }
+
+  get #hasCompanions() {
+    const { host, session } = this.#context;
+    return host.controls === 'all' && ['mapping', 'alignment', 'load'].includes(session.report?.settings.panel ?? '');
   }
 
   /** The goal line that a puzzle sets on its figure. */

@@ -74,7 +74,15 @@ export class Controller {
     this.store = new Store(host);
     this.#shown = this.store.scenario;
     this.evaluator = new Evaluator(this.store, this.session);
-    this.charts = new Charts({ host, session: this.session, loop: this.loop, room: this.room, pointer: this.pointer });
+    this.charts = new Charts({
+      host,
+      session: this.session,
+      loop: this.loop,
+      room: this.room,
+      pointer: this.pointer,
+      store: this.store,
+      evaluator: this.evaluator,
+    });
     /** @type {import('./actions.js').Actions} */
     this.actions = actionsOf(this);
     this.room.works.append(this.evaluator.working.element);

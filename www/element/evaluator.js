@@ -1,6 +1,7 @@
 // Brings the engine's report up to date with the state, in slices that keep the page responsive.
 
 import { STILL } from '../base/before.js';
+import { bytesOf } from '../base/fields.js';
 import { ALL_ROWS, FIRST_ROWS } from '../base/session.js';
 import { AGAIN } from './loop.js';
 import { Working } from './working.js';
@@ -15,6 +16,8 @@ export class Evaluator {
   /** Whether the scenario has replaced the evaluated one, rather than being an edit of it. */
   #isReplaced = false;
   working = new Working();
+  /** The ids of the keys that the user typed, newest first. @type {number[]} */
+  typed = [];
 
   /** @param {import('./store.js').Store} store @param {import('../base/session.js').Session} session */
   constructor(store, session) {
@@ -88,13 +91,13 @@ export class Evaluator {
   #evaluate(listed) {
     const store = this.#store;
     const [asked, { data, detect }] = [store.asked(), store.scenario];
-    const previous = this.#session.report;
-    // Positions that were computed from placeholders are not the user's.
-    const wasComplete = previous?.missing.length === 0 && !previous.unconfirmed?.length;
-    const moves = wasComplete && !this.#isReplaced && [...store.changed].some((field) => !STILL.includes(field));
-    const report = this.#session.evaluate(asked, data, listed, ({ settings, mapping }) =>
-      !moves ? null : settings.panel === 'mapping' && mapping.form === 'lines' ? 'travels' : 'moves',
-    );
+    const moves = !this.#isReplaced && [...store.changed].some((field) => !STILL.includes(field));
+    const motion = (/** @type {import('../base/engine.js').Report} */ { settings, mapping }) =>
+      !moves ? null : settings.panel === 'mapping' && mapping.form === 'lines' ? 'travels' : 'moves';
+    const report = this.#session.evaluate(asked, data, listed, motion, (view) => {
+      this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
+      if (store.isPage) view.omitDefaultComparison();
+    });
     const inferred = detect ? this.#session.view?.inferred(detect.side) : undefined;
     store.dispatch({ type: 'settle', asked, report, inferred, presets: store.presets });
     this.#evaluated = detect ? null : store.scenario;

@@ -17,9 +17,11 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {(fix: string) => string[]} risks the main one first
  * @property {import('../base/engine.js').Offers} offers the clients and assignors, with their names
  * @property {import('../base/words.js').Words} words
+ * @property {() => import('../pkg/copartition.js').Companion[]} companions the small charts beside the open panel's
+ * @property {number[]} typed the ids of the keys that the user typed, newest first
  * @property {boolean} dark
  * @property {Pick | null} held a pinned mark other than a key
- * @property {(field: string) => string | undefined} draft a field's rejected text; empty if the answer asks for its value
+ * @property {(field: string) => string | undefined} draft a field's rejected text
  * @property {(field: string) => string} issue what is wrong with a field
  * @property {string} notice a message of the element's own
  * @property {string | null} before the headline of the scenario that is kept for comparison
@@ -36,13 +38,12 @@ import { ALL_ROWS } from '../base/session.js';
  */
 
 /** @param {import('./controller.js').Controller} controller @returns {Now | null} */
-export function nowOf({ host, store, session, pointer, charts, notice, lacksWords }) {
+export function nowOf({ host, store, session, evaluator, pointer, charts, notice, lacksWords }) {
   const { report, view, words } = session;
   if (!report || !view || !words) return null;
   const { language, offers } = session.speech;
   const { panel, topics } = report.settings;
   const { drafts, issue } = store.scenario;
-  const asked = [...report.missing, ...(report.unconfirmed ?? [])];
   const said = view.say(language);
   const [after, fix] = [session.preview, store.preview?.fix];
   const { kind, level, fields, options } = formIn(host);
@@ -58,11 +59,13 @@ export function nowOf({ host, store, session, pointer, charts, notice, lacksWord
     table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS)),
     describe: (pick) => session.describe(pick),
     risks: (id) => session.view?.risks(session.speech.language, id) ?? [],
+    companions: () => (session.preview ?? session.view)?.companions(session.speech.language) ?? [],
+    typed: evaluator.typed,
     offers,
     words: topics === 1 ? words.variant('@one') : words,
     dark: charts.isDark,
     held: pointer.held,
-    draft: (field) => drafts.find(([name]) => name === field)?.[1] ?? (asked.includes(field) ? '' : undefined),
+    draft: (field) => drafts.find(([name]) => name === field)?.[1],
     issue: (field) => said.issues.flatMap((one) => (one.field === field ? [one.text] : [])).join(' '),
     before: session.before.view?.sentence(language, panel === 'change' ? 'mapping' : panel) ?? null,
     notice: [issue && words.text(`link.${issue}`), lacksWords && words.text('state.noLanguage'), notice]

@@ -26,6 +26,9 @@ export class Store {
   /** The link from before the user's first change, for Reset. @type {string | null} */
   untouched = null;
 
+  /** The line that is being typed. It is drawn, but is no part of the state, so it reaches neither the link nor storage. */
+  draft = '';
+
   /** @param {HTMLElement} host */
   constructor(host) {
     this.#host = host;
@@ -38,6 +41,11 @@ export class Store {
 
   get scenario() {
     return active(this.state);
+  }
+
+  /** Whether the element is the full page, and not a figure. */
+  get isPage() {
+    return this.#host.getAttribute('controls') === 'all';
   }
 
   get preview() {

@@ -49,16 +49,14 @@ export class ChartArea {
    * @param {(index: number) => Element | null} anchor the element that a chart precedes; `null` hides the chart
    */
   update({ report, said, words, still, controls, preview }, anchor) {
-    const { settings, load, observed } = report;
+    const { settings } = report;
     const isInert = still || preview !== null || settings.panel === 'lag';
     const shown = new Set();
     for (const [index, { id, title, label }] of said.charts.entries()) {
       const next = anchor(index);
       if (!next) continue;
       const chart = this.#chart(id);
-      const isOneTopic = id === 'load' && controls === 'all' && !observed?.shown;
-      const text = isOneTopic ? words.text('load.chart', { topic: settings[load.of].name }) : label;
-      chart.view.label(isInert ? text : `${text} ${words.text('chartLabel.keys')}`, isInert);
+      chart.view.label(isInert ? label : `${label} ${words.text('chartLabel.keys')}`, isInert);
       setText(chart.title, title ?? '');
       chart.title.hidden = title === null;
       if (chart.title.parentNode !== next.parentNode || !this.#follows(chart.title, shown))
@@ -69,7 +67,7 @@ export class ChartArea {
       view.element.hidden = !shown.has(view.element);
       if (view.element.hidden) title.hidden = true;
     }
-    this.#rails?.update(report, controls !== 'none' && !preview);
+    this.#rails?.update(report, controls === 'basic');
   }
 
   /** Whether an element comes after all the others. @param {Element} element @param {Set<Element>} others */

@@ -26,6 +26,9 @@ const STEPS = {
 /** How much a page around has enlarged it by `zoom`; not every browser tells. @param {Element} element */
 const canvasZoom = (element) => /** @type {{currentCSSZoom?: number}} */ (element).currentCSSZoom;
 
+/** The parts of a stage for a chart that is only looked at. */
+export const PASSIVE = { hit: () => null, step: () => null, hover() {}, pin() {} };
+
 export class ChartView {
   #stage;
   #id;

@@ -82,8 +82,6 @@ export class Parts {
     const { edit } = this.plan;
     for (const [field, text] of JSON.parse(target.closest('[data-set]')?.getAttribute('data-set') ?? '[]'))
       edit(field, text);
-    // The grid gives way to the chart.
-    if (target.closest('.client-pairs button')) this.sentence.element.querySelector('select')?.focus();
     const cell = target.closest('[data-table="consumers-strip"] td');
     if (!cell) return;
     edit('members', cell.getAttribute('data-col') ?? '');
@@ -151,9 +149,7 @@ export class Parts {
     this.legend.update(drawn);
     const { figure } = partsOf(drawn.report);
     // Elsewhere, steppers or cards name the topics.
-    const needsNames =
-      now.captioned ||
-      (controls === 'all' && (report.settings.isOwn || now.preview || report.settings.panel !== 'mapping'));
+    const needsNames = now.captioned || (controls === 'all' && Boolean(report.change));
     patch(this.instead, figure ? [figure(drawn)] : needsNames ? railNames(drawn) : []);
   }
 }

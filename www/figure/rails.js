@@ -9,14 +9,14 @@ import { draggable } from './scrub.js';
 export const NARROW = 480;
 
 /**
- * Where the chart has its rails and lanes, as `src/chart/mapping.rs` does: how far the rails are from the outer sides, where the first lane
+ * Where the chart has its rails and lanes, as `src/chart/mapping/lanes.rs` does: how far the rails are from the outer sides, where the first lane
  * begins, and how high each is.
  * @param {number} width
  * @param {number} height
  * @param {number[]} counts the partitions of each topic
  */
 export function lanesIn(width, height, counts) {
-  const [rail, top, bottom] = width < NARROW ? [72, 11, 3] : [132, 14, 8];
+  const [rail, top, bottom] = width < NARROW ? [Math.round(0.26 * width), 1, 1] : [124, 1, 1];
   return { rail, top, lane: Math.max(Math.floor((height - top - bottom) / Math.max(...counts)), 1) };
 }
 

@@ -1,6 +1,7 @@
 // Reads every paste, drop and file, and keeps the source so that it can be read again with other options.
 
 import { fieldsOf, valueOf } from '../base/fields.js';
+import { isBlank } from '../base/origin.js';
 import { selectTopic, topicsOf } from '../panels/topic-order.js';
 import { placeOf, recognisedKeys } from './columns.js';
 import { DataReader } from './reader.js';
@@ -68,6 +69,10 @@ function isTyped(text, { form, header, columns, proposal }, { banners, notes }) 
   if (/[,\t](?! *[\d.]+ *$)/m.test(text)) return false;
   return form === 'lines' || (['comma', 'tab'].includes(form) && columns.length === 2 && proposal.weight === 1);
 }
+
+/** Whether an import is only a list of Kafka keys, which says nothing about topics. @param {Import} next @param {Shape} shape */
+const isPlain = ({ isRedis }, { columns, proposal }) =>
+  !isRedis && columns.length === 1 && typeof proposal.weight !== 'number';
 
 /** Changes when the keys do, as after typing, a preset or undo. @param {Report} report */
 const fingerprintOf = ({ link, settings }) =>
@@ -157,7 +162,15 @@ export class Importer {
         return this.#apply(next, shape, table);
       const lines = source.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n');
       const suitsLoad = this.#suitsLoad(next, shape);
-      this.#actions.send({ type: 'paste-lines', lines, keys: into === 'list' ? this.#actions.text() : null }, 'rows');
+      this.#actions.send(
+        {
+          type: 'paste-lines',
+          lines,
+          keys: into === 'list' ? this.#actions.text() : null,
+          isPlain: isPlain(next, shape),
+        },
+        'rows',
+      );
       if (next.isRedis) this.#open('redis');
       else if (suitsLoad) this.#open('load');
       next.isLines = true;
@@ -302,7 +315,8 @@ export class Importer {
   #suitsLoad({ extra }, { proposal }) {
     const report = this.#actions.report();
     if (report?.settings.panel !== 'mapping') return false;
-    const isFirst = this.#actions.isExample() || (report.settings.topics === 1 && report.keys.distinct === 0);
+    const isFirst =
+      this.#actions.isExample() || (report.keys.distinct === 0 && (report.settings.topics === 1 || isBlank(report)));
     return isFirst && (typeof proposal.weight === 'number' || Boolean(extra?.length));
   }
 
@@ -367,7 +381,15 @@ export class Importer {
     const suitsLoad = !hasRecords && next.key === undefined && this.#suitsLoad(next, shape);
     const counted = shape.columns[0].name.startsWith('v1:') ? shape.columns[0].name : '';
     this.#actions.send(
-      { type: 'paste-table', table: bytes, key: key === next.key ? null : key, format, hasRecords, counted },
+      {
+        type: 'paste-table',
+        table: bytes,
+        key: key === next.key ? null : key,
+        format,
+        hasRecords,
+        counted,
+        isPlain: !hasRecords && !counted && isPlain(next, shape),
+      },
       'rows',
     );
     if (next.isRedis && next.key === undefined) this.#open('redis');

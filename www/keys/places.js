@@ -1,6 +1,7 @@
 // What the key list shows next to each key in the open panel: its partitions, consumers or slots, and whether they match.
 
-import { isUnset, showsSlots } from '../base/settings.js';
+import { isAssumed } from '../base/origin.js';
+import { showsSlots } from '../base/settings.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../pkg/copartition.js').KeyRow} KeyRow */
@@ -9,7 +10,7 @@ import { isUnset, showsSlots } from '../base/settings.js';
  * @property {string[]} heads one or two
  * @property {(row: KeyRow) => {at: (number | null)[], matches: boolean | null}} of
  * @property {[undecided: string, same: string, different: string]} answers message ids
- * @property {string} [caption] what the columns hold, if not the computed places
+ * @property {string} [caption] what the columns hold, if not the computed partitions
  * @property {(row: KeyRow, side: number) => string} [instead] the text of a cell that has no certain number
  * @property {boolean} isJudged whether a match matters
  */
@@ -21,7 +22,8 @@ const SPREAD = ['random', 'sticky', 'round-robin'];
 export function columnsOf({ report, words }) {
   const { settings, redis, evidence } = report;
   const { panel, topics, join, assignor, literalKeys } = settings;
-  const isJudged = join !== 'none' && !['load', 'plan', 'lag'].includes(panel);
+  const isJudged =
+    ['mapping', 'alignment', 'load'].includes(panel) || (join !== 'none' && !['plan', 'lag'].includes(panel));
   const heads = (/** @type {string} */ only) => (topics === 1 ? [words.text(only)] : ['A', 'B']);
   if (showsSlots(report)) {
     const of = (/** @type {KeyRow} */ row) => {
@@ -34,13 +36,15 @@ export function columnsOf({ report, words }) {
   /** @type {Columns['instead']} */
   const instead = (row, side) => {
     const client = side === 0 ? 'a.client' : 'b.client';
-    if ((report.observed?.shown || report.unconfirmed?.includes(client)) && isUnset(report, client)) return '?';
+    if (report.observed?.shown && isAssumed(report, client)) return '?';
     return SPREAD.includes(side === 0 ? row.wayA : row.wayB) ? words.text('page.anyPlace') : '';
   };
-  if (panel === 'consumers') {
+  // The report gives a key no consumer while their number is assumed.
+  if (panel === 'consumers' && !report.missing.includes('members')) {
     const isShared = assignor === 'share';
     return {
       heads: heads('table.member'),
+      caption: topics > 1 ? words.text('page.consumerIn') : undefined,
       instead,
       of: ({ memberA, memberB, linesUp }) => ({
         at: [memberA, memberB],

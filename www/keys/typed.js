@@ -8,6 +8,17 @@ const TESTED = 2000;
 /** @param {string} text */
 export const needsClassifying = (text) => MAY_BE_OTHER.test(text.slice(0, TESTED));
 
+/** The keys of a line such as `maple, birch, cedar`; empty if it is one key, perhaps with a weight. @param {string} line */
+export function listedKeys(line) {
+  const keys = line
+    .split(/[,;]/)
+    .map((key) => key.trim())
+    .filter(Boolean);
+  const hasWeight = keys.length === 2 && /, *[\d.]+ *$/.test(line);
+  const isList = keys.length > 1 && !hasWeight && !/["[\]=]/.test(line) && !keys.some(needsClassifying);
+  return isList ? keys : [];
+}
+
 /**
  * Whether a text is keys. If the reader cannot be loaded, it is not taken for any.
  * @param {string} text @param {(text: string) => Promise<import('./read.js').Detected>} detect

@@ -40,8 +40,6 @@ export class ChangeBar {
     /** @type {HTMLElement} */ (this.ofLabel.parentElement).hidden = report.settings.topics === 1;
     setText(this.ofLabel, words.text('change.of'));
     this.of.update(of, words.text('change.ofLabel'), (id) => (id === 'a' ? a.name : b.name));
-    // An own scenario has the new count in its headline.
-    /** @type {HTMLElement} */ (this.fromTo.parentElement).hidden = report.settings.isOwn && report.change.held.alignment.undecided === 0;
     setText(this.fromTo, words.text('change.fromTo', { n: topic.partitions }));
     this.count.update({
       value: held.settings.b.partitions,

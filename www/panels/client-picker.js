@@ -22,6 +22,9 @@ const plain = (text) => text.normalize('NFD').toLowerCase().replace(/[^a-z0-9#+.
 /** How many libraries of a language are listed before a search, so that the most used languages fit on the screen. */
 const LISTED = 3;
 
+/** Other names that people search a library by. @type {Record<string, string>} */
+const ALSO_CALLED = { 'Spring Kafka': 'Spring Boot KafkaTemplate' };
+
 export class ClientPicker {
   /** @type {Asked | null} */
   #asked = null;
@@ -101,7 +104,7 @@ export class ClientPicker {
     const hashes = new Set();
     for (const { title, language, options } of groups) {
       const found = options.filter(({ text }) => {
-        const said = plain(`${language} ${title} ${text}`);
+        const said = plain(`${language} ${title} ${text} ${ALSO_CALLED[title] ?? ''}`);
         return wanted.every((word) => said.includes(word));
       });
       if (found.length === 0) continue;

@@ -1,6 +1,7 @@
 // The select for a topic's client. Opening it shows a list that can be searched, which loads on demand.
 
 import { topicById } from '../base/counts.js';
+import { asAssumed } from '../base/origin.js';
 import { Select } from '../ui/controls.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -8,6 +9,7 @@ import { Select } from '../ui/controls.js';
 export class ClientSelect extends Select {
   #side;
   #context;
+  #edit;
   /** @type {Now | null} */
   #now = null;
   /** At first it has only the chosen client, since hundreds of options would delay the first paint. */
@@ -15,10 +17,11 @@ export class ClientSelect extends Select {
   /** @type {Promise<import('./client-picker.js').ClientPicker> | null} */
   #picker = null;
 
-  /** @param {string} side a topic's id @param {import('../element/controller.js').Context} context */
-  constructor(side, context) {
-    const { actions, signal } = context;
-    super(`${side}.client`, actions.edit, signal);
+  /** @param {string} side a topic's id @param {import('../element/controller.js').Context} context @param {import('../ui/controls.js').Edit} [edit] */
+  constructor(side, context, edit = context.actions.edit) {
+    const { signal } = context;
+    super(`${side}.client`, edit, signal);
+    this.#edit = edit;
     this.#side = side;
     this.#context = context;
     /** Arrows and letters choose without a list. @param {KeyboardEvent | MouseEvent} event */
@@ -44,7 +47,7 @@ export class ClientSelect extends Select {
   /** @param {Now} now */
   show(now) {
     this.#now = now;
-    const { report, words, offers, draft, issue } = now;
+    const { report, words, offers, issue } = now;
     const { name, client } = topicById(report, this.#side);
     const isListed = (/** @type {{id: string}} */ { id }) => this.#hasAll || client.startsWith(id);
     this.offer(this.#hasAll ? words.lang : `${words.lang} ${client}`, () =>
@@ -59,7 +62,7 @@ export class ClientSelect extends Select {
     );
     this.update({
       value: client,
-      question: draft(`${this.#side}.client`) === '' ? words.text('own.which.client') : '',
+      assumed: asAssumed(now, `${this.#side}.client`, offers.title(client)),
       label: words.text('topic.clientOf', { topic: name }),
       issue: issue(`${this.#side}.client`),
     });
@@ -81,8 +84,8 @@ export class ClientSelect extends Select {
         return n === null ? '' : words.text('picker.puts', { client: offers.title(id), key, n });
       };
       const take = (/** @type {string} */ id) => {
-        actions.edit(`${side}.client`, id);
         select.focus();
+        this.#edit(`${side}.client`, id);
       };
       picker.show({ topic, value, groups: offers.clients, words, puts, hash: offers.hash, take });
     } catch {

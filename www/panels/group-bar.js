@@ -1,7 +1,9 @@
 // The consumer group above its chart: how many members, which assignor, and who joins, leaves or restarts.
 
-import { IssueText, NumberField, Select } from '../ui/controls.js';
+import { asAssumed } from '../base/origin.js';
+import { IssueText, Select } from '../ui/controls.js';
 import { el, setAttribute, setText, sign } from '../ui/dom.js';
+import { Count } from './count.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {import('../base/words.js').Words} Words */
@@ -23,7 +25,7 @@ export class GroupBar {
     this.#most = { members: catalog.maxMembers, steps: catalog.maxSteps };
     this.membersLabel = el('span', { 'aria-hidden': 'true' });
     // Another size is another group: it starts anew, without what happened to this one.
-    this.members = new NumberField('members', (field, text) => {
+    this.members = new Count('members', catalog,  (field, text) => {
       if (this.#steps.length > 0) edit('steps', '');
       edit(field, text);
     }, signal);
@@ -53,7 +55,6 @@ export class GroupBar {
       el('div', { class: 'row steprow', role: 'group' }, join, this.who.element, leave, restart,
         el('span', { class: 'walk' }, this.back, this.place, this.forward)),
       this.members.issue.element, this.assignor.issue.element, this.issue.element);
-    this.membersRow = /** @type {HTMLElement} */ (this.element.children[0]);
     this.stepRow = this.element.children[2];
   }
 
@@ -81,19 +82,11 @@ export class GroupBar {
     this.#step = step;
     setAttribute(this.element, 'aria-label', words.text('tabs.consumers'));
     setText(this.membersLabel, words.text('consumers.members'));
-    this.members.update({
-      value: members,
-      most: this.#most.members,
-      draft: draft('members'),
-      issue: issue('members'),
-      label: words.text('consumers.membersLabel'),
-      fewer: words.text('consumers.fewer'),
-      more: words.text('consumers.more'),
-    });
+    this.members.show({ report, words, draft, issue });
     setText(this.assignorLabel, words.text('consumers.assignor'));
     this.assignor.offer(words.lang, () => offers.assignors);
-    const question = draft('assignor') === '' ? words.text('own.which.assignor') : '';
-    this.assignor.update({ value: assignor, question, label: words.text('consumers.assignorLabel'), issue: issue('assignor') });
+    const assumed = asAssumed({ report, words }, 'assignor', offers.assignorNames.get(assignor)?.title ?? assignor);
+    this.assignor.update({ value: assignor, assumed, label: words.text('consumers.assignorLabel'), issue: issue('assignor') });
     const chosen = this.who.element.value;
     this.who.offer(`${words.lang} ${present}`, () => [{ title: '', options: present.map((member) => ({ id: String(member), text: words.text('page.consumer', { n: String(member) }) })) }]);
     this.who.update({ value: present.includes(Number(chosen)) && chosen !== '' ? chosen : String(present.at(-1)), label: words.text('consumers.who'), issue: '' });

@@ -1,11 +1,11 @@
-// Load on the full page: which topic is drawn, and what else its records could be keyed by.
+// Load on the full page: what else a topic's records could be keyed by.
 
 import { Choice, Select } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { showKeyColumn } from './keyed-by.js';
 
-/** The switch between the topics, and the key column of the one that is shown. */
+/** The switch between the topics, and the key column of the selected one. */
 export class LoadBar {
   /** @type {'a' | 'b'} */
   #topic = 'a';
@@ -18,7 +18,7 @@ export class LoadBar {
     /** @type {import('../ui/controls.js').Edit} */
     const setKey = (_, columns) => {
       const topic = this.#topic;
-      // Otherwise the chart would switch to whichever topic is then more skewed.
+      // Otherwise the controls would switch to whichever topic is then more skewed.
       if (!this.topicRow.hidden) edit('load.of', topic);
       edit(`${topic}.key`, columns);
     };
@@ -34,7 +34,7 @@ export class LoadBar {
     this.#topic = load.of;
     this.topicRow.hidden = settings.topics === 1;
     this.keyRow.hidden = settings.columns.length < 2 || Boolean(keys.counted);
-    this.element.hidden = this.topicRow.hidden && this.keyRow.hidden;
+    this.element.hidden = this.keyRow.hidden;
     setText(this.label, words.text('load.of'));
     this.of.update(load.of, words.text('load.ofLabel'), (id) => settings[id === 'a' ? 'a' : 'b'].name);
     setText(this.keyLabel, words.text('load.keyColumn'));

@@ -1,7 +1,6 @@
 // What each panel has beside its sentence, charts and tables, which the engine knows.
 
 import { resizeLink } from './change-bar.js';
-import { clientPairs } from './client-pairs.js';
 import { answers, clientTables } from './clients.js';
 import { strip } from './consumers.js';
 import { ways } from './load.js';
@@ -32,5 +31,5 @@ export const PANELS = {
   redis: { cards: 'redis' },
 };
 
-/** The parts of the open panel. Observations have only the engine's chart and tables, and a missing value leaves at most the grid of clients. @param {import('../base/engine.js').Report} report @returns {Panel} */
-export const partsOf = ({ observed, settings, missing, clientPairs: pairs }) => (observed?.shown || missing.length > 0 ? { cards: PANELS[settings.panel].cards, ...(pairs && { figure: clientPairs }) } : PANELS[settings.panel]);
+/** The parts of the open panel. Observations have only the engine's chart and tables. @param {import('../base/engine.js').Report} report @returns {Panel} */
+export const partsOf = ({ observed, settings }) => (observed?.shown ? { cards: PANELS[settings.panel].cards } : PANELS[settings.panel]);

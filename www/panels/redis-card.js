@@ -42,7 +42,7 @@ export class PatternCard {
     setAttribute(this.element, 'aria-label', label);
     this.pattern.update({
       value: id === 'a' ? settings.patternA : settings.patternB,
-      draft: draft(`redis.${id}`),
+      draft: draft(`redis.${id}`) ?? (report.missing.includes(`redis.${id}`) ? '' : undefined),
       issue: issue(`redis.${id}`),
       label,
     });

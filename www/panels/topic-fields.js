@@ -1,25 +1,12 @@
 // The controls for one topic's settings. A figure and the page lay them out differently.
 
-import { NumberField, Select, SmallNumber, TextField } from '../ui/controls.js';
+import { asAssumed, awaited } from '../base/origin.js';
+import { Select, SmallNumber, TextField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { ClientSelect } from './client-select.js';
 import { KeyedBy } from './keyed-by.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-
-/** Shows a topic's partition count in a stepper. @param {NumberField} count @param {'a' | 'b'} id @param {Now} now @param {number} most */
-export function showCount(count, id, { report, words, draft, issue }, most) {
-  const { name: topic, partitions } = report.settings[id];
-  count.update({
-    value: report.missing.includes(id) ? 0 : partitions,
-    most,
-    draft: draft(id),
-    issue: issue(id),
-    label: words.text('topic.partitions', { topic }),
-    fewer: words.text('topic.fewer', { topic }),
-    more: words.text('topic.more', { topic }),
-  });
-}
 
 export class TopicFields {
   #id;
@@ -33,8 +20,7 @@ export class TopicFields {
     this.#id = id;
     this.#choices = context.choices;
     this.name = new TextField(`${id}.name`, edit, signal);
-    this.count = new NumberField(id, edit, signal);
-    this.client = new ClientSelect(id, context);
+    this.client = new ClientSelect(id, context, edit);
     this.format = new Select(`${id}.format`, edit, signal);
     this.keyed = new KeyedBy(id, edit, signal);
     this.schema = new SmallNumber(`${id}.schema`, edit, signal);
@@ -51,22 +37,13 @@ export class TopicFields {
     const { schema, pattern, shards, null: nullKeys, bytes } = this.#rows;
     /** The settings that few people change. */
     this.rare = [el('div', {}, this.keyed.column.element), schema, pattern, shards, this.keyed.salted, nullKeys, bytes];
-    const controls = [
-      this.name,
-      this.count,
-      this.client,
-      this.format,
-      this.schema,
-      this.pattern,
-      this.shards,
-      this.nullShare,
-    ];
+    const controls = [this.name, this.client, this.format, this.schema, this.pattern, this.shards, this.nullShare];
     this.issues = [...controls.map(({ issue }) => issue.element), ...this.keyed.issues];
   }
 
   /** @param {Now} now */
   update(now) {
-    const [id, rows, { formats, schemaFormats, maxPartitions }] = [this.#id, this.#rows, this.#choices];
+    const [id, rows, { formats, schemaFormats }] = [this.#id, this.#rows, this.#choices];
     const { report, words, draft, issue } = now;
     const { name, client, format, schema, pattern, shards, nullShare } = report.settings[id];
     const state = (/** @type {string} */ setting, label = words.text(`topic.${setting}Of`, { topic: name })) => ({
@@ -75,11 +52,13 @@ export class TopicFields {
       label,
     });
     this.name.update({ value: name, ...state('name', words.text('topic.name', { topic: words.text(`topic.${id}`) })) });
-    showCount(this.count, id, now, maxPartitions);
     this.client.show(now);
     const formatName = (/** @type {string} */ id) => words.text(id === 'text' ? 'format.text.short' : `format.${id}`);
     this.format.offer(words.lang, () => [{ title: '', options: formats.map((id) => ({ id, text: formatName(id) })) }]);
-    this.format.update({ value: format, ...state('format') });
+    const isAwaited = (/** @type {string} */ setting) => awaited(report).includes(`${id}.${setting}`);
+    const assumed = isAwaited('format') ? asAssumed(now, `${id}.format`, formatName(format)) : '';
+    setAttribute(this.schema.element, 'data-assumed', isAwaited('schema'));
+    this.format.update({ value: format, assumed, ...state('format') });
     this.keyed.update(report, words, draft, issue);
     this.schema.update({ value: schema, ...state('schema') });
     this.pattern.update({ value: pattern, ...state('pattern') });

@@ -39,7 +39,7 @@ export function selectTopic(actions, id, side) {
 export const removeTopic = (actions, id) =>
   rearrange(actions, (order) => order.filter((index) => index !== indexOf(id)));
 
-/** Adds a topic, which becomes topic B. In an own scenario its partition count is missing; in an example it copies topic A. @param {Actions} actions */
+/** Adds a topic, which becomes topic B. In an own scenario its partition count is assumed; in an example it copies topic A. @param {Actions} actions */
 export function addTopic(actions) {
   const { report } = actions.current();
   const { settings, link } = report;
@@ -53,6 +53,6 @@ export function addTopic(actions) {
   const open = settings.isOwn ? [`assumed=${[...settings.assumed, id, `${id}.client`]}`] : [];
   const join = count === 2 ? ['join=none'] : [];
   actions.send({ type: 'append', text: [`topics=${count}`, ...settingsOfTopic, ...join, ...open].join('&') }, 'topics');
-  // Consumers shows all topics in the order entered, and asks for the new count in its sentence.
-  if (count > 2 && !(settings.isOwn && settings.panel === 'consumers')) selectTopic(actions, id, 'b');
+  // Consumers shows all topics in the order entered.
+  if (count > 2 && settings.panel !== 'consumers') selectTopic(actions, id, 'b');
 }

@@ -3,6 +3,7 @@
 import { Select } from '../ui/controls.js';
 import { badge, el, setAttribute, setText } from '../ui/dom.js';
 import { ChangeBar } from './change-bar.js';
+import { Count } from './count.js';
 import { GroupBar } from './group-bar.js';
 import { Overview } from './overview.js';
 import { RedisCard } from './redis-card.js';
@@ -24,8 +25,10 @@ class TopicCard {
   /** @param {'a' | 'b'} id @param {Context} context @param {import('../ui/controls.js').Edit} edit */
   constructor(id, context, edit) {
     this.#id = id;
-    const { name, count, client, format, rare } = (this.fields = new TopicFields(id, context, edit));
+    const count = (this.count = new Count(id, context.choices, edit, context.signal));
+    const { name, client, format, rare } = (this.fields = new TopicFields(id, context, edit));
     name.input.classList.add('name');
+    this.fields.issues.push(count.issue.element);
     const selects = [client, format].map(({ element }, at) =>
       el('span', { class: 'captioned' }, this.#captions[at], element),
     );
@@ -49,6 +52,7 @@ class TopicCard {
     setText(this.#title, name);
     setText(this.#captions[0], words.text('topic.client'));
     setText(this.#captions[1], words.text('topics.serializer'));
+    this.count.show(now);
     this.fields.update(now);
   }
 }

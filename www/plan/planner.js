@@ -1,5 +1,7 @@
 // The controls above the plan and lag charts, and the results below them.
 
+import { asAssumed } from '../base/origin.js';
+import { Count } from '../panels/count.js';
 import { KeyedBy } from '../panels/keyed-by.js';
 import { Choice, NumberField, Select, TextField } from '../ui/controls.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
@@ -56,7 +58,7 @@ export class Planner {
     this.topic = new Choice('plan.topic', ['existing', 'new'], edit, signal);
     this.keys = new Choice('plan.keys', ['stable', 'changing'], edit, signal);
     this.count = new NumberField('change', edit, signal);
-    this.consumers = new NumberField('members', resize, signal);
+    this.consumers = new Count('members', choices, resize, signal);
     this.assignor = new Select('assignor', edit, signal);
     this.rate = new TextField('rate', edit, signal);
     this.capacity = new TextField('capacity', edit, signal);
@@ -94,7 +96,10 @@ export class Planner {
     this.player.update(now);
     if (!report.plan) return;
     this.#updateControls(now, report.plan, issue);
-    const ids = report.settings.panel === 'plan' && controls === 'all' ? ['plan-comparison', 'plan-options'] : [];
+    const ids =
+      report.settings.panel === 'plan' && controls === 'all' && report.missing.length === 0
+        ? ['plan-comparison', 'plan-options']
+        : [];
     const tables = ids.flatMap((id) => table(id) ?? []).filter(({ rows }) => rows.length > 0);
     const assumptions = blocks(said.notes.find(({ id }) => id === 'plan')?.body ?? []);
     patch(this.results, [...tables.map(resultTable), el('div', { class: 'assumptions' }, ...assumptions)]);
@@ -113,11 +118,7 @@ export class Planner {
     this.of.element.hidden = settings.topics === 1;
     this.of.update(plan.of, words.text('change.ofLabel'), (id) => id.toUpperCase());
     this.topic.update(plan.current ? 'existing' : 'new', rows.topic.show(word('topic'), !isLag), word);
-    this.keys.update(
-      plan.stableKeys ? 'stable' : 'changing',
-      rows.keys.show(word('keys'), !isLag && controls !== 'all'),
-      word,
-    );
+    this.keys.update(plan.stableKeys ? 'stable' : 'changing', rows.keys.show(word('keys'), !isLag), word);
     this.count.update({
       ...state('change'),
       value: (plan.selected ?? plan.current ?? plan.recommended).count,
@@ -126,23 +127,14 @@ export class Planner {
       fewer: words.text('topic.fewer', topic),
       more: words.text('topic.more', topic),
     });
-    // The page has the consumers in its sentence, except in the lag model of an example.
-    const isInSentence = settings.isOwn || (controls === 'all' && !isLag);
-    this.consumers.stepper.hidden = isInSentence;
-    rows.consumers.show(isInSentence ? words.text('consumers.assignor') : word('consumers'), !isInSentence || !isLag);
-    this.consumers.update({
-      ...state('members'),
-      value: report.consumers.members,
-      most: this.#choices.maxMembers,
-      label: word('consumers'),
-      fewer: words.text('consumers.fewer'),
-      more: words.text('consumers.more'),
-    });
+    rows.consumers.show(word('consumers'));
+    this.consumers.show({ report, words, draft, issue });
     this.assignor.element.hidden = isLag;
     this.assignor.offer(words.lang, () => offers.assignors);
     this.assignor.update({
       ...state('assignor'),
       value: settings.assignor,
+      assumed: asAssumed({ report, words }, 'assignor', offers.assignorNames.get(settings.assignor)?.title ?? ''),
       label: words.text('consumers.assignorLabel'),
     });
     for (const side of /** @type {const} */ (['a', 'b'])) {

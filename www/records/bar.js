@@ -32,7 +32,6 @@ export class Bar {
 
   /** @param {Records} records @param {import('../element/now.js').Now} now */
   update({ story, lookup, missShare, resize, acceptsKey }, { report, words, said }) {
-    // While a value is missing, the report has only placeholders.
     const isShown = said.charts.length > 0;
     const named = (/** @type {string} */ field) => (/** @type {string} */ id) => words.text(`records.${field}.${id}`);
     const label = words.text(resize ? 'records.rollout' : 'records.lookup');

@@ -33,8 +33,10 @@ export class Counts {
     const applies = (/** @type {string} */ id) => {
       if (id === 'change') return true;
       if (id === 'backlog') return resize?.isObserved === false;
-      // An own scenario has these in its sentence, and a group with rebalances has no single size.
-      return !settings.isOwn && (id === 'members' ? settings.steps === '' : story === 'join' || id === of);
+      // A group with rebalances has no single size.
+      if (id === 'members') return settings.steps === '';
+      // The page has the partition counts in its topic bar.
+      return now.controls !== 'all' && (story === 'join' || id === of);
     };
     const ids = steps > 0 || answer.id === 'no-growth' ? FIELDS[story].filter(applies) : [];
     // Moving a field would take its focus, so within a story fields are only hidden.

@@ -40,7 +40,7 @@ export class RecordsHost {
     const records = report.observed?.shown ? undefined : report.records;
     const isPlayable = records !== undefined && said.charts.length > 0 && !still;
     this.controls.hidden = !records || controls === 'none' || preview !== null;
-    this.counts.hidden = this.controls.hidden || report.missing.length > 0;
+    this.counts.hidden = this.controls.hidden;
     this.playback.hidden = !isPlayable;
     // Other panels have exactly one part of this name.
     for (const row of [this.controls, this.counts]) row.part.toggle('controls', !row.hidden);

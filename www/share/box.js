@@ -95,7 +95,7 @@ export class ShareBox {
     }
     for (const [id, button] of Object.entries(this.buttons)) setText(button, say(id));
     const what = words.list(givenAway(report.link, now.presets).map((id) => words.text(`gives.${id}`)));
-    setText(this.typed, [what && words.text('share.typed', { what }), report.linkComplete ? '' : say('incomplete')].filter(Boolean).join(' '));
+    setText(this.typed, [now.preview ? say('withoutFix') : '', what && words.text('share.typed', { what }), report.linkComplete ? '' : say('incomplete')].filter(Boolean).join(' '));
     this.typed.hidden = this.typed.textContent === '';
     this.picture.hidden = charts.length === 0;
     const story = storyOf(now);

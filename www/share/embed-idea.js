@@ -64,7 +64,7 @@ function leadingFields(report) {
 /** The controls that an author can choose from: link fields, then `none`. The first is preselected. @param {Report} report */
 export function controlChoices(report) {
   // No setting changes a measurement, and a control would present an unset value's placeholder as a fact.
-  if (report.observed?.shown || report.missing.length > 0) return ['none'];
+  if (report.observed?.shown) return ['none'];
   const { panel } = report.settings;
   const others = offeredFields(report).filter((field) => {
     if (panel === 'load') return field.startsWith(report.load.of);

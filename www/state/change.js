@@ -1,28 +1,31 @@
 // What each of the user's actions does to a scenario.
 
 import { linkField, listOf, topicIds, topicOf, valueOf } from '../base/fields.js';
+import { BLANK, NEW, started, withTopics, withoutTopics } from './own.js';
 import * as scenarios from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
 /** @typedef {import('./scenario.js').Field} Field */
 /**
  * @typedef {{type: 'edit', field: string, text: string, place?: string}
- *   | {type: 'set', fields: Field[]}
  *   | {type: 'append', text: string, place?: string}
  *   | {type: 'workload', id: string, keys: Uint8Array | null}
  *   | {type: 'rearrange', link: string, order: number[]}
  *   | {type: 'open', link: string}
  *   | {type: 'new'}
+ *   | {type: 'ask', fields: Field[]}
  *   | {type: 'adopt'}
  *   | {type: 'add', line: string, keys: string}
+ *   | {type: 'split', lines: string[], keys: string}
  *   | {type: 'weigh', keys: Uint8Array}
  *   | {type: 'type', keys: Uint8Array | string}
- *   | {type: 'paste-lines', lines: string, keys: string | null}
- *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean, counted?: string}
+ *   | {type: 'paste-lines', lines: string, keys: string | null, isPlain?: boolean}
+ *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean, counted?: string, isPlain?: boolean}
  *   | {type: 'paste-output', text: string}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
  * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
- * In `add` and `paste-lines`, `keys` is the current keys as text; `null` replaces them.
+ * `split` replaces the newest typed line. `isPlain` means Kafka keys without weights, columns or partitions.
+ * In `add`, `split` and `paste-lines`, `keys` is the current keys as text; `null` replaces them.
  * `counted` is the link in the header of a table of record counts.
  */
 
@@ -41,11 +44,24 @@ const rewound = (scenario) =>
     ? scenario
     : scenarios.withLinkText(scenario, `${scenarios.STEP}=`);
 
+/** Whether the pinned key is the one that was last typed into an example. @param {Scenario} scenario */
+const pinsTypedKey = (scenario) =>
+  Boolean(scenario.example && scenario.typed[0]) &&
+  valueOf(scenarios.linkOf(scenario), 'pin') === keyOf(scenario.typed[0]);
+
 /** Another story or key starts a replay anew, and any other setting keeps its place. @param {Scenario} scenario @param {Extract<Change, {type: 'edit'}>} change */
 function edit(scenario, { field, text, place }) {
   if (field === 'story' || field === 'pin') return scenarios.edited(rewound(scenario), field, text);
+  // Load marks the typed keys, but its sentence is about the load.
+  if (field === 'panel' && text === 'load' && pinsTypedKey(scenario))
+    return scenarios.withFields(scenario, [
+      ['pin', ''],
+      [field, text],
+    ]);
   const held = place && !NAVIGATION.includes(field) ? scenarios.withLinkText(scenario, place) : scenario;
-  return scenarios.edited(held, field, text);
+  const { example } = scenario;
+  const edited = example && { ...example, edited: [...new Set([...example.edited, field])] };
+  return { ...scenarios.edited(held, field, text), example: edited };
 }
 
 /** The same for fields in link syntax. @param {Scenario} scenario @param {Extract<Change, {type: 'append'}>} change */
@@ -57,12 +73,31 @@ function append(scenario, { text, place }) {
 
 /** A typed key joins an example, where it is pinned. @param {Scenario} scenario @param {string} line @param {string} keys */
 function add(scenario, line, keys) {
-  const { example } = scenario;
-  const next = scenarios.withKeys(scenario, `${keys}${line}\n`);
-  if (!example) return next;
-  const pinned = scenarios.withLinkText(rewound(next), linkField('pin', keyOf(line)));
-  return { ...pinned, example: { ...example, added: `${example.added}${line}\n` } };
+  const next = {
+    ...scenarios.withKeys(scenario, `${keys.replace(/[^\n]$/, '$&\n')}${line}\n`),
+    typed: [line, ...scenario.typed],
+  };
+  return scenario.example ? scenarios.withLinkText(rewound(next), linkField('pin', keyOf(line))) : next;
 }
+
+/** @param {string[]} lines */
+const textOf = (lines) => lines.map((line) => `${line}\n`).join('');
+
+/** @param {Scenario} scenario @param {Extract<Change, {type: 'split'}>} change */
+function split(scenario, { lines, keys }) {
+  const [list, ...typed] = scenario.typed;
+  const others = keys
+    .split('\n')
+    .filter((line) => line !== list)
+    .join('\n');
+  return lines.reduce((next, line, index) => add(next, line, others + textOf(lines.slice(0, index))), {
+    ...scenario,
+    typed,
+  });
+}
+
+/** The scenario that imported keys go into. @param {Scenario} scenario @param {{isPlain?: boolean}} change */
+const importing = (scenario, { isPlain }) => (isPlain ? withTopics(scenario) : withoutTopics(scenario));
 
 /** @param {Scenario} scenario @param {Extract<Change, {type: 'paste-table'}>} change */
 function pasteTable(scenario, { table, key, format, hasRecords, counted }) {
@@ -92,8 +127,6 @@ export function changed(scenario, change) {
   switch (change.type) {
     case 'edit':
       return edit(scenario, change);
-    case 'set':
-      return scenarios.withFields(scenario, change.fields);
     case 'append':
       return append(scenario, change);
     case 'workload':
@@ -103,9 +136,16 @@ export function changed(scenario, change) {
     case 'open':
       return scenarios.withPreferencesOf(scenarios.fromLink(change.link), scenario);
     case 'new':
-      return scenarios.blank(scenario);
+      return started(NEW, scenario);
+    case 'ask':
+      return scenarios.withFields(started(BLANK, scenario), change.fields);
     case 'adopt':
-      return scenarios.withKeys(scenarios.own(scenario), scenario.example?.added ?? '');
+      return {
+        ...scenarios.withKeys(withTopics(scenario), textOf([...scenario.typed].reverse())),
+        typed: scenario.typed,
+      };
+    case 'split':
+      return split(scenario, change);
     case 'add':
       return add(scenario, change.line, change.keys);
     case 'weigh':
@@ -114,12 +154,12 @@ export function changed(scenario, change) {
       return replaceKeys(scenario, change.keys);
     case 'paste-lines':
       return scenario.example || change.keys === null
-        ? replaceKeys(scenarios.own(scenario), change.lines)
-        : scenarios.withKeys(scenario, change.keys + change.lines);
+        ? replaceKeys(importing(scenario, change), change.lines)
+        : scenarios.withKeys(importing(scenario, change), change.keys + change.lines);
     case 'paste-table':
-      return pasteTable(scenarios.own(scenario), change);
+      return pasteTable(importing(scenario, change), change);
     case 'paste-output':
-      return scenarios.withLinkText(scenarios.own(scenario), change.text);
+      return scenarios.withLinkText(withoutTopics(scenario), change.text);
     case 'records': {
       const { topic: side, records, name } = change;
       const next = scenarios.withRecords(scenario, side, records);

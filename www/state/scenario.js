@@ -33,13 +33,14 @@ import { producerFields, topicFields } from './records.js';
 /**
  * @typedef {object} Example
  * @property {string} id the preset that it started from; empty if that is unknown
- * @property {string} added the keys that the user typed into it, one per line
+ * @property {string[]} edited the fields that the user has set in it
  */
 /**
  * @typedef {object} Scenario
  * @property {string} link canonical once the engine has read it
  * @property {Field[]} drafts edits that the engine has not read yet, or has rejected or redacted
  * @property {Data} data
+ * @property {string[]} typed the lines that the user added one by one, newest first
  * @property {Uint8Array | null} aside the keys that a generated workload replaced
  * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
  * @property {{step: 'topic' | 'producer', side: 'a' | 'b', name: string} | null} detect the settings still to be taken from new records
@@ -47,8 +48,6 @@ import { producerFields, topicFields } from './records.js';
  */
 
 export const EMPTY = 'v1:';
-/** The user's own scenario before any input. */
-export const BLANK = 'v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters';
 /** Preferences, which outlive a scenario. */
 export const PREFERENCES = ['lang', 'theme'];
 /** The link field with the step of a replay. */
@@ -67,6 +66,7 @@ export const fromLink = (link, beside = null) => ({
   link: link || EMPTY,
   drafts: beside?.texts ?? [],
   data: { rows: beside?.rows ?? null },
+  typed: [],
   aside: null,
   example: undefined,
   detect: null,
@@ -102,15 +102,6 @@ export function withPreferencesOf(scenario, source) {
   const drafts = scenario.drafts.filter(([field]) => !PREFERENCES.includes(field));
   return { ...scenario, link: [link, ...fields].join('&'), drafts };
 }
-
-/** An own scenario that inherits only the preferences. @param {Scenario} previous @param {string} [panel] @returns {Scenario} */
-export function blank(previous, panel = '') {
-  const link = panel ? `${BLANK}&${linkField('panel', panel)}` : BLANK;
-  return withPreferencesOf({ ...fromLink(link), example: null }, previous);
-}
-
-/** The scenario that an import goes into: an example gives way to a blank one, in the same panel. @param {Scenario} scenario */
-export const own = (scenario) => (scenario.example ? blank(scenario, valueOf(linkOf(scenario), 'panel')) : scenario);
 
 /** Sets a field as the user does. Clearing a count of an own scenario makes it missing again. @param {Scenario} scenario @param {string} field @param {string} text */
 export function edited(scenario, field, text) {
@@ -205,7 +196,7 @@ function exampleOf({ link, settings }, presets) {
   const preset =
     presets.find((one) => fieldsOf(one.link) === fieldsOf(link)) ??
     presets.find((one) => settingsOf(one.link) === settingsOf(link));
-  return { id: preset?.id ?? '', added: '' };
+  return { id: preset?.id ?? '', edited: [] };
 }
 
 /**

@@ -52,6 +52,20 @@ export async function copyInto(button, words, text) {
   return done;
 }
 
+/**
+ * Lets the up and down arrows step the number in a text field. An empty field starts from its placeholder.
+ * @param {HTMLInputElement} input @param {number} least @param {AbortSignal} signal
+ */
+export function stepByArrows(input, least, signal) {
+  input.addEventListener('keydown', (event) => {
+    const step = { ArrowUp: 1, ArrowDown: -1 }[event.key];
+    if (!step) return;
+    event.preventDefault();
+    input.value = String(Math.max((Number(input.value || input.placeholder) || 0) + step, least));
+    input.dispatchEvent(new Event('input', { bubbles: true }));
+  }, { signal });
+}
+
 let ids = 0;
 /** An id that no other element of this page has. */
 export function freshId() {
@@ -111,7 +125,7 @@ export class NumberField {
       if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
         event.preventDefault();
         this.#by(event.key === 'ArrowUp' ? 1 : -1);
-      }
+      } else if (event.key === 'Enter' && this.stepper.hasAttribute('data-assumed')) this.#by(0);
     }, { signal });
     this.#hold(this.minus, -1, signal);
     this.#hold(this.plus, 1, signal);
@@ -153,9 +167,13 @@ export class NumberField {
   }
 
   /**
-   * @param {{value: number, most: number, draft: string | undefined, issue: string, label: string, fewer: string, more: string}} now
+   * @param {{value: number, most: number, draft: string | undefined, issue: string, label: string, fewer: string, more: string, assumed?: string}} now
+   * `assumed` is the hint for a value that is only assumed; Enter confirms it.
    */
-  update({ value, most, draft, issue, label, fewer, more }) {
+  update({ value, most, draft, issue, label, fewer, more, assumed = '' }) {
+    setAttribute(this.stepper, 'data-assumed', assumed !== '');
+    setAttribute(this.input, 'title', assumed || null);
+    setAttribute(this.input, 'aria-describedby', issue === '' || !this.issue.element.isConnected ? null : this.issue.element.id);
     this.#value = value;
     this.#most = most;
     showIn(this.input, draft ?? String(value));
@@ -290,7 +308,7 @@ export class Choice {
 export class Select {
   #shown = '';
   #groups = '';
-  #question = el('option', { value: '', disabled: true });
+  #assumed = el('option', { value: '', disabled: true });
 
   /**
    * @param {string} field
@@ -318,15 +336,15 @@ export class Select {
     this.#shown = '';
   }
 
-  /** @param {{value: string, label: string, issue: string, question?: string}} now `question` is shown instead of the value */
-  update({ value, label, issue, question = '' }) {
-    setAttribute(this.element, 'data-asks', question !== '');
-    if (question !== '') {
-      setText(this.#question, question);
-      if (!this.#question.parentNode) this.element.prepend(this.#question);
+  /** @param {{value: string, label: string, issue: string, assumed?: string}} now `assumed` is shown instead of an assumed value, so that choosing it is a change */
+  update({ value, label, issue, assumed = '' }) {
+    setAttribute(this.element, 'data-assumed', assumed !== '');
+    if (assumed !== '') {
+      setText(this.#assumed, assumed);
+      if (!this.#assumed.parentNode) this.element.prepend(this.#assumed);
       this.element.value = this.#shown = '';
     } else if (this.#shown !== value) {
-      this.#question.remove();
+      this.#assumed.remove();
       this.#shown = value;
       const known = [...this.element.options].some((option) => option.value === value);
       // A name may say more than it must: what an alias does anyway has no option of its own.
@@ -345,14 +363,16 @@ export class SmallNumber {
    * @param {string} field
    * @param {Edit} edit
    * @param {AbortSignal} signal
+   * @param {number} [least]
    */
-  constructor(field, edit, signal) {
+  constructor(field, edit, signal, least = 0) {
     this.text = new TextField(field, edit, signal);
     this.text.input.classList.add('small');
     setAttribute(this.text.input, 'inputmode', 'numeric');
     this.element = this.text.input;
     this.issue = this.text.issue;
     this.element.addEventListener('focus', () => this.element.select(), { signal });
+    stepByArrows(this.element, least, signal);
   }
 
   /** @param {{value: number, draft: string | undefined, issue: string, label: string}} now */

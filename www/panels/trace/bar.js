@@ -17,9 +17,9 @@ function keyField(field, edit, signal) {
   const element = el('label', {}, name, text.input, text.issue.element);
   text.input.autocapitalize = 'off';
   /** @param {Now} now @param {string} label @param {string} fallback the key that applies while the field is empty */
-  const update = ({ report }, label, fallback) => {
+  const update = ({ report, words }, label, fallback) => {
     setText(name, label);
-    text.input.placeholder = fallback;
+    text.input.placeholder = fallback || words.text('trace.anotherKey');
     text.update({ value: valueOf(report.link, field) || fallback, draft: undefined, issue: '', label });
   };
   return { element, update };
@@ -37,14 +37,14 @@ export function traceBar(edit, signal) {
       const { report, words } = now;
       const { trace } = report;
       if (!trace) return;
-      const topic = trace.view === 'hash' && report.missing.length === 0 ? drawnTopic(trace) : undefined;
+      const topic = trace.view === 'hash' ? drawnTopic(trace) : undefined;
       const drawn = trace.slot ?? (topic && trace[topic].hashing);
       views.update(trace.view ?? 'hash', words.text('trace.view'), (id) => words.text(VIEWS[id]));
       // The reader's key takes precedence over the selected one, so it must be possible to clear it.
       yours.element.hidden = !report.yours && !yours.element.matches(':focus-within');
       yours.update(now, words.text('figure.yours'), trace.key);
       compare.element.hidden = flips.hidden = !drawn;
-      compare.update(now, words.text('figure.compare'), drawn?.compared?.key ?? '');
+      compare.update(now, words.text('figure.compare'), '');
       const n = drawn?.states.find(({ step }) => step === 'hash')?.compared?.flipped;
       const problem = valueOf(report.link, 'trace.compare') && words.text('trace.notCompared');
       setText(flips, n === undefined ? problem : words.text('trace.flips', { n, m: trace.slot ? 16 : 32 }));

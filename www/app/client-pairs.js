@@ -27,21 +27,26 @@ function resultId(matching, keys) {
 }
 
 /** @param {Now} now */
-export function clientPairs({ report, words, offers, controls, preview }) {
-  const isInert = controls === 'none' || preview !== null;
+export function clientPairs({ report, words, offers }) {
   const { clients, keys, cells } = /** @type {Pairs} */ (report.clientPairs);
   const { a, b } = report.settings;
   const nameOf = (/** @type {string} */ id) => offers.title(id);
   /** Whether the user has chosen another client. @param {'a' | 'b'} side @param {string} id */
   const isRuledOut = (side, id) => !report.missing.includes(`${side}.client`) && report.settings[side].client !== id;
   /** @param {string} scope @param {string} id */
-  const head = (scope, id) => el('th', { scope }, nameOf(id), ' ', el('small', {}, offers.hash(id)));
+  const head = (scope, id) =>
+    el(
+      'th',
+      { scope },
+      nameOf(id),
+      ' ',
+      el('small', {}, (scope === 'row' && offers.libraries(id).join(', ')) || offers.hash(id)),
+    );
   /** @param {Pairs['cells'][number][number]} pair @param {string} ofA @param {string} ofB */
   const cell = ({ matching, lines }, ofA, ofB) => {
     const result = words.text(resultId(matching, keys), { n: matching ?? 0, m: keys }, keys);
     const attributes = {
       type: 'button',
-      disabled: isInert,
       'aria-label': words.text('pairs.cell', {
         a: nameOf(ofA),
         b: nameOf(ofB),
@@ -79,6 +84,6 @@ export function clientPairs({ report, words, offers, controls, preview }) {
     'div',
     { class: 'client-pairs' },
     table,
-    el('p', { class: 'hint' }, isInert ? hint : `${words.text('pairs.select')} ${hint}`),
+    el('p', { class: 'hint' }, `${words.text('pairs.select')} ${hint}`),
   );
 }

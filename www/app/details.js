@@ -1,0 +1,139 @@
+// The row below the chart: its legend, the small print, and Details, which opens the checks, comparisons and tables.
+
+import { valueOf } from '../base/fields.js';
+import { freshId } from '../ui/controls.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
+import { button } from '../ui/menu.js';
+import { nodes } from '../ui/said.js';
+import { checks, checksLabel } from './checks.js';
+import { clientPairs } from './client-pairs.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {'checks' | 'more' | 'table' | 'clients'} Id */
+
+const IDS = /** @type {const} */ (['checks', 'more', 'table', 'clients']);
+/** The panels that have more to compare than their chart shows. */
+const COMPARING = ['alignment', 'load', 'consumers', 'plan', 'change', 'lag', 'redis'];
+
+/** @param {Now} now */
+function hasMore({ report: { settings, observed, missing, redis }, said }) {
+  if (settings.panel === 'redis') return redis.command.text !== '';
+  if (observed?.shown || missing.length > 0 || said.charts.length === 0) return false;
+  return ['alignment', 'change'].includes(settings.panel) ? said.charts.length > 1 : COMPARING.includes(settings.panel);
+}
+
+/** Whether one key is at hand, whose computation Trace can show. @param {Now} now */
+function canTrace({ report: { settings, keys, observed, link, trace } }) {
+  if (observed?.shown) return false;
+  // A typed command has keys of its own.
+  if (settings.panel === 'redis') return trace !== null && valueOf(link, 'redis.command') === '';
+  return (
+    ['mapping', 'alignment', 'load', 'consumers'].includes(settings.panel) &&
+    (settings.pin !== null || keys.distinct === 1)
+  );
+}
+
+/** The label of each section; `null` if the view has nothing for it. @param {Now} now @returns {Record<Id, (string | Node)[] | null>} */
+function labelsOf(now) {
+  const { report, said, words } = now;
+  return {
+    checks: checksLabel(now),
+    more: hasMore(now) ? [words.text(`page.more.${report.settings.panel}`)] : null,
+    table: said.tables.length + said.notes.length > 0 ? [words.text('table.title')] : null,
+    clients: report.clientPairs ? [words.text('page.compareClients')] : null,
+  };
+}
+
+export class Details {
+  #buttons;
+  #trace;
+  #toggle;
+  #onOpen;
+  #smallPrint = el('p', { class: 'assumed', hidden: true });
+  /** The view that Trace must switch to, to explain the open panel; empty if it already does. */
+  #traceView = '';
+  /** The section that the user opened. A view without it shows its first instead. @type {Id | null} */
+  #chosen = null;
+  /** The section that is open now. @type {Id | null} */
+  open = null;
+  panes = { checks: el('div'), more: el('div'), table: el('div'), clients: el('div') };
+
+  /**
+   * @param {import('../element/controller.js').Context} context
+   * @param {HTMLElement} legend
+   * @param {() => void} onOpen renders what has been opened
+   * @param {(panel: string) => void} openPanel
+   */
+  constructor({ actions, signal }, legend, onOpen, openPanel) {
+    this.#onOpen = onOpen;
+    this.#buttons = IDS.map((id) => {
+      const pane = Object.assign(this.panes[id], { id: freshId(), className: 'pane', hidden: true });
+      const select = button('disclosure', id, () => this.show(id), signal);
+      setAttribute(select, 'aria-controls', pane.id);
+      return select;
+    });
+    const openTrace = () => {
+      if (this.#traceView) actions.edit('trace.view', this.#traceView);
+      openPanel('trace');
+    };
+    this.#trace = button('link under', 'trace', openTrace, signal);
+    this.#toggle = button('disclosure details', 'details', () => this.show(this.open ? null : IDS[0]), signal);
+    this.row = el('div', { class: 'under-chart' }, legend, this.#smallPrint, this.#trace, this.#toggle);
+    const sections = el('div', { class: 'disclosures' }, ...this.#buttons);
+    this.element = el('div', { class: 'panes' }, sections, ...Object.values(this.panes));
+  }
+
+  /** @param {Id | null} id */
+  show(id) {
+    this.#chosen = id;
+    this.#onOpen();
+    if (id) this.element.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** Opens the grid of clients, which precedes its button in the footer, and moves the focus there. */
+  compareClients() {
+    this.show('clients');
+    this.#buttons[IDS.indexOf('clients')].focus({ preventScroll: true });
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const { said, preview } = now;
+    patch(this.#smallPrint, nodes(said.assumed));
+    this.#smallPrint.hidden = said.assumed.length === 0 || preview !== null;
+    this.#showSections(now);
+    this.#showTrace(now);
+    if (this.open === 'checks') patch(this.panes.checks, checks(now));
+    patch(this.panes.clients, this.open === 'clients' ? [clientPairs(now)] : []);
+  }
+
+  /** @param {Now} now */
+  #showSections(now) {
+    const labels = labelsOf(now);
+    const offered = now.preview ? [] : IDS.filter((id) => labels[id]);
+    // The grid has done its job once the clients are chosen.
+    if (this.#chosen === 'clients' && !labels.clients) this.#chosen = null;
+    this.open = this.#chosen && (offered.includes(this.#chosen) ? this.#chosen : (offered[0] ?? null));
+    if (!this.open && this.element.matches(':focus-within')) this.#toggle.focus();
+    this.element.hidden = this.open === null;
+    for (const [index, id] of IDS.entries()) {
+      const select = this.#buttons[index];
+      select.hidden = !offered.includes(id);
+      patch(select, labels[id] ?? []);
+      setAttribute(select, 'aria-expanded', String(this.open === id));
+      this.panes[id].hidden = this.open !== id;
+    }
+    patch(this.#toggle, [sign('right'), now.words.text('page.details')]);
+    setAttribute(this.#toggle, 'aria-expanded', String(this.open !== null));
+    this.#toggle.hidden = offered.length === 0;
+  }
+
+  /** @param {Now} now */
+  #showTrace(now) {
+    const { report, words, preview } = now;
+    const view = report.settings.panel === 'redis' ? 'slot' : 'hash';
+    this.#traceView = view === (valueOf(report.link, 'trace.view') || 'hash') ? '' : view;
+    setText(this.#trace, words.text('page.trace'));
+    this.#trace.hidden = !canTrace(now) || preview !== null;
+  }
+}

@@ -1,0 +1,214 @@
+// The one footer of a view: its fix or next step, and in a preview the fix's command and risks, with Apply and Back.
+
+import { countOf } from '../base/counts.js';
+import { awaited } from '../base/origin.js';
+import { commandNode } from '../ui/command.js';
+import { copyInto } from '../ui/controls.js';
+import { el, patch, setAttribute, sign } from '../ui/dom.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {Now['said']['verdict']['fixes'][number]} Fix */
+/**
+ * @typedef {object} Page What the footer asks of the page.
+ * @property {() => void} refocus takes the focus if its button has gone
+ * @property {(panel: string) => void} openPanel
+ * @property {() => void} compareClients
+ */
+
+/** @param {string} act @param {string} text @param {Record<string, string>} [attributes] */
+const button = (act, text, attributes = {}) =>
+  el('button', { type: 'button', class: 'plain', 'data-act': act, ...attributes }, text);
+
+/** @param {Now} now */
+const ranked = ({ said }) => [...said.verdict.fixes].sort((one, other) => one.rank - other.rank);
+
+/** The assumed counts that the answer waits for. @param {Now} now */
+const awaitedCounts = ({ report }) => awaited(report).filter((field) => /^(a|b|t\d+|members|masters)$/.test(field));
+
+/** A command with its Copy button, or the instructions if there is no command. @param {Fix} fix @param {Now} now */
+function instructions({ command, isLine }, { words }) {
+  if (!isLine) return el('p', { class: 'how' }, command);
+  const copy = button('copy', words.text('fix.copyButton'), { 'aria-label': words.text('fix.copy') });
+  return el('div', { class: 'line' }, commandNode(command), copy);
+}
+
+/** @param {Fix} fix @param {Now} now */
+function riskList(fix, { risks }) {
+  const items = risks(fix.id).map((risk) => el('li', {}, sign('hot'), el('span', {}, risk)));
+  return el('ul', { class: 'risks' }, ...items);
+}
+
+/** @param {Fix} shown @param {Now} now */
+function otherFixes(shown, now) {
+  const others = ranked(now).filter((fix) => fix !== shown);
+  const items = others.map(({ id, title }) => button('other', title, { class: 'link under', value: id }));
+  const summary = el('summary', {}, now.words.text('page.otherFixes', { n: items.length }));
+  return items.length > 0 ? [el('details', { class: 'others' }, summary, ...items)] : [];
+}
+
+/** @param {{heading: string, title: string | Node, remark?: string}} text @param {HTMLElement[]} buttons */
+function line({ heading, title, remark = '' }, buttons) {
+  const text = el('p', {}, el('span', { class: 'title' }, title), ' ', el('span', { class: 'cost' }, remark));
+  return el('header', {}, el('div', {}, el('h2', {}, heading), ' ', text), ...buttons);
+}
+
+/** The button that settles what the answer waits for, if there is one. @param {Now} now */
+function settleButton(now) {
+  if (now.report.clientPairs) return [button('compare-clients', now.words.text('page.compareClients'))];
+  const { length } = awaitedCounts(now);
+  return length > 0 ? [button('confirm', now.words.text('page.confirm', {}, length))] : [];
+}
+
+/** A fix, or a command that collects input. @param {Fix} fix @param {Now} now @param {boolean} isExpanded */
+function offer(fix, now, isExpanded) {
+  const {
+    said: { verdict },
+    words,
+    risks,
+  } = now;
+  const text = { heading: verdict.heading, title: fix.title };
+  const [main, ...further] = risks(fix.id);
+  if (fix.set.length > 0) {
+    const head = line({ ...text, remark: main }, [button('preview', words.text('page.preview'))]);
+    return isExpanded ? [head, instructions(fix, now)] : [head];
+  }
+  const [expanded, settle] = [{ 'aria-expanded': String(isExpanded) }, settleButton(now)];
+  const show = button(
+    'risks',
+    words.text(isExpanded ? 'page.hideCommand' : fix.isLine ? 'page.showCommand' : 'page.showSteps'),
+    expanded,
+  );
+  // The line has one button. If that settles the answer, the title shows the command.
+  const title = settle.length > 0 ? button('risks', fix.title, { ...expanded, class: 'link under' }) : fix.title;
+  const head = line({ ...text, title, remark: verdict.advice ?? '' }, settle.length > 0 ? settle : [show]);
+  const notes = further.length > 0 ? riskList(fix, now) : el('p', { class: 'how' }, main ?? '');
+  return isExpanded ? [head, instructions(fix, now), notes, ...otherFixes(fix, now)] : [head];
+}
+
+/** What to do if there is no fix: advice, counts to confirm, or another panel's problem. @param {Now} now */
+function nextStep(now) {
+  const {
+    said: { verdict },
+    words,
+  } = now;
+  const [heading, settle] = [words.text('page.nextStep'), settleButton(now)];
+  if (verdict.advice || settle.length > 0)
+    return [line({ heading, title: verdict.advice ?? words.text('page.checkAssumed') }, settle)];
+  const open = verdict.next.map(({ panel }) =>
+    button('panel', words.text('page.openIn', { panel: words.text(`tabs.${panel}`) }), { value: panel }),
+  );
+  const title = verdict.next.map(({ text }) => text).join(' ');
+  return open.length > 0 ? [line({ heading: words.text('page.also'), title }, open)] : [];
+}
+
+/** @param {Fix} fix @param {Now} now */
+function decision(fix, now) {
+  const { words, risks } = now;
+  const what = el('div', {}, el('h2', { class: 'title' }, fix.title), instructions(fix, now), ...otherFixes(fix, now));
+  const warnings = risks(fix.id).length > 0 ? [el('h2', {}, words.text('page.risks')), riskList(fix, now)] : [];
+  const buttons = [
+    button('apply', words.text('page.apply'), { class: 'plain primary' }),
+    button('back', words.text('page.back')),
+  ];
+  const choice = el('div', { class: 'choose' }, el('p', {}, words.text('page.preview.scope')), ...buttons);
+  return [el('div', { class: 'decision' }, what, el('div', {}, ...warnings), choice)];
+}
+
+export class Footer {
+  #context;
+  #page;
+  /** @type {Now | null} */
+  #now = null;
+  /** The id of a fix that the user chose and that cannot be previewed. */
+  #chosen = '';
+  /** Whether such a fix shows its command; `null` until the user decides. @type {boolean | null} */
+  #isExpanded = null;
+  /** Paper has no buttons, so the command is printed. */
+  #isPrinted = false;
+  /** @type {Fix | null} */
+  shown = null;
+  element = el('section', { class: 'fix', part: 'fix' });
+
+  /** @param {import('../element/controller.js').Context} context @param {Page} page */
+  constructor(context, page) {
+    const { signal } = (this.#context = context);
+    this.#page = page;
+    const print = (/** @type {Event} */ { type }) => {
+      this.#isPrinted = type === 'beforeprint';
+      if (this.#now) this.update(this.#now);
+    };
+    for (const type of ['beforeprint', 'afterprint']) addEventListener(type, print, { signal });
+    const click = (/** @type {Event} */ { target }) => this.#click(/** @type {Element} */ (target).closest('button'));
+    this.element.addEventListener('click', click, { signal });
+  }
+
+  /** @param {HTMLButtonElement | null} pressed */
+  #click(pressed) {
+    const [now, { actions, choices }] = [this.#now, this.#context];
+    if (!pressed || !now) return;
+    const fix = ranked(now).find(({ id }) => id === pressed.value) ?? this.shown;
+    switch (pressed.dataset.act) {
+      case 'apply':
+        return actions.apply();
+      case 'back':
+        return actions.closePreview();
+      case 'copy':
+        return void this.#copy(pressed, now);
+      case 'panel':
+        return this.#page.openPanel(pressed.value);
+      case 'compare-clients':
+        return this.#page.compareClients();
+      case 'confirm':
+        return awaitedCounts(now).forEach((field) => actions.edit(field, String(countOf(field, now, choices).value)));
+      case 'risks':
+        this.#isExpanded = pressed.ariaExpanded !== 'true';
+        return this.update(now);
+      default:
+        if (fix?.set.length) return actions.preview(fix);
+        [this.#chosen, this.#isExpanded] = [fix?.id ?? '', true];
+        return now.preview ? actions.closePreview() : this.update(now);
+    }
+  }
+
+  /** @param {HTMLElement} pressed @param {Now} now */
+  async #copy(pressed, { words }) {
+    const code = this.element.querySelector('code');
+    // If the host page forbids copying, the command is selected instead.
+    if (!(await copyInto(pressed, words, () => this.shown?.command ?? '')) && code)
+      getSelection()?.selectAllChildren(code);
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    const { said, preview } = now;
+    const isOtherPreview = preview?.fix !== this.#now?.preview?.fix;
+    const hadFocus = this.element.matches(':focus-within');
+    const fixes = ranked((this.#now = now));
+    this.shown = fixes.find(({ id }) => id === (preview?.fix ?? this.#chosen)) ?? fixes[0] ?? null;
+    const content = this.#content(now);
+    this.element.hidden = content.length === 0;
+    setAttribute(this.element, 'aria-label', this.shown ? said.verdict.heading : now.words.text('page.nextStep'));
+    patch(this.element, content);
+    if (hadFocus && (isOtherPreview || !this.element.matches(':focus-within'))) this.#restoreFocus(now);
+  }
+
+  /** @param {Now} now */
+  #content(now) {
+    const fix = this.shown;
+    if (!fix) return now.preview ? [] : nextStep(now);
+    if (now.preview) return decision(fix, now);
+    // The command is the point of a diagnosis, and of a view without a chart.
+    const isExpanded = this.#isExpanded ?? (now.said.charts.length === 0 || Boolean(now.report.observed?.shown));
+    return offer(fix, now, this.#isPrinted || (isExpanded && fix.set.length === 0));
+  }
+
+  /** @param {Now} now */
+  #restoreFocus({ preview }) {
+    /** @type {HTMLElement | null} */
+    const first = this.element.querySelector('[data-act="apply"], header button');
+    if (!first) return this.#page.refocus();
+    first.focus();
+    // The chart gets its new height after this update, and may push the footer out of view.
+    if (!preview) requestAnimationFrame(() => this.element.scrollIntoView({ block: 'nearest' }));
+  }
+}

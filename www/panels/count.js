@@ -1,0 +1,25 @@
+// The stepper for any count of a scenario: partitions, consumers or masters.
+
+import { countOf } from '../base/counts.js';
+import { NumberField } from '../ui/controls.js';
+
+export class Count extends NumberField {
+  #field;
+  #choices;
+
+  /**
+   * @param {string} field @param {import('../base/engine.js').Choices} choices
+   * @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal
+   */
+  constructor(field, choices, edit, signal) {
+    super(field, edit, signal);
+    this.#field = field;
+    this.#choices = choices;
+  }
+
+  /** @param {Pick<import('../element/now.js').Now, 'report' | 'words' | 'draft' | 'issue'>} now */
+  show(now) {
+    const field = this.#field;
+    this.update({ ...countOf(field, now, this.#choices), draft: now.draft(field), issue: now.issue(field) });
+  }
+}
