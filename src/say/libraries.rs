@@ -40,7 +40,7 @@ mod tests {
             assert!(client_id(name).is_ok(), "{name}");
         }
         let like = |client| like(client, &Words::of(Lang::En)).join(", ");
-        assert_eq!(like("java"), "Spring Kafka, KafkaJS ≥ 2.0.0,  kafka-python, franz-go");
+        assert_eq!(like("java"), "Spring Kafka, KafkaJS ≥ 2.0.0, kafka-python, franz-go");
         assert!(like("librdkafka-consistent-random").starts_with("confluent-kafka-python, "));
         assert_eq!(like("kafka-go-round-robin"), "");
     }

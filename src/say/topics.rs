@@ -10,7 +10,7 @@ use super::{
     table::{Row, Table, TableBuilder},
 };
 use crate::report::{
-    Report, TopicRow,
+    Answer, Report, TopicRow,
     dependency::is_decided,
     is_computed,
     kind::{CheckKind, VerdictKind},
@@ -28,7 +28,9 @@ pub(super) fn headline(voice: &Voice, pair: Sentence) -> Sentence {
 
 /// The details that [`headline`] has no room for. `pair` gives the headline about the pair.
 pub(super) fn caveat(voice: &Voice, pair: impl FnOnce(&Voice) -> Sentence) -> Text {
-    if lead(voice).is_none() {
+    // Apart from the headline's condition, they would read as facts.
+    let is_conditional = [Answer::MISSING_VALUE, Answer::UNCONFIRMED].contains(&voice.report.answer);
+    if is_conditional || lead(voice).is_none() {
         return Text::default();
     }
     Text::join(details(voice, pair(voice)).into_iter().skip(1))

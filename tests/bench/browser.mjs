@@ -5,6 +5,7 @@ import { extname } from 'node:path';
 
 import { chromium } from 'playwright-core';
 
+import { editing } from './editing.mjs';
 import { fileTimes } from './files.mjs';
 import { firstPaints } from './paint.mjs';
 import { plan } from './plan.mjs';
@@ -41,6 +42,7 @@ export async function browser() {
       page.evaluate(async ([name, given]) => (await import('/tests/bench/page.mjs'))[name](...given), [name, given]),
     paints: (rounds) => firstPaints(chrome, rounds),
     files: (rounds) => fileTimes(chrome, rounds),
+    editing: () => editing(chrome),
     plan: () => plan(chrome),
     replay: () => replay(chrome),
     tasks: () => tasks(chrome),

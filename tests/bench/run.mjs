@@ -42,8 +42,10 @@ const described = [];
 const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, [], {}, {}];
 const [planner, replay] = [{}, {}];
-const panels = [];
+const [panels, edits] = [[], []];
 try {
+  console.log('Edits ...');
+  edits.push(...(await page.editing()));
   console.log('The planner ...');
   Object.assign(planner, await page.plan());
   console.log('A replay ...');
@@ -103,6 +105,9 @@ const hashing = Object.entries({
   clusterKeySlot: `${named('cluster-key-slot')}, strings`,
 }).map(([name, label]) => [label, ...[placed, here, slots, tagged].map((run) => (run[name] ? millions(run[name]) : ''))]);
 
+const editRows = Object.entries({ keystroke: 'a keystroke', enter: 'Enter, which adds the key', count: 'one more partition, from 9 to 29' })
+  .map(([kind, label]) => [label, ...edits.map((run) => `${number(run[kind].median)} (${number(run[kind].max)})`)]);
+
 const updates = changes.map(([name, { evaluate, whole, memory }]) => [name, number(evaluate), number(whole), mebibytes(memory)]);
 const [, million] = changes.find(([, { rows }]) => rows === 1_000_000);
 const [, tenMillion] = changes.find(([, { rows }]) => rows === 10_000_000);
@@ -146,9 +151,15 @@ Over 15 seconds on the phone, Records plays at ${replay.framesPerSecond.toFixed(
 
 Both sides hash 100,000 weighted keys once and evaluate 256 partition counts. Over five seconds with 64 partitions, the lag model plays at ${number(planner.framesPerSecond)} frames/s.
 
+## Editing
+
+Milliseconds from the event to the page's rasterized charts, at 1280 × 800 pixels: the median of 21 edits, and the slowest in parentheses.
+
+${table(['edit', '1,000 keys', '100,000 keys'], editRows)}
+
 ## Updates
 
-The time from adding a partition to four painted charts, and the module's final memory. Unless stated, there are 10,000 keys, 6 vs 8 partitions and 3 consumers. Up to 2,000 rows, the report also covers closed panels.
+The engine alone: the time from adding a partition to four painted charts at 1200 × 600 pixels, and the module's final memory. Unless stated, there are 10,000 keys, 6 vs 8 partitions and 3 consumers. Up to 2,000 rows, the report also covers closed panels.
 
 ${table(['scenario', 'report, ms', 'total, ms', 'MiB'], updates)}
 

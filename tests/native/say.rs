@@ -2,6 +2,7 @@
 
 mod answers;
 mod caption;
+mod conditional;
 mod message_ids;
 mod messages;
 pub mod preview;

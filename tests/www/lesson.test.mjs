@@ -242,7 +242,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "load: The busiest partition gets 48% of the traffic.",
     "consumers: No key has the same consumer in both topics.",
     "consumers: Idle consumers: 3 of 9.",
-    "change: 7 of 10 keys move when you go from 6 partitions to 12.",
+    "change: If you go from 6 partitions to 12, 7 of 10 keys move.",
     "redis: No. CROSSSLOT: the two keys are in different slots.",
     "plan: The busiest consumer gets 76% of the traffic.",
     "lag: No. Lag grows by 216 records/s.",

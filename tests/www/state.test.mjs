@@ -6,6 +6,7 @@ import { test } from 'node:test';
 
 import { bytesOf } from '../../www/base/fields.js';
 import { detect, look, read } from '../../www/keys/read.js';
+import { listedKeys } from '../../www/keys/typed.js';
 import { fromLink, linkOf, typedKeys } from '../../www/state/scenario.js';
 import { INITIAL, active, update } from '../../www/state/state.js';
 import { Language, Session, choices } from '../engine.mjs';
@@ -99,15 +100,54 @@ test('pasted keys inherit nothing from an example, not even an applied fix', () 
   assert.deepEqual([page.report.keys.distinct, page.report.missing, page.state.scenario.example], [5, ['a'], null]);
 });
 
-test('a typed key joins the example and is pinned, until the user takes it to an own topic', () => {
+test('a typed key joins the example and is pinned, until the user keeps only the typed keys', () => {
   const page = new Page().type('cust-88213,5');
   const pinned = page.report.keys.rows.find(({ id }) => id === page.report.settings.pin);
   assert.deepEqual([page.report.keys.distinct, pinned.key], [11, 'cust-88213']);
   assert.equal(page.state.scenario.example.id, 'six-against-eight');
   page.do({ type: 'adopt' });
-  assert.deepEqual([page.keyNames, page.report.settings.topics, page.report.missing], [['cust-88213'], 1, ['a']]);
-  assert.deepEqual(page.do(edit('a', '24')).report.missing, []);
-  assert.deepEqual(page.do(edit('a', '')).report.missing, ['a']);
+  assert.deepEqual([page.keyNames, page.report.missing], [['cust-88213'], ['a', 'b', 'a.client', 'b.client']]);
+  assert.deepEqual(page.do(edit('a', '24'), edit('b', '8')).report.missing, []);
+  assert.equal(page.do(edit('a', '')).report.missing[0], 'a');
+});
+
+test('plain keys keep the tab and the topics on screen, of which only what the user set is given', () => {
+  const page = new Page('v1:a=12&b.client=sarama-hash&t3=4&a.salt=4&panel=alignment').do(edit('b', '9')).type('mine');
+  const { settings, topics, origins } = page.do({ ...lines(FIVE, page.text), isPlain: true }).report;
+  assert.deepEqual(
+    [settings.panel, settings.join, settings.a.salt, settings.b.client],
+    ['alignment', 'keyed', 0, 'sarama-hash'],
+  );
+  assert.deepEqual(topics.map(({ name, partitions }) => `${name} ${partitions}`).sort(), [
+    'my-topic 12',
+    'topic-2 9',
+    'topic-3 4',
+  ]);
+  assert.deepEqual(
+    ['a', 'b', 't3', 'b.client'].map((field) => origins.assumed.includes(field)),
+    [true, false, true, true],
+  );
+  assert.deepEqual(page.keyNames, ['mine', 'k1', 'k2', 'k3', 'k4', 'k5']);
+});
+
+test('after New, keys get 6 vs 8 partitions, but weights and tool output get no second topic', () => {
+  const after = (action) => new Page().do({ type: 'new' }).do(action).report.settings;
+  const { a, b, join } = after({ type: 'add', line: 'maple', keys: '' });
+  assert.deepEqual([a.partitions, b.partitions, join], [6, 8, 'none']);
+  assert.deepEqual([after(lines('maple,5\n', '')).topics, after(offsets).topics], [1, 1]);
+});
+
+test('the typed keys follow edits of the list', () => {
+  const page = new Page().type('maple').type('birch');
+  page.do({ type: 'type', keys: page.text.replace('maple\n', '').replace('birch', 'birch,7') }).do({ type: 'adopt' });
+  assert.equal(page.text, 'birch,7\n');
+});
+
+test('a typed list is offered as keys, but a weight, JSON and settings are not', () => {
+  assert.deepEqual(listedKeys('maple, birch, cedar'), ['maple', 'birch', 'cedar']);
+  assert.deepEqual(listedKeys('1001,1002,1003'), ['1001', '1002', '1003']);
+  for (const line of ['maple', 'maple, 12', '{"a":1,"b":2}', 'host:6379,password=x', 'AUTH a,b'])
+    assert.deepEqual(listedKeys(line), [], line);
 });
 
 test('replaced keys take their records with them, and outlive the sources', () => {
@@ -141,7 +181,7 @@ test('a lesson never writes to the scenario below it, apart from its language', 
 
 test('after Undo the example is an example again', () => {
   const page = new Page().type('mine').do(offsets).do({ type: 'undo' });
-  assert.equal(page.state.scenario.example.added, 'mine\n');
+  assert.deepEqual([page.state.scenario.example.id, page.state.scenario.typed], ['six-against-eight', ['mine']]);
   assert.equal(page.do(offsets).report.link, new Page().do(offsets).report.link);
   assert.deepEqual(page.keyNames, []);
 });

@@ -80,6 +80,17 @@ function add(scenario, line, keys) {
   return scenario.example ? scenarios.withLinkText(rewound(next), linkField('pin', keyOf(line))) : next;
 }
 
+/** Keeps the lines that were typed into an example in step with an edit of all keys. @param {Scenario} scenario @returns {Scenario} */
+function withEditedLines(scenario) {
+  if (!scenario.example || scenario.typed.length === 0) return scenario;
+  const lines = new TextDecoder()
+    .decode(scenarios.typedKeys(scenario) ?? undefined)
+    .split('\n')
+    .reverse();
+  const keys = new Set(scenario.typed.map(keyOf));
+  return { ...scenario, typed: lines.filter((line) => keys.delete(keyOf(line))) };
+}
+
 /** @param {string[]} lines */
 const textOf = (lines) => lines.map((line) => `${line}\n`).join('');
 
@@ -98,6 +109,14 @@ function split(scenario, { lines, keys }) {
 
 /** The scenario that imported keys go into. @param {Scenario} scenario @param {{isPlain?: boolean}} change */
 const importing = (scenario, { isPlain }) => (isPlain ? withTopics(scenario) : withoutTopics(scenario));
+
+/** Of an example's keys, only the typed ones stay. @param {Scenario} scenario @param {Omit<Extract<Change, {type: 'paste-lines'}>, 'type'>} change */
+function pasteLines(scenario, change) {
+  const [next, { example, typed }] = [importing(scenario, change), scenario];
+  if (change.keys === null) return replaceKeys(next, change.lines);
+  const keys = example ? textOf([...typed].reverse()) : change.keys;
+  return { ...scenarios.withKeys(next, keys + change.lines), typed };
+}
 
 /** @param {Scenario} scenario @param {Extract<Change, {type: 'paste-table'}>} change */
 function pasteTable(scenario, { table, key, format, hasRecords, counted }) {
@@ -140,22 +159,17 @@ export function changed(scenario, change) {
     case 'ask':
       return scenarios.withFields(started(BLANK, scenario), change.fields);
     case 'adopt':
-      return {
-        ...scenarios.withKeys(withTopics(scenario), textOf([...scenario.typed].reverse())),
-        typed: scenario.typed,
-      };
+      return pasteLines(scenario, { lines: '', keys: '', isPlain: true });
     case 'split':
       return split(scenario, change);
     case 'add':
       return add(scenario, change.line, change.keys);
     case 'weigh':
-      return scenarios.withKeys(scenario, change.keys);
+      return withEditedLines(scenarios.withKeys(scenario, change.keys));
     case 'type':
-      return replaceKeys(scenario, change.keys);
+      return withEditedLines(replaceKeys(scenario, change.keys));
     case 'paste-lines':
-      return scenario.example || change.keys === null
-        ? replaceKeys(importing(scenario, change), change.lines)
-        : scenarios.withKeys(importing(scenario, change), change.keys + change.lines);
+      return pasteLines(scenario, change);
     case 'paste-table':
       return pasteTable(importing(scenario, change), change);
     case 'paste-output':

@@ -9,10 +9,7 @@ use copartition::{
     scenario::{Lang, Panel, TopicId, link},
 };
 
-use crate::{
-    say::preview::{apply, open},
-    support::golden::golden,
-};
+use crate::{say::preview::open, support::golden::golden};
 
 const NEW: &str = "v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters";
 
@@ -89,9 +86,6 @@ fn one_key_is_asked_about_and_then_answered() {
     assert_eq!(said.sentence.lead.plain(), "cust-88213 goes to partition …");
     assert_eq!(fields(&said.sentence.counts), "of [a=] partitions, if written by [a.client=Java].");
     assert_eq!(said.verdict.fixes[0].command, "kafka-topics.sh --bootstrap-server localhost:9092 --describe");
-    let [Piece::Set { set, .. }] = said.sentence.rest.pieces() else { panic!("no shortcut") };
-    assert!(say(&apply(&asked, set)).sentence.counts.plain().contains("topic-2 has 8"));
-    assert_eq!(apply(&asked, set).settings.join, "keyed");
 
     let answered = say(&own("rows=cust-88213&a=24&pin=cust-88213"));
     assert_eq!(answered.sentence.lead.plain(), "cust-88213 goes to partition 13");
