@@ -26,6 +26,8 @@ test('a group description and recorded kcat output name the hot key and the prod
   );
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'hot-partition');
   expect(await page.locator('.frame').innerText()).not.toMatch(/BBCA|market-updates|notifications/);
+  await expect(field(page, 'a')).toBeFocused();
+  await expect(field(page, 'a')).not.toBeEditable();
 
   await paste(page, file('kcat-partition-0.txt'));
   await expect(sentence(page)).toContainText(/merchant-17 makes partition 0 of payouts hot/);

@@ -76,7 +76,8 @@ class Topic {
     this.count.show(now);
     // A chart of cluster output shows the observed partitions, whatever the count is set to.
     const isFixed = Boolean(report.observed?.shown && report.origins?.observed.includes(id));
-    for (const control of this.count.stepper.children) setAttribute(control, 'disabled', isFixed);
+    // A disabled input would lose the focus, and swallow the next paste.
+    this.count.input.readOnly = this.count.minus.disabled = this.count.plus.disabled = isFixed;
     this.menu.update(now, name);
     patch(this.#marks, marks(id, now));
     patch(this.#producer, producer(id, now));

@@ -43,6 +43,8 @@ export function acceptInFields(frame, detect, receive, signal) {
     if (isImported || !(hasLines || needsClassifying(text))) return;
     event.preventDefault();
     event.stopPropagation();
+    // A stepper keeps the focus after a step, and several lines are never a count.
+    if (target.closest('.stepper') && (hasLines || target.readOnly)) return receive(text);
     const found = await detect(text).catch(() => null);
     if (found && !belongsIn(field, text, found)) return receive(text);
     const clipboardData = new DataTransfer();

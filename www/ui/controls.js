@@ -122,6 +122,7 @@ export class NumberField {
     this.input.addEventListener('focus', () => this.input.select(), { signal });
     settleOnBlur(this.input, signal);
     this.input.addEventListener('keydown', (event) => {
+      if (this.input.readOnly) return;
       if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
         event.preventDefault();
         this.#by(event.key === 'ArrowUp' ? 1 : -1);
