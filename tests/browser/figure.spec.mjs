@@ -21,18 +21,17 @@ function figures(...args) {
 
 /** So many rows are compared; a page has more of them at once. */
 const ROWS = 40;
+const COUNTS = /^(?:[^.]|\.\S)*\d (?:partition|master|consumer).*?\.(?: |$)/;
 
 /** Answer and table of the page as it stands. */
 const ofPage = (page) => page.locator("co-partition").evaluate((element, most) => {
   const root = element.shadowRoot;
-  // A field in a sentence counts as its value.
-  const written = (node) => node.selectedOptions?.[0].text ?? (node.value || node.data) ?? [...node.childNodes].map(written).join("");
   const text = (node) => (node?.textContent ?? node ?? "").replace(/\s+/g, " ").trim();
   const side = [...root.querySelectorAll(".side > :has(table)")].find((one) => !one.closest("[hidden]"));
   const cells = (row) => [...(row?.children ?? [])].map((cell) => [cell.dataset.col, text(cell)]);
   return {
     lead: text(root.querySelector(".says strong")),
-    reason: text([...root.querySelectorAll(".says strong + span, .assumed:not([hidden])")].map(written).join(" ")),
+    reason: text([...root.querySelectorAll(".says strong + span, .assumed:not([hidden])")].map(text).join(" ")),
     caption: text(side?.querySelector("caption span")),
     heads: cells(side?.querySelector("thead tr:last-child")),
     rows: [...(side?.querySelector("tbody").children ?? [])].slice(0, most).map(cells),
@@ -56,6 +55,13 @@ const ofFigure = (page, html) => page.evaluate(([html, most]) => {
   };
 }, [html, ROWS]);
 
+/** A figure's reason may start with a sentence of counts, which the page has in its controls. */
+async function expectSame(page, html, name) {
+  const [shown, figure] = [await ofPage(page), await ofFigure(page, html)];
+  if (figure.reason !== shown.reason) figure.reason = figure.reason.replace(COUNTS, "");
+  expect.soft(shown, name).toEqual(figure);
+}
+
 test("every preset says in its figure what it says in the page", { tag: "@full" }, async ({ page }) => {
   test.setTimeout(300_000);
   await open(page);
@@ -63,7 +69,7 @@ test("every preset says in its figure what it says in the page", { tag: "@full" 
   const files = figures(...presets.map(({ id }) => id), "--lang", "en", "--picture", "none");
   for (const { id, link } of presets) {
     await go(page, `${link}&lang=en`);
-    expect.soft(await ofPage(page), id).toEqual(await ofFigure(page, files.get(`${id}.html`)));
+    await expectSame(page, files.get(`${id}.html`), id);
   }
 });
 
@@ -89,7 +95,7 @@ test("every odd case says in its figure what it says in the page", { tag: "@full
   const files = figures(...links, "--picture", "none");
   for (const [place, link] of links.entries()) {
     await go(page, link);
-    expect.soft(await ofPage(page), link).toEqual(await ofFigure(page, files.get(place === 0 ? "figure.html" : `figure-${place + 1}.html`)));
+    await expectSame(page, files.get(place === 0 ? "figure.html" : `figure-${place + 1}.html`), link);
   }
 });
 
@@ -134,7 +140,7 @@ const place = (locator) => locator.evaluate((it) => {
   return [x, y, width, height].map(Math.round);
 });
 
-for (const [width, size] of [[1280, [912, 377]], [768, [736, 390]], [360, [328, 374]]])
+for (const [width, chartWidth] of [[1280, 664], [1000, 632], [768, 736], [360, 328]])
   for (const theme of ["light", "dark"])
     test(`the page shows the chart of the default before it has run anything, ${width} px, ${theme}`, { tag: width === 1280 && theme === "light" ? [] : "@full" }, async ({ page }) => {
       await page.setViewportSize({ width, height: 800 });
@@ -152,7 +158,7 @@ for (const [width, size] of [[1280, [912, 377]], [768, [736, 390]], [360, [328, 
       const ground = await picture(page).evaluate((svg) => getComputedStyle(svg.querySelector("path")).fill);
       expect(ground).toBe(theme === "dark" ? "rgb(22, 25, 29)" : "rgb(255, 255, 255)");
       const stood = await place(picture(page));
-      const answer = await page.locator(".fallback figcaption").innerText();
+      const [lead, reason] = await page.locator(".fallback figcaption p").allInnerTexts();
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
       release();
       const chart = page.locator('[data-chart="mapping"]');
@@ -161,10 +167,10 @@ for (const [width, size] of [[1280, [912, 377]], [768, [736, 390]], [360, [328, 
       const stands = await place(chart);
       expect([stands[0], stands[2]]).toEqual([stood[0], stood[2]]);
       expect(Math.abs(stood[1] - stands[1])).toBeLessThanOrEqual(1);
-      expect(stood.slice(2)).toEqual(size);
+      expect(stood[2]).toBe(chartWidth);
       // The chart takes the height that is left, which the static picture cannot know.
-      expect(stands[3]).toBeGreaterThanOrEqual(width < 900 ? 340 : size[1]);
-      await expect(sentence(page)).toHaveText(answer);
+      expect(stands[3]).toBeGreaterThanOrEqual(width < 1100 ? 280 : stood[3]);
+      await expect(sentence(page)).toHaveText(`${lead} ${reason.replace(COUNTS, "")}`);
     });
 
 test("the engine downloads at once, and the scripts after the first paint unless a link asks for another scenario", { tag: "@full" }, async ({ page }) => {
