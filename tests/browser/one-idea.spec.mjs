@@ -7,6 +7,7 @@ import { act, axe, copiesOnlyAtPress, expect, open, settled, sideways, test } fr
 
 const click = (selector) => (page) => page.locator(selector).click();
 const example = (id) => [click('[data-menu="examples"]'), click(`.examples-menu [data-preset="${id}"]`)];
+const foldedExample = (id) => example(id).toSpliced(1, 0, click('.examples-menu summary'));
 const EMBED = [click('[data-menu="share"]'), click('[data-act="embed"]')];
 const readerTypes = (page) => page.getByLabel('The reader types a key').click();
 const kafkajs = (page) => page.locator('select[data-field="assignor"]:visible').selectOption('kafkajs');
@@ -15,13 +16,13 @@ const kafkajs = (page) => page.locator('select[data-field="assignor"]:visible').
 const FIGURES = {
   'same-key': [...example('aligned'), ...EMBED],
   'one-key': [...EMBED, readerTypes],
-  'key-column': [...example('symbol-or-user'), ...EMBED],
+  'key-column': [...foldedExample('symbol-or-user'), ...EMBED],
   client: [...example('wrong-client'), ...EMBED],
   'hash-tags': [click('[role="tab"][data-panel="redis"]'), ...EMBED],
   assignor: [...example('round-robin-trap'), kafkajs, ...EMBED],
-  murmur2: [...example('murmur2-steps'), ...EMBED],
+  murmur2: [...foldedExample('murmur2-steps'), ...EMBED],
   'hot-region': [...example('hot-region'), ...EMBED],
-  'shop-orders': [...example('shop-orders'), ...EMBED],
+  'shop-orders': [...foldedExample('shop-orders'), ...EMBED],
 };
 
 async function perform(page, actions) {

@@ -16,11 +16,11 @@ const FIRST = [
   'six-against-eight',
   'aligned',
   'wrong-client',
-  'long-against-text',
   'hot-region',
   'more-partitions',
   'how-many-partitions',
   'too-many-consumers',
+  'round-robin-trap',
   'observed-hot-partition',
   'crossslot',
 ];
