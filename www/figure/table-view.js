@@ -133,7 +133,9 @@ export class TableView {
       this.columns.replaceChildren(...columns.map((column) => el('col', { class: `col-${column.id}` })));
     setText(this.more, more);
     this.more.hidden = more === '';
-    this.#given = [columns, rows];
+    // A short report also lists the selected keys. They wait for the full one, so that later rows keep their place and the focus.
+    const isShort = more !== '' && rows.length <= 2 * ROWS && this.#bodies.length > 2;
+    this.#given = [columns, isShort ? rows.slice(0, ROWS) : rows];
     this.#order();
   }
 
