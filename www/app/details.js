@@ -49,6 +49,7 @@ export class Details {
   #trace;
   #toggle;
   #onOpen;
+  #isPage;
   #smallPrint = el('p', { class: 'assumed', hidden: true });
   /** The view that Trace must switch to, to explain the open panel; empty if it already does. */
   #traceView = '';
@@ -66,6 +67,7 @@ export class Details {
    */
   constructor({ actions, signal }, legend, onOpen, openPanel) {
     this.#onOpen = onOpen;
+    this.#isPage = actions.isPage;
     this.#buttons = IDS.map((id) => {
       const pane = Object.assign(this.panes[id], { id: freshId(), className: 'pane', hidden: true });
       const select = button('disclosure', id, () => this.show(id), signal);
@@ -109,13 +111,15 @@ export class Details {
 
   /** @param {Now} now */
   #showSections(now) {
-    const labels = labelsOf(now);
+    const [labels, wasOpen] = [labelsOf(now), this.open !== null];
     const offered = now.preview ? [] : IDS.filter((id) => labels[id]);
     // The grid has done its job once the clients are chosen.
     if (this.#chosen === 'clients' && !labels.clients) this.#chosen = null;
     this.open = this.#chosen && (offered.includes(this.#chosen) ? this.#chosen : (offered[0] ?? null));
-    if (!this.open && this.element.matches(':focus-within')) this.#toggle.focus();
-    this.element.hidden = this.open === null;
+    // In another page, the released element has its tables one press away.
+    const isHidden = this.open === null && (this.#isPage() || offered.length === 0);
+    if (wasOpen && !this.open && this.element.matches(':focus-within')) this.#toggle.focus();
+    this.element.hidden = isHidden;
     for (const [index, id] of IDS.entries()) {
       const select = this.#buttons[index];
       select.hidden = !offered.includes(id);
