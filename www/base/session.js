@@ -203,15 +203,17 @@ export class Session {
     return this.isLost ? null : this.#preview;
   }
 
-  /** Everything with all rows, for those who take it along; they free it. @param {string} link @returns {import('../share/csv.js').Whole | null} */
-  whole(link) {
+  /** Everything with all rows, for those who take it along; they free it. @param {string} link @param {boolean} [isPage] @returns {import('../share/csv.js').Whole | null} */
+  whole(link, isPage) {
     const view = this.#session?.whole(link);
     if (!view || !this.report) return null;
     const { language } = this.speech;
+    // The page's Trace compares only on request. A figure is for an embed, which always does.
+    const shown = () => (isPage && view.omitDefaultComparison(), view);
     return {
-      csv: (id, from, to, forSheets) => view.csv(language, id, from, to, forSheets),
+      csv: (id, from, to, forSheets) => shown().csv(language, id, from, to, forSheets),
       figure: (picture, isCompact) => (isCompact ? view.compactFigure(language, picture) : view.figure(language, picture)),
-      markdown: (fix) => view.markdown(language, fix),
+      markdown: (fix) => shown().markdown(language, fix),
       free: () => view.free(),
     };
   }

@@ -191,7 +191,7 @@ export function actionsOf(controller) {
     fragment: () => host.shareLink(),
     whole() {
       evaluator.current();
-      return session.whole(store.asked());
+      return session.whole(store.asked(), store.isPage);
     },
   };
 }
