@@ -58,7 +58,7 @@ test("what else could be the key is sorted too, by what topic A has of it, and e
   await sort(page, "load-choices", "key", "Sorted by key, ascending.");
   expect((await column(page, "load-choices", "key"))[0]).toBe("customer");
   await page.getByRole("button", { name: "Key both topics by order", exact: true }).click();
-  await expect(page.locator('[data-menu="topic-a"] small')).toContainText("order");
+  await expect(page.locator('[data-menu="topic-a"] .topic-producer')).toContainText("order");
   expect((await table(page, "load-choices")).find(({ key }) => key === "order").use).toBe("now");
   await expect(head(page, "load-choices", "key"), "the order holds").toHaveAttribute("aria-sort", "ascending");
   await axe(page);
@@ -156,7 +156,7 @@ test("axe finds nothing in what a person leaves behind: a sorted table, errors, 
   await sort(page, "mapping", "weight", "Sorted by weight, ascending.");
   await typeKeys(page, "a,-1\nb,x y\n");
   await field(page, "a").fill("0");
-  await expect(page.locator(".ends .issue:visible")).toBeVisible();
+  await expect(page.locator(".topic-bar .issue:visible")).toBeVisible();
   await axe(page);
   await page.locator('co-partition input[type="file"]').setInputFiles({ name: "orders.csv", mimeType: "text/csv", buffer: Buffer.from("order,region\n1,medan\n2,bali\n3\n") });
   await expect(page.locator(".datain .unread li")).toHaveCount(1);
@@ -251,7 +251,7 @@ test("in forced colours every mark and control stays visible", { tag: "@full" },
   expect(await style(page.locator(".swatch.crosses"), "backgroundColor", "::after")).toBe(colours.CanvasText);
   expect(await style(page.locator(".verdict .fill"), "fill")).toBe(colours.CanvasText);
   expect(await style(page.locator(".verdict .mark").first(), "stroke")).toBe(colours.Canvas);
-  for (const filled of [".rows .badge.a", ".ends .badge.a", "thead .badge.a"]) {
+  for (const filled of [".topic-bar .badge.a", "thead .badge.a"]) {
     expect(await style(page.locator(filled).first(), "color"), filled).toBe(colours.Canvas);
     expect(await style(page.locator(filled).first(), "backgroundColor"), filled).toBe(colours.CanvasText);
   }
@@ -259,7 +259,7 @@ test("in forced colours every mark and control stays visible", { tag: "@full" },
   await sort(page, "mapping", "weight", "Sorted by weight, ascending.");
   expect(await style(head(page, "mapping", "weight").locator("button"), "backgroundColor", "::after")).toBe(colours.CanvasText);
   expect(await style(head(page, "mapping", "weight"), "outlineStyle")).toBe("solid");
-  for (const control of [".stepper", ".rows", "button.csv", ".addform", '[data-menu="share"]', '[data-act="preview"]'])
+  for (const control of [".stepper", ".topic-producer", "button.csv", ".addform", '[data-menu="share"]', '[data-act="preview"]'])
     expect(await style(page.locator(control).first(), "borderTopWidth"), control).not.toBe("0px");
   await go(page, "v1:panel=trace&pin=BBCA");
   await settled(page);
@@ -281,7 +281,8 @@ for (const theme of ["light", "dark"]) {
       for (const shown of [".sentence", ...(hasCommand ? [".fix :is(code, .how)"] : []), ".side .tablebox:not([hidden]) table", ".side .notes", ...(id === "producer" ? [] : [".legend .entries"])])
         await expect.soft(page.locator(shown).first(), `${id} ${shown}`).toBeVisible();
       if (!["trace", "producer"].includes(id)) await expect(page.locator("canvas:visible").first()).toBeVisible();
-      const left = await page.locator("button:visible:not(thead button), [role='tab']:visible, .keylist:visible, textarea:visible, input[type='range']:visible, header button:visible").count();
+      // The buttons of the table heads and topics are printed as their labels.
+      const left = await page.locator("button:visible:not(thead button, .topic-bar [data-menu]), [role='tab']:visible, .keylist:visible, textarea:visible, input[type='range']:visible, header button:visible").count();
       expect.soft(left, `${id}: controls`).toBe(0);
       const scrolls = await page.evaluate(() => {
         const root = document.querySelector("co-partition").shadowRoot;
@@ -330,8 +331,9 @@ test("the tab key reaches the chart in a few stops, and the skip link in one", a
     expect(await isOnChart(), id).toBe(true);
     await page.locator('[role="tab"][aria-selected="true"]').focus();
     let stops = 0;
-    for (; stops < 12 && !(await isOnChart()); stops += 1) await page.keyboard.press("Tab");
-    expect(stops, id).toBeLessThanOrEqual(10);
+    for (; stops < 14 && !(await isOnChart()); stops += 1) await page.keyboard.press("Tab");
+    // Six of them are the topic bar's.
+    expect(stops, id).toBeLessThanOrEqual(12);
   }
 });
 
@@ -364,8 +366,8 @@ test("each chart is one tab stop, and its keys are as everywhere", { tag: "@full
         await settled(page);
         pictures.add(await canvas.evaluate((canvas) => canvas.toDataURL()));
       }
-      // Counts stand in one row, and so do the bars of one topic.
-      if (!["by-count", "load"].includes(chart)) expect(pictures.size, `${chart}: up or down`).toBeGreaterThan(1);
+      // Counts stand in one row.
+      if (chart !== "by-count") expect(pictures.size, `${chart}: up or down`).toBeGreaterThan(1);
       await expect(canvas, "the focus stays").toBeFocused();
       const before = await sentence(page).textContent();
       await page.keyboard.press("Enter");

@@ -19,8 +19,8 @@ test("a fix is previewed and applied by keyboard, undone, and what is left to lo
   await expect(lead(page)).toHaveText("All 10 keys have matching partitions.");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
   // The button is gone, and the focus with it is not.
-  await expect(page.getByRole("tab", { name: "Mapping" })).toBeFocused();
-  await expect(fix).toBeHidden();
+  await expect(fix.getByRole("button", { name: "Open in Load" })).toBeFocused();
+  await expect(act(page, "preview")).toHaveCount(0);
   await page.getByRole("button", { name: "Open in Load" }).click();
   await expect(lead(page)).toContainText("Uneven load");
   await act(page, "undo").click();
@@ -84,7 +84,7 @@ test("beside keys that no link holds the preview follows them too", { tag: "@ful
     await typeKeys(page, keys(heavy));
     // A long paste starts an own scenario.
     if (heavy === 1) await field(page, "a").fill("6");
-    await page.locator('.says [data-field="a.client"]').selectOption("java");
+    await (await menu(page, "topic-a")).locator('[data-common="java"]').click();
     await act(page, "preview").click();
     await expect(act(page, "apply")).toBeVisible();
     await settled(page);
@@ -106,7 +106,7 @@ test("what nothing in a paste decides is asked once", async ({ page }) => {
     data.setData("text/plain", "BBCA 24\nTLKM 7\nASII 3\n");
     box.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
   });
-  const asked = page.locator(".answer [data-warning]").filter({ hasText: "a count or a partition?" });
+  const asked = page.locator(".screenful [data-warning]").filter({ hasText: "a count or a partition?" });
   await expect(asked).toBeVisible();
   await asked.getByRole("button", { name: "Read as partitions" }).click();
   await expect(asked).toBeHidden();

@@ -23,7 +23,7 @@ test("what cannot be is named beside its field, keeps the nearest, and stays as 
     await expect(await issueOf(page, "a")).toHaveText(said);
     await expect(count).toHaveValue(typed);
     await expect(count).toHaveAttribute("aria-invalid", "true");
-    await expect(sentence(page)).toContainText(`market-updates has ${partitions.toLocaleString("en")} partition`);
+    expect(await page.locator("co-partition").evaluate(({ report }) => report.settings.a.partitions)).toBe(partitions);
   }
   // Another change does not take the typed text away.
   await field(page, "b").fill("9");
@@ -36,8 +36,8 @@ test("what cannot be is named beside its field, keeps the nearest, and stays as 
   await expect(await issueOf(page, "a.name")).toContainText("Use 1 to 249 letters, digits");
   // The message stays in sight when its field does not.
   await closeMenu(page);
-  await expect(page.locator(".answer > .issue")).toContainText("Use 1 to 249 letters, digits");
-  await expect(sentence(page)).toContainText("market-updates");
+  await expect(page.locator(".screenful > .issue")).toContainText("Use 1 to 249 letters, digits");
+  await expect(page.locator('[data-menu="topic-a"]')).toContainText("market-updates");
   await panel(page, "redis");
   await menu(page, "pattern-a");
   await field(page, "redis.a").fill("market:");
@@ -100,7 +100,7 @@ test("odd keys and wrong weights are shown, routed, told apart and said", { tag:
     await expect(said).toContainText(part);
   await expect(page.locator('textarea[data-field="rows"]')).toHaveValue(text);
   await act(page, "edit").click();
-  await expect(page.locator(".answer > .issue")).toContainText("Line 1 has a negative weight");
+  await expect(page.locator(".screenful > .issue")).toContainText("Line 1 has a negative weight");
 });
 
 test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async ({ page }) => {
@@ -109,7 +109,7 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
   await expect(sentence(page)).toContainText("of 100,000 keys have matching partitions", { timeout: 15_000 });
   await expect(page.locator(".side .more").filter({ visible: true }).first()).toHaveText("99,000 more");
-  await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
+  await expect(page.locator(".screenful > .issue")).toContainText("The link does not include the keys");
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#v1:origin=own&.*data=100000/);
   await panel(page, "load");
   const keys = (await table(page, "load")).filter((row) => row.topic === "my-topic").map((row) => Number(row.keys.replace(/,/g, "")));
@@ -117,7 +117,7 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   await expect(page.locator(".editor > .hint")).toContainText("Too many lines to edit as text.");
   // Without what the tab keeps of them, as when somebody else opens the link.
   await open(page, "v1:b=12&data=100000");
-  await expect(page.locator(".answer > .issue")).toContainText("The original 100,000 keys did not fit in the link.");
+  await expect(page.locator(".screenful > .issue")).toContainText("The original 100,000 keys did not fit in the link.");
 });
 
 // Skipped content makes selecting thousands of lines take seconds in Chromium.
@@ -150,8 +150,8 @@ test("a link with markup or without keys still gives a picture", async ({ page }
   await open(page);
   const link = "v1:a.name=%3Cscript%3Ealert(1)%3C/script%3E&foo=%22%3E%3Cimg src=x onerror=alert(1)%3E&panel=foo";
   await go(page, link);
-  await expect(page.locator(".answer > .issue")).toContainText("unknown link field");
-  await expect(page.locator(".answer > .issue")).toContainText("panel: “foo” is not a valid option");
+  await expect(page.locator(".screenful > .issue")).toContainText("unknown link field");
+  await expect(page.locator(".screenful > .issue")).toContainText("panel: “foo” is not a valid option");
   expect((await table(page, "mapping")).length).toBeGreaterThan(0);
   expect(await page.locator(".frame script, .frame img").count()).toBe(0);
   await go(page, "v1:rows=");
@@ -160,17 +160,17 @@ test("a link with markup or without keys still gives a picture", async ({ page }
 
 test("what is wrong with a link is said in the language that it chooses", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:a=0&nonsense=1&lang=id");
-  await expect(page.locator(".answer > .issue")).toContainText("nonsense");
+  await expect(page.locator(".screenful > .issue")).toContainText("nonsense");
   await expect(sentence(page)).toContainText("Hanya 2 dari 10 key yang selaras.");
   await settled(page);
-  await expect(page.locator(".answer > .issue")).toHaveText(/Link punya|Link ini|bagian/);
+  await expect(page.locator(".screenful > .issue")).toHaveText(/Link punya|Link ini|bagian/);
   await expect(await issueOf(page, "a")).not.toBeEmpty();
 });
 
 test("a link with more keys than a link is written with keeps them", async ({ page }) => {
   await open(page, `v1:b=6&rows=${Array.from({ length: 5_000 }, (_, n) => `user-${n}`).join(";")}`);
   await expect(sentence(page)).toContainText("All 5,000 keys have matching partitions.");
-  await expect(page.locator(".answer > .issue")).toContainText("The link does not include the keys");
+  await expect(page.locator(".screenful > .issue")).toContainText("The link does not include the keys");
   await page.getByRole("button", { name: "Add a partition to market-updates" }).click();
   await expect(sentence(page)).toContainText("of 5,000 keys");
   await settled(page);

@@ -7,6 +7,12 @@ const handle = (page, name) => page.locator(`[data-scrub="${name}"]`);
 const link = (page) => page.evaluate(() => document.querySelector("co-partition").link);
 const picture = (page, chart = "mapping") => page.evaluate((chart) => document.querySelector("co-partition").shadowRoot.querySelector(`canvas[data-chart="${chart}"]`).toDataURL(), chart);
 
+/** Only a figure has handles in its sentence. */
+async function openFigure(page, link) {
+  await article(page, { figure: `<co-partition link="${link}"></co-partition>` });
+  await drawn(page.locator("co-partition"));
+}
+
 /** Presses on a handle and moves it so many pixels, without letting go. */
 async function drag(page, name, pixels) {
   const { x, y, width, height } = await handle(page, name).boundingBox();
@@ -16,10 +22,10 @@ async function drag(page, name, pixels) {
 }
 
 test("a count in the sentence is dragged, and the hand keeps it while the words change", async ({ page }) => {
-  await open(page, "v1:panel=alignment", false);
-  await expect(sentence(page)).toContainText("Only 1 of 10 keys has matching partitions. market-updates has 6 partitions; notifications has 8.");
+  await openFigure(page, "v1:panel=alignment");
+  await expect(sentence(page)).toContainText("market-updates has 6 partitions; notifications has 8. Only 1 of 10 keys has matching partitions.");
   await drag(page, "b", -20);
-  await expect(sentence(page)).toContainText("All 10 keys have matching partitions. market-updates has 6 partitions; notifications has 6.");
+  await expect(sentence(page)).toContainText("market-updates has 6 partitions; notifications has 6. All 10 keys have matching partitions.");
   await page.mouse.move(0, 300);
   await expect(sentence(page)).toContainText("market-updates has 6 partitions; notifications has 1.");
   await page.mouse.up();
@@ -29,12 +35,12 @@ test("a count in the sentence is dragged, and the hand keeps it while the words 
 });
 
 test("it is stepped by keys, keeps the focus, and says what it is", async ({ page }) => {
-  await open(page, "v1:panel=alignment", false);
+  await openFigure(page, "v1:panel=alignment");
   const a = handle(page, "a");
   await a.focus();
   await page.keyboard.press("ArrowUp");
   await page.keyboard.press("ArrowRight");
-  await expect(sentence(page)).toContainText("All 10 keys have matching partitions. market-updates has 8 partitions; notifications has 8.");
+  await expect(sentence(page)).toContainText("market-updates has 8 partitions; notifications has 8. All 10 keys have matching partitions.");
   await expect(a).toBeFocused();
   await expect(a).toHaveAttribute("aria-valuenow", "8");
   await expect(a).toHaveAttribute("role", "spinbutton");
@@ -51,7 +57,7 @@ test("it is stepped by keys, keeps the focus, and says what it is", async ({ pag
 test("a finger drags it sideways", async ({ browser }) => {
   const context = await browser.newContext({ hasTouch: true, isMobile: true, viewport: { width: 360, height: 780 } });
   const page = await context.newPage();
-  await open(page, "v1:panel=alignment", false);
+  await openFigure(page, "v1:panel=alignment");
   const client = await context.newCDPSession(page);
   const { x, y, width, height } = await handle(page, "b").boundingBox();
   const touch = (type, dx) => client.send("Input.dispatchTouchEvent", { type, touchPoints: type === "touchEnd" ? [] : [{ x: x + width / 2 + dx, y: y + height / 2 }] });
@@ -66,20 +72,20 @@ test("a finger drags it sideways", async ({ browser }) => {
 });
 
 test("members, masters and the new count are handles too; where nothing can be set there are none", { tag: "@full" }, async ({ page }) => {
-  await open(page, "v1:panel=consumers");
+  await openFigure(page, "v1:panel=consumers");
   await expect(sentence(page)).toContainText("3 consumers read topics with 6 and 8 partitions.");
   await handle(page, "members").press("ArrowUp");
   await expect(field(page, "members")).toHaveValue("4");
-  await panel(page, "change");
-  await expect(sentence(page)).toContainText("when you go from 6 partitions to 12");
+  await openFigure(page, "v1:panel=change");
+  await expect(sentence(page)).toContainText("If you go from 6 partitions to 12");
   await handle(page, "change").press("ArrowDown");
-  await expect(sentence(page)).toContainText("when you go from 6 partitions to 11");
+  await expect(sentence(page)).toContainText("If you go from 6 partitions to 11");
   await expect(handle(page, "change")).toBeFocused();
   await handle(page, "a").press("ArrowUp");
-  await expect(sentence(page)).toContainText("when you go from 7 partitions to 11");
-  await panel(page, "redis");
+  await expect(sentence(page)).toContainText("If you go from 7 partitions to 11");
+  await openFigure(page, "v1:panel=redis");
   await handle(page, "masters").press("ArrowUp");
-  await expect(sentence(page)).toContainText("CROSSSLOT: the two keys are in different slots. The cluster has 4 masters.");
+  await expect(sentence(page)).toContainText("The cluster has 4 masters. CROSSSLOT: the two keys are in different slots.");
   await page.evaluate(() => document.querySelector("co-partition").setAttribute("controls", "none"));
   await expect(page.locator("[data-scrub]")).toHaveCount(0);
 });
@@ -145,10 +151,10 @@ test("R resets and ? tells what keys there are, but not where something is typed
   for (const key of ["r", "?"]) await field(page, "add").press(key);
   await canvas.press("Alt+r");
   await settled(page);
-  await expect(handle(page, "b")).toHaveText("6");
+  await expect(field(page, "b")).toHaveValue("6");
   await expect(help).toBeHidden();
   await canvas.press("r");
-  await expect(handle(page, "b")).toHaveText("8");
+  await expect(field(page, "b")).toHaveValue("8");
   await expect.poll(() => link(page)).toBe("v1:panel=load");
 });
 
@@ -194,19 +200,20 @@ for (const [chart, link, name, text] of [
   ["consumers", "v1:panel=consumers", "members", "4"],
   ["slots", "v1:panel=redis", "redis.a", "m:<key>"],
 ]) {
-  test(`what moved leaves a trace for a moment: ${chart} of ${link}`, { tag: "@full" }, async ({ page }) => {
+  const hasTrace = /panel=(change|consumers|redis)/.test(link);
+  test(`what moved leaves ${hasTrace ? "a trace for a moment" : "no trace once it has arrived"}: ${chart} of ${link}`, { tag: "@full" }, async ({ page }) => {
     await openStopped(page, `${link}&${name}=${encodeURIComponent(text)}`, chart);
     const plain = await picture(page, chart);
     await openStopped(page, link, chart);
     await page.locator("co-partition").evaluate((element, [name, text]) => element.edit(name, text), [name, text]);
     await page.clock.runFor(1400);
-    expect(await picture(page, chart)).not.toBe(plain);
+    expect((await picture(page, chart)) !== plain).toBe(hasTrace);
     await page.clock.runFor(400);
     expect(await picture(page, chart)).toBe(plain);
   });
 }
 
-test("marks travel, but not where the reader wants no motion: then the trace alone says it", async ({ page }) => {
+test("marks travel, but not where the reader wants no motion", async ({ page }) => {
   const pictures = async () => {
     await openStopped(page, "");
     const seen = new Set([await picture(page)]);
@@ -252,7 +259,7 @@ test("Undo and Redo go through the steps, and so do Back and Forward, after a re
   await expect(name).toHaveText("Example: Co-partitioned, changed");
   await expect(page).toHaveURL(/panel=load/);
   await page.reload();
-  await expect(handle(page, "b")).toHaveText("9");
+  await expect(field(page, "b")).toHaveValue("9");
   for (const [move, count] of [["goBack", "9"], ["goBack", "6"], ["goForward", "9"]]) {
     await page[move]();
     await expect(field(page, "b")).toHaveValue(count);

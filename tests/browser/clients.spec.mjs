@@ -51,15 +51,15 @@ test("another client sends the keys elsewhere, and its own setting fixes that", 
   await expect(select(page, "b.client")).toHaveValue("confluent-kafka-python/librdkafka-murmur2-random");
 });
 
-test("a client without such a setting gets advice and no fix bar", { tag: "@full" }, async ({ page }) => {
+test("a client without such a setting gets advice and no fix", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.client=kafka-rust", false);
-  await expect(page.locator(".advice")).toContainText("No setting is known");
-  await expect(page.locator(".fix")).toBeHidden();
+  await expect(page.locator(".fix")).toContainText("No setting is known");
+  await expect(page.locator(".fix button")).toHaveCount(0);
 });
 
 test("every failed check is listed and has its fix, and the kind of join decides which checks apply", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b.client=kcat&b.format=json", false);
-  await act(page, "checks").click();
+  await disclose(page, "checks");
   for (const id of ["key", "count", "partitioner"]) await expect(light(page, id)).toHaveAttribute("data-on", "false");
   await expect(light(page, "key")).toContainText("text and JSON string");
   await act(page, "preview").click();
@@ -100,7 +100,7 @@ test("a key that its format cannot take is left out, counted, and kept as typed"
   await expect(issue).toContainText("Skipped “abc”: not a valid number for this format.");
   await expect(issue).toContainText("out of range for this format.");
   await expect(select(page, "a.format")).toHaveAttribute("aria-invalid", "true");
-  await expect(page.locator(".answer")).toContainText("2 keys were skipped");
+  await expect(page.locator(".screenful")).toContainText("2 keys were skipped");
   const rows = await table(page, "mapping");
   expect(rows.find((row) => row.key === "abc")).toMatchObject({ a: "skipped", b: "skipped", "lines-up": "skipped" });
   await expect(page.locator('textarea[data-field="rows"]')).toHaveValue("1,3\n2,1\nabc,4\n99999999999999999999,1\n");
@@ -144,7 +144,7 @@ test("a share of null keys is set for a topic, within its limits", { tag: "@full
   await open(page, "v1:b.client=librdkafka-random&panel=load");
   await rare(page, "a");
   await field(page, "a.null").fill("20");
-  await expect(page.locator(".answer")).toContainText("Records with a null key (weight 25) go to a random partition.");
+  await expect(page.locator(".screenful")).toContainText("Records with a null key (weight 25) go to a random partition.");
   expect((await table(page, "load"))[0].random).toBe("≈ 4.17");
   await field(page, "a.null").fill("100");
   await expect(await issueOf(field(page, "a.null"))).toHaveText("100 is above the maximum. Using 99.");
@@ -191,7 +191,7 @@ test("a missing mask is invisible at 8 and breaks half of the keys at 6", { tag:
   const librdkafka = await cell("librdkafka-consistent-random", "java");
   expect(librdkafka).toBeGreaterThan(79);
   expect(librdkafka).toBeLessThan(88);
-  await page.locator('[data-scrub="b"]').press("ArrowDown");
+  await field(page, "b").press("ArrowDown");
   await page.keyboard.press("ArrowDown");
   await expect.poll(() => cell("java", "platformatic")).toBe(below);
 });
@@ -207,8 +207,8 @@ test("an example from a public report links to it", { tag: "@full" }, async ({ p
 test("a link that names no client keeps the one before, and says so", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:b=6&b.client=nobody&a.format=xml&join=outer&a.null=-1");
   const refusal = "“nobody” is not a valid option. Still using java.";
-  await expect(page.locator(".answer > .issue")).toContainText("“outer” is not a valid option");
-  await expect(page.locator(".answer > .issue")).toContainText(refusal);
+  await expect(page.locator(".screenful > .issue")).toContainText("“outer” is not a valid option");
+  await expect(page.locator(".screenful > .issue")).toContainText(refusal);
   await menu(page, "topic-b");
   await expect(select(page, "b.client")).toHaveValue("java");
   await expect(await issueOf(select(page, "b.client"))).toHaveText(refusal);

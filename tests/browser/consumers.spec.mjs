@@ -2,7 +2,7 @@
 
 import { act, applyFix, axe, column, disclose, expect, field, go, open, panel, preset, sentence, table, test, verdict } from "./support.mjs";
 
-const select = (page, id) => page.locator(`select[data-field="${id}"]`);
+const select = (page, id) => page.locator(`.view select[data-field="${id}"]`);
 const measure = (page, id) => page.locator(`[data-measure="${id}"] dd`);
 const light = (page) => page.locator('[data-light="consumers"]');
 
@@ -58,7 +58,7 @@ test("consumers: the check fails with the assignor, and passes with the fix", { 
   await open(page, "v1:b=6", false);
   await preset(page, "round-robin-trap");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "pairs-parted");
-  await act(page, "checks").click();
+  await disclose(page, "checks");
   await expect(light(page)).toHaveAttribute("data-on", "false");
   await expect(light(page)).toContainText("0 of 10");
   await act(page, "preview").click();
@@ -154,7 +154,7 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await page.keyboard.press("End");
   await expect(select(page, "join")).toHaveValue("none");
   await expect(sentence(page)).toContainText("3 of 9 consumers are idle, although there are 12 partitions.");
-  await expect(page.locator('[data-field="joined"]')).toBeHidden();
+  await expect(page.locator('.view [data-field="joined"]')).toBeHidden();
   await disclose(page, "checks");
   await expect(page.locator(".lights li")).toHaveText([/all consumers active\?/, /even load\?/]);
   await expect(page.locator(".keylist")).not.toContainText("different consumers");

@@ -15,7 +15,7 @@ test('a phone shows its tabs, the menu of the others and the key field at once, 
   ]) {
     await expect(control).toBeInViewport({ ratio: 0.99 });
   }
-  const plus = page.locator('.end.a .step').last();
+  const plus = page.locator('.topic-bar [data-topic="a"] .step').last();
   const { y } = await plus.boundingBox();
   for (const count of ['7', '8', '9']) {
     await plus.click();
@@ -30,7 +30,7 @@ test('a phone shows its tabs, the menu of the others and the key field at once, 
 test('selectors have captions, and the picker opens on the most used languages', { tag: '@full' }, async ({ page }) => {
   await open(page, '', false);
   await expect((await menu(page, 'topic-a')).locator('.setting:has(select) > span')).toHaveText([
-    'Client',
+    'All clients',
     'Serializer',
   ]);
   await page.locator('select[data-field="a.client"]').click();
@@ -43,11 +43,13 @@ test('selectors have captions, and the picker opens on the most used languages',
   await expect(page.locator('[data-client="confluent-kafka-python"]')).toContainText(/crc/i);
 });
 
-test('the Examples menu shows all examples at once', async ({ page }) => {
+test('the Examples menu shows the essay and ten examples at once, and folds the others', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, '', false);
   const examples = await menu(page, 'examples');
   await expect(examples.locator('[data-preset]')).toHaveCount(choices().presets.length);
+  await expect(examples.locator('[data-preset]:visible')).toHaveCount(10);
+  await expect(page.locator('#essay')).toBeVisible();
   await expect(examples).toBeInViewport({ ratio: 1 });
   expect(await examples.evaluate((menu) => menu.scrollHeight - menu.clientHeight)).toBe(0);
 });

@@ -84,7 +84,7 @@ test("records by partition are opened like a file, and another count says what i
   const pairs = "v1:a=6&b=8,b,records\n0,0,30\n0,2,50\n5,5,20\n";
   await page.locator('input[type="file"]').first().setInputFiles({ name: "pairs.csv", mimeType: "text/csv", buffer: Buffer.from(pairs) });
   await expect(page.locator(".origin .tag")).toHaveText("Your scenario");
-  await page.getByLabel("Joined by key").check();
+  await page.getByRole("checkbox", { name: "Joined by key" }).check();
   await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
   await expect(field(page, "a")).toHaveValue("6");
   const issue = page.getByText("These record counts were computed with 6.");
@@ -131,7 +131,7 @@ test("a file with more keys than the open text field holds is not written out fo
       return rows.call(this);
     };
   });
-  const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('[data-act="file"]').click()]);
+  const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('.entry [data-act="file"]').click()]);
   await dialog.setFiles({ name: "keys.txt", mimeType: "text/plain", buffer: Buffer.from(Array.from({ length: 60_000 }, (_, nth) => `order-${nth}\n`).join("")) });
   await expect(page.locator(".keys > header .summary")).toHaveText("60,000");
   await expect(page.locator('textarea[data-field="rows"]')).toBeHidden();

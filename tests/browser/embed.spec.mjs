@@ -170,11 +170,11 @@ for (const ratio of [1, 1.5, 2, 3]) {
     const found = await page.locator('canvas[data-chart="mapping"]').evaluate((canvas) => {
       const box = canvas.getBoundingClientRect();
       const context = canvas.getContext("2d");
-      // Across the left rail (132 px from the side), in lane 4, where no line begins: ink next to ground, nothing between.
+      // Across the left rail (124 px from the side), in lane 4, where no line begins: ink next to ground, nothing between.
       const y = Math.round(canvas.height * 0.47);
       const line = context.getImageData(0, y, canvas.width, 1).data;
       const greys = [];
-      const from = Math.round(126 * devicePixelRatio);
+      const from = Math.round(118 * devicePixelRatio);
       for (let x = from; x < from + 12 * devicePixelRatio; x += 1) greys.push(line[4 * x]);
       return { width: canvas.width, cssWidth: box.width, ratio: devicePixelRatio, greys };
     });

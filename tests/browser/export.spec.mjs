@@ -415,6 +415,7 @@ test("a frame that may not save says so, and shows what it made", { tag: "@full"
   await expect(inner.locator(".share img")).toBeVisible();
   expect(await inner.locator(".share img").evaluate((image) => image.decode().then(() => image.naturalWidth))).toBeGreaterThan(700);
   await page.keyboard.press("Escape");
+  await inner.locator('[data-act="details"]').click();
   await inner.locator('[data-act="table"]').click();
   await inner.locator(".csv:visible").click();
   await expect(inner.locator(".share")).toContainText("Downloads are blocked in this frame. Copy the selected text");
@@ -538,7 +539,7 @@ test("keys that do not fit in a link are embedded only as a static figure", asyn
   await open(page, "", false);
   await typeKeys(page, Array.from({ length: 3000 }, (_, n) => `customer-account-number-${n}`).join("\n"));
   await expect.poll(() => page.locator("co-partition").evaluate(({ report }) => report.linkComplete)).toBe(false);
-  await page.locator('.says [data-field="a"]').fill("6");
+  await page.locator('.topic-bar input[data-field="a"]').fill("6");
   await settled(page);
   await openBox(page);
   await act(page, "embed").click();

@@ -90,6 +90,14 @@ test('a secret is neither displayed nor stored, wherever it is pasted', async ({
   expect(await stored(page)).not.toContain('hunter2');
 });
 
+test('keys that are pasted after a step are imported, and leave the count alone', async ({ page }) => {
+  await open(page, '', false);
+  await page.locator('.topic-bar input[data-field="b"]').press('ArrowDown');
+  await paste(page, 'maple\nbirch\ncedar');
+  await expect(keyCount(page)).toHaveText('3');
+  expect(await settings(page)).toMatchObject({ b: { partitions: 7 } });
+});
+
 test('a link has only the columns in use', async ({ page }) => {
   await open(page, '', false);
   await paste(page, readFileSync(new URL('../fixtures/input/cases/hidden-columns-1.csv', import.meta.url), 'utf8'));

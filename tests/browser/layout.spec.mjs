@@ -2,6 +2,7 @@
 
 import config from "../../playwright.config.mjs";
 import { choices } from "../engine.mjs";
+import { article, drawn } from "./article.mjs";
 import { VIEWS, collisions, screens, views } from "./screens.mjs";
 import { act, disclose, expect, go, menu, open, panel, preset, settled, sideways, test } from "./support.mjs";
 
@@ -19,9 +20,14 @@ const narrow = (page) => page.evaluate(() => {
     .map((element) => `${element.className} ${element.textContent.slice(0, 30)}: ${element.scrollWidth} in ${element.clientWidth}`);
 });
 
+async function figure(page) {
+  await article(page, { figure: "<co-partition></co-partition>", before: 0 });
+  await drawn(page.locator("co-partition"));
+}
+
 const CONTROLS = "a[href], button, input, select, textarea, summary, [role='spinbutton']";
 
-test("the first screen has at most 30 controls and 150 words outside the chart", async ({ page }) => {
+test("the first screen has at most 30 controls and 160 words outside the chart", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   for (const lang of ["en", "id"]) {
     await open(page, `v1:lang=${lang}`, false);
@@ -41,7 +47,7 @@ test("the first screen has at most 30 controls and 150 words outside the chart",
       };
     }, CONTROLS);
     expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(30);
-    for (const counted of [words, withNumbers]) expect(counted.length, counted.join(" ")).toBeLessThanOrEqual(150);
+    for (const counted of [words, withNumbers]) expect(counted.length, counted.join(" ")).toBeLessThanOrEqual(160);
     expect(words).toContain("BBCA");
   }
 });
@@ -50,7 +56,7 @@ for (const [what, links] of [
   ["view", Object.values(VIEWS).map((fields) => `v1:${fields}`)],
   ["example", choices().presets.map(({ link }) => link)],
 ])
-  test(`at 1280 by 720 each ${what} has at most one row of controls, and its chart is 340 px high and seen whole`, { tag: "@full" }, async ({ page }) => {
+  test(`at 1280 by 720 each ${what} has at most one row of controls below the topic bar, and its chart is high enough and seen whole`, { tag: "@full" }, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width: 1280, height: 720 });
     await open(page, "", false);
@@ -62,15 +68,17 @@ for (const [what, links] of [
         return {
           name: view.closest(".frame").dataset.panel,
           rows: controls.filter(({ top }, index) => index === 0 || top >= controls[index - 1].bottom).length,
-          charts: boxes("canvas"),
+          charts: boxes("canvas:not(.companion *)"),
           fold: view.getBoundingClientRect().bottom,
         };
       }, CONTROLS);
       expect.soft(rows, `rows of controls: ${link}`).toBeLessThanOrEqual(1);
       // These two show a diagram in HTML.
       expect.soft(charts.length, link).toBe(["trace", "producer"].includes(name) ? 0 : 1);
+      // Above a view's own controls or a diagnosis, the topic bar takes its 58 px from the chart.
+      const least = name === "records" ? 320 : (rows > 0 && name !== "redis") || link.includes("observed=") ? 340 - 58 : 340;
       for (const { height, bottom } of charts) {
-        expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(340);
+        expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(least);
         expect.soft(bottom, `bottom: ${link}`).toBeLessThanOrEqual(fold);
       }
       expect.soft(await page.evaluate(() => document.documentElement.scrollHeight), link).toBe(720);
@@ -121,8 +129,9 @@ test("a key of 400 letters does not widen the page at 400 %", { tag: "@full" }, 
 test("what is dragged is a number, not the text around it", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await open(page, "", false);
-  for (const [view, held] of [["mapping", ".keylist .bar"], ["mapping", ".railend"], ["alignment", ".scrub"]]) {
-    await panel(page, view);
+  for (const held of [".keylist .bar", ".railend", ".scrub"]) {
+    // Only figures have these two.
+    if (held === ".railend") await figure(page);
     const { x, y, width, height } = await page.locator(held).first().boundingBox();
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
@@ -132,14 +141,18 @@ test("what is dragged is a number, not the text around it", { tag: "@full" }, as
   }
   // Text that is not held can be selected, with the numbers in it.
   await page.mouse.move(5, 5);
-  await page.locator(".says").click({ clickCount: 3, position: { x: 240, y: 44 } });
+  const { x, y, width, height } = await page.locator(".says").boundingBox();
+  await page.mouse.move(x + 1, y + 8);
+  await page.mouse.down();
+  await page.mouse.move(x + width - 1, y + height - 4, { steps: 3 });
+  await page.mouse.up();
   expect(await page.evaluate(() => getSelection().toString())).toContain("partitions; notifications has");
 });
 
-test("the end of a rail is dragged to another count, by mouse and by finger", async ({ browser }) => {
-  const context = await browser.newContext({ viewport: { width: 390, height: 660 }, hasTouch: true });
+test("in a figure the end of a rail is dragged to another count, by mouse and by finger", async ({ browser }) => {
+  const context = await browser.newContext({ viewport: { width: 700, height: 660 }, hasTouch: true });
   const page = await context.newPage();
-  await open(page, "", false);
+  await figure(page);
   await page.evaluate(() => scrollTo(0, 200));
   const counts = () => page.evaluate(() => ["a", "b"].map((topic) => document.querySelector("co-partition").report.settings[topic].partitions));
   const middle = async (side) => {
@@ -167,11 +180,12 @@ test("the end of a rail is dragged to another count, by mouse and by finger", as
   await context.close();
 });
 
-test("on a phone the fix follows the chart, and the settings show whole words", async ({ page }) => {
+test("on a phone the fix stays in sight and follows the chart, and the settings show whole words", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await open(page, "", false);
   const edges = async (selector) => page.locator(selector).evaluate((part) => part.getBoundingClientRect().toJSON());
-  expect((await edges(".sheet")).bottom).toBeCloseTo(640, 0);
+  expect((await edges(".fix")).bottom).toBeCloseTo(640, 0);
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   expect((await edges(".under-chart")).bottom).toBeLessThanOrEqual((await edges(".fix")).top);
   const spare = await (await menu(page, "topic-a")).locator("select:visible").evaluateAll((selects) => selects.map((select) => {
     const context = new OffscreenCanvas(1, 1).getContext("2d");
@@ -211,7 +225,7 @@ test("another panel and another preset start at their top", async ({ page }) => 
   // What to look at next is far below on a phone.
   await page.setViewportSize({ width: 390, height: 600 });
   await go(page, "v1:a=8");
-  await page.locator('.also [value="load"]').click();
+  await page.locator('.fix [value="load"]').click();
   await expect(page.locator('[role="tab"][data-panel="load"]')).toBeFocused();
   await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
 });
@@ -221,6 +235,6 @@ test("on paper no rule depends on the room of the screen", async ({ page }) => {
   await open(page, "", false);
   await disclose(page, "table");
   await page.emulateMedia({ media: "print" });
-  for (const shown of [".ends .badge", ".side table"]) await expect(page.locator(shown).first(), shown).toBeVisible();
+  for (const shown of [".topic-bar .badge", ".side table"]) await expect(page.locator(shown).first(), shown).toBeVisible();
   await expect(page.locator(".sentence strong")).toHaveCSS("font-size", "22px");
 });

@@ -89,29 +89,29 @@ test("an address may name the first panel, and shows the same preset", { tag: "@
   await expect(origin(page)).toHaveText("Example: 6 vs 8");
 });
 
-test("a hand that scrubs makes one entry, and after a rest another", async ({ page }) => {
+test("quick steps make one entry, and after a rest another", async ({ page }) => {
   await open(page, "v1:panel=alignment", false);
   const before = await entries(page);
-  const handle = page.getByRole("spinbutton", { name: "Partitions of notifications" });
+  const handle = field(page, "b");
   // As fast as frames come, with a rest that is too short to be one, whatever else the machine does.
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1_000));
   for (let count = 9; count <= 38; count += 1) {
-    await handle.press("ArrowRight");
+    await handle.press("ArrowUp");
     await page.clock.runFor(count === 34 ? 300 : 16);
   }
   await page.clock.resume();
   await expect.poll(() => hash(page)).toBe("#v1:b=38&panel=alignment");
   expect(await entries(page)).toBe(before + 1);
   await page.clock.fastForward(REST);
-  await handle.press("ArrowLeft");
+  await handle.press("ArrowDown");
   await expect.poll(() => hash(page)).toBe("#v1:b=37&panel=alignment");
   expect(await entries(page)).toBe(before + 2);
   await page.goBack();
-  await expect(handle).toHaveText("38");
+  await expect(handle).toHaveValue("38");
   await page.goBack();
-  await expect(handle).toHaveText("8");
+  await expect(handle).toHaveValue("8");
   await page.goForward();
-  await expect(handle).toHaveText("38");
+  await expect(handle).toHaveValue("38");
 });
 
 test("Back takes what was typed and could not be taken with it; what changes nothing makes no entry", { tag: "@full" }, async ({ page }) => {

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 
-import { act, axe, closeMenu, column, disclose, expect, field, menu, open, panel, preset, sentence, settled, table, test } from "./support.mjs";
+import { act, axe, closeMenu, column, disclose, expect, field, go, menu, open, panel, preset, sentence, settled, table, test } from "./support.mjs";
 
 const file = (page) => page.locator('co-partition input[type="file"]');
 const said = (page) => page.locator(".datain .said");
@@ -86,14 +86,14 @@ test("with a key column for each topic, a row is pinned and every panel answers"
 
 test("a new count, from the side of one topic or the other", async ({ page }) => {
   await open(page, "v1:panel=change");
-  await expect(sentence(page)).toContainText("7 of 10 keys move when you go from 6 partitions to 12.");
+  await expect(sentence(page)).toContainText("If you go from 6 partitions to 12, 7 of 10 keys move.");
   await field(page, "change").fill("7");
-  await expect(sentence(page)).toContainText("when you go from 6 partitions to 7");
+  await expect(sentence(page)).toContainText("If you go from 6 partitions to 7");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:change=7&panel=change");
   const row = (await table(page, "change-curve")).find(({ count }) => count === "6");
   expect(row).toEqual({ count: "6", moved: "0%", traffic: "0%", ratio: "3.24", together: "10%" });
   await page.getByRole("button", { name: "notifications", exact: true }).click();
-  await expect(sentence(page)).toContainText("when you go from 8 partitions to 7");
+  await expect(sentence(page)).toContainText("If you go from 8 partitions to 7");
   await expect(page.locator('[data-side="change"] .notes')).toContainText("Kafka cannot reduce a partition count.");
   await field(page, "change").fill("-4");
   await expect(page.locator(".groupbar.change .issue")).toBeVisible();
@@ -233,7 +233,7 @@ test("with many keys lists and tables follow sentence and charts by a frame, and
       const rows = element.report.keys.rows.slice(0, 30);
       return [cells, list].every((shown) => shown.join() === rows.slice(0, shown.length).map(({ b }) => b).join() && shown.length >= 10);
     };
-    const handle = root.querySelector('.ends input[data-field="b"]');
+    const handle = root.querySelector('.topic-bar input[data-field="b"]');
     const changed = new Promise((resolve) => element.addEventListener("cp-change", () => resolve([root.querySelector(".says").textContent, same()]), { once: true }));
     handle.focus();
     handle.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowUp", bubbles: true }));
@@ -241,7 +241,8 @@ test("with many keys lists and tables follow sentence and charts by a frame, and
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(resolve))));
     return [sentence, at, same()];
   });
-  expect(sentence).toContain("market-updates has 6 partitions; notifications has 9.");
+  expect(sentence).toContain(await page.locator(".says strong").textContent());
+  await expect(field(page, "b")).toHaveValue("9");
   expect([at, later]).toEqual([false, true]);
 });
 
@@ -255,28 +256,28 @@ test("once the hand rests many keys have their marks and what else could be the 
   await canvas.focus();
   await canvas.press("Home");
   await expect(page.locator('[data-table="load"] tr[data-marked]')).toHaveCount(1);
-  await page.locator('[role="spinbutton"]').first().press("ArrowUp");
+  await field(page, "a").press("ArrowUp");
   await settled(page);
   expect((await table(page, "load-choices"))[0]).toMatchObject({ use: "now" });
   await canvas.press("Home");
   await expect(page.locator('[data-table="load"] tr[data-marked]')).toHaveCount(1);
 });
 
-test("the hotter topic is drawn, the other one at a press, and a way to spread the load is taken from its line", async ({ page }) => {
+test("both topics are drawn, and a way to spread the load is taken from its line", async ({ page }) => {
   await open(page, "v1:a=8&b=6&panel=load", false);
   await disclose(page, "more");
   const [chart, shares] = [page.locator('canvas[data-chart="load"]'), page.locator(".ways .number")];
-  const pointed = async () => {
-    await chart.press("Home");
+  const pointed = async (key) => {
+    await chart.press(key);
     return page.locator('[aria-live="polite"].hidden').last();
   };
-  await expect(chart).toHaveAccessibleName(/partition of notifications\./);
-  await expect(await pointed()).toContainText("notifications");
+  await expect(chart).toHaveAccessibleName(/market-updates.*notifications/);
+  await expect(await pointed("Home")).toContainText("market-updates");
+  await expect(await pointed("End")).toContainText("notifications");
+  await expect(page.locator(".heads")).toContainText("notifications");
   // Twice the partitions leave the busiest as it is, and halve the mean.
   await expect(page.locator(".ways li").last()).toContainText("12 partitions");
-  await page.locator('[data-field="load.of"][data-value="a"]').click();
-  await expect(page).toHaveURL(/load\.of=a/);
-  await expect(await pointed()).toContainText("market-updates");
+  await go(page, "v1:a=8&b=6&panel=load&load.of=a");
   await expect(page.locator(".ways [data-certain] .number")).toHaveAttribute("title", /^33/);
   const best = await shares.first().textContent();
   await page.locator(".ways button").first().click();

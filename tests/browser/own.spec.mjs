@@ -14,7 +14,8 @@ function faults() {
   for (const canvas of all('.view canvas')) {
     // The rails and axes at the edges are no marks.
     // The list of one topic's keys starts further left.
-    const margin = report.settings.topics === 1 && canvas.dataset.chart === 'mapping' && innerWidth > 900 ? 0.12 : 0.3;
+    const isList = report.settings.topics === 1 && canvas.dataset.chart === 'mapping' && innerWidth > 900;
+    const margin = isList || canvas.closest('.companion') ? 0.12 : 0.3;
     const { width, height } = canvas;
     const copy = new OffscreenCanvas(width, height).getContext('2d');
     copy.drawImage(canvas, 0, 0);
@@ -22,12 +23,12 @@ function faults() {
     const isMark = (value, index) => Math.abs(value - data[index % 4]) > 64;
     if (!data.some(isMark)) found.push(`empty chart: ${canvas.dataset.chart}`);
   }
-  const asks =
-    report.missing.length > 0 || ['no-keys', 'needs-keys', 'missing-value', 'one-topic'].includes(report.answer.id);
+  const lacksKeys = report.keys.distinct === 0 && report.missing.length > 0;
+  const asks = lacksKeys || ['no-keys', 'needs-keys', 'one-topic'].includes(report.answer.id);
   if (!asks && all('.view canvas, .instead > :not(.rail-names)').length === 0)
     found.push(`no chart: ${report.answer.id}`);
 
-  const [[stage], [view], [fix], [topics]] = ['.stage', '.view', '.fix', '.topic-list'].map(all);
+  const [[stage], [view], [fix], [topics]] = ['.stage', '.view', '.fix', '.topic-bar'].map(all);
   for (const control of all('.stage :is(button, input, select, textarea)')) {
     const { left, right } = box(control);
     const isCut = control.matches('button, input') && control.scrollWidth > control.clientWidth + 1;
@@ -35,8 +36,12 @@ function faults() {
   }
   for (const part of [stage, view])
     if (part.scrollWidth > part.clientWidth) found.push(`scrolls sideways: ${nameOf(part)}`);
+  // A phone's footer is sticky, so it must leave everything free at the end of the page.
+  const top = scrollY;
+  scrollTo(0, document.documentElement.scrollHeight);
   for (const part of all('.screenful > *, .view canvas'))
     if (fix && box(part).bottom > box(fix).top + 1) found.push(`covered by the fix: ${nameOf(part)}`);
+  scrollTo(0, top);
   if (topics && box(topics).bottom > innerHeight) found.push('the topics are out of sight');
   if (root.querySelector('[data-preview]') && box(root.querySelector('.says')).top < 0)
     found.push('the headline is out of sight');
@@ -81,10 +86,10 @@ for (const viewport of [
         ['redis', '.switch'],
         ['mapping', '.step'],
         ['consumers', '.step'],
-        ['load', '.choice button'],
+        ['load', '.step'],
       ]) {
         await go(page, `v1:panel=${panel}`);
-        const control = page.locator(`.controls ${selector}:visible`).last();
+        const control = page.locator(`.view-settings ${selector}:visible`).last();
         const before = await control.boundingBox();
         for (const click of [1, 2]) {
           await control.click();
@@ -95,25 +100,27 @@ for (const viewport of [
     });
   });
 
-test('the key list names whole keys, and shows no equal weights or uncertain partitions', async ({ page }) => {
+test('the key list names whole keys, and shows assumed partitions, but no equal weights or random partitions', async ({
+  page,
+}) => {
   await open(page, OWN['unknown clients'], false);
   const row = page.locator('.keylist li').first();
   await expect(row).toHaveAccessibleName(new RegExp(UUIDS.join('|')));
   await expect(row.locator('.weight')).toBeHidden();
-  await expect(row.locator('b')).toHaveText(['?', '?']);
+  await expect(row.locator('b')).toHaveText([/\d/, /\d/]);
   await go(page, OWN['a keyless client']);
   await expect(row.locator('b')).toHaveText([/\d/, 'any']);
 });
 
 test('earlier positions are in the legend, and do not outlive their example', async ({ page }) => {
   await open(page, '', false);
-  await page.locator('co-partition').evaluate((element) => element.keepBefore());
+  await page.locator('co-partition').evaluate((element) => element.keepBefore(true));
   const entry = page.locator('.legend .earlier');
   await expect(entry).toBeHidden();
   await page.locator('co-partition').evaluate((element) => element.edit('members', '2'));
   await settled(page);
   await expect(entry, 'no key has moved').toBeHidden();
-  await page.locator('.controls .step:visible').first().click();
+  await page.locator('.topic-bar .step:visible').first().click();
   await expect(entry).toBeVisible();
   await preset(page, 'growing-lag');
   expect(await entry.isVisible()).toBe(false);

@@ -46,7 +46,7 @@ function geometry() {
     return { x, y: y + scrollY, w: width, h: height };
   };
   const boxes = {};
-  for (const name of ["toolbar", "entry", "sheet", "tabrow", "view", "answer", "controls", "charts", "under-chart", "side", "fix", "steps", "cells", "ways"]) {
+  for (const name of ["toolbar", "addform", "sheet", "tabrow", "view", "answer", "topic-bar", "controls", "charts", "under-chart", "side", "fix", "steps", "cells", "ways"]) {
     const element = [...root.querySelectorAll(`.${name}`)].find(visible);
     if (element) boxes[name] = box(element);
   }
@@ -55,12 +55,12 @@ function geometry() {
   const wrong = [];
   const overlaps = (one, other) => one.x < other.x + other.w - 1 && other.x < one.x + one.w - 1 && one.y < other.y + other.h - 1 && other.y < one.y + one.h - 1;
   // What stays at the foot of a phone lies over the rest on purpose.
-  const areas = ["toolbar", "entry", "sheet", "tabrow", "view", "fix"].filter((name) => boxes[name] && getComputedStyle(root.querySelector(`.${name}`)).position !== "sticky");
+  const areas = ["toolbar", "addform", "sheet", "tabrow", "view", "fix"].filter((name) => boxes[name] && getComputedStyle(root.querySelector(`.${name}`)).position !== "sticky");
   areas.forEach((one, at) => {
     for (const other of areas.slice(at + 1)) if (overlaps(boxes[one], boxes[other])) wrong.push(`${one} and ${other} overlap`);
   });
   // The parts of a view follow each other from top to bottom.
-  const column = ["answer", "controls", "charts", "under-chart", "side"].filter((name) => boxes[name]);
+  const column = ["answer", "topic-bar", "controls", "charts", "under-chart", "side"].filter((name) => boxes[name]);
   column.slice(1).forEach((name, at) => {
     const before = boxes[column[at]];
     if (boxes[name].y < before.y + before.h - 0.5) wrong.push(`${name} begins above the end of ${column[at]}`);
@@ -89,7 +89,10 @@ function geometry() {
 function fixed(name, { x, y, w, h }) {
   if (name === "toolbar") return { y, h };
   if (name === "tabrow") return { x, y, w, h };
-  if (name === "entry" || name === "view") return { x, y, w };
+  if (name === "view") return { x, y, w };
+  // On a narrow screen, the label of the sheet's button decides how the two share their row.
+  if (name === "addform") return { x, y };
+  if (name === "sheet") return { right: x + w };
   // Text decides the height of the rest, and a chart takes what is left.
   return { x, w };
 }
@@ -173,7 +176,7 @@ for (const width of Object.keys(HEIGHTS).map(Number)) {
         const panel = view === "table" ? "mapping" : view;
         await go(page, `${view === "producer" ? "written-by-sarama&" : "v1:"}panel=${panel}&theme=${theme}`);
         if (view === "table") {
-          if (await act(page, "details").isVisible()) await act(page, "details").click();
+          await act(page, "details").click();
           await act(page, "table").click();
         }
         await expect(page.locator(`.frame[data-panel="${panel}"]`)).toBeVisible();

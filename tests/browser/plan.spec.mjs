@@ -9,8 +9,9 @@ test('a file leads to a recommendation, and a selected count has its command', a
   await field(page, 'a').fill('6');
   await panel(page, 'plan');
   await field(page, 'members').fill('8');
-  await sentence(page).locator('[data-field="a.client"]').selectOption('java');
-  await page.locator('select[data-field="plan.keys"]').selectOption('stable');
+  await (await menu(page, 'topic-a')).locator('[data-common="java"]').click();
+  await (await menu(page, 'rates')).locator('[data-field="plan.keys"][data-value="stable"]').click();
+  await closeMenu(page);
   await expect(sentence(page)).toContainText('Increase to 23 partitions.');
 
   await page.locator('[data-chart="plan"]').press('End');

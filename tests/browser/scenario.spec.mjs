@@ -1,6 +1,6 @@
 // Examples, the user's own scenario, previews and lessons. The pure transitions are tested in Node.
 
-import { act, expect, field, menu, open, panel, sentence, settled, test } from './support.mjs';
+import { act, expect, field, menu, open, panel, settled, test } from './support.mjs';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -32,17 +32,17 @@ test("a key's partition for a chosen count and client takes four actions", async
   await expect(page.getByRole('option', { name: /^user-42 /, selected: true })).toBeVisible();
   await expect(keys(page)).toHaveCount(11);
 
-  await page.getByRole('button', { name: 'Use my own topic' }).click();
-  await expect(field(page, 'a')).toBeFocused();
-  await expect(field(page, 'a')).toHaveValue('');
+  await page.getByRole('button', { name: 'Only my keys' }).click();
+  await expect(input(page)).toBeFocused();
+  await expect(field(page, 'a')).toHaveValue('6');
   await expect(keys(page)).toHaveText(['user-42']);
 
-  await page.keyboard.type('12');
-  await expect(headline(page)).toHaveText('user-42 goes to partition 4');
+  await field(page, 'a').fill('12');
+  const partition = page.locator('.keylist b').first();
+  await expect(partition).toHaveText('4');
 
-  await sentence(page).locator('[data-field="a.client"]').click();
-  await page.getByRole('dialog').locator('[data-client^="librdkafka"]').first().click();
-  await expect(headline(page)).toHaveText('user-42 goes to partition 7');
+  await (await menu(page, 'topic-a')).locator('[data-common^="librdkafka"]').click();
+  await expect(partition).toHaveText('7');
 });
 
 test('a preview is invisible to the host page until it is applied, which is one undo step', async ({ page }) => {
@@ -108,16 +108,16 @@ for (const [name, count] of [
   );
 
 test(
-  'each question of the start screen focuses what it needs, and leads to its answer',
+  'each question of the start screen leaves the focus in the input, and leads to its answer',
   { tag: '@full' },
   async ({ page }) => {
     const KEYS = 'ada,50\nbo,2\ncy,1';
     await open(page, '', false);
-    for (const [question, focus, text, values, answer] of [
+    for (const [question, target, text, values, answer] of [
       ['key', 'add', 'user-42', { a: '12' }, 'user-42 goes to partition 4'],
       ['join', 'a', '6', { b: '8' }, '6 vs 8 partitions break the join'],
       ['idle', 'a', '4', { members: '6' }, '2 of 6 consumers are idle.'],
-      ['change', 'a', '12', { change: '18' }, 'About 66.7% of keys move'],
+      ['change', 'a', '12', { change: '18' }, 'about 66.7% of keys move'],
       ['load', 'add', KEYS, { a: '6' }, 'Hot key: ada'],
       ['plan', 'members', '4', {}, 'Use 4 partitions.'],
       ['redis', 'redis.command', 'MGET a b', {}, 'CROSSSLOT'],
@@ -127,7 +127,8 @@ test(
         await act(page, 'new').click();
         await page.locator(`[data-question="${question}"]`).click();
         await settled(page);
-        await expect(page.locator(`[data-field="${focus}"]:focus`)).toBeVisible();
+        await expect(input(page)).toBeFocused();
+        await page.locator(`[data-field="${target}"]:visible`).selectText();
         await paste(page, text);
         if (question === 'key') await page.keyboard.press('Enter');
         for (const [id, value] of Object.entries(values)) await field(page, id).fill(value);

@@ -1,7 +1,7 @@
 // Everything that the page can show, for the tests that apply one check to all of it.
 
 import { choices } from '../engine.mjs';
-import { act, closeMenu, expect, go, menu, settled, sheet } from './support.mjs';
+import { act, closeMenu, expect, field, go, menu, settled, sheet } from './support.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -56,7 +56,7 @@ export async function* views(page, fields = '') {
 }
 
 /**
- * Shows each view with its disclosures, menus and preview, then the sidebar, the start screen and an own scenario.
+ * Shows each view with its details, menus and preview, then the sidebar, the start screen and an own scenario.
  * @param {Page} page
  * @param {string} [fields] further link fields, each with its `&`
  * @returns {AsyncGenerator<{name: string, part?: string}>} `part` selects what has just opened
@@ -72,7 +72,7 @@ export async function* screens(page, fields = '') {
       await press(page, id);
       yield { name: `${view}, ${id}`, part: '.panes' };
     }
-    if (ids.length > 0) await press(page, ids.at(-1));
+    if (ids.length > 0) await press(page, 'details');
     for (const id of MENUS[view] ?? []) {
       if (id === 'more' && !(await page.locator('[data-menu="more"]').isVisible())) continue;
       const popover = await menu(page, id);
@@ -96,12 +96,21 @@ export async function* screens(page, fields = '') {
   await act(page, 'new').click();
   await expect(page.locator('.start-head')).toBeVisible();
   yield { name: 'start' };
-  await page.keyboard.type('customer-17\n');
-  await expect(page.locator('.says [data-field="a"]')).toBeFocused();
-  yield { name: 'missing count' };
-  await page.keyboard.type('12');
+  await page.keyboard.type('customer-17');
   await settled(page);
-  yield { name: 'one key' };
+  yield { name: 'draft' };
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.topic-bar .stepper[data-assumed]')).toHaveCount(2);
+  await settled(page);
+  yield { name: 'assumed counts' };
+  await page.locator('co-partition').evaluate((element) => element.edit('join', 'keyed'));
+  await field(page, 'a').press('Enter');
+  await field(page, 'b').fill('6');
+  await settled(page);
+  yield { name: 'assumed clients' };
+  await press(page, 'compare-clients');
+  yield { name: 'client pairs', part: '.panes' };
+  await press(page, 'details');
 }
 
 /** @param {Page} page */

@@ -22,6 +22,7 @@ test('the command box keeps the values that the link omits', async ({ page }) =>
   await open(page, `${OWN}&panel=redis`, false);
   await box(page, 'redis.command').fill('AUTH hunter2\nMSET a hunter2 b hunter2');
   await expect(page).toHaveURL(/MSET%20a%20_%20b%20_/);
+  await menu(page, 'cluster');
   await box(page, 'masters').fill('5');
   expect(await stored(page)).not.toContain('hunter2');
   await expect(box(page, 'redis.command')).toHaveValue('AUTH hunter2\nMSET a hunter2 b hunter2');

@@ -68,7 +68,7 @@ export async function open(page, link = "", tables = true) {
   if (tables) await disclose(page, "table");
 }
 
-/** Opens a disclosure below the chart (`checks`, `more` or `table`) without moving the focus or scrolling. It stays open in other panels. */
+/** Opens a section of Details (`checks`, `more` or `table`) without moving the focus or scrolling. It stays open in other panels. */
 export async function disclose(page, id) {
   await page.locator(`.disclosure[data-act="${id}"]`).evaluate((button) => {
     const [view, top] = [button.closest(".view"), scrollY];
@@ -79,7 +79,7 @@ export async function disclose(page, id) {
   await settled(page);
 }
 
-/** On a narrow screen, opens the sheet with the keys and topics. */
+/** On a narrow screen, opens the sheet with the keys. */
 export async function sheet(page) {
   const drawer = page.locator('.drawer[aria-expanded="false"]');
   if (await drawer.isVisible()) await drawer.click();
@@ -88,7 +88,7 @@ export async function sheet(page) {
 /** Opens a menu or popover, such as `examples`, `share`, `settings`, `topic-a`, `cluster`, `rebalance` or `rates`, and returns it. */
 export async function menu(page, name) {
   const button = page.locator(`[data-menu="${name}"]`);
-  if (/^(topic|pattern|cluster)/.test(name)) await sheet(page);
+  if (/^(pattern|cluster)/.test(name)) await sheet(page);
   if ((await button.getAttribute("aria-expanded")) !== "true") {
     await closeMenu(page);
     await button.click();
@@ -160,7 +160,11 @@ export async function panel(page, id) {
 
 /** Chooses an example from the menu. */
 export async function preset(page, id) {
-  await (await menu(page, "examples")).locator(`[data-preset="${id}"]`).click();
+  const examples = await menu(page, "examples");
+  const fold = examples.locator(`details:not([open]):has([data-preset="${id}"]) summary`);
+  await examples.waitFor();
+  if (await fold.count()) await fold.click();
+  await examples.locator(`[data-preset="${id}"]`).click();
 }
 
 /** The visible field of a count, a name or another setting. Some are in a `menu`. */

@@ -13,9 +13,10 @@ async function addKey(page, key) {
 test('with one key in one topic, no view mentions the example or a join', { tag: '@full' }, async ({ page }) => {
   await open(page, '', false);
   await act(page, 'new').click();
+  await page.locator('[data-question="key"]').click();
   await addKey(page, 'user-42');
   await field(page, 'a').fill('12');
-  await expect(headline(page)).toHaveText('user-42 goes to partition 4');
+  await expect(headline(page)).toHaveText('If my-topic is written by Java, user-42 goes to partition 4.');
   await expect(page.getByRole('option', { name: /^user-42 / })).toBeVisible();
   expect(await report(page)).toMatchObject({ settings: { b: null }, load: { b: null }, alignment: null });
   await axe(page);
@@ -28,14 +29,16 @@ test('with one key in one topic, no view mentions the example or a join', { tag:
   }
 });
 
-test('an added topic lacks its count, and is joined only on request', async ({ page }) => {
+test('an added topic has an assumed count, and is joined only on request', async ({ page }) => {
   await open(page, 'v1:origin=own&topics=1&a=6&rows=ada;bo;cy', false);
   await act(page, 'add-topic').click();
-  await expect(field(page, 'b')).toHaveValue('');
+  const stepper = page.locator('.topic-bar [data-topic="b"] .stepper');
+  await expect(stepper).toHaveAttribute('data-assumed');
   await field(page, 'b').fill('8');
+  await expect(stepper).not.toHaveAttribute('data-assumed');
   await expect(verdict(page)).not.toHaveAttribute('data-verdict', 'missing-value');
   await expect(verdict(page)).not.toHaveAttribute('data-tone', 'off');
-  await page.getByLabel('Joined by key').check();
+  await page.getByRole('checkbox', { name: 'Joined by key' }).check();
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'count-differs');
 });
 
@@ -46,9 +49,9 @@ test('topics are added, compared and removed by keyboard', async ({ page }) => {
   await axe(page);
   /** Presses an item in a topic's menu. */
   const choose = async (topic, name) => {
-    await page.locator('.topic-list').getByRole('button', { name: topic }).press('Enter');
+    await page.locator('.topic-bar [data-menu]', { hasText: topic }).press('Enter');
     await page.locator('.menu:popover-open').getByRole('button', { name }).press('Enter');
-    await expect(act(page, 'add-topic')).toBeFocused();
+    await expect(page.locator('[data-menu="topic-a"]')).toBeFocused();
   };
   await choose('notifications', 'Compare and edit notifications as B');
   await expect(field(page, 'b')).toHaveValue('8');
@@ -68,7 +71,7 @@ test('the Redis panel hashes a typed key or command as it is', async ({ page }) 
   await addKey(page, 'session:9f8a');
   await expect(headline(page)).toHaveText('session:9f8a is in slot 12296, on master 2.');
   await (await menu(page, 'cluster')).getByRole('button', { name: 'pair patterns' }).click();
-  await page.locator('.says [data-field="redis.a"]').fill('market:<key>');
-  await page.locator('.says [data-field="redis.b"]').fill('notif:<key>');
+  await (await menu(page, 'pattern-a')).locator('[data-field="redis.a"]').fill('market:<key>');
+  await (await menu(page, 'pattern-b')).locator('[data-field="redis.b"]').fill('notif:<key>');
   await expect(page.locator('.keylist b')).toHaveText(['5263', '11884']);
 });

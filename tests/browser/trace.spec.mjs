@@ -7,6 +7,8 @@ test('the flipped bits follow the comparison key', async ({ page }) => {
   await open(page, 'v1:topics=1&a=3&rows=jakarta&panel=trace', false);
   const hash = page.locator('[data-state=hash]');
   await expect(hash.locator('.bits').first()).toHaveText((0xcd1ad179).toString(2));
+  await expect(page.locator('[data-bit=flipped]')).toHaveCount(0);
+  await page.getByLabel('Compare with').fill('Jakarta');
   await expect(hash.locator('[data-bit=flipped]')).toHaveCount(22);
   await axe(page);
   await page.getByLabel('Compare with').fill('jakarta');

@@ -11,7 +11,7 @@ const paste = (box, text) =>
     box.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
   }, text);
 
-test("a count is set by steps, by arrow keys, in the sentence and by typing", async ({ page }) => {
+test("a count is set by steps, by arrow keys, by typing and in another tab", async ({ page }) => {
   await open(page, "", false);
   const count = field(page, "b");
   await page.getByRole("button", { name: "Remove a partition from notifications" }).click();
@@ -22,9 +22,8 @@ test("a count is set by steps, by arrow keys, in the sentence and by typing", as
   await expect(count).toHaveValue("8");
   await count.fill("5");
   await panel(page, "alignment");
-  const handle = sentence(page).getByRole("spinbutton", { name: "Partitions of notifications" });
-  await expect(handle).toHaveText("5");
-  await handle.press("ArrowRight");
+  await expect(count).toHaveValue("5");
+  await count.press("ArrowUp");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
   await panel(page, "mapping");
   await expect(count).toHaveValue("6");
@@ -121,12 +120,14 @@ test("what is pointed at is marked everywhere, and what is pinned stays", async 
   await canvas.scrollIntoViewIfNeeded();
   const box = await canvas.boundingBox();
   // UNVR runs level in lane 3 of 8: half way down, a little above the middle of the chart.
-  for (let y = box.height * 0.4; y < box.height; y += 4) {
-    await page.mouse.move(box.x + box.width * 0.3, box.y + y);
+  // A click has whole coordinates, so at the edge of a mark it could miss what a fraction hovers.
+  const x = Math.round(box.x + box.width * 0.3);
+  for (let y = Math.round(box.height * 0.4); y < box.height; y += 4) {
+    await page.mouse.move(x, box.y + y);
     await settled(page);
     const marked = await page.locator('table[data-table="mapping"] tr[data-marked] [data-col="key"]').allTextContents();
     if (marked.includes("UNVR")) {
-      await page.mouse.click(box.x + box.width * 0.3, box.y + y);
+      await page.mouse.click(x, box.y + y);
       break;
     }
   }
@@ -137,14 +138,15 @@ test("everything by keyboard alone", async ({ page }) => {
   await open(page);
   const name = async () => (await focused(page)).evaluate(({ dataset, role }) => dataset.chart ?? dataset.field ?? dataset.menu ?? dataset.act ?? role);
   const seen = [];
-  for (let presses = 0; presses < 80 && seen.at(-1) !== "mapping"; presses += 1) {
+  for (let presses = 0; presses < 100 && seen.at(-1) !== "mapping"; presses += 1) {
     await page.keyboard.press("Tab");
     seen.push(await name());
     // Menus, and the further settings in them.
     if (await (await focused(page)).evaluate((element) => element.matches("[data-menu], summary"))) await page.keyboard.press("Enter");
   }
   const inMenus = ["example", "lessons", "lang", "theme", "a.name", "b.name", "a.client", "b.format", "a.null"];
-  expect(seen).toEqual(expect.arrayContaining([...inMenus, "new", "undo", "add", "file", "edit", "listbox", "add-topic", "joined", "tab", "a", "b", "mapping"]));
+  const wanted = [...inMenus, "new", "undo", "add", "file", "edit", "listbox", "add-topic", "joined", "tab", "a", "b", "mapping"];
+  expect(wanted.filter((name) => !seen.includes(name))).toEqual([]);
   await expect(page.locator(":popover-open"), "a menu closes when the focus leaves it").toHaveCount(0);
   await page.keyboard.press("ArrowRight");
   await expect(page.locator("tr[data-marked]").first()).toBeVisible();
@@ -176,9 +178,9 @@ test("a menu opens by keyboard, and Escape or a choice gives the focus back to i
   }
   // The page's own link is part of the menu.
   await (await menu(page, "settings")).locator('[data-act="keep"]').press("Tab");
-  await expect(page.locator("#essay")).toBeFocused();
+  await expect(page.locator("#help")).toBeFocused();
   await page.locator('[data-menu="examples"]').press("Enter");
-  for (const key of ["Tab", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+  for (const key of ["Tab", "Tab", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
   await expect(page.locator('[data-menu="examples"]')).toBeFocused();
   // Trace replaces the button that opens it.

@@ -377,7 +377,7 @@ test("copartition.html opens from disk, reads a file, and asks for nothing", asy
   expect(await drawn(element)).toBe(await fullPageSays(context, hosts, "v1:"));
   await readsAFile(page, element);
   // Its link brings all of it back.
-  await element.locator('.says [data-field="a"]').fill("6");
+  await element.locator('.topic-bar input[data-field="a"]').fill("6");
   await expect.poll(() => element.evaluate(({ report }) => report.missing)).toEqual([]);
   await expect.poll(() => element.evaluate(({ link }) => location.hash === `#${link}`)).toBe(true);
   await page.reload();

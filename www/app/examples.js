@@ -39,6 +39,7 @@ function item({ id }, { state, words }) {
   const attributes = {
     type: 'button',
     class: 'item',
+    'data-act': 'example',
     'data-preset': id,
     'aria-description': words.text(`question.${id}`),
     'aria-current': id === state.scenario.example?.id ? 'true' : null,
