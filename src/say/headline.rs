@@ -191,8 +191,9 @@ pub(super) fn slot_of_only_key(voice: &Voice) -> Option<Text> {
 /// "BBCA goes to partition 0", without a full stop. The editable settings continue it: "of 6 partitions, written by Java."
 /// A conditional voice has no such settings, so its sentence is complete.
 pub(super) fn key_lookup(voice: &Voice, key: &str, partition: &str) -> Text {
-    let id = if voice.is_conditional { "say.key.one" } else { "own.key" };
-    voice.message_with(id, &values![key = voice.words.short_key(Some(key)), a = partition])
+    let id = if voice.is_conditional { "trace.partition.lead" } else { "own.key" };
+    let count = voice.report.settings.a.partitions;
+    voice.message_with(id, &values![key = voice.words.short_key(Some(key)), a = partition, n = count])
 }
 
 /// Replaces a headline's explanation with a description of the pinned key, if there is one.

@@ -76,5 +76,5 @@ test('a concealed figure tells nobody its result', async ({ page }) => {
 
 test("a standard figure's lookup reads in order", async ({ page }) => {
   await article(page, { figure: `<co-partition controls="none" link="${OWN['one key']}"></co-partition>` });
-  await expect(page.locator('.says')).toContainText('goes to partition 10 of 12 partitions');
+  await expect(page.locator('.says')).toContainText('goes to partition 10 of 12.');
 });

@@ -374,6 +374,8 @@ export class SmallNumber {
     this.issue = this.text.issue;
     this.element.addEventListener('focus', () => this.element.select(), { signal });
     stepByArrows(this.element, least, signal);
+    // Enter confirms an assumed value.
+    this.element.addEventListener('keydown', ({ key }) => key === 'Enter' && edit(field, this.element.value), { signal });
   }
 
   /** @param {{value: number, draft: string | undefined, issue: string, label: string}} now */

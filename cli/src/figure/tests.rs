@@ -220,7 +220,7 @@ fn the_page_holds_the_figure_of_the_default() {
 }
 
 /// On the full page it is as wide as beside the keys of a window of 1280 pixels.
-const FIRST: f64 = 944.0;
+const FIRST: f64 = 664.0;
 
 /// The figure of the default in this theme; the picture for a phone stands after the other.
 fn default_in(theme: &str) -> String {
