@@ -52,8 +52,8 @@ test("a key is added, several when several lines are pasted, and a table when it
   await expect(add).toHaveValue("");
   await paste(add, "ADRO\t5\nBRIS\t6\n");
   const keys = page.locator(".keylist li .name");
-  // An own scenario inherits nothing from the example.
-  await expect(keys).toHaveText(["BRIS", "ADRO"]);
+  // Of the example, only the typed key stays.
+  await expect(keys).toHaveText(["BBNI", "BRIS", "ADRO"]);
   await field(page, "a").fill("6");
   // Weighted keys open on Load.
   await expect(page.getByRole("tab", { name: "Load" })).toHaveAttribute("aria-selected", "true");

@@ -249,7 +249,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "lag: It drains gradually. The backlog drains in 33 s.",
   ]);
   assert.equal(revealed(steps[5], 1).text, "mapping: 34.3% of the traffic has matching partitions.");
-  assert.match(revealed(steps[10], 3).text, /^records: BBCA v3 overtook v2/);
+  assert.match(revealed(steps[10], 3).text, /^records: If market-updates grows from 6 to 12 partitions, BBCA can end up with a stale value/);
 });
 
 test("a value is revealed in a panel that shows it, whichever the link has", () => {

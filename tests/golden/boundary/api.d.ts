@@ -6,6 +6,7 @@ export class Language {
     clientNames(): ClientName[];
     facts(client: string): ClientFacts | undefined;
     hash(client: string): string;
+    libraries(client: string): string[];
     constructor(lang: string, json: string);
     partitioners(): SaidGroup[];
     reading(reading: string): SaidReading;
@@ -40,7 +41,9 @@ export class View {
     caption(language: Language): SaidCaption;
     captionedFigure(language: Language, picture: string): string;
     compactFigure(language: Language, picture: string): string;
+    companions(language: Language): Companion[];
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
+    draft(line: string): KeyRow | undefined;
     draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): boolean;
     figure(language: Language, picture: string): string;
     forgetBefore(): void;
@@ -50,6 +53,7 @@ export class View {
     mark(language: Language, pick: string): string;
     markdown(language: Language, fix: string): string;
     means(pick: string): Uint32Array;
+    omitDefaultComparison(): void;
     pin(id?: number | null): string;
     preview(language: Language, after: View, fix: string): Sentence;
     rearranged(order: Uint32Array | number[]): string;
@@ -58,6 +62,7 @@ export class View {
     rows(): Uint8Array;
     say(language: Language): Said;
     see(topic: string, id: number, partition: string): string;
+    select(lines: Uint8Array | number[]): Uint32Array;
     sentence(language: Language, panel: string): string;
     setBefore(before: View): void;
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
@@ -69,6 +74,8 @@ export function __wbg_reset_state(): void;
 export function chartHeight(chart: string, width: number): number;
 
 export function choices(): Choices;
+
+export function commonClients(): string[];
 
 export function qrCode(text: string): Uint8Array;
 
@@ -274,6 +281,13 @@ export interface CommandRow {
     otherSlot: Word | null;
 }
 
+export interface Companion {
+    panel: string;
+    chart: string;
+    caption: string;
+    isHot: boolean;
+}
+
 export interface ComparedKey {
     key: string;
     flipped: number | null;
@@ -394,6 +408,8 @@ export interface DrawOptions {
     goal?: number;
     goalLabel?: string;
     concealed?: boolean;
+    draft?: string;
+    typed?: number[];
 }
 
 export interface Event {
