@@ -77,6 +77,8 @@ pub const FIELDS: &[&str] = &[
     "panel",
     "by",
     "slots",
+    "redis.tags",
+    "redis.part",
     "trace.view",
     "trace.compare",
     "yours",

@@ -87,25 +87,42 @@ pub(crate) fn around_key(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
 
 /// The segments of a key that look like entity ids.
 fn ids(key: &[u8]) -> Vec<&[u8]> {
-    const SEPARATORS: &[u8] = b":/|#, ";
+    segments(key).filter(|segment| is_id(key, segment)).map(|segment| &key[segment]).collect()
+}
+
+/// The ranges of a key between its separators. None is empty.
+pub(crate) fn segments(key: &[u8]) -> impl Iterator<Item = Range<usize>> {
     // Hyphens, dots and underscores occur inside UUIDs and addresses, so they separate only where nothing else does.
-    let separators = [SEPARATORS, b"_."].into_iter().find(|set| key.iter().any(|byte| set.contains(byte)));
-    let segments = key.split(|byte| separators.unwrap_or(b"-").contains(byte));
-    let is_id = |&(position, segment): &(usize, &[u8])| {
-        let digits = segment.iter().filter(|byte| byte.is_ascii_digit()).count();
-        let is_date = matches!(segment, [b'2', b'0', _, _, b'-', ..])
-            || matches!(segment, [b'2', b'0', b'2' | b'3', ..])
-                && digits == segment.len()
-                && matches!(digits, 4 | 6 | 8 | 10);
-        // One digit among letters is a version, a region or an instance: v2, eu-west-1, app1.
-        let is_number = digits > 0 && digits == segment.len() || digits > 1;
-        let is_symbol = position > 0
-            && segment.len() > 1
-            && segment.iter().all(u8::is_ascii_uppercase)
-            && key.iter().any(u8::is_ascii_lowercase);
-        is_number && !is_date || is_symbol || segment.contains(&b'@')
+    let strength = |byte: &u8| match byte {
+        b':' | b'/' | b'|' | b'#' | b',' | b' ' => 3,
+        b'_' | b'.' => 2,
+        b'-' => 1,
+        _ => 0,
     };
-    segments.enumerate().filter(is_id).map(|(_, segment)| segment).collect()
+    let strongest = key.iter().map(strength).fold(1, u8::max);
+    let ranges = key.split(move |byte| strength(byte) == strongest).scan(0, |start, segment| {
+        let range = *start..*start + segment.len();
+        *start = range.end + 1;
+        Some(range)
+    });
+    ranges.filter(|range| !range.is_empty())
+}
+
+/// Whether one of a key's [`segments`] looks like an entity id; [`by_entity`] has the rules.
+pub(crate) fn is_id(key: &[u8], range: &Range<usize>) -> bool {
+    let segment = &key[range.clone()];
+    let digits = segment.iter().filter(|byte| byte.is_ascii_digit()).count();
+    let is_date = matches!(segment, [b'2', b'0', _, _, b'-', ..])
+        || matches!(segment, [b'2', b'0', b'2' | b'3', ..])
+            && digits == segment.len()
+            && matches!(digits, 4 | 6 | 8 | 10);
+    // One digit among letters is a version, a region or an instance: v2, eu-west-1, app1.
+    let is_number = digits == segment.len() || digits > 1;
+    let is_symbol = range.start > 0
+        && segment.len() > 1
+        && segment.iter().all(u8::is_ascii_uppercase)
+        && key.iter().any(u8::is_ascii_lowercase);
+    is_number && !is_date || is_symbol || segment.contains(&b'@')
 }
 
 /// The longest accepted run of parts that all keys have, the first among equals; `None` if a key has a brace already.

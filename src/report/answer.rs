@@ -71,7 +71,7 @@ pub struct Answer {
     /// - for the user's commands: `answered` (all are accepted), `crossslot`, `undeclared-key` (a script accesses a key outside the slot of
     ///   its declared keys) or `refused` (any other error)
     /// - for [literal keys](super::Settings::literal_keys): `even-masters`, `uneven-masters`, `hot-tag` (one hash tag causes the imbalance)
-    ///   or `placed` (too few keys to judge)
+    ///   or `placed` (too few keys to judge); with `redis.tags` or `redis.part`, also `one-slot` or `crossslot` for the keys' groups
     ///
     /// Records:
     ///

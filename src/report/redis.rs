@@ -9,7 +9,7 @@
 //! The input keys are the record keys of Kafka topics A and B, and usually the same in both. `Placements` has them ranked by traffic, and
 //! `Placed` is one of them; their Kafka partitions are not used here.
 
-use alloc::{rc::Rc, string::String, vec::Vec};
+use alloc::{boxed::Box, rc::Rc, string::String, vec::Vec};
 use core::ops::Range;
 use serde::Serialize;
 
@@ -18,19 +18,23 @@ use crate::{
     cache::{Budget, Job, Resumable, Search},
     key,
     redis::{Slot, cluster::Cluster, hashed_range, slot},
-    scenario::{Redis, Scenario},
+    scenario::{Redis, Scenario, tagging::Rename},
 };
 
 mod command;
+mod counter;
 mod difference;
 mod load;
 mod slots;
+mod tagging;
 mod tags;
 
 pub use command::{CommandReport, CommandRow, MAX_COMMANDS, MAX_WORDS, Word};
 pub use difference::DifferenceRow;
 pub use load::{MasterRow, SlotRow, TagRow};
 use slots::{SlotTable, SlotsByStrategy, Tagging};
+use tagging::WhatIf;
+pub use tagging::{GroupMember, KeyGroup, KeyPart, TaggingReport};
 pub use tags::HotTag;
 
 /// The slots, masters and load of the Redis keys, and the replies to commands. It is [`Report::redis`](super::Report::redis).
@@ -89,6 +93,9 @@ pub struct RedisReport {
     pub hot_tags: Vec<HotTag>,
     /// The replies to the scenario's commands.
     pub command: CommandReport,
+    /// The keys' groups and the hash-tag what-if; `None` unless the Redis panel is open on literal keys.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tagging: Option<Box<TaggingReport>>,
 }
 
 /// A *pair*: the Redis keys built from one input key, such as `market:BBCA` and `notif:BBCA`, with their slots and masters.
@@ -162,8 +169,11 @@ pub(super) fn report(
 ) -> Resumable<RedisReport> {
     // For literal keys, these settings have a single pattern that adds nothing.
     let redis = &*scenario.effective_redis();
+    let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
+    let rename = what_if.as_ref().map_or(Rename::Keep, |what_if| what_if.rename);
+    let new_names = what_if.as_ref().and_then(WhatIf::table);
     let by_strategy = match placements {
-        Some(placements) => SlotsByStrategy::of(redis, placements.rows, budget)?,
+        Some(placements) => SlotsByStrategy::of(redis, new_names.unwrap_or(placements.rows), budget)?,
         None => Rc::default(),
     };
     let current = by_strategy.table(Tagging::current(redis));
@@ -198,16 +208,23 @@ pub(super) fn report(
         xor: if is_untagged { current.xor.constant() } else { None },
         fix: tagged_mget(redis, &keys_ranked(0..FIX_CANDIDATES)),
         more: unlisted_keys,
-        rows: keys_ranked(page).iter().map(|key| input_key_row(redis, &owners, key)).collect(),
+        rows: keys_ranked(page).iter().map(|key| input_key_row(redis, &owners, key, rename)).collect(),
         drawn: charted_keys,
-        spoken: example.as_ref().map(|key| input_key_row(redis, &owners, key)),
+        spoken: example.as_ref().map(|key| input_key_row(redis, &owners, key, rename)),
         differences: difference::report(redis, &cluster, &by_strategy.key_lengths),
         masters: current.load.master_rows(&cluster, &owners),
         slots: placements.map(|placements| current.load.busiest_slots(&owners, placements)).unwrap_or_default(),
         tags: by_strategy.strategies(&current.load, &cluster, &owners, placements),
         slots_used: current.load.slots_used(),
         hot_tags: by_strategy.hot_tags(&current.load, &owners),
-        command: command_report(redis, &cluster, &owners, command_example),
+        command: if rename == Rename::Keep {
+            command_report(redis, &cluster, &owners, command_example)
+        } else {
+            renamed_command_report(redis, &cluster, &owners, rename)
+        },
+        tagging: what_if
+            .zip(placements)
+            .map(|(what_if, placements)| Box::new(what_if.report(scenario, placements.pinned_row))),
     })
 }
 
@@ -302,7 +319,39 @@ fn default_example_key<'a>(
     Ok(rank.and_then(|rank| placements.get(heaviest_first[rank])))
 }
 
+/// The replies to the user's commands if their keys had the new names. The text stays as it was typed.
+fn renamed_command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, rename: Rename) -> CommandReport {
+    let command = redis.command.as_ref().map(|text| tagging::rename_in_commands(text, redis.server, rename));
+    let renamed = command::report(&Redis { command, ..redis.clone() }, cluster, owners, None);
+    // A fix would rewrite the typed text, which has other names.
+    CommandReport { text: command::report(redis, cluster, owners, None).text, fixes: Vec::new(), ..renamed }
+}
+
 impl RedisReport {
+    /// The hash-tag what-if, if it renames any key.
+    pub(crate) fn what_if(&self) -> Option<&TaggingReport> {
+        self.tagging.as_deref().filter(|tagging| tagging.renamed > 0)
+    }
+
+    /// Whether the keys have weights, so that a master's share is one of the traffic and not of the keys.
+    pub(crate) fn is_weighted(&self) -> bool {
+        self.masters.iter().any(|master| master.weight.total_cmp(&master.keys.into()).is_ne())
+    }
+
+    /// Adds these keys to `rows`, unless the section lists no keys or all of them.
+    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+    pub(super) fn list(&mut self, scenario: &Scenario, keys: &[Placed]) {
+        let redis = &*scenario.effective_redis();
+        let owners = Owners(redis.cluster().owners());
+        let rename = self.tagging.as_ref().map_or(Rename::Keep, |tagging| tagging.rename);
+        for key in keys {
+            if self.more > 0 && self.rows.iter().all(|row| row.id != key.id) {
+                self.rows.push(input_key_row(redis, &owners, key, rename));
+                self.more -= 1;
+            }
+        }
+    }
+
     /// The busiest master's share of the load without hash tags, and with each key as its tag.
     pub(crate) fn busiest_master_by_tags(&self) -> [Option<f64>; 2] {
         [TagOption::NoTag, TagOption::WholeKey]
@@ -351,14 +400,14 @@ impl Owners {
 }
 
 /// The report's row for the Redis keys that are built from one input key.
-fn input_key_row(redis: &Redis, owners: &Owners, key: &Placed) -> RedisRow {
+fn input_key_row(redis: &Redis, owners: &Owners, key: &Placed, rename: Rename) -> RedisRow {
     let tagging = Tagging::current(redis);
     let current = RelatedKeys::new(redis, key, tagging);
     let toggled = RelatedKeys::new(redis, key, tagging.toggled());
     RedisRow {
         id: key.id,
         key: label(key.key),
-        keys: current.keys.iter().map(|key| RedisKey::new(key, owners)).collect(),
+        keys: current.keys.iter().map(|key| RedisKey::new(&rename.apply(key), owners)).collect(),
         other_slots: toggled.slots.iter().map(|slot| slot.get()).collect(),
         other_keys: toggled.keys.iter().map(|key| label(key)).collect(),
         other_master: toggled.slots.first().and_then(|slot| owners.of(*slot)),

@@ -23,8 +23,9 @@ impl Report {
             unlisted.retain(|id| self.keys.more > 0 && self.keys.rows.iter().all(|row| row.id != *id));
             if !unlisted.is_empty() {
                 let (placements, owners) = (Placements::new(scenario, budget)?, self.known_owners());
-                let placed = unlisted.into_iter().filter_map(|id| placements.get(id));
-                let mut added: Vec<_> = placed.map(|key| keys::row(&placements, &owners, &key)).collect();
+                let placed: Vec<_> = unlisted.into_iter().filter_map(|id| placements.get(id)).collect();
+                self.redis.list(scenario, &placed);
+                let mut added: Vec<_> = placed.iter().map(|key| keys::row(&placements, &owners, key)).collect();
                 added.sort_by(|one, other| other.weight.total_cmp(&one.weight));
                 self.keys.more -= added.len() as u32;
                 // The null key stays last.

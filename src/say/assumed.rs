@@ -152,8 +152,15 @@ fn value(voice: &Voice, Dependency { setting, need }: Dependency) -> String {
         Setting::Schema(_) => voice.count_if_any("assumed.schema", topic.schema),
         Setting::Assignor => names::assignor_name(report.settings.assignor, words).into(),
         Setting::Masters => voice.count_if_any("assumed.masters", report.settings.masters.into()),
-        // There is no result without these, so no answer has to name them.
-        Setting::Pattern(_) | Setting::Keys => Text::default(),
+        Setting::Pattern(TopicId::B) if report.is_unset(Setting::Pattern(TopicId::A)) => {
+            report.settings.pattern_b.clone().into()
+        }
+        Setting::Pattern(id) => {
+            let pattern = id.select(&report.settings.pattern_a, &report.settings.pattern_b);
+            voice.message_with("assumed.pattern", &values![pattern = &**pattern])
+        }
+        // There is no result without keys, so no answer has to name them.
+        Setting::Keys => Text::default(),
     };
     text.plain()
 }

@@ -58,6 +58,7 @@ fn has_result(voice: &Voice) -> bool {
 /// Whether the headline already starts with a condition of its own.
 fn is_what_if(voice: &Voice) -> bool {
     voice.panel == Panel::Change
+        || voice.report.redis.what_if().is_some()
         || voice.report.records.as_ref().is_some_and(|records| records.resize.is_some() && records.is_count_suggested)
 }
 

@@ -99,7 +99,14 @@ impl Voice<'_> {
         for row in &table.rows {
             // `key_bytes` returns one key per id, so it is of use only if a row has exactly one.
             let key_id = if input_row == InputRow::SharedKey { key_id(row) } else { None };
-            write_row(row_fields(row, key_id, key_bytes, splits_key_column), form, &mut out);
+            let mut fields = row_fields(row, key_id, key_bytes, splits_key_column);
+            // A new name is not in the input, so its exact bytes come from the old one.
+            if let ("redis-renames", Some(tagging), [old, new, ..]) =
+                (table.id, &self.report.redis.tagging, &mut fields[..])
+            {
+                *new = old.as_ref().map(|old| tagging.rename.apply(old).into_owned().into());
+            }
+            write_row(fields, form, &mut out);
         }
         out
     }

@@ -29,7 +29,7 @@ use crate::{
 };
 
 /// The ids of the tables that have one row per key. The panels define the tables, so a new one must be added here by hand.
-const TABLES_WITH_ROW_PER_KEY: [&str; 4] = ["mapping", "change", "redis", "redis-keys"];
+const TABLES_WITH_ROW_PER_KEY: [&str; 5] = ["mapping", "change", "redis", "redis-keys", "redis-renames"];
 
 impl Voice<'_> {
     /// The headline: the result of the [open panel](crate::scenario::Panel) and its explanation.
@@ -380,11 +380,14 @@ fn fixes_or_next_step(voice: &Voice) -> (Vec<SaidFix>, Purpose) {
     let unconfirmed = report::panel::unset(voice.report, voice.panel).unconfirmed();
     if is_waiting && !unconfirmed.is_empty() {
         let step = unconfirmed.into_iter().find_map(|setting| question::how_to_find(voice, setting));
-        return (Vec::from_iter(step), Purpose::Confirm);
+        // A command that only reads holds for any value.
+        let others = fixes.into_iter().filter(|fix| fix.id == panel::redis::MEASURE_STEP);
+        return (others.chain(step).collect(), Purpose::Confirm);
     }
     let tries_count =
         |plan: &PlanReport| plan.selected.is_some_and(|selected| selected.count != plan.recommended.count);
-    let purpose = if answer.severity() == Tone::Undecided || diagnoses_cluster_output(voice) {
+    let only_measures = fixes.iter().any(|fix| fix.id == panel::redis::MEASURE_STEP);
+    let purpose = if only_measures || answer.severity() == Tone::Undecided || diagnoses_cluster_output(voice) {
         Purpose::NextStep
     } else if voice.panel == Panel::Change || voice.report.plan.as_deref().is_some_and(tries_count) {
         Purpose::WhatIf

@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     report::{self, Answer, Pick, panel::needs_wider_sample},
-    scenario::{Panel, Setting},
+    scenario::Panel,
 };
 
 mod alignment;
@@ -33,7 +33,7 @@ mod partial_sample;
 mod plan;
 mod producer;
 mod records;
-mod redis;
+pub(super) mod redis;
 mod trace;
 
 /// A table's id, and the function that builds it.
@@ -113,10 +113,8 @@ fn lacks_setting(voice: &Voice) -> bool {
     !report::panel::unset(voice.report, voice.panel).missing().is_empty()
 }
 
-/// Whether a missing setting is asked for. Key patterns always are, since the report has no result for assumed ones.
 fn asks_for_setting(voice: &Voice) -> bool {
-    let missing = report::panel::unset(voice.report, voice.panel).missing();
-    missing.iter().any(|setting| !voice.is_conditional || matches!(setting, Setting::Pattern(_)))
+    !voice.is_conditional && lacks_setting(voice)
 }
 
 fn lacks_keys(voice: &Voice) -> bool {

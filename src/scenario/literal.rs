@@ -2,7 +2,7 @@
 
 use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
 
-use super::{PLACEHOLDER, Panel, Redis, Scenario, Setting, Table, TopicId, Weight};
+use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
 use crate::{cache::Budget, redis::lookup};
 
 impl Scenario {
@@ -13,15 +13,10 @@ impl Scenario {
         self.literal_keys.unwrap_or(self.single || self.is_own)
     }
 
-    /// The Redis settings in effect: literal keys have one pattern, which adds nothing. Neither does a pattern that is unset.
+    /// The Redis settings in effect: literal keys have one pattern, which adds nothing.  
     pub(crate) fn effective_redis(&self) -> Cow<'_, Redis> {
         if !self.has_literal_keys() {
-            let mut redis = Cow::Borrowed(&self.redis);
-            for id in TopicId::PAIR.into_iter().filter(|id| self.is_placeholder(Setting::Pattern(*id))) {
-                let Redis { pattern_a, pattern_b, .. } = redis.to_mut();
-                *id.select(pattern_a, pattern_b) = PLACEHOLDER.into();
-            }
-            return redis;
+            return Cow::Borrowed(&self.redis);
         }
         let (pattern_a, pattern_b, more_patterns) = (PLACEHOLDER.into(), String::new(), Vec::new());
         Cow::Owned(Redis { tags: false, pattern_a, pattern_b, more_patterns, ..self.redis.clone() })

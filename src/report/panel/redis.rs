@@ -68,6 +68,10 @@ pub(crate) enum RedisAnswer {
     PatternsOverloadMaster,
     PatternsSpanSlots,
     LiteralKeys(Balance),
+    /// Keys that share the part which the user picked are in different slots, or would be without their tags.
+    GroupsSpanSlots,
+    /// The keys of each group are in one slot, or would be with tags.
+    GroupsShareSlot,
 }
 
 impl From<RedisAnswer> for Answer {
@@ -77,11 +81,13 @@ impl From<RedisAnswer> for Answer {
             RedisAnswer::CommandsSkipped => Self::undecided("answered"),
             RedisAnswer::WatchSharesMaster => Self::risk("answered"),
             RedisAnswer::UndeclaredKey => Self::problem("undeclared-key"),
-            RedisAnswer::CommandSpansSlots | RedisAnswer::PatternsSpanSlots => Self::problem("crossslot"),
+            RedisAnswer::CommandSpansSlots | RedisAnswer::PatternsSpanSlots | RedisAnswer::GroupsSpanSlots => {
+                Self::problem("crossslot")
+            }
             RedisAnswer::CommandRejected => Self::problem("refused"),
             RedisAnswer::NeedsKeys => Self::NEEDS_KEYS,
             RedisAnswer::NoKeys => Self::NO_KEYS,
-            RedisAnswer::PatternsShareSlot => Self::good("one-slot"),
+            RedisAnswer::PatternsShareSlot | RedisAnswer::GroupsShareSlot => Self::good("one-slot"),
             RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Uneven) => {
                 Self::problem("uneven-masters")
             }
@@ -109,6 +115,10 @@ pub(crate) fn answer(Report { redis, keys, settings, .. }: &Report) -> RedisAnsw
     if first_rejected.is_none() && command.first_with_undeclared_key().is_some() {
         return RedisAnswer::UndeclaredKey;
     }
+    // Tags that make a command run can still overload a master.
+    if first_rejected.is_none() && redis.what_if().is_some() && balance(redis) == Balance::HotTag {
+        return RedisAnswer::LiteralKeys(Balance::HotTag);
+    }
     if command.is_typed() {
         return match first_rejected {
             None if command.more > 0 && !command.rows.iter().all(|row| row.lookup) => RedisAnswer::CommandsSkipped,
@@ -123,7 +133,7 @@ pub(crate) fn answer(Report { redis, keys, settings, .. }: &Report) -> RedisAnsw
     } else if redis.input_keys() == 0 {
         RedisAnswer::NoKeys
     } else if settings.literal_keys {
-        RedisAnswer::LiteralKeys(balance(redis))
+        literal_keys(redis)
     } else if redis.keys_in_one_slot() < redis.input_keys() {
         RedisAnswer::PatternsSpanSlots
     } else if redis.overloaded_master().is_some() {
@@ -138,16 +148,15 @@ fn dependencies(report: &Report) -> Vec<Dependency> {
     let mut all = Vec::new();
     if report.settings.layout.is_empty() {
         // Slots do not depend on the masters, but their balance does.
-        let is_about_balance = match answer(report) {
-            RedisAnswer::PatternsOverloadMaster => {
-                TopicId::PAIR.iter().all(|topic| !report.is_unset(Setting::Pattern(*topic)))
-            }
-            answer => matches!(answer, RedisAnswer::LiteralKeys(Balance::Even | Balance::Uneven)),
-        };
+        let is_about_balance = matches!(
+            answer(report),
+            RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Even | Balance::Uneven)
+        );
         all.push(if is_about_balance { Need::Verdict } else { Need::Detail }.of(Setting::Masters));
     }
-    if !report.settings.literal_keys && !report.redis.command.is_typed() {
-        all.extend(TopicId::PAIR.map(|topic| Need::Result.of(Setting::Pattern(topic))));
+    if !report.settings.literal_keys {
+        let need = if report.redis.command.is_typed() { Need::Detail } else { Need::Verdict };
+        all.extend(TopicId::PAIR.map(|topic| need.of(Setting::Pattern(topic))));
     }
     all
 }
@@ -233,7 +242,11 @@ fn balance(redis: &RedisReport) -> Balance {
     // Without traffic figures, each key has a weight of 1.
     let is_weighted = redis.masters.iter().any(|master| master.weight > f64::from(master.keys));
     let is_small_sample = !is_weighted && keys < MIN_KEYS_PER_MASTER * redis.masters.len();
-    if keys == 1 || is_small_sample {
+    // A part other than the id, such as a region, has few values however many keys there are.
+    let tries_other_part = redis.what_if().is_some_and(|tagging| tagging.is_on && tagging.part != tagging.preselected);
+    if tries_other_part && redis.hot_tags.first().is_some_and(|tag| tag.keys > 1 && redis.is_hot(tag.share)) {
+        Balance::HotTag
+    } else if keys == 1 || is_small_sample {
         Balance::TooFewKeys
     } else if redis.hot_tags.first().is_some_and(|tag| makes_master_hot(redis, tag)) {
         Balance::HotTag
@@ -267,4 +280,26 @@ pub(crate) fn same_slot_share(redis: &RedisReport) -> f64 {
 /// The busiest master's share of the load.
 pub(crate) fn busiest_share(redis: &RedisReport) -> Option<f64> {
     redis.masters.iter().filter_map(|master| master.share).reduce(f64::max)
+}
+
+/// The answer for complete keys. Their groups are judged only once the user has picked a part or renamed the keys.
+fn literal_keys(redis: &RedisReport) -> RedisAnswer {
+    let judged =
+        redis.tagging.as_ref().filter(|tagging| tagging.groups > 0 && (tagging.is_picked || tagging.renamed > 0));
+    match (balance(redis), judged) {
+        (Balance::TooFewKeys | Balance::Even, Some(tagging)) if tagging.split > 0 => RedisAnswer::GroupsSpanSlots,
+        (Balance::TooFewKeys | Balance::Even, Some(_)) => RedisAnswer::GroupsShareSlot,
+        (balance, _) => RedisAnswer::LiteralKeys(balance),
+    }
+}
+
+/// The master that the answer calls overloaded, if any.
+#[cfg(feature = "chart")]
+pub(crate) fn hot_master(report: &Report) -> Option<u16> {
+    let is_hot = matches!(
+        answer(report),
+        RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Uneven | Balance::HotTag)
+    );
+    let busiest = report.redis.masters.iter().rev().max_by(|one, other| one.weight.total_cmp(&other.weight))?;
+    is_hot.then_some(busiest.master)
 }

@@ -80,7 +80,13 @@ impl SlotsByStrategy {
     /// Hashes all `rows`. The result is cached for these key patterns, and the job pauses when the budget runs out.
     pub fn of(redis: &Redis, rows: &Table, budget: &Budget) -> Resumable<Rc<Self>> {
         static SLOTS: Job<Vec<String>, SlotsByStrategy> = Job::with_cache_size(1);
-        let start = || Ok(Self { is_literal: redis.patterns().count() == 1, ..Self::default() });
+        let start = || {
+            Ok(Self {
+                is_literal: redis.patterns().count() == 1,
+                literal_tags: Tags::for_keys(rows.len()),
+                ..Self::default()
+            })
+        };
         let patterns = redis.patterns().map(String::from).collect();
         SLOTS.run((rows.cache(), patterns), budget, start, |slots| {
             let cost_per_row = redis.patterns().count() + 1;

@@ -1,13 +1,12 @@
 //! The hash tags with the most traffic among *literal* keys: Redis keys that are hashed as the user gave them, without a pattern.
 
-use alloc::{string::String, vec, vec::Vec};
+use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{Owners, label};
+use super::{Owners, counter::Counter, label};
 use crate::{
     redis::{hashed_range, slot},
     report::share,
-    scenario::{Table, Weight},
 };
 
 /// One of the hash tags with the most traffic in the given Redis keys, as listed in
@@ -32,75 +31,47 @@ pub struct HotTag {
 /// How many tags are listed.
 const LISTED_TAGS: usize = 5;
 
-/// Aggregates keys by hash tag. Call [`add`](Self::add) for every key, then [`finish`](Self::finish) once, then [`rows`](Self::rows).
+/// Sums the keys by hash tag.
+#[derive(Default)]
 pub(super) struct Tags {
-    /// The tag of each tagged key, until all keys are added.
-    pending: Table,
-    /// The result of [`finish`](Self::finish), heaviest first.
-    heaviest: Vec<TagTotals>,
-}
-
-struct TagTotals {
-    /// With its braces.
-    tag: Vec<u8>,
-    keys: u32,
-    weight: u64,
-}
-
-/// An empty table with one unnamed column, for the tag.
-fn tag_table() -> Table {
-    Table::new([""])
-}
-
-impl Default for Tags {
-    fn default() -> Self {
-        Self { pending: tag_table(), heaviest: Vec::new() }
-    }
+    /// The number of keys that will be added.
+    capacity: usize,
+    /// Made for the first tag, since most keys have none.
+    counter: Option<Counter>,
+    heaviest: Vec<u32>,
 }
 
 impl Tags {
-    /// Adds a key with its traffic, in thousandths. A key without a hash tag is ignored.
+    pub(super) fn for_keys(capacity: usize) -> Self {
+        Self { capacity, ..Self::default() }
+    }
+
+    /// Counts a key if it has a hash tag. `weight` is in thousandths.
     pub(super) fn add(&mut self, key: &[u8], weight: u64) {
         let hashed = hashed_range(key);
-        // Without a tag, the whole key is hashed. With one, the hashed part starts after the `{`.
-        let has_tag = hashed.start > 0;
-        if has_tag {
-            let tag_with_braces = key.get(hashed.start - 1..=hashed.end);
-            self.pending.push([tag_with_braces], Weight::from_thousandths(weight));
+        if hashed.start > 0 {
+            let counter = self.counter.get_or_insert_with(|| Counter::for_keys(self.capacity));
+            counter.add(&key[hashed.start - 1..=hashed.end], weight);
         }
     }
 
-    /// Sums the keys and traffic of each tag, and keeps the heaviest tags.
+    /// Selects the heaviest tags, after the last key.
     pub(super) fn finish(&mut self) {
-        let pending = core::mem::replace(&mut self.pending, tag_table());
-        // `tags` has each tag once, with its total weight, in order of first occurrence. `first_rows` has, for each pending row, the first
-        // row with the same tag: for `{a} {b} {a}` it is `[0, 1, 0]`.
-        let (first_rows, tags) = pending.distinct_with_firsts();
-        // Counting those gives `[2, 1, 0]`. Without the zeros, that is one count for each row of `tags`.
-        let mut key_counts = vec![0; first_rows.len()];
-        for first_row in first_rows {
-            key_counts[first_row as usize] += 1;
-        }
-        key_counts.retain(|count| *count > 0);
-        let totals = |row: usize| TagTotals {
-            tag: tags.cell(row, 0).unwrap_or_default().into(),
-            keys: key_counts[row],
-            weight: tags.weight(row).thousandths(),
-        };
-        self.heaviest = tags.by_weight().iter().take(LISTED_TAGS).map(|row| totals(*row as usize)).collect();
+        self.heaviest = self.counter.as_ref().map(|counter| counter.heaviest(LISTED_TAGS, 1)).unwrap_or_default();
     }
 
-    /// The heaviest tags, with their share of the cluster's `total` traffic.
+    /// The heaviest tags. `total` is the weight of all keys, in thousandths.
     pub(super) fn rows(&self, owners: &Owners, total: u64) -> Vec<HotTag> {
-        let row = |TagTotals { tag, keys, weight }: &TagTotals| {
-            // With its braces, the tag is itself a key with that hash tag.
+        let Some(counter) = &self.counter else { return Vec::new() };
+        let row = |&index: &u32| {
+            let (tag, group) = (counter.name(index), &counter.groups[index as usize]);
             let slot = slot(tag);
             HotTag {
                 tag: label(tag),
                 slot: slot.get(),
                 master: owners.of(slot),
-                keys: *keys,
-                share: share(*weight, total),
+                keys: group.keys,
+                share: share(group.weight, total),
             }
         };
         self.heaviest.iter().map(row).collect()

@@ -8,7 +8,7 @@ use super::PanelText;
 use crate::{
     report::{dependency::counts_differ, panel},
     say::{SaidFix, Sentence, Text, Voice, headline, pair, question},
-    scenario::{Panel, Setting},
+    scenario::Setting,
 };
 
 pub(super) const TEXT: PanelText = PanelText {
@@ -43,16 +43,13 @@ pub(super) fn ask_for_settings(voice: &Voice) -> Sentence {
     let missing = panel::unset(report, voice.panel).missing();
     let question = question::about(voice, &missing);
     match missing.first() {
-        _ if counts_differ(report) && voice.panel != Panel::Redis => {
-            Sentence::new(question, pair::different_counts(voice))
-        }
+        _ if counts_differ(report) => Sentence::new(question, pair::different_counts(voice)),
         // The counts come first in the list, so they are known.
         Some(Setting::Client(_)) if report.settings.is_joined_by_key() => {
             Sentence::new(Text::join([voice.message("own.known.counts"), question]), voice.message("own.why.clients"))
         }
         Some(Setting::Schema(_)) => Sentence::new(question, voice.message("own.why.schemas")),
         Some(Setting::Format(_)) => Sentence::new(question, voice.message("own.why.formats")),
-        Some(Setting::Pattern(_)) => Sentence::new(question, voice.message("own.why.patterns")),
         _ => Sentence::new(question, Text::default()),
     }
 }

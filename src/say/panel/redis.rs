@@ -15,8 +15,9 @@ use crate::{
         redis::CommandReport,
     },
     say::{
-        LegendEntry, Sentence, Text, Voice,
+        LegendEntry, SaidFix, Sentence, Text, Voice,
         chart::{self, ChartKind},
+        fix,
         legend::{Legend, Swatch},
         marks,
         preview::{Preview, Unit},
@@ -26,6 +27,7 @@ use crate::{
 
 mod checks;
 mod commands;
+mod groups;
 mod headline;
 mod notes;
 mod tables;
@@ -33,7 +35,8 @@ mod tables;
 /// The functions that produce this panel's text. [`PanelText`] says when each is called.
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
-    caveat: headline::caveat,
+    caveat: |voice| Text::join([headline::caveat(voice), groups::caveat(voice)]),
+    fixes,
     checks: checks::all,
     advice,
     // This panel does not link to the problems that other panels found.
@@ -43,6 +46,7 @@ pub(super) const TEXT: PanelText = PanelText {
     tables: &[
         ("redis", tables::pattern_keys),
         ("redis-keys", tables::literal_keys),
+        ("redis-renames", groups::renames),
         ("masters", tables::masters),
         ("redis-slots", tables::slots),
         ("redis-tags", tables::tag_options),
@@ -58,6 +62,23 @@ pub(super) const TEXT: PanelText = PanelText {
     ..super::DEFAULT
 };
 
+/// The id of the next step that measures the size and the traffic of keys.
+pub(in crate::say) const MEASURE_STEP: &str = "measure-keys";
+
+/// Whether the masters have about equally many keys, of which neither size nor traffic is known.
+fn has_even_key_counts(report: &Report) -> bool {
+    answer(report) == RedisAnswer::LiteralKeys(Balance::Even) && !report.redis.is_weighted()
+}
+
+fn fixes(voice: &Voice) -> Vec<SaidFix> {
+    if !has_even_key_counts(voice.report) || voice.report.redis.what_if().is_some() {
+        return fix::offered(voice);
+    }
+    let command = "redis-cli -h HOST -p PORT --bigkeys -i 0.1\nredis-cli -h HOST -p PORT --hotkeys -i 0.1";
+    let [title, note] = ["groups.measure", "groups.measure.note"].map(|id| voice.plain_message(id));
+    Vec::from([SaidFix::step(MEASURE_STEP.into(), title, command.into(), note)])
+}
+
 /// What to do about a problem that has no ready-made fix; `None` if there is no problem.
 fn advice(voice: &Voice) -> Option<String> {
     let Report { redis, settings, .. } = voice.report;
@@ -68,11 +89,12 @@ fn advice(voice: &Voice) -> Option<String> {
         | RedisAnswer::WatchSharesMaster
         | RedisAnswer::CommandsSkipped
         | RedisAnswer::PatternsShareSlot
+        | RedisAnswer::GroupsShareSlot
         | RedisAnswer::LiteralKeys(Balance::TooFewKeys | Balance::Even) => return None,
         // "Pass every key in KEYS"
         RedisAnswer::UndeclaredKey => "fix.undeclared",
         // "Tag only the keys that one command uses together"
-        RedisAnswer::LiteralKeys(Balance::HotTag) => "advice.hot-tag",
+        RedisAnswer::LiteralKeys(Balance::HotTag) | RedisAnswer::GroupsSpanSlots => "advice.hot-tag",
         // "Moving slots off the busiest master helps only if no single slot dominates"
         RedisAnswer::LiteralKeys(Balance::Uneven) => "advice.uneven-masters",
         // "Use hash tags with more distinct values"
@@ -112,7 +134,9 @@ fn rejected_command_advice(commands: &CommandReport) -> Option<&'static str> {
 
 /// The ids of the tables that the panel displays.
 fn shown_tables(voice: &Voice) -> &'static [&'static str] {
-    if voice.report.settings.literal_keys {
+    if voice.report.redis.what_if().is_some() {
+        &["redis-renames", "masters", "redis-slots", "redis-hot-tags"]
+    } else if voice.report.settings.literal_keys {
         &["redis-keys", "masters", "redis-slots", "redis-hot-tags"]
     } else {
         &["redis", "masters", "redis-slots", "redis-tags"]

@@ -18,6 +18,7 @@ use crate::{
         consumers::{MAX_MEMBERS, SHARE_GROUP},
         issue, layout, partitions, plan,
         replay::{MAX_BACKLOG, Rollout, Store, Story},
+        tagging::{Part, TagOptions},
         trace::TraceView,
     },
 };
@@ -78,6 +79,7 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
             redis.masters = number(field, text, (1, MAX_MASTERS.into()), redis.masters.into(), issues) as u16;
         }
         "redis.keys" => flag(field, text, ["patterns", "literal"], literal_keys.get_or_insert_default(), issues),
+        "redis.tags" | "redis.part" => tagging(field, text, &mut scenario.tagging, issues),
         "redis.a" => pattern(field, text, &mut redis.pattern_a, MAX_PATTERN, issues),
         "redis.b" => pattern(field, text, &mut redis.pattern_b, MAX_PATTERN, issues),
         "redis.more" => more_patterns(field, text, redis, issues),
@@ -161,5 +163,15 @@ fn more_patterns(field: &str, text: &str, redis: &mut Redis, issues: &mut Vec<Is
         } else {
             issue::record(issues, field, "not-a-pattern", text, "");
         }
+    }
+}
+
+/// Reads `redis.tags` or `redis.part`. An empty value restores the default.
+fn tagging(field: &str, text: &str, options: &mut TagOptions, issues: &mut Vec<Issue>) {
+    match (field, text) {
+        ("redis.tags", "") => options.is_on = None,
+        ("redis.tags", "on" | "off") => options.is_on = Some(text == "on"),
+        ("redis.part", _) if text.is_empty() || Part::from_id(text).is_some() => options.part = Part::from_id(text),
+        _ => choice(field, text, None, "", issues),
     }
 }

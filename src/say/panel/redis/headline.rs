@@ -5,7 +5,10 @@
 
 use alloc::string::ToString;
 
-use super::commands::{self, error_code, reply_values, summarize_reply};
+use super::{
+    commands::{self, error_code, reply_values, summarize_reply},
+    groups, has_even_key_counts,
+};
 use crate::{
     redis::answer::Reason,
     report::{
@@ -13,7 +16,7 @@ use crate::{
         panel::redis::{Balance, RedisAnswer, answer, fair_share},
         redis::{CommandRow, RedisKey, RedisReport},
     },
-    say::{Piece, Sentence, Text, Voice, fields, headline, ranges::number_or_dash},
+    say::{Piece, Sentence, Text, Voice, conditional, fields, headline, ranges::number_or_dash},
 };
 
 /// If keys in at least this many slots are all on one of several masters, it is not chance: they were probably scanned from one node.
@@ -24,8 +27,28 @@ const MAX_LOOKUPS: usize = 3;
 /// The answer and its explanation, with the editable number of masters. If the user pinned (selected) a key, its slots replace the
 /// explanation.
 pub(super) fn sentence(voice: &Voice) -> Sentence {
+    let about_groups = match answer(voice.report) {
+        RedisAnswer::GroupsSpanSlots | RedisAnswer::GroupsShareSlot => groups::headline(voice),
+        RedisAnswer::LiteralKeys(Balance::TooFewKeys) if voice.report.redis.slots_used > 1 => groups::headline(voice),
+        RedisAnswer::LiteralKeys(Balance::HotTag) => groups::hot_tag(voice),
+        _ => None,
+    };
+    let sentence = about_groups.unwrap_or_else(|| {
+        if voice.report.redis.what_if().is_none() {
+            return result(voice);
+        }
+        let Sentence { lead, rest, .. } = result(&voice.with_variant("@if"));
+        Sentence::new(conditional::under(voice, voice.message("groups.if"), &lead), rest)
+    });
+    let sentence = headline::with_pin(voice, sentence, |row| describe_key(voice, row.id));
+    Sentence { counts: editable_master_count(voice), ..sentence }
+}
+
+/// The headline about commands, patterns or the balance of the masters.
+fn result(voice: &Voice) -> Sentence {
     let redis = &voice.report.redis;
-    let sentence = match answer(voice.report) {
+    match answer(voice.report) {
+        RedisAnswer::GroupsSpanSlots | RedisAnswer::GroupsShareSlot => groups::headline(voice).unwrap_or_default(),
         RedisAnswer::NoKeys | RedisAnswer::NeedsKeys => headline::no_keys(voice),
         RedisAnswer::CommandsAccepted => all_accepted(voice, &redis.command.rows),
         RedisAnswer::CommandsSkipped => Sentence::new(
@@ -46,9 +69,7 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsOverloadMaster => patterns_share_slot(voice),
         RedisAnswer::PatternsSpanSlots => patterns_span_slots(voice),
         RedisAnswer::LiteralKeys(balance) => single_key(voice).unwrap_or_else(|| literal_keys(voice, balance)),
-    };
-    let sentence = headline::with_pin(voice, sentence, |row| describe_key(voice, row.id));
-    Sentence { counts: editable_master_count(voice), ..sentence }
+    }
 }
 
 /// "The cluster has N masters."; empty for a pasted cluster layout, whose masters cannot be edited.
@@ -152,8 +173,10 @@ fn patterns_share_slot(voice: &Voice) -> Sentence {
         return Sentence::new(all_are_usable, hashed_parts_are_equal);
     };
     // "Uneven load: master {n} has {share} of the traffic."
-    let lead =
-        voice.message_with("say.redis.uneven", &values![n = master.to_string(), share = voice.percent(traffic_share)]);
+    let lead = voice.message_with(
+        "say.redis.uneven",
+        &values![n = master.to_string(), share = voice.percent(traffic_share), of = unit(voice)],
+    );
     let slot_cannot_be_split = voice.message("say.redis.uneven.rest");
     Sentence::new(lead, slot_cannot_be_split)
 }
@@ -215,8 +238,7 @@ fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
     let busiest = redis.masters.iter().rev().max_by(|left, right| left.weight.total_cmp(&right.weight));
     // Without traffic figures each key weighs 1, so every master's weight equals its number of keys. `{of}` is then "the keys" instead
     // of "the traffic".
-    let is_weighted = redis.masters.iter().any(|master| master.weight.total_cmp(&master.keys.into()).is_ne());
-    let traffic_or_keys = voice.message(if is_weighted { "literal.traffic" } else { "literal.keys" });
+    let traffic_or_keys = unit(voice);
     // Both lists are sorted by traffic, highest first.
     let busiest_slot = redis.slots.first();
     let busiest_tag = redis.hot_tags.first();
@@ -234,13 +256,23 @@ fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
         tagSlot = number_or_dash(busiest_tag.map(|tag| tag.slot)),
         tagShare = voice.percent(busiest_tag.and_then(|tag| tag.share)),
     ];
-    Sentence::new(voice.message_with(lead, &values), voice.message_with(rest, &values))
+    let about_groups = groups::headline(voice).filter(|_| balance == Balance::Even);
+    Sentence::new(
+        voice.message_with(lead, &values),
+        about_groups.map_or_else(|| voice.message_with(rest, &values), |groups| groups.rest),
+    )
+}
+
+/// What a master's share is a share of.
+fn unit(voice: &Voice) -> Text {
+    voice.message(if voice.report.redis.is_weighted() { "literal.traffic" } else { "literal.keys" })
 }
 
 /// The small print of the reply in the headline, or a warning that the keys seem to come from only one node.
 pub(super) fn caveat(voice: &Voice) -> Text {
     let redis = &voice.report.redis;
     let row = match answer(voice.report) {
+        _ if has_even_key_counts(voice.report) => return voice.message("groups.onlyCounts"),
         RedisAnswer::LiteralKeys(_) if seems_scanned_from_one_node(redis) => return voice.message("literal.oneNode"),
         RedisAnswer::UndeclaredKey => redis.command.first_with_undeclared_key(),
         RedisAnswer::CommandSpansSlots | RedisAnswer::CommandRejected => redis.command.first_rejected(),

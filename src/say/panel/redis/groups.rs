@@ -1,0 +1,87 @@
+//! The text about complete keys that share a part, and about the hash tags that would rename them.
+
+use alloc::{format, string::ToString};
+
+use crate::{
+    report::{Pick, redis::TaggingReport},
+    say::{
+        Sentence, Text, Voice,
+        table::{Cell, Row, Table, TableBuilder},
+    },
+};
+
+/// Whether the groups are each in one slot; `None` if no keys share the part.
+pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
+    let tagging = voice.report.redis.tagging.as_deref()?;
+    let &TaggingReport { groups, split, .. } = tagging;
+    // A split group may be too light to be listed.
+    let example = tagging.rows.iter().find(|group| group.slot.is_none() == (split > 0));
+    let (lead, rest) = match (tagging.renamed > 0, split) {
+        _ if groups == 0 => return None,
+        (true, 0) => ("groups.together.would", "groups.together.would.rest"),
+        (false, 0) => ("groups.together", "groups.together.rest"),
+        (true, _) => ("groups.split.would", "groups.split.would.rest"),
+        (false, _) => (
+            if split == groups { "groups.split.all" } else { "groups.split" },
+            if tagging.is_picked { "groups.split.fails" } else { "groups.split.rest" },
+        ),
+    };
+    let values = values![
+        n = split,
+        m = groups,
+        part = voice.words.short_key(example.map(|group| &*group.name)),
+        slot = example.and_then(|group| group.slot).unwrap_or(0).to_string()
+    ];
+    let rest = if example.is_some() { rest } else { "literal.placed.rest" };
+    Some(Sentence::new(voice.plural_message(lead, &values, groups), voice.message_with(rest, &values)))
+}
+
+/// That the tag which is being tried would overload a master.
+pub(super) fn hot_tag(voice: &Voice) -> Option<Sentence> {
+    let redis = &voice.report.redis;
+    let tag = redis.what_if().and(redis.hot_tags.first())?;
+    let values = values![
+        tag = voice.words.short_key(Some(&tag.tag)),
+        n = tag.keys,
+        m = redis.input_keys(),
+        share = voice.percent(tag.share),
+        slot = tag.slot.to_string()
+    ];
+    let lead = if redis.is_weighted() { "groups.hot.traffic" } else { "groups.hot" };
+    Some(Sentence::new(voice.message_with(lead, &values), voice.message_with("groups.hot.rest", &values)))
+}
+
+/// The keys that the grouping leaves out, and new names that are not unique.
+pub(super) fn caveat(voice: &Voice) -> Text {
+    let redis = &voice.report.redis;
+    let Some(tagging) = redis.tagging.as_deref() else { return Text::default() };
+    let is_asked = tagging.is_picked || tagging.renamed > 0;
+    if redis.input_keys() < 2 || (redis.command.is_typed() && !is_asked) {
+        return Text::default();
+    }
+    let unshared = if is_asked || tagging.is_on { "groups.none.part" } else { "groups.none" };
+    let without_part = if is_asked || tagging.groups > 0 { tagging.without_part } else { 0 };
+    Text::join([
+        voice.count_if_any("groups.collisions", tagging.collisions),
+        if tagging.groups == 0 { voice.message(unshared) } else { Text::default() },
+        voice.count_if_any("groups.withoutPart", without_part),
+    ])
+}
+
+/// Each key with its new name and slot.
+pub(super) fn renames(table: &TableBuilder) -> Table {
+    let redis = &table.voice.report.redis;
+    let columns = [
+        table.text_column("key", "table.key"),
+        table.text_column("new-key", "table.newKey"),
+        table.number_column("slot", "table.slot"),
+        table.number_column("master", "table.master"),
+    ];
+    let rows = redis.rows.iter().filter_map(|row| {
+        let key = row.keys.first()?;
+        let name = Text::key(&format!("{}{}{}", key.before, key.hashed, key.after));
+        let cells = [Text::key(&row.key).into(), name.into(), Cell::index(Some(key.slot)), Cell::index(key.master)];
+        Some(Row::new(cells).describing(Pick::Key { id: row.id }))
+    });
+    table.build_truncated("table.redis-renames", columns, rows, redis.more)
+}

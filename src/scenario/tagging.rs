@@ -1,0 +1,110 @@
+//! The what-if that adds hash tags to complete Redis keys, or removes them.
+
+use alloc::{borrow::Cow, format, string::String};
+use core::ops::Range;
+
+use crate::redis::{
+    hashed_range,
+    tag::{is_id, segments},
+};
+
+/// How to rename [literal keys](super::Scenario::has_literal_keys). The link fields `redis.tags` and `redis.part` set it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct TagOptions {
+    /// `None` leaves the keys as they are.
+    pub(crate) is_on: Option<bool>,
+    /// `None` selects the shared id.
+    pub(crate) part: Option<Part>,
+}
+
+/// A rule that finds the same part in keys of different shapes. Positions count from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    /// The hash tag that a key already has.
+    Tag,
+    /// One of the segments that look like ids.
+    Id(u8),
+    LastId,
+    Segment(u8),
+    LastSegment,
+}
+
+impl Part {
+    pub fn id(self) -> String {
+        match self {
+            Self::Tag => "tag".into(),
+            Self::Id(position) => format!("id{position}"),
+            Self::LastId => "id".into(),
+            Self::Segment(position) => format!("{position}"),
+            Self::LastSegment => "last".into(),
+        }
+    }
+
+    pub fn from_id(id: &str) -> Option<Self> {
+        let position = |text: &str| text.parse().ok().filter(|position| *position > 0);
+        match id {
+            "tag" => Some(Self::Tag),
+            "id" => Some(Self::LastId),
+            "last" => Some(Self::LastSegment),
+            _ => id
+                .strip_prefix("id")
+                .map_or_else(|| position(id).map(Self::Segment), |text| position(text).map(Self::Id)),
+        }
+    }
+}
+
+/// A key without the braces of its hash tag.
+pub(crate) struct BareKey<'a> {
+    pub name: Cow<'a, [u8]>,
+    tag: Option<Range<usize>>,
+}
+
+impl<'a> BareKey<'a> {
+    pub fn new(key: &'a [u8]) -> Self {
+        let Range { start, end } = hashed_range(key);
+        if start == 0 {
+            return Self { name: key.into(), tag: None };
+        }
+        let name = [&key[..start - 1], &key[start..end], &key[end + 1..]].concat();
+        Self { name: name.into(), tag: Some(start - 1..end - 1) }
+    }
+
+    /// Where a part is in `name`; `None` if there is no such part, or if another brace would keep it from being the hash tag.
+    pub fn find(&self, part: Part) -> Option<Range<usize>> {
+        let name = &*self.name;
+        // Every number counts, since in a range of ids some look like dates, such as 2024.
+        let is_number = |segment: &Range<usize>| name[segment.clone()].iter().all(u8::is_ascii_digit);
+        let ids = || segments(name).filter(|segment| is_number(segment) || is_id(name, segment));
+        let range = match part {
+            Part::Tag => return self.tag.clone(),
+            Part::Id(position) => ids().nth(usize::from(position) - 1),
+            Part::LastId => ids().last(),
+            Part::Segment(position) => segments(name).nth(usize::from(position) - 1),
+            Part::LastSegment => segments(name).last(),
+        }?;
+        (!name[..range.end].iter().any(|byte| matches!(byte, b'{' | b'}'))).then_some(range)
+    }
+}
+
+/// What happens to each key's name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Rename {
+    Keep,
+    /// Puts this part in braces, instead of any other. A key without it stays as it is.
+    Tag(Part),
+    Untag,
+}
+
+impl Rename {
+    pub fn apply(self, key: &[u8]) -> Cow<'_, [u8]> {
+        match self {
+            Self::Keep => key.into(),
+            Self::Untag => BareKey::new(key).name,
+            Self::Tag(part) => {
+                let bare = BareKey::new(key);
+                let Some(Range { start, end }) = bare.find(part) else { return key.into() };
+                [&bare.name[..start], b"{", &bare.name[start..end], b"}", &bare.name[end..]].concat().into()
+            }
+        }
+    }
+}
