@@ -93,7 +93,7 @@ pub(super) fn message(voice: &Voice, id: &str, assumed: &[Dependency]) -> Text {
     for same in assumed.chunk_by(|one, next| value(voice, *one) == value(voice, *next)) {
         let value = value(voice, same[0]);
         let is_same_kind = |other: &&Dependency| discriminant(&other.setting) == discriminant(&same[0].setting);
-        if all.iter().filter(is_same_kind).count() == same.len() {
+        if same[0].setting.topic().is_none() || all.iter().filter(is_same_kind).count() == same.len() {
             for_all.push(value);
         } else {
             for_some.push(

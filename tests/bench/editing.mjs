@@ -17,6 +17,7 @@ async function timeEdit([kind, round]) {
   const edits = {
     keystroke: () => input.dispatchEvent(new Event('input')),
     enter: () => input.form.requestSubmit(),
+    toggle: () => root.querySelector('[role="switch"]').click(),
     // Every count is new, so that no result is cached.
     count: () => root.querySelector('[data-topic="b"] .step:last-child').click(),
   };
@@ -37,29 +38,66 @@ async function timeEdit([kind, round]) {
   return taken;
 }
 
-/** The median and the maximum of each kind of edit, with this many keys. */
-async function timeEdits(page, origin, count, kinds) {
+/** Opens a file with this many keys in a fresh page. */
+async function openKeys(page, url, count, keyOf) {
   await page.goto('about:blank');
-  await page.goto(origin);
-  const buffer = Buffer.from(Array.from({ length: count }, (_, n) => `user-${n}\n`).join(''));
+  await page.goto(url);
+  const buffer = Buffer.from(Array.from({ length: count }, (_, n) => `${keyOf(n)}\n`).join(''));
   await page.locator('.entry input[type="file"]').setInputFiles({ name: 'keys.txt', mimeType: 'text/plain', buffer });
   await page.waitForFunction((count) => document.querySelector('co-partition').report.keys.distinct === count, count);
+}
+
+const summary = (times) => ({ median: median(times), max: Math.max(...times) });
+
+/** The first toggle of hash tags in five fresh pages, since a later one is cached, and the longest frame during any. */
+async function timeToggles(page, origin, count) {
+  const [times, frames] = [[], []];
+  for (let round = 0; round < 5; round++) {
+    await openKeys(
+      page,
+      `${origin}/#v1:panel=redis`,
+      count,
+      (n) => `shop:eu:${['cart', 'user', 'orders'][n % 3]}:${Math.floor(n / 3)}`,
+    );
+    await page.evaluate(async () => {
+      await document.querySelector('co-partition').settled;
+      window.frameTimes = [];
+      const tick = () => window.frameTimes.push(performance.now()) && requestAnimationFrame(tick);
+      tick();
+    });
+    times.push(await page.evaluate(timeEdit, ['toggle', round]));
+    frames.push(
+      ...(await page.evaluate(async () => {
+        await document.querySelector('co-partition').settled;
+        return window.frameTimes.slice(1).map((time, index) => time - window.frameTimes[index]);
+      })),
+    );
+  }
+  return { ...summary(times), frame: Math.max(...frames) };
+}
+
+/** The median and the maximum of each kind of edit, with this many keys. */
+async function timeEdits(page, origin, count, kinds) {
+  await openKeys(page, origin, count, (n) => `user-${n}`);
   const result = {};
   for (const kind of kinds) {
     const times = [];
     for (let round = 0; round < ROUNDS; round++) times.push(await page.evaluate(timeEdit, [kind, round]));
-    result[kind] = { median: median(times), max: Math.max(...times) };
+    result[kind] = summary(times);
   }
   return result;
 }
 
-/** The times with 1,000 keys and with 100,000. */
+/** Edits of 1,000 and 100,000 keys, and toggles of 100,000 and a million. */
 export async function editing(browser) {
   const server = await serve({});
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   try {
     const kinds = ['keystroke', 'enter', 'count'];
-    return [await timeEdits(page, server.origin, 1000, kinds), await timeEdits(page, server.origin, 100_000, kinds)];
+    return {
+      edits: [await timeEdits(page, server.origin, 1000, kinds), await timeEdits(page, server.origin, 100_000, kinds)],
+      toggles: [await timeToggles(page, server.origin, 100_000), await timeToggles(page, server.origin, 1_000_000)],
+    };
   } finally {
     await page.close();
     await server.close();
@@ -71,5 +109,5 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
     args: ['--disable-gpu'],
   });
-  console.log(await editing(browser).finally(() => browser.close()));
+  console.dir(await editing(browser).finally(() => browser.close()), { depth: 3 });
 }

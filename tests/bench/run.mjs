@@ -42,10 +42,10 @@ const described = [];
 const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, [], {}, {}];
 const [planner, replay] = [{}, {}];
-const [panels, edits] = [[], []];
+const [panels, editing] = [[], {}];
 try {
   console.log('Edits ...');
-  edits.push(...(await page.editing()));
+  Object.assign(editing, await page.editing());
   console.log('The planner ...');
   Object.assign(planner, await page.plan());
   console.log('A replay ...');
@@ -106,7 +106,7 @@ const hashing = Object.entries({
 }).map(([name, label]) => [label, ...[placed, here, slots, tagged].map((run) => (run[name] ? millions(run[name]) : ''))]);
 
 const editRows = Object.entries({ keystroke: 'a keystroke', enter: 'Enter, which adds the key', count: 'one more partition, from 9 to 29' })
-  .map(([kind, label]) => [label, ...edits.map((run) => `${number(run[kind].median)} (${number(run[kind].max)})`)]);
+  .map(([kind, label]) => [label, ...editing.edits.map((run) => `${number(run[kind].median)} (${number(run[kind].max)})`)]);
 
 const updates = changes.map(([name, { evaluate, whole, memory }]) => [name, number(evaluate), number(whole), mebibytes(memory)]);
 const [, million] = changes.find(([, { rows }]) => rows === 1_000_000);
@@ -156,6 +156,8 @@ Both sides hash 100,000 weighted keys once and evaluate 256 partition counts. Ov
 Milliseconds from the event to the page's rasterized charts, at 1280 × 800 pixels: the median of 21 edits, and the slowest in parentheses.
 
 ${table(['edit', '1,000 keys', '100,000 keys'], editRows)}
+
+The first toggle of hash tags, over five fresh pages, takes ${number(editing.toggles[0].median)} (${number(editing.toggles[0].max)}) ms with 100,000 Redis keys and ${number(editing.toggles[1].median)} ms with a million, where the longest frame is ${number(editing.toggles[1].frame)} ms.
 
 ## Updates
 

@@ -12,5 +12,6 @@ mod records;
 mod redis;
 mod salt;
 mod sample;
+pub mod tagging;
 mod trace;
 mod yours;

@@ -20,14 +20,16 @@ function typedKey({ state, typed, report: { keys, settings } }) {
 /** The name of the sign before the headline; empty if there is none. @param {Now} now */
 function signName(now) {
   const {
-    report: { records, link },
+    report: { records, link, redis },
     said,
     preview,
   } = now;
   const [{ id, tone }, key] = [said.verdict, typedKey(now)];
   if (preview) return '';
   const isSuggestedResize = records?.resize && valueOf(link, 'change') === '';
-  if (CONDITIONAL.includes(id) || isSuggestedResize) return 'random';
+  // Keys in different slots are normal, and their grouping is only a guess.
+  const isGuess = id === 'placed' && redis.tagging?.split;
+  if (CONDITIONAL.includes(id) || isGuess || isSuggestedResize) return 'random';
   if (key) return key.linesUp === null ? '' : key.linesUp ? 'on' : 'off';
   return (records && said.charts.length > 0 ? signOf(records, records.step) : undefined) ?? signOfAnswer(id, tone);
 }
@@ -51,6 +53,7 @@ function origin({ state, report, words, preview }, presets) {
   const tags = [
     ...(preview ? [el('span', { class: 'tag solid' }, words.text('page.preview.tag'))] : []),
     el('span', { class: example ? 'tag' : 'tag own' }, example ? label : words.text('page.own')),
+    ...(report.redis.tagging?.renamed ? [el('span', { class: 'tag solid what-if' }, words.text('page.whatIf'))] : []),
   ];
   return [
     el('span', { class: 'tags' }, ...tags),

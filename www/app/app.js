@@ -81,6 +81,7 @@ export class App {
     this.#footer = new Footer(context, {
       refocus: () => this.#tabs.focus(),
       openPanel,
+      saveTable: (id) => parts.share.saveTable(id),
       compareClients: () => this.#details.compareClients(),
     });
     this.#layOutView();
@@ -211,11 +212,6 @@ export class App {
     parts.update(now, drawn);
     setAttribute(this.element, 'data-start', isStart);
     setAttribute(this.element, 'data-preview', preview !== null);
-    setAttribute(
-      this.element,
-      'data-few-slots',
-      report.settings.panel === 'redis' && report.redis.drawn <= 2 && !report.observed?.shown,
-    );
     setAttribute(this.element, 'data-empty', now.said.charts.length === 0 && !partsOf(report).figure);
     this.#toolbar.update(now);
     this.#entry.update(now, isStart);

@@ -7,6 +7,7 @@ import { traceBar } from '../panels/trace/bar.js';
 import { Choice } from '../ui/controls.js';
 import { el } from '../ui/dom.js';
 import { Menu } from '../ui/menu.js';
+import { RedisBar } from './redis-bar.js';
 import { PLAN_VIEWS } from './tabs.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -46,8 +47,8 @@ export class Controls {
   /** @type {Record<string, Bar>} */
   #made = {};
 
-  /** @param {Context} context @param {import('../plan/host.js').PlanHost} plan @param {() => Bar} redis */
-  constructor(context, plan, redis) {
+  /** @param {Context} context @param {import('../plan/host.js').PlanHost} plan @param {() => import('./redis-command.js').RedisCommand} command */
+  constructor(context, plan, command) {
     const { choices, signal } = context;
     const { edit } = (this.#plan = plan);
     this.#views = new Choice('panel', PLAN_VIEWS, edit, signal);
@@ -57,7 +58,7 @@ export class Controls {
       consumers: () => group(context, edit),
       change: () => new ChangeBar(choices, edit, signal),
       trace: () => traceBar(edit, signal),
-      redis,
+      redis: () => new RedisBar(context, command()),
     };
     plan.fold = (controls) => {
       const menu = (this.#rates = folded('rates', controls, signal));

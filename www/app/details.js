@@ -23,10 +23,11 @@ function hasMore({ report: { settings, observed, missing, redis }, said }) {
 }
 
 /** Whether one key is at hand, whose computation Trace can show. @param {Now} now */
-function canTrace({ report: { settings, keys, observed, link, trace } }) {
+function canTrace({ report: { settings, keys, observed, link, trace, redis } }) {
   if (observed?.shown) return false;
-  // A typed command has keys of its own.
-  if (settings.panel === 'redis') return trace !== null && valueOf(link, 'redis.command') === '';
+  // A typed command has keys of its own, and Trace shows a key as it is named today.
+  if (settings.panel === 'redis')
+    return trace !== null && !redis.tagging?.renamed && valueOf(link, 'redis.command') === '';
   return (
     ['mapping', 'alignment', 'load', 'consumers'].includes(settings.panel) &&
     (settings.pin !== null || keys.distinct === 1)

@@ -13,6 +13,7 @@ import { el, patch, setAttribute, sign } from '../ui/dom.js';
  * @property {() => void} refocus takes the focus if its button has gone
  * @property {(panel: string) => void} openPanel
  * @property {() => void} compareClients
+ * @property {(id: string) => void} saveTable
  */
 
 /** @param {string} act @param {string} text @param {Record<string, string>} [attributes] */
@@ -101,6 +102,37 @@ function nextStep(now) {
   return open.length > 0 ? [line({ heading: words.text('page.also'), title }, open)] : [];
 }
 
+/** The next step of the hash-tag what-if: the shared id as a tag, or the new names; `null` if there is none. @param {Now} now */
+function tagStep({ report: { redis, observed }, said, words }) {
+  const { tagging } = redis;
+  if (!tagging || observed?.shown) return null;
+  const isHot = said.verdict.id === 'hot-tag';
+  const tryPart = (/** @type {string} */ id) =>
+    tagging.parts
+      .filter((part) => part.id === id)
+      .map(({ text }) =>
+        button('try-tag', words.text('page.tryTag', { tag: `{${text}}` }), {
+          'data-set': JSON.stringify([
+            ['redis.part', id],
+            ['redis.tags', 'on'],
+          ]),
+        }),
+      );
+  if (tagging.renamed === 0) {
+    const helps = tagging.split > 0 && !isHot && redis.command.text === '';
+    return helps
+      ? [line({ heading: words.text('page.nextStep'), title: words.text('page.tagNext') }, tryPart(tagging.part))]
+      : null;
+  }
+  const better = isHot && tagging.part !== tagging.preselected ? tryPart(tagging.preselected) : [];
+  const text = {
+    heading: words.text('page.whatIf'),
+    title: words.text('page.renames', { n: tagging.renamed }, tagging.renamed),
+    remark: words.text(isHot ? 'page.renames.hot' : 'page.renames.risk'),
+  };
+  return [line(text, better.length > 0 ? better : [button('save-names', words.text('page.saveNames'))])];
+}
+
 /** @param {Fix} fix @param {Now} now */
 function decision(fix, now) {
   const { words, risks } = now;
@@ -158,12 +190,15 @@ export class Footer {
         return this.#page.openPanel(pressed.value);
       case 'compare-clients':
         return this.#page.compareClients();
+      case 'save-names':
+        return this.#page.saveTable('redis-renames');
       case 'confirm':
         return awaitedCounts(now).forEach((field) => actions.edit(field, String(countOf(field, now, choices).value)));
       case 'risks':
         this.#isExpanded = pressed.ariaExpanded !== 'true';
         return this.update(now);
-      default:
+      case 'preview':
+      case 'other':
         if (fix?.set.length) return actions.preview(fix);
         [this.#chosen, this.#isExpanded] = [fix?.id ?? '', true];
         return now.preview ? actions.closePreview() : this.update(now);
@@ -195,7 +230,7 @@ export class Footer {
   /** @param {Now} now */
   #content(now) {
     const fix = this.shown;
-    if (!fix) return now.preview ? [] : nextStep(now);
+    if (!fix) return now.preview ? [] : (tagStep(now) ?? nextStep(now));
     if (now.preview) return decision(fix, now);
     // The command is the point of a diagnosis, and of a view without a chart.
     const isExpanded = this.#isExpanded ?? (now.said.charts.length === 0 || Boolean(now.report.observed?.shown));

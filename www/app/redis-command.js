@@ -3,7 +3,7 @@
 import { hasField } from '../base/fields.js';
 import { Select, TextArea } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
-import { button, setting } from '../ui/menu.js';
+import { setting } from '../ui/menu.js';
 import { paragraphs, plain } from '../ui/said.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -21,7 +21,6 @@ export class RedisCommand {
   #choices;
   #answers;
   #text;
-  #tags;
   #selects;
   #reply = el('p', { class: 'reply' });
   #notes = el('div');
@@ -55,25 +54,27 @@ export class RedisCommand {
       fitHeight(this.#text.input);
     };
     this.#text.input.addEventListener('focus', unfold, { signal });
-    this.#tags = button('switch', 'tags', () => edit('tags', this.#tags.ariaChecked === 'true' ? 'off' : 'on'), signal);
-    this.#tags.role = 'switch';
     this.#selects = Object.entries({ server: chooseServer, client: edit, node: edit }).map(([id, change]) => {
       const select = new Select(`redis.${id}`, change, signal);
       return { id, select, ...setting(select.element) };
     });
-    const box = el('div', { class: 'command' }, this.#text.input, this.#reply);
     /** For the row of controls. */
-    this.element = el('div', { class: 'redis-bar' }, this.#tags, box, this.#text.issue.element);
+    this.element = el('div', { class: 'command' }, this.#text.input, this.#reply);
+    this.issue = this.#text.issue.element;
     /** For a disclosure. */
     this.replies = el('section', { class: 'commands' }, answers.element, this.#notes);
     /** For the cluster's popover. */
     this.sender = this.#selects.flatMap(({ element, select }) => [element, select.issue.element]);
   }
 
+  focus() {
+    this.#text.input.focus();
+  }
+
   /** @param {Now} now */
   update(now) {
     const { report, words, draft, issue, table } = now;
-    const { tags, literalKeys, exampleKeys } = report.settings;
+    const { exampleKeys } = report.settings;
     const { command } = report.redis;
     const field = 'redis.command';
     const key = report.keys.rows[0]?.key ?? '';
@@ -92,9 +93,6 @@ export class RedisCommand {
     this.#text.input.toggleAttribute('data-folded', isFolded);
     fitHeight(this.#text.input);
     setAttribute(this.#text.input, 'placeholder', words.text('page.command'));
-    this.#tags.hidden = literalKeys;
-    setAttribute(this.#tags, 'aria-checked', String(tags));
-    setText(this.#tags, words.text('page.tags'));
     const { columns = [], rows = [] } = table('redis-command') ?? {};
     const row = rows.find(({ mark }) => mark === 'refused') ?? rows[0];
     const cell = (/** @type {string} */ id) => row?.cells[columns.findIndex((column) => column.id === id)] ?? [];

@@ -1,7 +1,6 @@
 // The sidebar in the Redis panel: the key patterns and the cluster, each a row with a popover.
 
 import { asAssumed } from '../base/origin.js';
-import { Count } from '../panels/count.js';
 import { LayoutBox, MorePatterns, PatternCard } from '../panels/redis-card.js';
 import { Choice } from '../ui/controls.js';
 import { badge, el, setText } from '../ui/dom.js';
@@ -21,28 +20,17 @@ function pattern(id, { choices, actions: { edit }, signal }) {
 }
 
 /** @param {Context} context @param {import('./redis-command.js').RedisCommand} command @returns {import('../ui/menu.js').Content} */
-function cluster({ choices, actions: { edit }, signal }, command) {
-  const masters = new Count('masters', choices, edit, signal);
+function cluster({ actions: { edit }, signal }, command) {
   const keys = new Choice('redis.keys', ['patterns', 'literal'], edit, signal);
   const layout = new LayoutBox(edit, signal);
-  const rows = [setting(masters.stepper), setting(keys.element)];
-  const parts = [
-    rows[0].element,
-    masters.issue.element,
-    rows[1].element,
-    el('hr'),
-    ...command.sender,
-    el('hr'),
-    layout.element,
-  ];
+  const row = setting(keys.element);
+  const parts = [row.element, el('hr'), ...command.sender, el('hr'), layout.element];
   return {
     element: el('div', {}, ...parts),
     update(now) {
       const { report, words, draft, issue } = now;
       const { settings } = report;
-      ['redis.masters', 'literal.mode'].forEach((id, row) => setText(rows[row].label, words.text(id)));
-      rows[0].element.hidden = settings.layout !== '';
-      masters.show(now);
+      setText(row.label, words.text('literal.mode'));
       const mode = settings.literalKeys ? 'literal' : 'patterns';
       keys.update(mode, words.text('literal.modeLabel'), (id) => words.text(`literal.mode.${id}`));
       command.updateSender(now);
@@ -80,7 +68,8 @@ export class RedisRows {
     setText(this.#title, words.text(literalKeys ? 'page.redis' : 'page.patterns'));
     for (const [index, menu] of this.#patterns.entries()) {
       menu.element.hidden = literalKeys;
-      menu.update(now, index === 0 ? patternA : patternB);
+      const [field, pattern] = index === 0 ? ['redis.a', patternA] : ['redis.b', patternB];
+      menu.update(now, asAssumed(now, field, pattern) || pattern);
     }
     setText(this.#more, morePatterns && `+${morePatterns.split(';').length}`);
     const value = words.text('assumed.masters', { n }, n);

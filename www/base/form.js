@@ -5,7 +5,7 @@ export const KEY_FIELDS = ['pin', 'yours', 'trace.compare'];
 /** The link fields that `controls` can list; figure/fields.js builds their controls. */
 export const CONTROL_FIELDS = /** @type {const} */ ([
   ...['a', 'b', 'members', 'masters', 'change', 'backlog'],
-  ...['tags', 'story', 'lookup', 'rollout', 'by', 'join', 'assignor', 'rate', 'capacity'],
+  ...['tags', 'redis.tags', 'redis.part', 'story', 'lookup', 'rollout', 'by', 'join', 'assignor', 'rate', 'capacity'],
   ...KEY_FIELDS,
   ...['a.client', 'a.format', 'a.key', 'a.salt', 'a.null'],
   ...['b.client', 'b.format', 'b.key', 'b.salt', 'b.null'],
@@ -45,6 +45,25 @@ export const formIn = (host) =>
     isStatic: host.hasAttribute('static'),
   });
 
+/** The hash-tag switch. Key patterns and complete keys each have their own field for it. @param {import('./engine.js').Report} report */
+export const tagSwitch = ({ settings, redis: { tagging } }) =>
+  settings.literalKeys
+    ? { field: 'redis.tags', isOn: Boolean(tagging?.isOn), hasEffect: Boolean(tagging) }
+    : { field: 'tags', isOn: settings.tags, hasEffect: true };
+
+/** The listed fields that change this report. Either name of the hash-tag switch means the one that applies. @param {readonly string[]} fields @param {import('./engine.js').Report} report */
+export function effectiveFields(fields, report) {
+  const tags = tagSwitch(report);
+  /** @type {Record<string, boolean>} */
+  const hasEffect = {
+    [tags.field]: tags.hasEffect,
+    'redis.part': Boolean(report.redis.tagging),
+    masters: report.settings.layout === '',
+  };
+  const named = fields.map((field) => (field === 'tags' || field === 'redis.tags' ? tags.field : field));
+  return [...new Set(named)].filter((field) => hasEffect[field] ?? true);
+}
+
 /** The fields of a compact figure with `controls="basic"`: those that its panel is about. @param {import('./engine.js').Report} report */
 export function basicFields({ settings, records }) {
   if (records) return records.story === 'join' ? ['a', 'members', 'b'] : ['change', 'rollout'];
@@ -63,7 +82,7 @@ export function basicFields({ settings, records }) {
 /** The fields that an author is offered for a figure: the basic ones, and others that change its chart. @param {import('./engine.js').Report} report */
 export function offeredFields(report) {
   const { settings, records } = report;
-  if (settings.panel === 'redis') return basicFields(report);
+  if (settings.panel === 'redis') return effectiveFields([...basicFields(report), 'redis.part'], report);
   const sides = settings.topics === 1 ? ['a'] : ['a', 'b'];
   const ofTopics = sides.flatMap((side) => [`${side}.client`, ...(settings.columns.length > 1 ? [`${side}.key`] : [])]);
   /** @type {Record<string, string[]>} */

@@ -36,10 +36,13 @@ export function settingOf(field, now, choices) {
   }
   const [side, setting] = field.split('.');
   if (side === 'a' || side === 'b') return topicSetting(side, setting, now, choices);
+  const { tagging } = report.redis;
   const compared = (report.trace?.slot ?? report.trace?.a.hashing)?.compared;
   /** The caption's message, the value, and the start of the values' messages. @type {Record<string, [string, unknown, string?]>} */
   const known = {
     tags: ['redis.tags', settings.tags ? 'on' : 'off', 'redis'],
+    'redis.tags': ['redis.tags', tagging?.isOn ? 'on' : 'off', 'redis'],
+    'redis.part': ['page.groupBy', tagging?.part],
     story: ['records.story', records?.story, 'records.story'],
     lookup: ['records.lookup', records?.lookup, 'records.lookup'],
     rollout: ['records.rollout', records?.resize?.rollout, 'records.rollout'],
@@ -54,7 +57,9 @@ export function settingOf(field, now, choices) {
   };
   const [caption, value, names] = known[field];
   const name = (/** @type {string} */ id) =>
-    names ? words.text(`${names}.${id}`) : (now.offers.assignorNames.get(id)?.title ?? id);
+    names
+      ? words.text(`${names}.${id}`)
+      : (now.offers.assignorNames.get(id)?.title ?? tagging?.parts.find((part) => part.id === id)?.text ?? id);
   return { caption: words.text(caption), value: String(value ?? ''), ids: choices.joins, name };
 }
 

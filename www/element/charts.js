@@ -16,7 +16,7 @@ import { DRAW, WORK } from './loop.js';
  */
 
 /** The height that the slot chart needs for its header and for each key, in pixels; see src/chart/slots.rs. */
-const SLOTS_HEADER = 60;
+const SLOTS_HEADER = 84;
 const SLOTS_ROW = 24;
 /** Up to this many literal keys are drawn as callouts, which are higher. */
 const MAX_CALLOUTS = 4;

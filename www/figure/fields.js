@@ -1,8 +1,10 @@
 // A row with one control for each link field that the `controls` attribute lists.
 
 import { COUNTS, countOf } from '../base/counts.js';
+import { effectiveFields } from '../base/form.js';
 import { settingOf } from '../base/settings.js';
 import { ClientSelect } from '../panels/client-select.js';
+import { KeyParts } from '../panels/key-parts.js';
 import { Choice, NumberField, Select, TextField } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
 import { Segments } from './segments.js';
@@ -15,6 +17,7 @@ import { Segments } from './segments.js';
 /** The fields with a few values, which are buttons. @type {Record<string, string[]>} */
 const CHOICES = {
   tags: ['off', 'on'],
+  'redis.tags': ['off', 'on'],
   story: ['join', 'resize'],
   lookup: ['consumer', 'partition', 'global'],
   rollout: ['now', 'drain', 'new-topic'],
@@ -31,6 +34,10 @@ function controlOf(field, context, edit) {
   const { choices, signal } = context;
   const state = (/** @type {Now} */ now) => ({ draft: now.draft(field), issue: now.issue(field) });
   if (field === 'yours') return keyInput(context, edit);
+  if (field === 'redis.part') {
+    const parts = new KeyParts(edit, signal);
+    return { element: parts.element, update: (now) => (parts.update(now), now.words.text('page.groupBy')) };
+  }
   if (COUNTS.includes(field)) {
     const count = new NumberField(field, edit, signal);
     const update = (/** @type {Now} */ now) => {
@@ -137,8 +144,9 @@ export class Fields {
     };
   }
 
-  /** @param {Now} now @param {readonly string[]} fields */
-  update(now, fields) {
+  /** @param {Now} now @param {readonly string[]} listed */
+  update(now, listed) {
+    const fields = effectiveFields(listed, now.report);
     const values = fields.map((field) => valuesOf(field, now));
     const wanted = JSON.stringify([fields, values]);
     if (this.#shown !== wanted) {

@@ -1,5 +1,6 @@
 // The one input: a typed key, a paste, or a file.
 
+import { hasField } from '../base/fields.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 import { acceptInFields } from './any-field.js';
@@ -16,6 +17,12 @@ export const isImport = (text) => /[\r\n]|^(\{\s*"|\[\s*["'{])|^[^",\t]*([,\t][^
 
 /** Whether the keys are a table with named columns, whose text is CSV. @param {Now['report'] | null} report */
 export const isTable = (report) => report?.settings.columns.some((column) => column !== '') ?? false;
+
+/** Whether a line is a whole Redis key, and not an id for key patterns. Patterns that the user wrote take any id. @param {string} line @param {Now['report']} report */
+const isCompleteKey = (line, { settings, link }) =>
+  settings.panel === 'redis' &&
+  /[:/|{]/.test(line) &&
+  (settings.exampleKeys || !hasField(link, ['redis.a', 'redis.b']));
 
 export class Entry {
   #actions;
@@ -82,7 +89,8 @@ export class Entry {
   }
 
   /** Whether a typed key can join the keys: a generated table or an example without keys has no place for it. @param {Now['report']} report */
-  #canJoin = (report) => !isTable(report) && !report.keys.counted && report.keys.distinct > 0;
+  #canJoin = (report, line = this.input.value) =>
+    !isCompleteKey(line, report) && !isTable(report) && !report.keys.counted && report.keys.distinct > 0;
 
   /** Draws what is typed, unless it is a row of a table, whose key is only a part of it. */
   #draft() {
@@ -121,11 +129,14 @@ export class Entry {
   #add(line) {
     const { send, current, isExample, text } = this.#actions;
     const { report } = current();
-    if (isExample() && !this.#canJoin(report)) {
+    if (isExample() && !this.#canJoin(report, line)) {
       send({ type: 'adopt' }, 'rows');
-      send({ type: 'add', line, keys: '' }, 'rows');
+      send({ type: 'add', line, keys: text() }, 'rows');
     } else if (isTable(report)) this.status.importer.append(line, report.settings.columns);
-    else send({ type: 'add', line, keys: text() }, 'rows');
+    else {
+      if (isCompleteKey(line, report) && !report.settings.literalKeys) this.#actions.edit('redis.keys', 'literal');
+      send({ type: 'add', line, keys: text() }, 'rows');
+    }
   }
 
   /** Opens the file dialog. @param {string} [topic] the topic that the file's records belong to */

@@ -102,7 +102,9 @@ export class KeyList {
     } = now;
     const isSplit = Boolean(state.scenario.example) && typed.length > 0 && !this.isEditing;
     const whose = state.scenario.example && !isSplit ? 'page.exampleKeys' : 'page.ownKeys';
-    const title = words.text(keys.byRow ? 'keys.title@rows' : whose);
+    const title = words.text(
+      now.report.redis.tagging?.renamed ? 'page.renamedKeys' : keys.byRow ? 'keys.title@rows' : whose,
+    );
     this.#header.update(title, words.number(isSplit ? typed.length : keys.distinct));
     setAttribute(this.element, 'aria-label', title);
     setText(this.#edit, words.text(this.isEditing ? 'page.done' : 'page.edit'));

@@ -25,7 +25,9 @@ function oneLine(key) {
 }
 
 /** @param {KeyRow} row @param {Now} now @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same */
-export function nameCell({ key, keyB }, { report, words }, bytes) {
+export function nameCell({ id, key: given, keyB }, { report, words }, bytes) {
+  const renamed = report.redis.tagging?.renamed ? report.redis.rows.find((row) => row.id === id)?.keys[0] : undefined;
+  const key = renamed ? renamed.before + renamed.hashed + renamed.after : given;
   const none = words.text(report.keys.counted ? 'table.otherKeys' : 'keys.none');
   const shown = (/** @type {string | null} */ key) =>
     key === null ? el('em', { class: 'nokey' }, none) : oneLine(key);

@@ -1,8 +1,11 @@
 // The settings of Redis: the tags and the masters above its chart, below it the two patterns of keys, and what is folded.
 
-import { Choice, NumberField, TextArea, TextField } from '../ui/controls.js';
+import { tagSwitch } from '../base/form.js';
+import { Choice, TextArea, TextField } from '../ui/controls.js';
 import { badge, el, setAttribute, setText } from '../ui/dom.js';
 import { redisKey } from '../ui/said.js';
+import { Count } from './count.js';
+import { KeyParts } from './key-parts.js';
 import { Zoom } from './zoom.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -42,7 +45,7 @@ export class PatternCard {
     setAttribute(this.element, 'aria-label', label);
     this.pattern.update({
       value: id === 'a' ? settings.patternA : settings.patternB,
-      draft: draft(`redis.${id}`) ?? (report.missing.includes(`redis.${id}`) ? '' : undefined),
+      draft: draft(`redis.${id}`),
       issue: issue(`redis.${id}`),
       label,
     });
@@ -116,7 +119,7 @@ export class LayoutBox {
 }
 
 export class RedisCard {
-  #most;
+  #tagField = 'tags';
 
   /**
    * @param {import('../base/engine.js').Choices} catalog
@@ -124,21 +127,21 @@ export class RedisCard {
    * @param {AbortSignal} signal
    */
   constructor(catalog, edit, signal) {
-    this.#most = catalog.maxMasters;
     this.patternA = new PatternCard('a', edit, signal);
     this.patternB = new PatternCard('b', edit, signal);
     this.tagsLabel = el('span', { 'aria-hidden': 'true' });
-    this.tags = new Choice('tags', ['off', 'on'], edit, signal);
+    this.tags = new Choice('tags', ['off', 'on'], (_, value) => edit(this.#tagField, value), signal);
+    this.parts = new KeyParts(edit, signal);
     this.tagsRow = el('div', { class: 'row' }, this.tagsLabel, this.tags.element);
     this.mastersLabel = el('span', { 'aria-hidden': 'true' });
-    this.masters = new NumberField('masters', edit, signal);
+    this.masters = new Count('masters', catalog, edit, signal);
     this.pasted = el('b', { hidden: true });
     this.layout = new LayoutBox(edit, signal);
     this.more = new MorePatterns(catalog.maxMorePatterns, edit, signal);
     this.zoom = new Zoom(catalog.minSlots, edit, signal);
     this.element = el('div', { class: 'groupbar redis' },
       el('div', { class: 'row' }, this.mastersLabel, this.masters.stepper, this.pasted),
-      this.tagsRow, this.masters.issue.element);
+      this.tagsRow, this.parts.element, this.masters.issue.element);
     this.below = el('div', { class: 'cards redis' }, this.patternA.element, this.patternB.element,
       el('div', { class: 'under' }, this.more.element, this.layout.element, this.zoom.element));
   }
@@ -149,11 +152,14 @@ export class RedisCard {
    * @param {(field: string) => string} issue
    */
   update({ report, words }, draft, issue) {
-    const { tags, masters, literalKeys } = report.settings;
-    for (const part of [this.patternA.element, this.patternB.element, this.more.element, this.tagsRow]) part.hidden = literalKeys;
+    const [{ literalKeys }, { field, isOn, hasEffect }] = [report.settings, tagSwitch(report)];
+    this.#tagField = field;
+    this.tagsRow.hidden = !hasEffect;
+    this.parts.update({ report, words });
+    for (const part of [this.patternA.element, this.patternB.element, this.more.element]) part.hidden = literalKeys;
     if (!literalKeys) for (const pattern of [this.patternA, this.patternB]) pattern.update(report, words, draft, issue);
     setText(this.tagsLabel, words.text('redis.tags'));
-    this.tags.update(tags ? 'on' : 'off', words.text('redis.tagsLabel'), (id) => words.text(`redis.${id}`));
+    this.tags.update(isOn ? 'on' : 'off', words.text('redis.tagsLabel'), (id) => words.text(`redis.${id}`));
     setText(this.mastersLabel, words.text('redis.masters'));
     this.pasted.hidden = report.settings.layout === '';
     this.masters.stepper.hidden = !this.pasted.hidden;
@@ -161,14 +167,6 @@ export class RedisCard {
     this.layout.update(report, words, draft, issue);
     this.more.update(report, words, draft, issue);
     this.zoom.update(report, words, false);
-    this.masters.update({
-      value: masters,
-      most: this.#most,
-      draft: draft('masters'),
-      issue: issue('masters'),
-      label: words.text('redis.mastersLabel'),
-      fewer: words.text('redis.fewer'),
-      more: words.text('redis.more'),
-    });
+    this.masters.show({ report, words, draft, issue });
   }
 }

@@ -1,7 +1,7 @@
 // Chooses the one control of a captioned figure, the values that it lists, and the link fields that it needs.
 
 import { linkField, valueOf } from '../base/fields.js';
-import { offeredFields } from '../base/form.js';
+import { effectiveFields, offeredFields } from '../base/form.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** The element's attributes, which are also an iframe's parameters. @typedef {{compact?: '', caption?: '', controls?: string}} Attributes */
@@ -63,14 +63,18 @@ function leadingFields(report) {
 
 /** The controls that an author can choose from: link fields, then `none`. The first is preselected. @param {Report} report */
 export function controlChoices(report) {
-  // No setting changes a measurement, and a control would present an unset value's placeholder as a fact.
+  // No setting changes a measurement.
   if (report.observed?.shown) return ['none'];
   const { panel } = report.settings;
   const others = offeredFields(report).filter((field) => {
     if (panel === 'load') return field.startsWith(report.load.of);
     return panel !== 'trace' || !isAboutSlots(report);
   });
-  return distinct([...leadingFields(report), ...others, 'yours', 'none']);
+  // The Redis chart does not draw the reader's key.
+  return effectiveFields(
+    [...leadingFields(report), ...others, ...(panel === 'redis' ? [] : ['yours']), 'none'],
+    report,
+  );
 }
 
 /**

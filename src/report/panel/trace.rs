@@ -13,7 +13,7 @@ use crate::{
         dependency::{self, Dependency, Need},
         trace::{self, SlotTrace},
     },
-    scenario::Setting,
+    scenario::{Setting, TopicId},
 };
 
 pub(super) const MODEL: PanelModel = PanelModel {
@@ -69,7 +69,9 @@ pub(crate) fn answer(report: &Report) -> TraceAnswer {
 /// Those of Mapping, except that the steps are shown for an assumed client too. With a group, the last step is the consumer.
 fn dependencies(report: &Report) -> Vec<Dependency> {
     if slot(report).is_some() {
-        return report.settings.layout.is_empty().then_some(Need::Detail.of(Setting::Masters)).into_iter().collect();
+        let masters = report.settings.layout.is_empty().then_some(Setting::Masters);
+        let patterns = TopicId::PAIR.into_iter().filter(|_| !report.settings.literal_keys).map(Setting::Pattern);
+        return masters.into_iter().chain(patterns).map(|setting| Need::Detail.of(setting)).collect();
     }
     let mut all = mapping::dependencies(report, Need::Verdict);
     // The reader's key is routed even if there are no records.

@@ -20,6 +20,7 @@ use crate::{
     scenario::{
         Lang, Measure, Panel, Scenario, Setting, Theme, TopicId, layout, plan,
         replay::{Replay, Rollout, Store, Story},
+        tagging::Part,
         trace::TraceView,
     },
 };
@@ -106,7 +107,7 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
         "",
     );
     out.text("redis.tags", scenario.tagging.is_on.map_or("", |is_on| if is_on { "on" } else { "off" }), "");
-    out.text("redis.part", &scenario.tagging.part.map(crate::scenario::tagging::Part::id).unwrap_or_default(), "");
+    out.text("redis.part", &scenario.tagging.part.map(Part::id).unwrap_or_default(), "");
     for (id, pattern, default) in
         [(TopicId::A, &redis.pattern_a, &usual.pattern_a), (TopicId::B, &redis.pattern_b, &usual.pattern_b)]
     {

@@ -15,6 +15,7 @@ use crate::support::server::{Reply, Servers};
 
 mod draw;
 mod layout;
+mod tagging;
 
 /// One test, because three servers are started for it.
 // It needs programs that cargo does not bring.

@@ -39,8 +39,8 @@ const FIELDS: &[(&str, &[&str], &[&str])] = &[
         &["RangeAssignor", "a co-partitioning assignor", "one consumer per partition"],
     ),
     ("masters", &["3", "12"], &["3 masters"]),
-    ("redis.a", &["cart:<key>", "cart:{<key>}"], &[]),
-    ("redis.b", &["user:<key>", "user:{<key>}"], &[]),
+    ("redis.a", &["cart:<key>", "cart:{<key>}"], &["market:<key>"]),
+    ("redis.b", &["user:<key>", "user:{<key>}"], &["notif:<key>"]),
 ];
 
 fn own(fields: &str) -> Report {
@@ -156,7 +156,9 @@ fn no_own_scenario_shows_anything_of_an_example_and_each_survives_its_link() {
             let voice = Voice::new(&report, words);
             let tables: Vec<_> = voice.tables().iter().map(|id| voice.table(id)).collect();
             let shown = format!("{:?} {tables:?} {} {:?}", voice.all(), voice.subject(), report.settings);
-            for word in ["BBCA", "market-updates", "notifications", "market:", "notif:"] {
+            // A link that asks for key patterns assumes the default ones.
+            let patterns = ["market:", "notif:"].into_iter().filter(|_| report.settings.literal_keys);
+            for word in ["BBCA", "market-updates", "notifications"].into_iter().chain(patterns) {
                 assert!(!shown.contains(word), "{word} in {fields}");
             }
         }
@@ -211,7 +213,7 @@ fn answers_to_incomplete_questions() {
         (format!("panel=records&{join}&{TENANTS}"), "assumed-value"),
         (format!("panel=plan&a=6&rate=900&capacity=200&{TENANTS}"), "missing-value"),
         (format!("panel=redis&{TENANTS}"), "assumed-value"),
-        (format!("panel=redis&redis.keys=patterns&{TENANTS}"), "missing-value"),
+        (format!("panel=redis&redis.keys=patterns&{TENANTS}"), "assumed-value"),
     ];
     for lang in [Lang::En, Lang::Id] {
         let (mut out, words) = (String::new(), Words::of(lang));

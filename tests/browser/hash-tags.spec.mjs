@@ -1,0 +1,83 @@
+// Hash tags on one's own Redis keys, in the page and in embeds. The grouping and the sentences are tested natively.
+
+import { readFile } from 'node:fs/promises';
+import { article } from './article.mjs';
+import { act, axe, expect, field, open, sentence, sideways, test, verdict } from './support.mjs';
+
+const KEYS = [17, 23, 42, 56, 90].flatMap((id) =>
+  ['cart', 'user', 'orders'].map((kind) => `shop:${id === 90 ? 'us' : 'eu'}:${kind}:${id}`),
+);
+const HOT = 'The tag {eu} would put 12 of 15 keys on one master.';
+const part = (scope, text) => scope.locator('.key-parts button', { hasText: text });
+const firstKey = (page) => page.locator('.keylist .name').first();
+
+async function pasteKeys(page) {
+  await open(page, 'crossslot', false);
+  await field(page, 'add').evaluate((input, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    input.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true, composed: true }),
+    );
+  }, KEYS.join('\n'));
+  await expect(sentence(page)).toContainText('All 5 groups of keys are split across slots.');
+}
+
+for (const width of [390, 1280])
+  test(`pasted keys get tags, then another part, at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 844 });
+    await pasteKeys(page);
+    await expect(verdict(page)).toHaveAttribute('data-sign', 'random');
+    const place = await page.getByRole('switch').boundingBox();
+    await page.getByRole('switch').click();
+    await expect(firstKey(page)).toHaveText('shop:eu:cart:{17}');
+    await expect(verdict(page)).toHaveAttribute('data-verdict', 'one-slot');
+    await part(page, 'eu').press('Enter');
+    await expect(sentence(page)).toContainText(HOT);
+    await expect(part(page, '{eu}')).toBeFocused();
+    expect([await page.getByRole('switch').boundingBox(), await sideways(page)]).toEqual([place, 0]);
+    await axe(page);
+    await page.getByRole('button', { name: 'Try {17}' }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), act(page, 'save-names').click()]);
+    expect(await readFile(await download.path(), 'utf8')).toContain('shop:us:user:90,shop:us:user:{90},');
+    await page.getByRole('switch').click();
+    await expect(firstKey(page)).toHaveText('shop:eu:cart:17');
+  });
+
+test('the pasted keys do the same in embeds on another origin', async ({ page }) => {
+  await pasteKeys(page);
+  const link = await page.locator('co-partition').evaluate((element) => element.link);
+  const [site, other] = [new URL(page.url()).origin, new URL(process.env.COPARTITION_SOURCE).origin];
+  expect(other).not.toBe(site);
+  // A page that the test fulfils itself could not load from the loopback address, so a served one becomes the host.
+  await page.goto(`${other}/logo.svg`);
+  for (const flags of ['', '?compact&caption&controls=tags,redis.part']) {
+    await page.evaluate((src) => {
+      const html = `<!doctype html><title>Post</title><iframe width="700" height="700" src="${src.replaceAll('&', '&amp;')}"></iframe>`;
+      location.href = URL.createObjectURL(new Blob([html], { type: 'text/html' }));
+    }, `${site}/embed.html${flags}#${link}`);
+    const figure = page.frameLocator(`iframe[src*="embed.html${flags}#"]`).locator('.frame');
+    await figure.locator('button[data-value="on"]').click();
+    await expect(figure).toContainText('each of the 5 groups would be in one slot');
+    await part(figure, 'eu').click();
+    await expect(figure).toContainText(HOT);
+  }
+});
+
+test('an embed leaves out the controls that would change nothing', async ({ page }) => {
+  await article(page, { figure: '<co-partition controls="tags redis.part" preset="crossslot"></co-partition>' });
+  await expect(page.locator('[data-control]')).toHaveCount(1);
+});
+
+test("a bare id joins the example's pairs, and a complete key is hashed as typed", async ({ page }) => {
+  await open(page, 'crossslot', false);
+  const add = (key) =>
+    field(page, 'add')
+      .fill(key)
+      .then(() => page.keyboard.press('Enter'));
+  await add('MAPL');
+  await expect(sentence(page)).toContainText('market:MAPL');
+  await add('shop:eu:cart:17');
+  await expect(page.locator('.keylist li').first()).toHaveText(/^shop:eu:cart:17.*6284$/);
+  await expect(page.locator('.keylist .name')).toHaveText(['shop:eu:cart:17', 'MAPL']);
+});

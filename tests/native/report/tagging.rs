@@ -1,0 +1,153 @@
+//! The hash-tag what-if for complete Redis keys.
+
+use copartition::{
+    redis::slot,
+    report::{Report, prepare, redis::TaggingReport, report},
+    say::{CsvForm, Voice, Words},
+    scenario::{Lang, Scenario, link},
+};
+
+fn scenario(keys: &str, fields: &str) -> Scenario {
+    let (scenario, issues) = link::read(&format!("v1:origin=own&topics=1&panel=redis&rows={keys}&{fields}"), None);
+    assert!(issues.is_empty(), "{issues:?}");
+    scenario
+}
+
+pub fn own(keys: &str, fields: &str) -> Report {
+    report(&scenario(keys, fields), Vec::new())
+}
+
+/// Three keys for each id. Every fifth id is in another region.
+pub fn shop(ids: u32) -> String {
+    let keys = |id: u32| {
+        ["cart", "user", "orders"].map(|kind| format!("shop:{}:{kind}:{id}", if id % 5 == 1 { "us" } else { "eu" }))
+    };
+    (17..17 + ids).flat_map(keys).collect::<Vec<_>>().join(";")
+}
+
+fn tagging(report: &Report) -> &TaggingReport {
+    report.redis.tagging.as_deref().unwrap()
+}
+
+pub fn names(report: &Report) -> Vec<String> {
+    report
+        .redis
+        .rows
+        .iter()
+        .map(|row| &row.keys[0])
+        .map(|key| [&*key.before, &key.hashed, &key.after].concat())
+        .collect()
+}
+
+fn text(report: &Report) -> String {
+    let voice = Voice::new(report, &Words::of(Lang::En)).conditional();
+    format!("{} {}", voice.sentence().plain(), voice.assumptions().plain())
+}
+
+#[test]
+fn the_shared_id_is_tagged_in_keys_of_any_shape() {
+    for (keys, tagged) in [
+        ("cart:17;user:17:profile;config", "cart:{17};user:{17}:profile;config"),
+        ("user:17:order:90;user:17:order:91;cart:17", "user:{17}:order:90;user:{17}:order:91;cart:{17}"),
+        ("t:5:cart:17;user:17;t:5:cart:2024;user:2024", "t:5:cart:{17};user:{17};t:5:cart:{2024};user:{2024}"),
+        (
+            "hits:17:20261228;hits:17:20261229;hits:18:20261228",
+            "hits:{17}:20261228;hits:{17}:20261229;hits:{18}:20261228",
+        ),
+        ("cart:maple;user:maple:profile", "cart:{maple};user:{maple}:profile"),
+        ("cart_3f2a-9c1e;lock.3f2a-9c1e", "cart_{3f2a-9c1e};lock.{3f2a-9c1e}"),
+        ("a{}:17;b:17;c:17", "a{}:17;b:{17};c:{17}"),
+    ] {
+        let report = own(keys, "redis.tags=on");
+        assert_eq!(names(&report).join(";"), tagged);
+        assert_eq!((report.answer.id, tagging(&report).split), ("one-slot", 0), "{keys}");
+        assert_eq!(names(&own(keys, "redis.tags=off")).join(";"), keys);
+    }
+    assert!(text(&own("cart:17;user:17;config", "redis.tags=on")).contains("1 key lacks this part and is left alone."));
+}
+
+#[test]
+fn a_guessed_grouping_is_no_problem_until_a_part_is_picked() {
+    let answers =
+        ["", "redis.part=id", "redis.tags=on", "redis.tags=on&redis.part=2"].map(|fields| own(&shop(5), fields));
+    assert_eq!(answers.each_ref().map(|report| report.answer.id), ["placed", "crossslot", "one-slot", "hot-tag"]);
+    assert!(text(&answers[0]).contains("their MGET would fail"));
+    assert!(text(&answers[3]).starts_with("The tag {eu} would put 12 of 15 keys on one master."));
+    let parts: Vec<_> = tagging(&answers[0]).parts.iter().map(|part| (&*part.id, &*part.text)).collect();
+    assert_eq!(parts, [("1", "shop"), ("2", "eu"), ("3", "cart"), ("id", "17")]);
+    assert!(answers[3].link.contains("redis.tags=on&redis.part=2"));
+}
+
+#[test]
+fn switching_off_removes_existing_tags_and_warns_of_equal_names() {
+    let keys = "{user:1}:cart;{user:1}:name;user:1:cart";
+    assert!(tagging(&own(keys, "")).is_on);
+    let off = own(keys, "redis.tags=off");
+    assert_eq!(names(&off), ["user:1:cart", "user:1:name", "user:1:cart"]);
+    assert_eq!((off.answer.id, tagging(&off).collisions), ("crossslot", 1));
+}
+
+#[test]
+fn without_a_shared_id_the_user_can_still_pick_a_part() {
+    let keys = "user:1:name;user:2:name";
+    assert!(text(&own(keys, "")).contains("No shared id was found"));
+    assert_eq!(names(&own(keys, "redis.tags=on&redis.part=last")), ["user:1:{name}", "user:2:{name}"]);
+}
+
+#[test]
+fn the_field_for_patterns_still_leaves_literal_keys_alone() {
+    assert_eq!(own(&shop(5), "redis.keys=literal&tags=on").redis, own(&shop(5), "").redis);
+}
+
+#[test]
+fn a_command_is_answered_for_the_new_names_and_keeps_its_text() {
+    let command = "redis.command=PING%0A%0AMSET%20cart:17%20v:1%20user:17%20v:2";
+    assert_eq!(own("", command).answer.id, "crossslot");
+    let tagged = own("", &format!("{command}&redis.tags=on"));
+    assert_eq!((tagged.answer.id, tagged.redis.command.rows[1].line), ("answered", 3));
+    assert_eq!(tagged.redis.command.text, "PING\n\nMSET cart:17 v:1 user:17 v:2");
+    assert!(text(&tagged).starts_with("If the keys are renamed, "));
+}
+
+#[test]
+fn the_what_if_equals_typing_the_new_names_also_when_computed_in_slices() {
+    let sliced = scenario(&shop(300), "redis.tags=on");
+    while !prepare(&sliced, 100) {}
+    let what_if = report(&sliced, Vec::new());
+    let typed = own(&names(&what_if).join(";"), "");
+    assert_eq!((&what_if.redis.masters, &what_if.redis.hot_tags), (&typed.redis.masters, &typed.redis.hot_tags));
+    assert_eq!(what_if, own(&shop(300), "redis.tags=on"));
+    assert_eq!((tagging(&what_if).groups, tagging(&what_if).renamed), (300, 900));
+}
+
+#[test]
+fn the_csv_has_the_exact_old_and_new_names() {
+    let long = "x".repeat(300);
+    let scenario = scenario(&format!("{long}:17;a%5Cb:17"), "redis.tags=on");
+    let report = report(&scenario, Vec::new());
+    let voice = Voice::new(&report, &Words::of(Lang::En).for_programs());
+    let table = voice.table(voice.tables()[0]).unwrap();
+    let csv = voice.csv(&table, true, &|row| scenario.rows.name(row), CsvForm { line_end: "\n", for_sheets: false });
+    let slot = slot(b"17").get();
+    let expected = format!("key,new key,slot,master\n{long}:17,{long}:{{17}},{slot},2\na\\b:17,a\\b:{{17}},{slot},2\n");
+    assert_eq!(String::from_utf8(csv).unwrap(), expected);
+}
+
+#[test]
+fn even_key_counts_point_to_size_and_traffic() {
+    for fields in ["", "assumed=masters"] {
+        let report = own(&shop(100), fields);
+        assert!(text(&report).contains("Key counts show neither size nor traffic."));
+        let verdict = Voice::new(&report, &Words::of(Lang::En)).verdict();
+        assert_eq!(verdict.heading, "Next step");
+        assert!(["--bigkeys", "--hotkeys"].iter().all(|flag| verdict.fixes[0].command.contains(flag)));
+    }
+}
+
+#[test]
+fn own_keys_without_patterns_are_drawn_with_the_assumed_default_ones() {
+    let report = own("BBCA", "redis.keys=patterns");
+    assert_eq!(report.redis.rows[0].keys.iter().map(|key| key.slot).collect::<Vec<_>>(), [9301, 7647]);
+    assert!(text(&report).starts_with("Assuming keys like market:<key> and notif:<key>, "));
+    assert_eq!((report.answer.id, Voice::new(&report, &Words::of(Lang::En)).all().charts.len()), ("assumed-value", 1));
+}

@@ -1,0 +1,96 @@
+// The controls of the Redis tab: the hash-tag switch with the part that goes in braces, the masters, and the command.
+
+import { tagSwitch } from '../base/form.js';
+import { isAssumed } from '../base/origin.js';
+import { Count } from '../panels/count.js';
+import { KeyParts } from '../panels/key-parts.js';
+import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { button } from '../ui/menu.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+
+export class RedisBar {
+  #switch;
+  #parts;
+  #groupBy = el('span', { 'aria-hidden': 'true' });
+  #tags;
+  #count;
+  #countLabel = el('span', { 'aria-hidden': 'true' });
+  #masters;
+  #command;
+  #try;
+  #wantsCommand = false;
+
+  /** @param {import('../element/controller.js').Context} context @param {import('./redis-command.js').RedisCommand} command */
+  constructor({ actions, choices, signal }, command) {
+    const toggle = () => {
+      const { report } = actions.current();
+      const { field, isOn } = tagSwitch(report);
+      // Untagged keys need no field to keep their names, so that a later fix or paste keeps its tags.
+      const off = report.redis.tagging?.renamed && report.redis.tagging.preselected !== 'tag' ? '' : 'off';
+      actions.edit(field, isOn ? off : 'on');
+    };
+    const openCommand = () => {
+      this.#wantsCommand = this.#try.hidden = true;
+      command.element.hidden = false;
+      command.focus();
+    };
+    this.#command = command;
+    this.#switch = button('switch', 'tags', toggle, signal);
+    this.#switch.role = 'switch';
+    this.#parts = new KeyParts(actions.edit, signal);
+    this.#tags = el('div', { class: 'tagging' }, this.#switch, this.#groupBy, this.#parts.element);
+    this.#count = new Count('masters', choices, actions.edit, signal);
+    this.#masters = el('div', { class: 'masters' }, this.#countLabel, this.#count.stepper);
+    this.#try = button('link under', 'try-command', openCommand, signal);
+    this.element = el(
+      'div',
+      { class: 'redis-bar' },
+      this.#tags,
+      this.#masters,
+      command.element,
+      this.#try,
+      this.#count.issue.element,
+      command.issue,
+    );
+  }
+
+  /** @param {Now} now */
+  update(now) {
+    this.#showTags(now);
+    this.#showMasters(now);
+    this.#showCommand(now);
+  }
+
+  /** @param {Now} now */
+  #showTags(now) {
+    const { report, words } = now;
+    const { isOn, hasEffect } = tagSwitch(report);
+    this.#tags.hidden = !hasEffect;
+    setAttribute(this.#switch, 'aria-checked', String(isOn));
+    setText(this.#switch, words.text('page.tags'));
+    setText(this.#groupBy, words.text('page.groupBy'));
+    this.#groupBy.hidden = !report.redis.tagging;
+    this.#parts.update(now);
+  }
+
+  /** @param {Now} now */
+  #showMasters(now) {
+    const { report, words } = now;
+    const remark = isAssumed(report, 'masters') ? words.text('page.assumed') : '';
+    this.#masters.hidden = report.settings.layout !== '';
+    patch(this.#countLabel, [el('b', {}, words.text('redis.masters')), el('small', {}, remark)]);
+    this.#count.show(now);
+  }
+
+  /** A list of complete keys needs no command, so its box opens on request. @param {Now} now */
+  #showCommand(now) {
+    const { tagging, command } = now.report.redis;
+    const { element } = this.#command;
+    const isOpen = !tagging || command.text !== '' || this.#wantsCommand || element.matches(':focus-within');
+    element.hidden = !isOpen;
+    this.#try.hidden = isOpen;
+    setText(this.#try, now.words.text('page.tryCommand'));
+    this.#command.update(now);
+  }
+}
