@@ -1,35 +1,40 @@
 //! The Slots chart: where keys fall among the 16,384 hash slots of a Redis Cluster.
 //!
-//! The x axis is the slot, with a block for each master's range along the top ([`masters`]). Below it are optional [`summary`] rows, and
-//! then a row for each of the heaviest keys, or for each set of keys that must share a slot ([`keys`]). A few literal keys are drawn
-//! larger, as [`callouts`].
+//! The x axis is the slot. Each master's [`load`] is a bar above its slot ranges ([`masters`]). Below are the [`rows`]: one for each of
+//! the heaviest [`groups`] of literal keys, or else for each key or pair ([`keys`]). A few literal keys are drawn larger, as [`callouts`].
 
-use self::layout::Plot;
+use self::{layout::Plot, rows::Content};
 use super::{pen::Pen, state::States};
 use crate::report::Report;
 
 mod callouts;
 mod ghosts;
+mod groups;
 mod keys;
 mod layout;
+mod load;
 mod masters;
 pub(super) mod pairs;
-mod summary;
+mod rows;
 
 /// Draws the chart from back to front.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let plot = Plot::new(pen, report);
-    masters::draw_axis(pen, &plot, report);
+    load::draw(pen, &plot.axis, plot.bars_height, report);
     if plot.has_callouts {
-        masters::draw_ranges(pen, &plot, report, states);
+        masters::draw(pen, &plot, report, states);
         return callouts::draw(pen, &plot, report, states);
     }
     keys::draw_rows(pen, &plot, report, states);
-    masters::draw_ranges(pen, &plot, report, states);
-    // If there are too many keys to list, the summary has the masters' load and the heaviest hash tags.
-    if let Some(tags) = report.charted_tags() {
-        summary::draw(pen, &plot, report, &tags);
+    masters::draw(pen, &plot, report, states);
+    for row in &plot.rows {
+        match row.content {
+            Content::Key(key) => keys::draw_slots(pen, &plot.axis, row.rect, key, states.key(key.id)),
+            Content::Group(group) => groups::draw(pen, &plot.axis, row, group, report, states),
+            Content::Pinned(key) => groups::draw_pinned(pen, &plot.axis, row, key, states),
+            Content::HotTag(tag) => groups::draw_hot_tag(pen, &plot.axis, row.rect, tag),
+            Content::More(count) => rows::draw_more(pen, row.rect, count),
+        }
     }
-    keys::draw_markers(pen, &plot, report, states);
     ghosts::draw(pen, &plot, report);
 }

@@ -141,20 +141,28 @@ pub struct RedisKey {
 
 #[cfg(feature = "say")]
 impl super::Report {
-    /// The hash tags of several keys, which the slot chart shows instead of single keys. `None` unless the keys are literal and too many
-    /// to chart.
-    pub(crate) fn charted_tags(&self) -> Option<Vec<&HotTag>> {
-        let charted_keys = self.redis.drawn;
-        let is_summarized = self.settings.literal_keys && self.redis.pairs > charted_keys;
-        if !is_summarized {
-            return None;
-        }
-        Some(self.redis.hot_tags.iter().filter(|tag| tag.keys > 1).collect())
+    /// The groups that the slot chart draws as rows. There are none for the few keys of a typed command, which must all share a slot.
+    pub(crate) fn charted_groups(&self) -> &[KeyGroup] {
+        let redis = &self.redis;
+        let is_command = redis.command.is_typed() && redis.pairs == redis.drawn;
+        redis.tagging.as_ref().filter(|_| !is_command).map_or(&[], |tagging| &tagging.rows)
     }
 
-    /// The number of slot chart rows that summarize keys: one for the masters' load, and one for each of [`Self::charted_tags`].
-    pub(crate) fn summary_rows(&self) -> usize {
-        self.charted_tags().map_or(0, |tags| tags.len() + 1)
+    /// The keys or pairs that have a row of their own in the slot chart. Beside groups, only those of a short list do.
+    pub(crate) fn charted_keys(&self) -> impl Iterator<Item = &RedisRow> {
+        let (redis, groups) = (&self.redis, self.charted_groups());
+        let has_key_rows = groups.is_empty() || redis.pairs == redis.drawn;
+        let limit = if has_key_rows { MAX_DRAWN - usize::from(self.ungrouped_hot_tag().is_some()) } else { 0 };
+        let is_grouped = move |id| groups.iter().flat_map(|group| &group.members).any(|member| member.id == id);
+        redis.rows.iter().take(limit).filter(move |key| !is_grouped(key.id))
+    }
+
+    /// The hash tag that the answer calls hot, unless it is the first of [`Self::charted_groups`].
+    pub(crate) fn ungrouped_hot_tag(&self) -> Option<&HotTag> {
+        use super::panel::redis::{Balance, RedisAnswer, answer};
+        let tag = self.redis.hot_tags.first()?;
+        let is_group = self.charted_groups().first().is_some_and(|group| group.slot == Some(tag.slot));
+        (!is_group && answer(self) == RedisAnswer::LiteralKeys(Balance::HotTag)).then_some(tag)
     }
 }
 
@@ -360,7 +368,7 @@ impl RedisReport {
 
     /// Whether this share of the load would make a master hot: at least [`HOT`] times the mean.
     ///
-    /// It judges the balance of literal keys, and highlights masters in the slot chart.
+    /// It judges the balance of literal keys.
     pub(crate) fn is_hot(&self, share: Option<f64>) -> bool {
         share.is_some_and(|share| self.times_mean_load(share) >= HOT)
     }

@@ -46,6 +46,7 @@ choice! {
         FaintSquareA = "squarea ghost",
         FaintSquareB = "squareb ghost",
         FaintSquareOther = "squarec ghost",
+        SmallOutline = "today",
         Ring = "ring",
         FilledRing = "ring full",
         ConsumerLine = "consumer",

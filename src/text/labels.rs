@@ -4,9 +4,9 @@ use alloc::{string::String, sync::Arc};
 
 use super::number::Separators;
 
-/// Declares [`Labels`], with a field and an accessor for each `field = "name in the language file"`.
+/// Declares [`Labels`], with a field and an accessor for each `field = "name in the language file"`. Those after `;` are private.
 macro_rules! labels {
-    ($($(#[$doc:meta])* $field:ident = $name:literal,)+) => {
+    ($($(#[$doc:meta])* $field:ident = $name:literal,)+ ; $($private:ident = $private_name:literal,)+) => {
         /// The localized labels of the charts. [`Voice::labels`](crate::say::Voice::labels) provides them in English and Indonesian.
         ///
         /// `{n}`, `{m}` and `{topic}` are placeholders. The methods' descriptions quote the English labels.
@@ -15,16 +15,18 @@ macro_rules! labels {
 
         /// Shared, because the page clones the labels for every frame.
         #[derive(Debug, PartialEq, Eq)]
-        struct Fields { $($field: String,)+ }
+        struct Fields { $($field: String,)+ $($private: String,)+ }
 
         impl Labels {
             /// Builds the labels by calling `word` with each label's name in the language file, such as `noPartition`.
             /// [`Words::label`](crate::say::Words::label) returns the built-in text for a name.
             pub fn read(word: &mut dyn FnMut(&str) -> String) -> Self {
-                Self(Arc::new(Fields { $($field: word($name),)+ }))
+                Self(Arc::new(Fields { $($field: word($name),)+ $($private: word($private_name),)+ }))
             }
 
             $($(#[$doc])* pub fn $field(&self) -> &str { &self.0.$field })+
+
+            $(#[cfg(feature = "chart")] pub(crate) fn $private(&self) -> &str { &self.0.$private })+
         }
     };
 }
@@ -75,7 +77,7 @@ labels! {
     slot = "slot",
     /// The name of a Redis Cluster master: `master {n}`.
     master = "master",
-    /// The label of the row with each Redis master's load in [`Chart::Slots`](crate::chart::Chart::Slots): `load`.
+    /// A heading for the load of Redis masters: `load`.
     master_load = "masterLoad",
     /// The number of Redis keys on one master, out of all keys: `{n} of {m} keys`.
     redis_keys = "redisKeys",
@@ -199,6 +201,11 @@ labels! {
     by_chance = "byChance",
     /// Marks the reader's key: `yours`.
     yours = "yours",
+    ;
+    all_keys = "allKeys",
+    all_traffic = "allTraffic",
+    traffic_share = "trafficShare",
+    slots_many = "slotsMany",
 }
 
 impl Labels {

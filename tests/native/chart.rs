@@ -104,6 +104,11 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("slots-closer", Chart::Slots, WIDE, "v1:redis.more=audit:<key>;log:<key>&slots=4096-12287", ""),
     ("slots-moved", Chart::Slots, WIDE, "v1:tags=on", "before=v1:redis.a=m:<key> gone=1"),
     ("slots-phone", Chart::Slots, PHONE, "v1:masters=6", "keys=30 id"),
+    ("slots-groups", Chart::Slots, PAGE, "v1:panel=redis&redis.keys=literal", "shop height=400 pin=key:2"),
+    ("slots-groups-tagged", Chart::Slots, PHONE, TAGGED, "shop height=340 id dark"),
+    ("slots-groups-low", Chart::Slots, PHONE, TAGGED, "shop height=170 forced pin=key:14"),
+    ("slots-hot-tag", Chart::Slots, PAGE, BY_REGION, "shop height=400"),
+    ("slots-command", Chart::Slots, PHONE, "v1:panel=redis&redis.keys=literal&redis.command=MGET%20a:1%20b:1", ""),
 ];
 
 const PAGE: f64 = 910.0;
@@ -111,6 +116,8 @@ const WIDE: f64 = 692.0;
 const PHONE: f64 = 328.0;
 const REGIONS: &str = "v1:a=3&b=4&rows=jakarta,70;bandung,10;surabaya,8;medan,7;makassar,5";
 const TRAP: &str = "v1:b=6&members=4&assignor=roundrobin&panel=consumers";
+const TAGGED: &str = "v1:panel=redis&redis.keys=literal&redis.tags=on";
+const BY_REGION: &str = "v1:panel=redis&redis.keys=literal&redis.tags=on&redis.part=2";
 const DRAWN: &str = "v1:b.client=librdkafka-random";
 /// Two masters with two ranges each, a third with one slot, and slots that nobody owns.
 const PASTED: &str = "v1:redis.layout=a:1@0-1999,4000-8191%0Ab:1@2000-3999,9000-16000%0Ac:1@8500";
@@ -152,7 +159,7 @@ impl Told<'_> {
 
     fn report(&self, text: &str) -> Report {
         let rows = self.value("keys").map(|keys| generated(keys.parse().expect("a number"), "user-"));
-        reported(text, rows.as_deref())
+        reported(text, rows.or_else(|| self.has("shop").then(shop_keys)).as_deref())
     }
 }
 
@@ -175,6 +182,12 @@ fn labels(lang: &str) -> Labels {
 fn generated(keys: u32, name: &str) -> String {
     let line = |rank| format!("{name}{rank},{:.3}", 1_000.0 / f64::from(rank));
     (1..=keys).map(line).collect::<Vec<_>>().join("\n")
+}
+
+/// Three Redis keys for each of five customers, four of whom are in one region.
+fn shop_keys() -> String {
+    let keys = |(region, id)| ["cart", "user", "orders"].map(|kind| format!("shop:{region}:{kind}:{id}"));
+    [("eu", 17), ("eu", 23), ("eu", 42), ("eu", 56), ("us", 90)].map(keys).concat().join("\n")
 }
 
 fn reported(text: &str, rows: Option<&str>) -> Report {
@@ -340,7 +353,7 @@ fn marks_are_hit_where_they_are_drawn() {
         (Chart::Mapping, 685.0, 375.0, "partition:b:7:7"),
         (Chart::Mapping, 346.0, 3.0, ""),
         (Chart::ByCount, 360.0, 60.0, "count:8"),
-        (Chart::Slots, 300.0, 66.0, "key:0"),
+        (Chart::Slots, 300.0, 92.0, "key:0"),
         (Chart::Slots, 200.0, 30.0, "master:0"),
     ];
     for (chart, x, y, id) in unvr.into_iter().chain(others) {
@@ -642,6 +655,44 @@ fn rows_fill_a_tall_chart() {
             let [_, top, _, high] = hits.bounds(&Pick::from_id(last).expect("pick")).expect("a row");
             assert!(look.height - top - high < 32.0, "{chart:?} {text} ends at {} of {height}", top + high);
         }
+    }
+}
+
+#[test]
+fn groups_and_load_bars_fit_any_cluster_and_size() {
+    for cluster in ["masters=1", "masters=3", "masters=16", "masters=1000", "slots=6000-7000", &PASTED[3..]] {
+        for link in ["v1:panel=redis&redis.keys=literal", TAGGED, BY_REGION] {
+            let report = Told("shop").report(&format!("{link}&{cluster}"));
+            for (width, told) in [(288.0, "height=190 id"), (358.0, "height=340"), (PAGE, "height=400 id")] {
+                let result = check(Chart::Slots, &report, &Told(told).look(Chart::Slots, width));
+                assert_eq!(result, Ok(()), "{link}&{cluster} at {width}");
+            }
+        }
+    }
+}
+
+#[test]
+fn only_a_hot_master_is_coloured_and_bars_say_keys_unless_weighted() {
+    let [red, green, blue] = Theme::LIGHT.off.bytes();
+    for (link, keys, label, hot_bar) in [
+        (TAGGED, "shop", ">6 keys · 40%<", false),
+        (BY_REGION, "shop", ">12 keys · 80%<", true),
+        ("v1:tags=on", "", "% of traffic<", false),
+    ] {
+        let drawn = svg(Chart::Slots, &Told(keys).report(link), &Told("").look(Chart::Slots, PAGE));
+        assert!(drawn.contains(label), "{link}");
+        assert_eq!(drawn.to_uppercase().contains(&format!("#{red:02X}{green:02X}{blue:02X}")), hot_bar, "{link}");
+    }
+}
+
+#[test]
+fn a_pinned_redis_key_is_drawn_even_if_its_group_is_not() {
+    let keys: Vec<_> = (100..120).map(|id| format!("cart:{id}\nuser:{id}")).collect();
+    let report = reported(TAGGED, Some(&keys.join("\n")));
+    for id in 0..40 {
+        let look = Told(&format!("height=190 pin=key:{id}")).look(Chart::Slots, PHONE);
+        let [_, top, _, height] = record(Chart::Slots, &report, &look).1.bounds(&Pick::Key { id }).expect("a mark");
+        assert!(top + height <= look.height, "{id}");
     }
 }
 

@@ -4,7 +4,7 @@
 
 use alloc::{format, string::String, vec, vec::Vec};
 
-use super::{layout::Plot, masters::BLOCK_BOTTOM};
+use super::layout::Plot;
 use crate::{
     chart::{
         geometry::{Rect, clamp},
@@ -31,15 +31,16 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, states: &States)
     let theme = pen.theme;
     let stems = stems(plot, report);
     let stem_x = |slot| stems.iter().find(|stem| stem.0 == slot).map(|stem| stem.1);
-    let fork_y = (BLOCK_BOTTOM + FORK_HEIGHT).min(plot.row(0).center_y() - f64::midpoint(CARD_HEIGHT, MARKER_SIZE));
+    let Some(first) = plot.rows.first() else { return };
+    let fork_y = (plot.rows_top + FORK_HEIGHT).min(first.rect.center_y() - f64::midpoint(CARD_HEIGHT, MARKER_SIZE));
     let mut lower_stems = Vec::new();
     // From the bottom up, so that no stem crosses a card.
-    for (index, row) in report.redis.rows.iter().enumerate().rev() {
+    for (place, row) in plot.key_rows().rev() {
         let Some(key) = row.keys.first() else { continue };
-        let (rect, pick, slot_x) = (plot.row(index), Pick::Key { id: row.id }, plot.x(key.slot).round());
+        let (rect, pick, slot_x) = (place.rect, Pick::Key { id: row.id }, plot.axis.x(key.slot).round());
         let x = stem_x(key.slot).unwrap_or(slot_x);
-        if plot.is_visible(key.slot) {
-            pen.path(vec![(slot_x, BLOCK_BOTTOM), (x, fork_y), (x, rect.center_y())], STEM_STROKE, theme.ink);
+        if plot.axis.is_visible(key.slot) {
+            pen.path(vec![(slot_x, plot.rows_top), (x, fork_y), (x, rect.center_y())], STEM_STROKE, theme.ink);
             pen.fill_rect(Rect::centered((x, fork_y), MARKER_SIZE, MARKER_SIZE), theme.ink);
             lower_stems.push(x);
         }
@@ -48,26 +49,25 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, states: &States)
         if states.is_focused(&pick) {
             pen.focus_ring(rect);
         }
-        // Keyboard row 0 has the masters.
-        pen.hits.add_rect(pick, rect, Layer::Back, index as u32 + 1);
+        pen.hits.add_rect(pick, rect, Layer::Back, place.number);
     }
 }
 
 /// Each visible slot, with the x coordinate of its stem, which stays below the slot's master.
 fn stems(plot: &Plot, report: &Report) -> Vec<(u16, f64)> {
     let keys = report.redis.rows.iter().filter_map(|row| row.keys.first());
-    let mut slots: Vec<_> = keys.map(|key| key.slot).filter(|slot| plot.is_visible(*slot)).collect();
+    let mut slots: Vec<_> = keys.map(|key| key.slot).filter(|slot| plot.axis.is_visible(*slot)).collect();
     slots.sort_unstable();
     slots.dedup();
     let mut stems = Vec::new();
-    let mut min_x = plot.left;
+    let mut min_x = plot.axis.left;
     for (index, &slot) in slots.iter().enumerate() {
         let mut ranges = report.redis.masters.iter().flat_map(|master| master.ranges.iter().copied());
         let [first, last] = ranges.find(|&[first, last]| (first..=last).contains(&slot)).unwrap_or([slot; 2]);
-        let (left, right) = (plot.clip(plot.x(first)), plot.clip(plot.x(last)));
+        let (left, right) = (plot.axis.clip(plot.axis.x(first)), plot.axis.clip(plot.axis.x(last)));
         let later = slots[index + 1..].iter().filter(|later| **later <= last).count();
         let max_x = right - MARKER_SIZE - MIN_STEM_GAP * later as f64;
-        let x = clamp(plot.x(slot).min(max_x).max(min_x), left, right).round();
+        let x = clamp(plot.axis.x(slot).min(max_x).max(min_x), left, right).round();
         stems.push((slot, x));
         min_x = x + MIN_STEM_GAP;
     }

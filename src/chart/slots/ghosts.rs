@@ -2,7 +2,7 @@
 
 use alloc::{string::ToString, vec::Vec};
 
-use super::{keys::key_rows, layout::Plot};
+use super::layout::Plot;
 use crate::{
     chart::{geometry::Rect, pen::Pen, scene::Font},
     report::{RedisRow, Report},
@@ -17,22 +17,22 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report) {
     if report.settings.literal_keys || previous.settings.literal_keys {
         return;
     }
-    for (index, row) in key_rows(report) {
+    for (place, row) in plot.key_rows() {
         let Some(old_row) = same_key(row, previous) else { continue };
-        let y = plot.row(index).center_y();
+        let y = place.rect.center_y();
         let mut markers = row.other_slots.clone();
         markers.extend(row.keys.iter().map(|key| key.slot));
         // The slots with hash tags toggled already have a marker.
         let mut old_slots: Vec<_> = old_row.keys.iter().map(|key| key.slot).collect();
-        old_slots.retain(|slot| plot.is_visible(*slot) && !markers.contains(slot));
+        old_slots.retain(|slot| plot.axis.is_visible(*slot) && !markers.contains(slot));
         old_slots.dedup();
         markers.extend(&old_slots);
         for slot in old_slots {
-            let (x, text) = (plot.x(slot), fill(pen.look.labels.was(), &slot.to_string()));
+            let (x, text) = (plot.axis.x(slot), fill(pen.look.labels.was(), &slot.to_string()));
             pen.ghost_outline(Rect::centered((x, y), SIZE, SIZE));
             let label = Rect::new(x + SIZE, y - SIZE / 2.0, Font::LABEL.text_width(&text), SIZE);
-            let covers_marker = markers.iter().any(|other| *other > slot && plot.x(*other) < label.right() + SIZE);
-            if label.right() <= plot.right && !covers_marker {
+            let covers_marker = markers.iter().any(|other| *other > slot && plot.axis.x(*other) < label.right() + SIZE);
+            if label.right() <= plot.axis.right && !covers_marker {
                 pen.fill_rect(label, pen.theme.surface);
                 pen.text_left((label.x, y), Font::LABEL, pen.theme.ink2, &text);
             }

@@ -5,7 +5,7 @@
 
 use alloc::{string::ToString, vec::Vec};
 
-use super::layout::{LABEL_X, Plot, SLOT_NUMBER_PADDING};
+use super::layout::{Axis, LABEL_X, Plot, SLOT_NUMBER_PADDING};
 use crate::{
     chart::{
         geometry::{Point, Rect},
@@ -16,7 +16,7 @@ use crate::{
         state::{State, States},
         theme::Rgb,
     },
-    report::{Pick, RedisRow, Report, redis::MAX_DRAWN},
+    report::{Pick, RedisRow, Report},
 };
 
 /// From the chart's right edge to the centre of a row's icon.
@@ -38,11 +38,6 @@ const HIGHLIGHTED_LINE_STROKE: f64 = 2.5;
 /// From the centre of a square to the end of the dashed line.
 const LINE_INSET: f64 = 8.0;
 
-/// The rows that fit below the summary rows, with their indices in the plot.
-pub(super) fn key_rows(report: &Report) -> impl Iterator<Item = (usize, &RedisRow)> {
-    (report.summary_rows()..MAX_DRAWN).zip(&report.redis.rows)
-}
-
 /// The middle of a row without its 1-pixel bottom rule.
 fn marker_y(row: Rect) -> f64 {
     row.center_y() - 0.5
@@ -51,8 +46,8 @@ fn marker_y(row: Rect) -> f64 {
 /// Draws each row's background and margins, and makes it selectable.
 pub(super) fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let theme = pen.theme;
-    for (index, row) in key_rows(report) {
-        let (rect, pick, state) = (plot.row(index), Pick::Key { id: row.id }, states.key(row.id));
+    for (place, row) in plot.key_rows() {
+        let (rect, pick, state) = (place.rect, Pick::Key { id: row.id }, states.key(row.id));
         if state.is_highlighted() {
             pen.fill_rect(rect, theme.sunken);
         }
@@ -60,8 +55,7 @@ pub(super) fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &St
         if states.is_focused(&pick) {
             pen.focus_ring(rect);
         }
-        // Keyboard row 0 has the masters.
-        pen.hits.add_rect(pick, rect, Layer::Back, index as u32 + 1);
+        pen.hits.add_rect(pick, rect, Layer::Back, place.number);
 
         let font = if state.is_highlighted() { Font::STRONG_KEY } else { Font::KEY };
         let color = if state == State::Dim { theme.ink3 } else { theme.ink };
@@ -69,7 +63,7 @@ pub(super) fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &St
             (LABEL_X, rect.center_y()),
             font,
             color,
-            &key_labels::fit(report, &row.key, plot.label_columns()),
+            &key_labels::fit(report, &row.key, plot.axis.label_columns()),
         );
         if let [key] = &row.keys[..] {
             pen.text_right((rect.right() - SLOT_NUMBER_PADDING, rect.center_y()), font, color, &key.slot.to_string());
@@ -91,21 +85,15 @@ fn draw_icon(pen: &mut Pen, rect: Rect, row: &RedisRow, state: State) {
     }
 }
 
-pub(super) fn draw_markers(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
-    for (index, row) in key_rows(report) {
-        draw_slots(pen, plot, marker_y(plot.row(index)), row, states.key(row.id));
-    }
-}
-
 /// Marks a row's slots. If toggling hash tags would separate its keys, adds faint squares; if it would unite them, adds a ring.
-fn draw_slots(pen: &mut Pen, plot: &Plot, y: f64, row: &RedisRow, state: State) {
-    let theme = pen.theme;
+pub(super) fn draw_slots(pen: &mut Pen, axis: &Axis, rect: Rect, row: &RedisRow, state: State) {
+    let (theme, y) = (pen.theme, marker_y(rect));
     let [ink, match_color, mismatch_color] =
         if state == State::Dim { [theme.line2; 3] } else { [theme.ink, theme.on, theme.off] };
     let background = if state.is_highlighted() { theme.sunken } else { theme.surface };
     let slots: Vec<u16> = row.keys.iter().map(|key| key.slot).collect();
     if slots.len() == 1 {
-        return draw_squares(pen, plot, y, &slots, ink, background);
+        return draw_squares(pen, axis, rect, &slots, ink, background);
     }
     let is_one_slot = row.together;
     // The slots with hash tags added, or removed if the keys have them.
@@ -113,42 +101,42 @@ fn draw_slots(pen: &mut Pen, plot: &Plot, y: f64, row: &RedisRow, state: State) 
     let is_one_slot_if_toggled = toggled_slots.windows(2).all(|pair| pair[0] == pair[1]);
     if is_one_slot {
         if !is_one_slot_if_toggled {
-            draw_squares(pen, plot, y, toggled_slots, theme.line2, background);
+            draw_squares(pen, axis, rect, toggled_slots, theme.line2, background);
         }
-        if let Some(center) = common_slot_center(plot, y, &slots) {
+        if let Some(center) = common_slot_center(axis, y, &slots) {
             pen.circle(center, CIRCLE_RADIUS + HALO, background);
             pen.circle(center, CIRCLE_RADIUS, match_color);
         }
         return;
     }
     let (min, max) = slots.iter().fold((u16::MAX, 0), |(min, max), slot| (min.min(*slot), max.max(*slot)));
-    let (left, right) = (plot.clip(plot.x(min) + LINE_INSET), plot.clip(plot.x(max) - LINE_INSET));
+    let (left, right) = (axis.clip(axis.x(min) + LINE_INSET), axis.clip(axis.x(max) - LINE_INSET));
     let stroke = if state.is_highlighted() { HIGHLIGHTED_LINE_STROKE } else { LINE_STROKE };
     pen.dashed_hline(left, right, y, stroke, mismatch_color, SHORT_MISMATCH_DASH);
-    if is_one_slot_if_toggled && let Some(center) = common_slot_center(plot, y, toggled_slots) {
+    if is_one_slot_if_toggled && let Some(center) = common_slot_center(axis, y, toggled_slots) {
         pen.circle(center, RING_HALO_RADIUS, background);
         pen.ring(center, RING_RADIUS, RING_STROKE, match_color, background);
     }
-    draw_squares(pen, plot, y, &slots, ink, background);
+    draw_squares(pen, axis, rect, &slots, ink, background);
 }
 
 /// The position of `slots`, which are all equal; `None` if the chart is zoomed in on other slots.
-fn common_slot_center(plot: &Plot, y: f64, slots: &[u16]) -> Option<Point> {
+fn common_slot_center(axis: &Axis, y: f64, slots: &[u16]) -> Option<Point> {
     let slot = *slots.first()?;
-    plot.is_visible(slot).then(|| (plot.x(slot), y))
+    axis.is_visible(slot).then(|| (axis.x(slot), y))
 }
 
 /// The first key's square is filled, the second's is an outline, and any further one is an outline with a filled centre.
-fn draw_squares(pen: &mut Pen, plot: &Plot, y: f64, slots: &[u16], color: Rgb, background: Rgb) {
-    let stagger = (SQUARE_SIZE + HALO).min(plot.row_height - SQUARE_SIZE - HALO) / 2.0;
+fn draw_squares(pen: &mut Pen, axis: &Axis, rect: Rect, slots: &[u16], color: Rgb, background: Rgb) {
+    let stagger = (SQUARE_SIZE + HALO).min(rect.height - SQUARE_SIZE - HALO) / 2.0;
     // In reverse, so that the first keys are on top.
-    for (index, &slot) in slots.iter().enumerate().rev().filter(|(_, slot)| plot.is_visible(**slot)) {
+    for (index, &slot) in slots.iter().enumerate().rev().filter(|(_, slot)| axis.is_visible(**slot)) {
         // Squares of nearby slots are staggered, so that they do not look like one slot.
-        let is_near = |other: u16| (plot.x(other) - plot.x(slot)).abs() < SQUARE_SIZE;
+        let is_near = |other: u16| (axis.x(other) - axis.x(slot)).abs() < SQUARE_SIZE;
         let has_lower = slots.iter().any(|&other| other < slot && is_near(other));
         let has_higher = slots.iter().any(|&other| other > slot && is_near(other));
-        let y = y + stagger * (f64::from(has_lower) - f64::from(has_higher));
-        let square = Rect::centered((plot.x(slot), y), SQUARE_SIZE, SQUARE_SIZE);
+        let y = marker_y(rect) + stagger * (f64::from(has_lower) - f64::from(has_higher));
+        let square = Rect::centered((axis.x(slot), y), SQUARE_SIZE, SQUARE_SIZE);
         pen.fill_rect(square.outset(HALO), background);
         pen.fill_rect(square, color);
         if index > 0 {

@@ -4,21 +4,26 @@
 
 use alloc::{format, string::ToString};
 
-use super::callouts::fit;
+use super::{
+    callouts::fit,
+    layout::{Axis, LAST_SLOT, bars_height},
+    load, masters,
+};
 use crate::{
     chart::{
         geometry::{Point, Rect},
         hit::Layer,
+        number,
         pen::{Pen, SHORT_MISMATCH_DASH},
         scene::Font,
         state::States,
     },
     report::{Pick, Report, redis::RedisKey},
-    text::shorten::columns,
+    text::{labels::fill, shorten::columns},
 };
 
-const LAST_SLOT: u16 = 16_383;
-const HEADER_HEIGHT: f64 = 22.0;
+const AXIS_HEIGHT: f64 = 18.0;
+const MIN_BARS_HEIGHT: f64 = 30.0;
 const MAX_ROW_HEIGHT: f64 = 48.0;
 const LINE_HEIGHT: f64 = 14.0;
 const MARKER_SIZE: f64 = 10.0;
@@ -45,19 +50,20 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
     };
     let icon_x = width - slots_width - ICON_RADIUS - 1.0;
     let right = icon_x - ICON_RADIUS - slots_width - GAP;
-    let slot_x = |slot: u16| (left + (right - left) * f64::from(slot) / f64::from(LAST_SLOT)).round();
-    let row_height = ((pen.look.height - HEADER_HEIGHT) / rows.len().max(1) as f64).floor().min(MAX_ROW_HEIGHT);
+    let axis = Axis { left, right, first_slot: 0, last_slot: LAST_SLOT };
+    let slot_x = |slot| axis.x(slot).round();
+    let count = rows.len().max(1) as f64;
+    let preferred_row = LINE_HEIGHT * if is_stacked { 2.0 } else { 1.5 };
+    let bars_height = bars_height(pen.look.height, AXIS_HEIGHT + preferred_row * count).max(MIN_BARS_HEIGHT);
+    let top = bars_height + AXIS_HEIGHT;
+    let row_height = ((pen.look.height - top) / count).floor().min(MAX_ROW_HEIGHT);
+    let line_offset = LINE_HEIGHT.min((row_height / 2.0).floor()) / 2.0;
 
-    pen.text_right(
-        (left + GAP, HEADER_HEIGHT / 2.0),
-        Font::LABEL,
-        theme.ink3,
-        &format!("{} 0", pen.look.labels.slot()),
-    );
-    pen.text_centered((right, HEADER_HEIGHT / 2.0), Font::LABEL, theme.ink3, &LAST_SLOT.to_string());
+    load::draw(pen, &axis, bars_height, report);
+    draw_axis(pen, &axis, top - AXIS_HEIGHT / 2.0, report);
     for (index, row) in (0..).zip(rows) {
         let [first, second] = &row.keys[..] else { continue };
-        let rect = Rect::new(0.0, HEADER_HEIGHT + row_height * f64::from(index), width, row_height);
+        let rect = Rect::new(0.0, top + row_height * f64::from(index), width, row_height);
         let (y, pick) = (rect.center_y(), Pick::Key { id: row.id });
         if states.key(row.id).is_highlighted() {
             pen.fill_rect(rect, theme.sunken);
@@ -69,8 +75,8 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         let (font, color) = if row.together { (Font::STRONG, theme.on) } else { (Font::LABEL, theme.ink2) };
         for (key, is_first) in [(first, true), (second, false)] {
             let (x, y, slot_right) = match (is_stacked, is_first) {
-                (true, true) => (0.0, y - LINE_HEIGHT / 2.0, left - GAP),
-                (true, false) => (0.0, y + LINE_HEIGHT / 2.0, left - GAP),
+                (true, true) => (0.0, y - line_offset, left - GAP),
+                (true, false) => (0.0, y + line_offset, left - GAP),
                 (false, true) => (0.0, y, icon_x - ICON_RADIUS - GAP),
                 (false, false) => (left / 2.0, y, width - GAP),
             };
@@ -94,6 +100,26 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
             pen.focus_ring(rect);
         }
         pen.hits.add_rect(pick, rect, Layer::Back, index);
+    }
+}
+
+/// Labels the ends of the axis, and the masters whose names fit between them.
+fn draw_axis(pen: &mut Pen, axis: &Axis, y: f64, report: &Report) {
+    let (theme, last) = (pen.theme, LAST_SLOT.to_string());
+    pen.text_right((axis.left + GAP, y), Font::LABEL, theme.ink3, &format!("{} 0", pen.look.labels.slot()));
+    let last_x = (axis.right - GAP).min(pen.look.width - Font::LABEL.text_width(&last));
+    pen.text_left((last_x, y), Font::LABEL, theme.ink3, &last);
+    let mut has_names = false;
+    for span in axis.spans(report) {
+        let name = masters::name(pen, &span);
+        if Font::STRONG.text_width(&name) + 2.0 * (axis.right - last_x) <= span.width {
+            pen.text_centered((span.x + span.width / 2.0, y), Font::STRONG, theme.ink, &name);
+            has_names = true;
+        }
+    }
+    let all = fill(pen.look.labels.master(), &number::range(0, report.redis.masters.len().saturating_sub(1) as u32));
+    if !has_names && Font::STRONG.text_width(&all) <= last_x - axis.left - GAP {
+        pen.text_centered((f64::midpoint(axis.left + GAP, last_x), y), Font::STRONG, theme.ink, &all);
     }
 }
 

@@ -152,18 +152,23 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     if voice.report.settings.literal_keys { literal_keys_legend(voice) } else { patterns_legend(voice) }
 }
 
-/// The chart has one row per key. If not all keys fit, summary rows replace some of them: one for the masters' load, and one for each
-/// hot hash tag that several keys share.
+/// The chart has one row per group of keys, or else per key.
 fn literal_keys_legend(voice: &Voice) -> Vec<LegendEntry> {
-    let report = voice.report;
-    let has_tag_rows = report.charted_tags().is_some_and(|tags| !tags.is_empty());
-    // Only a full chart has summary rows, and they are a few of its rows, so this cannot underflow.
-    let key_rows = chart_row_count(report) - report.summary_rows() as u32;
-    Legend::new(voice)
-        .entry_if(key_rows > 0, Swatch::SquareA, "legend.slot") // "slot of the key"
-        .entry_if(has_tag_rows, Swatch::None, "legend.tagSlot") // "● slot of a hash tag"
-        .truncated("legend.heaviest", key_rows, voice.report.redis.input_keys()) // "the {n} heaviest of {m} …"
-        .finish()
+    let (report, redis) = (voice.report, &voice.report.redis);
+    let (groups, key_rows) = (report.charted_groups(), report.charted_keys().count() as u32);
+    let has_split = groups.iter().any(|group| group.slot.is_none());
+    let has_disc = groups.iter().any(|group| group.slot.is_some()) || report.ungrouped_hot_tag().is_some();
+    let has_moved = groups.iter().flat_map(|group| &group.members).any(|member| member.slot != member.slot_today);
+    let legend = Legend::new(voice)
+        .entry_if(has_moved, Swatch::SmallOutline, "legend.slotToday")
+        .entry_if(has_split || key_rows > 0, Swatch::SquareA, "legend.slot")
+        .entry_if(has_split, Swatch::DashedLine, "legend.twoSlots")
+        .entry_if(has_disc, Swatch::FilledRing, if has_moved { "legend.newSlot" } else { "legend.sharedSlot" });
+    match &redis.tagging {
+        Some(tagging) if !groups.is_empty() => legend.truncated("legend.groups", groups.len() as u32, tagging.groups),
+        _ => legend.truncated("legend.heaviest", key_rows, redis.input_keys()),
+    }
+    .finish()
 }
 
 /// The chart has one row per pair. Squares mark the slots of its keys without hash tags, and a ring their common slot with hash tags.

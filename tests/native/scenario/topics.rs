@@ -186,11 +186,10 @@ fn the_slot_chart_of_many_keys_shows_masters_and_tags() {
     let words = Words::of(Lang::En);
     let voice = Voice::new(&report, &words);
     let drawn = svg(Chart::Slots, &report, &Look::new(Chart::Slots, 944.0, voice.labels()));
-    for text in [">258 keys · 8.6%<", ">2,453 keys · 82%<", ">{acme}<", ">1,801 keys · 60%<", ">11304<"] {
+    for text in [">258 keys · 8.6%<", ">2,453 keys · 82%<", ">{acme}<", ">1,801<", ">11304<"] {
         assert!(drawn.contains(text), "{text}");
     }
-    let keys = drawn.matches(">session:").count();
-    assert!(voice.legend().iter().any(|entry| entry.text.starts_with(&format!("{keys} of 3,001 keys"))));
+    assert!(voice.legend().iter().any(|entry| entry.text == "keys in one slot"));
 }
 
 #[test]

@@ -1,0 +1,112 @@
+//! The load of each Redis master, as a bar above its slots on a scale from 0 to 100%. Lengths are in CSS pixels.
+//!
+//! A master with several slot ranges has its whole share above each of them, and one label.
+
+use alloc::{format, string::String, vec, vec::Vec};
+
+use super::layout::{Axis, Span};
+use crate::{
+    chart::{
+        geometry::{Rect, clamp},
+        number,
+        pen::{MEAN_DASH, Pen},
+        scene::Font,
+    },
+    report::{
+        MasterRow, Report,
+        panel::redis::{fair_share, hot_master},
+    },
+    text::{Labels, labels::fill},
+};
+
+const LINE_HEIGHT: f64 = 14.0;
+const LABEL_GAP: f64 = 6.0;
+const SIGN_SIZE: f64 = 9.0;
+const MIN_HOT_WIDTH: f64 = 3.0;
+const MIN_WIDTH_FOR_GAP: f64 = 12.0;
+
+/// Draws the bars from the top of the chart down to `height`.
+pub(super) fn draw(pen: &mut Pen, axis: &Axis, height: f64, report: &Report) {
+    let (theme, hot, is_weighted) = (pen.theme, hot_master(report), report.redis.is_weighted());
+    let spans = axis.spans(report);
+    let is_hot = |span: &Span| hot == Some(span.master.master);
+    for span in &spans {
+        let bar = bar(span, height);
+        pen.fill_rect(Rect { y: 0.0, height, ..bar }, theme.chrome);
+    }
+    for span in &spans {
+        pen.fill_rect(bar(span, height), theme.line2);
+    }
+    for bar in spans.iter().filter(|span| is_hot(span)).map(|span| bar(span, height)) {
+        pen.fill_rect(Rect { width: bar.width.max(MIN_HOT_WIDTH), ..bar }, theme.off);
+    }
+    draw_scale(pen, axis, height, report);
+    for span in spans.iter().filter(|span| span.is_widest && span.master.share.is_some()) {
+        let (bar, texts) = (bar(span, height), texts(span.master, is_weighted, &pen.look.labels));
+        draw_label(pen, bar, &texts, is_hot(span));
+    }
+    pen.rect(axis.left, height, axis.right - axis.left, 1.0, theme.ink);
+}
+
+/// Any load is at least a pixel high.
+fn bar(span: &Span, full_height: f64) -> Rect {
+    let gap = if span.width >= MIN_WIDTH_FOR_GAP { 2.0 } else { 0.0 };
+    let height = (full_height * span.master.share.unwrap_or(0.0)).ceil().min(full_height);
+    Rect::new(span.x + gap, full_height - height, span.width - 2.0 * gap, height)
+}
+
+fn draw_scale(pen: &mut Pen, axis: &Axis, height: f64, report: &Report) {
+    let (theme, labels, x) = (pen.theme, &pen.look.labels, axis.left - LABEL_GAP);
+    let (long, short) = if report.redis.is_weighted() {
+        (labels.all_traffic(), labels.traffic())
+    } else {
+        (labels.all_keys(), labels.keys())
+    };
+    let top = if Font::LABEL.words_fit(long, x - 2.0 * LABEL_GAP) { long } else { short };
+    pen.text_right((x, LINE_HEIGHT / 2.0), Font::LABEL, theme.ink3, top);
+    if report.redis.masters.len() > 1 {
+        let y = (height * (1.0 - fair_share(&report.redis))).floor() + 0.5;
+        pen.dashed_hline(axis.left, axis.right, y, 1.0, theme.ink, MEAN_DASH);
+        let label_y = clamp(y, 1.5 * LINE_HEIGHT, height - LINE_HEIGHT / 2.0);
+        pen.text_right((x, label_y), Font::LABEL, theme.ink3, labels.fair());
+    }
+}
+
+/// A bar's possible labels, longest first.
+fn texts(master: &MasterRow, is_weighted: bool, labels: &Labels) -> Vec<String> {
+    let share = number::percent(master.share.unwrap_or(0.0), labels);
+    if is_weighted {
+        return vec![fill(labels.traffic_share(), &share), share];
+    }
+    let keys = number::keys(master.keys, labels);
+    vec![format!("{keys} · {share}"), keys, share]
+}
+
+/// Writes the first text that fits in a bar, or above a low one. A hot bar has its sign even if none fits.
+fn draw_label(pen: &mut Pen, bar: Rect, texts: &[String], is_hot: bool) {
+    let theme = pen.theme;
+    let is_large = is_hot && bar.height >= 3.0 * LINE_HEIGHT && bar.width >= Font::LARGE.width(20);
+    let (font, height) = if is_large { (Font::LARGE, 2.0 * LINE_HEIGHT) } else { (Font::STRONG, LINE_HEIGHT) };
+    let sign_width = if is_hot { SIGN_SIZE + 2.0 } else { 0.0 };
+    let text = texts.iter().find(|text| font.text_width(text) + sign_width <= bar.width);
+    let width = sign_width + text.map_or(0.0, |text| font.text_width(text));
+    let is_inside = bar.height >= height && width <= bar.width;
+    let padding = ((bar.height - height) / 2.0).min(4.0).floor();
+    let (top, background, color) = match (is_inside, is_hot) {
+        (true, true) => (bar.y + padding, theme.off, theme.text_on_off),
+        (true, false) => {
+            let color = if pen.look.forced.is_some() { theme.surface } else { theme.ink };
+            (bar.bottom() - height - padding, theme.line2, color)
+        }
+        (false, _) => ((bar.y - height - 1.0).max(0.0), theme.chrome, if is_hot { theme.off } else { theme.ink2 }),
+    };
+    let label = Rect::new(bar.center_x() - width / 2.0, top, width, height);
+    if let Some(text) = text {
+        // Interrupts the line at the mean.
+        pen.fill_rect(label, background);
+        pen.text_centered((label.center_x() + sign_width / 2.0, label.center_y()), font, color, text);
+    }
+    if is_hot {
+        pen.triangle((label.x + sign_width / 2.0, label.center_y() + SIGN_SIZE / 2.0), SIGN_SIZE, color);
+    }
+}

@@ -1,0 +1,113 @@
+//! Selects the rows of the Slots chart, and divides its height among them. Lengths are in CSS pixels.
+
+use alloc::vec::Vec;
+
+use super::layout::LABEL_X;
+use crate::{
+    chart::{geometry::Rect, number, pen::Pen, scene::Font},
+    report::{
+        Pick, RedisRow, Report,
+        redis::{HotTag, KeyGroup, MAX_DRAWN},
+    },
+    text::labels::fill,
+};
+
+pub(super) const MIN_HEIGHT: f64 = 16.0;
+pub(super) const MIN_GROUP_HEIGHT: f64 = 19.0;
+/// Only the height above this depends on a row's number of keys.
+const BASE_HEIGHT: f64 = 32.0;
+
+#[derive(Clone, Copy)]
+pub(super) enum Content<'a> {
+    Key(&'a RedisRow),
+    /// A pinned key among groups, whose margins are too narrow for its name.
+    Pinned(&'a RedisRow),
+    Group(&'a KeyGroup),
+    HotTag(&'a HotTag),
+    /// The number of keys or groups without a row.
+    More(u32),
+}
+
+impl Content<'_> {
+    fn keys(self) -> f64 {
+        match self {
+            Self::Group(group) => group.keys.into(),
+            _ => 1.0,
+        }
+    }
+
+    fn has_key(self, id: u32) -> bool {
+        match self {
+            Self::Key(key) | Self::Pinned(key) => key.id == id,
+            Self::Group(group) => group.members.iter().any(|member| member.id == id),
+            Self::HotTag(_) | Self::More(_) => false,
+        }
+    }
+}
+
+pub(super) struct Row<'a> {
+    pub content: Content<'a>,
+    /// Spans the whole chart.
+    pub rect: Rect,
+    /// Its keyboard row. Row 0 has the masters.
+    pub number: u32,
+}
+
+/// The rows that a chart of unlimited height would have.
+pub(super) fn candidates(report: &Report) -> Vec<Content<'_>> {
+    let mut rows: Vec<_> = report.ungrouped_hot_tag().map(Content::HotTag).into_iter().collect();
+    rows.extend(report.charted_groups().iter().map(Content::Group));
+    rows.extend(report.charted_keys().map(Content::Key));
+    rows.truncate(MAX_DRAWN);
+    rows
+}
+
+/// As many of `rows` as `capacity` allows, always with the pinned key.
+pub(super) fn select<'a>(
+    report: &'a Report,
+    mut rows: Vec<Content<'a>>,
+    capacity: usize,
+    pin: Option<Pick>,
+) -> Vec<Content<'a>> {
+    let redis = &report.redis;
+    let (listed, overflows) = (rows.len(), rows.len() > capacity);
+    let capacity = capacity.saturating_sub(overflows.into()).max(1);
+    rows.truncate(capacity);
+    if let Some(Pick::Key { id }) = pin
+        && !rows.iter().any(|row| row.has_key(id))
+        && let Some(key) = redis.rows.iter().chain(&redis.spoken).find(|key| key.id == id)
+    {
+        rows.truncate(capacity - 1);
+        rows.push(if report.charted_groups().is_empty() { Content::Key(key) } else { Content::Pinned(key) });
+    }
+    let shown = rows.iter().filter(|row| !matches!(row, Content::Pinned(_))).count();
+    if overflows && listed > shown {
+        let unlisted = match (&redis.tagging, report.charted_groups().len() as u32) {
+            (Some(tagging), groups @ 1..) => tagging.groups - groups,
+            _ => redis.input_keys().saturating_sub(report.charted_keys().count() as u32),
+        };
+        rows.push(Content::More((listed - shown) as u32 + unlisted));
+    }
+    rows
+}
+
+/// Stacks the rows in `area`. A group with more keys is higher, if there is room.
+pub(super) fn stack<'a>(contents: &[Content<'a>], area: Rect, max_height_per_key: f64) -> Vec<Row<'a>> {
+    let count = contents.len().max(1) as f64;
+    let base = (area.height / count).clamp(1.0, BASE_HEIGHT);
+    let per_key = (area.height - base * count).max(0.0) / contents.iter().map(|row| row.keys()).sum::<f64>();
+    let mut y = area.y;
+    let place = |(number, &content): (u32, &Content<'a>)| {
+        let top = y.round();
+        y += (base + per_key * content.keys()).min(max_height_per_key * content.keys());
+        Row { content, rect: Rect { y: top, height: y.round() - top, ..area }, number }
+    };
+    (1..).zip(contents).map(place).collect()
+}
+
+pub(super) fn draw_more(pen: &mut Pen, rect: Rect, count: u32) {
+    let labels = &pen.look.labels;
+    let text = fill(labels.more_values(), &number::count(count, labels));
+    pen.fill_rect(rect, pen.theme.surface);
+    pen.text_left((LABEL_X, rect.center_y()), Font::LABEL, pen.theme.ink3, &text);
+}
