@@ -97,7 +97,8 @@ export class RedisCommand {
     const row = rows.find(({ mark }) => mark === 'refused') ?? rows[0];
     const cell = (/** @type {string} */ id) => row?.cells[columns.findIndex((column) => column.id === id)] ?? [];
     const mark = row?.mark === 'runs' ? 'on' : row?.mark === 'refused' ? 'off' : 'none';
-    const reason = paragraphs(cell('reason'))[0].textContent || plain(cell('answer'));
+    const reply = paragraphs(cell('reason'))[0].textContent || plain(cell('answer'));
+    const reason = report.redis.tagging?.renamed ? words.text('page.withNewNames', { reply }) : reply;
     patch(this.#reply, row ? [sign(mark), el('span', {}, reason)] : [el('span', {}, words.text('redis.askHint'))]);
     setAttribute(this.#reply, 'data-mark', row?.mark ?? null);
   }

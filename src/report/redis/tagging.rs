@@ -35,7 +35,7 @@ pub struct TaggingReport {
     pub part: String,
     /// The part that applies without that field.
     pub preselected: String,
-    /// The parts of the pinned key, or else of the first group's first key.
+    /// The parts of the pinned key, or else of the first key that has the part.
     pub parts: Vec<KeyPart>,
     /// The number of keys that would get another name.
     pub renamed: u32,
@@ -144,8 +144,8 @@ impl WhatIf {
 
     pub fn report(&self, scenario: &Scenario, pinned: Option<u32>) -> TaggingReport {
         let (rows, Self { groups, renamed, .. }) = (&*scenario.rows, self);
-        let first_member = renamed.members.iter().flatten().next().copied();
-        let sample = pinned.into_iter().chain(first_member).chain([0, 1]).find_map(|row| key_at(rows, row as usize));
+        let sample =
+            pinned.and_then(|row| key_at(rows, row as usize)).or_else(|| self.candidates.example(rows, self.part));
         let group = |(&index, members): (&u32, &Vec<u32>)| KeyGroup {
             name: label(groups.counter.name(index)),
             keys: groups.counter.groups[index as usize].keys,

@@ -1,6 +1,6 @@
 //! Finds the part that complete Redis keys share, and splits a key into the parts that the user can choose from.
 
-use alloc::{rc::Rc, vec::Vec};
+use alloc::{borrow::Cow, rc::Rc, vec::Vec};
 use core::ops::Range;
 
 use super::{KeyPart, key_at};
@@ -90,6 +90,15 @@ impl Candidates {
         } else {
             shared(&WORDS).unwrap_or(Part::LastSegment)
         }
+    }
+
+    /// The first key with the selected and the preselected part, so that picking another of its parts keeps the key.
+    pub fn example<'a>(&self, rows: &'a Table, selected: Part) -> Option<Cow<'a, [u8]>> {
+        let first_with = |parts: &[Part]| {
+            let mut keys = (0..self.sampled).filter_map(|row| key_at(rows, row));
+            keys.find(|key| parts.iter().all(|part| BareKey::new(key).find(*part).is_some()))
+        };
+        first_with(&[selected, self.preselected()]).or_else(|| first_with(&[selected])).or_else(|| first_with(&[]))
     }
 
     /// The parts of a key, each with the rule that suits it best. A hash tag is one part, and `selected` keeps its rule.
