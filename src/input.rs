@@ -156,9 +156,10 @@ pub fn classify(bytes: &[u8]) -> Input {
     if let Some(keys) = redis::keyslot_arguments(&cleaned.texts()) {
         return Input::Keys(Rows { extracted: Some(keys), is_redis: true, ..Rows::default() });
     }
-    match unrecognised::by_signature(&cleaned.texts()).map_or(evidence, Err) {
+    let lines = cleaned.texts();
+    match unrecognised::by_signature(&lines).or_else(|| redis::signature::kind(&lines)).map_or(evidence, Err) {
         Ok(()) => keys(&text),
-        Err(kind) => Input::Unrecognised(Unrecognised { kind, has_secret: syntax::has_secret(&text) }),
+        Err(kind) => Input::Unrecognised(Unrecognised::new(kind, &text)),
     }
 }
 

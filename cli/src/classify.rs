@@ -32,7 +32,7 @@ pub fn file(file: &mut Inside, asked: &Asked, args: &args::Given) -> Result<Clas
             Class::Fields(fields)
         }
         Input::Unrecognised(text) if !(describes_table(asked, args) && may_be_table(text.kind)) => {
-            refusal::explain(text.kind, &head, &asked.words);
+            refusal::explain(text, &head, &asked.words);
             return Err(["unrecognised.title", "cli.unrecognised"].map(|id| asked.words.text(id)).join(" ").into());
         }
         _ => Class::Rows(Rows::default()),

@@ -1,6 +1,6 @@
 //! What the CLI offers in place of an answer to unrecognised text. It never quotes that text.
 
-use copartition::input::{TextKind, mentioned_clients};
+use copartition::input::{TextKind, Unrecognised, mentioned_clients};
 use copartition::say::{ClientFacts, Words};
 
 use crate::terminal::{self, BOLD, PLAIN};
@@ -14,11 +14,28 @@ const QUESTIONS: [(&str, &str); 5] = [
     ("page.start.plan", "plan --consumers 5"),
 ];
 
+/// The message id and command of each step for text about Redis.
+const REDIS_STEPS: [(&str, &str); 4] = [
+    ("unrecognised.redis.slot", "copartition slot KEY"),
+    ("page.start.redis", "echo 'MGET cart:17 user:17' | copartition -"),
+    ("unrecognised.redis.masters", "redis-cli --cluster check HOST:PORT | copartition -"),
+    ("unrecognised.redis.sizes", "redis-cli -h HOST -p PORT --bigkeys | copartition -"),
+];
+
 /// Prints what the text seems to be, facts about the clients that it names, and commands to try.
-pub fn explain(kind: TextKind, text: &[u8], words: &Words) {
-    terminal::error(&words.text(kind.message_id()));
+pub fn explain(found: Unrecognised, text: &[u8], words: &Words) {
+    terminal::error(&words.text(found.message_id()));
     // The message about a link already says how to open it.
-    if kind == TextKind::Link {
+    if found.kind == TextKind::Link {
+        return;
+    }
+    if found.is_redis {
+        heading(&words.text("unrecognised.redis"));
+        for (question, command) in REDIS_STEPS {
+            terminal::help(PLAIN, &format!("  {}", words.text(question)));
+            terminal::help(PLAIN, &format!("    {command}"));
+        }
+        terminal::help(PLAIN, "");
         return;
     }
     let clients = mentioned_clients(text);

@@ -10,6 +10,7 @@ mod errors;
 mod follow_up;
 mod reply;
 pub(super) mod reports;
+pub(super) mod signature;
 mod state;
 
 /// One in this many keys with a hash tag makes a list one of Redis keys. `--scan` lists the keys slot by slot, so they can come last.
@@ -74,7 +75,7 @@ pub fn is_key_scan(text: &str) -> bool {
         && 2 * head().filter(|line| line.contains(':')).count() > head().count()
 }
 
-/// Whether the text follows a `--scan` command, or enough of its lines are keys with a hash tag.
+/// Whether the text follows a command that lists keys, or enough of its lines are keys with a hash tag.
 pub fn has_redis_keys(text: &str) -> bool {
     let is_tagged = |line: &&str| {
         let tag = hashed_part(line.as_bytes());
@@ -83,6 +84,6 @@ pub fn has_redis_keys(text: &str) -> bool {
             && line.split('\t').filter(|cell| cell.contains(|c: char| c.is_alphabetic() || c == '{')).count() == 1
             && !tag.iter().any(|byte| b"\"'= ".contains(byte))
     };
-    text.trim_start().lines().next().is_some_and(|line| line.contains("-cli ") && line.contains("--scan"))
+    text.trim_start().lines().take(10).any(signature::lists_keys)
         || (text.contains('{') && text.lines().filter(is_tagged).count() * TAGGED_ONE_IN > text.lines().count())
 }

@@ -2,7 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{pattern::Pattern, text::is_one_of, unrecognised::TextKind};
+use super::{pattern::Pattern, redis::signature, text::is_one_of, unrecognised::TextKind};
 
 /// A list stays a list of keys while fewer than this many of ten lines have other syntax.
 const FOREIGN_IN_TEN: usize = 3;
@@ -13,7 +13,7 @@ const MAX_KEY_BYTES: usize = 2_000;
 
 /// A credential: a setting with such a name, a URL with a password, or a private key.
 static SECRET: Pattern = Pattern::new(
-    r#"(?mi)(?:^|[\s"'{,;(<-])([\w.\[-]*(?:passw(?:or)?d|passphrase|pwd|[_.-]pass|secret|token|credentials?|(?:api|access|private|secret)[_.-]?key|jaas[_.]config|authorization|user[_.]info))["'\]]?(?:\s*=\s*[^\s=]|: +\S|":|>\S)|://[^\s/:@]*:[^\s/@]+@|-----BEGIN [A-Z ]*PRIVATE KEY|^\s*(?:requirepass|masterauth) \S|(?-i:^\s*(?:AUTH|auth default) \S|(?:^\s*|login \S+ )password [a-z]*[^a-z\s])|"auth" "|\bbearer \S{16}|\s--?password[ =]"#,
+    r#"(?mi)(?:^|[\s"'{,;(<-])([\w.\[-]*(?:passw(?:or)?d|passphrase|pwd|[_.-]pass|secret|token|credentials?|(?:api|access|private|secret)[_.-]?key|jaas[_.]config|authorization|user[_.]info))["'\]]?(?:\s*=\s*[^\s=]|: +\S|":|>\S)|://[^\s/:@]*:[^\s/@]+@|-----BEGIN [A-Z ]*PRIVATE KEY|(?-i:^\s*(?:AUTH|auth default) \S|(?:^\s*|login \S+ )password [a-z]*[^a-z\s])|"auth" "|\bbearer \S{16}|\s--?password[ =]"#,
 );
 /// A Redis command or redis-cli option with a password. In lower case, `auth` followed by a plain word may be a key.
 static REDIS_LOGIN: Pattern = Pattern::new(
@@ -56,7 +56,7 @@ const CLAUSE_WORDS: &[&str] = &[
 
 /// Whether a text contains a credential.
 pub fn has_secret(text: &str) -> bool {
-    SECRET.is_match(text) || REDIS_LOGIN.is_match(text)
+    SECRET.is_match(text) || REDIS_LOGIN.is_match(text) || signature::PASSWORD.is_match(text)
 }
 
 /// Whether a line is a sentence or a log entry.

@@ -3,8 +3,11 @@
 use alloc::collections::BTreeSet;
 
 use super::{
+    HEAD_BYTES,
     kafka::Header,
     pattern::Pattern,
+    redis::signature,
+    syntax,
     text::{has, mentions, number, words},
 };
 use crate::redis::{
@@ -20,6 +23,34 @@ pub struct Unrecognised {
     pub kind: TextKind,
     /// Whether the text seems to contain a password, token or private key, and so should not be displayed.
     pub has_secret: bool,
+    /// Whether the text is about Redis rather than Kafka, so that the next steps should be too.
+    pub is_redis: bool,
+    /// Whether it has a Lua script for Redis.
+    has_script: bool,
+}
+
+impl Unrecognised {
+    pub(super) fn new(kind: TextKind, text: &str) -> Self {
+        let head = (0..=HEAD_BYTES.min(text.len())).rev().find_map(|end| text.get(..end)).unwrap_or_default();
+        Self {
+            kind,
+            has_secret: syntax::has_secret(text),
+            is_redis: kind != TextKind::Link && signature::is_about_redis(head),
+            has_script: pasted::has_script_call(head.as_bytes()),
+        }
+    }
+
+    /// Like [`TextKind::message_id`], but the message for text about Redis asks for Redis input.
+    pub const fn message_id(self) -> &'static str {
+        match self.kind {
+            kind if !self.is_redis => kind.message_id(),
+            TextKind::Configuration => "observed.unsupported.redis.configuration",
+            TextKind::Code if self.has_script => "observed.unsupported.redis.script",
+            TextKind::Code => "observed.unsupported.redis.code",
+            TextKind::StackTrace | TextKind::Log => "observed.unsupported.redis.log",
+            _ => "observed.unsupported.redis.other",
+        }
+    }
 }
 
 /// What [`Unrecognised`] text seems to be, so that an error message can name it.

@@ -18,7 +18,11 @@ impl Classified {
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8]) -> Self {
         let input = classify(bytes);
-        let clients = if matches!(input, Input::Unrecognised(_)) { mentioned_clients(bytes) } else { Vec::new() };
+        let clients = if matches!(input, Input::Unrecognised(text) if !text.is_redis) {
+            mentioned_clients(bytes)
+        } else {
+            Vec::new()
+        };
         Self { input, clients }
     }
 
@@ -54,7 +58,7 @@ impl Classified {
         match &self.input {
             Input::Keys(rows) | Input::Records(rows) => rows.topic.clone().unwrap_or_default(),
             Input::ClusterOutput(fields) | Input::Configuration(fields) | Input::RedisCommand(fields) => fields.clone(),
-            Input::Unrecognised(text) => text.kind.message_id().into(),
+            Input::Unrecognised(text) => text.message_id().into(),
         }
     }
 

@@ -44,7 +44,8 @@
 //! - **`cluster-state`**: a Redis master with slots has failed (`master-down`), slots have no master (`slots-uncovered`) or are migrating
 //!   (`open-slots`), a master has no slots (`empty-master`), or a node without slots has failed (`failed-node`).
 //!   `CLUSTER INFO` gives `cluster-ok` or `clusterdown`, and a finished `redis-cli --cluster fix` gives `slots-repaired`.
-//! - **`redis-errors`**: the error of that name (`crossslot`, `moved`, `ask`, `tryagain`, `clusterdown`, `non-local-key`), or another error
+//! - **`redis-errors`**: the error of that name (`crossslot`, `moved`, `ask`, `tryagain`, `clusterdown`, `non-local-key`),
+//!   a database other than 0 (`other-database`), or another error
 //!   (`command-failed`). A cluster client gave up (`redirect-loop`), or the nodes have different slot maps (`nodes-disagree`).
 //! - **`redis-keys`**: whether a key is large (`big-key`, `no-big-key`) or busy (`hot-redis-key`, `no-hot-key`), the busiest keys share a
 //!   hash tag (`hot-tag`), or too little was recorded (`little-traffic`).

@@ -15,7 +15,9 @@ pub(crate) const MAX_COMMANDS: usize = 50;
 /// The commands of a text. A text of single words, none of them a command, is a list of keys to look up.
 pub(crate) fn commands(text: &[u8]) -> Vec<Line> {
     let mut lines = pasted::commands(text);
-    let is_key = |words: &Vec<Vec<u8>>| words.len() == 1 && find(words) == Found::UnknownCommand;
+    let is_key = |words: &Vec<Vec<u8>>| {
+        words.len() == 1 && find(words) == Found::UnknownCommand && !pasted::is_script(&words[0])
+    };
     if lines.iter().take(MAX_COMMANDS).all(|line| line.words.as_ref().is_some_and(is_key)) {
         for words in lines.iter_mut().filter_map(|line| line.words.as_mut()) {
             words.insert(0, b"CLUSTER".into());

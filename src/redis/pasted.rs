@@ -4,6 +4,7 @@
 //! Plain command lines are split as [`typed`] splits them. If the text has one of the forms above, the replies between its commands are
 //! skipped.
 
+mod arguments;
 mod call;
 mod error;
 mod redisson;
@@ -53,6 +54,7 @@ pub fn commands(text: &[u8]) -> Vec<Line> {
     let mut found = Vec::new();
     // Whether there is anything but typed lines.
     let mut is_pasted = false;
+    let has_script = is_script(text);
     let mut rest = text;
     for (number, line) in lines() {
         let from_here = rest;
@@ -68,7 +70,7 @@ pub fn commands(text: &[u8]) -> Vec<Line> {
             monitored(line)
         } else {
             monitored(line).or_else(|| shell(line)).or_else(|| {
-                calls = call::commands(line, from_here);
+                calls = call::commands(line, from_here, has_script);
                 calls.pop()
             })
         };
@@ -97,6 +99,35 @@ pub(crate) fn is_crossslot(text: &[u8]) -> bool {
     error::position(text).is_some()
 }
 
+/// The functions with which a Lua script runs a command.
+const SCRIPT_CALLS: [&str; 4] = ["redis.call", "redis.pcall", "server.call", "server.pcall"];
+
+/// Whether a text calls a command as a script does. So may ioredis and redis-rb.
+pub(crate) fn has_script_call(text: &[u8]) -> bool {
+    SCRIPT_CALLS.iter().any(|name| {
+        error::find(text, name.as_bytes())
+            .is_some_and(|at| text[at + name.len()..].trim_ascii_start().starts_with(b"("))
+    })
+}
+
+/// Whether a text has a Lua script. Its calls are not routed by their own keys, but by those that `EVAL` declares.
+pub(crate) fn is_script(text: &[u8]) -> bool {
+    let signs = [
+        "return redis.",
+        "return server.",
+        "return {",
+        "local ",
+        " then",
+        "KEYS[",
+        "ARGV[",
+        ".pcall",
+        "#!lua",
+        "\"redis.call",
+        "'redis.call",
+    ];
+    has_script_call(text) && signs.iter().any(|sign| error::find(text, sign.as_bytes()).is_some())
+}
+
 /// Whether these words begin with a command that the server knows.
 fn is_command(words: &[Vec<u8>]) -> bool {
     // The table is long, and most lines of a log begin with no word at all.
@@ -122,7 +153,11 @@ pub(crate) fn typed_behind_prompt(line: &[u8]) -> Option<&[u8]> {
         && !prompt.iter().any(u8::is_ascii_whitespace);
     let is_named = [&b"redis"[..], b"valkey", b"not connected"].contains(&prompt)
         || prompt.strip_prefix(b"redis ").is_some_and(|rest| !rest.contains(&b' '));
-    ((is_address || is_named) && typed.first().is_none_or(|byte| matches!(byte, b' ' | b'\r'))).then_some(typed)
+    let is_spaced = typed.first().is_none_or(|byte| matches!(byte, b' ' | b'\r'));
+    // Graphical clients show the connection's name, perhaps without a space after it.
+    let is_connection = is_address || (prompt.ends_with(b"redis") && !prompt.contains(&b' '));
+    let has_command = || words(typed).is_some_and(|words| words.len() > 1 && is_command(&words));
+    (((is_address || is_named) && is_spaced) || (is_connection && has_command())).then_some(typed)
 }
 
 /// A line of `MONITOR`: the time, the database and the client, and the words in quotes.

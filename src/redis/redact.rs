@@ -71,6 +71,16 @@ const KEYWORDS: &[&str] = &[
 ];
 /// Parts of the name of a setting that holds a credential.
 const SECRET_NAMES: &[&str] = &["pass", "pwd", "secret", "token", "auth", "_key", "apikey"];
+/// Directives of redis.conf and sentinel.conf that a password follows.
+const PASSWORD_DIRECTIVES: &[&str] = &[
+    "auth-pass",
+    "masterauth",
+    "primaryauth",
+    "requirepass",
+    "sentinel-pass",
+    "tls-client-key-file-pass",
+    "tls-key-file-pass",
+];
 
 /// Only this many leading arguments are tested for their effect on the keys, since each test reads the whole command.
 const MAX_TESTED_ARGUMENTS: usize = 32;
@@ -145,7 +155,9 @@ fn arguments(words: &mut Vec<Vec<u8>>, keys: &Keys) {
         found => {
             // A module's command may have keys anywhere.
             let first = if found == Found::UnknownSubcommand { 2 } else { 1 };
-            for word in words.iter_mut().skip(first).filter(|word| !is_namespaced_key(word)) {
+            let has_password =
+                words.iter().any(|word| is_one_of(word.strip_prefix(b"#").unwrap_or(word), PASSWORD_DIRECTIVES));
+            for word in words.iter_mut().skip(first).filter(|word| has_password || !is_namespaced_key(word)) {
                 *word = PLACEHOLDER.into();
             }
         }

@@ -16,6 +16,7 @@ use crate::support::golden;
 mod config;
 mod keys;
 mod mentions;
+mod redis;
 mod secrets;
 mod series;
 mod snapshot;

@@ -15,6 +15,7 @@ function belongsIn(field, text, { kind, value, extracted, hasSecret }) {
     case 'configuration':
       return false;
     case 'unrecognised':
+      if (value === 'observed.unsupported.redis.script') return false;
       // The command box explains a single line that it cannot run.
       return !hasSecret && (!FREE_TEXT.includes(field) || (field === 'redis.command' && !text.trim().includes('\n')));
     default:

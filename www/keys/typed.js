@@ -2,11 +2,18 @@
 
 /** Spaces, a command, an assignment, a label or a URL with credentials. Anything else is a key, and needs no reader. */
 const MAY_BE_OTHER = /(\S+ +){2}\S|^([A-Z]{3,}|auth) \S|[^=]=[^=]|: |":|:\/\/\S*[@:]|CROSSSLOT/;
+/** A directive with a password, such as `requirepass`, in any case and with any spacing. */
+const PASSWORD = /(pass|auth)["']?\s+\S/i;
+/** A command or directive with one argument, a call, or a command without arguments. In a list, these are keys. */
+const MAY_BE_REDIS = /^\s*([a-z][a-z.-]+|[A-Z][A-Z.]+)\s+\S|\d> |\.\w+\(["'[]|^(FLUSH(ALL|DB)|DBSIZE)$/;
 /** Only this many characters are tested. */
 const TESTED = 2000;
 
 /** @param {string} text */
-export const needsClassifying = (text) => MAY_BE_OTHER.test(text.slice(0, TESTED));
+const isNoListItem = (text) => [MAY_BE_OTHER, PASSWORD].some((pattern) => pattern.test(text.slice(0, TESTED)));
+
+/** @param {string} text */
+export const needsClassifying = (text) => isNoListItem(text) || MAY_BE_REDIS.test(text.slice(0, TESTED));
 
 /** The keys of a line such as `maple, birch, cedar`; empty if it is one key, perhaps with a weight. @param {string} line */
 export function listedKeys(line) {
@@ -15,7 +22,7 @@ export function listedKeys(line) {
     .map((key) => key.trim())
     .filter(Boolean);
   const hasWeight = keys.length === 2 && /, *[\d.]+ *$/.test(line);
-  const isList = keys.length > 1 && !hasWeight && !/["[\]=]/.test(line) && !keys.some(needsClassifying);
+  const isList = keys.length > 1 && !hasWeight && !/["[\]=]|\('/.test(line) && !keys.some(isNoListItem);
   return isList ? keys : [];
 }
 

@@ -1,5 +1,6 @@
 // Replaces the answer while the last input is neither keys nor known output. The text stays in memory only.
 
+import { commandNode } from '../ui/command.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { clientFacts } from './client-facts.js';
 
@@ -11,6 +12,25 @@ function marked(text, names) {
   const patterns = names.map((name) => name.match(/[a-z\d]+/gi)?.join('[-_. ]?'));
   const parts = text.split(new RegExp(`\\b(${patterns.join('|')})\\b`, 'i'));
   return parts.map((part, index) => (index % 2 === 1 ? el('mark', {}, part) : part));
+}
+
+/** The message id and command of each step for text about Redis. */
+const REDIS_STEPS = [
+  ['unrecognised.redis.masters', 'redis-cli --cluster check HOST:PORT'],
+  ['unrecognised.redis.sizes', 'redis-cli -h HOST -p PORT --bigkeys'],
+];
+
+/** The start screen handles the button, as it does its own questions. @param {import('../base/words.js').Words} words */
+function redisSteps(words) {
+  const open = el(
+    'button',
+    { type: 'button', class: 'plain', 'data-question': 'redis' },
+    words.text('unrecognised.redis.open'),
+  );
+  const header = el('header', {}, el('h3', {}, words.text('unrecognised.redis')), open);
+  const steps = REDIS_STEPS.flatMap(([id, command]) => [el('p', {}, words.text(id)), commandNode(command)]);
+  const hint = el('small', { class: 'hint' }, words.text('unrecognised.redis.paste'));
+  return el('section', { class: 'client-facts redis-steps' }, header, ...steps, hint);
 }
 
 export class UnrecognisedView {
@@ -54,6 +74,7 @@ export class UnrecognisedView {
             ),
         el('div', {}, el('span', {}, words.text('unrecognised.kept')), button('close'), button('lines')),
       ),
+      ...(input.message.startsWith('observed.unsupported.redis.') ? [redisSteps(words)] : []),
       ...clients.map((client) => clientFacts(client, words, this.probe)),
       ...(clients.length > 0 ? [el('small', { class: 'hint' }, words.text('unrecognised.catalog'))] : []),
     ]);

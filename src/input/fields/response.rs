@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use super::{prometheus, series};
 use crate::{
     data::json_length,
-    input::{HEAD_BYTES, Input, TextKind, Unrecognised, document::Node, output::Output, syntax},
+    input::{HEAD_BYTES, Input, TextKind, Unrecognised, document::Node, output::Output},
     observed::Note,
 };
 
@@ -29,10 +29,7 @@ pub fn read(text: &str, is_cut: bool) -> Option<Input> {
     let mut output = Output::default();
     output.sources = series::snapshots(&rows);
     if output.sources.is_empty() {
-        return Some(Input::Unrecognised(Unrecognised {
-            kind: TextKind::Metrics,
-            has_secret: syntax::has_secret(text),
-        }));
+        return Some(Input::Unrecognised(Unrecognised::new(TextKind::Metrics, text)));
     }
     if !is_cut && (rest.trim_start().starts_with([',', '{']) || rest.contains(METRIC)) {
         for source in &mut output.sources {

@@ -26,11 +26,14 @@ static CROSS_SLOT: Pattern = Pattern::new(r"CROSSSLOT |same (?:key |hash ?)?slot
 pub static REPLY: Pattern = Pattern::new(r"^\s*(?:\d+\) )?\(error\) ([A-Z]{3,20})\b");
 static TRY_AGAIN: Pattern = Pattern::new(r"TRYAGAIN |TryAgainError|request during rehashing of slot");
 static DOWN: Pattern = Pattern::new(r"CLUSTERDOWN |ClusterDownError");
+static OTHER_DATABASE: Pattern =
+    Pattern::new(r"(?:SELECT|SWAPDB|MOVE|another database) is not allowed in cluster mode");
 static NON_LOCAL: Pattern =
     Pattern::new(r"attempted to access (?:a non.local key|keys that do not hash to the same slot)");
 
 /// The errors without a slot, the most specific last.
-static PLAIN: [(&Pattern, ClusterError); 5] = [
+static PLAIN: [(&Pattern, ClusterError); 6] = [
+    (&OTHER_DATABASE, ClusterError::OtherDatabase),
     (&GAVE_UP, ClusterError::RedirectLoop),
     (&DISAGREE, ClusterError::NodesDisagree),
     (&DOWN, ClusterError::ClusterDown),
@@ -57,7 +60,7 @@ pub fn other(lines: &[&str]) -> Option<Source> {
     lines.iter().find_map(|line| REPLY.groups(line)).map(|[code]| source(code, &[]))
 }
 
-fn source(name: &str, values: &[Option<u64>]) -> Source {
+pub fn source(name: &str, values: &[Option<u64>]) -> Source {
     let mut source = Source::new(SourceKind::RedisError);
     source.push(Field::Error, name, values);
     source

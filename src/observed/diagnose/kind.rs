@@ -99,6 +99,7 @@ choice! {
         TryAgain = "tryagain",
         ClusterDown = "clusterdown",
         NonLocalKey = "non-local-key",
+        OtherDatabase = "other-database",
         RedirectLoop = "redirect-loop",
         NodesDisagree = "nodes-disagree",
         // Rule `redis-keys`

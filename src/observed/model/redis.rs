@@ -80,6 +80,7 @@ pub enum Error<'a> {
     TryAgain,
     ClusterDown,
     NonLocalKey,
+    OtherDatabase,
 }
 
 #[derive(Clone, Copy)]
@@ -283,6 +284,7 @@ fn error(source: &Source, has_command: bool) -> Option<Error<'_>> {
             ClusterError::TryAgain => Error::TryAgain,
             ClusterError::ClusterDown => Error::ClusterDown,
             ClusterError::NonLocalKey => Error::NonLocalKey,
+            ClusterError::OtherDatabase => Error::OtherDatabase,
         },
         _ => return None,
     })

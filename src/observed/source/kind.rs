@@ -257,5 +257,7 @@ choice! {
         NodesDisagree = "nodes-disagree",
         /// A script accessed a key that it did not declare.
         NonLocalKey = "non-local-key",
+        /// A command needs a database other than 0.
+        OtherDatabase = "other-database",
     }
 }

@@ -8,6 +8,8 @@ use super::{
         command::{Found, Keys, find},
         typed,
     },
+    SCRIPT_CALLS,
+    arguments::{listed, with_all_keys},
     decimal, is_command,
 };
 
@@ -15,11 +17,15 @@ use super::{
 const SENDERS: [&[u8]; 8] =
     [b"call", b"pcall", b"do", b"executecommand", b"sendcommand", b"rawcommand", b"execute", b"dispatch"];
 
+/// The longest call with variables that is read.
+const MAX_CALL_BYTES: usize = 4096;
+
 /// Lists in lists in a call have an end.
 const DEPTH: usize = 8;
 
 /// The commands of a line's statements. `text` starts with the line, because the arguments of a call may continue below it.
-pub(super) fn commands(line: &[u8], text: &[u8]) -> Vec<Vec<Vec<u8>>> {
+/// With `has_script`, the script's own calls are skipped.
+pub(super) fn commands(line: &[u8], text: &[u8], has_script: bool) -> Vec<Vec<Vec<u8>>> {
     let (mut found, mut start) = (Vec::new(), 0);
     while start < line.len() {
         let rest = &line[start..];
@@ -32,17 +38,18 @@ pub(super) fn commands(line: &[u8], text: &[u8]) -> Vec<Vec<Vec<u8>>> {
             *byte == b';' && quote.is_none()
         });
         let length = end.map_or(rest.len(), |end| end + 1);
-        found.extend(command(&rest[..length], text.get(start..).unwrap_or_default()));
+        found.extend(command(&rest[..length], text.get(start..).unwrap_or_default(), has_script));
         start += length;
     }
     found
 }
 
-/// The command that a statement sends; `None` if an argument is a variable.
-fn command(line: &[u8], text: &[u8]) -> Option<Vec<Vec<u8>>> {
+/// The command that a statement sends; `None` if a key is a variable.
+fn command(line: &[u8], text: &[u8], has_script: bool) -> Option<Vec<Vec<u8>>> {
     // The last call that is a command: `pipe.get("a")` within another call is the one that is sent.
-    let mut opened = line.iter().enumerate().rev().filter(|(_, byte)| **byte == b'(').map(|(at, _)| at);
-    opened.find_map(|at| called(line.get(..at)?, text.get(at + 1..)?))
+    let opened = line.iter().enumerate().rev().filter(|(_, byte)| **byte == b'(').map(|(at, _)| at);
+    let is_in_script = |at: usize| has_script && SCRIPT_CALLS.iter().any(|name| line[..at].ends_with(name.as_bytes()));
+    opened.filter(|at| !is_in_script(*at)).find_map(|at| called(line.get(..at)?, text.get(at + 1..)?))
 }
 
 fn called(before: &[u8], arguments: &[u8]) -> Option<Vec<Vec<u8>>> {
@@ -57,10 +64,13 @@ fn called(before: &[u8], arguments: &[u8]) -> Option<Vec<Vec<u8>>> {
         name if name == b"multiset" => b"mset".to_vec(),
         name => name,
     };
-    let mut sent = literals(arguments)?;
-    if !SENDERS.contains(&name.as_slice()) {
-        sent.insert(0, name);
-    }
+    let mut sent = if SENDERS.contains(&name.as_slice()) { Vec::new() } else { Vec::from([name]) };
+    let Some(words) = literals(arguments) else {
+        let head = arguments.get(..MAX_CALL_BYTES).unwrap_or(arguments);
+        let is_whole = head.contains(&b')');
+        return with_all_keys(&sent.into_iter().map(Some).chain(listed(head)).collect::<Vec<_>>()).filter(|_| is_whole);
+    };
+    sent.extend(words);
     if !is_command(&sent) || sent.len() < 2 {
         return None;
     }
@@ -131,7 +141,7 @@ fn string(text: &[u8]) -> Option<(Vec<u8>, &[u8])> {
 }
 
 /// Where the quote closes.
-fn closing(text: &[u8], quote: u8) -> Option<usize> {
+pub(super) fn closing(text: &[u8], quote: u8) -> Option<usize> {
     let mut escaped = false;
     text.iter().position(|byte| {
         let closes = *byte == quote && !escaped;

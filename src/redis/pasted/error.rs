@@ -3,9 +3,9 @@
 use alloc::vec::Vec;
 
 use super::{
-    super::typed::{Line, words},
+    super::typed::Line,
+    arguments::{listed, spaced, with_readable_keys},
     call::literals,
-    is_command,
 };
 
 /// So many words may stand in front of a command.
@@ -25,14 +25,14 @@ pub(super) fn command(text: &[u8], labelled: bool) -> Option<Line> {
     let found = if labelled {
         super::redisson::command(text)
             .or_else(|| named(text))
-            .or_else(|| in_brackets(text.get(find(text, b"Command # ")?..)?))
+            .or_else(|| in_pipeline(text.get(find(text, b"Command # ")?..)?))
     } else {
         in_brackets(text).or_else(|| in_front(before))
     };
     Some(Line { number, words: Some(found?) })
 }
 
-fn find(text: &[u8], word: &[u8]) -> Option<usize> {
+pub(super) fn find(text: &[u8], word: &[u8]) -> Option<usize> {
     text.windows(word.len()).position(|part| part == word)
 }
 
@@ -43,32 +43,37 @@ fn named(text: &[u8]) -> Option<Vec<Vec<u8>>> {
     };
     let text = text.get(after(text, ["command: {", "\"command\":"]).unwrap_or(0)..)?;
     let name = text.get(after(text, ["name: ", "\"name\":"])?..)?;
-    let mut sent = literals(name.get(..name.iter().position(|byte| matches!(byte, b',' | b'\n'))?)?)?;
+    let name = literals(name.get(..name.iter().position(|byte| matches!(byte, b',' | b'\n'))?)?)?;
     let arguments = text.get(after(text, ["args: ", "\"args\":"])?..)?.trim_ascii_start().strip_prefix(b"[")?;
-    // Node.js ends a long list with `... 20 more items`.
-    let cut = find(arguments, b" more item").and_then(|end| arguments[..end].iter().rposition(|byte| *byte == b','));
-    let arguments = cut.map_or(arguments, |end| &arguments[..end]);
-    sent.extend(literals(arguments)?);
-    (sent.len() > 1 && is_command(&sent)).then_some(sent)
+    with_readable_keys(&name.into_iter().map(Some).chain(listed(arguments)).collect::<Vec<_>>())
 }
 
-/// redis-py: `Command # 1 (MGET a b) of pipeline caused error`.
+/// redis-py: `Command # 1 (MGET a b) of pipeline caused error`. A value may have brackets of its own.
+fn in_pipeline(text: &[u8]) -> Option<Vec<Vec<u8>>> {
+    let whole = || unquoted(text.get(find(text, b"(")? + 1..find(text, b") of pipeline")?)?);
+    whole().or_else(|| in_brackets(text))
+}
+
+/// The first command in round brackets.
 fn in_brackets(text: &[u8]) -> Option<Vec<Vec<u8>>> {
-    let mut parts = text.split(|byte| *byte == b'(').skip(1);
-    parts.find_map(|part| {
-        let mut sent = words(part.get(..part.iter().position(|byte| *byte == b')')?)?)?;
-        // A long command is truncated inside a key.
-        sent.pop_if(|word| word.ends_with(b"..."));
-        (sent.len() > 1 && is_command(&sent)).then_some(sent)
-    })
+    text.split(|byte| *byte == b'(').skip(1).find_map(|part| unquoted(part.get(..find(part, b")")?)?))
+}
+
+fn unquoted(command: &[u8]) -> Option<Vec<Vec<u8>>> {
+    let mut sent = spaced(command);
+    // A long command is truncated inside an argument.
+    if let Some(last) = sent.last_mut() {
+        last.take_if(|word| word.ends_with(b"..."));
+    }
+    with_readable_keys(&sent)
 }
 
 /// go-redis: `mget a b: CROSSSLOT Keys in request don't hash to the same slot`.
 fn in_front(text: &[u8]) -> Option<Vec<Vec<u8>>> {
     let line = text.rsplit(|byte| *byte == b'\n').next()?.trim_ascii_end();
-    let mut sent = words(line.strip_suffix(b":")?)?;
+    let sent = spaced(line.strip_suffix(b":")?);
     // A log has its date and level in front.
-    let begin = (0..sent.len().min(MOST_IN_FRONT)).find(|at| is_command(sent.get(*at..).unwrap_or_default()))?;
-    sent.drain(..begin);
-    (sent.len() > 1).then_some(sent)
+    let commands = (0..sent.len().min(MOST_IN_FRONT)).filter_map(|at| with_readable_keys(&sent[at..]));
+    // The levels `INFO` and `DEBUG` are also commands.
+    commands.min_by_key(|words| words[0].eq_ignore_ascii_case(b"info") || words[0].eq_ignore_ascii_case(b"debug"))
 }

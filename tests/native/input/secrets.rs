@@ -36,7 +36,8 @@ const TEXTS: [&str; 21] = [
 ];
 
 /// What is typed into the command box, or pasted anywhere.
-const COMMANDS: [&str; 15] = [
+const COMMANDS: [&str; 16] = [
+    "requirepass a:§",
     "AUTH §",
     "auth ana 1§",
     "HELLO 3 AUTH ana §",

@@ -3,6 +3,7 @@
 //! - `crossslot`: A CROSSSLOT error comes without a command, or with one whose keys share a slot.
 //! - `command-failed`: A command got another error.
 //! - `moved`, `ask`, `tryagain`, `clusterdown`, `non-local-key`: The output has the error of that name.
+//! - `other-database`: A command in a transaction needs a database other than 0, or an error says so.
 //! - `redirect-loop`, `nodes-disagree`: A cluster client gave up retrying, or redis-cli found different slot maps.
 
 use alloc::vec::Vec;
@@ -31,6 +32,7 @@ fn check(case: &Case) -> Vec<Outcome> {
         Error::TryAgain => Finding::new(FindingKind::TryAgain).step(Step::ClusterInfo),
         Error::ClusterDown => Finding::new(FindingKind::ClusterDown).step(Step::ClusterNodes),
         Error::NonLocalKey => Finding::new(FindingKind::NonLocalKey).step(Step::DeclareKeys),
+        Error::OtherDatabase => Finding::new(FindingKind::OtherDatabase),
     };
     case.observations.redis.errors.iter().map(|error| Outcome::Problem(finding(error), Confidence::Certain)).collect()
 }

@@ -44,6 +44,7 @@ const fn of_kind(kind: FindingKind) -> FindingMessages {
         FindingKind::SeveralPartitioners => explained("observed.several-writers", "observed.several-writers.why"),
         FindingKind::SampledClient => explained("observed.sampled-client", "observed.sampled-client.why"),
         FindingKind::HotKey => explained("observed.hot-key", "observed.hot-key.why"),
+        FindingKind::OtherDatabase => explained("observed.other-database", "observed.other-database.why"),
         FindingKind::NullKeys => explained("observed.null-keys", "observed.null-keys.why"),
         FindingKind::EmptyKeys => explained("observed.empty-keys", "observed.empty-keys.why"),
         FindingKind::FewKeys => explained("observed.few-keys", "observed.few-keys.why"),
