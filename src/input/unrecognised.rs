@@ -36,7 +36,7 @@ impl Unrecognised {
             kind,
             has_secret: syntax::has_secret(text),
             is_redis: kind != TextKind::Link && signature::is_about_redis(head),
-            has_script: pasted::has_script_call(head.as_bytes()),
+            has_script: signature::has_script(head),
         }
     }
 

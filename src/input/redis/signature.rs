@@ -38,6 +38,11 @@ pub fn is_about_redis(text: &str) -> bool {
     count(&REDIS_TERM) + count(&PASSWORD) + count(&DIRECTIVE) + session.count() > count(&KAFKA_TERM)
 }
 
+/// Whether a text has part of a Lua script for Redis.
+pub fn has_script(text: &str) -> bool {
+    text.contains("KEYS[1]") || pasted::has_script_call(text.as_bytes())
+}
+
 /// Whether a line asks redis-cli for a list of keys.
 pub fn lists_keys(line: &str) -> bool {
     (pasted::typed_behind_prompt(line.as_bytes()).is_some() || line.contains("-cli ")) && LISTING.is_match(line)
@@ -53,7 +58,7 @@ pub fn kind(lines: &[&str]) -> Option<TextKind> {
         Some(TextKind::Configuration)
     } else if lines.iter().any(|line| lists_keys(line)) {
         None
-    } else if lines.iter().any(|line| pasted::has_script_call(line.as_bytes())) {
+    } else if lines.iter().any(|line| has_script(line)) {
         Some(TextKind::Code)
     } else {
         lines.iter().any(|line| is_session_line(line)).then_some(TextKind::AdminOutput)

@@ -73,6 +73,7 @@ fn a_refusal_asks_for_input_of_the_same_system() {
         ("redis.call('GET', 'a:1')", "redis.script"),
         ("local n = redis.call('incr', KEYS[1])\nreturn n", "redis.script"),
         ("SCRIPT LOAD \"return redis.call('get', 'a')\"", "redis.script"),
+        ("local k = KEYS[1]\nreturn k", "redis.script"),
         ("port 7000\ncluster-enabled yes", "redis.configuration"),
         ("Why are all my keys in one slot?", "redis.other"),
         ("Why does my Kafka topic lag when we write to Redis?", "prose"),
