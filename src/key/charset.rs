@@ -29,7 +29,7 @@ pub fn text(text: &[u8]) -> Cow<'_, [u8]> {
 /// assert!(!has_lone_surrogate("\u{d7ff}".as_bytes()));
 /// ```
 pub fn has_lone_surrogate(text: &[u8]) -> bool {
-    text.windows(3).any(|bytes| matches!(bytes, [0xed, 0xa0..=0xbf, 0x80..=0xbf]))
+    text.contains(&0xed) && text.windows(3).any(|bytes| matches!(bytes, [0xed, 0xa0..=0xbf, 0x80..=0xbf]))
 }
 
 /// A text with something else in place of each half of a surrogate pair; other bytes stay as they are.

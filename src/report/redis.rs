@@ -179,11 +179,11 @@ pub(super) fn report(
     let redis = &*scenario.effective_redis();
     let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
     let rename = what_if.as_ref().map_or(Rename::Keep, |what_if| what_if.rename);
-    let new_names = what_if.as_ref().and_then(WhatIf::table);
-    let by_strategy = match placements {
-        Some(placements) => SlotsByStrategy::of(redis, new_names.unwrap_or(placements.rows), budget)?,
+    let as_given = match placements.filter(|_| what_if.is_none()) {
+        Some(placements) => SlotsByStrategy::of(redis, placements.rows, budget)?,
         None => Rc::default(),
     };
+    let by_strategy = what_if.as_ref().map_or(&*as_given, WhatIf::slots);
     let current = by_strategy.table(Tagging::current(redis));
     let cluster = redis.cluster();
     let owners = Owners(cluster.owners());
@@ -231,6 +231,7 @@ pub(super) fn report(
             renamed_command_report(redis, &cluster, &owners, rename)
         },
         tagging: what_if
+            .as_ref()
             .zip(placements)
             .map(|(what_if, placements)| Box::new(what_if.report(scenario, placements.pinned_row))),
     })

@@ -1,6 +1,6 @@
 //! The what-if that adds hash tags to complete Redis keys, or removes them.
 
-use alloc::{borrow::Cow, format, string::String};
+use alloc::{borrow::Cow, format, string::String, vec::Vec};
 use core::ops::Range;
 
 use crate::redis::{
@@ -84,6 +84,15 @@ impl<'a> BareKey<'a> {
         }?;
         (!name[..range.end].iter().any(|byte| matches!(byte, b'{' | b'}'))).then_some(range)
     }
+
+    /// The name with this range in braces.
+    pub fn with_tag(&self, Range { start, end }: Range<usize>) -> Vec<u8> {
+        let mut tagged = Vec::with_capacity(self.name.len() + 2);
+        tagged.extend_from_slice(&self.name);
+        tagged.insert(end, b'}');
+        tagged.insert(start, b'{');
+        tagged
+    }
 }
 
 /// What happens to each key's name.
@@ -102,8 +111,7 @@ impl Rename {
             Self::Untag => BareKey::new(key).name,
             Self::Tag(part) => {
                 let bare = BareKey::new(key);
-                let Some(Range { start, end }) = bare.find(part) else { return key.into() };
-                [&bare.name[..start], b"{", &bare.name[start..end], b"}", &bare.name[end..]].concat().into()
+                bare.find(part).map_or(key.into(), |range| bare.with_tag(range).into())
             }
         }
     }

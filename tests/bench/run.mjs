@@ -157,7 +157,7 @@ Milliseconds from the event to the page's rasterized charts, at 1280 × 800 pixe
 
 ${table(['edit', '1,000 keys', '100,000 keys'], editRows)}
 
-The first toggle of hash tags, over five fresh pages, takes ${number(editing.toggles[0].median)} (${number(editing.toggles[0].max)}) ms with 100,000 Redis keys and ${number(editing.toggles[1].median)} ms with a million, where the longest frame is ${number(editing.toggles[1].frame)} ms.
+The first toggle of hash tags, over five fresh pages, takes ${number(editing.toggles[0].median)} (${number(editing.toggles[0].max)}) ms with 100,000 untagged Redis keys and ${number(editing.toggles[1].median)} ms with a million, where the longest frame is ${number(editing.toggles[1].frame)} ms.
 
 ## Updates
 

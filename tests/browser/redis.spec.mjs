@@ -159,8 +159,7 @@ test("a megabyte is asked about as far as it is shown, and stays out of the link
   await paste(page, text);
   await expect(page.locator(".commands .more")).toHaveText("37,399 more lines were skipped: the limit is 50.");
   await expect(page.locator(".redis-bar > .issue").filter({ visible: true })).toHaveText("This exceeds the link limit of 8,000 characters. It works here but is not included in the link.");
-  await (await menu(page, "cluster")).getByRole("button", { name: "Add a master" }).click();
-  await closeMenu(page);
+  await page.getByRole("button", { name: "Add a master" }).click();
   await settled(page);
   expect((await box(page).inputValue()).length).toBe(text.length);
   expect((await table(page, "redis-command")).length).toBe(50);
@@ -245,6 +244,8 @@ test("box, choices and folds are reached and worked by keyboard", async ({ page 
   await page.keyboard.press("Escape");
   await expect(page.locator('[data-menu="cluster"]')).toBeFocused();
   await tags(page).press("Tab");
+  await expect(page.locator('[data-field="masters"]')).toBeFocused();
+  await page.keyboard.press("Tab");
   await expect(box(page)).toBeFocused();
   await page.keyboard.press("ControlOrMeta+A");
   await page.keyboard.type("GET a");
@@ -370,5 +371,5 @@ test("redis: an example's long command unfolds when it is focused", async ({ pag
   const input = page.locator(".redis-bar textarea");
   await expect(input).toHaveCSS("height", "24px");
   await input.focus();
-  await expect(input).toHaveCSS("height", "48px");
+  await expect(input).toHaveCSS("height", "72px");
 });

@@ -4,7 +4,7 @@
 export const DRAW = 1;
 export const PAINT = 2;
 export const WORK = 3;
-/** Answers that a turn is not done yet, and is taken once more in the next frame. */
+/** Answers that a turn is not done yet, and is taken once more after other tasks have run. */
 export const AGAIN = Symbol('again');
 
 /** The hand rests when nothing was worked out for so many milliseconds. */
@@ -20,6 +20,7 @@ export class Loop {
   #answered = /** @type {CSSNumberish | null} */ (null);
   /** whether a turn is under way that takes longer than a task */
   #isWaiting = false;
+  #isResuming = false;
   /** how much is on its way that will ask for a turn */
   #expected = 0;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -101,14 +102,30 @@ export class Loop {
     if (this.#what > 0) this.ask(this.#what);
   }
 
+  /** Runs the next slice of a long evaluation in a new task, without idling until the next frame. @param {number} what */
+  #resume(what) {
+    this.#what = Math.max(this.#what, what);
+    if (this.#isResuming) return;
+    this.#isResuming = true;
+    // Unlike nested timers, a message has no minimum delay.
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => {
+      port1.close();
+      this.#isResuming = false;
+      this.#run();
+    };
+    port2.postMessage(null);
+  }
+
   #run() {
+    cancelAnimationFrame(this.#frame);
     this.#frame = 0;
     if (this.isStopped || this.#isWaiting || this.#what === 0) return;
     const what = this.#what;
     this.#what = 0;
     if (what === WORK) this.#awaitRest();
     const answer = this.#turn(what);
-    if (answer === AGAIN) this.ask(what);
+    if (answer === AGAIN) this.#resume(what);
     if (!(answer instanceof Promise)) return;
     this.#isWaiting = true;
     answer.then((end) => { if (end === AGAIN) this.#what = Math.max(this.#what, what); }).finally(() => {

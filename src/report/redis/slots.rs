@@ -17,9 +17,10 @@ use super::{HotTag, Owners, Placements, TOPIC_B_PATTERN, TagRow, load::Load, tag
 use crate::{
     bulk,
     cache::{Budget, Job, Resumable},
+    hash::crc16,
     key,
-    redis::{Slot, cluster::Cluster, slot},
-    report::{kind::TagOption, label, share},
+    redis::{Slot, cluster::Cluster, hashed_range, slot},
+    report::{kind::TagOption, label, placed::key_column_b, share},
     scenario::{Redis, Table},
 };
 
@@ -80,40 +81,67 @@ impl SlotsByStrategy {
     /// Hashes all `rows`. The result is cached for these key patterns, and the job pauses when the budget runs out.
     pub fn of(redis: &Redis, rows: &Table, budget: &Budget) -> Resumable<Rc<Self>> {
         static SLOTS: Job<Vec<String>, SlotsByStrategy> = Job::with_cache_size(1);
-        let start = || {
-            Ok(Self {
-                is_literal: redis.patterns().count() == 1,
-                literal_tags: Tags::for_keys(rows.len()),
-                ..Self::default()
-            })
-        };
+        let start = || Ok(if redis.patterns().count() == 1 { Self::literal(rows) } else { Self::default() });
         let patterns = redis.patterns().map(String::from).collect();
         SLOTS.run((rows.cache(), patterns), budget, start, |slots| {
             let cost_per_row = redis.patterns().count() + 1;
             let mut remaining = slots.rows_done..rows.len();
             budget.scan(&mut remaining, cost_per_row, |range| slots.add_rows(redis, rows, range))?;
-            slots.literal_tags.finish();
+            slots.finish();
             Ok(())
         })
     }
 
     fn add_rows(&mut self, redis: &Redis, rows: &Table, Range { start, end }: Range<usize>) {
+        self.rows_done = end;
+        if self.is_literal {
+            return self.add_literal_keys(rows, start..end);
+        }
         for first in (start..end).step_by(BATCH_ROWS) {
             let batch: Vec<_> = (first..end).take(BATCH_ROWS).filter_map(|row| InputRow::new(rows, row)).collect();
             self.add_batch(redis, &batch);
         }
-        self.rows_done = end;
+    }
+
+    /// Literal keys are hashed as they are, and have no other strategy.
+    fn add_literal_keys(&mut self, rows: &Table, range: Range<usize>) {
+        for row in range {
+            let key = rows.cell(row, 0).or_else(|| rows.cell(row, key_column_b(rows)));
+            let Some(key) = key.map(key::text) else { continue };
+            self.add_literal(rows, row, &key);
+        }
+    }
+
+    /// Starts the slots of literal keys. Add each row, then call [`finish`](Self::finish).
+    pub fn literal(rows: &Table) -> Self {
+        Self { is_literal: true, literal_tags: Tags::for_keys(rows.len()), ..Self::default() }
+    }
+
+    /// Adds a row under this name, and returns its slot.
+    pub fn add_literal(&mut self, rows: &Table, row: usize, name: &[u8]) -> Slot {
+        let hashed = hashed_range(name);
+        if hashed.start > 0 { self.add_tagged(rows, row, &name[hashed]) } else { self.add_hashed(rows, row, name) }
+    }
+
+    /// Adds a row whose name has this hash tag, and returns its slot.
+    pub fn add_tagged(&mut self, rows: &Table, row: usize, tag: &[u8]) -> Slot {
+        self.literal_tags.add(tag, rows.weight(row).thousandths());
+        self.add_hashed(rows, row, tag)
+    }
+
+    fn add_hashed(&mut self, rows: &Table, row: usize, hashed: &[u8]) -> Slot {
+        let slot = Slot::of_checksum(crc16(hashed));
+        self.no_tag.load.add(&[slot], row as u32, rows.weight(row).thousandths());
+        slot
+    }
+
+    pub fn finish(&mut self) {
+        self.literal_tags.finish();
     }
 
     /// Adds some rows to the load of every hash tag strategy.
     fn add_batch(&mut self, redis: &Redis, batch: &[InputRow]) {
         let untagged_slots = self.no_tag.add(redis, batch, Tagging::NoTag);
-        if self.is_literal {
-            for input in batch {
-                self.literal_tags.add(&input.a, input.weight);
-            }
-            return;
-        }
         let mut slots = untagged_slots.to_vec();
         for (input, related_slots) in batch.iter().zip(slots.chunks_exact_mut(self.no_tag.pattern_count)) {
             // All related keys get the same tag, from topic A's key. If Redis would ignore it, they keep their untagged slots.
@@ -223,7 +251,7 @@ impl Tagging {
 /// The slots of every Redis key under one [`Tagging`].
 pub(super) struct SlotTable {
     pub load: Load,
-    /// `pattern_count` consecutive slots for each input key.
+    /// `pattern_count` consecutive slots for each input key; empty for literal keys, which have no related ones.
     slots: Vec<Slot>,
     pattern_count: usize,
     /// Whether any Redis key has a hash tag, added or its own.

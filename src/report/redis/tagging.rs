@@ -4,6 +4,7 @@ use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
 
 use serde::Serialize;
 
+use super::slots::SlotsByStrategy;
 use crate::{
     cache::{Budget, Resumable},
     key,
@@ -137,9 +138,9 @@ impl WhatIf {
         Ok(Some(Self { candidates, groups, renamed, part, is_on, rename }))
     }
 
-    /// The new names; `None` if the keys keep theirs.
-    pub fn table(&self) -> Option<&Table> {
-        self.renamed.table.as_ref()
+    /// The slots of the keys under their new names.
+    pub fn slots(&self) -> &SlotsByStrategy {
+        &self.renamed.slots
     }
 
     pub fn report(&self, scenario: &Scenario, pinned: Option<u32>) -> TaggingReport {

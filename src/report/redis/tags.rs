@@ -4,10 +4,7 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{Owners, counter::Counter, label};
-use crate::{
-    redis::{hashed_range, slot},
-    report::share,
-};
+use crate::{redis::slot, report::share};
 
 /// One of the hash tags with the most traffic in the given Redis keys, as listed in
 /// [`RedisReport::hot_tags`](super::RedisReport::hot_tags).
@@ -46,13 +43,9 @@ impl Tags {
         Self { capacity, ..Self::default() }
     }
 
-    /// Counts a key if it has a hash tag. `weight` is in thousandths.
-    pub(super) fn add(&mut self, key: &[u8], weight: u64) {
-        let hashed = hashed_range(key);
-        if hashed.start > 0 {
-            let counter = self.counter.get_or_insert_with(|| Counter::for_keys(self.capacity));
-            counter.add(&key[hashed.start - 1..=hashed.end], weight);
-        }
+    /// Counts a key with this tag, which has no braces. `weight` is in thousandths.
+    pub(super) fn add(&mut self, tag: &[u8], weight: u64) {
+        self.counter.get_or_insert_with(|| Counter::for_keys(self.capacity)).add(tag, weight);
     }
 
     /// Selects the heaviest tags, after the last key.
@@ -64,7 +57,7 @@ impl Tags {
     pub(super) fn rows(&self, owners: &Owners, total: u64) -> Vec<HotTag> {
         let Some(counter) = &self.counter else { return Vec::new() };
         let row = |&index: &u32| {
-            let (tag, group) = (counter.name(index), &counter.groups[index as usize]);
+            let (tag, group) = (&[b"{", counter.name(index), b"}"].concat(), &counter.groups[index as usize]);
             let slot = slot(tag);
             HotTag {
                 tag: label(tag),

@@ -491,6 +491,13 @@ export interface Found {
     coverage: Coverage;
 }
 
+export interface GroupMember {
+    id: number;
+    label: string;
+    slot: number;
+    slotToday: number;
+}
+
 export interface HashState {
     step: HashStep;
     number: number;
@@ -557,6 +564,19 @@ export interface KeyExcerpt {
     bytes: number[];
     text: string;
     length: number;
+}
+
+export interface KeyGroup {
+    name: string;
+    keys: number;
+    slot: number | null;
+    members: GroupMember[];
+}
+
+export interface KeyPart {
+    id: string;
+    separator: string;
+    text: string;
 }
 
 export interface KeyRow {
@@ -877,6 +897,7 @@ export interface RedisReport {
     slotsUsed: number;
     hotTags: HotTag[];
     command: CommandReport;
+    tagging?: TaggingReport;
 }
 
 export interface RedisRow {
@@ -1148,6 +1169,19 @@ export interface TagRow {
     slots: number;
     busiestSlot: number | null;
     busiestMaster: number | null;
+}
+
+export interface TaggingReport {
+    isOn: boolean;
+    part: string;
+    preselected: string;
+    parts: KeyPart[];
+    renamed: number;
+    withoutPart: number;
+    collisions: number;
+    groups: number;
+    split: number;
+    rows: KeyGroup[];
 }
 
 export interface Telling {

@@ -343,3 +343,11 @@ fn a_reply_is_explained_in_one_sentence() {
         }
     }
 }
+
+#[test]
+fn another_database_fails_inside_a_transaction_too() {
+    let answer = |database| {
+        read(&format!("v1:panel=redis&redis.command=MULTI%0ASELECT%20{database}%0AGET%20a%0AEXEC")).answer.id
+    };
+    assert_eq!([answer(0), answer(3)], ["answered", "refused"]);
+}

@@ -90,9 +90,13 @@ impl Simulation<'_> {
     fn send(&self, commands: &[Parsed], node: Option<u16>, rows: &mut [CommandRow]) {
         // Which keys exist matters only while a slot migrates. The simulated node has none.
         let existing_keys = &[];
-        let mut connection = Connection::new(self.cluster, node.unwrap_or(FIRST_MASTER), existing_keys).on(self.server);
+        let connect = || Connection::new(self.cluster, node.unwrap_or(FIRST_MASTER), existing_keys).on(self.server);
+        let mut connection = connect();
         for command in commands {
             let reply = connection.send(&command.words);
+            // A transaction queues a command such as `SELECT 3`, which then fails when it runs.
+            let executed = (reply.reason == Reason::Queued).then(|| connect().send(&command.words));
+            let reply = executed.filter(|executed| executed.reason == Reason::NotInCluster).unwrap_or(reply);
             let is_redirection = matches!(reply.reason, Reason::Moved | Reason::Ask);
             let mut blamed = Vec::new();
             // Each blamed key is given by two indexes: of its command on this connection, and of its word in that command. It need not

@@ -6,8 +6,8 @@ use core::ops::Range;
 use super::key_at;
 use crate::{
     cache::{Budget, Job, Resumable},
-    redis::{Slot, slot},
-    report::redis::counter::Counter,
+    redis::Slot,
+    report::redis::{counter::Counter, slots::SlotsByStrategy},
     scenario::{
         Table,
         tagging::{BareKey, Part, Rename},
@@ -23,8 +23,8 @@ const LISTED_MEMBERS: usize = 48;
 pub(super) struct Groups {
     remaining: Range<usize>,
     pub counter: Counter,
-    /// Each row's group.
-    of_row: Vec<Option<u32>>,
+    /// Each row's group, and where the part is in its key. Finding that is most of the work of a rename.
+    of_row: Vec<Option<(u32, Range<usize>)>>,
     pub without_part: u32,
     has_tags: bool,
     /// The number of groups with several keys.
@@ -56,7 +56,9 @@ impl Groups {
                         let range = bare.find(part);
                         groups.has_tags |= bare.name.len() < key.len();
                         groups.without_part += u32::from(range.is_none());
-                        Some(groups.counter.add(&bare.name[range?], rows.weight(row).thousandths()))
+                        range.map(|range| {
+                            (groups.counter.add(&bare.name[range.clone()], rows.weight(row).thousandths()), range)
+                        })
                     }));
                 }
             })?;
@@ -77,8 +79,7 @@ pub(super) enum Spread {
 /// The keys under their new names.
 pub(super) struct Renamed {
     rows_done: usize,
-    /// Row by row; `None` if they keep their names.
-    pub table: Option<Table>,
+    pub slots: SlotsByStrategy,
     pub changed: u32,
     /// Finds equal new names. Only keys that had a tag can collide.
     names: Option<Counter>,
@@ -98,7 +99,7 @@ impl Renamed {
         let start = || {
             Ok(Self {
                 rows_done: 0,
-                table: renames.then(|| Table::new([""])),
+                slots: SlotsByStrategy::literal(rows),
                 changed: 0,
                 names: (renames && groups.has_tags).then(|| Counter::for_keys(rows.len())),
                 collisions: 0,
@@ -112,28 +113,38 @@ impl Renamed {
                 renamed.rows_done = range.end;
                 range.for_each(|row| renamed.add(rows, row, groups, rename));
             })?;
+            renamed.slots.finish();
             renamed.names = None;
             Ok(())
         })
     }
 
-    fn add(&mut self, rows: &Table, row: usize, groups: &Groups, rename: Rename) {
-        let key = key_at(rows, row);
-        let name = key.as_deref().map(|key| rename.apply(key));
-        self.changed += u32::from(name != key);
-        if let Some(table) = &mut self.table {
-            table.push([name.as_deref()], rows.weight(row));
+    /// Counts a row under its new name, and returns its slot; `None` for the null key.
+    fn place(&mut self, rows: &Table, row: usize, groups: &Groups, rename: Rename) -> Option<Slot> {
+        let new_tag = groups.of_row[row].as_ref().filter(|_| matches!(rename, Rename::Tag(_)));
+        // Among untagged keys, every new name differs from all others, so only its tag matters.
+        if let Some((group, _)) = new_tag.filter(|_| !groups.has_tags) {
+            self.changed += 1;
+            return Some(self.slots.add_tagged(rows, row, groups.counter.name(*group)));
         }
-        let Some(name) = name else { return };
+        let key = key_at(rows, row)?;
+        let name =
+            new_tag.map_or_else(|| rename.apply(&key), |(_, range)| BareKey::new(&key).with_tag(range.clone()).into());
+        self.changed += u32::from(name != key);
         if let Some(names) = &mut self.names {
             let index = names.add(&name, 0);
             self.collisions += u32::from(names.groups[index as usize].keys > 1);
         }
-        let Some(group) = groups.of_row[row] else { return };
+        Some(self.slots.add_literal(rows, row, &name))
+    }
+
+    fn add(&mut self, rows: &Table, row: usize, groups: &Groups, rename: Rename) {
+        let Some(slot) = self.place(rows, row, groups, rename) else { return };
+        let Some((group, _)) = groups.of_row[row] else { return };
         let spread = &mut self.spreads[group as usize];
         match *spread {
-            Spread::Empty => *spread = Spread::OneSlot(slot(&name)),
-            Spread::OneSlot(first) if first != slot(&name) => {
+            Spread::Empty => *spread = Spread::OneSlot(slot),
+            Spread::OneSlot(first) if first != slot => {
                 *spread = Spread::Split;
                 self.split += 1;
             }

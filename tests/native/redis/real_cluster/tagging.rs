@@ -27,7 +27,7 @@ fn renamed_keys_have_the_predicted_slots_groups_and_key_counts() {
             let members: Vec<_> = group.members.iter().map(|member| &*names[member.id as usize]).collect();
             match ask(master_of(group.members[0].id), &format!("MGET {}", members.join(" "))) {
                 Reply::Error(error) => {
-                    assert!(error.starts_with("CROSSSLOT") && !tagging.is_on && group.slot.is_none())
+                    assert!(error.starts_with("CROSSSLOT") && !tagging.is_on && group.slot.is_none());
                 }
                 reply => assert_eq!(reply.list(), (0..group.keys).map(|_| number(1)).collect::<Vec<_>>()),
             }
