@@ -74,6 +74,9 @@ for (const [width, height] of [
     await chooseJava(page, 'b');
     await shows('All 5 keys have matching partitions.', 'on');
     expect(await sideways(page)).toBe(0);
+    await act(page, 'new').click();
+    await expect(page.locator('.start-head')).toBeVisible();
+    await expect(act(page, 'undo')).toBeInViewport();
   });
 
 test('clients alone confirm no count, and confirming changes no chart', async ({ page }) => {
