@@ -46,7 +46,7 @@ pub(super) const TEXT: PanelText = PanelText {
     tables: &[
         ("redis", tables::pattern_keys),
         ("redis-keys", tables::literal_keys),
-        ("redis-renames", groups::renames),
+        ("redis-renames", tables::renames),
         ("masters", tables::masters),
         ("redis-slots", tables::slots),
         ("redis-tags", tables::tag_options),

@@ -1,13 +1,10 @@
 //! The text about complete keys that share a part, and about the hash tags that would rename them.
 
-use alloc::{format, string::ToString};
+use alloc::string::ToString;
 
 use crate::{
-    report::{Pick, redis::TaggingReport},
-    say::{
-        Sentence, Text, Voice,
-        table::{Cell, Row, Table, TableBuilder},
-    },
+    report::redis::TaggingReport,
+    say::{Sentence, Text, Voice},
 };
 
 /// Whether the groups are each in one slot; `None` if no keys share the part.
@@ -66,22 +63,4 @@ pub(super) fn caveat(voice: &Voice) -> Text {
         if tagging.groups == 0 { voice.message(unshared) } else { Text::default() },
         voice.count_if_any("groups.withoutPart", without_part),
     ])
-}
-
-/// Each key with its new name and slot.
-pub(super) fn renames(table: &TableBuilder) -> Table {
-    let redis = &table.voice.report.redis;
-    let columns = [
-        table.text_column("key", "table.key"),
-        table.text_column("new-key", "table.newKey"),
-        table.number_column("slot", "table.slot"),
-        table.number_column("master", "table.master"),
-    ];
-    let rows = redis.rows.iter().filter_map(|row| {
-        let key = row.keys.first()?;
-        let name = Text::key(&format!("{}{}{}", key.before, key.hashed, key.after));
-        let cells = [Text::key(&row.key).into(), name.into(), Cell::index(Some(key.slot)), Cell::index(key.master)];
-        Some(Row::new(cells).describing(Pick::Key { id: row.id }))
-    });
-    table.build_truncated("table.redis-renames", columns, rows, redis.more)
 }

@@ -6,7 +6,7 @@
 use alloc::{format, vec};
 
 use crate::{
-    report::{Pick, kind::TagOption},
+    report::{Pick, kind::TagOption, redis::RedisKey},
     say::{
         Piece, SaidColumn, Text, Voice, ranges,
         table::{Cell, Highlight, Row, Table, TableBuilder},
@@ -58,26 +58,32 @@ pub(super) fn pattern_keys(table: &TableBuilder) -> Table {
 
 /// Each literal key with its hashed part, slot and master.
 pub(super) fn literal_keys(table: &TableBuilder) -> Table {
+    key_slots(table, "table.redis-keys", table.text_column("hashed", "table.hashed"), |key| Text::key(&key.hashed))
+}
+
+/// Each literal key with its new name, slot and master.
+pub(super) fn renames(table: &TableBuilder) -> Table {
+    let name = |key: &RedisKey| Text::key(&format!("{}{}{}", key.before, key.hashed, key.after));
+    key_slots(table, "table.redis-renames", table.text_column("new-key", "table.newKey"), name)
+}
+
+fn key_slots(table: &TableBuilder, caption: &'static str, column: SaidColumn, cell: fn(&RedisKey) -> Text) -> Table {
     let redis = &table.voice.report.redis;
     let columns = [
         table.text_column("key", "table.key"),
-        table.text_column("hashed", "table.hashed"),
+        column,
         table.number_column("slot", "table.slot"),
         table.number_column("master", "table.master"),
     ];
     let rows = redis.rows.iter().filter_map(|row| {
         // A literal key has just one Redis key: itself.
         let key = row.keys.first()?;
-        let cells = [
-            Text::key(&row.key).into(),
-            Text::key(&key.hashed).into(),
-            Cell::index(Some(key.slot)),
-            Cell::index(key.master),
-        ];
+        let cells =
+            [Text::key(&row.key).into(), cell(key).into(), Cell::index(Some(key.slot)), Cell::index(key.master)];
         Some(Row::new(cells).describing(Pick::Key { id: row.id }))
     });
     let unlisted_rows = redis.more;
-    table.build_truncated("table.redis-keys", columns, rows, unlisted_rows)
+    table.build_truncated(caption, columns, rows, unlisted_rows)
 }
 
 /// Each master's slot ranges and load.
