@@ -70,6 +70,13 @@ test('unrecognised text leads to facts about its client, and to questions about 
   }
 });
 
+test('a Redis password cannot be used as a key', async ({ page }) => {
+  await open(page, '', false);
+  await paste(page, 'port 6379\nrequirepass hunter2');
+  await expect(page.locator('.unrecognised [data-act="close"]')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Use each line as a key' })).toHaveCount(0);
+});
+
 test('a secret is neither displayed nor stored, wherever it is pasted', async ({ page }) => {
   await open(page, 'v1:panel=redis', false);
   for (const [field, text] of [

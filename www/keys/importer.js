@@ -13,6 +13,7 @@ import { DataReader } from './reader.js';
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /**
  * @typedef {object} Unrecognised
+ * @property {boolean} hasSecret
  * @property {string} message the id of the message that says what the text seems to be
  * @property {string[]} clients the ids of the clients that it names
  * @property {boolean} isSensitive whether the text must not be displayed
@@ -141,7 +142,8 @@ export class Importer {
         const isSensitive = found.hasSecret || found.value.endsWith('.configuration');
         const start = isSensitive ? '' : await blob.slice(0, DISPLAYED_BYTES).text();
         const fields = fieldsOf(this.#actions.report()?.link ?? '');
-        const unrecognised = { message: found.value, clients: found.clients, isSensitive, start, fields };
+        const { value: message, clients, hasSecret } = found;
+        const unrecognised = { message, clients, hasSecret, isSensitive, start, fields };
         Object.assign(next, { blob, unrecognised });
         return;
       }

@@ -58,6 +58,9 @@ export class UnrecognisedView {
     });
     const button = (/** @type {string} */ act) =>
       el('button', { type: 'button', class: 'plain', 'data-act': act }, words.text(`unrecognised.${act}`));
+    const isRedis = input.message.startsWith('observed.unsupported.redis.');
+    // A Redis password is never a key. Other text may only resemble a secret, such as URLs with a token.
+    const acts = isRedis && input.hasSecret ? ['close'] : ['close', 'lines'];
     setAttribute(this.element, 'aria-label', title);
     patch(this.element, [
       el('h2', {}, title),
@@ -72,9 +75,9 @@ export class UnrecognisedView {
               { tabindex: 0, role: 'group', 'aria-label': words.text('data.pasted') },
               ...marked(input.start, names),
             ),
-        el('div', {}, el('span', {}, words.text('unrecognised.kept')), button('close'), button('lines')),
+        el('div', {}, el('span', {}, words.text('unrecognised.kept')), ...acts.map(button)),
       ),
-      ...(input.message.startsWith('observed.unsupported.redis.') ? [redisSteps(words)] : []),
+      ...(isRedis ? [redisSteps(words)] : []),
       ...clients.map((client) => clientFacts(client, words, this.probe)),
       ...(clients.length > 0 ? [el('small', { class: 'hint' }, words.text('unrecognised.catalog'))] : []),
     ]);
