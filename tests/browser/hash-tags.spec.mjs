@@ -64,6 +64,13 @@ test('the pasted keys do the same in embeds on another origin', async ({ page })
   }
 });
 
+test('a long tag keeps both braces', async ({ page }) => {
+  const id = '12de992a-aab4-4cd3-bed5-d205d68734d5';
+  await open(page, `v1:origin=own&topics=1&panel=redis&rows=cart:${id};user:${id}`, false);
+  await page.getByRole('button', { name: 'Try {12de992a…}' }).click();
+  await expect(part(page, '{12de992a…}')).toHaveAttribute('title', id);
+});
+
 test('an embed leaves out the controls that would change nothing', async ({ page }) => {
   await article(page, { figure: '<co-partition controls="tags redis.part" preset="crossslot"></co-partition>' });
   await expect(page.locator('[data-control]')).toHaveCount(1);

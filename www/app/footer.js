@@ -2,6 +2,7 @@
 
 import { countOf } from '../base/counts.js';
 import { awaited } from '../base/origin.js';
+import { partLabel } from '../panels/key-parts.js';
 import { commandNode } from '../ui/command.js';
 import { copyInto } from '../ui/controls.js';
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
@@ -111,7 +112,7 @@ function tagStep({ report: { redis, observed }, said, words }) {
     tagging.parts
       .filter((part) => part.id === id)
       .map(({ text }) =>
-        button('try-tag', words.text('page.tryTag', { tag: `{${text}}` }), {
+        button('try-tag', words.text('page.tryTag', { tag: partLabel(text, true) }), {
           'data-set': JSON.stringify([
             ['redis.part', id],
             ['redis.tags', 'on'],

@@ -5,6 +5,15 @@ import { enterAt, oneStop } from '../ui/one-stop.js';
 
 /** @typedef {import('../pkg/copartition.js').TaggingReport} Tagging */
 
+const MAX_CHARACTERS = 12;
+
+/** A part as a button shows it. It is shortened first, so that a tag keeps its closing brace. @param {string} text @param {boolean} isTag */
+export function partLabel(text, isTag) {
+  const characters = [...text];
+  const short = characters.length > MAX_CHARACTERS ? `${characters.slice(0, MAX_CHARACTERS - 4).join('')}…` : text;
+  return isTag ? `{${short}}` : short;
+}
+
 /** @param {Tagging['parts'][number]} part @param {Tagging} tagging */
 function partButton({ id, text }, { part, isOn }) {
   const attributes = {
@@ -14,7 +23,7 @@ function partButton({ id, text }, { part, isOn }) {
     'aria-pressed': String(id === part),
     title: text,
   };
-  return el('button', attributes, id === part && isOn ? `{${text}}` : text);
+  return el('button', attributes, partLabel(text, id === part && isOn));
 }
 
 export class KeyParts {
