@@ -20,6 +20,7 @@ async function stored(page) {
 
 test('the command box keeps the values that the link omits', async ({ page }) => {
   await open(page, `${OWN}&panel=redis`, false);
+  await page.getByRole('button', { name: 'Try a command' }).click();
   await box(page, 'redis.command').fill('AUTH hunter2\nMSET a hunter2 b hunter2');
   await expect(page).toHaveURL(/MSET%20a%20_%20b%20_/);
   await menu(page, 'cluster');
