@@ -21,7 +21,6 @@ pub mod diagnose;
 pub mod import;
 mod model;
 pub(crate) mod source;
-mod stats;
 mod unit;
 
 pub use diagnose::Diagnosis;
@@ -29,3 +28,5 @@ pub(crate) use model::{ConsumerLibrary, GroupType, Metric, Observations};
 pub use source::Observed;
 pub(crate) use source::{Field, Note, Source, SourceKind};
 pub(crate) use unit::Unit;
+
+use crate::judge::stats;

@@ -2,10 +2,11 @@
 //!
 //! Each [`Topic`] has reports of its own, so its findings are those of the Load and Producer panels. A [`Join`] compares two topics.
 
-use alloc::{format, rc::Rc, string::String, vec::Vec};
+use alloc::{borrow::Cow, format, rc::Rc, string::String, vec::Vec};
 
 use crate::{
     input::snapshot,
+    judge::topic::TopicFacts,
     observed::{Metric, diagnose::FindingKind},
     report::{MAX_ROWS, Report, evidence::Candidate, load::HeavyKey, report_listing},
     scenario::{Given, Scenario, Seen, TopicId, link},
@@ -14,8 +15,9 @@ use crate::{
 mod join;
 mod sample;
 
+pub use crate::judge::encoding::Encoding;
 pub use join::{Join, JoinVerdict};
-pub use sample::{Encoding, Sample};
+pub use sample::Sample;
 
 /// A topic with what its offsets and sampled records show.
 pub struct Topic {
@@ -61,11 +63,9 @@ impl Topic {
         self.producer.evidence.a.iter().flat_map(|found| &found.candidates).filter(|one| one.certain).collect()
     }
 
-    /// The producer that explains every record with a key at the current partition count.
-    fn only_producer(&self) -> Option<&Candidate> {
-        let [producer] = self.producers()[..] else { return None };
-        let explains_all = self.producer.evidence.a.as_ref()?.unexplained == 0;
-        (explains_all && producer.partitions as usize == self.partitions()).then_some(producer)
+    fn facts(&self) -> Cow<'_, TopicFacts> {
+        let without_records = || TopicFacts { partitions: Some(self.partitions() as u32), ..TopicFacts::default() };
+        self.producer.evidence.judgement.topics.first().map_or_else(|| Cow::Owned(without_records()), Cow::Borrowed)
     }
 
     /// The load of the busiest partition as a multiple of the mean; `None` without records, or if an offset is unknown.
@@ -90,7 +90,10 @@ impl Topic {
 
     /// The reports whose answer is a problem.
     pub fn problems(&self) -> Vec<&Report> {
-        [&self.producer, &self.load].into_iter().filter(|report| report.answer.is_problem()).collect()
+        let mut problems: Vec<_> =
+            [&self.producer, &self.load].into_iter().filter(|report| report.answer.is_problem()).collect();
+        problems.dedup_by_key(|report| report.answer.id);
+        problems
     }
 }
 
@@ -115,9 +118,13 @@ pub fn scenario(topics: &[&Topic], group: Option<&snapshot::Group>, fields: &str
 
 /// The report with the fixes for a join; `None` unless the settings that the records show explain why it is broken.
 pub fn join_fixes(a: &Topic, b: &Topic) -> Option<Report> {
-    a.only_producer().zip(b.only_producer()).filter(|_| a.sample.encoding == b.sample.encoding)?;
+    let is_explained = |topic: &Topic| topic.producers().len() == 1 && topic.facts().fault().is_none();
+    if !is_explained(a) || !is_explained(b) || a.sample.encoding != b.sample.encoding {
+        return None;
+    }
     let pair = scenario(&[a, b], None, "join=keyed&panel=mapping&observed.view=computed");
-    Some(report_listing(&pair, Vec::new(), MAX_ROWS)).filter(|report| report.answer.is_problem())
+    Some(report_listing(&pair, Vec::new(), MAX_ROWS))
+        .filter(|report| report.answer.is_problem() && !report.verdict.is_overruled())
 }
 
 struct Input<'a> {

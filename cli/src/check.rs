@@ -1,7 +1,7 @@
 //! `--expect` and `--max-skew`, which decide the exit status.
 
 use copartition::report::{Report, evidence::Found, report_listing};
-use copartition::say::Words;
+use copartition::say::{Sentence, Text, Voice, Words};
 use copartition::scenario::{Join, Panel, Scenario};
 
 use crate::asked::Asked;
@@ -19,11 +19,18 @@ pub fn failures(input: &Input, asked: &Asked, args: &args::Answer) -> Result<Vec
         failures.extend(observed::check_skew(limit, &scenario, &report, &asked.words)?);
     }
     if args.expect.is_some() {
-        if let Some(id) = missing_for_check(&report, asked) {
+        declare_join(asked, &mut scenario, &mut report, 0);
+        // The verdict on two samples needs no setting.
+        if report.evidence.join.is_none()
+            && let Some(id) = missing_for_check(&report, asked)
+        {
             return Err(asked.words.text(id).into());
         }
+        if report.verdict.id == "undecided" {
+            let Sentence { lead, rest, .. } = Voice::new(&report, &asked.words).sentence_of(Panel::Producer.id());
+            return Err(Text::join([lead, rest]).plain().into());
+        }
         warn_of_assumptions(input, asked, args.given.strict)?;
-        declare_join(asked, &mut scenario, &mut report, 0);
         let failed = failed_checks(&report, &asked.words);
         if !failed.is_empty() {
             failures.push(asked.words.with("cli.notAsExpected", &[("rules", &failed.join(", "))], 1));
@@ -80,17 +87,16 @@ fn missing_for_check(report: &Report, asked: &Asked) -> Option<&'static str> {
         .map(|_| "cli.observed.expectClient")
 }
 
-/// The co-partitioning requirements that the join needs and the topics do not meet. They do not depend on the keys.
+/// The co-partitioning requirements that the join needs and the topics do not meet.
 fn failed_checks(report: &Report, words: &Words) -> Vec<String> {
     let name = |id: &str| words.text(&format!("rule.{id}"));
     let needed = || report.verdict.lights.iter().filter(|light| light.id != "consumers" && light.needed);
-    if report.topics.is_empty() {
-        return needed().filter(|light| !light.on).map(|light| name(light.id)).collect();
-    }
+    let failed = needed().filter(|light| !light.on).map(|light| name(light.id)).collect::<Vec<_>>();
     let outliers = report.topics.iter().filter_map(|topic| {
         let failed: Vec<_> =
             needed().filter(|light| topic.differs.contains(&light.id)).map(|light| name(light.id)).collect();
         (!failed.is_empty()).then(|| format!("{} ({})", topic.name, failed.join(", ")))
     });
-    outliers.collect()
+    let outliers: Vec<_> = outliers.collect();
+    if outliers.is_empty() || report.verdict.id == "aligned" { failed } else { outliers }
 }

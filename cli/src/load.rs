@@ -88,7 +88,19 @@ impl Input {
             && !asked.sets("panel")
         {
             scenario.view.panel = panel;
-            report = report_listing(&scenario, issues, listed);
+            report = report_listing(&scenario, issues.clone(), listed);
+        }
+        if report.answer.tone != "off"
+            && report.observed.is_some()
+            && report.evidence.a.is_some()
+            && !asked.sets("panel")
+        {
+            let mut other = scenario.clone();
+            other.view.panel = Panel::Producer;
+            let of_records = report_listing(&other, issues, listed);
+            if of_records.answer.tone == "off" {
+                return Ok((other, of_records));
+            }
         }
         Ok((scenario, report))
     }
@@ -136,6 +148,7 @@ fn adopt_records(asked: &mut Asked, files: &[Records], is_bare: bool) -> Result 
     records::set_counts(asked, &evaluate(asked)?);
     // A producer is identified for the topic's partition count.
     records::set_clients(asked, &evaluate(asked)?, |_| true);
+    records::mark_unknown(asked, files.len());
     if is_bare {
         records::set_panel(asked);
     }

@@ -2,7 +2,7 @@
 
 use copartition::report::{Report, report_listing};
 use copartition::say::Words;
-use copartition::scenario::Scenario;
+use copartition::scenario::{Scenario, TopicId};
 
 use crate::panel::{self, Subject};
 use crate::{Result, terminal};
@@ -47,13 +47,12 @@ fn skews(scenario: &Scenario, report: &Report) -> Vec<(String, f64)> {
     if all.is_empty() && !scenario.rows.is_empty() {
         for (id, topic) in scenario.topics() {
             let skew = match id.index() {
-                0 => report.load.a.max_over_mean,
-                1 => report.load.b.max_over_mean,
+                0 | 1 => report.partition_skew(id),
                 _ => {
                     let mut alone = scenario.clone();
                     alone.rearrange(&[id]);
                     alone.choose(None, &mut Vec::new());
-                    report_listing(&alone, Vec::new(), 0).load.a.max_over_mean
+                    report_listing(&alone, Vec::new(), 0).partition_skew(TopicId::A)
                 }
             };
             all.extend(skew.map(|skew| (topic.name.clone(), skew)));
@@ -63,13 +62,9 @@ fn skews(scenario: &Scenario, report: &Report) -> Vec<(String, f64)> {
 }
 
 /// The message if the skew exceeds the limit. Input without any load is an error, so that the check cannot pass by accident.
-#[expect(clippy::cast_precision_loss, reason = "observed counts are below 2^53")]
 pub fn check_skew(limit: f64, scenario: &Scenario, report: &Report, words: &Words) -> Result<Option<String>> {
     let (id, worst) = if panel::subject(report.panel()) == Subject::Redis {
-        let masters = report.observed.iter().flat_map(|observed| &observed.masters);
-        let keys: Vec<_> = masters.filter_map(|master| Some(master.keys? as f64)).collect();
-        let skew = |max| (String::new(), max * keys.len() as f64 / keys.iter().sum::<f64>().max(1.0));
-        ("cli.maxSkew.masters", keys.iter().copied().reduce(f64::max).map(skew))
+        ("cli.maxSkew.masters", report.master_skew().map(|skew| (String::new(), skew)))
     } else {
         ("cli.maxSkew", skews(scenario, report).into_iter().max_by(|one, other| one.1.total_cmp(&other.1)))
     };

@@ -59,6 +59,17 @@ pub fn set_clients(asked: &mut Asked, report: &Report, is_open: impl Fn(&str) ->
     }
 }
 
+/// Marks the settings of sampled topics that are neither given nor identified, so that the example's values are not taken for facts.
+pub fn mark_unknown(asked: &mut Asked, files: usize) {
+    let mut unknown = link::read(&asked.link, None).0.assumed;
+    let topics = (0..files).map_while(TopicId::new);
+    let settings = topics.flat_map(|topic| [Setting::Partitions(topic), Setting::Client(topic)]);
+    unknown.extend(settings.filter(|setting| !asked.explicit().any(|field| Setting::set_by(field) == Some(*setting))));
+    if !unknown.is_empty() {
+        asked.add(&crate::assumed::field(unknown.into_iter()), false);
+    }
+}
+
 /// Files of records without any setting ask who wrote them.
 pub fn set_panel(asked: &mut Asked) {
     if asked.sources.iter().any(|source| matches!(source, Source::File(_))) {

@@ -61,8 +61,11 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{ConsumerLibrary, Field, GroupType, Note, Observed, model::Observations, stats::Stats};
-use crate::redis::cluster::Cluster;
+use super::{ConsumerLibrary, Field, GroupType, Metric, Note, Observed, model::Observations, stats::Stats};
+use crate::{
+    judge::spread::{self, Spread},
+    redis::cluster::Cluster,
+};
 
 mod assignment;
 mod capacity;
@@ -73,7 +76,6 @@ mod placeholder;
 mod progress;
 mod remark;
 mod rules;
-mod spread;
 mod step;
 mod view;
 
@@ -85,7 +87,6 @@ pub(crate) use kind::{Confidence, FindingKind, FindingPanel, RuleKind, Wording};
 pub(crate) use placeholder::{Placeholders, Value};
 pub(crate) use remark::Remark;
 pub use rules::Check;
-use spread::Spread;
 pub(crate) use step::Step;
 #[cfg(feature = "say")]
 pub(crate) use view::Column;
@@ -244,7 +245,13 @@ impl Case<'_> {
     /// How a topic's load is spread, and the user's sample of its busiest partition.
     fn spread(&self, topic: &ObservedTopic) -> (Spread, Option<Sample>) {
         let sample = (self.context.sample)(topic, Stats::of(topic.load()).top as u32);
-        (Spread::of(topic, sample.as_ref()), sample)
+        let measure = match topic.metric() {
+            Metric::Recent => spread::Measure::Recent { ends: &topic.records },
+            Metric::Bytes => spread::Measure::Bytes,
+            _ => spread::Measure::Records,
+        };
+        let has_keys = sample.as_ref().is_some_and(|sample| sample.key.is_some());
+        (Spread::of(topic.load(), measure, has_keys), sample)
     }
 
     /// Whether the topics are known to be joined.

@@ -198,7 +198,7 @@ impl Light {
 
 impl Verdict {
     pub(crate) fn checks(&self) -> &[Light] {
-        &self.lights
+        self.computed.as_ref().map_or(&self.lights, |(_, checks)| checks)
     }
 }
 
@@ -244,7 +244,7 @@ impl Report {
     }
 
     pub(crate) fn has_sampled_records(&self, topic: TopicId) -> bool {
-        self.coverage(topic).is_some()
+        self.evidence.judgement.topics.get(topic.index()).is_some_and(|facts| facts.records.is_some())
     }
 }
 

@@ -31,8 +31,7 @@ pub struct Answer {
     ///
     /// - `pairs-together`, `pairs-parted`: one consumer reads each key in both topics, or not
     /// - `idle-members`: a consumer has no partition
-    /// - `even-members`, `hot-member`: without a join, the load is balanced, or a consumer has at least [`HOT`](super::load::HOT) times the
-    ///   mean
+    /// - `even-members`, `hot-member`: without a join, the load is balanced, or a consumer has too much of it
     /// - `even-partitions`, `uneven-partitions`: without keys, every consumer has the same number of partitions, or not
     /// - `pairs-shared`: a share group breaks the join by key
     /// - `members-share`: a share group without such a join, which is harmless
@@ -57,17 +56,22 @@ pub struct Answer {
     ///
     /// Producer:
     ///
-    /// - `written-alike`, `written-apart`: one client is identified, and the records' partitions match those in the other topic, or not
+    /// - `written-alike`, `written-apart`: the records show that the topics are co-partitioned, or that they are not
+    /// - `undecided`: they show neither
     /// - `identified`: one client is identified, and there is one topic
     /// - `several-writers`: several producers are identified
+    /// - `split-keys`, `mixed-keys`: one key is in several partitions, or has two schema ids or formats
+    /// - `one-partition`: different keys are all in one partition, although a hash would spread them
+    /// - `earlier-count`: the records fit a lower partition count
+    /// - `null-keys`: the records of a joined topic have no keys
     /// - `few-records`: there are too few keys
     /// - `no-rule`: no known partitioner fits
     /// - `nothing-seen`: no record has a known partition
     ///
     /// Redis:
     ///
-    /// - for key patterns: `one-slot` if the Redis keys built from each key share a slot, `uneven-masters` if they do but a master has at
-    ///   least twice the mean load, otherwise `crossslot`
+    /// - for key patterns: `one-slot` if the Redis keys built from each key share a slot, `uneven-masters` if they do but a master has too
+    ///   much of the load, otherwise `crossslot`
     /// - for the user's commands: `answered` (all are accepted), `crossslot`, `undeclared-key` (a script accesses a key outside the slot of
     ///   its declared keys) or `refused` (any other error)
     /// - for [literal keys](super::Settings::literal_keys): `even-masters`, `uneven-masters`, `hot-tag` (one hash tag causes the imbalance)
@@ -83,6 +87,7 @@ pub struct Answer {
     ///
     /// Special cases:
     ///
+    /// - the answer of Producer if sampled records refute the computed one
     /// - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
     /// - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
     /// - `assumed-value` if the verdict depends on a value that is [only assumed](super::Report::unconfirmed)

@@ -65,8 +65,7 @@ impl Unset {
 fn rests_on(fix: &Fix, setting: Setting, formats_differ: bool) -> bool {
     let is_of_other_topic = setting.topic() == fix.topic().map(TopicId::other);
     match (fix.target(), setting) {
-        // Kafka Streams repartitions with Java's partitioner, which must suit the other topic.
-        (Target::Count, Setting::Client(_)) => fix.kind() == FixKind::Repartition && is_of_other_topic,
+        (_, Setting::Partitions(_)) => true,
         (Target::Key, Setting::Format(_)) => fix.kind() == FixKind::KeyFormat,
         // The fix copies the other topic's schema id. With equal formats, the ids are also the problem itself.
         (Target::Key, Setting::Schema(_)) => fix.kind() == FixKind::KeyFormat && (is_of_other_topic || !formats_differ),

@@ -4,6 +4,7 @@
 
 use alloc::{string::String, vec::Vec};
 
+pub(super) use crate::judge::join::Conditions;
 use crate::report::kind::CheckKind;
 use crate::{
     cache::{Budget, Job, Resumable, Search},
@@ -24,21 +25,8 @@ pub(super) fn is_needed(check: CheckKind, join: Join) -> bool {
     }
 }
 
-/// Which conditions of co-partitioning topics A and B meet.
-#[derive(Clone, Copy)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent conditions")]
-pub(super) struct Conditions {
-    /// The key columns and salts are the same.
-    pub key_columns: bool,
-    /// The key formats are the same or equivalent; see [`same_format`].
-    pub key_bytes: bool,
-    /// The partition counts are equal.
-    pub count: bool,
-    /// Topic B's partitioner agrees with topic A's or, for a foreign-key join, with Java's default.
-    pub partitioner: bool,
-}
-
 impl Conditions {
+    /// For topics A and B.
     pub(super) fn of(scenario: &Scenario) -> Self {
         let (a, b) = (&scenario.a, &scenario.b);
         Self {

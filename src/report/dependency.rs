@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use super::{Report, kind::CheckKind};
 use crate::{
+    judge::join::by_counts,
     key::Format,
     partitioner::{Rule, catalog::resolve},
     scenario::{Join, Setting, TopicId},
@@ -116,8 +117,8 @@ fn join_fails_regardless(report: &Report) -> bool {
 /// Whether topics that are joined by key are known to have different partition counts.
 pub(crate) fn counts_differ(report: &Report) -> bool {
     let known = topics(report, |topic| !report.is_unset(Setting::Partitions(topic)));
-    let counts: Vec<_> = known.into_iter().map(|topic| report.topic_summary(topic).partitions).collect();
-    report.settings.is_joined_by_key() && counts.iter().any(|count| *count != counts[0])
+    let counts = known.into_iter().map(|topic| Some(report.topic_summary(topic).partitions));
+    report.settings.is_joined_by_key() && by_counts(counts).is_broken()
 }
 
 /// Whether a check of co-partitioning has the same result whatever the unset values are. Two default key formats count as equal.

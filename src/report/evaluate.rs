@@ -42,15 +42,15 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     // The input may be only the number of records in each partition, without keys.
     let has_only_record_counts = scenario.data.counted().is_some();
     let mut report = if panel::model(open_panel).needs_keys && has_only_record_counts {
-        analyze_without_rows(scenario, issues, options, budget)?
+        sections_without_rows(scenario, issues, options, budget)?
     } else {
-        analyze(scenario, issues, options, budget)?
+        sections(scenario, issues, options, budget)?
     };
     if let Some(weighted) = &weighted {
         weighted.record(&mut report.evidence);
         (report.link, report.link_complete) = link::write(as_given);
-        report.answer = panel::answer(&report, open_panel);
     }
+    conclude(scenario, &mut report);
     let unset = panel::unset(&report, open_panel);
     report.missing = unset.missing().into_iter().map(Setting::id).collect();
     report.unconfirmed = unset.unconfirmed().into_iter().map(Setting::id).collect();
@@ -64,7 +64,7 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     let measures_expensive_fixes = options.is_full_report();
     let verifier = FixVerifier { scenario, before: Metrics::of(&report), is_full: measures_expensive_fixes, budget };
     // The open panel proposes and measures the fixes for its own question.
-    report.panel_fixes = (panel::model(open_panel).fixes)(&verifier, &report)?;
+    report.panel_fixes = (panel::model(panel::answering(&report, open_panel)).fixes)(&verifier, &report)?;
     // The verdict has already proposed the fixes for co-partitioning.
     let proposed_fixes = core::mem::take(&mut report.verdict.fixes);
     report.verdict.fixes = verifier.measure_all(proposed_fixes)?;
@@ -72,10 +72,10 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     Ok(report)
 }
 
-/// Like [`analyze`], for a panel that needs keys when the rows are only record counts by partition.
+/// Like [`sections`], for a panel that needs keys when the rows are only record counts by partition.
 ///
 /// The rows are ignored, but the report's link and [`Keys::counted`](super::Keys::counted) still describe the original scenario.
-fn analyze_without_rows(
+fn sections_without_rows(
     scenario: &Scenario,
     issues: &[Issue],
     options: &Options,
@@ -88,19 +88,36 @@ fn analyze_without_rows(
     let empty = EMPTY_TABLE.once((scenario.data.cache(), ()), budget, NO_COST, || Ok(Table::new([UNNAMED_COLUMN])))?;
     // `data` is the input table, and `rows` has the keys that are taken from it.
     let without_rows = Scenario { data: Rc::clone(&empty), rows: empty, ..scenario.clone() };
-    let mut report = analyze(&without_rows, issues, options, budget)?;
+    let mut report = sections(&without_rows, issues, options, budget)?;
     (report.link, report.link_complete) = link::write(scenario);
-    // Mark the input as record counts, and answer again, so that the panel asks for keys instead of reporting an empty input.
+    // Mark the input as record counts, so that the panel asks for keys instead of reporting an empty input.
     report.keys.counted = true;
-    report.origins = Origins::new(scenario, &report);
-    report.answer = panel::answer(&report, scenario.view.panel);
     Ok(report)
 }
 
 /// Computes the report's sections and its answer, but does not measure fixes.
+fn analyze(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &Budget) -> Resumable<Report> {
+    let mut report = sections(scenario, issues, options, budget)?;
+    conclude(scenario, &mut report);
+    Ok(report)
+}
+
+/// Settles the verdict and the answer, once every section is known.
+fn conclude(scenario: &Scenario, report: &mut Report) {
+    topics::fail_verdict_if_other_topics_differ(report);
+    if let Some(join) = report.evidence.judgement.overrules(report.verdict.join)
+        && report.settings.is_joined_by_key()
+    {
+        report.verdict.overrule(join);
+    }
+    report.origins = Origins::new(scenario, report);
+    report.answer = panel::answer(report, scenario.view.panel);
+}
+
+/// Computes the report's sections.
 ///
 /// Slow jobs come first, because any uncached work that precedes a job is repeated each time that job pauses.
-fn analyze(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &Budget) -> Resumable<Report> {
+fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &Budget) -> Resumable<Report> {
     let placements = Placements::new(scenario, budget)?;
     // The Change panel calls this function again through the context, to compare the topic before and after the change.
     let context = Context { scenario, placements, options, budget, analyze };
@@ -125,9 +142,6 @@ fn analyze(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &Bu
     for add_section in panel_sections {
         add_section(&mut report);
     }
-    topics::fail_verdict_if_other_topics_differ(&mut report);
-    report.origins = Origins::new(scenario, &report);
-    report.answer = panel::answer(&report, scenario.view.panel);
     Ok(report)
 }
 
@@ -172,7 +186,7 @@ fn shared_sections(
         trace: if context.has_keys() { trace::report(scenario, placements, owners) } else { None },
         yours: yours::report(scenario, owners),
         settings: settings::report(scenario, &link, placements.pinned_row),
-        // `evaluate` and `analyze` fill in these six.
+        // `evaluate` and `conclude` fill in these six.
         client_pairs: None,
         missing: Vec::new(),
         unconfirmed: Vec::new(),

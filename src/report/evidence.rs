@@ -18,7 +18,7 @@
 //! | [`KeySeen`] | the observed partition of one key |
 //! | [`JoinSeen`] | the keys that a join misses, judged by their observed partitions |
 
-use alloc::{collections::BTreeMap, rc::Rc, string::String, vec::Vec};
+use alloc::{rc::Rc, string::String, vec::Vec};
 
 use serde::Serialize;
 
@@ -27,7 +27,7 @@ use crate::{
     cache::{Budget, Job, Resumable},
     key::Format,
     partitioner::PartitionCount,
-    scenario::{Client, Scenario, Seen, Table, TopicId},
+    scenario::{Client, Join, Scenario, Table, TopicId},
 };
 
 pub(super) mod causes;
@@ -35,6 +35,7 @@ mod chance;
 mod comparison;
 mod coverage;
 mod distinguish;
+mod facts;
 mod fit;
 mod hypothesis;
 mod identification;
@@ -47,6 +48,9 @@ pub use causes::Cause;
 pub use comparison::{Against, Flow, KeySeen};
 pub use coverage::Coverage;
 pub use distinguish::{Telling, TellingPlace};
+#[cfg(feature = "data")]
+pub(crate) use facts::compared_keys;
+pub(crate) use facts::{JudgedPair, Judgement};
 pub use switchover::{Moment, PartitionOffset};
 pub use timeline::{Course, Slice};
 pub(super) use weighting::Weighted;
@@ -69,7 +73,7 @@ pub struct Evidence {
     pub b: Option<Found>,
     /// How many of the keys observed in both topics a join would miss.
     ///
-    /// It is computed only if both topics have observed records, and each has at most 200,000 distinct pairs of key and partition.
+    /// It is computed only if both topics have observed records. Above 50,000 distinct pairs of key and partition, it counts a subset.
     pub join: Option<JoinSeen>,
     /// The co-partitioning verdict with the identified clients, key formats and partition counts in place of the configured ones; `None`
     /// with one topic, or if no producer was identified.
@@ -77,6 +81,8 @@ pub struct Evidence {
     /// Possible causes of missing join results, smallest loss first. Empty unless the [Producer panel](crate::scenario::Panel::Producer) is
     /// selected and there are two topics to compare, neither with observed records.
     pub causes: Vec<Cause>,
+    #[serde(skip)]
+    pub(crate) judgement: Judgement,
 }
 
 /// The result of identifying one topic's producers from the partitions in which its records were observed.
@@ -197,11 +203,11 @@ pub struct Misfit {
 pub struct JoinSeen {
     /// The number of distinct keys that have records in both topics.
     pub keys: u32,
-    /// How many of `keys` were never found under the same partition number in both topics. A join misses those.
+    /// How many of `keys` do not have all their records under one partition number. A join misses records of those.
     pub apart: u32,
 }
 
-/// Above this many pairs of key and partition, a topic gets no join estimate and no candidates besides the certain ones.
+/// Above this many pairs of key and partition, a topic gets no candidates besides the certain ones.
 const MAX_COMPARED_ROWS: usize = 200_000;
 
 /// Compares the identified producers of the two topics. The Producer panel adds its charts with [`add_details`].
@@ -228,7 +234,8 @@ pub(super) fn report(
     }
     let all_records_match = a.iter().chain(&b).all(Found::matches_other_topic);
     let has_one_topic = scenario.single;
-    let verdict = match &identified {
+    let judgement = Judgement::of(scenario, budget)?;
+    let mut verdict = match &identified {
         Some(identified) if !has_one_topic => {
             // The assignment no longer applies if identification changed a topic's settings, such as its partition count.
             let is_as_configured = identified.a == scenario.a && identified.b == scenario.b;
@@ -237,8 +244,17 @@ pub(super) fn report(
         }
         _ => None,
     };
-    let [seen_a, seen_b] = &scenario.seen;
-    Ok(Evidence { verdict, join: observed_join(seen_a, seen_b), causes: Vec::new(), a, b })
+    if let Some((verdict, JudgedPair { join, .. })) = verdict.as_mut().zip(judgement.pair)
+        && scenario.join == Join::Keyed
+        && join != verdict.join
+        && scenario.have_same_key_columns_and_salt()
+    {
+        verdict.overrule(join);
+    }
+    let sample = |id: TopicId| judgement.topics.get(id.index())?.sample();
+    let shared = sample(TopicId::A).zip(sample(TopicId::B)).map(|(a, b)| a.shared(b));
+    let join = shared.map(|shared| JoinSeen { keys: shared.keys, apart: shared.apart });
+    Ok(Evidence { verdict, join, causes: Vec::new(), a, b, judgement })
 }
 
 /// Adds the data for the Producer panel's charts.
@@ -270,11 +286,11 @@ fn identify_topic(scenario: &Scenario, id: TopicId, budget: &Budget) -> Resumabl
         input: Rc<Table>,
     }
     static IDENTIFY: Job<CacheKey, Found> = Job::with_cache_size(1);
-    let seen = &scenario.seen[id.index()];
+    let seen = scenario.records_of(id);
     if seen.is_empty() {
         return Ok(None);
     }
-    let topic = id.select(&scenario.a, &scenario.b);
+    let topic = scenario.topic(id).unwrap_or(&scenario.b);
     let cache_key = CacheKey {
         partitions: topic.partitions,
         schema_id: topic.schema,
@@ -304,34 +320,6 @@ fn with_identified_producers(scenario: &Scenario, found: [Option<&Found>; 2]) ->
         topic.partitions = PartitionCount::new(producer.partitions).unwrap_or(topic.partitions);
     }
     has_producer.then_some(identified)
-}
-
-/// Counts the keys that were observed in both topics, and those of them that have no partition number in common.
-fn observed_join(a: &Seen, b: &Seen) -> Option<JoinSeen> {
-    /// Where a key of topic A was observed.
-    #[derive(Default)]
-    struct Occurrences {
-        partitions_in_a: Vec<u32>,
-        is_in_b: bool,
-        has_common_partition: bool,
-    }
-
-    if a.is_empty() || b.is_empty() || a.len().max(b.len()) > MAX_COMPARED_ROWS {
-        return None;
-    }
-    let mut by_key: BTreeMap<&[u8], Occurrences> = BTreeMap::new();
-    for (key, partition) in (0..a.len()).filter_map(|row| a.key_and_partition(row)) {
-        by_key.entry(key).or_default().partitions_in_a.push(partition);
-    }
-    for (key, partition) in (0..b.len()).filter_map(|row| b.key_and_partition(row)) {
-        if let Some(occurrences) = by_key.get_mut(key) {
-            occurrences.is_in_b = true;
-            occurrences.has_common_partition |= occurrences.partitions_in_a.contains(&partition);
-        }
-    }
-    let in_both = || by_key.values().filter(|occurrences| occurrences.is_in_b);
-    let missed = in_both().filter(|occurrences| !occurrences.has_common_partition).count();
-    Some(JoinSeen { keys: in_both().count() as u32, apart: missed as u32 })
 }
 
 impl Found {

@@ -92,7 +92,7 @@ impl Report {
     }
 
     /// What a topic's sampled records reveal about its producers; `None` without records. Only topics A and B can have any.
-    pub(super) fn evidence_of(&self, topic: TopicId) -> Option<&Found> {
+    pub(crate) fn evidence_of(&self, topic: TopicId) -> Option<&Found> {
         match topic {
             TopicId::A => self.evidence.a.as_ref(),
             TopicId::B => self.evidence.b.as_ref(),

@@ -66,6 +66,8 @@ pub(super) struct PanelModel {
     ///
     /// It is applied when the report is built, and decides whether [`Report::observations`] returns the diagnosis.
     pub yields_to_finding: fn(&Finding, &Scenario) -> bool,
+    /// Whether sampled records refute its computed answer, so that the answer of Producer replaces it.
+    pub yields_to_records: fn(&Report) -> bool,
     /// Whether to try every assignor on the consumer group.
     pub compares_assignors: fn(&Context) -> bool,
     /// Whether it needs individual keys, so that record counts by partition are of no use and are analyzed as an empty input.
@@ -84,6 +86,7 @@ const DEFAULT: PanelModel = PanelModel {
     fixes: |_, _| Ok(Vec::new()),
     offered_fixes: panel_fixes_if_problem,
     yields_to_finding: |_, _| false,
+    yields_to_records: |_| false,
     compares_assignors: |_| false,
     needs_keys: false,
     is_in_every_report: false,
@@ -128,14 +131,20 @@ pub(crate) fn answer(report: &Report, panel: Panel) -> Answer {
     }
 }
 
+/// The panel whose answer stands for this one's. What was observed outranks what was computed.
+pub(crate) fn answering(report: &Report, panel: Panel) -> Panel {
+    let has_records = !report.evidence.judgement.topics.is_empty() && report.observations().is_none();
+    if has_records && (model(panel).yields_to_records)(report) { Panel::Producer } else { panel }
+}
+
 /// A panel's answer if every assumed value is right.
 pub(crate) fn computed_answer(report: &Report, panel: Panel) -> Answer {
-    (model(panel).answer)(report)
+    (model(answering(report, panel)).answer)(report)
 }
 
 /// The fixes that the open panel offers.
 pub(crate) fn offered(report: &Report) -> Vec<&Fix> {
-    (model(report.panel()).offered_fixes)(report)
+    (model(answering(report, report.panel())).offered_fixes)(report)
 }
 
 /// The settings that a panel's answer depends on, sorted.
@@ -144,7 +153,7 @@ pub(crate) fn dependencies(report: &Report, panel: Panel) -> Vec<Dependency> {
         // Observed values depend on no setting, but a load that is computed from keys and charted beside them does.
         Some(diagnosis) if diagnosis.charts_computed_load() => dependency::routing(report, &[TopicId::A], Need::Detail),
         Some(_) => Vec::new(),
-        None => (model(panel).dependencies)(report),
+        None => (model(answering(report, panel)).dependencies)(report),
     };
     if all.iter().any(|dependency| dependency.setting.topic() == Some(TopicId::B)) {
         all.push(Need::Detail.of(Setting::Topics));
@@ -160,5 +169,7 @@ pub(crate) fn unset(report: &Report, panel: Panel) -> Unset {
 
 /// Whether a panel needs the traffic of the whole topic, and the keys are a sample that does not show it.
 pub(crate) fn needs_wider_sample(report: &Report, panel: Panel) -> bool {
-    (model(panel).needs_whole_topic)(report) && report.observations().is_none() && report.biased_sample().is_some()
+    (model(answering(report, panel)).needs_whole_topic)(report)
+        && report.observations().is_none()
+        && report.biased_sample().is_some()
 }

@@ -13,9 +13,10 @@ use alloc::{boxed::Box, rc::Rc, string::String, vec::Vec};
 use core::ops::Range;
 use serde::Serialize;
 
-use super::{Placed, Placements, kind::TagOption, label, load::HOT};
+use super::{Placed, Placements, kind::TagOption, label};
 use crate::{
     cache::{Budget, Job, Resumable, Search},
+    judge::balance::{Balance, Loads, Subject, balance},
     key,
     redis::{Slot, cluster::Cluster, hashed_range, slot},
     scenario::{Redis, Scenario, tagging::Rename},
@@ -367,30 +368,33 @@ impl RedisReport {
             .map(|option| self.tags.iter().find(|row| row.option() == option)?.busiest_master)
     }
 
-    /// Whether this share of the load would make a master hot: at least [`HOT`] times the mean.
-    ///
-    /// It judges the balance of literal keys.
-    pub(crate) fn is_hot(&self, share: Option<f64>) -> bool {
-        share.is_some_and(|share| self.times_mean_load(share) >= HOT)
-    }
-
-    /// The busiest master's index and its share of the load, if it is overloaded.
-    ///
-    /// It judges keys that are built from patterns, once all related keys share a slot.
-    pub(crate) fn overloaded_master(&self) -> Option<(u16, f64)> {
+    /// The busiest master's index and its share of the load.
+    fn busiest(&self) -> Option<(u16, f64)> {
         let shares = self.masters.iter().filter_map(|row| Some((row.master, row.share?)));
-        let (master, share) = shares.max_by(|(_, left), (_, right)| left.total_cmp(right))?;
-        (self.times_mean_load(share) >= OVERLOADED).then_some((master, share))
+        shares.max_by(|(_, left), (_, right)| left.total_cmp(right))
     }
 
-    /// A master's share of the load, as a multiple of the mean over all masters.
-    fn times_mean_load(&self, share: f64) -> f64 {
-        share * self.masters.len() as f64
+    pub(super) fn skew(&self) -> Option<f64> {
+        Some(self.busiest()?.1 * self.masters.len() as f64)
+    }
+
+    pub(super) fn balance(&self) -> Balance {
+        let Some(skew) = self.skew().filter(|_| self.input_keys() > 1) else { return Balance::Undecided };
+        let mean_keys = f64::from(self.input_keys()) / self.masters.len() as f64;
+        // Without traffic figures, each key has a weight of 1.
+        let is_weighted =
+            self.masters.iter().any(|master| (master.weight - f64::from(master.keys)).abs() > f64::EPSILON);
+        let loads = if is_weighted { Loads::Weights { skew } } else { Loads::Counts { skew, mean: mean_keys } };
+        balance(loads, Subject::Masters { mean_keys })
+    }
+
+    /// The busiest master's index and its share of the load, if that is too much.
+    pub(crate) fn overloaded_master(&self) -> Option<(u16, f64)> {
+        // However few the keys are, one slot for all of them is no coincidence.
+        let is_one_slot = self.slots_used == 1 && self.input_keys() > 1 && self.masters.len() > 1;
+        self.busiest().filter(|_| is_one_slot || self.balance() == Balance::Uneven)
     }
 }
-
-/// A master is overloaded at this multiple of the mean load. It is above [`HOT`], since hash tags always cause some imbalance.
-const OVERLOADED: f64 = 2.0;
 
 /// The index of each slot's master.
 struct Owners(Vec<Option<u16>>);

@@ -8,6 +8,7 @@ use serde::Serialize;
 use super::{Report, conditions::differences};
 use crate::report::kind::{CheckKind, VerdictKind};
 use crate::{
+    judge::join::{Cause, Join},
     order,
     scenario::{Scenario, Topic, TopicId},
 };
@@ -123,6 +124,7 @@ pub(super) fn fail_verdict_if_other_topics_differ(report: &mut Report) {
         return;
     }
     report.verdict.id = VerdictKind::TopicsDiffer.id();
+    report.verdict.join = Join::Broken(Cause::Misplaced);
     report.verdict.fixes.clear();
     for check in &mut report.verdict.lights {
         let any_topic_fails = report.topics.iter().flat_map(TopicRow::failed).any(|failed| failed == check.kind());

@@ -18,6 +18,7 @@ use super::{
 use crate::report::kind::{CheckKind, VerdictKind};
 use crate::{
     cache::{Budget, Resumable},
+    judge::join::{Cause, Join as Judged},
     scenario::{Join, Scenario, Setting},
 };
 
@@ -55,6 +56,10 @@ pub struct Verdict {
     ///   from Java's default
     /// - `topics-differ`: topics A and B are co-partitioned, but another topic is not; see [`Report::outliers`](super::Report::outliers)
     /// - `not-needed`: there is one topic, or the [kind of join](Join) does not need co-partitioning and its own conditions hold
+    /// - `undecided`: sampled records neither confirm nor refute that the topics are co-partitioned
+    ///
+    /// Sampled records outrank the settings: null keys give `key-differs`, different schema ids `bytes-differ`, and misplaced records
+    /// `hash-differs`.
     ///
     /// If several apply, `aligned-by-luck` to `hash-differs` take precedence in this order. [`lights`](Self::lights) has every check.
     pub id: &'static str,
@@ -72,11 +77,40 @@ pub struct Verdict {
     /// others. This field lets the explanation of that failure say so.
     #[serde(skip)]
     pub same_bytes: bool,
+    /// The result for the settings alone.
+    #[serde(skip)]
+    pub(super) join: Judged,
+    /// The id and checks for the settings alone, which the charts show, if sampled records overrule them.
+    #[serde(skip)]
+    pub(super) computed: Option<(&'static str, Vec<Light>)>,
 }
 
 impl Verdict {
+    /// The result for the settings alone.
     pub(crate) fn kind(&self) -> VerdictKind {
-        VerdictKind::named(self.id)
+        VerdictKind::named(self.computed.as_ref().map_or(self.id, |(id, _)| id))
+    }
+
+    pub(crate) fn is_overruled(&self) -> bool {
+        self.computed.is_some()
+    }
+
+    /// Replaces the result with the one that sampled records show.
+    pub(super) fn overrule(&mut self, join: Judged) {
+        self.computed = Some((self.id, self.lights.clone()));
+        self.fixes.clear();
+        let (kind, failed) = match join {
+            Judged::Undecided(_) => {
+                self.id = "undecided";
+                return;
+            }
+            Judged::Aligned => (VerdictKind::Aligned, None),
+            Judged::Broken(cause) => (kind_of(cause), Some(check_of(cause))),
+        };
+        self.id = kind.id();
+        for check in self.lights.iter_mut().filter(|check| check.kind() != CheckKind::Consumers) {
+            check.on = Some(check.kind()) != failed;
+        }
     }
 
     /// The checks that the join needs and that do not pass.
@@ -141,8 +175,9 @@ pub(super) fn report(
     let same_bytes =
         same_format(scenario, a, b) || serialize_identically(rows, &[a.serializer(), b.serializer()], budget)?;
     let checks = run_checks(scenario, consumers);
+    let cause = Conditions::of(scenario).causes().find(|cause| is_needed(check_of(*cause), scenario.join));
     // A join compares bytes, so a key with different bytes misses even in the same partition.
-    let kind = verdict_kind(scenario, &checks, all_keys_match && same_bytes);
+    let kind = verdict_kind(scenario, cause, &checks, all_keys_match && same_bytes);
     // Another assignor helps only once each key has the same partition number in both topics, or if no join needs that. `Aligned` is
     // omitted because it leaves nothing to fix.
     let partitions_suit_join =
@@ -154,32 +189,41 @@ pub(super) fn report(
         _ => None,
     };
     let fixes = pair::propose(scenario, recommended_assignor);
-    Ok(Verdict { id: kind.id(), lights: checks, fixes, same_bytes })
+    Ok(Verdict {
+        id: kind.id(),
+        lights: checks,
+        fixes,
+        same_bytes,
+        join: cause.map_or(Judged::Aligned, Judged::Broken),
+        computed: None,
+    })
 }
 
 /// The first result that applies, in the order of precedence that [`Verdict::id`] documents. It is never `TopicsDiffer`.
-fn verdict_kind(scenario: &Scenario, checks: &[Light], all_keys_match: bool) -> VerdictKind {
-    // A check that the kind of join does not need never fails.
-    let fails = |kind| checks.iter().any(|check| check.kind() == kind && check.fails());
-    let is_joined_by_key = scenario.join == Join::Keyed;
-    // Only a join by key requires all three checks. With any other, none may fail although the topics are not co-partitioned.
-    let fails_required_check = fails(CheckKind::Key) || fails(CheckKind::Count) || fails(CheckKind::Partitioner);
-    let same_key_columns = scenario.have_same_key_columns_and_salt();
-    if is_joined_by_key && !fails_required_check {
-        if fails(CheckKind::Consumers) { VerdictKind::SplitByConsumers } else { VerdictKind::Aligned }
-    } else if is_joined_by_key && all_keys_match {
-        VerdictKind::AlignedByLuck
-    } else if fails(CheckKind::Key) && !same_key_columns {
-        VerdictKind::KeyDiffers
-    } else if is_joined_by_key && fails(CheckKind::Count) {
-        VerdictKind::CountDiffers
-    } else if fails(CheckKind::Key) {
-        // The key columns are the same, so the key formats differ.
-        VerdictKind::BytesDiffer
-    } else if fails(CheckKind::Partitioner) {
-        VerdictKind::HashDiffers
-    } else {
-        VerdictKind::NotNeeded
+fn verdict_kind(scenario: &Scenario, cause: Option<Cause>, checks: &[Light], all_keys_match: bool) -> VerdictKind {
+    match (cause, scenario.join) {
+        (Some(_), Join::Keyed) if all_keys_match => VerdictKind::AlignedByLuck,
+        (Some(cause), _) => kind_of(cause),
+        (None, Join::Keyed) if checks.iter().any(Light::fails) => VerdictKind::SplitByConsumers,
+        (None, Join::Keyed) => VerdictKind::Aligned,
+        (None, _) => VerdictKind::NotNeeded,
+    }
+}
+
+const fn kind_of(cause: Cause) -> VerdictKind {
+    match cause {
+        Cause::KeyColumns | Cause::NoKeys => VerdictKind::KeyDiffers,
+        Cause::Counts => VerdictKind::CountDiffers,
+        Cause::Schemas | Cause::Formats => VerdictKind::BytesDiffer,
+        Cause::Partitioners | Cause::Misplaced => VerdictKind::HashDiffers,
+    }
+}
+
+const fn check_of(cause: Cause) -> CheckKind {
+    match cause {
+        Cause::KeyColumns | Cause::NoKeys | Cause::Schemas | Cause::Formats => CheckKind::Key,
+        Cause::Counts => CheckKind::Count,
+        Cause::Partitioners | Cause::Misplaced => CheckKind::Partitioner,
     }
 }
 

@@ -49,7 +49,8 @@ impl Companion {
             panel: panel.id(),
             chart,
             caption: caption(voice, panel).plain(),
-            is_hot: panel == Panel::Load && panel::answer(voice.report, panel).is_problem(),
+            is_hot: panel::answering(voice.report, panel) == Panel::Load
+                && panel::answer(voice.report, panel).is_problem(),
         };
         shown.filter(|(panel, _)| applies(*panel)).map(companion).collect()
     }
@@ -60,7 +61,8 @@ fn caption(voice: &Voice, panel: Panel) -> Text {
     let is_assumed = panel::dependencies(report, panel)
         .iter()
         .any(|one| one.need >= Need::Verdict && report.origin(one.setting) == Origin::Assumed);
-    let voice = &if is_assumed { voice.with_variant("@if") } else { voice.clone() };
+    let is_refuted = panel::answering(report, panel) != panel;
+    let voice = &if is_assumed || is_refuted { voice.with_variant("@if") } else { voice.clone() };
     if report.has_no_records() {
         voice.message("companion.noKeys")
     } else if panel == Panel::Load {

@@ -4,7 +4,10 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{Piece, Sentence, Text, Voice, assumed, headline, names, panel::drawn_text};
+use super::{
+    Piece, Sentence, Text, Voice, assumed, headline, names,
+    panel::{headline_text, yields_to_records},
+};
 use crate::{
     report::{
         Answer,
@@ -19,14 +22,14 @@ use crate::{
 pub(super) fn headline(voice: &Voice) -> Sentence {
     let conditions = conditions(voice);
     if conditions.is_empty() {
-        let sentence = (drawn_text(voice).headline)(voice);
+        let sentence = (headline_text(voice).headline)(voice);
         // The sentence of settings would state an assumed value as a fact.
         let states_assumption = assumed::dependencies(voice).iter().any(|one| is_count(one.setting));
         return if states_assumption { sentence.with_settings(Text::default()) } else { sentence };
     }
-    let Sentence { lead, rest, .. } = (drawn_text(voice).headline)(&voice.with_variant("@if"));
+    let Sentence { lead, rest, .. } = (headline_text(voice).headline)(&voice.with_variant("@if"));
     let describes_key = voice.report.settings.pin.is_some() || headline::only_key(voice).is_some();
-    let explanation = explanation(voice, &conditions).filter(|_| !describes_key);
+    let explanation = explanation(voice, &conditions).filter(|_| !describes_key && !yields_to_records(voice));
     Sentence::new(under(voice, condition(voice, &conditions), &lead), explanation.unwrap_or(rest))
 }
 
@@ -37,7 +40,8 @@ pub(super) fn conditions(voice: &Voice) -> Vec<Dependency> {
         return Vec::new();
     }
     let states_partitions =
-        matches!(voice.panel, Panel::Mapping | Panel::Alignment | Panel::Trace) && !report.has_no_records();
+        matches!(panel::answering(report, voice.panel), Panel::Mapping | Panel::Alignment | Panel::Trace)
+            && !report.has_no_records();
     let mut conditions = assumed::dependencies(voice);
     conditions.retain(|&Dependency { setting, need }| {
         report.is_unset(setting)

@@ -9,6 +9,7 @@ use super::{Text, Voice};
 use crate::{
     order::OrderBy,
     report::{Fix, fix::FixKind, kind::SaltScope, panel},
+    scenario::Setting,
 };
 
 mod caveats;
@@ -94,9 +95,15 @@ fn salts_only_hot_keys(fix: &Fix) -> bool {
     new_salt_scope(fix) == SaltScope::HotKeys.id()
 }
 
+/// Whether a fix for one topic also replaces the producer of the other.
+fn changes_other_client(fix: &Fix) -> bool {
+    fix.topic().is_some_and(|topic| fix.edits.iter().any(|[field, _]| field == Setting::Client(topic.other()).id()))
+}
+
 /// The message id of a fix's title. The Plan panel replaces the title with one that has the plan's numbers.
 fn title(voice: &Voice, fix: &Fix) -> &'static str {
     match fix.kind() {
+        FixKind::Repartition if changes_other_client(fix) => "fix.repartition.both",
         // "Repartition {topic} to {n} in Kafka Streams"
         FixKind::Repartition => "fix.repartition",
         // "Use a consumer group"

@@ -14,9 +14,10 @@ use core::ops::Range;
 
 use super::{
     LegendEntry, Note, Said, SaidFix, SaidMeasure, SaidNext, SaidTable, SaidVerdict, Sentence, SortableTable, Text,
-    Voice, assumed, conditional, headline, notes,
+    Voice, assumed, conditional, facts, headline, notes,
     panel::{
-        self, chart_area_text, cluster_output, diagnoses_cluster_output, displayed_text, drawn_text, regular_text,
+        self, chart_area_text, cluster_output, diagnoses_cluster_output, displayed_text, drawn_text, headline_text,
+        regular_text,
     },
     preview::Preview,
     question, said, sample,
@@ -38,7 +39,7 @@ impl Voice<'_> {
         if self.is_conditional && panel::is_editable(self) {
             return conditional::headline(self);
         }
-        let headline = (drawn_text(self).headline)(self);
+        let headline = (headline_text(self).headline)(self);
         if !panel::is_editable(self) {
             return headline;
         }
@@ -307,10 +308,16 @@ impl Voice<'_> {
     pub fn assumptions(&self) -> Text {
         if panel::asks_for_input(self) {
             // The scenario has no result to qualify yet, but pasted cluster output can still have caveats.
-            return cluster_output::caveats(self);
+            return Text::join([facts::caveats(self), cluster_output::caveats(self)]);
         }
-        let of_panel = (drawn_text(self).caveat)(self);
-        Text::join([of_panel, cluster_output::caveats(self), sample::caveats(self), assumed::caveat(self)])
+        let of_panel = (headline_text(self).caveat)(self);
+        Text::join([
+            of_panel,
+            facts::caveats(self),
+            cluster_output::caveats(self),
+            sample::caveats(self),
+            assumed::caveat(self),
+        ])
     }
 
     /// All localized text of the [open panel](crate::scenario::Panel), except the content of its tables, which [`table`](Self::table)

@@ -142,12 +142,22 @@ pub(super) fn regular_text(voice: &Voice) -> &'static PanelText {
     text(voice.panel)
 }
 
-/// The text of the verdict, with its checks, fixes and notes. It is [`drawn_text`], except that a missing setting always withholds them.
+/// The text of the verdict, with its checks, fixes and notes. It is [`headline_text`], except that a missing setting always withholds them.
 pub(super) fn displayed_text(voice: &Voice) -> &'static PanelText {
-    if lacks_setting(voice) { &missing::TEXT } else { drawn_text(voice) }
+    if lacks_setting(voice) { &missing::TEXT } else { headline_text(voice) }
 }
 
-/// The text of the headline and the charts: the panel's regular text, unless a diagnosis of cluster output or a request for input replaces it.
+/// Whether the answer comes from sampled records, above charts that are computed from the settings.
+pub(super) fn yields_to_records(voice: &Voice) -> bool {
+    report::panel::answering(voice.report, voice.panel) != voice.panel
+}
+
+/// The text of the headline and its caveats.
+pub(super) fn headline_text(voice: &Voice) -> &'static PanelText {
+    if yields_to_records(voice) && !asks_for_setting(voice) { &producer::TEXT } else { drawn_text(voice) }
+}
+
+/// The text of the charts: the panel's regular text, unless a diagnosis of cluster output or a request for input replaces it.
 pub(super) fn drawn_text(voice: &Voice) -> &'static PanelText {
     if diagnoses_cluster_output(voice) {
         &cluster_output::TEXT

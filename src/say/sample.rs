@@ -4,9 +4,11 @@ use alloc::{string::ToString, vec::Vec};
 
 use super::{Text, Voice};
 use crate::{
+    judge::topic::Fault,
     report::{
         Answer, TopicSettings,
         evidence::{Coverage, Weighting},
+        panel::producer,
     },
     scenario::{Panel, Setting, TopicId},
 };
@@ -73,7 +75,8 @@ pub(super) fn caveats(voice: &Voice) -> Text {
     if report.observations().is_some() {
         return Text::default();
     }
-    let headline_says_partial = report.answer == Answer::PARTIAL_SAMPLE;
+    let is_pinned = matches!(producer::fault(report), Some((Fault::Pinned(_) | Fault::EarlierCount(_), _)));
+    let headline_says_partial = report.answer == Answer::PARTIAL_SAMPLE || is_pinned;
     let mut sentences = Vec::new();
     for topic in voice.pair() {
         let Some(coverage) = report.coverage(topic.id) else { continue };

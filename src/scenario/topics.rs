@@ -51,6 +51,11 @@ impl Scenario {
         !self.single && (!self.is_own || self.join != Join::None)
     }
 
+    /// The sampled records of one of the [`topics`](Self::topics).
+    pub(crate) fn records_of(&self, id: TopicId) -> &Seen {
+        self.seen.get(id.index()).unwrap_or_else(|| &self.others[id.index() - self.seen.len()].seen)
+    }
+
     /// The number of topics, 1 to [`MAX_TOPICS`].
     pub fn topic_count(&self) -> usize {
         if self.single { 1 } else { (2 + self.others.len()).min(MAX_TOPICS) }

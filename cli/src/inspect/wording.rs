@@ -41,6 +41,13 @@ pub fn pair(topics: [&Topic; 2], join: &Join, words: &Words) -> String {
     {
         return words.with("cli.inspect.pair.noRecords", &[("a", a), ("b", b), ("topic", &empty.offsets.name)], 1);
     }
+    if let Some(keyless) =
+        topics.iter().find(|topic| topic.sample.records > 0 && topic.sample.encoding == Encoding::None)
+    {
+        return words.with("fact.noKeys", &[("topic", &keyless.offsets.name)], 1)
+            + " "
+            + &words.text("fact.noKeys.why");
+    }
     let id = match (join.keys, join.apart) {
         (0, _) => "cli.inspect.pair.noKeys",
         (_, 0) => "cli.inspect.pair.together",
@@ -49,12 +56,13 @@ pub fn pair(topics: [&Topic; 2], join: &Join, words: &Words) -> String {
     let values = [("a", a), ("b", b), ("n", &words.count(join.keys)), ("apart", &words.count(join.apart))];
     let observed = words.with(id, &values, join.keys);
     let cause = match join.verdict {
-        JoinVerdict::CountsDiffer => "cli.inspect.cause.counts",
-        JoinVerdict::SchemasDiffer => "cli.inspect.cause.schemas",
-        JoinVerdict::FormatsDiffer => "cli.inspect.cause.formats",
-        JoinVerdict::PartitionersDiffer => "cli.inspect.cause.partitioners",
+        JoinVerdict::CountsDiffer => "fact.cause.counts",
+        JoinVerdict::SchemasDiffer => "fact.cause.schemas",
+        JoinVerdict::FormatsDiffer => "fact.cause.formats",
+        JoinVerdict::PartitionersDiffer => "fact.cause.partitioners",
         JoinVerdict::Undecided => "cli.inspect.cause.undecided",
-        JoinVerdict::KeysApart | JoinVerdict::Partial | JoinVerdict::Aligned => return observed,
+        JoinVerdict::KeysApart => "fact.cause.misplaced",
+        JoinVerdict::Partial | JoinVerdict::Aligned => return observed,
     };
     format!("{observed} {}", words.text(cause))
 }
@@ -116,14 +124,10 @@ fn encoding(encoding: &Encoding, words: &Words) -> String {
 
 fn finding(topic: &Topic, words: &Words) -> Text {
     let problems = topic.problems();
-    match topic.sample.scattered_keys {
-        _ if !problems.is_empty() => {
-            Text::join(problems.into_iter().map(|report| Voice::new(report, words).with_whole_names().sentence().lead))
-        }
-        _ if topic.sample.records == 0 => words.text("cli.inspect.noRecords").into(),
-        0 => "–".into(),
-        keys => counted("cli.inspect.scattered", keys, words).into(),
+    if problems.is_empty() {
+        return if topic.sample.records == 0 { words.text("cli.inspect.noRecords").into() } else { "–".into() };
     }
+    Text::join(problems.into_iter().map(|report| Voice::new(report, words).with_whole_names().sentence().lead))
 }
 
 /// A topic's hot key with its share of the traffic, and its null and empty keys; `None` if it has none of them.

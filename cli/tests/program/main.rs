@@ -9,10 +9,12 @@ mod input;
 #[cfg(feature = "inspect")]
 mod inspect;
 mod kcat;
+mod one_verdict;
 mod own;
 mod plan;
 mod records;
 mod released;
+mod same_answer;
 
 use std::io::Write;
 use std::path::{Path, PathBuf};

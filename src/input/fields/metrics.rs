@@ -1,6 +1,6 @@
 //! The Prometheus metrics that are read, by exact name. Similar names mean other things, such as a replica's lag.
 
-use super::vocabulary::Measure::{self, Bytes, Committed, End, Lag, PositionLag};
+use super::vocabulary::Measure::{self, Bytes, Committed, End, Lag, PositionLag, Start};
 
 /// The process that exposes a metric.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -18,14 +18,17 @@ use Reporter::{Broker, Consumer, Exporter};
 const METRICS: &[(&str, Measure, Reporter)] = &[
     // danielqsj/kafka_exporter, README.md
     ("kafka_topic_partition_current_offset", End, Exporter),
+    ("kafka_topic_partition_oldest_offset", Start, Exporter),
     ("kafka_consumergroup_current_offset", Committed, Exporter),
     ("kafka_consumergroup_lag", Lag, Exporter),
     // seglo/kafka-lag-exporter, Metrics.scala
     ("kafka_partition_latest_offset", End, Exporter),
+    ("kafka_partition_earliest_offset", Start, Exporter),
     ("kafka_consumergroup_group_offset", Committed, Exporter),
     ("kafka_consumergroup_group_lag", Lag, Exporter),
     // redpanda-data/kminion, docs/metrics.md
     ("kminion_kafka_topic_partition_high_water_mark", End, Exporter),
+    ("kminion_kafka_topic_partition_low_water_mark", Start, Exporter),
     ("kminion_kafka_consumer_group_topic_partition_lag", Lag, Exporter),
     // linkedin/Burrow, core/internal/httpserver/prometheus.go
     ("burrow_kafka_topic_partition_offset", End, Exporter),
@@ -33,7 +36,9 @@ const METRICS: &[(&str, Measure, Reporter)] = &[
     ("burrow_kafka_consumer_partition_lag", Lag, Exporter),
     // OpenTelemetry Collector, receiver/kafkametricsreceiver/metadata.yaml. The unit "1" can become `_ratio`.
     ("kafka_partition_current_offset", End, Exporter),
+    ("kafka_partition_oldest_offset", Start, Exporter),
     ("kafka_partition_current_offset_ratio", End, Exporter),
+    ("kafka_partition_oldest_offset_ratio", Start, Exporter),
     ("kafka_consumer_group_offset", Committed, Exporter),
     ("kafka_consumer_group_offset_ratio", Committed, Exporter),
     ("kafka_consumer_group_lag", Lag, Exporter),
@@ -47,7 +52,9 @@ const METRICS: &[(&str, Measure, Reporter)] = &[
     ("redpanda_kafka_consumer_group_committed_offset", Committed, Broker),
     // The MBeans `kafka.log:type=Log`, as in published scrapes and queries of the JMX exporter
     ("kafka_log_log_logendoffset", End, Broker),
+    ("kafka_log_log_logstartoffset", Start, Broker),
     ("kafka_log_logendoffset", End, Broker),
+    ("kafka_log_logstartoffset", Start, Broker),
     ("kafka_log_log_size", Bytes, Broker),
     // `records-lag` in Kafka's monitoring documentation, as in published queries of Micrometer and the JMX exporter
     ("kafka_consumer_fetch_manager_records_lag", PositionLag, Consumer),

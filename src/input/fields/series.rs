@@ -1,6 +1,10 @@
 //! Sorts rows into series, and makes snapshots of them. Only one series at two times is two snapshots.
 
-use alloc::{collections::BTreeMap, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    string::ToString,
+    vec::Vec,
+};
 use core::cmp::Reverse;
 
 use super::{labels::Scope, row::Row, vocabulary::Measure};
@@ -53,8 +57,11 @@ struct Group<'a> {
 }
 
 fn groups(rows: &[Row]) -> BTreeMap<(&str, Scope), Group<'_>> {
+    // Since Kafka 4.1, the Java consumer reports a topic with dots a second time, with underscores. Brokers allow only one of the two names.
+    let dotted = rows.iter().filter(|row| row.topic.contains('.'));
+    let aliases: BTreeSet<_> = dotted.map(|row| (row.labels.scope, row.topic.replace('.', "_"))).collect();
     let mut all = BTreeMap::<_, Series>::new();
-    for row in rows {
+    for row in rows.iter().filter(|row| !aliases.contains(&(row.labels.scope, row.topic.to_string()))) {
         let Some(partition) = row.partition else { continue };
         for &(measure, value) in &row.values {
             // The fields beside the offset of a logged record describe that record.
@@ -171,6 +178,7 @@ impl<'a> Group<'a> {
         for (&(topic, partition, measure), series) in &self.values {
             let field = match measure {
                 Measure::End => Field::EndOffsets,
+                Measure::Start => Field::StartOffsets,
                 Measure::Records => Field::Records,
                 Measure::Bytes => Field::Bytes,
                 Measure::Position | Measure::Committed if uses_positions => Field::EndOffsets,

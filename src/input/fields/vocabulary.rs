@@ -12,6 +12,8 @@ pub enum Measure {
     PositionLag,
     /// The log end offset or high watermark.
     End,
+    /// The log start offset.
+    Start,
     /// The group's committed offset.
     Committed,
     /// An offset that is not said to be either.

@@ -33,7 +33,9 @@ fn with_sampled_key(case: &Case, topic: &ObservedTopic, finding: Finding) -> Fin
 
 fn has_topic_output(case: &Case, topic: &ObservedTopic, step: &Step) -> bool {
     match step {
-        Step::Sample(partition) => (case.context.sample)(topic, *partition).is_some(),
+        Step::Sample(partition) => {
+            (case.context.sample)(topic, *partition).is_some() || (case.context.is_fully_sampled)(topic)
+        }
         Step::SampleAll => (case.context.is_fully_sampled)(topic),
         // Offsets that are all zero may be the earliest ones.
         Step::Offsets => Stats::of(&topic.records).total > 0 && !topic.records.contains(&None),

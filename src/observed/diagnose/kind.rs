@@ -156,6 +156,12 @@ pub(crate) enum Wording {
     UnreadConfig,
     /// `few-records` where all end offsets are 0.
     NoRecords,
+    /// `few-records` or `uneven-batches` where one partition has every record.
+    OnePartitionSoFar,
+    /// `empty-partitions` or `starved-partitions` for partitions that have older records.
+    Quiet,
+    /// `uneven-batches` for such partitions, if the totals are even.
+    QuietWithEvenTotals,
     /// `hot-partition` for partition 0, which may just be older than the others.
     HotOrOldestPartition,
     /// `crossslot` for a command whose keys share a slot.

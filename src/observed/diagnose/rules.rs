@@ -187,6 +187,7 @@ pub(super) fn run(case: &Case) -> (Vec<Finding>, Vec<Check>) {
         findings.extend(outcomes.into_iter().map(|outcome| outcome.into_finding(rule.panel)));
     }
     merge_lag_of_one(&mut findings);
+    clear_explained_batches(&mut findings);
     summarize(case, &checks, &mut findings);
     let order = crate::order::ascending(findings.iter().map(|finding| rank(finding) as u64));
     (order.into_iter().map(|index| core::mem::take(&mut findings[index as usize])).collect(), checks)
@@ -198,6 +199,15 @@ fn merge_lag_of_one(findings: &mut Vec<Finding>) {
     if let (Some(lag), Some(limit)) = (position(FindingKind::LagOfOne), position(FindingKind::RangeLimit)) {
         findings[limit].remarks.push(Remark::LagOfOne);
         findings.remove(lag);
+    }
+}
+
+/// Uneven totals are no longer suspect once a sample shows that the records have no key.
+fn clear_explained_batches(findings: &mut [Finding]) {
+    let explained = findings.iter().filter(|finding| finding.kind() == FindingKind::StickyBatches);
+    let topics: Vec<_> = explained.map(|finding| finding.topic.clone()).collect();
+    for finding in findings.iter_mut().filter(|finding| finding.kind() == FindingKind::UnevenBatches) {
+        finding.is_suspected &= !topics.contains(&finding.topic);
     }
 }
 

@@ -9,7 +9,7 @@ use super::{Cell, CoLocation, Imbalance, Placements, Weights, rebalance};
 use crate::{
     assignor::{Assignor, catalog},
     cache::Resumable,
-    report::{library::Library, load::HOT},
+    report::library::Library,
     scenario::{Consumers, Scenario},
 };
 
@@ -56,16 +56,15 @@ const fn co_locating_counterpart(assignor: Assignor) -> Assignor {
 
 /// The assignor that balances an uneven group best after its membership changes; `None` unless the gain is worth a migration.
 ///
-/// The client's own assignors are preferred to the broker's. `max_over_mean` is the busiest consumer's load divided by the mean load.
+/// The client's own assignors are preferred to the broker's.
 pub(super) fn for_balance(
     placements: &Placements,
     current: Imbalance,
-    max_over_mean: Option<f64>,
+    is_uneven: bool,
     weights: &Weights,
 ) -> Resumable<Option<Assignor>> {
     let Placements { scenario, budget, .. } = *placements;
-    let is_uneven = current.idle > 0 || max_over_mean.is_some_and(|ratio| ratio >= HOT);
-    if !is_uneven {
+    if current.idle == 0 && !is_uneven {
         return Ok(None);
     }
     let Some(client) = assumed_client(scenario.consumers.assignor) else { return Ok(None) };

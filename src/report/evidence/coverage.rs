@@ -45,6 +45,11 @@ pub struct Coverage {
     pub top_share: f64,
     /// The number of records in the sample, with or without a key.
     pub records: u32,
+    /// The share of the records that the fullest partition has.
+    #[serde(skip)]
+    pub(crate) busiest_share: f64,
+    #[serde(skip)]
+    pub(crate) has_offsets: bool,
     #[serde(skip)]
     pub(crate) weighting: Weighting,
     #[serde(skip)]
@@ -130,6 +135,8 @@ impl Coverage {
             top_partition: top.partition,
             top_share: f64::from(top.records) / top_partition_records,
             records: records_by_partition.values().sum::<u64>().try_into().unwrap_or(u32::MAX),
+            busiest_share: max_records as f64 / records_by_partition.values().sum::<u64>() as f64,
+            has_offsets: top.offsets.is_some(),
             weighting: Weighting::None,
             empty_keys: EmptyKeys::of(seen, &records_by_partition),
         }

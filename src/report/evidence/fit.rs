@@ -125,7 +125,18 @@ impl Tester<'_> {
             identified.push(producer.hypothesis);
             producers.push(producer);
         }
-        Ok(producers)
+        if producers.is_empty() { self.complementary_producers(unexplained, topic) } else { Ok(producers) }
+    }
+
+    /// Two producers dilute each other's fit. The best counts too if another is certain for all the rows that it leaves.
+    fn complementary_producers(&self, mut rows: Vec<u32>, topic: &Topic) -> Resumable<Vec<Fit>> {
+        let Some(first) = self.rank_all_rows(&rows, topic)?.best_fits(1).pop() else { return Ok(Vec::new()) };
+        let explained = self.explained_by(first.hypothesis)?;
+        rows.retain(|row| !explained.contains(*row as usize));
+        let Some(second) = self.rank(&rows, &[first.hypothesis], topic)?.certain() else { return Ok(Vec::new()) };
+        let explained = self.explained_by(second.hypothesis)?;
+        let explains_all = rows.iter().all(|row| explained.contains(*row as usize));
+        Ok(if explains_all { Vec::from([first, second]) } else { Vec::new() })
     }
 
     /// Tests one hypothesis on every row.

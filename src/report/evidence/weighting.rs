@@ -87,8 +87,8 @@ impl Weighted {
 }
 
 /// The records in each partition, by the measure that the diagnosis of cluster output uses.
-fn traffic(scenario: &Scenario, id: TopicId) -> Option<(Weighting, Vec<u64>)> {
-    let topic = scenario.pair_topic(id);
+pub(super) fn traffic(scenario: &Scenario, id: TopicId) -> Option<(Weighting, Vec<u64>)> {
+    let topic = scenario.topic(id)?;
     let observations = Observations::merge(&scenario.observed, None);
     // Output that does not name its topic is about topic A.
     let observed = observations.topic(&topic.name).or_else(|| observations.topic("").filter(|_| id == TopicId::A))?;

@@ -13,7 +13,7 @@ use crate::{
         catalog::{self, is_kafka},
     },
     report::{conditions::Conditions, kind::CheckKind},
-    scenario::{Scenario, TopicId},
+    scenario::{Scenario, Setting, TopicId},
 };
 
 mod producer;
@@ -104,8 +104,10 @@ impl Proposals<'_> {
         let can_repartition_smaller = self.add(repartition(self.scenario, smaller));
         // With more than two topics, either of A and B may be the one that differs from the rest.
         let has_further_topics = !self.scenario.others.is_empty();
-        if !can_repartition_smaller || has_further_topics {
-            self.add(repartition(self.scenario, smaller.other()));
+        let can_repartition_larger =
+            (!can_repartition_smaller || has_further_topics) && self.add(repartition(self.scenario, smaller.other()));
+        if !can_repartition_smaller && !can_repartition_larger {
+            self.add(repartition_both(self.scenario, smaller));
         }
     }
 
@@ -158,7 +160,7 @@ fn copied_by(mut fix: Fix, scenario: &Scenario, id: TopicId, client: &str) -> Op
     if !is_kafka(scenario.a.client.id()) || !is_kafka(scenario.b.client.id()) {
         return None;
     }
-    if *scenario.pair_topic(id).partitioner() != JAVA {
+    if *scenario.pair_topic(id).partitioner() != JAVA || scenario.is_placeholder(Setting::Client(id)) {
         set_client(&mut fix, scenario, id, client);
     }
     Some(fix)
@@ -166,13 +168,22 @@ fn copied_by(mut fix: Fix, scenario: &Scenario, id: TopicId, client: &str) -> Op
 
 /// Repartitions a topic in Kafka Streams to the other topic's partition count.
 ///
-/// `None` unless the other topic's partitioner agrees with Java's, which Kafka Streams uses.
+/// `None` unless the other topic's partitioner is known to agree with Java's, which Kafka Streams uses.
 fn repartition(scenario: &Scenario, id: TopicId) -> Option<Fix> {
     let other = scenario.pair_topic(id.other());
-    if !other.partitioner().agrees(&JAVA) {
+    if !other.partitioner().agrees(&JAVA) || scenario.is_placeholder(Setting::Client(id.other())) {
         return None;
     }
-    let count = other.partitions.get();
+    repartition_to_other_count(scenario, id)
+}
+
+/// Repartitions both topics to the higher partition count, which works whichever clients wrote them.
+fn repartition_both(scenario: &Scenario, smaller: TopicId) -> Option<Fix> {
+    copied_by(repartition_to_other_count(scenario, smaller)?, scenario, smaller.other(), "kafka-streams")
+}
+
+fn repartition_to_other_count(scenario: &Scenario, id: TopicId) -> Option<Fix> {
+    let count = scenario.pair_topic(id.other()).partitions.get();
     let mut fix = Fix::new(FixKind::Repartition, Target::Count).for_topic(id).with_risks(&[Risk::InternalTopic]);
     fix.partitions = Some(count);
     fix.command = format!("stream.repartition(Repartitioned.numberOfPartitions({count}))");

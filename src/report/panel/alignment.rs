@@ -17,6 +17,7 @@ pub(super) const MODEL: PanelModel = PanelModel {
     answer: |report| answer(report).into(),
     dependencies,
     offered_fixes: mapping::offered_fixes,
+    yields_to_records: |report| report.verdict.is_overruled(),
     // While another panel is open, `analyze` runs only for few keys, or if every section was requested.
     is_in_every_report: true,
     ..super::DEFAULT

@@ -10,10 +10,10 @@ use super::{
     mapping::{self, MappingAnswer},
 };
 use crate::{
+    assignor::Assignor,
     report::{
         consumers,
         dependency::{self, Dependency, Need},
-        load::HOT,
     },
     scenario::{MAX_PARTITIONS, Setting},
 };
@@ -24,7 +24,14 @@ const MAX_PARTITIONS_IN_PREVIEW: u32 = 64;
 const MAX_PARTITIONS_IN_FULL_REPORT: u32 = 2 * MAX_PARTITIONS;
 
 pub(super) const MODEL: PanelModel = PanelModel {
-    answer: |report| answer(report).into(),
+    answer: |report| match answer(report) {
+        together @ (ConsumersAnswer::KeysTogether | ConsumersAnswer::EqualPartitions)
+            if report.settings.is_joined_by_key() && depends_on_history(report) =>
+        {
+            Answer::risk(Answer::from(together).id)
+        }
+        answer => answer.into(),
+    },
     dependencies,
     // Without a join the question is the balance of the load, which depends on every partition.
     needs_whole_topic: |report| {
@@ -34,6 +41,11 @@ pub(super) const MODEL: PanelModel = PanelModel {
     offered_fixes,
     // Any finding in a pasted description of the real group takes precedence over the simulated assignment.
     yields_to_finding: |_finding, _scenario| true,
+    yields_to_records: |report| match answer(report) {
+        ConsumersAnswer::KeysTogether | ConsumersAnswer::EqualPartitions => report.verdict.is_overruled(),
+        ConsumersAnswer::Balanced | ConsumersAnswer::HotConsumer => super::load::is_not_hashed(report),
+        _ => false,
+    },
     compares_assignors,
     ..super::DEFAULT
 };
@@ -130,7 +142,7 @@ fn without_join(report: &Report) -> ConsumersAnswer {
         ConsumersAnswer::IdleConsumers
     } else if is_single_key(report) {
         ConsumersAnswer::SingleKey
-    } else if group.max_over_mean.is_some_and(|ratio| ratio >= HOT) {
+    } else if group.is_uneven() {
         ConsumersAnswer::HotConsumer
     } else {
         ConsumersAnswer::Balanced
@@ -221,4 +233,28 @@ fn compares_assignors(Context { scenario, options, .. }: &Context) -> bool {
     let max_partitions =
         if options.is_full_report() { MAX_PARTITIONS_IN_FULL_REPORT } else { MAX_PARTITIONS_IN_PREVIEW };
     !has_only_cluster_output && consumers::all_partitions(scenario) <= max_partitions
+}
+
+/// The most consumers that can have work. In a join by key, one consumer reads the same partition number of every topic.
+pub(crate) fn max_busy(report: &Report) -> u32 {
+    let counts = dependency::topics(report, |_| true).into_iter().map(|topic| report.topic_summary(topic).partitions);
+    if report.settings.is_joined_by_key() { counts.max().unwrap_or(0) } else { counts.sum() }
+}
+
+/// Whether the assignor may put equal partition numbers on different consumers after a rebalance.
+pub(crate) fn depends_on_history(report: &Report) -> bool {
+    report.consumers.members > 1
+        && matches!(
+            Assignor::from_id(report.settings.assignor),
+            Some(
+                Assignor::Sticky
+                    | Assignor::CooperativeSticky
+                    | Assignor::LibrdkafkaCooperativeSticky
+                    | Assignor::FranzGoSticky
+                    | Assignor::FranzGoCooperativeSticky
+                    | Assignor::PlatformaticCooperativeSticky
+                    | Assignor::Uniform
+                    | Assignor::UniformSince4_1
+            )
+        )
 }

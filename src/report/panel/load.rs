@@ -5,7 +5,9 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario, when_report_is_built,
+    Answer, Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario,
+    producer::{self, ProducerAnswer},
+    when_report_is_built,
 };
 use crate::report::dependency::{self, Dependency, Need};
 use crate::report::fix::{FixKind, Risk, Target, edit};
@@ -13,6 +15,7 @@ use crate::report::kind::{Skew, UsedBy};
 use crate::{
     cache::Budget,
     hash::HashFn,
+    judge::topic::Fault,
     partitioner::{Rule, catalog::resolve},
     report::{
         MANY, Placements, TopicLoad,
@@ -36,8 +39,21 @@ pub(super) const MODEL: PanelModel = PanelModel {
     fixes,
     // Any finding about the load in pasted output of Kafka's tools takes precedence over the computed load.
     yields_to_finding: |_, _| true,
+    yields_to_records: is_not_hashed,
     ..super::DEFAULT
 };
+
+/// Whether sampled records show that no single hash places the keys, so that a computed load says nothing about the topic.
+pub(super) fn is_not_hashed(report: &Report) -> bool {
+    let is_refuted = match producer::answer(report) {
+        ProducerAnswer::Fault(Fault::Pinned(_), _) => true,
+        ProducerAnswer::Fault(Fault::SplitKeys, _) | ProducerAnswer::NoPartitionerFits => {
+            report.biased_sample().is_none()
+        }
+        _ => false,
+    };
+    is_refuted && report.evidence.judgement.contradicts_settings
+}
 
 /// The settings of the compared topics.
 fn dependencies(report: &Report) -> Vec<Dependency> {

@@ -16,6 +16,7 @@ pub(super) const MODEL: PanelModel = PanelModel {
     answer: |report| answer(report).into(),
     dependencies: |report| dependencies(report, Need::Result),
     offered_fixes,
+    yields_to_records,
     ..super::DEFAULT
 };
 
@@ -66,6 +67,12 @@ pub(crate) fn answer(report: &Report) -> MappingAnswer {
         VerdictKind::Aligned if !has_keys && !report.has_only_settings() => MappingAnswer::NoKeys,
         kind => MappingAnswer::Verdict(kind),
     }
+}
+
+/// Whether sampled records overrule the verdict or, without a join, are not where the settings put them.
+pub(super) fn yields_to_records(report: &Report) -> bool {
+    let is_refuted = report.evidence.judgement.contradicts_settings || super::producer::fault(report).is_some();
+    report.verdict.is_overruled() || (answer(report) == MappingAnswer::Placed && is_refuted)
 }
 
 /// The settings of the compared topics. `need` is what their producers are needed for, if those decide whether a join works.

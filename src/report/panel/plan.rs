@@ -36,7 +36,7 @@ pub(super) const MODEL: PanelModel = PanelModel {
     needs_whole_topic: |_| true,
     fixes,
     // A new topic or a selected count has a command even if nothing is wrong.
-    offered_fixes: |report| report.panel_fixes.iter().collect(),
+    offered_fixes: |report| report.panel_fixes.iter().chain(join_fix(report)).collect(),
     ..super::DEFAULT
 };
 
@@ -158,6 +158,18 @@ fn needs_partition_count(report: &Report, topic: TopicId) -> bool {
 fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
     let Some(plan) = &report.plan else { return Ok(Vec::new()) };
     verified_fixes(verifier, report, plan.selected.or(count_worth_proposing(plan)), &plan.options)
+}
+
+/// The first fix of the join, if it also gives the planned topic the recommended partition count.
+pub(crate) fn join_fix(report: &Report) -> Option<&Fix> {
+    let plan = report
+        .plan
+        .as_ref()
+        .filter(|plan| plan.selected.is_none() && !is_new_topic(plan) && !plan.followers.is_empty())?;
+    let first = report.verdict.fixes.iter().min_by_key(|fix| fix.rank)?;
+    let reaches_plan =
+        first.topic() == Some(plan.topic()) && first.partitions == Some(count_worth_proposing(plan)?.count);
+    reaches_plan.then_some(first)
 }
 
 /// The plan's best partition count, unless it is known to overload a consumer.

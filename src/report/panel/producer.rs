@@ -14,9 +14,10 @@ use crate::report::{
     share,
 };
 use crate::{
+    judge::{join::Join, topic::Fault},
     observed::diagnose::FindingKind,
-    report::evidence::{self, Candidate, Found, JoinSeen},
-    scenario::TopicId,
+    report::evidence::{self, Candidate, Found, JoinSeen, JudgedPair},
+    scenario::{Setting, TopicId},
 };
 
 pub(super) const MODEL: PanelModel = PanelModel {
@@ -45,9 +46,7 @@ fn analyze<'a>(&Context { scenario, budget, .. }: &'a Context) -> Resumable<Opti
     Ok(when_report_is_built(|report| evidence::add_details(scenario, &mut report.evidence)))
 }
 
-/// Who wrote the first topic that has records, and whether that suits the join.
-///
-/// It is [`Producers`] without the candidates, and with a single producer split into three cases by the state of the join.
+/// What is wrong with the sampled records or their join, or else who wrote them.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ProducerAnswer {
     /// No record has a known partition.
@@ -57,11 +56,8 @@ pub(crate) enum ProducerAnswer {
     NoPartitionerFits,
     /// One client, and no join to check.
     Identified,
-    /// One client, and its records are in the partitions that the other topic has for their keys.
-    Matches,
-    /// One client, and its records are not all known to be in those partitions.
-    Mismatches,
-    SeveralProducers,
+    Fault(Fault, TopicId),
+    Join(Join),
 }
 
 // The ids are released, and keep older wording: a "rule" is a partitioner, and a "writer" is a producer.
@@ -73,9 +69,17 @@ impl From<ProducerAnswer> for Answer {
             ProducerAnswer::TooFewKeys => Self::undecided("few-records"),
             ProducerAnswer::NoPartitionerFits => Self::undecided("no-rule"),
             ProducerAnswer::Identified => Self::good("identified"),
-            ProducerAnswer::Matches => Self::good("written-alike"),
-            ProducerAnswer::Mismatches => Self::problem("written-apart"),
-            ProducerAnswer::SeveralProducers => Self::problem("several-writers"),
+            ProducerAnswer::Join(Join::Aligned) => Self::good("written-alike"),
+            ProducerAnswer::Join(Join::Broken(_)) => Self::problem("written-apart"),
+            ProducerAnswer::Join(Join::Undecided(_)) => Self::undecided("undecided"),
+            ProducerAnswer::Fault(fault, _) => Self::problem(match fault {
+                Fault::NoKeys => "null-keys",
+                Fault::MixedKeys(_) => "mixed-keys",
+                Fault::Pinned(_) => "one-partition",
+                Fault::SeveralProducers => "several-writers",
+                Fault::SplitKeys => "split-keys",
+                Fault::EarlierCount(_) => "earlier-count",
+            }),
         }
     }
 }
@@ -110,22 +114,26 @@ pub(crate) fn first_found(report: &Report) -> Option<&Found> {
     report.evidence.a.as_ref().or(report.evidence.b.as_ref())
 }
 
-pub(crate) fn answer(report: &Report) -> ProducerAnswer {
-    let Some(identification) = first_found(report) else { return ProducerAnswer::NoRecords };
-    match producers(identification) {
-        Producers::NoKeys => ProducerAnswer::NoKeys,
-        Producers::TooFewKeys => ProducerAnswer::TooFewKeys,
-        Producers::NoPartitionerFits => ProducerAnswer::NoPartitionerFits,
-        Producers::One(_) if has_nothing_to_compare(report) => ProducerAnswer::Identified,
-        Producers::One(_) if all_match(report, identification) => ProducerAnswer::Matches,
-        Producers::One(_) => ProducerAnswer::Mismatches,
-        Producers::Several(..) => ProducerAnswer::SeveralProducers,
-    }
+/// The first fault in any topic. Records without keys are one only in a join.
+pub(crate) fn fault(report: &Report) -> Option<(Fault, TopicId)> {
+    let faults = report.evidence.judgement.faults();
+    faults.filter(|(fault, _)| *fault != Fault::NoKeys || report.settings.is_joined_by_key()).min()
 }
 
-/// Whether there is only one topic, or the user entered several and did not join them. A built-in example's are compared even so.
-fn has_nothing_to_compare(report: &Report) -> bool {
-    report.is_single() || report.has_unjoined_own_topics()
+pub(crate) fn answer(report: &Report) -> ProducerAnswer {
+    if let Some((fault, topic)) = fault(report) {
+        return ProducerAnswer::Fault(fault, topic);
+    }
+    match (first_found(report).map(producers), report.evidence.judgement.pair) {
+        (Some(Producers::One(_)) | None, Some(pair)) | (_, Some(pair @ JudgedPair { shared: Some(_), .. })) => {
+            ProducerAnswer::Join(pair.join)
+        }
+        (None, _) => ProducerAnswer::NoRecords,
+        (Some(Producers::NoKeys), _) => ProducerAnswer::NoKeys,
+        (Some(Producers::TooFewKeys), _) => ProducerAnswer::TooFewKeys,
+        (Some(Producers::NoPartitionerFits), _) => ProducerAnswer::NoPartitionerFits,
+        (Some(Producers::One(_) | Producers::Several(..)), _) => ProducerAnswer::Identified,
+    }
 }
 
 /// How much of a sample has the same partition number in both topics.
@@ -145,12 +153,6 @@ fn match_count(report: &Report, identification: &Found) -> Option<MatchCount> {
     Some(MatchCount { matching: identification.matching_records()?, compared: identification.records_with_key() })
 }
 
-/// Whether every sampled key has the same partition number in both topics.
-fn all_match(report: &Report, identification: &Found) -> bool {
-    match_count(report, identification)
-        .is_some_and(|MatchCount { matching, compared }| compared > 0 && matching == compared)
-}
-
 /// The share of the sampled keys or records whose partition is the same in the other topic.
 pub(crate) fn matching_share(report: &Report) -> Option<f64> {
     let MatchCount { matching, compared } = match_count(report, first_found(report)?)?;
@@ -161,11 +163,15 @@ pub(crate) fn matching_share(report: &Report) -> Option<f64> {
 fn dependencies(report: &Report) -> Vec<Dependency> {
     let mut topics = dependency::compared_topics(report);
     topics.retain(|topic| report.settings.is_joined() && !report.has_sampled_records(*topic));
-    let need = match answer(report) {
-        ProducerAnswer::Matches | ProducerAnswer::Mismatches => Need::Verdict,
-        _ => Need::Fix,
+    let is_observed = report.evidence.judgement.pair.is_some_and(|pair| pair.shared.is_some() && pair.join.is_broken());
+    let (count, producer) = match answer(report) {
+        ProducerAnswer::Fault(..) => (Need::Fix, Need::Fix),
+        ProducerAnswer::Join(_) if is_observed => (Need::Fix, Need::Fix),
+        ProducerAnswer::Join(_) => (Need::Result, Need::Verdict),
+        _ => (Need::Result, Need::Fix),
     };
-    [dependency::counts(&topics), dependency::join(report, &topics, need)].concat()
+    let counts = topics.iter().map(|topic| count.of(Setting::Partitions(*topic)));
+    counts.chain(dependency::join(report, &topics, producer)).collect()
 }
 
 /// The share of a topic's records that are where a candidate would put them.
@@ -177,7 +183,9 @@ pub(crate) fn explained_share(identification: &Found, candidate: &Candidate) -> 
 fn offered_fixes(report: &Report) -> Vec<&Fix> {
     let verdict_for_identified_producers = &report.evidence.verdict;
     match verdict_for_identified_producers {
-        Some(verdict) if report.answer.is_problem() => verdict.fixes.iter().collect(),
+        Some(verdict) if report.answer.is_problem() && !matches!(fault(report), Some((Fault::EarlierCount(_), _))) => {
+            verdict.fixes.iter().collect()
+        }
         _ => Vec::new(),
     }
 }
@@ -193,7 +201,8 @@ fn yields_to_finding(finding: &Finding, scenario: &Scenario) -> bool {
     let Some(first) = sampled_records.at(0) else { return false };
     let is_from_one_partition = sampled_records.iter().all(|record| record.partition == first.partition);
     let has_other_partitions = scenario.a.partitions.get() > 1;
-    finding.kind() == FindingKind::SampledClient && is_from_one_partition && has_other_partitions
+    let has_second_sample = !scenario.seen[TopicId::B.index()].is_empty();
+    !has_second_sample && finding.kind() == FindingKind::SampledClient && is_from_one_partition && has_other_partitions
 }
 
 /// A copy of the report with the identified producers' settings in place of the scenario's, and the edits that make the same change.

@@ -24,6 +24,10 @@ pub(super) const MODEL: PanelModel = PanelModel {
     answer: |report| answer(report).into(),
     dependencies,
     offered_fixes,
+    yields_to_records: |report| {
+        matches!(answer(report), RecordsAnswer::LookupsHit | RecordsAnswer::LookupsHitByLuck)
+            && report.verdict.is_overruled()
+    },
     needs_keys: true,
     ..super::DEFAULT
 };

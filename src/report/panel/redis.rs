@@ -9,6 +9,7 @@ use super::{
     Answer, Context, Finding, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario,
     when_report_is_built,
 };
+use crate::judge::balance as judge;
 use crate::observed::{
     SourceKind,
     diagnose::{FindingKind, Wording},
@@ -18,7 +19,7 @@ use crate::report::fix::{FixKind, Regression, Risk, Target, edit};
 use crate::report::{
     dependency::{Dependency, Need},
     fix::is_clearly_lower,
-    redis::{self, HotTag, RedisReport},
+    redis::{self, RedisReport},
 };
 use crate::scenario::{Setting, TopicId};
 
@@ -62,9 +63,7 @@ pub(crate) enum RedisAnswer {
     NoKeys,
     /// The keys that the patterns build from one key share a slot.
     PatternsShareSlot,
-    /// The patterns share a slot, but one master has at least twice the mean load.
-    ///
-    /// That is more than it takes for a master to be *hot* with literal keys, since hash tags always cause some imbalance.
+    /// The patterns share a slot, but one master has too much of the load.
     PatternsOverloadMaster,
     PatternsSpanSlots,
     LiteralKeys(Balance),
@@ -233,38 +232,21 @@ fn is_about_command(finding: &Finding, scenario: &Scenario) -> bool {
     finding.kind() == FindingKind::CrossSlot || last_pasted.is_some_and(|source| source.kind == SourceKind::Command)
 }
 
-/// With fewer unweighted keys per master, an uneven spread is mostly chance.
-const MIN_KEYS_PER_MASTER: usize = 10;
-
 /// Classifies the spread of literal keys over the masters.
 fn balance(redis: &RedisReport) -> Balance {
-    let keys = redis.input_keys() as usize;
-    // Without traffic figures, each key has a weight of 1.
-    let is_weighted = redis.masters.iter().any(|master| master.weight > f64::from(master.keys));
-    let is_small_sample = !is_weighted && keys < MIN_KEYS_PER_MASTER * redis.masters.len();
+    let tag = redis.hot_tags.first().filter(|tag| tag.keys > 1);
+    let tag_skew = tag.and_then(|tag| tag.share).unwrap_or(0.0) / fair_share(redis);
     // A part other than the id, such as a region, has few values however many keys there are.
     let tries_other_part = redis.what_if().is_some_and(|tagging| tagging.is_on && tagging.part != tagging.preselected);
-    if tries_other_part && redis.hot_tags.first().is_some_and(|tag| tag.keys > 1 && redis.is_hot(tag.share)) {
-        Balance::HotTag
-    } else if keys == 1 || is_small_sample {
-        Balance::TooFewKeys
-    } else if redis.hot_tags.first().is_some_and(|tag| makes_master_hot(redis, tag)) {
-        Balance::HotTag
-    } else if redis.masters.iter().any(|master| redis.is_hot(master.share)) {
-        Balance::Uneven
-    } else {
-        Balance::Even
+    let is_on_busiest = tag.and_then(|tag| tag.master) == redis.overloaded_master().map(|(master, _)| master);
+    match redis.balance() {
+        _ if tries_other_part && tag_skew >= judge::HOT => Balance::HotTag,
+        // On top of an even share, the tag would overload any master.
+        judge::Balance::Uneven if is_on_busiest && 1.0 + tag_skew >= judge::UNEVEN => Balance::HotTag,
+        judge::Balance::Uneven => Balance::Uneven,
+        judge::Balance::Undecided => Balance::TooFewKeys,
+        judge::Balance::Even => Balance::Even,
     }
-}
-
-/// Whether a hash tag of several keys is the cause of a hot master.
-///
-/// It is if its master is hot, and adding the tag's load to a [`fair_share`] would be enough to make any master hot.
-fn makes_master_hot(redis: &RedisReport, tag: &HotTag) -> bool {
-    let is_on_hot_master =
-        redis.masters.iter().any(|master| Some(master.master) == tag.master && redis.is_hot(master.share));
-    let fair_share_plus_tag = tag.share.map(|tag_share| tag_share + fair_share(redis));
-    tag.keys > 1 && is_on_hot_master && redis.is_hot(fair_share_plus_tag)
 }
 
 /// Each master's share of an even load.

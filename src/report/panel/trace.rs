@@ -21,6 +21,7 @@ pub(super) const MODEL: PanelModel = PanelModel {
     answer: |report| answer(report).into(),
     dependencies,
     offered_fixes: mapping::offered_fixes,
+    yields_to_records: |report| slot(report).is_none() && report.verdict.is_overruled(),
     // Record counts are not analyzed as if they were keys. `answer` then asks for keys.
     needs_keys: true,
     // `analyze` may also be called while another panel is open, and decides for itself whether to do anything.

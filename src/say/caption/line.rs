@@ -12,7 +12,7 @@ use crate::{
     },
     say::{
         Text, Voice, assumed,
-        panel::{asks_for_input, diagnoses_cluster_output, is_editable},
+        panel::{asks_for_input, diagnoses_cluster_output, is_editable, yields_to_records},
     },
     scenario::{
         Panel,
@@ -23,7 +23,7 @@ use crate::{
 
 pub(super) fn result(voice: &Voice) -> Text {
     let is_undecided = [Answer::MISSING_VALUE, Answer::UNCONFIRMED].contains(&voice.report.answer);
-    if diagnoses_cluster_output(voice) || asks_for_input(voice) || is_undecided {
+    if diagnoses_cluster_output(voice) || asks_for_input(voice) || is_undecided || yields_to_records(voice) {
         return voice.sentence().lead;
     }
     let line = match voice.panel {

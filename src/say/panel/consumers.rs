@@ -13,7 +13,7 @@ use super::{PanelText, missing};
 use crate::{
     assignor::Assignor,
     report::{
-        Pick, Report, load,
+        Pick, Report,
         panel::{
             self,
             consumers::{ConsumersAnswer, answer},
@@ -65,7 +65,7 @@ fn question(voice: &Voice) -> Sentence {
     let Report { consumers: group, settings, .. } = voice.report;
     let Sentence { lead, rest, .. } = missing::ask_for_settings(voice);
     let limit = if panel::unset(voice.report, voice.panel).missing() == [Setting::Consumers] {
-        missing::most_consumers(voice, group.partitions)
+        missing::most_consumers(voice, panel::consumers::max_busy(voice.report))
     } else if voice.report.is_unset(Setting::Consumers) || settings.is_share_group() || group.members == 1 {
         Text::default()
     } else {
@@ -87,7 +87,9 @@ fn fewest_partitions(voice: &Voice) -> Text {
     // The range assignors of Sarama and kafka-go can give topics of different sizes to different consumers.
     let starts_each_topic_at_first_consumer = headline::splits_each_topic(voice)
         && !matches!(Assignor::from_id(settings.assignor), Some(Assignor::SaramaRange | Assignor::KafkaGoRange));
-    let (id, usable) = if starts_each_topic_at_first_consumer && !voice.report.is_single() {
+    let (id, usable) = if settings.is_joined_by_key() {
+        ("own.known.fewestPartitions", known.max().unwrap_or(0))
+    } else if starts_each_topic_at_first_consumer && !voice.report.is_single() {
         ("own.known.fewestPerTopic", known.max().unwrap_or(0))
     } else {
         ("own.known.fewestPartitions", known.sum())
@@ -120,14 +122,13 @@ fn no_idle_consumer_check(voice: &Voice) -> SaidLight {
     SaidLight::new("work", passes, question, value, reason)
 }
 
-/// Whether no consumer is overloaded; `None` without a known load, or if the user only looks up one key, which cannot be spread.
+/// Whether no consumer is overloaded; `None` without a known or if the user only looks up one key, which cannot be spread.
 fn even_load_check(voice: &Voice) -> Option<SaidLight> {
     if voice.report.asks_about_one_key() || voice.report.biased_sample().is_some() {
         return None;
     }
     let group = &voice.report.consumers;
-    let max_over_mean = group.max_over_mean?;
-    let passes = max_over_mean < load::HOT;
+    let passes = group.max_over_mean.map(|_| !group.is_uneven())?;
     let question = voice.plain_message("light.even");
     // "{share} at most"
     let value = voice.message_with("light.even.most", &values![share = voice.percent(group.busiest_share)]).plain();

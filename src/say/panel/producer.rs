@@ -8,6 +8,10 @@ use alloc::{string::String, vec, vec::Vec};
 
 use super::PanelText;
 use crate::{
+    judge::{
+        join::{Join, Need},
+        topic::Fault,
+    },
     report::{
         Report,
         evidence::Found,
@@ -18,8 +22,10 @@ use crate::{
     say::{
         Note, SaidFix, SaidLight, Sentence, Voice, checks, empty_key, fix, pair,
         preview::{Change, Preview, Unit},
+        question,
         voice::Topic,
     },
+    scenario::{Setting, TopicId},
 };
 
 mod headline;
@@ -77,10 +83,10 @@ struct IdentifiedReport {
 }
 
 impl IdentifiedReport {
-    /// `None` with one topic, or if no producer was identified.
+    /// `None` with one topic, if no producer was identified, or if their settings do not explain the result.
     fn new(configured: &Report) -> Option<Self> {
         // `evidence` is what the samples show. Its verdict, on whether the topics are co-partitioned, is about the identified settings.
-        let verdict = configured.evidence.verdict.clone()?;
+        let verdict = configured.evidence.verdict.clone().filter(|verdict| !verdict.is_overruled())?;
         let (report, edits) = identified(configured);
         Some(Self { report: Report { verdict, ..report }, edits })
     }
@@ -101,13 +107,27 @@ fn checks(voice: &Voice) -> Vec<SaidLight> {
 /// How to take a sample if there is no usable one, or how to co-partition the topics if the sample shows a problem.
 fn fixes(voice: &Voice) -> Vec<SaidFix> {
     match answer(voice.report) {
-        ProducerAnswer::NoKeys => vec![empty_key::fix(voice).unwrap_or_else(|| export_sample_step(voice))],
-        ProducerAnswer::NoRecords | ProducerAnswer::TooFewKeys => {
+        ProducerAnswer::NoKeys | ProducerAnswer::Fault(Fault::NoKeys, _) => Vec::from_iter(empty_key::fix(voice)),
+        ProducerAnswer::Join(Join::Undecided(Need::Counts)) => {
+            Vec::from_iter(question::how_to_find(voice, Setting::Partitions(TopicId::A)))
+        }
+        ProducerAnswer::NoRecords | ProducerAnswer::TooFewKeys if !is_exported(voice) => {
             vec![export_sample_step(voice)]
         }
-        ProducerAnswer::NoPartitionerFits | ProducerAnswer::Identified | ProducerAnswer::Matches => Vec::new(),
-        ProducerAnswer::Mismatches | ProducerAnswer::SeveralProducers => co_partitioning_fixes(voice),
+        ProducerAnswer::Fault(Fault::Pinned(_), topic) if voice.report.observed.is_none() => {
+            let [title, note] = ["observed.step.offsets", "fact.pinned.check"].map(|id| voice.plain_message(id));
+            vec![SaidFix::step("offsets".into(), title, command::offsets(voice.report.topic_summary(topic).name), note)]
+        }
+        ProducerAnswer::Join(Join::Broken(_)) | ProducerAnswer::Fault(Fault::SeveralProducers, _) => {
+            co_partitioning_fixes(voice)
+        }
+        _ => Vec::new(),
     }
+}
+
+/// Whether the records are already an export, which has offsets, rather than a few typed partitions.
+fn is_exported(voice: &Voice) -> bool {
+    voice.report.coverage(TopicId::A).is_some_and(|coverage| coverage.has_offsets)
 }
 
 /// The command that exports topic A's keys with their partitions, for the user to paste.
@@ -133,6 +153,9 @@ fn advice(voice: &Voice) -> Option<String> {
     if answer(voice.report) == ProducerAnswer::NoPartitionerFits {
         // The common causes, such as a custom partitioner or an explicit partition.
         return Some(voice.plain_message("noRule.body"));
+    }
+    if answer(voice.report) == ProducerAnswer::NoKeys && voice.report.topic_with_hot_empty_key().is_none() {
+        return Some(voice.plain_message("fact.noKeys.why"));
     }
     let IdentifiedReport { report, .. } = IdentifiedReport::new(voice.report)?;
     pair::advice(&voice.about(&report))

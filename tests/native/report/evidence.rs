@@ -60,7 +60,9 @@ fn the_verdict_is_that_of_the_identified_settings() {
     };
     // As configured, every key matches.
     assert_eq!(verdict("v1:a=6&b=6", "confluent-kafka-python", 6), "hash-differs");
-    assert_eq!(verdict("v1:a=8&b=8", "java", 6), "count-differs");
+    assert_eq!(verdict("v1:a=8&b=8&assumed=a", "java", 6), "count-differs");
+    // The counts are known to be equal now, so the records are misplaced.
+    assert_eq!(verdict("v1:a=8&b=8", "java", 6), "hash-differs");
     // As configured, the range assignor separates matching partitions.
     assert_eq!(verdict("v1:a=3&b=12&rows=BBCA;BBRI;TLKM;ASII;UNVR;GOTO;BMRI;ANTM", "java", 12), "aligned");
 }

@@ -257,7 +257,8 @@ fn a_sample_of_the_hot_partition_is_used_and_not_taken_for_the_whole_topic() {
 
 #[test]
 fn a_lower_bound_of_the_partition_count_is_not_taken_for_the_count() {
-    let sample = "rows=tenant-acme;tenant-zeta&a.seen=tenant-acme+1;tenant-zeta+1&a=2";
+    // Java puts both keys there, so the records do not refute the computed answer.
+    let sample = "rows=tenant-beta;tenant-lima&a.seen=tenant-beta+1;tenant-lima+1&a=2";
     let lead = |assumed: &str| say(&own(&format!("{sample}&assumed={assumed}"))).sentence.lead.plain();
     assert_eq!(lead("a,a.client"), "The sample does not show the partition count.");
     assert!(lead("a.client").starts_with("2 keys go to"));

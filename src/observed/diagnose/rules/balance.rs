@@ -9,19 +9,16 @@
 use alloc::{vec, vec::Vec};
 
 use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value};
+use crate::judge::balance::{self, Balance, Subject, balance};
 use crate::observed::{
     GroupType,
-    diagnose::{
-        assignment::{Assignment, Distribution},
-        spread::HOT,
-    },
+    diagnose::assignment::{Assignment, Distribution},
     model::Metric,
     stats::{Stats, sum},
 };
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Balance, panel: FindingPanel::Consumers, check };
 
-const UNEVEN: f64 = 1.25;
 /// Another assignor is worth a restart if it leaves at most this part of the skew.
 const BETTER: f64 = 0.85;
 
@@ -39,9 +36,12 @@ fn check(case: &Case) -> Vec<Outcome> {
     let spreads: Vec<_> = assignment.topics.iter().map(|topic| (topic, case.spread(topic).0)).collect();
     let doubtful = spreads.iter().filter(|(_, spread)| spread.is_inconclusive());
     let doubtful = sum(doubtful.map(|(topic, _)| Stats::of(topic.values(*metric)).total));
-    let looks_uneven = load.skew() >= UNEVEN && load.is_significant();
+    let [reassignable, fixed] = [true, false].map(|can_reassign| Subject::Consumers { can_reassign });
+    let looks_uneven = balance(load.into(), reassignable) == Balance::Uneven;
     let is_uneven = looks_uneven && doubtful <= load.total / 4;
-    let is_lopsided = !group.kind.is_streams() && held.max > held.min + 1 && load.skew() >= UNEVEN;
+    let is_lopsided =
+        !group.kind.is_streams() && held.max > held.min + 1 && balance::is_uneven(load.skew(), reassignable);
+    let exceeds_its_partitions = balance::is_uneven(load.skew() / held.skew(), reassignable);
     let better = assignment.alternatives.iter().find(|(assignor, other): &&(_, Distribution)| {
         // Which partitions `uniform` gives a consumer depends on ids that the output does not have.
         let is_predictable = is_lopsided || group.kind != GroupType::Consumer || *assignor == assignment.co_locating();
@@ -64,7 +64,7 @@ fn check(case: &Case) -> Vec<Outcome> {
             finding.step(if group.is_complete && group.assignor.is_none() { Step::State } else { Step::Describe }),
             Confidence::Certain,
         ),
-        None if is_uneven && !has_hot_partition && load.skew() >= HOT.max(UNEVEN * held.skew()) => {
+        None if is_uneven && !has_hot_partition && balance::is_uneven(load.skew(), fixed) && exceeds_its_partitions => {
             Outcome::Risk(finding)
         }
         None if looks_uneven && !is_uneven => {

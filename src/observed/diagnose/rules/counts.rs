@@ -1,11 +1,12 @@
 //! Which topics have the same partition count. Co-partitioning also needs the same key bytes and partitioner.
 //!
 //! - `one-topic`, `no-counts-equal`, `some-counts-equal`, `counts-equal`: There is one topic; or no, some or all topics have equal
-//!   partition counts.
+//!   partition counts. Different counts are a problem if the topics are known to be joined.
 
 use alloc::{format, vec, vec::Vec};
 
-use super::{Case, Finding, FindingKind, FindingPanel, Outcome, Rule, RuleKind, Step};
+use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Rule, RuleKind, Step};
+use crate::judge::join::by_counts;
 use crate::observed::stats::ranked;
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Counts, panel: FindingPanel::Mapping, check };
@@ -34,7 +35,9 @@ fn check(case: &Case) -> Vec<Outcome> {
         _ => (FindingKind::SomeCountsEqual, Step::SampleAll),
     };
     let finding = Finding::new(kind).list("list", labels).count("m", topics.len() as u64);
-    vec![Outcome::Undecided(finding.count("n", first.partitions.unwrap_or(0).into()), step)]
+    let finding = finding.count("n", first.partitions.unwrap_or(0).into());
+    let is_broken = case.is_joined() && by_counts(topics.iter().map(|topic| topic.partitions)).is_broken();
+    vec![if is_broken { Outcome::Problem(finding, Confidence::Certain) } else { Outcome::Undecided(finding, step) }]
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@
 use alloc::{format, string::String, vec, vec::Vec};
 
 use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Rule, RuleKind, Step};
+use crate::judge::join::{Join, Need, by_counts};
 use crate::observed::stats::{Stats, indexes};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::JoinError, panel: FindingPanel::Mapping, check };
@@ -23,13 +24,14 @@ fn check(case: &Case) -> Vec<Outcome> {
         None => String::from(*name),
     });
     let finding = Finding::new(FindingKind::CountDiffers).about(names[0]).list("list", labels).number("count", most);
-    let smaller = indexes(counts.len(), &|index| counts[index] < Some(most));
-    vec![if counts.contains(&None) {
+    let smaller = indexes(counts.len(), &|index| counts[index].is_some_and(|count| count < most));
+    let join = by_counts(names.iter().map(|name| case.observations.topic(name)?.partitions));
+    vec![if join == Join::Undecided(Need::Counts) {
         let step = Step::Topics(names.iter().copied().map(String::from).collect());
         Outcome::Problem(finding.with_kind(FindingKind::CountUnknown).step(step), Confidence::Certain)
-    } else if let Some(&first) = smaller.first() {
+    } else if join.is_broken() {
         let finding =
-            finding.text("source", names[first]).list("smaller", smaller.iter().map(|index| names[*index].into()));
+            finding.text("source", names[smaller[0]]).list("smaller", smaller.iter().map(|index| names[*index].into()));
         Outcome::Problem(
             finding.step(if error.is_ksql { Step::Ksql(most) } else { Step::Repartition(most) }),
             Confidence::Certain,

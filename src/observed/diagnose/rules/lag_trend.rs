@@ -23,14 +23,12 @@ use crate::observed::{
     },
     stats::{Stats, at},
 };
-use crate::order::OrderBy;
+use crate::{judge::balance::UNEVEN, order::OrderBy};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::LagTrend, panel: FindingPanel::Consumers, check };
 
 /// With snapshots a minute apart, commits move the lag by less than one in this many records of the traffic.
 const NOISE_ONE_IN: u64 = 10;
-/// A consumer with this multiple of the mean traffic may lag without being slow.
-const BUSY: f64 = 1.25;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Trend {
@@ -156,13 +154,15 @@ fn falls_behind(case: &Case, readers: &[Reader], behind: &[&Reader]) -> Outcome 
     }
     let mean = |reader: &Reader, count: usize| reader.change().traffic as f64 / count as f64;
     let ratio = mean(&lagging, behind.len()) / mean(&all, readers.len()).max(1.0);
+    // The consumer's other partitions may be idle.
+    let part = Reader(part.0.iter().filter(|position| position.lag > 0).copied().collect());
     let finding = part
         .finding(FindingKind::SlowConsumer)
         .worded(Wording::SlowConsumerInTwoSnapshots)
         .count("total", total)
         .set("ratio", Value::Ratio(ratio));
     let finding =
-        finding.remark(trend(&part)).remark(if ratio >= BUSY { Remark::MoreTraffic } else { Remark::NormalLoad });
+        finding.remark(trend(&part)).remark(if ratio >= UNEVEN { Remark::MoreTraffic } else { Remark::NormalLoad });
     Outcome::Problem(finding.step(Step::Inspect), confidence)
 }
 

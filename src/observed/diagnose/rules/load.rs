@@ -5,7 +5,8 @@
 //! - `alternating`: Every second partition has at most 1% of the busiest.
 //! - `empty-partitions`, `starved-partitions`: Some partitions have no records, or at most a tenth of the mean.
 //! - `added-later`: End offsets form two plateaus, the second at most two thirds of the first.
-//! - `uneven-batches`, `few-records`: Sticky batches of 250 records, or chance, would explain the differences.
+//! - `uneven-batches`, `few-records`: Sticky batches of 250 records, or chance, would explain the differences. So do even
+//!   totals if some partitions were quiet between two snapshots.
 //! - `partial-table`, `single-partition`: Partitions are missing from the output, or only one is known.
 //! - `start-offsets`: The output has earliest offsets only.
 //! - `even-load`, `mild-skew`: The busiest partition has less than 1.2×, or less than 1.5× the mean.
@@ -14,10 +15,11 @@ use alloc::{string::String, vec, vec::Vec};
 
 use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Wording};
 use crate::{
+    judge::balance::MILD,
     observed::{
         diagnose::{
             progress,
-            spread::{Spread, earlier_count, hot_from},
+            spread::{Measure, Spread, earlier_count, hot_from},
         },
         model::{Metric, ObservedTopic},
         stats::{Stats, at, indexes},
@@ -26,8 +28,6 @@ use crate::{
 };
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Load, panel: FindingPanel::Load, check };
-
-const MILD: f64 = 1.2;
 
 fn check(case: &Case) -> Vec<Outcome> {
     case.observations.topics.iter().filter_map(|topic| check_topic(case, topic)).collect()
@@ -54,9 +54,24 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
         Spread::FewRecords if stats.total == 0 && is_lifetime => {
             Outcome::Undecided(finding.with_kind(FindingKind::FewRecords).worded(Wording::NoRecords), Step::Offsets)
         }
+        Spread::FewRecords | Spread::Batches
+            if stats.max == stats.total && stats.total > 1 && metric != Metric::Recent =>
+        {
+            let kind = if spread == Spread::Batches { FindingKind::UnevenBatches } else { FindingKind::FewRecords };
+            Outcome::Undecided(
+                finding.with_kind(kind).worded(Wording::OnePartitionSoFar).suspected(),
+                Step::Sample(stats.top as u32),
+            )
+        }
         Spread::FewRecords => Outcome::Undecided(finding.with_kind(FindingKind::FewRecords), Step::Snapshot),
-        Spread::Batches => {
-            Outcome::Undecided(finding.with_kind(FindingKind::UnevenBatches), Step::Sample(stats.top as u32))
+        Spread::Batches => Outcome::Undecided(
+            finding.with_kind(FindingKind::UnevenBatches).suspected(),
+            Step::Sample(stats.top as u32),
+        ),
+        Spread::OnePartition | Spread::Starved(_) if was_quiet(case, topic) => {
+            let quiet = indexes(values.len(), &|index| values[index] == Some(0));
+            let finding = finding.with_kind(FindingKind::UnevenBatches).worded(Wording::QuietWithEvenTotals);
+            Outcome::Undecided(finding.numbers("list", &quiet).suspected(), Step::Sample(stats.top as u32))
         }
         Spread::OnePartition => one_partition(&finding, stats, client.as_deref()),
         Spread::Alternating(parity) => {
@@ -80,6 +95,9 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
                 .with_kind(if most == 0 { FindingKind::EmptyPartitions } else { FindingKind::StarvedPartitions })
                 .count("least", most);
             let finding = finding.count("mean", stats.mean() as u64).numbers("list", &partitions);
+            let has_records = partitions.iter().any(|index| at(&topic.records, *index) > values[*index]);
+            let finding =
+                if metric == Metric::Recent && has_records { finding.worded(Wording::Quiet) } else { finding };
             Outcome::Problem(finding.step(Step::SampleAll), Confidence::Certain)
         }
         Spread::Even => Outcome::Clear(even(&finding, topic)),
@@ -91,6 +109,14 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
             .remark_if(is_lifetime && stats.total > 0, Remark::EndOffsetsIncludeHistory)
             .remark_if(metric == Metric::Bytes, Remark::SizesDependOnRetention)
     }))
+}
+
+/// Whether some partitions got nothing between two snapshots although the totals are even, as when sticky producers take turns.
+fn was_quiet(case: &Case, topic: &ObservedTopic) -> bool {
+    topic.metric() == Metric::Recent
+        && topic.recent.contains(&Some(0))
+        && case.spread(topic).1.is_none_or(|sample| sample.key.is_none())
+        && Spread::of(&topic.records, Measure::Records, false) == Spread::Even
 }
 
 fn one_partition(finding: &Finding, stats: Stats, client: Option<&str>) -> Outcome {

@@ -11,12 +11,11 @@ use super::{
     Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, RowKind, Rule, RuleKind, Step, Style, View,
     Wording,
 };
+use crate::judge::balance::{Balance, Subject, balance};
 use crate::observed::{Note, Unit, diagnose::rules::cluster_state::is_settled, stats::Stats};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::RedisMasters, panel: FindingPanel::Redis, check };
 
-/// Untagged keys spread far more evenly over masters than this.
-const UNEVEN: f64 = 1.25;
 /// Slots explain a master's keys if it has at most this multiple of their share.
 const EXPLAINED: f64 = 1.15;
 
@@ -36,8 +35,8 @@ fn check(case: &Case) -> Vec<Outcome> {
     let finding = finding.remark_if(redis.has_unknown_roles, Remark::MayIncludeReplicas);
     let for_nodes = |finding: Finding, wording| if redis.has_unknown_roles { finding.worded(wording) } else { finding };
     let slot_skew = top.slots.unwrap_or(0) as f64 / by_slots.mean().max(1.0);
-    let (is_uneven, is_settled) =
-        (stats.skew() >= UNEVEN && stats.is_significant(), is_settled(case) && !redis.has_note(Note::MasterLimit));
+    let balance = balance(stats.into(), Subject::Masters { mean_keys: by_keys.mean() });
+    let (is_uneven, is_settled) = (balance == Balance::Uneven, is_settled(case) && !redis.has_note(Note::MasterLimit));
     let outcome = if is_uneven && by_slots.count < masters.len() as u64 {
         Outcome::Problem(finding.with_kind(FindingKind::UnevenKeys).step(Step::ClusterInfo), Confidence::Certain)
     } else if is_uneven && stats.skew() >= slot_skew * EXPLAINED {
@@ -50,7 +49,7 @@ fn check(case: &Case) -> Vec<Outcome> {
         )
     } else if is_uneven && is_settled {
         Outcome::Problem(finding.with_kind(FindingKind::UnevenSlots).step(Step::Rebalance), Confidence::Certain)
-    } else if !is_settled || by_keys.total == 0 || masters.len() == 1 || stats.skew() >= UNEVEN {
+    } else if !is_settled || by_keys.total == 0 || masters.len() == 1 || balance != Balance::Even {
         Outcome::Undecided(for_nodes(finding.with_kind(FindingKind::Layout), Wording::ListedNodes), Step::ClusterInfo)
     } else {
         Outcome::Clear(for_nodes(finding, Wording::EvenNodes))

@@ -10,6 +10,7 @@
 use alloc::vec::Vec;
 
 use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value};
+use crate::judge::balance::HOT;
 use crate::observed::{
     diagnose::{Sample, spread::Spread},
     model::ObservedTopic,
@@ -42,7 +43,7 @@ fn has_few_keys(topic: &ObservedTopic, sample: &Sample) -> bool {
     let others = topic.load().iter().enumerate().filter(|(index, _)| *index != stats.top);
     let least = others.filter_map(|(_, value)| value.filter(|value| *value * 10 > stats.max)).min();
     let is_typical =
-        least.is_some_and(|least| key_load < 1.5 * least as f64) || sample.key_records < 2 * sample.second_records;
+        least.is_some_and(|least| key_load < HOT * least as f64) || sample.key_records < 2 * sample.second_records;
     sample.key.is_some() && sample.keys <= FEW_KEYS && is_typical
 }
 

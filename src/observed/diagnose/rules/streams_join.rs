@@ -6,6 +6,7 @@
 use alloc::{format, vec, vec::Vec};
 
 use super::{Case, Finding, FindingKind, FindingPanel, Outcome, Rule, RuleKind, Step};
+use crate::judge::join::by_counts;
 use crate::observed::{
     GroupType,
     stats::{Stats, indexes},
@@ -18,7 +19,8 @@ fn check(case: &Case) -> Vec<Outcome> {
     let topics: Vec<_> = case.observations.topics.iter().filter(|topic| !topic.consumers.is_empty()).collect();
     let counts: Vec<_> = topics.iter().map(|topic| topic.partitions.map(u64::from)).collect();
     let stats = Stats::of(&counts);
-    if !is_classic || stats.min == stats.max || topics.iter().any(|topic| is_repartition(&topic.name)) {
+    let is_broken = by_counts(topics.iter().map(|topic| topic.partitions)).is_broken();
+    if !is_classic || !is_broken || topics.iter().any(|topic| is_repartition(&topic.name)) {
         return Vec::new();
     }
     let labels = topics.iter().map(|topic| format!("{} ({})", topic.name, topic.consumers.len()));

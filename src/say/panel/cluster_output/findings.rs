@@ -148,6 +148,9 @@ const fn of_wording(wording: Wording) -> FindingMessages {
             explained("observed.slow-consumer-twice", "observed.slow-consumer-twice.why")
         }
         Wording::LagOnOnlyPartition => explained("observed.only-partition-lag", "observed.only-partition-lag.why"),
+        Wording::OnePartitionSoFar => explained("observed.one-partition", "observed.one-so-far.why"),
+        Wording::Quiet => explained("observed.quiet", "observed.empty-partitions.why"),
+        Wording::QuietWithEvenTotals => explained("observed.quiet", "observed.quiet.why"),
         Wording::SinkConnector => headline_only("observed.sink-config"),
         Wording::UnreadConfig => headline_only("observed.unread-config"),
         Wording::NoRecords => explained("observed.no-records", "observed.no-records.why"),

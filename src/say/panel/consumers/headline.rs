@@ -9,7 +9,7 @@ use crate::{
     assignor::Assignor,
     report::{
         KeyRow, Report,
-        panel::consumers::{ConsumersAnswer, answer},
+        panel::consumers::{ConsumersAnswer, answer, depends_on_history},
     },
     say::{Sentence, Text, Voice, fields, headline, names, pair},
     scenario::TopicId,
@@ -184,9 +184,14 @@ fn co_location_cause(voice: &Voice) -> Text {
     } else if group.charted.connects_keys {
         voice.message("say.consumers.byChance")
     } else {
-        // "Partitions with the same number go to the same consumer."
-        voice.message("say.consumers.together")
+        same_numbers(voice)
     }
+}
+
+/// That equal partition numbers share a consumer, and whether the assignor guarantees it.
+fn same_numbers(voice: &Voice) -> Text {
+    let id = if depends_on_history(voice.report) { "say.consumers.together.sticky" } else { "say.consumers.together" };
+    voice.message_with(id, &values![assignor = assignor_subject(voice)])
 }
 
 /// Whether consumers have joined or left since the initial assignment.

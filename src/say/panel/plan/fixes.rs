@@ -12,7 +12,7 @@ use crate::{
     report::{
         Fix,
         kind::OptionKind,
-        panel::plan::edits,
+        panel::plan::{edits, join_fix},
         plan::{EPSILON, Follower, PlanOption, PlanReport},
     },
     say::{SaidFix, Text, fix},
@@ -22,6 +22,7 @@ use crate::{
 pub(super) fn describe(messages: &PlanMessages, fix: &Fix) -> SaidFix {
     match applied_option(messages, fix) {
         Some(option) => describe_option(messages, fix, option),
+        None if join_fix(messages.voice.report) == Some(fix) => fix::describe(messages.voice, fix),
         None => describe_partition_count(messages, fix),
     }
 }

@@ -7,57 +7,99 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{SampledTopic, sampled_topics};
 use crate::{
+    judge::{
+        join::{Cause, Join},
+        topic::{Fault, TopicFacts},
+    },
     report::{
-        evidence::{Candidate, Found, JoinSeen, Telling},
+        evidence::{Candidate, Found, Telling},
         panel::producer::{ProducerAnswer, Producers, answer, matching_share, producers},
     },
-    say::{Sentence, Text, Voice, empty_key, names, time, voice::Topic},
-    scenario::Setting,
+    say::{Sentence, Text, Voice, empty_key, facts, names, time, voice::Topic},
+    scenario::{Setting, TopicId},
 };
 
 /// The maximum number of partitions that are listed for the key that would identify the client.
 const MAX_LISTED_PARTITIONS: usize = 4;
 
-/// Names the producer of the first sampled topic, and what a join finds. If the join is the problem, it comes first.
+/// A fault of the records, or else what a join finds, or else the producer of the first sampled topic.
 pub(super) fn sentence(voice: &Voice) -> Sentence {
-    let topics = sampled_topics(voice);
-    let Some(&first) = topics.first() else {
-        // Asks the user to paste keys with their partitions.
-        return Sentence::new(voice.message("producer.nothing"), voice.message("producer.nothing.rest"));
-    };
-    let about_first = about_topic(voice, first);
-    match answer(voice.report) {
-        ProducerAnswer::Mismatches if matching_share(voice.report).is_some() => {
-            Sentence::new(join_result(voice, first), about_first.lead)
+    let (answer, pair) = (answer(voice.report), voice.report.evidence.judgement.pair);
+    match (answer, named_topic(voice), pair) {
+        (ProducerAnswer::Fault(fault, topic), None, _) => facts::fault(voice, fault, topic),
+        (ProducerAnswer::Join(_), None, Some(pair)) => facts::join(voice, pair),
+        (ProducerAnswer::Join(Join::Aligned), Some(topic), _) => {
+            Sentence::new(about_topic(voice, topic).lead, join_result(voice, topic))
         }
-        ProducerAnswer::Mismatches => Sentence::new(voice.message("producer.unmatched"), about_first.lead),
-        ProducerAnswer::Matches => Sentence::new(about_first.lead, join_result(voice, first)),
-        _ => about_first,
+        (ProducerAnswer::Join(_), Some(topic), _) => {
+            Sentence::new(join_result(voice, topic), about_topic(voice, topic).lead)
+        }
+        (_, Some(topic), _) => about_topic(voice, topic),
+        (_, None, _) => Sentence::new(voice.message("producer.nothing"), voice.message("producer.nothing.rest")),
     }
 }
 
-/// What the headline leaves out: the other topic's producer, and where the records contradict the settings or fit no producer.
-pub(super) fn caveat(voice: &Voice) -> Text {
-    let topics = sampled_topics(voice);
-    let Some((&first, others)) = topics.split_first() else { return Text::default() };
-    let details = match producers(first.identification) {
-        Producers::One(producer) => differences_from_settings(voice, first.topic, producer),
-        Producers::Several(..) => {
-            // "{n} records are unexplained."
-            Text::join([
-                join_result(voice, first),
-                voice.count_if_any("producer.misfits", first.identification.unexplained),
-            ])
+/// The topic whose producer the headline names; `None` if the answer has another reason.
+fn named_topic<'a>(voice: &Voice<'a>) -> Option<SampledTopic<'a>> {
+    let mut topics = sampled_topics(voice).into_iter();
+    let is_a_and_b = voice.report.evidence.judgement.pair.is_some_and(|pair| pair.topics == TopicId::PAIR);
+    match answer(voice.report) {
+        ProducerAnswer::Fault(Fault::SeveralProducers, id) => topics.find(|sampled| sampled.topic.id == id),
+        ProducerAnswer::Fault(..) => None,
+        ProducerAnswer::Join(_) => topics
+            .next()
+            .filter(|topic| is_a_and_b && topic.has_identified_producer() && do_matches_show_verdict(voice)),
+        _ => topics.next(),
+    }
+}
+
+/// Whether counting the keys with matching partitions tells the verdict. It does not if their bytes differ, or if they match by luck.
+fn do_matches_show_verdict(voice: &Voice) -> bool {
+    match voice.report.evidence.judgement.pair.map(|pair| pair.join) {
+        Some(Join::Aligned) => true,
+        Some(Join::Broken(Cause::Counts | Cause::Partitioners | Cause::Misplaced)) => {
+            matching_share(voice.report).is_some_and(|share| share < 1.0)
         }
-        Producers::NoKeys | Producers::TooFewKeys | Producers::NoPartitionerFits => join_result(voice, first),
-    };
-    let other_leads = others.iter().map(|other| about_topic(voice, *other).lead);
-    Text::join(other_leads.chain([details, empty_key::explanation(voice)]))
+        _ => false,
+    }
+}
+
+/// What the headline leaves out: the join, the other producers, and where the records contradict the settings or fit no producer.
+pub(super) fn caveat(voice: &Voice) -> Text {
+    let (topics, judgement) = (sampled_topics(voice), &voice.report.evidence.judgement);
+    let named = named_topic(voice).map(|named| named.topic.id);
+    let mut sentences = Vec::new();
+    if let Some((pair, first)) = judgement.pair.zip(topics.first()) {
+        let is_observed = pair.shared.is_some() && pair.join.is_broken();
+        sentences.push(match answer(voice.report) {
+            ProducerAnswer::Join(join) if named.is_some() || join == Join::Aligned => Text::default(),
+            _ if do_matches_show_verdict(voice) => join_result(voice, *first),
+            ProducerAnswer::Fault(..) if is_observed => facts::join(voice, pair).lead,
+            _ => Text::default(),
+        });
+    }
+    for sampled @ SampledTopic { topic, identification } in topics {
+        let fault = judgement.topics.get(topic.id.index()).and_then(TopicFacts::fault);
+        if Some(topic.id) != named && (fault.is_none() || sampled.has_identified_producer()) {
+            sentences.push(about_topic(voice, sampled).lead);
+        }
+        sentences.push(match producers(identification) {
+            Producers::One(producer) if fault.is_none() => differences_from_settings(voice, topic, producer),
+            Producers::Several(..) => voice.count_if_any("producer.misfits", identification.unexplained),
+            _ => Text::default(),
+        });
+    }
+    Text::join(sentences.into_iter().chain([empty_key::explanation(voice)]))
 }
 
 /// Who wrote one topic, or why its sample does not show that.
 fn about_topic(voice: &Voice, SampledTopic { topic, identification }: SampledTopic) -> Sentence {
     let name = voice.topic_name(topic.settings);
+    if let Some(sentence) =
+        facts::one_partition(voice, topic.id).filter(|_| identification.current_producer().is_none())
+    {
+        return sentence;
+    }
     match producers(identification) {
         Producers::NoKeys => no_keys(voice, &name, identification),
         Producers::TooFewKeys => too_few_keys(voice, &name, identification),
@@ -213,15 +255,8 @@ fn join_result(voice: &Voice, SampledTopic { topic, identification }: SampledTop
     if voice.report.has_unjoined_own_topics() {
         return Text::default();
     }
-    if let Some(JoinSeen { keys: common_keys, apart: mismatched }) = voice.report.evidence.join
-        && common_keys > 0
-    {
-        let id = if mismatched == 0 {
-            "producer.joined" // "The {m} keys observed in both topics have the same partition in each."
-        } else {
-            "producer.parted" // "A join misses {n} of {m} keys observed in both topics."
-        };
-        return voice.plural_message(id, &values![n = mismatched, m = common_keys], common_keys);
+    if let Some(shared) = voice.report.evidence.judgement.pair.and_then(|pair| pair.shared) {
+        return facts::shared_keys(voice, Some(shared));
     }
     let records = identification.records_with_key();
     if records == 0 {

@@ -23,7 +23,9 @@ fn count_fixes_name_their_risks_and_the_safest_is_first() {
 fn streams_repartitions_the_side_that_is_not_murmur2() {
     let mixed = case("b.client=kcat");
     assert_eq!(mixed.with(&mixed.fix("repartition-b").set).verdict.id, "aligned");
-    assert_eq!(case("a.client=kcat&b.client=kcat").ranked(), ["new-topic-b", "more-partitions-a"]);
+    let neither = case("a.client=kcat&b.client=kcat");
+    assert_eq!(neither.fix("repartition-a").title, "Repartition both topics to 8 in Kafka Streams");
+    assert_eq!(neither.with(&neither.fix("repartition-a").set).verdict.id, "aligned");
 }
 
 #[test]

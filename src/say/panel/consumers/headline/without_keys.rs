@@ -1,6 +1,6 @@
 //! The headline of Consumers from partition counts alone: how many partitions each consumer gets, and why.
 
-use super::{assignor_subject, split_numbers, splits_each_topic};
+use super::{assignor_subject, same_numbers, split_numbers, splits_each_topic};
 use crate::{
     report::panel::consumers::ConsumersAnswer,
     say::{Sentence, Text, Voice, pair},
@@ -14,7 +14,7 @@ pub(super) fn sentence(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
         ConsumersAnswer::CountsDiffer => (pair::different_counts(voice), partitions_each(voice)),
         ConsumersAnswer::PartitionsSplit => (voice.message("own.group.split"), which_are_split(voice)),
         ConsumersAnswer::EqualPartitions if voice.report.settings.is_joined_by_key() => {
-            (partitions_each(voice), voice.message("say.consumers.together"))
+            (partitions_each(voice), same_numbers(voice))
         }
         _ => (partitions_each(voice), why_unequal(voice)),
     };

@@ -39,12 +39,7 @@ impl Stats {
 
     /// Four standard deviations of a count, if records are placed at random in batches of this size.
     pub fn noise(self, batch: f64) -> f64 {
-        4.0 * libm::sqrt(self.mean() * batch)
-    }
-
-    /// Whether the largest count is higher than placing single records at random explains.
-    pub fn is_significant(self) -> bool {
-        self.max as f64 - self.mean() > self.noise(1.0)
+        super::balance::DEVIATIONS * libm::sqrt(self.mean() * batch)
     }
 }
 

@@ -2,14 +2,11 @@
 
 use alloc::vec::Vec;
 
-use super::Sample;
-use crate::observed::{
-    model::{Metric, ObservedTopic},
+use super::{
+    balance::{Balance, HOT, Subject, balance},
     stats::{Stats, at, indexes},
 };
 
-/// A load of this multiple of the mean is hot, as for computed load.
-pub const HOT: f64 = 1.5;
 /// A partition with at most this part of the mean has almost no records.
 const STARVED: f64 = 0.1;
 /// With a lower mean, a partition is often empty by chance.
@@ -17,6 +14,17 @@ const MIN_MEAN: f64 = 20.0;
 /// The records of a sticky batch, and its bytes: the default `batch.size`, filled with small records.
 const BATCH_RECORDS: f64 = 250.0;
 const BATCH_BYTES: f64 = 16_384.0;
+
+/// What a partition's load is measured in.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Measure<'a> {
+    /// The records between two snapshots, beside the end offsets.
+    Recent {
+        ends: &'a [Option<u64>],
+    },
+    Records,
+    Bytes,
+}
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum Spread {
@@ -40,10 +48,10 @@ pub enum Spread {
 }
 
 impl Spread {
-    /// `sample` is from the busiest partition.
-    pub fn of(topic: &ObservedTopic, sample: Option<&Sample>) -> Self {
-        let (metric, values) = (topic.metric(), topic.load());
+    /// `has_keys` is whether the records of the busiest partition are known to have keys.
+    pub fn of(values: &[Option<u64>], measure: Measure, has_keys: bool) -> Self {
         let stats = Stats::of(values);
+        let is_undecided = balance(stats.into(), Subject::Partitions) == Balance::Undecided;
         let (limit, floor) = (hot_from(values), (stats.mean() * STARVED) as u64);
         let hot = indexes(values.len(), &|index| values[index] >= Some(limit));
         let mut starved = indexes(values.len(), &|index| values[index].is_some_and(|value| value <= floor));
@@ -52,25 +60,25 @@ impl Spread {
             let is_outlier = |index| outliers.iter().any(|list| list.binary_search(&index).is_ok());
             Stats::of(&(0..values.len()).map(|index| values[index].filter(|_| !is_outlier(index))).collect::<Vec<_>>())
         };
-        let batch = if metric == Metric::Bytes { BATCH_BYTES } else { BATCH_RECORDS };
+        let batch = if measure == Measure::Bytes { BATCH_BYTES } else { BATCH_RECORDS };
         // Batches leave ragged totals. Several partitions at one level were filled record by record.
         let is_level =
             |rest: Stats| rest.count >= 2 && (rest.max - rest.min) as f64 <= rest.noise(2.0) + rest.mean() / 10.0;
         let (active, ordinary) = (others(&[&starved]), others(&[&starved, &hot]));
         let parity = empty_parity(values, stats.max);
-        let is_steady = sample.is_some_and(|sample| sample.key.is_some())
-            || (metric == Metric::Recent && is_lasting(&topic.records, &hot, &starved))
+        let is_steady = has_keys
+            || matches!(measure, Measure::Recent { ends } if is_lasting(ends, &hot, &starved))
             || (parity.is_some() && is_level(active) && (active.count > 2 || active.mean() > 2.0 * batch))
             || (is_level(active) && active.mean() > 4.0 * batch)
             || (is_level(ordinary) && ordinary.count >= 3 && ordinary.count + 1 >= stats.count);
         let fits_batches = !is_steady
             && stats.max as f64 - stats.mean() <= stats.noise(batch) + 2.0 * batch
             && stats.mean() - stats.min as f64 <= stats.noise(batch);
-        let plateaus = earlier_count(values).filter(|_| metric != Metric::Recent).map(Self::Plateaus);
+        let plateaus = earlier_count(values).filter(|_| !matches!(measure, Measure::Recent { .. })).map(Self::Plateaus);
         match () {
             () if values.len() == 1 => Self::Single,
             () if stats.count < 2 || stats.count * 2 < values.len() as u64 => Self::Partial,
-            () if stats.total == 0 || (hot.is_empty() && starved.is_empty() && stats.skew() >= HOT) => Self::FewRecords,
+            () if is_undecided && starved.is_empty() => Self::FewRecords,
             () if hot.is_empty() && starved.is_empty() && plateaus.is_none() => {
                 if stats.count < values.len() as u64 {
                     Self::Partial
@@ -109,7 +117,11 @@ fn is_lasting(ends: &[Option<u64>], hot: &[usize], starved: &[usize]) -> bool {
 /// The value from which a partition is hot.
 pub fn hot_from(values: &[Option<u64>]) -> u64 {
     let stats = Stats::of(values);
-    if stats.is_significant() { libm::ceil(stats.mean() * HOT) as u64 } else { u64::MAX }
+    if balance(stats.into(), Subject::Partitions) == Balance::Uneven {
+        libm::ceil(stats.mean() * HOT) as u64
+    } else {
+        u64::MAX
+    }
 }
 
 /// The earlier partition count, if the values form two plateaus and the second is much lower.

@@ -1,0 +1,123 @@
+//! What a topic's sampled keys show without any partitioner.
+
+use alloc::{boxed::Box, vec::Vec};
+use core::cmp::Ordering;
+
+use super::encoding::{Classifier, Encoding, KeyEncoding, json_field};
+use crate::order::OrderBy;
+
+/// A distinct key, and the lowest and highest partition that it is in.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SampledKey {
+    pub bytes: Box<[u8]>,
+    pub partitions: [u32; 2],
+}
+
+impl SampledKey {
+    /// `None` if it is in several.
+    pub fn partition(&self) -> Option<u32> {
+        Some(self.partitions[0]).filter(|lowest| *lowest == self.partitions[1])
+    }
+}
+
+/// Keys that occur in two serializations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Mixed {
+    pub keys: u32,
+    /// `None` if more than the schema id differs.
+    pub schemas: Option<[u32; 2]>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Sample {
+    /// Sorted, without the null and the empty key.
+    pub keys: Vec<SampledKey>,
+    pub encoding: Encoding,
+    /// The number of keys in another encoding.
+    pub exceptions: u32,
+    pub mixed: Option<Mixed>,
+    /// The number of keys that are in several partitions.
+    pub split: u32,
+    /// The number of partitions with a key.
+    pub partitions: u32,
+}
+
+/// The keys that are in two samples.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Shared {
+    pub keys: u32,
+    /// How many of them do not have all their records under one partition number.
+    pub apart: u32,
+}
+
+impl Sample {
+    /// From pairs of a non-empty key and its partition.
+    pub fn new(mut pairs: Vec<(Box<[u8]>, u32)>) -> Self {
+        pairs.order_by(Ord::cmp);
+        let mut partitions: Vec<_> = pairs.iter().map(|(_, partition)| *partition).collect();
+        partitions.sort_unstable();
+        partitions.dedup();
+        let mut keys = Vec::<SampledKey>::with_capacity(pairs.len());
+        for (bytes, partition) in pairs {
+            match keys.last_mut() {
+                Some(key) if key.bytes == bytes => key.partitions[1] = partition,
+                _ => keys.push(SampledKey { bytes, partitions: [partition; 2] }),
+            }
+        }
+        let bytes: Vec<_> = keys.iter().map(|key| &*key.bytes).collect();
+        let classifier = Classifier::new(&bytes);
+        let (encoding, exceptions) = classifier.majority(&bytes);
+        Self {
+            encoding,
+            exceptions,
+            mixed: mixed(&bytes, &classifier),
+            split: keys.iter().filter(|key| key.partition().is_none()).count() as u32,
+            partitions: partitions.len() as u32,
+            keys,
+        }
+    }
+
+    pub fn shared(&self, other: &Self) -> Shared {
+        let mut shared = Shared::default();
+        let (mut ours, mut theirs) = (&self.keys[..], &other.keys[..]);
+        while let ([key, our_rest @ ..], [other, their_rest @ ..]) = (ours, theirs) {
+            match key.bytes.cmp(&other.bytes) {
+                Ordering::Less => ours = our_rest,
+                Ordering::Greater => theirs = their_rest,
+                Ordering::Equal => {
+                    shared.keys += 1;
+                    shared.apart += u32::from(key.partition().is_none() || key.partitions != other.partitions);
+                    (ours, theirs) = (our_rest, their_rest);
+                }
+            }
+        }
+        shared
+    }
+
+    /// The field that most JSON keys start with. The keys are sorted, so a majority includes the middle one.
+    pub(super) fn json_field(&self) -> Option<&[u8]> {
+        json_field(&self.keys.get(self.keys.len() / 2)?.bytes).filter(|_| self.encoding == Encoding::Json)
+    }
+
+    /// A few hundred keys from the whole range, for tests that hash each.
+    pub(super) fn probes(&self) -> impl Iterator<Item = &SampledKey> {
+        const MAX_PROBES: usize = 512;
+        self.keys.iter().step_by(self.keys.len().div_ceil(MAX_PROBES).max(1))
+    }
+}
+
+fn mixed(keys: &[&[u8]], classifier: &Classifier) -> Option<Mixed> {
+    let encodings: Vec<_> = keys.iter().map(|key| classifier.of(key)).collect();
+    if encodings.windows(2).all(|pair| pair[0] == pair[1]) {
+        return None;
+    }
+    let mut values: Vec<_> =
+        keys.iter().zip(encodings).map(|(key, encoding)| (encoding.value(key), encoding)).collect();
+    values.order_by(Ord::cmp);
+    let mut twins = values.chunk_by(|one, other| one.0 == other.0).filter(|forms| forms.len() > 1);
+    let schemas = match twins.next()? {
+        [(_, KeyEncoding::Schema(one)), (_, KeyEncoding::Schema(other)), ..] => Some([*one, *other]),
+        _ => None,
+    };
+    Some(Mixed { keys: twins.count() as u32 + 1, schemas })
+}
