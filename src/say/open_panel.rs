@@ -393,7 +393,7 @@ fn fixes_or_next_step(voice: &Voice) -> (Vec<SaidFix>, Purpose) {
     }
     let tries_count =
         |plan: &PlanReport| plan.selected.is_some_and(|selected| selected.count != plan.recommended.count);
-    let only_measures = fixes.iter().any(|fix| fix.id == panel::redis::MEASURE_STEP);
+    let only_measures = fixes.iter().any(|fix| [panel::redis::MEASURE_STEP, "offsets"].contains(&&*fix.id));
     let purpose = if only_measures || answer.severity() == Tone::Undecided || diagnoses_cluster_output(voice) {
         Purpose::NextStep
     } else if voice.panel == Panel::Change || voice.report.plan.as_deref().is_some_and(tries_count) {

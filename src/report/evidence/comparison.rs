@@ -82,7 +82,12 @@ pub(super) fn charts(scenario: &Scenario, id: TopicId, found: &Found) -> Vec<Aga
         return Vec::new();
     }
     let mut charts = Vec::new();
-    if let Some(best) = found.candidates.first()
+    let topic = scenario.pair_topic(id);
+    // If one partition has every key and nothing fits, the best candidate is arbitrary.
+    let is_pinned = found.coverage.partitions == 1 && found.fitting == 0;
+    if let Some(configured) = Hypothesis::configured(topic).filter(|_| is_pinned) {
+        charts.extend(chart(seen, topic.client.id(), configured));
+    } else if let Some(best) = found.candidates.first()
         && let Some(hypothesis) = hypothesis_of(scenario, id, best)
     {
         charts.extend(chart(seen, &best.client, hypothesis));

@@ -103,7 +103,8 @@ pub(super) fn plausible_counts(configured: PartitionCount, highest_partition: u3
     if configured >= min_count {
         add(configured);
         // A partition count never decreases, so it has never been above the configured one.
-        near_min_count.filter(|count| *count < configured).for_each(&mut add);
+        // With one partition, every partitioner would fit.
+        near_min_count.filter(|count| (2..configured).contains(count)).for_each(&mut add);
     } else {
         // The configured count is wrong: records were observed in a partition that it does not have.
         near_min_count.for_each(&mut add);
