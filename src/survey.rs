@@ -1,4 +1,4 @@
-//! Evaluates topics from their offsets and newest records, and compares where they place the same keys.
+//! Evaluates topics from their offsets and sampled records, and compares where they place the same keys.
 //!
 //! Each [`Topic`] has reports of its own, so its findings are those of the Load and Producer panels. A [`Join`] compares two topics.
 
@@ -6,17 +6,33 @@ use alloc::{borrow::Cow, format, rc::Rc, string::String, vec::Vec};
 
 use crate::{
     input::snapshot,
-    judge::topic::TopicFacts,
-    observed::{Metric, diagnose::FindingKind},
+    judge::{
+        balance::{Balance, Subject, balance},
+        stats::Stats,
+        topic::TopicFacts,
+    },
+    key::Format,
+    observed::{
+        Metric,
+        diagnose::{Finding, FindingKind},
+    },
     report::{MAX_ROWS, Report, evidence::Candidate, load::HeavyKey, report_listing},
-    scenario::{Given, Scenario, Seen, TopicId, link},
+    scenario::{Given, Scenario, Seen, TopicId, link, partitions},
 };
 
+mod history;
 mod join;
+mod log;
+mod related;
 mod sample;
+mod traffic;
+#[cfg(feature = "say")]
+mod wording;
 
 pub use crate::judge::encoding::Encoding;
 pub use join::{Join, JoinVerdict};
+pub use log::{Log, Record};
+pub use related::related;
 pub use sample::Sample;
 
 /// A topic with what its offsets and sampled records show.
@@ -29,6 +45,13 @@ pub struct Topic {
     pub producer: Report,
     /// The report of the Load panel, in which the sample is weighted by the offsets.
     pub load: Report,
+    last_write: Option<u64>,
+    is_windowed: bool,
+    /// The misplaced records of a stream, which `sample` leaves out.
+    past: Option<history::Misplaced>,
+    surge: Option<traffic::Surge>,
+    /// The load by bytes, if it is worse than by records.
+    bytes: Option<Stats>,
 }
 
 /// The rows that each report of a topic lists.
@@ -37,20 +60,108 @@ const LISTED_ROWS: usize = 20;
 impl Topic {
     /// `records` has the serialized keys, as they are in the topic.
     pub fn new(offsets: snapshot::Topic, records: &Seen) -> Self {
-        let mut sample = Sample::new(records);
-        let report = |producer, fields| {
-            let input = Input { offsets: &offsets, sample: &sample, producer };
+        Self::evaluate(offsets, records, records, true)
+    }
+
+    /// Also uses older records, timestamps and sizes. If the load is even, its report has no keys.
+    pub fn from_log(mut offsets: snapshot::Topic, mut log: Log) -> Self {
+        log.sort();
+        let is_windowed = log.remove_windows(partitions(offsets.earliest.len() as u32));
+        let surge = traffic::surge(&log, offsets.earliest.len());
+        if let Some(surge) = surge.as_ref().filter(|surge| !surge.is_burst) {
+            add_earlier_reading(&mut offsets, surge);
+        }
+        let burst = surge.as_ref().filter(|surge| surge.is_burst).map(|surge| &surge.key);
+        let evaluate = |after: Option<u64>| {
+            let is_current = |record: &&Record| after.is_none() || record.time > after;
+            let steady =
+                log.newest.iter().filter(is_current).filter(|record| burst.is_none() || record.key.as_ref() != burst);
+            Self::evaluate(offsets.clone(), &log::seen(log.records().filter(is_current)), &log::seen(steady), false)
+        };
+        let whole = evaluate(None);
+        let past = if log.is_stream { history::ended(&whole, &log) } else { None };
+        let topic = past.map_or(whole, |past| evaluate(Some(past.until)));
+        let bytes = traffic::bytes(&log, topic.observed_load());
+        Self {
+            last_write: log.records().filter_map(|record| record.time).max(),
+            is_windowed,
+            past,
+            surge,
+            bytes,
+            ..topic
+        }
+    }
+
+    /// Unless `weighs_even_load`, keys are weighted only if there is a skew to explain.
+    fn evaluate(offsets: snapshot::Topic, records: &Seen, newest: &Seen, weighs_even_load: bool) -> Self {
+        let mut sample = Sample::new(records, newest);
+        let no_records = Rc::default();
+        let report = |seen, producer, fields| {
+            let input = Input { offsets: &offsets, seen, format: sample.format, producer };
             report_listing(
                 &scenario_of(&[input], &snapshot::topic_fields(&[&offsets]), fields),
                 Vec::new(),
                 LISTED_ROWS,
             )
         };
-        let producer = report(None, "panel=producer&observed.view=computed");
-        let load = report(current_producer(&producer), "panel=load");
+        let producer = report(&sample.seen, None, "panel=producer&observed.view=computed");
+        let findings = producer.observed.iter().flat_map(|diagnosis| &diagnosis.findings);
+        let is_even =
+            findings.map(Finding::kind).any(|kind| matches!(kind, FindingKind::EvenLoad | FindingKind::MildSkew));
+        let mut load = report(
+            if is_even && !weighs_even_load { &no_records } else { &sample.newest },
+            current_producer(&producer),
+            "panel=load",
+        );
+        // The facts of all records include those of the newest, and are then stored once.
+        load.evidence.judgement.topics.clone_from(&producer.evidence.judgement.topics);
         // A copy has no cache, which is many times larger than the records.
-        sample.seen = Rc::new(Seen::clone(&sample.seen));
-        Self { offsets, sample, producer, load }
+        for seen in [&mut sample.seen, &mut sample.newest] {
+            *seen = Rc::new(Seen::clone(seen));
+        }
+        Self {
+            offsets,
+            sample,
+            producer,
+            load,
+            last_write: None,
+            is_windowed: false,
+            past: None,
+            surge: None,
+            bytes: None,
+        }
+    }
+
+    /// Frees the records. Only a [`scenario`] needs them.
+    pub fn forget_records(&mut self) {
+        if !self.sample.seen.is_empty() {
+            (self.sample.seen, self.sample.newest) = Default::default();
+        }
+    }
+
+    /// The number of retained offsets in the partitions that could be read.
+    pub fn retained(&self) -> u64 {
+        let ends = self.offsets.readings.last().into_iter().flat_map(|reading| &reading.end);
+        ends.zip(&self.offsets.earliest).filter_map(|(end, earliest)| (*end)?.checked_sub((*earliest)?)).sum()
+    }
+
+    /// Whether there are enough records for the [`skew`](Self::skew) to be more than chance.
+    pub fn has_measurable_skew(&self) -> bool {
+        balance(Stats::of(self.observed_load()).into(), Subject::Partitions) != Balance::Undecided
+    }
+
+    fn observed_load(&self) -> &[Option<u64>] {
+        self.load.observed.as_ref().and_then(|diagnosis| diagnosis.topics.first()).map_or(&[], |topic| topic.load())
+    }
+
+    /// The sampled records that no identified producer explains.
+    fn unexplained(&self) -> u32 {
+        self.producer
+            .evidence
+            .a
+            .as_ref()
+            .filter(|found| found.current_producer().is_some())
+            .map_or(0, |found| found.unexplained)
     }
 
     /// The number of partitions.
@@ -92,8 +203,23 @@ impl Topic {
     pub fn problems(&self) -> Vec<&Report> {
         let mut problems: Vec<_> =
             [&self.producer, &self.load].into_iter().filter(|report| report.answer.is_problem()).collect();
+        let is_burst = self
+            .surge
+            .as_ref()
+            .is_some_and(|surge| surge.is_burst && surge.partition as usize == Stats::of(self.observed_load()).top);
+        problems.retain(|report| !is_burst || !core::ptr::eq(*report, &raw const self.load));
         problems.dedup_by_key(|report| report.answer.id);
         problems
+    }
+}
+
+/// Without a second reading, the records of the last seconds give the end offsets before them.
+fn add_earlier_reading(offsets: &mut snapshot::Topic, surge: &traffic::Surge) {
+    let [now] = &mut offsets.readings[..] else { return };
+    let end = now.end.iter().zip(&surge.recent).map(|(end, recent)| (*end)?.checked_sub((*recent)?)).collect();
+    if now.committed.is_empty() {
+        now.time = surge.seconds;
+        offsets.readings.insert(0, snapshot::Offsets { end, ..Default::default() });
     }
 }
 
@@ -103,14 +229,26 @@ fn current_producer(report: &Report) -> Option<&Candidate> {
 
 /// One scenario with these topics, and the keys of the first. `fields` are further link fields, such as the panel.
 pub fn scenario(topics: &[&Topic], group: Option<&snapshot::Group>, fields: &str) -> Scenario {
+    watched_scenario(topics, group, None, fields)
+}
+
+/// The same for a group that is known to commit at least every `commit_seconds`.
+pub fn watched_scenario(
+    topics: &[&Topic],
+    group: Option<&snapshot::Group>,
+    commit_seconds: Option<u64>,
+    fields: &str,
+) -> Scenario {
+    let is_about_placement = fields.split('&').any(|field| matches!(field, "join=keyed" | "panel=producer"));
     let offsets: Vec<_> = topics.iter().map(|topic| &topic.offsets).collect();
     let observed = match group {
-        Some(group) => snapshot::group_fields(&offsets, group),
+        Some(group) => snapshot::watched_group_fields(&offsets, group, commit_seconds),
         None => snapshot::topic_fields(&offsets),
     };
     let inputs = topics.iter().map(|topic| Input {
         offsets: &topic.offsets,
-        sample: &topic.sample,
+        seen: if is_about_placement { &topic.sample.seen } else { &topic.sample.newest },
+        format: topic.sample.format,
         producer: current_producer(&topic.producer),
     });
     scenario_of(&inputs.collect::<Vec<_>>(), &observed, fields)
@@ -129,17 +267,18 @@ pub fn join_fixes(a: &Topic, b: &Topic) -> Option<Report> {
 
 struct Input<'a> {
     offsets: &'a snapshot::Topic,
-    sample: &'a Sample,
+    seen: &'a Rc<Seen>,
+    format: Format,
     producer: Option<&'a Candidate>,
 }
 
 fn scenario_of(topics: &[Input], observed: &str, fields: &str) -> Scenario {
     let mut assumed = Vec::from(["members", "masters"].map(String::from));
     let mut settings = Vec::new();
-    for (Input { offsets, sample, producer }, id) in topics.iter().zip((0..).map_while(TopicId::new)) {
-        let (id, format) = (id.id(), producer.map_or(sample.format.id(), |producer| producer.format));
+    for (Input { offsets, seen, format, producer }, id) in topics.iter().zip((0..).map_while(TopicId::new)) {
+        let (id, format) = (id.id(), producer.map_or(format.id(), |producer| producer.format));
         settings.push(format!("{id}={}&{id}.name={}&{id}.format={format}", offsets.earliest.len(), offsets.name));
-        settings.extend((!sample.seen.is_empty()).then(|| format!("{id}.seen=*")));
+        settings.extend((!seen.is_empty()).then(|| format!("{id}.seen=*")));
         match producer {
             Some(producer) => settings.push(format!("{id}.client={}", producer.client)),
             None => assumed.push(format!("{id}.client")),
@@ -150,7 +289,7 @@ fn scenario_of(topics: &[Input], observed: &str, fields: &str) -> Scenario {
     let link = format!(
         "v1:origin=own&topics={count}&{settings}&assumed={assumed}&{observed}&observed.topic={first}&join=none&{fields}"
     );
-    let seen = |index: usize| topics.get(index).map(|topic| Rc::clone(&topic.sample.seen));
-    let rows = topics.first().map(|topic| (Rc::new(topic.sample.keys()), Vec::new()));
+    let seen = |index: usize| topics.get(index).map(|topic| Rc::clone(topic.seen));
+    let rows = topics.first().map(|topic| (Rc::new(sample::keys(topic.seen)), Vec::new()));
     link::read_all(&link, &Given { rows, seen: [0, 1].map(seen) }, &(2..count).map(seen).collect::<Vec<_>>(), None).0
 }

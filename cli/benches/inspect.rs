@@ -10,7 +10,7 @@ use copartition_inspect::kafka::rdkafka::{
     producer::{BaseProducer, BaseRecord, Producer},
 };
 
-const TOPICS: usize = 200;
+const TOPICS: usize = 1_000;
 const PARTITIONS: i32 = 12;
 /// Enough that every partition has the 200 records that are sampled.
 const RECORDS: usize = 3_000;

@@ -1,5 +1,6 @@
 //! `copartition inspect`: reads a cluster, and prints what the library finds.
 
+use std::io::Write;
 use std::process::{self, ExitCode};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -7,7 +8,7 @@ use std::time::Duration;
 use copartition::report::Report;
 use copartition::say::Words;
 use copartition::scenario::Scenario;
-use copartition_inspect::{Error, Gap, Phase, Run};
+use copartition_inspect::{Error, Gap, Options, Phase, Run};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::Value;
 
@@ -26,9 +27,15 @@ static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 /// The shell's status for a program that Ctrl-C ended.
 const INTERRUPTED_STATUS: i32 = 130;
 
+const TIMEOUT_SECONDS: u64 = 60;
+/// A short `--timeout` is meant for sampling.
+const MIN_REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+
 /// The result for either kind of cluster.
 struct Inspection {
     document: Document,
+    /// The placeholders in suggested commands, each with what the user connected to.
+    addresses: Vec<(&'static str, String)>,
     /// What `--open` shows, and `report` evaluates.
     scenario: Scenario,
     report: Report,
@@ -40,15 +47,20 @@ struct Inspection {
 }
 
 pub fn run(args: &Inspect) -> Result<ExitCode> {
-    let words = &asked::words(args.lang);
+    let words = &asked::words(args.lang).without_paste_hints();
     let page = args.open.then(|| open::page(None, words)).transpose()?;
     ctrlc::set_handler(|| {
         if INTERRUPTED.swap(true, Ordering::Relaxed) {
             process::exit(INTERRUPTED_STATUS);
         }
     })?;
+    let is_tls = args.targets.first().is_some_and(|url| url.starts_with("rediss://") || url.starts_with("valkeys://"));
+    if !is_tls && (args.cacert.is_some() || args.cert.is_some()) {
+        return Err(words.text("cli.inspect.tlsOnly").into());
+    }
     let mut found = match &args.targets[..] {
         [url] if url.contains("://") => redis::inspect(url, args, words),
+        [address] if address.contains(':') && args.brokers.is_none() => Err(words.text("cli.inspect.usage").into()),
         _ => kafka::inspect(args, words),
     }?;
     let gaps: Vec<_> = found.gaps.iter().map(|gap| wording::gap(gap, words)).collect();
@@ -70,6 +82,9 @@ pub fn run(args: &Inspect) -> Result<ExitCode> {
 }
 
 fn print(found: &Inspection, gaps: &[String], args: &Inspect, words: &Words) -> Result {
+    let addressed = |text: String| {
+        found.addresses.iter().fold(text, |text, (placeholder, address)| text.replace(placeholder, address))
+    };
     if args.json {
         let mut value = export::value(&found.report)?;
         value["inspect"] = found.details.clone();
@@ -77,7 +92,7 @@ fn print(found: &Inspection, gaps: &[String], args: &Inspect, words: &Words) -> 
         for gap in gaps {
             terminal::warning(gap);
         }
-        return Ok(terminal::write_data(format!("{value:#}\n").as_bytes())?);
+        return Ok(terminal::write_data(addressed(format!("{value:#}\n")).as_bytes())?);
     }
     let mut document = Document::new(args.markdown);
     if !gaps.is_empty() {
@@ -85,7 +100,7 @@ fn print(found: &Inspection, gaps: &[String], args: &Inspect, words: &Words) -> 
         document.list(gaps, words);
     }
     document.append(&found.document);
-    Ok(document.print()?)
+    Ok(writeln!(anstream::stdout(), "{}", addressed(document.text()))?)
 }
 
 /// Runs `read` within the limits of the command line, with a progress bar if stderr is a terminal.
@@ -93,7 +108,7 @@ fn collect<T>(
     args: &Inspect,
     records: u64,
     words: &Words,
-    read: impl FnOnce(&Run) -> std::result::Result<T, Error>,
+    read: impl FnOnce(&Options, &Run) -> std::result::Result<T, Error>,
 ) -> Result<T> {
     let bar = ProgressBar::new(1).with_style(ProgressStyle::with_template("{msg} {wide_bar} {pos}/{len}")?);
     bar.set_message(words.text("cli.inspect.connecting"));
@@ -105,8 +120,16 @@ fn collect<T>(
         bar.set_length(total);
         bar.set_position(done);
     };
-    let (bytes, timeout) = (u64::from(args.max_mb) * 1_000_000, Duration::from_secs(args.timeout));
-    let result = read(&Run { records, bytes, timeout, interrupted: &INTERRUPTED, progress: &progress });
+    let (bytes, timeout) =
+        (u64::from(args.max_mb) * 1_000_000, Duration::from_secs(args.timeout.unwrap_or(TIMEOUT_SECONDS)));
+    let mut options = Options::default();
+    if args.timeout.is_some() {
+        options.request_timeout = timeout.max(MIN_REQUEST_TIMEOUT);
+    }
+    options.waits_for_commits = args.period.is_none();
+    options.certificates.authority.clone_from(&args.cacert);
+    options.certificates.client = args.cert.clone().zip(args.key.clone());
+    let result = read(&options, &Run { records, bytes, timeout, interrupted: &INTERRUPTED, progress: &progress });
     bar.finish_and_clear();
-    result.map_err(|error| wording::error(&error, words).into())
+    result.map_err(|error| wording::error(&error, args.targets.first().map_or("", String::as_str), words).into())
 }

@@ -74,7 +74,10 @@ fn read(file: &Path) -> Result<String> {
 fn with_link(page: &str, link: &str) -> Option<String> {
     let [begins, ends] = ELEMENT;
     let (before, rest) = page.split_once(begins)?;
-    let after = &rest[rest.find(ends)?..];
+    let content = &rest[..rest.find(ends)?];
+    // The slotted children, which follow the picture, belong to the page's menus.
+    let first_slotted = content.find(" slot=\"").and_then(|attribute| content[..attribute].rfind('<'));
+    let after = &rest[first_slotted.unwrap_or(content.len())..];
     let mut out = before.to_owned();
     out.push_str("<co-partition controls=\"all\" link=\"");
     out.push_str(&escape(link));

@@ -5,11 +5,14 @@ use std::time::{Duration, Instant};
 
 use copartition::input::snapshot::{Group, Offsets, Topic};
 use copartition::scenario::Seen;
-use rdkafka::Offset;
+use copartition::survey::Log;
+use rdkafka::{Offset, consumer::Consumer};
 
-use crate::{Error, Gap, Phase, Run};
+use crate::{Error, Gap, Options, Phase, Run};
 
 mod client;
+mod commits;
+mod fetch;
 mod group;
 mod offsets;
 mod sample;
@@ -21,7 +24,13 @@ pub use client::{Settings, is_connection_setting};
 pub use rdkafka;
 
 use client::Client;
+use commits::Watch;
+use fetch::Fetcher;
+pub use group::Process;
 use topics::Layout;
+
+/// The partitions that are fetched at once, which bounds the memory for records.
+const BATCH_PARTITIONS: usize = 600;
 
 /// What to read.
 pub struct Request<'a> {
@@ -38,52 +47,82 @@ pub struct Cluster {
     /// Each topic's offsets and newest records.
     pub topics: Vec<(Topic, Seen)>,
     pub group: Option<Group>,
+    /// In the order of the group's members.
+    pub processes: Vec<Process>,
+    /// The seconds between the group's commits that were seen, or could not be ruled out.
+    pub commit_seconds: Option<u64>,
     /// Whether `cleanup.policy` could be read for every topic.
     pub has_policies: bool,
     pub gaps: Vec<Gap>,
 }
 
 pub fn read(settings: &Settings, request: &Request, run: &Run) -> Result<Cluster, Error> {
-    let client = settings.client(request.group)?;
-    let mut gaps = Vec::new();
-    let mut layouts = topics::select(&client, request, &mut gaps)?;
-    let group = request.group.map(|name| group::describe(&client, name));
-    if let Some(group) = &group {
-        let is_read = group::reads(&client, group, &layouts)?;
-        layouts.retain(|layout| !request.topics.is_empty() || is_read.contains(&layout.name));
-    }
-    let mut topics = measure(&client, &mut layouts, request, run, &mut gaps)?;
-    thread::scope(|scope| {
-        let compacted = scope.spawn(|| topics::compacted(settings, &layouts));
-        // Records are never fetched under the id of the user's group.
-        let client = if group.is_some() { settings.client(None)? } else { client };
-        let samples = sample::read(&client, &topics, run, &mut gaps);
-        let compacted = compacted.join().ok().flatten();
-        for topic in &mut topics {
-            topic.is_compacted = compacted.as_ref().is_some_and(|names| names.contains(&topic.name));
-        }
-        Ok(Cluster {
-            topics: topics.into_iter().zip(samples).collect(),
-            group,
-            has_policies: compacted.is_some(),
-            gaps,
-        })
-    })
+    let mut topics = Vec::new();
+    let cluster =
+        read_each(settings, request, &Options::default(), run, &mut |topic, log| topics.push((topic, log.seen())))?;
+    Ok(Cluster { topics, ..cluster })
 }
 
-/// Reads the offsets, and again after the period.
+/// Passes each topic to `add` as soon as it is sampled, instead of returning it.
+pub fn read_each(
+    settings: &Settings,
+    request: &Request,
+    options: &Options,
+    run: &Run,
+    add: &mut dyn FnMut(Topic, Log),
+) -> Result<Cluster, Error> {
+    let client = settings.client(request.group, options.request_timeout)?;
+    let (mut gaps, mut processes) = (Vec::new(), Vec::new());
+    let mut layouts = topics::select(&client, request, &mut gaps)?;
+    let group = request.group.map(|name| group::describe(&client, name, &mut processes));
+    if let Some(group) = &group {
+        let is_read = group::reads(&client, group, &layouts)?;
+        let is_wanted = |name: &String| !request.topics.is_empty() || is_read.contains(name);
+        layouts.retain(|layout| is_wanted(&layout.name));
+        gaps.retain(|gap| matches!(gap, Gap::Unreadable { name, .. } if is_wanted(name)));
+    }
+    gaps.extend(layouts.iter_mut().filter_map(|layout| layout.offline.take()));
+    let has_consumers =
+        group.as_ref().is_some_and(|group| group.members.as_ref().is_none_or(|members| !members.is_empty()));
+    let (mut topics, watch) =
+        measure(&client, &mut layouts, request, options.waits_for_commits && has_consumers, run, &mut gaps)?;
+    let compacted = topics::compacted(settings, &layouts, client.context().timeout);
+    for topic in &mut topics {
+        topic.is_compacted = compacted.as_ref().is_some_and(|names| names.contains(&topic.name));
+    }
+
+    // Records are never fetched under the id of the user's group.
+    let client = if group.is_some() { settings.client(None, options.request_timeout)? } else { client };
+    let mut fetcher = Fetcher::new(&client, run);
+    let are_named = !request.topics.is_empty();
+    let partitions: usize = topics.iter().map(|topic| topic.earliest.len()).sum();
+    let batch = if are_named { topics.len() } else { BATCH_PARTITIONS * topics.len() / partitions.max(1) }.max(1);
+    for (done, some) in (0..).step_by(batch).zip(topics.chunks(batch)) {
+        (run.progress)(Phase::Sampling, done, topics.len() as u64);
+        for (topic, mut log) in some.iter().zip(sample::read(&mut fetcher, some, run.records, are_named)) {
+            log.is_stream = compacted.is_some() && !topic.is_compacted;
+            add(topic.clone(), log);
+        }
+    }
+    gaps.extend(fetcher.into_gaps());
+    let commit_seconds = (has_consumers && !request.period.is_zero()).then(|| watch.interval());
+    Ok(Cluster { topics: Vec::new(), group, processes, commit_seconds, has_policies: compacted.is_some(), gaps })
+}
+
+/// Reads the offsets, and again after the period. In between, it watches the group's commits.
 fn measure(
     client: &Client,
     layouts: &mut [Layout],
     request: &Request,
+    waits_for_commits: bool,
     run: &Run,
     gaps: &mut Vec<Gap>,
-) -> Result<Vec<Topic>, Error> {
+) -> Result<(Vec<Topic>, Watch), Error> {
     let earliest = offsets::read(client, layouts, Offset::Beginning, gaps);
     let topic = |(layout, earliest): (&Layout, _)| Topic { name: layout.name.clone(), earliest, ..Topic::default() };
     let mut topics: Vec<_> = layouts.iter().zip(earliest).map(topic).collect();
     let started = Instant::now();
-    let mut add_reading = || -> Result<(), Error> {
+    let mut add_reading = |topics: &mut [Topic], layouts: &mut [Layout]| -> Result<(), Error> {
         let time = started.elapsed().as_secs();
         // Before the end offsets, so that no lag is negative.
         let committed = if request.group.is_some() { group::committed(client, layouts)? } else { Vec::new() };
@@ -93,13 +132,22 @@ fn measure(
         }
         Ok(())
     };
-    add_reading()?;
-    while started.elapsed() < request.period && !run.is_interrupted() {
-        (run.progress)(Phase::Measuring, started.elapsed().as_secs(), request.period.as_secs());
-        thread::sleep(Duration::from_millis(50));
+    add_reading(&mut topics, layouts)?;
+    let mut watch = Watch::new(&topics);
+    let limit = if waits_for_commits { request.period + run.timeout } else { request.period };
+    let is_open = |watch: &Watch, elapsed: Duration| {
+        elapsed < request.period || (elapsed < limit && watch.is_waiting(elapsed.as_secs()))
+    };
+    while is_open(&watch, started.elapsed()) && !run.is_interrupted() {
+        let end = if started.elapsed() < request.period { request.period } else { limit };
+        (run.progress)(Phase::Measuring, started.elapsed().as_secs(), end.as_secs());
+        thread::sleep(Duration::from_secs(1));
+        if request.group.is_some() {
+            watch.add(started.elapsed().as_secs(), group::committed(client, layouts)?);
+        }
     }
     if !request.period.is_zero() && !run.is_interrupted() {
-        add_reading()?;
+        add_reading(&mut topics, layouts)?;
     }
-    Ok(topics)
+    Ok((topics, watch))
 }

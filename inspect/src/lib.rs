@@ -1,20 +1,39 @@
 //! Reads offsets, groups and sampled keys from Kafka and Redis clusters. It only reads, and leaves every judgement to `copartition`.
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 pub mod kafka;
 pub mod redis;
 
-/// How long one request may take.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+/// How to connect and wait.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Options {
+    /// How long connecting or one request may take.
+    pub request_timeout: Duration,
+    /// Whether to watch a Kafka group beyond the period, for up to [`Run::timeout`], until its lagging partitions are committed.
+    pub waits_for_commits: bool,
+    /// For Redis.
+    pub certificates: redis::Certificates,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self {
+            request_timeout: Duration::from_secs(8),
+            waits_for_commits: false,
+            certificates: redis::Certificates::default(),
+        }
+    }
+}
 
 /// Why nothing could be read. No variant holds a credential.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Error {
     /// The client's description of a failed connection or login.
     Connection(String),
-    /// The name of a setting that is unknown or has an invalid value.
+    /// The name of a setting that is unknown or has an invalid value, and the client's reason.
     Setting(String),
     UnknownTopic(String),
     UnknownGroup(String),
@@ -67,13 +86,13 @@ impl Run<'_> {
     }
 
     /// Why sampling must stop now.
-    fn limit_reached(&self, started: Instant, bytes: u64) -> Option<Gap> {
+    fn limit_reached(&self, elapsed: Duration, bytes: u64) -> Option<Gap> {
         if self.is_interrupted() {
             Some(Gap::Interrupted)
         } else if bytes > self.bytes {
             Some(Gap::ByteLimit)
         } else {
-            (started.elapsed() > self.timeout).then_some(Gap::TimeLimit)
+            (elapsed > self.timeout).then_some(Gap::TimeLimit)
         }
     }
 }

@@ -36,6 +36,7 @@ pub(crate) enum Unit {
     /// The elements of a Redis collection.
     Elements,
     Commands,
+    CommandsPerSecond,
     RejectedCalls,
     /// A name in a link that this version does not know.
     Unknown(String),
@@ -66,6 +67,7 @@ impl Unit {
         Self::LfuCounter,
         Self::Elements,
         Self::Commands,
+        Self::CommandsPerSecond,
         Self::RejectedCalls,
     ];
 
@@ -99,6 +101,7 @@ impl Unit {
             Self::LfuCounter => "counter",
             Self::Elements => "elements",
             Self::Commands => "commands",
+            Self::CommandsPerSecond => "commands-per-second",
             Self::RejectedCalls => "rejected",
             Self::Unknown(id) => id,
         }

@@ -5,7 +5,7 @@ use alloc::{format, string::String};
 use crate::calendar::date;
 
 /// Formats milliseconds since the Unix epoch, truncated to the minute: `2026-03-03 14:13`. An earlier time gives the epoch.
-pub(super) fn minute(epoch_milliseconds: f64) -> String {
+pub(crate) fn minute(epoch_milliseconds: f64) -> String {
     const MILLISECONDS_PER_MINUTE: f64 = 60_000.0;
     const MINUTES_PER_DAY: u64 = 24 * 60;
     let epoch_minutes = (epoch_milliseconds / MILLISECONDS_PER_MINUTE) as u64;

@@ -252,6 +252,18 @@ impl Table {
         (first_of, kept)
     }
 
+    /// The inverse of [`from_bytes`](Self::from_bytes).
+    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+    pub(crate) fn to_bytes(&self) -> Vec<u8> {
+        let length = |length: usize| (length as u32).to_le_bytes();
+        let mut bytes = [MAGIC, &length(self.columns.len()), &length(self.len())].concat();
+        bytes.extend(self.columns.iter().flat_map(|name| length(name.len()).into_iter().chain(name.bytes())));
+        bytes.extend(self.weights.iter().flat_map(|weight| weight.thousandths().to_le_bytes()));
+        bytes.extend(self.ends.iter().flat_map(|end| end.to_le_bytes()));
+        bytes.extend(&self.cells);
+        bytes
+    }
+
     /// Decodes the output of `data::Table::to_bytes`; `None` if the bytes are invalid or have more than [`MAX_COLUMNS`] columns.
     ///
     /// All numbers are little-endian. The parts are:

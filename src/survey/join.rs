@@ -2,14 +2,11 @@
 
 use serde::Serialize;
 
-use super::{Encoding, Topic};
+use super::{Encoding, Topic, related::MIN_RELATED_KEYS};
 use crate::judge::{
     join::{self as judge, Cause},
     sample::Shared,
 };
-
-/// Unrelated topics can have a few keys in common, such as `test`.
-const MIN_RELATED_KEYS: u32 = 5;
 
 /// The comparison of two topics.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -130,7 +130,7 @@ The CLI is timed from start to exit, and counts and partitions the keys for two 
 
 ## Inspect
 
-librdkafka's mock cluster has three brokers and 200 topics of 12 partitions. Both programs read the last 200 records per partition; kcat only prints the keys.
+librdkafka's mock cluster has three brokers and 1,000 topics of 12 partitions. Both programs read the last 200 records per partition; \`inspect\` also reads older ones, and kcat only prints the keys.
 For one topic, \`inspect\` uses ${mebibytes(inspect.one.bytes)} MiB and kcat ${mebibytes(inspect.kcat.bytes)} MiB. All topics take ${number(inspect.all.milliseconds / 1000)} s and ${mebibytes(inspect.all.bytes)} MiB.
 
 ## Page load

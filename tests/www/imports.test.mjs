@@ -54,7 +54,7 @@ const SRC = {
   report: [...CORE, 'judge', 'observed', 'scenario'],
   data: [...CORE, 'scenario', 'report'],
   input: [...CORE, 'observed', 'data'],
-  survey: [...CORE, 'judge', 'observed', 'input', 'scenario', 'report'],
+  survey: [...CORE, 'say', 'judge', 'observed', 'input', 'scenario', 'report'],
   say: [...CORE, 'judge', 'data', 'observed', 'input', 'scenario', 'report'],
   chart: [...CORE, 'observed', 'scenario', 'report'],
   wasm: [...CORE, 'data', 'scenario', 'report', 'say', 'chart'],

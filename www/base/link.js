@@ -98,7 +98,10 @@ export function givenAway(text, presets) {
     // A pinned key tells more than the other keys only where these are not in the link, which then has their number.
     .filter(([name]) => has(name) && (name !== 'pin' || has('data')))
     .map(([, what]) => what);
-  return [...new Set(kinds)];
+  // `*` stands for records that are not in the link.
+  const hasSamples = own.some((field) => /^\w+\.seen=(?!\*\d*$)/.test(field));
+  const isSampled = own.some((field) => /^\w+\.seen=/.test(field));
+  return [...new Set([...kinds.map((kind) => (kind === 'keys' && isSampled ? 'samples' : kind)), ...(hasSamples ? ['samples'] : [])])];
 }
 
 /** Compressed bytes in the letters of base64url. @param {Uint8Array} bytes */

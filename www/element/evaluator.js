@@ -100,6 +100,7 @@ export class Evaluator {
     });
     const inferred = detect ? this.#session.view?.inferred(detect.side) : undefined;
     store.dispatch({ type: 'settle', asked, report, inferred, presets: store.presets });
+    store.secureRecords(report, this.#session.view);
     this.#evaluated = detect ? null : store.scenario;
   }
 }

@@ -2,6 +2,7 @@
 
 import { valueOf } from '../base/fields.js';
 import { fromFragment, isPacked, readable } from '../base/link.js';
+import { together } from '../state/given.js';
 import { COMMAND, EMPTY, fromLink, linkOf, typedKeys, withFields } from '../state/scenario.js';
 import { INITIAL, active, update } from '../state/state.js';
 import { panelOfPreset } from './preset-panels.js';
@@ -134,6 +135,17 @@ export class Store {
     const isPlainList = report?.settings.columns.every((column) => column === '');
     if (view && report?.link === link && !report.linkComplete && !data.rows && isPlainList)
       this.dispatch({ type: 'secure', keys: view.rows() });
+  }
+
+  /** The same for sampled records, with their keys. @param {Report} report @param {View | null} view */
+  secureRecords({ linkComplete, evidence, settings }, view) {
+    if (!view || linkComplete || this.scenario.data.rows || !(evidence.a ?? evidence.b)) return;
+    const [a, b = null, ...others] = Array.from(
+      { length: settings.topics },
+      (_, topic) => view.encodedTable(topic) ?? null,
+    );
+    const keys = together([a, b, view.encodedTable() ?? null, ...others]);
+    if (keys) this.dispatch({ type: 'secure', keys });
   }
 
   /** What the link cannot hold; the same bytes as long as the keys are the same. @param {Report} report @param {View | null} view @returns {Beside | null} */

@@ -13,7 +13,7 @@ Examples:
     copartition inspect -b localhost:9092 orders payments
   Diagnose a consumer group:
     copartition inspect -b localhost:9092 --group billing
-  List every topic, worst first:
+  List the topics with findings, worst first:
     copartition inspect -b localhost:9092
   Check a Redis Cluster (the password can be in REDISCLI_AUTH):
     copartition inspect redis://localhost:7000";
@@ -34,7 +34,7 @@ pub struct Inspect {
     /// A librdkafka connection setting, such as security.protocol=ssl
     #[arg(short = 'X', value_name = "NAME=VALUE", help_heading = "Kafka")]
     pub settings: Vec<String>,
-    /// A file with one such setting per line
+    /// A file of such settings, or a Java client.properties
     #[arg(short = 'F', value_name = "FILE", help_heading = "Kafka")]
     pub file: Option<PathBuf>,
     /// Diagnose this consumer group and its topics
@@ -46,7 +46,20 @@ pub struct Inspect {
     /// Include topics whose name starts with an underscore
     #[arg(long, help_heading = "Kafka")]
     pub internal: bool,
-    /// Measure traffic for this long [default: 10 with --group, otherwise 0]
+    /// Also list the topics without findings
+    #[arg(long, help_heading = "Kafka")]
+    pub all: bool,
+
+    /// A PEM file with the CA certificate
+    #[arg(long, value_name = "FILE", help_heading = "Redis")]
+    pub cacert: Option<PathBuf>,
+    /// A PEM file with the client certificate
+    #[arg(long, value_name = "FILE", requires = "key", help_heading = "Redis")]
+    pub cert: Option<PathBuf>,
+    /// A PEM file with the client's private key
+    #[arg(long, value_name = "FILE", requires = "cert", help_heading = "Redis")]
+    pub key: Option<PathBuf>,
+    /// Measure traffic for this long [default: with --group, 10 or until it commits; otherwise 0]
     #[arg(long = "for", value_name = "SECONDS", value_parser = seconds, help_heading = "Limits")]
     pub period: Option<u64>,
     /// Records per partition, or keys per Redis master [default: 200, or 100000]
@@ -55,9 +68,9 @@ pub struct Inspect {
     /// Stop sampling after this many megabytes of keys and values
     #[arg(long, value_name = "N", default_value_t = 1000, help_heading = "Limits")]
     pub max_mb: u32,
-    /// Stop sampling after this long
-    #[arg(long, value_name = "SECONDS", default_value_t = 60, value_parser = seconds, help_heading = "Limits")]
-    pub timeout: u64,
+    /// The limit for sampling, for waiting for commits and for each request [default: 60, and 8 for a request]
+    #[arg(long, value_name = "SECONDS",  value_parser = seconds, help_heading = "Limits")]
+    pub timeout: Option<u64>,
     /// Print the report as JSON
     #[arg(long, group = "output", help_heading = "Output")]
     pub json: bool,

@@ -1,7 +1,5 @@
 //! Output that is built block by block, as text or Markdown.
 
-use std::io::{self, Write};
-
 use anstyle::Style;
 use copartition::report::Report;
 use copartition::say::{SaidTable, Text, Voice, Words};
@@ -9,8 +7,10 @@ use copartition::say::{SaidTable, Text, Voice, Words};
 use crate::terminal::{escape, styled};
 use crate::{answer, table};
 
-/// The most items of a list, and rows of a report's table.
+/// The most rows of a report's table.
 pub const MAX_ROWS: usize = 20;
+
+pub const MAX_ITEMS: usize = 10;
 
 pub struct Document {
     is_markdown: bool,
@@ -36,9 +36,13 @@ impl Document {
     }
 
     pub fn list(&mut self, items: &[String], words: &Words) {
-        let more = items.len().saturating_sub(MAX_ROWS) as u32;
+        self.list_up_to(MAX_ITEMS, items, words);
+    }
+
+    pub fn list_up_to(&mut self, limit: usize, items: &[String], words: &Words) {
+        let more = items.len().saturating_sub(limit) as u32;
         let last = (more > 0).then(|| words.with("table.more", &[("n", &words.count(more))], more));
-        let lines = items.iter().take(MAX_ROWS).chain(&last).map(|item| format!("- {}\n", self.inline(item)));
+        let lines = items.iter().take(limit).chain(&last).map(|item| format!("- {}\n", self.inline(item)));
         self.blocks.push(lines.collect());
     }
 
@@ -61,9 +65,9 @@ impl Document {
         self.blocks.extend_from_slice(&other.blocks);
     }
 
-    pub fn print(&self) -> io::Result<()> {
+    pub fn text(&self) -> String {
         let blocks: Vec<_> =
             self.blocks.iter().map(|block| block.trim_end()).filter(|block| !block.is_empty()).collect();
-        writeln!(anstream::stdout(), "{}", blocks.join("\n\n"))
+        blocks.join("\n\n")
     }
 }

@@ -1,18 +1,27 @@
 //! The sentences and the table that only an inspection has.
 
-use copartition::input::snapshot::Group;
+use copartition::report::Report;
 use copartition::say::{SaidColumn, SaidRow, SaidTable, Text, Voice, Words, names};
 use copartition::survey::{Encoding, Join, JoinVerdict, Topic};
-use copartition_inspect::{Error, Gap};
+use copartition_inspect::{Error, Gap, kafka::Cluster};
 
-pub fn error(error: &Error, words: &Words) -> String {
+/// `target` is the first topic, or the URL.
+pub fn error(error: &Error, target: &str, words: &Words) -> String {
     let (id, detail) = match error {
+        Error::Connection(cause) if target.starts_with("rediss://") && !cause.contains("AUTH") => {
+            ("cli.inspect.error.tls", &**cause)
+        }
+        Error::Connection(cause)
+            if target.starts_with("redis://") && (cause.contains("reset") || cause.contains("end of file")) =>
+        {
+            ("cli.inspect.error.plain", &**cause)
+        }
         Error::Connection(cause) => ("cli.inspect.error.connection", &**cause),
         Error::Setting(name) => ("cli.inspect.error.setting", &**name),
         Error::UnknownTopic(name) => ("cli.inspect.error.topic", &**name),
         Error::UnknownGroup(name) => ("cli.inspect.error.group", &**name),
         Error::Group(cause) => ("cli.inspect.error.offsets", &**cause),
-        Error::InvalidUrl => ("cli.inspect.usage", ""),
+        Error::InvalidUrl => ("cli.inspect.error.url", ""),
     };
     words.with(id, &[("detail", detail)], 1)
 }
@@ -82,7 +91,8 @@ pub fn topics(topics: &[Topic], words: &Words) -> SaidTable {
         ("cli.inspect.column.partitioner", false),
         ("cli.inspect.column.keys", false),
         ("cli.inspect.column.skew", true),
-        ("cli.inspect.column.finding", false),
+        ("cli.inspect.column.records", true),
+        ("cli.inspect.column.lastWrite", false),
     ];
     let row = |topic: &Topic| {
         let facts = [
@@ -90,13 +100,12 @@ pub fn topics(topics: &[Topic], words: &Words) -> SaidTable {
             words.count(topic.partitions() as u32),
             partitioner(topic, words),
             encoding(&topic.sample.encoding, words),
-            words.ratio(topic.skew()),
+            words.ratio(topic.skew().filter(|_| topic.has_measurable_skew())),
+            u32::try_from(topic.retained())
+                .map_or_else(|_| topic.retained().to_string(), |records| words.count(records)),
+            topic.last_write().unwrap_or_else(|| "–".into()),
         ];
-        SaidRow {
-            pick: None,
-            mark: "",
-            cells: facts.into_iter().map(Text::from).chain([finding(topic, words)]).collect(),
-        }
+        SaidRow { pick: None, mark: "", cells: facts.into_iter().map(Text::from).collect() }
     };
     let (columns, rows) = (columns.map(column).into(), topics.iter().map(row).collect());
     SaidTable { id: "inspect", caption: Text::default(), columns, rows, more: String::new() }
@@ -122,29 +131,54 @@ fn encoding(encoding: &Encoding, words: &Words) -> String {
     }
 }
 
-fn finding(topic: &Topic, words: &Words) -> Text {
-    let problems = topic.problems();
-    if problems.is_empty() {
-        return if topic.sample.records == 0 { words.text("cli.inspect.noRecords").into() } else { "–".into() };
-    }
-    Text::join(problems.into_iter().map(|report| Voice::new(report, words).with_whole_names().sentence().lead))
+/// The headlines of a topic's problems, and its warnings.
+pub fn findings(topic: &Topic, words: &Words) -> String {
+    let problems =
+        topic.problems().into_iter().map(|report| Voice::new(report, words).with_whole_names().sentence().lead.plain());
+    format!("{}: {}", topic.offsets.name, problems.chain(topic.warnings(words)).collect::<Vec<_>>().join(" "))
 }
 
-/// A topic's hot key with its share of the traffic, and its null and empty keys; `None` if it has none of them.
+/// If a consumer is stuck or slow, where the consumers with lag run, the most lag first.
+pub fn lagging_consumers(report: &Report, cluster: &Cluster, words: &Words) -> Vec<String> {
+    let Some(observed) = &report.observed else { return Vec::new() };
+    let Some(finding) = observed.findings.iter().find(|finding| matches!(finding.id, "stuck" | "slow-consumer")) else {
+        return Vec::new();
+    };
+    let Some(topic) = observed.topics.iter().find(|topic| Some(&topic.name) == finding.topic.as_ref()) else {
+        return Vec::new();
+    };
+    let members = cluster.group.iter().flat_map(|group| group.members.iter().flatten()).zip(&cluster.processes);
+    let mut lines = Vec::new();
+    for (member, process) in members {
+        let partitions =
+            member.partitions.iter().filter(|(name, _)| *name == topic.name).map(|(_, partition)| *partition);
+        let lag: u64 = partitions.clone().filter_map(|partition| *topic.lag.get(partition)?).sum();
+        let list: Vec<_> = partitions.map(|partition| partition.to_string()).collect();
+        let values = [
+            ("client", &*process.client_id),
+            ("host", &process.host),
+            ("list", &list.join(", ")),
+            ("topic", &topic.name),
+        ];
+        lines.extend((lag > 0).then(|| (lag, words.with("cli.inspect.consumer", &values, list.len() as u32))));
+    }
+    lines.sort_unstable();
+    lines.into_iter().rev().map(|(_, line)| line).collect()
+}
+
+/// A topic's hot key with its share of the traffic, its warnings and its notes; `None` if it has none of them.
 pub fn keys(topic: &Topic, words: &Words) -> Option<String> {
     let hot = topic
         .hot_key()
         .map(|hot| words.with("cli.inspect.hotKey", &[("key", &hot.key), ("share", &words.share(hot.share))], 1));
-    let counts = [("cli.inspect.nullKeys", topic.sample.null_keys), ("cli.inspect.emptyKeys", topic.sample.empty_keys)];
-    let counts = counts.into_iter().filter(|(_, count)| *count > 0).map(|(id, count)| counted(id, count, words));
-    let sentences: Vec<_> = hot.into_iter().chain(counts).collect();
+    let sentences: Vec<_> = hot.into_iter().chain(topic.warnings(words)).chain(topic.notes(words)).collect();
     (!sentences.is_empty()).then(|| format!("{}: {}", topic.offsets.name, sentences.join(" ")))
 }
 
 /// What was sampled, over which period, and what could not be read.
-pub fn method(topics: &[Topic], limit: u64, group: Option<&Group>, has_policies: bool, words: &Words) -> String {
+pub fn method(topics: &[Topic], limit: u64, Cluster { group, has_policies, .. }: &Cluster, words: &Words) -> String {
     let records = topics.iter().map(|topic| topic.sample.records).sum();
-    let seconds = topics.first().and_then(|topic| topic.offsets.readings.last()).map_or(0, |reading| reading.time);
+    let seconds = topics.iter().filter_map(|topic| Some(topic.offsets.readings.last()?.time)).max().unwrap_or(0);
     let period = match topics.iter().filter(|topic| topic.has_recent_load()).count() {
         0 => "cli.inspect.period.retained",
         recent if recent == topics.len() => "cli.inspect.period.recent",
@@ -153,7 +187,7 @@ pub fn method(topics: &[Topic], limit: u64, group: Option<&Group>, has_policies:
     let ids = [
         Some("cli.inspect.sampled"),
         Some(period),
-        group.filter(|group| group.members.is_none()).map(|_| "cli.inspect.noMembers"),
+        group.as_ref().filter(|group| group.members.is_none()).map(|_| "cli.inspect.noMembers"),
         (!has_policies).then_some("cli.inspect.noPolicy"),
     ];
     let values =

@@ -14,14 +14,16 @@ use crate::Error;
 /// librdkafka needs a group id to assign partitions. The group is never joined.
 const CLIENT_NAME: &str = "copartition-inspect";
 
-const CONNECTION_PREFIXES: [&str; 11] = [
+const CONNECTION_PREFIXES: [&str; 13] = [
     "api.version.",
     "bootstrap.servers",
     "broker.",
     "client.",
+    "debug",
     "enable.sasl.",
     "enable.ssl.",
     "metadata.broker.list",
+    "receive.message.max.bytes",
     "sasl.",
     "security.",
     "socket.",
@@ -30,14 +32,15 @@ const CONNECTION_PREFIXES: [&str; 11] = [
 /// Parts of the names of settings that hold credentials.
 const SECRET_NAMES: [&str; 5] = ["password", "secret", "username", ".pem", ".config"];
 
-const CONSUMER_SETTINGS: [(&str, &str); 8] = [
+const CONSUMER_SETTINGS: [(&str, &str); 9] = [
+    ("fetch.max.bytes", "8388608"),
     ("enable.auto.commit", "false"),
     ("enable.auto.offset.store", "false"),
     ("auto.offset.reset", "earliest"),
     // So that end offsets are those of Kafka's own tools, and an open transaction does not block the sample.
     ("isolation.level", "read_uncommitted"),
     ("queued.max.messages.kbytes", "16384"),
-    ("max.partition.fetch.bytes", "262144"),
+    ("max.partition.fetch.bytes", "65536"),
     ("fetch.queue.backoff.ms", "10"),
     ("fetch.wait.max.ms", "50"),
 ];
@@ -65,19 +68,23 @@ impl Settings {
         config
     }
 
-    pub(super) fn client(&self, group: Option<&str>) -> Result<Client, Error> {
+    pub(super) fn client(&self, group: Option<&str>, timeout: Duration) -> Result<Client, Error> {
         let mut config = self.config();
+        let socket_timeout = config.get("socket.timeout.ms").and_then(|value| value.parse().ok());
+        let timeout = timeout.max(Duration::from_millis(socket_timeout.unwrap_or(0)));
+        let is_debug = config.get("debug").is_some();
         for (name, value) in CONSUMER_SETTINGS {
             config.set(name, value);
         }
-        config.set_log_level(RDKafkaLogLevel::Info);
+        config.set_log_level(if is_debug { RDKafkaLogLevel::Debug } else { RDKafkaLogLevel::Info });
         let is_secret = |name: &str| SECRET_NAMES.iter().any(|part| name.contains(part));
         let secrets = self.0.iter().filter(|(name, value)| is_secret(name) && !value.is_empty());
         let secrets: Vec<_> = secrets.map(|(_, value)| value.clone()).collect();
-        let context = Context { secrets: secrets.clone(), last_error: Mutex::default() };
+        let context = Context { timeout, is_debug, secrets: secrets.clone(), last_error: Mutex::default() };
         config.set("group.id", group.unwrap_or(CLIENT_NAME)).create_with_context(context).map_err(|error| match error {
-            // Its text has the value.
-            KafkaError::ClientConfig(_, _, name, _) => Error::Setting(name),
+            KafkaError::ClientConfig(_, reason, name, value) => {
+                Error::Setting(format!("{name}: {}", redact(&reason.replace(&format!("\"{value}\""), "***"), &secrets)))
+            }
             other => Error::Connection(redact(&other.to_string(), &secrets)),
         })
     }
@@ -91,6 +98,9 @@ fn redact(text: &str, secrets: &[String]) -> String {
 
 /// Keeps the reason for the last failed connection, which requests do not return.
 pub(super) struct Context {
+    /// For each request.
+    pub timeout: Duration,
+    is_debug: bool,
     secrets: Vec<String>,
     last_error: Mutex<Option<String>>,
 }
@@ -98,6 +108,9 @@ pub(super) struct Context {
 impl ClientContext for Context {
     // Only some failed connections raise an error, but all are logged.
     fn log(&self, _: RDKafkaLogLevel, facility: &str, message: &str) {
+        if self.is_debug {
+            eprintln!("{facility} {}", redact(message, &self.secrets));
+        }
         if facility == "FAIL"
             && let Ok(mut last) = self.last_error.lock()
         {
@@ -111,8 +124,7 @@ impl ConsumerContext for Context {}
 
 /// The metadata of one topic or of all, or the reason why no broker answers.
 pub(super) fn metadata(client: &Client, topic: Option<&str>) -> Result<Metadata, Error> {
-    const CONNECT_TIMEOUT: Duration = Duration::from_secs(8);
-    client.fetch_metadata(topic, CONNECT_TIMEOUT).map_err(|error| {
+    client.fetch_metadata(topic, client.context().timeout).map_err(|error| {
         queued_errors(client).for_each(drop);
         let reason = client.context().last_error.lock().ok().and_then(|last| last.clone());
         Error::Connection(reason.unwrap_or_else(|| cause(&error)))

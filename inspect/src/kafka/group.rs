@@ -11,12 +11,19 @@ use rdkafka::groups::GroupMemberInfo;
 use super::client::{Client, cause, queued_errors};
 use super::offsets::{self, ByTopic};
 use super::topics::Layout;
-use crate::{Error, REQUEST_TIMEOUT};
+use crate::Error;
+
+/// Where a group's member runs.
+#[non_exhaustive]
+pub struct Process {
+    pub client_id: String,
+    pub host: String,
+}
 
 /// Members are known only on the classic protocol: brokers describe other groups as dead, or not at all.
-pub fn describe(client: &Client, name: &str) -> Group {
+pub fn describe(client: &Client, name: &str, processes: &mut Vec<Process>) -> Group {
     let unknown = Group { name: name.into(), ..Group::default() };
-    let Ok(list) = client.fetch_group_list(Some(name), REQUEST_TIMEOUT) else { return unknown };
+    let Ok(list) = client.fetch_group_list(Some(name), client.context().timeout) else { return unknown };
     let Some(info) = list.groups().iter().find(|info| info.name() == name) else { return unknown };
     let is_rebalancing = matches!(info.state(), "PreparingRebalance" | "CompletingRebalance");
     let is_active = (is_rebalancing || info.state() == "Stable") && info.protocol_type() == "consumer";
@@ -26,6 +33,10 @@ pub fn describe(client: &Client, name: &str) -> Group {
     let member = |info: &GroupMemberInfo| {
         Some(Member { id: info.id().into(), partitions: assignment(info.assignment().unwrap_or_default())? })
     };
+    processes.extend(info.members().iter().map(|info| Process {
+        client_id: info.client_id().into(),
+        host: info.client_host().trim_start_matches('/').into(),
+    }));
     let members = info.members().iter().map(member).collect();
     Group { assignor: info.protocol().into(), is_rebalancing, members, ..unknown }
 }
@@ -58,7 +69,7 @@ pub fn committed(client: &Client, layouts: &[Layout]) -> Result<ByTopic, Error> 
             list.add_partition(&layout.name, partition);
         }
     }
-    let list = client.committed_offsets(list, REQUEST_TIMEOUT).map_err(|error| {
+    let list = client.committed_offsets(list, client.context().timeout).map_err(|error| {
         // Without access to the group, the request waits for a coordinator until it times out.
         let denied = Some(RDKafkaErrorCode::GroupAuthorizationFailed);
         Error::Group(cause(

@@ -8,7 +8,7 @@ use rdkafka::{Offset, TopicPartitionList};
 
 use super::client::{Client, cause};
 use super::topics::Layout;
-use crate::{Gap, REQUEST_TIMEOUT, unreadable};
+use crate::{Gap, unreadable};
 
 /// Offsets by topic and partition.
 pub type ByTopic = Vec<Vec<Option<u64>>>;
@@ -25,7 +25,7 @@ pub fn read(client: &Client, layouts: &mut [Layout], which: Offset, gaps: &mut V
     }
     let ask = |mut list: TopicPartitionList| {
         list.set_all_offsets(which)?;
-        client.offsets_for_times(list, REQUEST_TIMEOUT)
+        client.offsets_for_times(list, client.context().timeout)
     };
     let mut lists = Vec::new();
     thread::scope(|scope| {
@@ -34,9 +34,14 @@ pub fn read(client: &Client, layouts: &mut [Layout], which: Offset, gaps: &mut V
             match request.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)) {
                 Ok(list) => lists.push(list),
                 Err(error) => {
-                    gaps.push(unreadable(&format!("broker {id}"), &cause(&error)));
-                    for leader in layouts.iter_mut().flat_map(|layout| &mut layout.leaders) {
-                        leader.take_if(|leader| *leader == id);
+                    for layout in &mut *layouts {
+                        let lost = layout.leaders.iter_mut().enumerate().filter_map(|(partition, leader)| {
+                            leader.take_if(|leader| *leader == id).map(|_| partition)
+                        });
+                        let lost: Vec<_> = lost.collect();
+                        gaps.extend(
+                            (!lost.is_empty()).then(|| unreadable(&layout.label(&lost, &[id]), &cause(&error))),
+                        );
                     }
                 }
             }

@@ -1,154 +1,105 @@
-//! The keys of the newest records of every partition.
+//! Which offsets of a topic are read.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashSet;
 use std::ops::Range;
-use std::time::{Duration, Instant};
 
 use copartition::input::snapshot::Topic;
-use copartition::scenario::{Seen, Sighting};
-use rdkafka::consumer::Consumer;
-use rdkafka::error::{KafkaResult, RDKafkaErrorCode};
-use rdkafka::message::BorrowedMessage;
-use rdkafka::{Message, Offset, TopicPartitionList};
+use copartition::survey::{Log, Record};
 
-use super::client::{Client, cause};
-use super::offsets::number;
-use crate::{Gap, Phase, REQUEST_TIMEOUT, Run, unreadable};
+use super::fetch::{Fetcher, Span};
 
-const POLL: Duration = Duration::from_millis(50);
+/// An earlier window has this fraction of the newest records.
+const WINDOW_FRACTION: u64 = 4;
+/// The search for shared keys reads this multiple of them.
+const SEARCH_DEPTH: u64 = 250;
 
-/// The offsets to read from each partition that has records.
-fn ranges(topic: &Topic, records: u64) -> BTreeMap<i32, Range<u64>> {
-    let ends = topic.readings.last().into_iter().flat_map(|reading| &reading.end);
-    let range = |(partition, (earliest, end)): (i32, (&Option<u64>, &Option<u64>))| {
-        let (earliest, end) = earliest.zip(*end)?;
-        (earliest < end).then_some((partition, earliest.max(end.saturating_sub(records))..end))
-    };
-    (0..).zip(topic.earliest.iter().zip(ends)).filter_map(range).collect()
+/// Where a partition is read, before its newest records.
+#[derive(Clone, Copy)]
+enum Window {
+    Oldest,
+    /// At another point in each partition, so that together they cover the log.
+    Middle,
+    /// This multiple of the newest records from the end.
+    Back(u64),
 }
 
-struct Record {
-    partition: u32,
-    offset: u64,
-    time: Option<u64>,
-    key: Option<Box<[u8]>>,
+const BRIEF: &[Window] = &[Window::Oldest, Window::Middle];
+const THOROUGH: &[Window] =
+    &[Window::Oldest, Window::Middle, Window::Back(2), Window::Back(6), Window::Back(20), Window::Back(100)];
+
+/// The retained offsets of a partition, split before the newest `records`.
+fn split(topic: &Topic, partition: usize, records: u64) -> Option<[Range<u64>; 2]> {
+    let (earliest, end) = topic.earliest[partition].zip(topic.readings.last()?.end[partition])?;
+    let boundary = earliest.max(end.saturating_sub(records));
+    Some([earliest..boundary, boundary..end])
 }
 
-/// The progress on one topic.
-struct Sample {
-    pending: BTreeMap<i32, Range<u64>>,
-    records: Vec<Record>,
-}
-
-impl Sample {
-    fn into_seen(mut self) -> Seen {
-        // Brokers answer in any order.
-        self.records.sort_by_key(|record| (record.partition, record.offset));
-        Seen::of(self.records.iter().map(|record| Sighting {
-            key: record.key.as_deref(),
-            partition: record.partition,
-            records: 1,
-            offsets: Some([record.offset; 2]),
-            times: record.time.map(|time| [time; 2]),
-        }))
+impl Window {
+    fn span(self, topic: &Topic, partition: usize, newest: u64) -> Option<Span> {
+        let [older, _] = split(topic, partition, newest)?;
+        let records = newest.div_ceil(WINDOW_FRACTION);
+        let start = match self {
+            Self::Oldest => return Some(Span { offsets: older, records }),
+            Self::Middle => {
+                older.start + (older.end - older.start) / (topic.earliest.len() as u64 + 1) * (partition as u64 + 1)
+            }
+            Self::Back(times) => older.end.checked_sub(newest * (times - 1))?,
+        };
+        (start >= older.start + records).then_some(Span { offsets: start..older.end, records })
     }
 }
 
-struct Sampler<'a> {
-    client: &'a Client,
-    topics: HashMap<&'a str, Sample>,
-    /// The number of partitions that are not finished.
-    pending: usize,
-    bytes: u64,
+/// One log for each topic. Topics that the user named are read at more points.
+pub fn read(fetcher: &mut Fetcher, topics: &[Topic], records: u64, are_named: bool) -> Vec<Log> {
+    let mut logs = vec![Log::default(); topics.len()];
+    let newest =
+        |topic: &Topic, partition| split(topic, partition, records).map(|[_, offsets]| Span { offsets, records });
+    for (log, read) in logs.iter_mut().zip(fetcher.read(topics, &newest)) {
+        log.newest = read;
+    }
+    for window in if are_named { THOROUGH } else { BRIEF } {
+        let read = fetcher.read(topics, &|topic, partition| window.span(topic, partition, records));
+        for (log, read) in logs.iter_mut().zip(read) {
+            log.older.extend(read);
+        }
+    }
+    if are_named {
+        find_shared_keys(fetcher, topics, &mut logs, records);
+    }
+    logs.iter_mut().for_each(Log::sort);
+    logs
 }
 
-/// One sample for each topic, in order.
-pub fn read(client: &Client, topics: &[Topic], run: &Run, gaps: &mut Vec<Gap>) -> Vec<Seen> {
-    let sample = |topic| Sample { pending: ranges(topic, run.records), records: Vec::new() };
-    let by_name: HashMap<_, _> = topics.iter().map(|topic| (&*topic.name, sample(topic))).collect();
-    let pending = by_name.values().map(|sample| sample.pending.len()).sum();
-    let mut sampler = Sampler { client, topics: by_name, pending, bytes: 0 };
-    match sampler.assign().and_then(|()| sampler.poll(run)) {
-        Ok(limit) => gaps.extend(limit),
-        Err(error) => {
-            let unfinished = topics.iter().filter(|topic| !sampler.topics[&*topic.name].pending.is_empty());
-            gaps.extend(unfinished.map(|topic| unreadable(&topic.name, &cause(&error))));
-        }
-    }
-    gaps.extend((sampler.pending > 0).then_some(Gap::Unfinished { partitions: sampler.pending }));
-    topics.iter().map(|topic| sampler.topics.remove(&*topic.name).map(Sample::into_seen).unwrap_or_default()).collect()
+fn keys<'a>(records: impl Iterator<Item = &'a Record>) -> HashSet<Box<[u8]>> {
+    records.filter_map(|record| record.key.clone()).collect()
 }
 
-impl Sampler<'_> {
-    fn assign(&self) -> KafkaResult<()> {
-        let mut list = TopicPartitionList::new();
-        for (name, sample) in &self.topics {
-            for (partition, range) in &sample.pending {
-                list.add_partition(name, *partition).set_offset(Offset::Offset(range.start.cast_signed()))?;
-            }
-        }
-        self.client.assign(&list)
+/// If two samples share no key, reads the same partition of every topic more deeply, and keeps some records with shared keys.
+fn find_shared_keys(fetcher: &mut Fetcher, topics: &[Topic], logs: &mut [Log], records: u64) {
+    let mut known: Vec<_> = logs.iter().map(|log| keys(log.records())).collect();
+    let is_needed = known.iter().any(|one| known.iter().any(|other| one.is_disjoint(other)));
+    let is_hopeless = known.iter().any(HashSet::is_empty)
+        || topics.windows(2).any(|pair| pair[0].earliest.len() != pair[1].earliest.len());
+    if !is_needed || is_hopeless {
+        return;
     }
-
-    /// Reads until all partitions are finished, a limit is reached, or no more records arrive.
-    fn poll(&mut self, run: &Run) -> KafkaResult<Option<Gap>> {
-        let (started, total) = (Instant::now(), self.pending);
-        let (mut last_record, mut last_error) = (started, None);
-        while self.pending > 0 {
-            if let Some(limit) = run.limit_reached(started, self.bytes) {
-                return Ok(Some(limit));
-            }
-            if last_record.elapsed() > REQUEST_TIMEOUT {
-                return last_error.map_or(Ok(None), Err);
-            }
-            let before = self.pending;
-            match self.client.poll(POLL) {
-                Some(Ok(message)) => {
-                    self.add(&message)?;
-                    last_record = Instant::now();
-                }
-                // Fetching needs no access to the client's group.
-                Some(Err(error)) if error.rdkafka_error_code() == Some(RDKafkaErrorCode::GroupAuthorizationFailed) => {}
-                Some(Err(error)) => last_error = Some(error),
-                // The last offset may be a transaction marker, which moves the position but is not delivered.
-                None => {
-                    for entry in self.client.position()?.elements() {
-                        self.advance(entry.topic(), entry.partition(), number(entry.offset()).unwrap_or(0));
-                    }
-                }
-            }
-            if self.pending < before {
-                (run.progress)(Phase::Sampling, (total - self.pending) as u64, total as u64);
-            }
-        }
-        Ok(None)
+    let searched = logs[0].newest.iter().map(|record| record.partition as usize).min();
+    let depth = records * SEARCH_DEPTH;
+    let found = fetcher.read(topics, &|topic, partition| {
+        let [older, _] = split(topic, partition, records).filter(|_| Some(partition) == searched)?;
+        Some(Span { offsets: older.start.max(older.end.saturating_sub(depth))..older.end, records: depth })
+    });
+    for (known, found) in known.iter_mut().zip(&found) {
+        known.extend(keys(found.iter()));
     }
-
-    fn add(&mut self, message: &BorrowedMessage) -> KafkaResult<()> {
-        let (topic, partition, offset) = (message.topic(), message.partition(), message.offset().cast_unsigned());
-        self.bytes += (message.key_len() + message.payload_len()) as u64;
-        let Some(sample) = self.topics.get_mut(topic) else { return Ok(()) };
-        if sample.pending.get(&partition).is_some_and(|range| offset < range.end) {
-            let time = message.timestamp().to_millis().and_then(|time| time.try_into().ok());
-            let key = message.key().map(Box::from);
-            sample.records.push(Record { partition: partition.cast_unsigned(), offset, time, key });
-        } else {
-            // The partition is still being written to.
-            let mut list = TopicPartitionList::new();
-            list.add_partition(topic, partition);
-            self.client.pause(&list)?;
-        }
-        self.advance(topic, partition, offset + 1);
-        Ok(())
-    }
-
-    fn advance(&mut self, topic: &str, partition: i32, position: u64) {
-        if let Some(sample) = self.topics.get_mut(topic)
-            && sample.pending.get(&partition).is_some_and(|range| position >= range.end)
-        {
-            sample.pending.remove(&partition);
-            self.pending -= 1;
-        }
+    for (log, mut found) in logs.iter_mut().zip(found) {
+        found.retain(|record| {
+            record.key.as_ref().is_some_and(|key| known.iter().filter(|keys| keys.contains(key)).count() > 1)
+        });
+        // Every topic keeps the same keys.
+        found.sort_by(|one, other| one.key.cmp(&other.key));
+        found.dedup_by(|one, other| one.key == other.key);
+        log.older.extend(found.into_iter().take(records.try_into().unwrap_or(usize::MAX)));
     }
 }
 
@@ -157,10 +108,14 @@ mod tests {
     use copartition::input::snapshot::{Offsets, Topic};
 
     #[test]
-    fn only_the_newest_retained_records_are_read() {
-        let reading = Offsets { end: vec![Some(1000), Some(1000), Some(7), None], ..Offsets::default() };
-        let earliest = vec![Some(0), Some(950), Some(7), Some(0)];
-        let topic = Topic { earliest, readings: vec![reading], ..Topic::default() };
-        assert_eq!(super::ranges(&topic, 200), [(0, 800..1000), (1, 950..1000)].into());
+    fn windows_lie_within_the_retained_offsets_before_the_newest() {
+        let reading = Offsets { end: vec![Some(1000), Some(1000), None], ..Offsets::default() };
+        let topic = Topic { earliest: vec![Some(0), Some(950), Some(0)], readings: vec![reading], ..Topic::default() };
+        let windows = |partition| {
+            let spans = super::THOROUGH.iter().filter_map(|window| window.span(&topic, partition, 200));
+            spans.map(|span| span.offsets).filter(|offsets| !offsets.is_empty()).collect::<Vec<_>>()
+        };
+        assert_eq!([0, 1, 2].map(windows), [vec![0..800, 200..800, 600..800], vec![], vec![]]);
+        assert_eq!(super::split(&topic, 1, 200), Some([950..950, 950..1000]));
     }
 }

@@ -1,5 +1,7 @@
 //! Which topics to read, their leaders and their cleanup policy.
 
+use std::time::Duration;
+
 use copartition::scenario::MAX_PARTITIONS;
 use rdkafka::admin::{AdminClient, AdminOptions, OwnedResourceSpecifier, ResourceSpecifier};
 use rdkafka::client::DefaultClientContext;
@@ -8,12 +10,22 @@ use rdkafka::metadata::MetadataTopic;
 
 use super::client::{Client, describe, metadata};
 use super::{Request, Settings};
-use crate::{Error, Gap, REQUEST_TIMEOUT, unreadable};
+use crate::{Error, Gap, unreadable};
 
 pub struct Layout {
     pub name: String,
     /// The leader of each partition; `None` if it has none, or it did not answer.
     pub leaders: Vec<Option<i32>>,
+    /// The partitions without a leader.
+    pub offline: Option<Gap>,
+}
+
+impl Layout {
+    /// As in `orders [1, 4] (broker 2)`.
+    pub fn label(&self, partitions: &[usize], brokers: &[i32]) -> String {
+        let brokers: Vec<_> = brokers.iter().map(i32::to_string).collect();
+        format!("{} {partitions:?} (broker {})", self.name, brokers.join(", "))
+    }
 }
 
 pub fn select(client: &Client, request: &Request, gaps: &mut Vec<Gap>) -> Result<Vec<Layout>, Error> {
@@ -48,19 +60,23 @@ fn layout(topic: &MetadataTopic, gaps: &mut Vec<Gap>) -> Option<Layout> {
     }
     partitions.sort_by_key(|partition| partition.id());
     let leaders: Vec<_> = partitions.iter().map(|partition| Some(partition.leader()).filter(|id| *id >= 0)).collect();
-    if leaders.contains(&None) {
-        gaps.push(unreadable(topic.name(), &describe(RDKafkaErrorCode::LeaderNotAvailable)));
-    }
-    Some(Layout { name: topic.name().into(), leaders })
+    let offline: Vec<_> = (0..leaders.len()).filter(|partition| leaders[*partition].is_none()).collect();
+    let mut replicas: Vec<_> =
+        offline.iter().flat_map(|partition| partitions[*partition].replicas()).copied().collect();
+    replicas.sort_unstable();
+    replicas.dedup();
+    let layout = Layout { name: topic.name().into(), leaders, offline: None };
+    let gap = unreadable(&layout.label(&offline, &replicas), &describe(RDKafkaErrorCode::LeaderNotAvailable));
+    Some(Layout { offline: (!offline.is_empty()).then_some(gap), ..layout })
 }
 
 /// The compacted topics among these; `None` if a policy could not be read.
-pub fn compacted(settings: &Settings, layouts: &[Layout]) -> Option<Vec<String>> {
+pub fn compacted(settings: &Settings, layouts: &[Layout], timeout: Duration) -> Option<Vec<String>> {
     // Any broker has the configuration. The default, the controller, may be down.
     let live_broker = layouts.iter().flat_map(|layout| &layout.leaders).find_map(|leader| *leader)?;
     let admin: AdminClient<DefaultClientContext> = settings.config().create().ok()?;
     let resources: Vec<_> = layouts.iter().map(|layout| ResourceSpecifier::Topic(&layout.name)).collect();
-    let options = AdminOptions::new().request_timeout(Some(REQUEST_TIMEOUT)).broker_id(live_broker);
+    let options = AdminOptions::new().request_timeout(Some(timeout)).broker_id(live_broker);
     let mut compacted = Vec::new();
     for resource in futures_executor::block_on(admin.describe_configs(&resources, &options)).ok()? {
         let resource = resource.ok()?;

@@ -60,12 +60,20 @@ pub fn topic_fields(topics: &[&Topic]) -> String {
 
 /// The link fields with the offsets of these topics, and the group's lag and assignment.
 pub fn group_fields(topics: &[&Topic], group: &Group) -> String {
+    watched_group_fields(topics, group, None)
+}
+
+pub(crate) fn watched_group_fields(topics: &[&Topic], group: &Group, commit_seconds: Option<u64>) -> String {
     let mut members: Vec<_> = group.members.iter().flatten().collect();
     // A consumer that reads only other topics would appear to be idle.
     let is_listed = |(name, _): &(String, usize)| topics.iter().any(|topic| topic.name == *name);
     members.retain(|member| member.partitions.is_empty() || member.partitions.iter().any(is_listed));
     members.sort_by_key(|member| &member.id);
-    fields(topics, &describe(group, &members), |source, topic, offsets| {
+    let mut header = describe(group, &members);
+    if commit_seconds.is_some() {
+        header.add_note_with(Note::CommitInterval, &[commit_seconds]);
+    }
+    fields(topics, &header, |source, topic, offsets| {
         let lag = |(end, committed): (&Option<u64>, &Option<u64>)| Some((*end)?.saturating_sub((*committed)?));
         source.push(Field::Lag, &topic.name, &offsets.end.iter().zip(&offsets.committed).map(lag).collect::<Vec<_>>());
         if group.members.is_some() && !group.is_rebalancing {

@@ -3,18 +3,24 @@
 use alloc::{
     collections::{BTreeMap, BTreeSet},
     string::String,
+    vec,
     vec::Vec,
 };
 use core::cmp::Reverse;
 
 use crate::{
     input::{output::Output, redis::reports},
-    observed::{Field, Note, Source, SourceKind, Unit},
+    observed::{
+        Diagnosis, Field, Note, Observed, Source, SourceKind, Unit,
+        diagnose::{Context, FindingKind, Remark},
+    },
     redis::{SLOTS, hashed_part, slot},
 };
 
 /// The slots that are kept of each master, as in the `CLUSTER SLOT-STATS` command that findings suggest.
 const MAX_SLOTS: usize = 20;
+/// A slot matters from this fraction of its master's load.
+const RELEVANT_ONE_IN: u64 = 20;
 /// The scanned keys that a slot needs for its tags to be estimated.
 const MIN_SCANNED: u64 = 100;
 
@@ -35,17 +41,48 @@ pub struct Master {
     pub scanned: BTreeSet<Vec<u8>>,
 }
 
+/// What one master's keys cost.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct MasterLoad {
+    /// The memory that its data takes.
+    pub bytes: Option<u64>,
+    /// Pairs of slot and memory, if the server measures it.
+    pub bytes_by_slot: Vec<(u16, u64)>,
+    /// Its traffic.
+    pub commands_per_second: Option<u64>,
+}
+
 /// The link fields of a cluster. `nodes` is the reply to `CLUSTER NODES`.
+///
+/// Keys can be secrets, so a hash tag is included only if a finding names it.
 pub fn redis_fields(nodes: &str, masters: &[Master]) -> String {
+    redis_load_fields(nodes, masters, &vec![MasterLoad::default(); masters.len()])
+}
+
+/// The same with the load of each master.
+pub fn redis_load_fields(nodes: &str, masters: &[Master], loads: &[MasterLoad]) -> String {
     let mut output = Output::default();
     reports::layout(&nodes.lines().collect::<Vec<_>>(), &mut output);
     let (mut counts, mut slots) = (Source::new(SourceKind::Masters), Source::new(SourceKind::SlotStats));
     // The counts of some masters say nothing about the balance of all.
     let has_all_counts = masters.iter().all(|master| master.keys.is_some() || master.slots == 0);
-    for master in masters {
-        counts.push(Field::Master, &master.address, &[master.keys.filter(|_| has_all_counts), Some(master.slots)]);
-        for (unit, values) in [(Unit::Keys, &master.keys_by_slot), (Unit::CpuMicroseconds, &master.cpu_by_slot)] {
-            let top = largest(values.clone(), MAX_SLOTS);
+    for (master, load) in masters.iter().zip(loads) {
+        counts.push(
+            Field::Master,
+            &master.address,
+            &[master.keys.filter(|_| has_all_counts), Some(master.slots), load.bytes, load.commands_per_second],
+        );
+        for (unit, values) in [
+            (Unit::Keys, &master.keys_by_slot),
+            (Unit::Bytes, &load.bytes_by_slot),
+            (Unit::CpuMicroseconds, &master.cpu_by_slot),
+        ] {
+            let mut top = largest(values.clone(), MAX_SLOTS);
+            // A slot can stand out among the largest, and still be a small part of its master.
+            let total: u64 = values.iter().map(|(_, value)| value).sum();
+            let stands_out = top.first().is_some_and(|(_, most)| most * RELEVANT_ONE_IN >= total);
+            top.retain(|_| stands_out || unit == Unit::Keys);
             let pairs: Vec<_> = top.into_iter().flat_map(|(slot, value)| [Some(slot.into()), Some(value)]).collect();
             if !pairs.is_empty() {
                 slots.push(Field::Slots, unit.id(), &pairs);
@@ -57,8 +94,20 @@ pub fn redis_fields(nodes: &str, masters: &[Master]) -> String {
         counts.add_note(Note::UncoveredSlots);
     }
     output.sources.push(counts);
-    output.sources.extend((!slots.facts.is_empty()).then_some(slots));
-    output.sources.extend(masters.iter().filter_map(tags));
+    let findings = |more: &[&Source]| {
+        let sources = output.sources.iter().chain(more.iter().copied()).cloned().collect();
+        Diagnosis::new(&Observed { sources, ..Observed::default() }, &Context::default()).findings
+    };
+    let is_named = |tag: &Source| {
+        findings(&[&slots, tag])
+            .iter()
+            .any(|finding| finding.kind() == FindingKind::BigTag || finding.remarks.contains(&Remark::HashTag))
+    };
+    let mut named: Vec<_> = masters.iter().flat_map(tags).filter(is_named).collect();
+    // The last source comes first in the diagnosis.
+    named.sort_by_key(|tag| tag.get(Field::Key).and_then(|fact| fact.at(0)));
+    let has_hot_slot = findings(&[&slots]).iter().any(|finding| finding.kind() == FindingKind::HotSlot);
+    output.sources.extend(has_hot_slot.then_some(slots).into_iter().chain(named));
     output.into_fields()
 }
 
@@ -73,23 +122,20 @@ fn tag_counts(master: &Master) -> Vec<(&[u8], u64)> {
     }
     let totals: BTreeMap<_, _> = master.keys_by_slot.iter().copied().collect();
     let estimates = by_tag.into_iter().filter_map(|((slot, tag), count)| {
-        let (scanned, total) = (by_slot[&slot], *totals.get(&slot)?);
+        let (scanned, total) = (by_slot[&slot], *totals.get(&slot).unwrap_or(&by_slot[&slot]));
         (scanned >= total.min(MIN_SCANNED)).then_some((tag, count.saturating_mul(total) / scanned))
     });
     estimates.collect()
 }
 
-fn tags(master: &Master) -> Option<Source> {
-    let counts = tag_counts(master);
-    if counts.is_empty() {
-        return None;
-    }
-    let mut source = Source::new(SourceKind::Tags);
-    source.push(Field::Master, &master.address, &[]);
-    for (tag, count) in largest(counts, reports::MAX_KEYS) {
+/// One source for each of a master's largest tags. A tag with few keys belongs to one entity, such as a session.
+fn tags(master: &Master) -> impl Iterator<Item = Source> {
+    largest(tag_counts(master), MAX_SLOTS).into_iter().filter(|(_, count)| *count >= MIN_SCANNED).map(|(tag, count)| {
+        let mut source = Source::new(SourceKind::Tags);
+        source.push(Field::Master, &master.address, &[]);
         reports::push_key(&mut source, &[b"{", tag, b"}"].concat(), count);
-    }
-    Some(source)
+        source
+    })
 }
 
 fn largest<T>(mut counts: Vec<(T, u64)>, limit: usize) -> Vec<(T, u64)> {

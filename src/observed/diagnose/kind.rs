@@ -120,6 +120,8 @@ choice! {
         UnevenMasters = "uneven-masters",
         UnevenSlots = "uneven-slots",
         UnevenKeys = "uneven-keys",
+        UnevenMemory = "uneven-memory",
+        UnevenTraffic = "uneven-traffic",
         EvenMasters = "even-masters",
         Layout = "layout",
         // Rule `redis-follow-ups`
@@ -180,6 +182,8 @@ pub(crate) enum Wording {
     /// `even-masters` and `layout` for nodes that may be replicas.
     EvenNodes,
     ListedNodes,
+    /// `even-masters` where the memory is known too.
+    EvenBesideMemory,
     /// `hot-slot` from `MONITOR`.
     HotSlotInRecording,
     /// `even-slots` from `MONITOR`.

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Finding, FindingKind};
+use super::{Caveat, Finding, FindingKind};
 use crate::observed::{
     GroupType, Note,
     model::{Observations, ObservedTopic},
@@ -76,6 +76,11 @@ impl<'a> Progress<'a> {
             _ if observations.group_name.starts_with("connect-") => 60,
             _ => 5,
         };
+        let watched = observations.caveats.iter().find_map(|caveat| match caveat {
+            Caveat::Note { note: Note::CommitInterval, n, .. } => Some(*n),
+            _ => None,
+        });
+        let commit_interval = watched.unwrap_or(commit_interval);
         Self { positions, interval: observations.interval, commit_interval }
     }
 

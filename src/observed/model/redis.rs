@@ -33,6 +33,8 @@ pub struct Redis<'a> {
     pub masters: Vec<ObservedMaster>,
     /// The pasted slot ranges.
     pub layout: Option<Cluster>,
+    /// By address, the bytes of data and the commands per second.
+    pub loads: Vec<(&'a str, [Option<u64>; 2])>,
     /// The notes of the latest description of the cluster.
     notes: Vec<Note>,
     /// The worst `CLUSTER INFO` of the latest paste.
@@ -172,6 +174,8 @@ impl<'a> Redis<'a> {
         out.open.order_by(Ord::cmp);
         out.open.dedup();
         out.masters = masters(sources, layout);
+        let counted = of_kind(SourceKind::Masters).take(1).flat_map(|source| source.all(Field::Master));
+        out.loads.extend(counted.map(|fact| (&*fact.name, [fact.at(2), fact.at(3)])));
         out.masters.retain(|master| master.slots != Some(0) || !out.failed.contains(&&*master.address));
         out.has_unknown_roles = out.masters.iter().all(|master| master.slots.is_none())
             && of_kind(SourceKind::Keyspace).any(|source| source.has_note(Note::UnknownRoles));

@@ -128,7 +128,7 @@ choice! {
         Lag = "lag",
         /// The consumer of each partition, numbered from 1; 0 if it is unassigned.
         Owners = "owner",
-        /// Name: the address of a Redis master. Values: its numbers of keys and slots.
+        /// Name: the address of a Redis master. Values: its numbers of keys and slots, bytes of data, and commands per second.
         Master = "master",
         /// Name: the address of a node.
         FailedNode = "failed",
@@ -190,6 +190,8 @@ choice! {
         ConsumerPositions = "positions",
         /// The lag is measured from the consumer's position, not from its committed offset.
         PositionLag = "position-lag",
+        /// Value: the seconds between commits that a watch of the group saw, or could not rule out.
+        CommitInterval = "commit-interval",
         /// Value: the number of series that were skipped because their labels differ.
         OtherSeries = "other-series",
         /// A committed offset is negative, so the lag that the tool derived from it was dropped.

@@ -12,7 +12,7 @@ use crate::{
     assignor::Assignor,
     observed::{
         ConsumerLibrary, Diagnosis, GroupType,
-        diagnose::{Finding, FindingKind, FindingPanel, Step, Wording},
+        diagnose::{Finding, FindingKind, FindingPanel, Step, Value, Wording},
     },
     report::fix::{
         command::{RECORD_FORMAT, sample},
@@ -83,6 +83,10 @@ pub(crate) fn command(step: &Step, finding: &Finding, diagnosis: &Diagnosis) -> 
     let topic_name = finding.topic.as_ref().unwrap_or(&diagnosis.topic);
     let topic = argument(topic_name, "TOPIC");
     let live_master = address_argument(diagnosis.live_master.as_deref());
+    let busiest = finding.placeholders.iter().find_map(|placeholder| match (finding.kind(), placeholder) {
+        (FindingKind::UnevenMemory | FindingKind::UnevenTraffic, ("address", Value::Text(address))) => Some(&**address),
+        _ => None,
+    });
     Some(match step {
         Step::Sample(partition) => sample(&topic, Some(&partition.to_string())),
         Step::SampleAll => sample(&topic, None),
@@ -131,9 +135,8 @@ pub(crate) fn command(step: &Step, finding: &Finding, diagnosis: &Diagnosis) -> 
         Step::SlotKeys(address, slot) => {
             redis_cli(address.as_deref(), &format!("--raw CLUSTER GETKEYSINSLOT {slot} 100"))
         }
-        // These steps name no node, so the address is a placeholder for the user to fill in.
-        Step::Monitor => redis_cli(None, "MONITOR | head -n 1000"),
-        Step::Memkeys => redis_cli(None, "--memkeys -i 0.1"),
+        Step::Monitor => redis_cli(busiest, "MONITOR | head -n 1000"),
+        Step::Memkeys => redis_cli(busiest, "--memkeys -i 0.1"),
         Step::Rejected => redis_cli(None, "INFO commandstats | grep -v rejected_calls=0"),
         // Advice only, with no command to run.
         Step::RoundRobin

@@ -1,6 +1,7 @@
 //! Writes to Kafka brokers, mock or real, and inspects them.
 
-use std::time::Duration;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::{Duration, UNIX_EPOCH};
 
 use copartition_inspect::kafka::rdkafka::{
     ClientConfig,
@@ -15,6 +16,11 @@ pub const WAIT: Duration = Duration::from_secs(30);
 pub const JAVA: &str = "partitioner=murmur2_random";
 pub const CRC32: &str = "partitioner=consistent_random";
 
+pub fn unique_name() -> String {
+    static NAMES: AtomicUsize = AtomicUsize::new(0);
+    format!("test-{}-{}", UNIX_EPOCH.elapsed().unwrap().as_secs(), NAMES.fetch_add(1, Ordering::Relaxed))
+}
+
 pub fn customers() -> Vec<Vec<u8>> {
     (0..600).map(|number| format!("customer-{number}").into()).collect()
 }
@@ -26,6 +32,9 @@ pub fn with_hot(key: &str) -> Vec<Vec<u8>> {
 /// Settings are `name=value`, separated by spaces.
 pub trait Brokers {
     fn address(&self) -> String;
+
+    /// Creates a topic, and returns its name.
+    fn create(&self, partitions: i32, policy: &str) -> String;
 
     fn login(&self) -> String {
         String::new()

@@ -10,13 +10,20 @@ use copartition_inspect::kafka::rdkafka::{
 use serde_json::{Value, json};
 
 use super::assert_has;
-use super::brokers::{Brokers, CRC32, JAVA, WAIT, customers, with_hot};
+use super::brokers::{Brokers, CRC32, JAVA, WAIT, customers, unique_name, with_hot};
+use super::history::{self, Record, record, topic};
 
-struct Cluster(MockCluster<'static, DefaultProducerContext>);
+pub struct Cluster(MockCluster<'static, DefaultProducerContext>);
 
 impl Brokers for Cluster {
     fn address(&self) -> String {
         self.0.bootstrap_servers()
+    }
+
+    fn create(&self, partitions: i32, _: &str) -> String {
+        let name = unique_name();
+        self.0.create_topic(&name, partitions, 1).unwrap();
+        name
     }
 }
 
@@ -34,7 +41,7 @@ impl Cluster {
         self
     }
 
-    fn healthy() -> Self {
+    pub fn healthy() -> Self {
         Self::new().topic("orders", 6, JAVA, &customers()).topic("payments", 6, JAVA, &customers())
     }
 }
@@ -93,7 +100,7 @@ fn the_overview_lists_problems_first() {
     let mut problems: Vec<_> = topics.iter().map(|topic| topic["problems"][0].as_str().unwrap_or("")).collect();
     problems[..3].sort_unstable();
     assert_eq!(problems, ["empty-keys", "hot-key", "several-writers", "", ""]);
-    assert_has(&cluster.inspect("--match s$ --internal --markdown", 0).out, &["schemas |", "would break a join"]);
+    assert_has(&cluster.inspect("--match s$ --internal --all --markdown", 0).out, &["schemas |", "would break a join"]);
     assert_has(&cluster.inspect("orders unused", 0).out, &["no record of unused was read"]);
     // Half the traffic, but only a quarter of the sample.
     let out = cluster.inspect("tenants --max-skew 2", 1).out;
@@ -132,8 +139,13 @@ fn a_group_has_its_lag_and_nothing_is_committed_or_created() {
 #[test]
 fn a_dead_broker_gives_a_partial_result() {
     let cluster = Cluster::healthy();
+    let cluster = cluster.topic("alive", 1, JAVA, &customers());
     cluster.0.broker_down(2).unwrap();
-    assert_has(&cluster.inspect("orders payments --expect aligned", 2).out, &["partial", "Cannot tell", "Java"]);
+    assert_has(
+        &cluster.inspect("orders payments --expect aligned --timeout 5", 2).out,
+        &["orders [1, 4] (broker ", "Cannot tell", "Java"],
+    );
+    assert!(!cluster.inspect("alive --max-skew 2", 0).out.contains("partial"));
 }
 
 #[test]
@@ -156,8 +168,73 @@ fn a_failed_connection_is_one_line_without_credentials() {
         ("-X hunter2", "NAME=VALUE"),
         ("app:hunter2@host", "Name each topic"),
     ] {
-        let said = cluster.inspect(args, 2).said;
+        let said = cluster.inspect(&format!("{args} --timeout 5"), 2).said;
         assert_has(&said, &[cause]);
         assert_eq!(said.lines().count(), 1);
     }
+}
+
+#[test]
+fn old_rows_are_checked() {
+    history::old_rows_are_checked(&Cluster::new(), false);
+}
+
+#[test]
+fn time_and_size_matter() {
+    history::time_and_size_matter(&Cluster::new());
+}
+
+#[test]
+fn commits_are_awaited() {
+    history::commits_are_awaited(&Cluster::new());
+}
+
+#[test]
+fn key_formats_are_read_by_majority() {
+    let cluster = Cluster::new();
+    let keyed = |key: &dyn Fn(u8) -> Vec<u8>| topic(&cluster, "", (1..120).map(|id| record(key(id), 6, 0)));
+    let join = |a: &str, b: &str, status| cluster.inspect(&format!("{a} {b} --expect aligned"), status).out;
+    let text = |id| format!("user-{id}").into_bytes();
+    let users = keyed(&text);
+    assert_has(
+        &join(&users, &keyed(&|id| if id == 7 { b"caf\xe9\n".into() } else { text(id) }), 0),
+        &["1 key is in another format"],
+    );
+
+    let avro = |schema| keyed(&|id| vec![0, 0, 0, 0, schema, 0x82, 0x81, id]);
+    assert_has(&join(&avro(1), &avro(2), 1), &["different schema ids"]);
+    let long = |id| (20_000_000 + i64::from(id)).to_be_bytes().to_vec();
+    assert_has(&join(&keyed(&long), &keyed(&|id| if id == 7 { b"test".into() } else { long(id) }), 0), &["8 bytes"]);
+
+    let json = |field: &str| keyed(&|id| format!("{{\"{field}\":{id}}}").into());
+    join(&json("id"), &json("id"), 0);
+    assert_has(&join(&json("id"), &json("customer_id"), 1), &["serialized differently"]);
+
+    let windowed = (1..120).map(|id| Record {
+        key: Some([text(id), 1_790_000_000_000_u64.to_be_bytes().into()].concat()),
+        ..record(text(id), 6, 0)
+    });
+    assert_has(&join(&users, &topic(&cluster, "", windowed), 0), &["windowed"]);
+}
+
+#[test]
+fn the_overview_leaves_out_noise() {
+    let numbers: Vec<_> = (0..600).map(|id| id.to_string().into()).collect();
+    let cluster = Cluster::healthy().topic("ids", 6, JAVA, &numbers).topic("rows", 8, CRC32, &numbers).topic(
+        "tiny",
+        6,
+        JAVA,
+        &numbers[..9],
+    );
+    let quiet = cluster.inspect("", 0).out;
+    assert!(quiet.starts_with("Topics with findings: 0 of 5.") && !quiet.contains("rows"));
+    let all = cluster.inspect("--all", 0).out;
+    let tiny: Vec<_> = all.lines().find(|line| line.starts_with("tiny")).unwrap().split_whitespace().collect();
+    assert_eq!(tiny[4..6], ["–", "9"]);
+}
+
+#[test]
+fn commands_name_the_given_brokers() {
+    let cluster = Cluster::healthy().topic("wide", 8, JAVA, &customers());
+    assert_has(&cluster.inspect("orders wide", 0).out, &[&format!("--bootstrap-server {} --alter", cluster.address())]);
 }

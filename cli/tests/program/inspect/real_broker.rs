@@ -1,7 +1,6 @@
 //! Against the disposable Kafka 4 broker in `KAFKA_BOOTSTRAP`, with the login in `KAFKA_SETTINGS`. The tests leave their topics behind.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 use std::{env, thread};
 
 use copartition_inspect::kafka::rdkafka::{
@@ -13,8 +12,8 @@ use copartition_inspect::kafka::rdkafka::{
 use futures_executor::block_on;
 use serde_json::{Value, json};
 
-use super::assert_has;
-use super::brokers::{Brokers, CRC32, JAVA, WAIT, customers, send, with_hot};
+use super::brokers::{Brokers, CRC32, JAVA, WAIT, customers, send, unique_name, with_hot};
+use super::{assert_has, history};
 
 struct Broker;
 
@@ -23,14 +22,17 @@ impl Brokers for Broker {
         env::var("KAFKA_BOOTSTRAP").unwrap()
     }
 
+    fn create(&self, partitions: i32, policy: &str) -> String {
+        let name = unique_name();
+        let topic = NewTopic::new(&name, partitions, TopicReplication::Fixed(1)).set("cleanup.policy", policy);
+        block_on(admin().create_topics([&topic], &AdminOptions::new())).unwrap().remove(0).unwrap();
+        wait_for_partitions(&name, partitions as usize);
+        name
+    }
+
     fn login(&self) -> String {
         env::var("KAFKA_SETTINGS").unwrap_or_default()
     }
-}
-
-fn unique_name() -> String {
-    static NAMES: AtomicUsize = AtomicUsize::new(0);
-    format!("test-{}-{}", UNIX_EPOCH.elapsed().unwrap().as_secs(), NAMES.fetch_add(1, Ordering::Relaxed))
 }
 
 fn wait_until(mut is_done: impl FnMut() -> bool) {
@@ -53,10 +55,7 @@ fn wait_for_partitions(topic: &str, partitions: usize) {
 
 /// A new topic with four partitions.
 fn topic(policy: &str, settings: &str, keys: &[Vec<u8>]) -> String {
-    let name = unique_name();
-    let topic = NewTopic::new(&name, 4, TopicReplication::Fixed(1)).set("cleanup.policy", policy);
-    block_on(admin().create_topics([&topic], &AdminOptions::new())).unwrap().remove(0).unwrap();
-    wait_for_partitions(&name, 4);
+    let name = Broker.create(4, policy);
     Broker.write(&name, settings, keys);
     name
 }
@@ -101,7 +100,7 @@ fn topics_show_each_planted_fault() {
     block_on(admin().create_partitions([&NewPartitions::new(&orders, 6)], &AdminOptions::new())).unwrap();
     wait_for_partitions(&orders, 6);
     Broker.write(&orders, JAVA, &customers());
-    assert_has(&Broker.inspect(&orders, 0).out, &["from 4 to 6"]);
+    assert_has(&Broker.inspect(&orders, 0).out, &["were partitioned differently"]);
 }
 
 #[test]
@@ -126,6 +125,7 @@ fn a_group_is_healthy_until_it_stops_on_either_protocol() {
         Broker.write(&name, JAVA, &customers());
         let out = Broker.inspect(&format!("--group {name}"), 0).out;
         assert_has(&out, &["is stuck"]);
+        assert_eq!(out.contains("Client rdkafka on 127.0.0.1"), is_listed);
         for doubt in ["members could not be listed", "no consumer is running"] {
             assert_eq!(out.contains(doubt), !is_listed);
         }
@@ -153,4 +153,33 @@ fn an_unknown_topic_or_group_is_not_created() {
     Broker.inspect(&format!("{existing} -X enable.auto.commit=true"), 0);
     let groups = admin().inner().fetch_group_list(None, WAIT).unwrap();
     assert!(groups.groups().iter().all(|group| ![&name, "copartition-inspect"].contains(&group.name())));
+}
+
+#[test]
+#[ignore = "needs KAFKA_BOOTSTRAP"]
+fn older_records_and_timestamps_are_used() {
+    history::old_rows_are_checked(&Broker, true);
+    history::time_and_size_matter(&Broker);
+}
+
+#[test]
+#[ignore = "needs KAFKA_BOOTSTRAP"]
+fn a_group_that_commits_once_a_minute_is_not_stuck() {
+    let name = topic("delete", JAVA, &customers());
+    let settings = format!("group.id={name} auto.offset.reset=earliest auto.commit.interval.ms=60000");
+    let consumer: BaseConsumer = Broker.config(&settings).create().unwrap();
+    consumer.subscribe(&[&name]).unwrap();
+    assert_eq!(consumer.iter().flatten().take(600).count(), 600);
+    consumer.commit_consumer_state(CommitMode::Sync).unwrap();
+    let producer: BaseProducer = Broker.config(JAVA).create().unwrap();
+    send(&producer, &name, &customers());
+    let inspection = thread::scope(|scope| {
+        let inspection = scope.spawn(|| Broker.json(&format!("--group {name}")));
+        while !inspection.is_finished() {
+            send(&producer, &name, &customers());
+            while consumer.poll(Duration::from_millis(500)).is_some() {}
+        }
+        inspection.join().unwrap()
+    });
+    assert_eq!(inspection["answer"]["id"], "healthy");
 }

@@ -1,6 +1,7 @@
 //! Against a real Redis Cluster of three masters.
 
 use std::net::TcpListener;
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
@@ -10,27 +11,44 @@ use crate::{finish, out, run};
 
 struct Node {
     port: String,
+    /// The TLS options of `redis-cli`.
+    tls: String,
     process: Child,
     _folder: tempfile::TempDir,
 }
 
 impl Node {
-    fn start() -> Self {
+    /// With a folder of certificates, it speaks only TLS.
+    fn start(tls: Option<&Path>) -> Self {
         let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
         let [port, bus] = listeners.map(|listener| listener.local_addr().unwrap().port().to_string());
         let folder = tempfile::tempdir().unwrap();
-        let args =
-            format!("--bind 127.0.0.1 --port {port} --cluster-port {bus} --cluster-enabled yes --requirepass hunter2");
+        let files =
+            |options: &str| tls.map(|folder| options.replace("DIR", folder.to_str().unwrap())).unwrap_or_default();
+        let secure = files(&format!(
+            " --port 0 --tls-port {port} --tls-cluster yes --tls-cert-file DIR/cert --tls-key-file DIR/key --tls-ca-cert-file DIR/cert"
+        ));
+        let args = format!(
+            "--bind 127.0.0.1 --port {port} --cluster-port {bus} --cluster-enabled yes --requirepass hunter2{secure}"
+        );
         let process =
             Command::new("redis-server").args(args.split(' ')).current_dir(&folder).stdout(Stdio::null()).spawn();
-        let node = Self { port, process: process.unwrap(), _folder: folder };
+        let node = Self {
+            port,
+            tls: files("--cacert DIR/cert --cert DIR/cert --key DIR/key --tls"),
+            process: process.unwrap(),
+            _folder: folder,
+        };
         node.wait_for("PING", "PONG");
         node
     }
 
     fn cli(&self, args: &str, input: &str) -> String {
         let mut cli = Command::new("redis-cli");
-        cli.args(["-p", &self.port]).args(args.split(' ')).env("REDISCLI_AUTH", "hunter2");
+        cli.args(["-p", &self.port])
+            .args(self.tls.split_whitespace())
+            .args(args.split(' '))
+            .env("REDISCLI_AUTH", "hunter2");
         finish(cli.stdout(Stdio::piped()).stderr(Stdio::piped()), Some(input.as_bytes())).out
     }
 
@@ -50,16 +68,20 @@ impl Drop for Node {
     }
 }
 
-#[test]
-#[ignore = "needs redis-server: cargo xtask test redis"]
-fn a_real_cluster_shows_each_planted_fault() {
-    let nodes = [(); 3].map(|()| Node::start());
+fn cluster(tls: Option<&Path>) -> ([Node; 3], [String; 3]) {
+    let nodes = [(); 3].map(|()| Node::start(tls));
     let addresses = nodes.each_ref().map(|node| format!("127.0.0.1:{}", node.port));
     nodes[0].cli(&format!("--cluster create {} --cluster-yes", addresses.join(" ")), "");
     for node in &nodes {
         node.wait_for("CLUSTER INFO", "cluster_state:ok");
     }
-    let [first, second, third] = nodes;
+    (nodes, addresses)
+}
+
+#[test]
+#[ignore = "needs redis-server: cargo xtask test redis"]
+fn a_real_cluster_shows_each_planted_fault() {
+    let ([first, second, third], addresses) = cluster(None);
     let command = format!("inspect redis://:hunter2@{}", addresses[0]);
     let inspect = |args: &str| {
         let text = out(&format!("{command} {args}"), None);
@@ -77,9 +99,36 @@ fn a_real_cluster_shows_each_planted_fault() {
     first.write("user");
     assert_eq!(problems(), "");
     assert_has(&inspect("--max-skew 1.2"), &["Keys scanned: 1,500."]);
+    first.cli("-c", &(0..300).map(|id| format!("SET sess:{{hunter2-{id}}}:a 1\n")).collect::<String>());
+    assert_eq!(problems(), "");
+    assert_has(&inspect(""), &["spread evenly", "bytes", "add --for"]);
+    assert_has(&inspect("--for 1"), &["spread evenly", "commands/s"]);
+
+    // The key `b` is on the first master.
+    first.cli("SETRANGE b 100000000 x", "");
+    assert_has(&inspect(""), &["of the memory", &format!("{} --memkeys", addresses[0])]);
+    first.cli("DEL b", "");
+    let mut reads = Command::new("redis-cli");
+    let mut reads = reads
+        .args(["-p", &first.port, "-r", "300000", "GET", "b"])
+        .env("REDISCLI_AUTH", "hunter2")
+        .stdout(Stdio::null())
+        .spawn()
+        .unwrap();
+    let busy = inspect("--for 1");
+    reads.kill().and_then(|()| reads.wait()).unwrap();
+    assert_has(&busy, &["of the commands"]);
+
     first.write("{cart}");
+    first.write("{b}");
+    for node in [&first, &second, &third] {
+        node.cli("ACL SETUSER reader on >hunter2 ~* +@read +cluster|nodes", "");
+    }
+    let limited = out(&command.replace("//:", "//reader:"), None);
+    assert_has(&limited, &["refused INFO", "{cart} puts 1,500 keys", "Memory was not measured"]);
+    assert_eq!(limited.matches("COUNTKEYSINSLOT").count(), 1);
     assert_has(&problems(), &["big-tag", "uneven-masters"]);
-    assert_has(&inspect("--records 10"), &["{cart} puts 1,500 keys", "estimates"]);
+    assert_has(&inspect("--records 10"), &["{cart} puts 1,5", "{b} puts 1,5", "estimates"]);
     second.cli(&format!("CLUSTER SETSLOT 6000 MIGRATING {}", third.cli("CLUSTER MYID", "").trim()), "");
     assert_has(&problems(), &["open-slots"]);
     second.cli("CLUSTER SETSLOT 6000 STABLE", "");
@@ -95,4 +144,33 @@ fn a_real_cluster_shows_each_planted_fault() {
     let denied = run(&command.replace("hunter2", "hunter22"), None);
     assert_has(&denied.said, &["Cannot read the cluster"]);
     assert_eq!(denied.status, 2);
+}
+
+#[test]
+#[ignore = "needs redis-server and openssl: cargo xtask test redis"]
+fn a_real_cluster_with_tls_is_verified_by_hostname() {
+    let folder = tempfile::tempdir().unwrap();
+    let request = "req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -subj /CN=test -addext subjectAltName=DNS:localhost,DNS:node.test";
+    assert!(Command::new("openssl").args(request.split(' ')).current_dir(&folder).output().unwrap().status.success());
+    let ([first, ..], _) = &cluster(Some(folder.path()));
+    let seed = format!("inspect rediss://:hunter2@localhost:{}", first.port);
+    let command = format!("{seed} {}", first.tls.trim_end_matches("--tls"));
+    assert!(!out(&command, None).contains("partial"));
+    first.cli("CONFIG SET cluster-announce-hostname node.test", "");
+    assert!(!out(&command, None).contains("partial"));
+    first.cli("CONFIG SET cluster-announce-hostname other.test", "");
+    assert_has(&out(&command, None), &["partial", "certificate for other.test"]);
+    assert_has(&run(&seed, None).said, &["certificate", "--cacert"]);
+    assert_has(&run(&seed.replace("rediss", "redis"), None).said, &["use rediss://"]);
+}
+
+#[test]
+fn a_wrong_address_explains_itself() {
+    let silent = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = silent.local_addr().unwrap();
+    for (start, advice) in
+        [("rediss://", "timed out"), ("redis://:a/hunter2#@", "REDISCLI_AUTH"), ("", "redis://HOST:PORT")]
+    {
+        assert_has(&run(&format!("inspect {start}{address} --timeout 5"), None).said, &[advice]);
+    }
 }

@@ -1,7 +1,8 @@
-//! Keys and slots by master.
+//! Keys, slots, memory and traffic by master.
 //!
 //! - `uneven-masters`, `uneven-slots`, `uneven-keys`: A master has 1.25× the mean. It is `uneven-slots` if its slots explain that, and
 //!   `uneven-keys` if they are unknown.
+//! - `uneven-memory`, `uneven-traffic`: A master has 1.25× the mean, and 10 MB or 100 commands per second above it.
 //! - `even-masters`: No master has 1.25× the mean number of keys.
 //! - `layout`: The output has too few keys or masters to judge their balance, or the cluster's state comes first.
 
@@ -19,6 +20,12 @@ pub(super) const RULE: Rule = Rule { kind: RuleKind::RedisMasters, panel: Findin
 /// Slots explain a master's keys if it has at most this multiple of their share.
 const EXPLAINED: f64 = 1.15;
 
+/// What `inspect` measures besides keys, each with the excess over the mean below which an imbalance does not matter.
+const LOADS: [(FindingKind, Unit, f64, Step); 2] = [
+    (FindingKind::UnevenMemory, Unit::Bytes, 1e7, Step::Memkeys),
+    (FindingKind::UnevenTraffic, Unit::CommandsPerSecond, 100.0, Step::Monitor),
+];
+
 fn check(case: &Case) -> Vec<Outcome> {
     let redis = &case.observations.redis;
     let masters = &redis.masters;
@@ -35,8 +42,9 @@ fn check(case: &Case) -> Vec<Outcome> {
     let finding = finding.remark_if(redis.has_unknown_roles, Remark::MayIncludeReplicas);
     let for_nodes = |finding: Finding, wording| if redis.has_unknown_roles { finding.worded(wording) } else { finding };
     let slot_skew = top.slots.unwrap_or(0) as f64 / by_slots.mean().max(1.0);
-    let balance = balance(stats.into(), Subject::Masters { mean_keys: by_keys.mean() });
-    let (is_uneven, is_settled) = (balance == Balance::Uneven, is_settled(case) && !redis.has_note(Note::MasterLimit));
+    let subject = Subject::Masters { mean_keys: by_keys.mean() };
+    let of_keys = balance(stats.into(), subject);
+    let (is_uneven, is_settled) = (of_keys == Balance::Uneven, is_settled(case) && !redis.has_note(Note::MasterLimit));
     let outcome = if is_uneven && by_slots.count < masters.len() as u64 {
         Outcome::Problem(finding.with_kind(FindingKind::UnevenKeys).step(Step::ClusterInfo), Confidence::Certain)
     } else if is_uneven && stats.skew() >= slot_skew * EXPLAINED {
@@ -49,16 +57,32 @@ fn check(case: &Case) -> Vec<Outcome> {
         )
     } else if is_uneven && is_settled {
         Outcome::Problem(finding.with_kind(FindingKind::UnevenSlots).step(Step::Rebalance), Confidence::Certain)
-    } else if !is_settled || by_keys.total == 0 || masters.len() == 1 || balance != Balance::Even {
+    } else if !is_settled || by_keys.total == 0 || masters.len() == 1 || of_keys != Balance::Even {
         Outcome::Undecided(for_nodes(finding.with_kind(FindingKind::Layout), Wording::ListedNodes), Step::ClusterInfo)
+    } else if redis.loads.iter().any(|(_, [bytes, _])| bytes.is_some()) {
+        Outcome::Clear(finding.worded(Wording::EvenBesideMemory))
     } else {
         Outcome::Clear(for_nodes(finding, Wording::EvenNodes))
     };
     let row_kind = if redis.has_unknown_roles { RowKind::Node } else { RowKind::Master };
     let mut view = View::new(row_kind, masters.len(), &|row| masters[row].address.clone());
     view.values(Unit::Keys, Style::bars(matches!(outcome, Outcome::Problem(..)).then_some(by_keys.max.max(1))), &keys);
+    let mut outcomes = vec![outcome];
+    for (index, (kind, unit, min_excess, step)) in LOADS.into_iter().enumerate() {
+        let load = |address| redis.loads.iter().find(|(known, _)| *known == address)?.1[index];
+        let values: Vec<_> = masters.iter().map(|master| load(&master.address)).collect();
+        let stats = Stats::of(&values);
+        let is_hot = stats.count == masters.len() as u64
+            && stats.max as f64 - stats.mean() >= min_excess
+            && balance(stats.into(), subject) == Balance::Uneven;
+        view.values(unit.clone(), if is_hot { Style::BarsHotFrom(stats.max) } else { Style::TableOnly }, &values);
+        if is_hot {
+            let finding = Finding::new(kind).stats(stats).unit(unit).text("address", &masters[stats.top].address);
+            outcomes.push(Outcome::Problem(finding.step(step), Confidence::Certain));
+        }
+    }
     view.values(Unit::Slots, Style::Bars, &slots);
-    vec![outcome.map(|finding| finding.view(view))]
+    outcomes.into_iter().map(|outcome| outcome.map(|finding| finding.view(view.clone()))).collect()
 }
 
 #[cfg(test)]

@@ -23,11 +23,7 @@ fn check(case: &Case) -> Vec<Outcome> {
     // A commit elsewhere suggests that the snapshots are far enough apart.
     let has_commits = progress.positions.iter().any(|position| position.has_moved() == Some(true));
     let was_waiting = stalled.iter().any(|position| position.change.is_some_and(|change| change.lag_before > 0));
-    let confidence = if was_waiting && (has_commits || progress.interval.is_some()) {
-        Confidence::Certain
-    } else {
-        Confidence::Likely
-    };
+    let confidence = if was_waiting && has_commits { Confidence::Certain } else { Confidence::Likely };
     let may_be_empty = !has_commits && stalled.iter().all(|position| position.consumer.is_none());
     let finding = Reader(stalled)
         .finding(FindingKind::Stuck)

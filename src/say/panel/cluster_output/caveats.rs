@@ -53,6 +53,7 @@ const fn note_message(note: Note) -> Option<&'static str> {
         Note::Extracted => "observed.caveat.extracted",
         Note::ConsumerPositions => "observed.caveat.positions",
         Note::PositionLag => "observed.caveat.position-lag",
+        Note::CommitInterval => "observed.caveat.commit-interval",
         Note::OtherSeries => "observed.caveat.other-series",
         Note::NoCommittedOffset => "observed.caveat.uncommitted",
         Note::NoRecords => "observed.caveat.no-records",
