@@ -45,9 +45,14 @@ pub struct Topic {
     pub producer: Report,
     /// The report of the Load panel, in which the sample is weighted by the offsets.
     pub load: Report,
+}
+
+/// What the timestamps and sizes of the sampled records show.
+#[derive(Default)]
+struct LogFacts {
     last_write: Option<u64>,
     is_windowed: bool,
-    /// The misplaced records of a stream, which `sample` leaves out.
+    /// The misplaced records of a stream, which the sample leaves out.
     past: Option<history::Misplaced>,
     surge: Option<traffic::Surge>,
     /// The load by bytes, if it is worse than by records.
@@ -80,16 +85,11 @@ impl Topic {
         };
         let whole = evaluate(None);
         let past = if log.is_stream { history::ended(&whole, &log) } else { None };
-        let topic = past.map_or(whole, |past| evaluate(Some(past.until)));
+        let mut topic = past.map_or(whole, |past| evaluate(Some(past.until)));
         let bytes = traffic::bytes(&log, topic.observed_load());
-        Self {
-            last_write: log.records().filter_map(|record| record.time).max(),
-            is_windowed,
-            past,
-            surge,
-            bytes,
-            ..topic
-        }
+        let last_write = log.records().filter_map(|record| record.time).max();
+        topic.sample.log = LogFacts { last_write, is_windowed, past, surge, bytes };
+        topic
     }
 
     /// Unless `weighs_even_load`, keys are weighted only if there is a skew to explain.
@@ -119,17 +119,7 @@ impl Topic {
         for seen in [&mut sample.seen, &mut sample.newest] {
             *seen = Rc::new(Seen::clone(seen));
         }
-        Self {
-            offsets,
-            sample,
-            producer,
-            load,
-            last_write: None,
-            is_windowed: false,
-            past: None,
-            surge: None,
-            bytes: None,
-        }
+        Self { offsets, sample, producer, load }
     }
 
     /// Frees the records. Only a [`scenario`] needs them.
@@ -204,6 +194,8 @@ impl Topic {
         let mut problems: Vec<_> =
             [&self.producer, &self.load].into_iter().filter(|report| report.answer.is_problem()).collect();
         let is_burst = self
+            .sample
+            .log
             .surge
             .as_ref()
             .is_some_and(|surge| surge.is_burst && surge.partition as usize == Stats::of(self.observed_load()).top);

@@ -112,7 +112,7 @@ pub fn join(a: &TopicFacts, b: &TopicFacts) -> (Join, Option<Shared>) {
 fn formats_differ(a: &TopicFacts, b: &TopicFacts) -> bool {
     let Some((one, other)) = a.format.zip(b.format).filter(|(one, other)| one != other) else { return false };
     let mut keys = a.sample().into_iter().chain(b.sample()).flat_map(Sample::probes).peekable();
-    keys.peek().is_none() || keys.any(|key| one.bytes(&key.bytes) != other.bytes(&key.bytes))
+    keys.peek().is_none() || keys.any(|key| one.bytes(key.bytes) != other.bytes(key.bytes))
 }
 
 const fn cause_of(fault: Fault) -> Option<Cause> {

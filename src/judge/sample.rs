@@ -1,22 +1,59 @@
 //! What a topic's sampled keys show without any partitioner.
 
-use alloc::{boxed::Box, vec::Vec};
+use alloc::{borrow::Cow, vec::Vec};
 use core::cmp::Ordering;
 
 use super::encoding::{Classifier, Encoding, KeyEncoding, json_field};
 use crate::order::OrderBy;
 
 /// A distinct key, and the lowest and highest partition that it is in.
-#[derive(Clone, Debug, PartialEq)]
-pub struct SampledKey {
-    pub bytes: Box<[u8]>,
+pub struct SampledKey<'a> {
+    pub bytes: &'a [u8],
     pub partitions: [u32; 2],
 }
 
-impl SampledKey {
+impl SampledKey<'_> {
     /// `None` if it is in several.
     pub fn partition(&self) -> Option<u32> {
         Some(self.partitions[0]).filter(|lowest| *lowest == self.partitions[1])
+    }
+}
+
+/// Distinct keys in order. They share one buffer, since a survey keeps millions.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Keys {
+    bytes: Vec<u8>,
+    /// The end of each key in `bytes`, and its partitions.
+    ends: Vec<(u32, [u32; 2])>,
+}
+
+impl Keys {
+    fn new(sorted: &[(Cow<[u8]>, u32)]) -> Self {
+        let mut bytes = Vec::with_capacity(sorted.iter().map(|(key, _)| key.len()).sum());
+        let mut ends = Vec::with_capacity(sorted.len());
+        for pairs in sorted.chunk_by(|one, other| one.0 == other.0) {
+            bytes.extend_from_slice(&pairs[0].0);
+            ends.push((bytes.len() as u32, [pairs[0].1, pairs[pairs.len() - 1].1]));
+        }
+        Self { bytes, ends }
+    }
+
+    pub fn len(&self) -> usize {
+        self.ends.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.ends.is_empty()
+    }
+
+    pub fn get(&self, index: usize) -> Option<SampledKey<'_>> {
+        let &(end, partitions) = self.ends.get(index)?;
+        let start = index.checked_sub(1).map_or(0, |previous| self.ends[previous].0);
+        Some(SampledKey { bytes: &self.bytes[start as usize..end as usize], partitions })
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = SampledKey<'_>> {
+        (0..self.len()).filter_map(|index| self.get(index))
     }
 }
 
@@ -30,8 +67,8 @@ pub struct Mixed {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sample {
-    /// Sorted, without the null and the empty key.
-    pub keys: Vec<SampledKey>,
+    /// Without the null and the empty key.
+    pub keys: Keys,
     pub encoding: Encoding,
     /// The number of keys in another encoding.
     pub exceptions: u32,
@@ -52,19 +89,13 @@ pub struct Shared {
 
 impl Sample {
     /// From pairs of a non-empty key and its partition.
-    pub fn new(mut pairs: Vec<(Box<[u8]>, u32)>) -> Self {
+    pub fn new(mut pairs: Vec<(Cow<[u8]>, u32)>) -> Self {
         pairs.order_by(Ord::cmp);
         let mut partitions: Vec<_> = pairs.iter().map(|(_, partition)| *partition).collect();
         partitions.sort_unstable();
         partitions.dedup();
-        let mut keys = Vec::<SampledKey>::with_capacity(pairs.len());
-        for (bytes, partition) in pairs {
-            match keys.last_mut() {
-                Some(key) if key.bytes == bytes => key.partitions[1] = partition,
-                _ => keys.push(SampledKey { bytes, partitions: [partition; 2] }),
-            }
-        }
-        let bytes: Vec<_> = keys.iter().map(|key| &*key.bytes).collect();
+        let keys = Keys::new(&pairs);
+        let bytes: Vec<_> = keys.iter().map(|key| key.bytes).collect();
         let classifier = Classifier::new(&bytes);
         let (encoding, exceptions) = classifier.majority(&bytes);
         Self {
@@ -79,15 +110,15 @@ impl Sample {
 
     pub fn shared(&self, other: &Self) -> Shared {
         let mut shared = Shared::default();
-        let (mut ours, mut theirs) = (&self.keys[..], &other.keys[..]);
-        while let ([key, our_rest @ ..], [other, their_rest @ ..]) = (ours, theirs) {
-            match key.bytes.cmp(&other.bytes) {
-                Ordering::Less => ours = our_rest,
-                Ordering::Greater => theirs = their_rest,
+        let (mut ours, mut theirs) = (0, 0);
+        while let (Some(key), Some(other)) = (self.keys.get(ours), other.keys.get(theirs)) {
+            match key.bytes.cmp(other.bytes) {
+                Ordering::Less => ours += 1,
+                Ordering::Greater => theirs += 1,
                 Ordering::Equal => {
                     shared.keys += 1;
                     shared.apart += u32::from(key.partition().is_none() || key.partitions != other.partitions);
-                    (ours, theirs) = (our_rest, their_rest);
+                    (ours, theirs) = (ours + 1, theirs + 1);
                 }
             }
         }
@@ -96,11 +127,11 @@ impl Sample {
 
     /// The field that most JSON keys start with. The keys are sorted, so a majority includes the middle one.
     pub(super) fn json_field(&self) -> Option<&[u8]> {
-        json_field(&self.keys.get(self.keys.len() / 2)?.bytes).filter(|_| self.encoding == Encoding::Json)
+        json_field(self.keys.get(self.keys.len() / 2)?.bytes).filter(|_| self.encoding == Encoding::Json)
     }
 
     /// A few hundred keys from the whole range, for tests that hash each.
-    pub(super) fn probes(&self) -> impl Iterator<Item = &SampledKey> {
+    pub(super) fn probes(&self) -> impl Iterator<Item = SampledKey<'_>> {
         const MAX_PROBES: usize = 512;
         self.keys.iter().step_by(self.keys.len().div_ceil(MAX_PROBES).max(1))
     }

@@ -79,8 +79,9 @@ impl TopicFacts {
     /// The partition that has all of several sampled keys, unless the topic is known to have no other.
     pub fn only_partition(&self) -> Option<u32> {
         let Records { sample, keyed, .. } = self.records.as_ref()?;
-        let [first, _, ..] = &sample.keys[..] else { return None };
-        first
+        sample
+            .keys
+            .get(1)?
             .partition()
             .filter(|_| sample.partitions == 1 && *keyed >= MIN_PINNED_RECORDS && self.partitions != Some(1))
     }
@@ -99,7 +100,7 @@ impl TopicFacts {
         };
         let moves = |partitioner: &Partitioner| {
             sample.probes().any(|key| {
-                match format.bytes(&key.bytes).map(|bytes| partitioner.place(Some(&bytes), count)) {
+                match format.bytes(key.bytes).map(|bytes| partitioner.place(Some(&bytes), count)) {
                     Ok(Placement::At(partition)) => key.partition() != Some(partition),
                     _ => false,
                 }

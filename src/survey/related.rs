@@ -34,8 +34,8 @@ pub fn related(topics: &[Topic]) -> Vec<[usize; 2]> {
     for (index, topic) in topics.iter().enumerate() {
         let facts = topic.facts();
         let keys =
-            facts.sample().into_iter().flat_map(|sample| &sample.keys).filter(|key| !is_small_integer(&key.bytes));
-        let mut sketch: Vec<_> = keys.map(|key| ((murmur2(&key.bytes), crc32(&key.bytes)), key.partition())).collect();
+            facts.sample().into_iter().flat_map(|sample| sample.keys.iter()).filter(|key| !is_small_integer(key.bytes));
+        let mut sketch: Vec<_> = keys.map(|key| ((murmur2(key.bytes), crc32(key.bytes)), key.partition())).collect();
         sketch.sort_unstable();
         let mut shared = vec![(0, false); index];
         for (hash, partition) in sketch.into_iter().take(SKETCH) {

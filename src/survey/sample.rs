@@ -36,12 +36,15 @@ pub struct Sample {
     /// The part of `seen` that shows the load.
     #[serde(skip)]
     pub(super) newest: Rc<Seen>,
+    #[serde(skip)]
+    pub(super) log: super::LogFacts,
 }
 
 impl Sample {
     pub(super) fn new(records: &Seen, newest: &Seen) -> Self {
         let keys = compared_keys(records, false);
-        let count = |test: fn(&Sighting) -> bool| records.iter().filter(test).map(|entry| entry.records).sum::<u32>();
+        let entries: Vec<_> = records.iter().collect();
+        let count = |test: fn(&&Sighting) -> bool| entries.iter().filter(test).map(|entry| entry.records).sum::<u32>();
         let empty_keys = count(|entry| entry.key.is_some_and(<[u8]>::is_empty));
         let format = match keys.encoding {
             Encoding::None | Encoding::Text | Encoding::Json => Format::Text,
@@ -72,6 +75,7 @@ impl Sample {
             format,
             newest: if newest == records { Rc::clone(&seen) } else { displayed(newest) },
             seen,
+            log: super::LogFacts::default(),
         }
     }
 }

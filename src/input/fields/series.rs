@@ -2,7 +2,6 @@
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
-    string::ToString,
     vec::Vec,
 };
 use core::cmp::Reverse;
@@ -61,7 +60,7 @@ fn groups(rows: &[Row]) -> BTreeMap<(&str, Scope), Group<'_>> {
     let dotted = rows.iter().filter(|row| row.topic.contains('.'));
     let aliases: BTreeSet<_> = dotted.map(|row| (row.labels.scope, row.topic.replace('.', "_"))).collect();
     let mut all = BTreeMap::<_, Series>::new();
-    for row in rows.iter().filter(|row| !aliases.contains(&(row.labels.scope, row.topic.to_string()))) {
+    for row in rows.iter().filter(|row| !aliases.contains(&(row.labels.scope, row.topic.clone()))) {
         let Some(partition) = row.partition else { continue };
         for &(measure, value) in &row.values {
             // The fields beside the offset of a logged record describe that record.

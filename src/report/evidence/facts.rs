@@ -170,7 +170,7 @@ pub(crate) fn compared_keys(seen: &Seen, is_hex: bool) -> Sample {
     let pairs = (0..seen.len()).filter_map(|row| {
         let (key, partition) = seen.key_and_partition(row).filter(|(key, _)| !key.is_empty())?;
         let key = if is_hex { Format::Hex.bytes(key).unwrap_or(key.into()) } else { key.into() };
-        (crc32(unframe(&key).map_or(&key, |(_, payload)| payload)) <= max_hash).then(|| (key.into(), partition))
+        (crc32(unframe(&key).map_or(&key, |(_, payload)| payload)) <= max_hash).then_some((key, partition))
     });
     Sample::new(pairs.collect())
 }

@@ -23,7 +23,7 @@ const SAMPLE_SIZE: usize = 512;
 /// The budget that testing all hypotheses on one row costs.
 const RANKING_COST: usize = 64;
 /// Number of producers that can be identified in one topic.
-const MAX_PRODUCERS: usize = 3;
+pub(super) const MAX_PRODUCERS: usize = 3;
 /// Number of hypotheses whose explained rows are cached. One evaluation needs up to 12: three producers, eight runners-up, and the other
 /// topic's producer.
 const CACHED_HYPOTHESES: usize = 24;

@@ -12,6 +12,7 @@ use core::cmp::Reverse;
 
 use super::{
     chance::{MIN_PROBABILITY, keys_needed, significance, threshold},
+    fit::MAX_PRODUCERS,
     hypothesis::{Hypothesis, distinct_formats, distinct_partitioners},
 };
 use crate::{
@@ -72,7 +73,7 @@ struct SampledKey<'a> {
     key: &'a [u8],
     partition: u32,
     /// The partitions that the identified producers compute for it. It cannot be in one of them, or that producer would explain it.
-    ruled_out: Vec<u32>,
+    ruled_out: [u32; MAX_PRODUCERS - 1],
     /// The factor that makes the shares of the other partitions sum to 1.
     scale: f64,
 }
@@ -85,6 +86,7 @@ impl<'a> SampledKey<'a> {
         ruled_out.dedup();
         let ruled_out_share: f64 = ruled_out.iter().map(|partition| share_of(shares, *partition)).sum();
         let remaining_share = (1.0 - ruled_out_share).max(MIN_PROBABILITY);
+        let ruled_out = core::array::from_fn(|index| ruled_out.get(index).copied().unwrap_or(NO_PARTITION));
         Self { key, partition, ruled_out, scale: 1.0 / remaining_share }
     }
 
@@ -106,13 +108,12 @@ impl<'a> Sample<'a> {
         }
     }
 
-    /// Scores a hypothesis, given the partition that it computes for the key at each index.
-    fn score(&self, hypothesis: Hypothesis, partition_of: impl Fn(usize) -> Option<u32>) -> Score {
+    /// Scores a hypothesis, given the partition that it computes for each key.
+    fn score(&self, hypothesis: Hypothesis, partitions: impl Iterator<Item = u32>) -> Score {
         let mut matches = 0;
         let mut expected_matches = 0.0;
         let mut fingerprint = 0;
-        for (index, key) in self.keys.iter().enumerate() {
-            let computed = partition_of(index).unwrap_or(NO_PARTITION);
+        for (key, computed) in self.keys.iter().zip(partitions) {
             fingerprint = mix(fingerprint, computed);
             matches += u32::from(computed == key.partition);
             expected_matches += key.chance_of(computed, self.shares);
@@ -196,11 +197,18 @@ impl Ranking {
                 let dividends: Option<Vec<u32>> =
                     digests.iter().map(|digest| partitioner.dividend((*digest)?)).collect();
                 for &count in counts {
-                    let partition_of = |index: usize| match &dividends {
-                        Some(dividends) => dividends.get(index).map(|dividend| count.rest(*dividend)),
-                        None => digests.get(index).copied().flatten().map(|digest| partitioner.reduce(digest, count)),
-                    };
-                    scores.push(sample.score(Hypothesis { partitioner, format: *format, count }, partition_of));
+                    let hypothesis = Hypothesis { partitioner, format: *format, count };
+                    scores.push(match &dividends {
+                        Some(dividends) => {
+                            sample.score(hypothesis, dividends.iter().map(|dividend| count.rest(*dividend)))
+                        }
+                        None => sample.score(
+                            hypothesis,
+                            digests
+                                .iter()
+                                .map(|digest| digest.map_or(NO_PARTITION, |digest| partitioner.reduce(digest, count))),
+                        ),
+                    });
                 }
             }
         }
