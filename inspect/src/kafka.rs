@@ -30,7 +30,7 @@ pub use group::Process;
 use topics::Layout;
 
 /// The partitions that are fetched at once, which bounds the memory for records.
-const BATCH_PARTITIONS: usize = 600;
+const BATCH_PARTITIONS: usize = 360;
 
 /// What to read.
 pub struct Request<'a> {
