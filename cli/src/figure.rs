@@ -25,7 +25,8 @@ pub fn run(order: &Order) -> Result {
         let taken: &mut u32 = names.entry(name.clone()).or_default();
         *taken += 1;
         let name = if *taken > 1 { format!("{name}-{taken}") } else { name };
-        for File { name, text } in order.files(source, &name) {
+        let files = if order.no_script { vec![order.snippet(source, &name)?] } else { order.files(source, &name) };
+        for File { name, text } in files {
             let path = order.out.join(name);
             fs::write(&path, text).map_err(|error| format!("{}: {error}", path.display()))?;
             terminal::write_data(format!("{}\n", path.display()).as_bytes())?;
@@ -47,10 +48,21 @@ impl Order {
         parts.into_iter().flatten().collect::<Vec<_>>().join("-")
     }
 
+    fn snippet(&self, source: &Source, name: &str) -> Result<File> {
+        let snippet = self.figure(source).snippet(self.controls.as_deref().unwrap_or_default())?;
+        let [before, after] = self.element(source);
+        Ok(File { name: format!("{name}.html"), text: format!("{}{snippet}{after}", before.replace('{', "&#123;")) })
+    }
+
     fn files(&self, source: &Source, name: &str) -> Vec<File> {
-        let (attribute, value, link) = match source {
-            Source::Preset(id, link) => ("preset", *id, *link),
-            Source::Link(link) => ("link", link.as_str(), link.as_str()),
+        let [before, after] = self.element(source);
+        self.figure(source).files(name, &before, &after)
+    }
+
+    fn figure(&self, source: &Source) -> Figure {
+        let link = match source {
+            Source::Preset(_, link) => link,
+            Source::Link(link) => link.as_str(),
         };
         let &Self { panel, lang, theme, width, picture, compact, caption, .. } = self;
         let figure = Figure::new(Asked {
@@ -66,11 +78,20 @@ impl Order {
         for issue in figure.issues() {
             eprintln!("warning: {}", terminal::escape(&format!("{}: {}", issue.field, issue.text)));
         }
+        figure
+    }
+
+    /// The element's opening and closing lines.
+    fn element(&self, source: &Source) -> [String; 2] {
         if self.bare {
-            return figure.files(name, "", "");
+            return Default::default();
         }
+        let (&Self { panel, lang, theme, compact, .. }, caption) = (self, self.caption || self.no_script);
         let set = [
-            Some((attribute, value)),
+            Some(match source {
+                Source::Preset(id, _) => ("preset", *id),
+                Source::Link(link) => ("link", link.as_str()),
+            }),
             panel.map(|panel| ("panel", panel.id())),
             lang.map(|lang| ("lang", lang.id())),
             theme.map(|theme| ("theme", theme.id())),
@@ -79,6 +100,6 @@ impl Order {
             caption.then_some(("caption", "")),
         ];
         let set = set.into_iter().flatten().map(|(name, value)| format!(" {name}=\"{}\"", escape(value)));
-        figure.files(name, &format!("<co-partition{}>\n", set.collect::<String>()), "</co-partition>\n")
+        [format!("<co-partition{}>\n", set.collect::<String>()), "</co-partition>\n".into()]
     }
 }

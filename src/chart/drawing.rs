@@ -7,13 +7,13 @@ use crate::report::simple_chart::SimpleChart;
 pub(crate) enum Drawing {
     Full(Chart),
     /// Mapping, Matrix or Load as a companion beside another chart.
-    #[cfg_attr(not(any(test, all(feature = "wasm", target_arch = "wasm32"))), expect(dead_code))]
+    #[cfg_attr(not(any(test, feature = "svg")), expect(dead_code))]
     Small(Chart),
-    #[cfg_attr(not(any(feature = "svg", all(feature = "wasm", target_arch = "wasm32"))), expect(dead_code))]
+    #[cfg_attr(not(feature = "svg"), expect(dead_code))]
     Simple(SimpleChart),
 }
 
-#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+#[cfg(feature = "svg")]
 impl Drawing {
     pub fn from_id(id: &str) -> Option<Self> {
         if let Some(id) = id.strip_suffix("-small") {
@@ -26,6 +26,7 @@ impl Drawing {
     }
 
     /// The preferred height for a width, both in CSS pixels.
+    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
     pub fn height(self, width: f64) -> f64 {
         const SIMPLE_HEIGHT: f64 = 340.0;
         const SMALL_HEIGHT: f64 = 150.0;

@@ -59,19 +59,28 @@ pub fn captioned_svg(chart: Chart, report: &Report, look: &Look) -> String {
 }
 
 fn render(drawing: Drawing, report: &Report, look: &Look) -> String {
-    let size = ((look.width * UNIT).round() as u32, (look.height * UNIT).round() as u32);
+    elements(drawing, report, look).map(|body| finish(&body, look)).unwrap_or_default()
+}
+
+fn size(look: &Look) -> (u32, u32) {
+    ((look.width * UNIT).round() as u32, (look.height * UNIT).round() as u32)
+}
+
+/// Plotters' own output, which has the same elements in either theme.
+pub(crate) fn elements(drawing: Drawing, report: &Report, look: &Look) -> Option<String> {
     let mut raw = String::new();
-    let mut backend = SVGBackend::with_string(&mut raw, size);
+    let mut backend = SVGBackend::with_string(&mut raw, size(look));
     let is_rendered =
         super::draw_with(drawing, &mut backend, report, look, &Extras::default()).is_ok() && backend.present().is_ok();
     drop(backend);
     // Drops plotters' opening `<svg>` tag, which `finish` replaces. The closing tag stays.
     let body = raw.split_once('>').map_or("", |(_, body)| body);
-    if is_rendered { finish(body, size, look) } else { String::new() }
+    is_rendered.then(|| body.into())
 }
 
 /// Wraps plotters' elements in a root element that is sized in CSS pixels, and removes attributes that have their default value.
-fn finish(body: &str, (width, height): (u32, u32), look: &Look) -> String {
+pub(crate) fn finish(body: &str, look: &Look) -> String {
+    let (width, height) = size(look);
     // Quotes in keys and labels are escaped, so these patterns cannot match text content.
     let body = [
         (" opacity=\"1\"", ""),

@@ -10,6 +10,8 @@ use super::{
 };
 use crate::{report::simple_chart::SimpleChart, scenario::Panel, tone::Tone};
 
+#[cfg(feature = "svg")]
+mod labels;
 mod line;
 
 /// The content of a captioned figure.
@@ -18,8 +20,8 @@ mod line;
 pub struct SaidCaption {
     /// The result, as one sentence.
     pub line: Text,
-    /// The tone of the verdict.
-    pub tone: &'static str,
+    /// The tone of the verdict, `hot` for a problem of load, or empty for a lookup.
+    pub sign: &'static str,
     pub chart: Option<SaidChart>,
     pub legend: Vec<LegendEntry>,
 }
@@ -36,7 +38,17 @@ impl SaidCaption {
             (None, Panel::Mapping | Panel::Change) if voice.report.possible().is_none() => Vec::new(),
             (None, _) => voice.legend(),
         };
-        Self { line: line::result(voice), tone: tone(voice).id(), chart, legend }
+        Self { line: line::result(voice), sign: sign(voice), chart, legend }
+    }
+}
+
+fn sign(voice: &Voice) -> &'static str {
+    const MISMATCHES: [&str; 7] =
+        ["differ", "apart", "parted", "crossslot", "several-writers", "lookups-miss", "stale"];
+    match (voice.report.answer.id, tone(voice)) {
+        ("placed" | "one-topic" | "no-keys" | "needs-keys" | "nothing-seen", _) => "",
+        (id, Tone::Problem) if !MISMATCHES.iter().any(|part| id.contains(part)) => "hot",
+        (_, tone) => tone.id(),
     }
 }
 

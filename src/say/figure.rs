@@ -48,14 +48,18 @@ impl Voice<'_> {
 
     /// Like [`compact_figure`](Self::compact_figure), with a short result line as its caption. Without a picture, Trace has a table.
     pub fn captioned_figure(&self, picture: &str) -> String {
-        let steps = match self.tables() {
-            _ if !picture.is_empty() => None,
-            [.., "trace-states"] => self.table("trace-states"),
-            ["trace"] => self.table("trace-route"),
-            _ => None,
-        };
-        let steps = steps.map(|table| self.html_table(&table));
+        let steps = self.steps_table().filter(|_| picture.is_empty());
         self.figure_above(steps.as_deref().unwrap_or(picture), &SaidCaption::of(self).line)
+    }
+
+    /// The table that stands in for the drawing of Trace.
+    pub(crate) fn steps_table(&self) -> Option<String> {
+        let id = match self.tables() {
+            [.., "trace-states"] => "trace-states",
+            ["trace"] => "trace-route",
+            _ => return None,
+        };
+        Some(self.html_table(&self.table(id)?))
     }
 
     fn figure_above(&self, picture: &str, caption: &Text) -> String {
@@ -88,7 +92,7 @@ impl Voice<'_> {
 }
 
 /// Escapes a text, and wraps each key in `<bdi>` so that a right-to-left key does not reorder the text around it.
-fn html(text: &Text) -> String {
+pub(crate) fn html(text: &Text) -> String {
     let piece = |piece: &Piece| {
         let plain = escape(&Text::from(piece.clone()).plain());
         if matches!(piece, Piece::Key { .. }) { format!("<bdi>{plain}</bdi>") } else { plain }

@@ -1,6 +1,6 @@
 // What an author makes by clicking: a lesson, and the form of an embedded figure.
 
-import { act, axe, copiesOnlyAtPress, expect, menu, open, panel, settled, test } from './support.mjs';
+import { act, axe, copiesOnlyAtPress, expect, iframeAction, menu, open, panel, settled, test } from './support.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name });
 
@@ -79,7 +79,7 @@ test('the embed dialog asks about assumed values, and previews a size and contro
   await act(page, 'embed').click();
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Assumed from the example');
-  await expect(act(page, 'copy-frame')).toHaveCount(0);
+  await expect(act(page, 'copy-element')).toHaveCount(0);
   await act(page, 'accept-assumed').click();
   await button(dialog, 'Compact').click();
   await button(dialog, 'Choose').click();
@@ -87,8 +87,10 @@ test('the embed dialog asks about assumed values, and previews a size and contro
   await expect(dialog.locator('[data-control]')).toHaveCount(1);
   await settled(page);
   await axe(page, 'co-partition');
-  await act(page, 'copy-frame').click();
-  await expect(dialog.locator('textarea')).toHaveValue(/\?compact=&amp;controls=b#v1:rows=x;y" .* height="420"/);
   await act(page, 'copy-element').click();
-  await expect(dialog.locator('textarea')).toHaveValue(/<co-partition link="v1:rows=x;y" compact controls="b">/);
+  await expect(dialog.locator('textarea')).toHaveValue(
+    /<co-partition link="v1:rows=x;y" compact controls="b" style=".*420px">/,
+  );
+  await (await iframeAction(page, 'copy-frame')).click();
+  await expect(dialog.locator('textarea')).toHaveValue(/#compact=&amp;controls=b&amp;v1:rows=x;y" .* height="420"/);
 });

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 
 import { article } from "./article.mjs";
-import { axe, closeMenu, disclose, expect, go, menu, open, panel, settled, test, typeKeys } from "./support.mjs";
+import { axe, closeMenu, disclose, expect, go, menu, iframeAction, open, panel, settled, test, typeKeys } from "./support.mjs";
 
 const share = (page) => page.locator(".share");
 const opener = (page) => page.locator('[data-menu="share"]');
@@ -337,7 +337,7 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
   await act(page, "embed").click();
   await page.getByRole("button", { name: "Standard" }).click();
   const code = await copied(page, act(page, "copy-element"));
-  const frame = await copied(page, act(page, "copy-frame"));
+  const frame = await copied(page, await iframeAction(page, "copy-frame"));
   await page.keyboard.press("Escape");
   await expect(page.locator(".embed-dialog")).toHaveCount(0);
   await expect(opener(page)).toBeFocused();
@@ -346,19 +346,21 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
     const [one, other] = [parse(code), parse(frame)];
     const [script, element, iframe] = [one.querySelector("script"), one.querySelector("co-partition"), other.querySelector("iframe")];
     return {
-      counts: [one.querySelectorAll("script").length, one.body.querySelectorAll("*").length, other.body.querySelectorAll("*").length],
+      counts: [one.querySelectorAll("script").length, one.body.children.length, other.body.querySelectorAll("*").length],
       script: script.getAttribute("src"),
       link: element.getAttribute("link"),
-      text: element.querySelector("p").textContent,
-      href: element.querySelector("a").href,
+      text: element.querySelector("figcaption strong").textContent,
+      room: Number(/min-height: (\d+)/.exec(element.getAttribute("style"))[1]),
       src: iframe.getAttribute("src"),
       title: iframe.title,
       height: Number(iframe.height),
     };
   }, [code, frame]);
-  // A script, the element, two paragraphs and a way to the page; and a frame with its script.
-  expect(found.counts).toEqual([1, 5, 2]);
-  expect(found).toMatchObject({ script: `${baseURL}co-partition-define.js`, link, text: sentence.trim(), href: `${baseURL}#${link}`, src: `${baseURL}embed.html#${link}` });
+  // A script, a preload and the element; and a frame with its script.
+  expect(found.counts).toEqual([1, 3, 2]);
+  expect(sentence).toContain(found.text);
+  expect(found.room).toBeGreaterThan(400);
+  expect(found).toMatchObject({ script: `${baseURL}co-partition-define.js`, link, src: `${baseURL}embed.html#${link}` });
   expect(found.title).toBe(`Copartition: ${await page.locator(".says strong > span").last().textContent()}`);
   expect(found.height).toBeGreaterThan(400);
   await page.evaluate((link) => {
@@ -488,13 +490,13 @@ test("a whole figure for an article is copied, with a word about addresses that 
   await openBox(page);
   await act(page, "embed").click();
   await page.getByRole("button", { name: "Standard" }).click();
-  const code = await copied(page, act(page, "copy-figure"));
+  const code = await copied(page, act(page, "copy-element"));
   await expect(page.getByRole("dialog")).toContainText("URLs point to this computer");
   expect(code.trimEnd().split("\n").every((line) => line.trim() !== "")).toBe(true);
   // Where no script runs it says and shows what the page does.
   const [sentence, keys] = await page.locator("co-partition").first().evaluate((element) => [element.sentence, element.report.keys.rows.length]);
   const article = await page.context().newPage();
-  await article.setContent(`<html lang="en"><title>An article</title><main><h1>Joins</h1>${code.replace(/<script.*<\/script>/, "")}</main>`);
+  await article.setContent(`<html lang="en"><title>An article</title><main><h1>Joins</h1>${code.slice(code.indexOf("<co-partition"))}</main>`);
   await expect(article.locator("co-partition")).toHaveAttribute("link", "v1:pin=UNVR");
   expect(sentence).toContain(await article.locator("figcaption strong").innerText());
   await expect(article.locator("tbody tr")).toHaveCount(keys);
@@ -526,7 +528,7 @@ test("the embed preview follows theme and width, and the iframe fits a phone wit
   const dialog = page.getByRole("dialog");
   for (const name of ["Standard", "Dark", "Phone"]) await dialog.getByRole("button", { name }).click();
   await expect(dialog.locator(".frame[data-dark]")).toHaveCSS("width", "328px");
-  const [iframe] = (await copied(page, act(page, "copy-frame"))).split("\n");
+  const [iframe] = (await copied(page, await iframeAction(page, "copy-frame"))).split("\n");
   await axe(page, "co-partition");
   await page.setViewportSize({ width: 390, height: 800 });
   await article(page, { figure: iframe });
@@ -543,7 +545,9 @@ test("keys that do not fit in a link are embedded only as a static figure", asyn
   await settled(page);
   await openBox(page);
   await act(page, "embed").click();
+  await act(page, "accept-assumed").click();
   await expect(page.getByRole("dialog")).toContainText("too large for a link");
+  await iframeAction(page, "download");
   await expect(act(page, "copy-frame")).toHaveCount(0);
   const file = String((await saved(page, act(page, "download"))).bytes);
   expect(file).toContain("3,000");

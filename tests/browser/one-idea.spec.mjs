@@ -1,9 +1,10 @@
 // The embed dialog's default figure: how few actions it takes, and that each export works on another site.
 
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 
 import { serve } from '../hosts/server.mjs';
-import { act, axe, copiesOnlyAtPress, expect, open, settled, sideways, test } from './support.mjs';
+import { act, axe, copiesOnlyAtPress, expect, iframeAction, open, settled, sideways, test } from './support.mjs';
 
 const click = (selector) => (page) => page.locator(selector).click();
 const example = (id) => [click('[data-menu="examples"]'), click(`.examples-menu [data-preset="${id}"]`)];
@@ -39,17 +40,95 @@ async function shownCode(page) {
   return box.inputValue();
 }
 
+const NEED_ENGINE = ['one-key', 'murmur2'];
+
+/** Pastes the dialog's code twice into a page on another origin, and compares each state there, with scripts off, to the live preview. */
+async function expectSnippetWorks(page, browser) {
+  const code = await shownCode(page);
+  expect(gzipSync(code).length).toBeLessThanOrEqual(15_000);
+  const blog = await serve(test.info().outputPath(), { page: `<!doctype html><meta charset="utf-8">${code}${code}` });
+  const reader = await browser.newPage({ javaScriptEnabled: false, viewport: { width: 320, height: 800 } });
+  const requests = [];
+  reader.on('request', (request) => requests.push(request.url()));
+  await reader.goto(`${blog.address}/page.html`);
+  const [card, other] = await reader.locator('.cp-card').all();
+  const live = page.locator('.embed-preview .result');
+  const initial = await card.locator('figcaption:visible').textContent();
+  await expect(live).toHaveText(initial);
+  const results = new Set();
+  for (let left = await card.getByRole('radio').count(); left > 0; left -= 1) {
+    await card.locator(':checked').press('ArrowRight');
+    const choice = await card.locator(':checked').evaluate(({ name, value }) => [name, value]);
+    await page.locator('.embed-preview co-partition').evaluate((figure, edit) => figure.edit(...edit), choice);
+    const result = await card.locator('figcaption:visible').textContent();
+    results.add(result);
+    expect(result).not.toMatch(/assum|^If /i);
+    await expect(live).toHaveText(result);
+    await expect(card.getByRole('img')).toHaveCount(1);
+    await expect(card).toHaveCSS('height', '460px');
+    await expect(other.locator('figcaption:visible')).toHaveText(initial);
+  }
+  expect(results.size).toBeGreaterThan(1);
+  expect([requests.length, await sideways(reader)]).toEqual([1, 0]);
+  await reader.close();
+  await blog.close();
+}
+
 for (const [id, setup] of Object.entries(FIGURES))
-  test(`the figure ${id} takes at most six actions`, { tag: id === 'one-key' ? [] : '@full' }, async ({ page }) => {
-    const actions = [...setup, click('[data-act="copy-element"]')];
-    expect(actions.length).toBeLessThanOrEqual(6);
-    await open(page, '', false);
-    await perform(page, actions);
-    const [, attributes, result] = /<co-partition (.*)>\s*<p>(.*)<\/p>/.exec(await shownCode(page));
-    const gallery = readFileSync(new URL('../../www/essay/figures.html', import.meta.url), 'utf8');
-    expect(new RegExp(`<co-partition id="${id}" (.*)>`).exec(gallery)[1]).toBe(attributes);
-    await expect(page.locator('.embed-preview .result')).toHaveText(result);
+  test(
+    `the figure ${id} takes at most six actions`,
+    { tag: ['one-key', 'client'].includes(id) ? [] : '@full' },
+    async ({ page, browser }) => {
+      const actions = [...setup, click('[data-act="copy-element"]')];
+      expect(actions.length).toBeLessThanOrEqual(6);
+      await open(page, '', false);
+      await perform(page, actions);
+      const code = await shownCode(page);
+      const gallery = readFileSync(new URL('../../www/essay/figures.html', import.meta.url), 'utf8');
+      expect(new RegExp(`<co-partition id="${id}" (.*)>`).exec(gallery)[1]).toBe(/<co-partition (.*)>/.exec(code)[1]);
+      if (NEED_ENGINE.includes(id)) expect(code).toMatch(/^<script .*\n<link rel="preload"/);
+      else await expectSnippetWorks(page, browser);
+    },
+  );
+
+for (const [name, link, confirm] of [
+  [
+    'keys',
+    'v1:origin=own&a=4&b=10&assumed=b,members&rows=maple;birch;%3Cb%3E;cedar;oak',
+    [click('[data-act="accept-assumed"]')],
+  ],
+  [
+    'hash tags',
+    'v1:origin=own&topics=1&panel=redis&masters=3&rows=cart:17;user:17:profile;cart:23;user:23:profile',
+    [],
+  ],
+])
+  test(`a snippet of own ${name} works without scripts`, async ({ page, browser }) => {
+    await open(page, link, false);
+    await perform(page, [...EMBED, ...confirm, click('[data-act="copy-element"]')]);
+    await expectSnippetWorks(page, browser);
+    // Only what the author was asked about is confirmed.
+    const report = await page
+      .locator('co-partition')
+      .first()
+      .evaluate((element) => element.report);
+    expect([report.issues, report.link.includes('assumed=members')]).toEqual([[], link.includes('members')]);
   });
+
+test("the live figure keeps the reader's choice and focus, and loads only its own files", async ({ page }) => {
+  const requests = [];
+  page.on('request', (request) => requests.push(request.url()));
+  const engine = new Promise((resolve) => page.route('**/copartition_bg.wasm*', resolve));
+  await page.goto('/essay/figures.html', { waitUntil: 'domcontentloaded' });
+  const figure = page.locator('#same-key');
+  await figure.getByRole('radio', { name: '8' }).check();
+  await expect(figure.locator('.cp-card figcaption:visible')).toHaveText(/^1 of 10/);
+  await axe(page, '#same-key');
+  await (await engine).continue();
+  await expect(figure.locator('.result')).toHaveText(/^1 of 10/);
+  await expect(figure.locator('button[data-value="8"]')).toBeFocused();
+  expect(requests.filter((url) => /\/(style\.css|en\.json)/.test(url))).toEqual([]);
+});
 
 for (const name of ['figures.html', 'figures.id.html'])
   test(`${name} shows nine figures, each with its own markup and fallback`, { tag: '@full' }, async ({ page }) => {
@@ -59,7 +138,10 @@ for (const name of ['figures.html', 'figures.id.html'])
       const figure = page.locator(`#${id}`);
       await figure.scrollIntoViewIfNeeded();
       await expect(figure.locator('.result')).toHaveText(
-        await figure.evaluate((host) => host.querySelector('figcaption, p').textContent),
+        await figure.evaluate((host) => {
+          const index = [...host.querySelectorAll('input')].findIndex(({ checked }) => checked);
+          return host.querySelectorAll('figcaption')[Math.max(index, 0)].textContent;
+        }),
       );
       await expect(figure).toHaveCSS('height', '460px');
       const [link, controls] = [await figure.getAttribute('link'), await figure.getAttribute('controls')];
@@ -71,7 +153,7 @@ for (const name of ['figures.html', 'figures.id.html'])
     await axe(page);
   });
 
-for (const kind of ['copy-element', 'copy-frame', 'copy-figure', 'download'])
+for (const kind of ['copy-element', 'copy-frame', 'download'])
   test(
     `${kind} shows its result on another origin`,
     { tag: kind === 'copy-frame' ? [] : '@full' },
@@ -80,13 +162,15 @@ for (const kind of ['copy-element', 'copy-frame', 'copy-figure', 'download'])
       await page.goto(`${site.address}/#v1:panel=redis`);
       await perform(page, EMBED);
       const saving = kind === 'download' && page.waitForEvent('download');
+      const isFramed = kind !== 'copy-element';
+      if (isFramed) await iframeAction(page, kind);
+      else await page.getByLabel('Add hover and animation').check();
       await act(page, kind).click();
       const file = await saving;
       if (file) await file.saveAs(info.outputPath(file.suggestedFilename()));
       // An unbundled site has no engine to put in a file.
       const isStatic = file && (await page.getByText('The file will be static').isVisible());
       const blog = await serve(info.outputPath(), { page: `<meta charset="utf-8">${await shownCode(page)}` });
-      const isFramed = kind === 'copy-frame' || kind === 'download';
       const visit = async (reader) => {
         await reader.goto(`${blog.address}/page.html`);
         return isFramed ? reader.frameLocator('iframe') : reader;
@@ -102,12 +186,12 @@ for (const kind of ['copy-element', 'copy-frame', 'copy-figure', 'download'])
       await expect(page.locator(isFramed ? 'iframe' : 'co-partition')).toHaveCSS('height', '460px');
       if (isFramed) expect(await figure.locator('html').evaluate((root) => root.scrollHeight)).toBe(460);
 
-      if (kind === 'copy-figure' || kind === 'download') {
+      if (kind !== 'copy-frame') {
         const noScript = await browser.newPage({ javaScriptEnabled: false });
         const fallback = await visit(noScript);
-        await expect(fallback.locator('figcaption')).toHaveText(/^0 of 10/);
+        await expect(fallback.locator('figcaption:visible')).toHaveText(/^0 of 10/);
         await expect(fallback.getByRole('img')).toContainText('9301');
-        expect((await fallback.locator('figure').boundingBox()).height).toBeLessThanOrEqual(460);
+        expect((await fallback.locator('.cp-card').boundingBox()).height).toBeLessThanOrEqual(460);
         await noScript.close();
       }
       await Promise.all([site.close(), blog.close()]);

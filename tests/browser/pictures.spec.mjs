@@ -30,7 +30,7 @@ test.describe.configure({ mode: "default" });
 
 /** The colours of a theme by their names; of two names for one colour the first holds. */
 function tokens(theme) {
-  const css = readFileSync(new URL("../../www/style.css", import.meta.url), "utf8");
+  const css = readFileSync(new URL("../../www/styles/colours.css", import.meta.url), "utf8");
   const [light, dark] = css.slice(0, css.indexOf("/* end of the tokens */")).split("/* dark */");
   const found = {};
   for (const [, name, colour] of (theme === "dark" ? dark : light).matchAll(/--cp-([\w-]+): (#[0-9a-f]{6});/g)) if (!Object.values(found).includes(colour)) found[name] = colour;

@@ -203,3 +203,10 @@ export async function copiesOnlyAtPress(page) {
 
 export const verdict = (page) => page.locator("[data-verdict]");
 export const sentence = (page) => page.locator(".says");
+
+/** An action of the embed dialog for sites that accept only iframes. */
+export async function iframeAction(page, name) {
+  await page.locator('.embed-options button[data-value="iframes"]').click();
+  if (await act(page, name).isHidden()) await page.locator(".embed-actions summary").click();
+  return act(page, name);
+}

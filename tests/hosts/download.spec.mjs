@@ -20,6 +20,7 @@ for (const source of ['site', 'single-file page']) {
     await menu(page, 'share');
     await page.locator('[data-act="embed"]').click();
     await page.getByRole('button', { name: 'Standard' }).click();
+    await page.locator('.embed-options button[data-value="iframes"]').click();
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.locator('[data-act="download"]').click(),

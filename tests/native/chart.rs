@@ -297,7 +297,7 @@ fn language_files_have_the_labels_of_the_charts_and_no_others() {
 
 #[test]
 fn colours_are_those_of_the_style_sheet() {
-    let css = fs::read_to_string(project("www/style.css")).expect("style sheet");
+    let css = fs::read_to_string(project("www/styles/colours.css")).expect("style sheet");
     let (light, dark) = css.split_once("/* dark */").expect("a dark part");
     for (part, theme) in [(light, Theme::LIGHT), (dark, Theme::DARK)] {
         for (token, [red, green, blue]) in theme.tokens() {

@@ -18,5 +18,6 @@ mod say;
 mod scenario;
 mod simulate;
 mod skew;
+mod snippet;
 mod support;
 mod vectors;

@@ -20,7 +20,7 @@ for (const [link, controls] of [
   ['v1:a=1&b=1', 'b=1|2|3'],
   ['v1:a=10000&b=10000', 'b=9999|10000'],
   ['other-key', 'b.key'],
-  ['wrong-client', 'b.client=java|confluent-kafka-python|sarama-hash'],
+  ['wrong-client', 'b.client=java|confluent-kafka-python|confluent-kafka-python/librdkafka-murmur2-random'],
   ['long-against-text', 'b.format=long|text'],
   ['crossslot', 'tags'],
   ['v1:panel=trace&trace.view=slot', 'tags'],

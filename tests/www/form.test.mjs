@@ -47,7 +47,7 @@ test('a path is formatted for its kind and language, unless it names no value', 
 test('an iframe takes the size and controls as parameters', () => {
   const attributes = { compact: '', controls: 'a b' };
   const code = frameCode({ site: null, link: 'v1:b=6', attributes, title: '', height: 420 });
-  assert.match(code, /embed\.html\?compact=&amp;controls=a\+b#v1:b=6"/);
+  assert.match(code, /embed\.html#compact=&amp;controls=a\+b&amp;v1:b=6"/);
 });
 
 test('an animation shows the last change of the same keys, and otherwise the fix', () => {

@@ -57,7 +57,8 @@ const SRC = {
   survey: [...CORE, 'say', 'judge', 'observed', 'input', 'scenario', 'report'],
   say: [...CORE, 'judge', 'data', 'observed', 'input', 'scenario', 'report'],
   chart: [...CORE, 'observed', 'scenario', 'report'],
-  wasm: [...CORE, 'data', 'scenario', 'report', 'say', 'chart'],
+  snippet: [...CORE, 'scenario', 'report', 'say', 'chart'],
+  wasm: [...CORE, 'snippet', 'data', 'scenario', 'report', 'say', 'chart'],
 };
 /** A released module that calls the parsers. */
 const SRC_EXCEPTIONS = ['observed/import.rs imports input'];

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { elementCode, frameCode, pageAddress, shortAddress, siteOf } from "../../www/share/address.js";
+import { figureCode, frameCode, pageAddress, shortAddress, siteOf } from "../../www/share/address.js";
 import { fileName } from "../../www/share/files.js";
 import { fits } from "../../www/share/picture.js";
 import { wrap } from "../../www/share/strip.js";
@@ -20,8 +20,7 @@ test("the site is the folder of the full page, if that came from a server", () =
 
 test("code for another page holds nothing that ends its attributes", () => {
   const hostile = 'v1:rows=%22"><script>&x';
-  const made = elementCode({ site: null, link: hostile, sentence: "<b>", name: "Copartition" });
-  assert.match(made, /^<script type="module" src="copartition\/co-partition-define\.js"><\/script>\n<co-partition link="v1:rows=%22&quot;&gt;&lt;script&gt;&amp;x">\n {2}<p>&lt;b&gt;<\/p>\n/);
+  assert.equal(figureCode(hostile, { controls: '"{{' }, ""), '<co-partition link="v1:rows=%22&quot;&gt;&lt;script&gt;&amp;x" controls="&quot;&#123;&#123;">\n</co-partition>\n');
   assert.equal(
     frameCode({ site: "https://x.org/", link: "v1:a=1&b=2", title: 'say "x"', height: 640 }),
     '<iframe src="https://x.org/embed.html#v1:a=1&amp;b=2" title="say &quot;x&quot;" width="100%" height="640" loading="lazy" style="border: 0"></iframe>\n',

@@ -62,13 +62,16 @@ const spoken = new Map();
 
 /** What an engine says things in. @param {Engine} engine @param {import('./words.js').Words} words */
 export function speechOf(engine, words) {
-  let speech = spoken.get(words.lang);
+  const key = `${words.lang} ${words.isComplete}`;
+  let speech = spoken.get(key);
   if (!speech) {
     const language = new engine.Language(words.lang, words.json);
     const named = (/** @type {any[]} */ rows) => new Map(rows.map((row) => [row.id, row]));
-    const offers = { clients: language.partitioners(), assignors: language.assignors(), title: (/** @type {string} */ client) => language.title(client), hash: (/** @type {string} */ client) => language.hash(client), libraries: (/** @type {string} */ client) => language.libraries(client), commonClients: engine.commonClients(), facts: (/** @type {string} */ client) => language.facts(client), clientNames: named(language.clientNames()), assignorNames: named(language.assignorNames()) };
+    const [clients, assignors] = [once(() => language.partitioners()), once(() => language.assignors())];
+    const [clientNames, assignorNames] = [once(() => named(language.clientNames())), once(() => named(language.assignorNames()))];
+    const offers = { get clients() { return clients(); }, get assignors() { return assignors(); }, title: (/** @type {string} */ client) => language.title(client), hash: (/** @type {string} */ client) => language.hash(client), libraries: (/** @type {string} */ client) => language.libraries(client), commonClients: engine.commonClients(), facts: (/** @type {string} */ client) => language.facts(client), get clientNames() { return clientNames(); }, get assignorNames() { return assignorNames(); } };
     speech = { language, offers };
-    spoken.set(words.lang, speech);
+    spoken.set(key, speech);
   }
   return speech;
 }
@@ -89,4 +92,11 @@ export function restart(engine, seen) {
   starts.set(engine, seen + 1);
   spoken.clear();
   engine.__wbg_reset_state();
+}
+
+/** Builds a value on first use. @template T @param {() => T} build @returns {() => T} */
+function once(build) {
+  /** @type {T | undefined} */
+  let value;
+  return () => (value ??= build());
 }

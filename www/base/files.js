@@ -3,6 +3,9 @@
 /** Each address written out, so that bundlers find it and bring the file along. */
 const ADDRESSES = {
   'style.css': () => new URL('../style.css', import.meta.url),
+  'compact.css': () => new URL('../compact.css', import.meta.url),
+  'pkg/en.compact.json': () => new URL('../pkg/en.compact.json', import.meta.url),
+  'pkg/id.compact.json': () => new URL('../pkg/id.compact.json', import.meta.url),
   'pkg/en.json': () => new URL('../pkg/en.json', import.meta.url),
   'pkg/id.json': () => new URL('../pkg/id.json', import.meta.url),
   'assignor/kafkajs.js': () => new URL('../assignor/kafkajs.js', import.meta.url),
@@ -85,7 +88,7 @@ export async function load(file) {
 
 /**
  * What comes out of a file; where nothing does, the error says which file it was.
- * @template T @param {File | 'pkg/copartition.js' | 'app/app.js'} file @param {Promise<T>} coming @returns {Promise<T>}
+ * @template T @param {File | 'pkg/copartition.js' | 'app/app.js' | 'figure/frame.js'} file @param {Promise<T>} coming @returns {Promise<T>}
  */
 export const outOf = (file, coming) => coming.catch((error) => { throw Object.assign(error, { file: file.split('/').at(-1) }); });
 
@@ -102,7 +105,7 @@ async function withImports(response) {
   return (await Promise.all(parts.map((part, at) => (at % 2 ? fetch(new URL(part, response.url)).then(withImports) : part)))).join('');
 }
 
-/** A style sheet, loaded once; rejects where it cannot be had. @param {'style.css' | 'lesson/lesson.css'} file */
+/** A style sheet, loaded once; rejects where it cannot be had. @param {'style.css' | 'compact.css' | 'lesson/lesson.css'} file */
 export function sheetOf(file) {
   let sheet = sheets.get(file);
   if (!sheet) {
@@ -116,13 +119,15 @@ export function sheetOf(file) {
 /**
  * Adds a style sheet to a shadow root; resolves once it is there, and rejects where it cannot be had.
  * @param {ShadowRoot} root
- * @param {'style.css' | 'lesson/lesson.css'} [file]
+ * @param {'style.css' | 'compact.css' | 'lesson/lesson.css'} [file]
  */
 export async function style(root, file = 'style.css') {
-  const whole = await sheetOf(file);
-  const there = root.adoptedStyleSheets;
+  // The full sheet has all that the small one has.
+  const whole = await sheetOf(file === 'compact.css' && (isAlone() || sheets.has('style.css')) ? 'style.css' : file);
+  const small = file === 'style.css' && (await sheets.get('compact.css')?.catch(() => null));
+  const there = root.adoptedStyleSheets.filter((sheet) => sheet !== small);
   // What holds before it is there holds over it, and a lesson's over that of figures.
-  const at = file === 'style.css' ? 0 : there.length - 1;
+  const at = file === 'lesson/lesson.css' ? there.length - 1 : 0;
   if (!there.includes(whole)) root.adoptedStyleSheets = [...there.slice(0, at), whole, ...there.slice(at)];
 }
 

@@ -1,6 +1,6 @@
 // The words of a language. Sentences, names and numbers among words are composed by the engine; here are the labels of controls.
 
-import { load, outOf } from './files.js';
+import { isAlone, load, outOf } from './files.js';
 
 /** @typedef {string | {one: string, other: string}} Entry */
 /** @typedef {Record<string, string | number>} Values */
@@ -19,17 +19,20 @@ export const speaks = (lang) => spoken.has(known(lang));
 /**
  * The words of a language, fetched once.
  * @param {string} lang
+  * @param {boolean} needsAll false for a small figure, which has a subset
  * @returns {Promise<Words>}
  */
-export function loadWords(lang) {
+export function loadWords(lang, needsAll = true) {
   const id = known(lang);
-  let words = loaded.get(id);
+  const isComplete = needsAll || isAlone() || loaded.has(`pkg/${id}.json`);
+  const file = /** @type {const} */ (`pkg/${id}${isComplete ? '' : '.compact'}.json`);
+  let words = loaded.get(file);
   if (!words) {
-    words = outOf(`pkg/${id}.json`, load(`pkg/${id}.json`).then(async (answer) => new Words(id, await withIds(await answer.text()))));
+    words = outOf(file, load(file).then(async (answer) => new Words(id, await withIds(await answer.text()), isComplete)));
     words.then(() => spoken.add(id), () => {});
     // What failed may be asked for once more.
-    words.catch(() => loaded.delete(id));
-    loaded.set(id, words);
+    words.catch(() => loaded.delete(file));
+    loaded.set(file, words);
   }
   return words;
 }
@@ -47,8 +50,9 @@ export class Words {
   /** Made when it is needed: the first use of `Intl` holds a page up for some 30 ms. @type {Intl.NumberFormat | undefined} */
   #numbers;
 
-  /** @param {string} lang @param {string} json */
-  constructor(lang, json) {
+  /** @param {string} lang @param {string} json @param {boolean} isComplete whether it has more than the messages of a small figure */
+  constructor(lang, json, isComplete = true) {
+    this.isComplete = isComplete;
     this.lang = lang;
     /** The file as the engine reads it. */
     this.json = json;
@@ -62,7 +66,7 @@ export class Words {
   variant(suffix) {
     let words = this.#variants.get(suffix);
     if (!words) {
-      words = new Words(this.lang, this.json);
+      words = new Words(this.lang, this.json, this.isComplete);
       for (const [id, entry] of Object.entries(this.#entries)) if (id.endsWith(suffix)) words.#entries[id.slice(0, -suffix.length)] = entry;
       this.#variants.set(suffix, words);
     }

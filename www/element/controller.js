@@ -8,7 +8,6 @@ import { Session } from '../base/session.js';
 import { loadWords } from '../base/words.js';
 import { Captioned } from '../figure/captioned.js';
 import { Compact } from '../figure/compact.js';
-import { Frame } from '../figure/frame.js';
 import { stopTyping } from '../ui/controls.js';
 import { actionsOf } from './actions.js';
 import { Charts } from './charts.js';
@@ -17,6 +16,7 @@ import { retryButton, showFailure } from './failure.js';
 import { AGAIN, DRAW, Loop, PAINT, WORK } from './loop.js';
 import { nowOf } from './now.js';
 import { Room } from './room.js';
+import { SnippetChoice } from './snippet.js';
 import { Store } from './store.js';
 import { Working } from './working.js';
 
@@ -60,14 +60,17 @@ export class Controller {
   );
   session = new Session(() => this.loop.ask(DRAW));
   pointer = new Pointer();
-  /** @type {Frame | Compact | Captioned | import('../app/app.js').App | null} */
+  /** @type {import('../figure/frame.js').Frame | Compact | Captioned | import('../app/app.js').App | null} */
   view = null;
   notice = '';
   /** Whether the requested language failed to load. */
   lacksWords = false;
 
+  #snippet;
+
   /** @param {import('../co-partition.js').CoPartition} host @param {ShadowRoot} root */
   constructor(host, root) {
+    this.#snippet = new SnippetChoice(host);
     this.host = host;
     this.#root = root;
     this.room = new Room(root);
@@ -243,8 +246,13 @@ export class Controller {
   /** Builds the first figure in short tasks. A change in between starts it again. @param {AbortSignal} signal */
   async #start(signal) {
     const app = this.#kind === 'app' ? outOf('app/app.js', import('../app/app.js')) : null;
-    const loading = [this.session.start(), this.#loadWords(), style(this.#root)];
-    const [offered, module] = await Promise.all([choices(), app, ...loading]);
+    const standard = this.#kind === 'figure' ? outOf('figure/frame.js', import('../figure/frame.js')) : null;
+    const loading = [
+      this.session.start(),
+      this.#loadWords(),
+      style(this.#root, this.#isSmall ? 'compact.css' : 'style.css'),
+    ];
+    const [offered, module, frame] = await Promise.all([choices(), app, standard, ...loading]);
     if (signal.aborted) return AGAIN;
     this.store.presets = offered.presets;
     const working = () => {
@@ -254,7 +262,7 @@ export class Controller {
       return notice;
     };
     const context = { choices: offered, actions: this.actions, charts: this.charts, working, signal };
-    const View = module?.App ?? { compact: Compact, captioned: Captioned }[this.#kind] ?? Frame;
+    const View = module?.App ?? frame?.Frame ?? (this.#kind === 'compact' ? Compact : Captioned);
     const view = (this.view ??= new View(context));
     /** @type {(() => unknown)[]} */
     const steps = [
@@ -269,24 +277,42 @@ export class Controller {
       },
       () => {
         this.#draw();
-        this.room.give(view.element);
+        this.#snippet.keepFocus(view.element, () => this.room.give(view.element));
         this.#announce();
         this.room.tell('cp-ready');
       },
     ];
     for (const step of steps) {
       await pause();
+      const choice = this.#snippet.take();
+      if (choice) this.actions.edit(...choice);
       if (signal.aborted || this.loop.isStopped || this.loop.isStale || this.#guarded(step) === AGAIN) return AGAIN;
     }
     return undefined;
+  }
+
+  get #isSmall() {
+    return this.#kind === 'compact' || this.#kind === 'captioned';
+  }
+
+  /** A small figure has no input or menus, and so needs the other messages only for cluster output and records. */
+  get #needsAllWords() {
+    return (
+      !this.#isSmall || /observed|\.seen=|written-by/.test(`${this.host.getAttribute('preset')} ${this.store.asked()}`)
+    );
+  }
+
+  /** @param {import('../base/words.js').Words | null} words */
+  #suits(words) {
+    return words?.lang === this.store.language && (words.isComplete || !this.#needsAllWords);
   }
 
   async #loadWords() {
     // A compressed link may name another language.
     while (this.store.restoring) await this.store.restoring;
     let words;
-    do words = await loadWords(this.store.language);
-    while (words.lang !== this.store.language);
+    do words = await loadWords(this.store.language, this.#needsAllWords);
+    while (!this.#suits(words));
     this.session.words = words;
     this.lacksWords = false;
   }
@@ -306,7 +332,7 @@ export class Controller {
 
   #evaluate() {
     if (this.evaluator.step(() => this.#stop()) === AGAIN) return AGAIN;
-    if (this.session.words?.lang !== this.store.language) this.awaitWords(this.#loadWords());
+    if (!this.#suits(this.session.words)) this.awaitWords(this.#loadWords());
     return undefined;
   }
 

@@ -30,6 +30,8 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {Record<string, string[]>} options the values that `controls` lists for a field
  * @property {boolean} captioned whether the figure has a caption
  * @property {import('../pkg/copartition.js').SaidCaption | null} caption its chart, legend and result
+ * @property {ReturnType<typeof labelsOf>} labels
+ * @property {string | null} fullLink the scenario in the full page, if the author gave its address
  * @property {boolean} concealed whether it hides its result
  * @property {string} named the host page's `preset` attribute
  * @property {boolean} still whether the element is `static`
@@ -76,6 +78,10 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     options,
     captioned,
     caption: captioned ? view.caption(language) : null,
+    labels: labelsOf(view, language),
+    fullLink: /^https?:/.test(host.getAttribute('full') ?? '')
+      ? `${host.getAttribute('full')?.split('#')[0]}#${report.link}`
+      : null,
     concealed: captioned && host.concealed,
     named: host.preset,
     still: host.static,
@@ -94,3 +100,11 @@ function withValues(sortable) {
   const { table, values } = sortable;
   return { ...table, rows: table.rows.map((row, index) => ({ ...row, values: values[index] })) };
 }
+
+/** The labels that a live figure shares with its snippet. @param {import('../base/engine.js').View} view @param {import('../pkg/copartition.js').Language} language */
+const labelsOf = (view, language) => ({
+  control: (/** @type {string} */ field) => view.controlLabel(language, field),
+  values: (/** @type {string} */ field) => view.usualValues(language, field),
+  value: (/** @type {string} */ field, /** @type {string} */ value) => view.valueName(language, field, value),
+  rails: (/** @type {string} */ controlled) => view.railDetails(language, controlled),
+});

@@ -3,7 +3,6 @@
 import { shownIn } from '../base/pointer.js';
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
 import { nodes, plain } from '../ui/said.js';
-import { signOfAnswer } from './answer-sign.js';
 import { FixedHeight } from './fixed-height.js';
 
 export class Captioned extends FixedHeight {
@@ -31,8 +30,22 @@ export class Captioned extends FixedHeight {
     this.charts.inert = concealed;
 
     const line = concealed ? [words.text('figure.guess')] : caption.line;
-    const mark = concealed ? '' : signOfAnswer(said.verdict.id, caption.tone);
-    patch(this.#result, [...(mark ? [sign(mark)] : []), el('span', {}, ...nodes(line))]);
+    const mark = concealed ? '' : caption.sign;
+    const title = words.text('foot.full');
+    const link =
+      shown.fullLink && !concealed
+        ? [
+            el('a', {
+              href: shown.fullLink,
+              part: 'full',
+              target: '_blank',
+              rel: 'noopener',
+              title,
+              'aria-label': title,
+            }),
+          ]
+        : [];
+    patch(this.#result, [...(mark ? [sign(mark)] : []), el('span', {}, ...nodes(line)), ...link]);
     this.sentence = plain(line);
   }
 }

@@ -14,23 +14,14 @@ import { Segments } from './segments.js';
 /** @typedef {import('../ui/controls.js').Edit} Edit */
 /** `update` returns the control's caption. @typedef {{element: HTMLElement, update: (now: Now) => string}} Control */
 
-/** The fields with a few values, which are buttons. @type {Record<string, string[]>} */
-const CHOICES = {
-  tags: ['off', 'on'],
-  'redis.tags': ['off', 'on'],
-  story: ['join', 'resize'],
-  lookup: ['consumer', 'partition', 'global'],
-  rollout: ['now', 'drain', 'new-topic'],
-  by: ['traffic', 'keys'],
-};
 const SELECTS = /^(join|assignor|[ab]\.(format|key))$/;
 
 /**
  * A field's usual control.
- * @param {string} field @param {Context} context @param {Edit} edit
+ * @param {string} field @param {Context} context @param {Edit} edit @param {string[]} usual its values, if it has only a few
  * @returns {Control}
  */
-function controlOf(field, context, edit) {
+function controlOf(field, context, edit, usual) {
   const { choices, signal } = context;
   const state = (/** @type {Now} */ now) => ({ draft: now.draft(field), issue: now.issue(field) });
   if (field === 'yours') return keyInput(context, edit);
@@ -52,7 +43,8 @@ function controlOf(field, context, edit) {
     return { element: select.element, update: (now) => (select.show(now), select.element.ariaLabel ?? '') };
   }
   const Kind = SELECTS.test(field) ? Select : TextField;
-  const control = CHOICES[field] ? new Choice(field, CHOICES[field], edit, signal) : new Kind(field, edit, signal);
+  const control =
+    usual.length > 0 && Kind !== Select ? new Choice(field, usual, edit, signal) : new Kind(field, edit, signal);
   const update = (/** @type {Now} */ now) => {
     const { caption: label, value, ids = [], name = String } = settingOf(field, now, choices);
     if (control instanceof Select) {
@@ -87,30 +79,19 @@ function keyInput({ choices, signal }, edit) {
 function segmentsOf(field, values, { choices, signal }, edit) {
   const segments = new Segments(field, values, edit, signal);
   const update = (/** @type {Now} */ now) => {
-    const { caption, value, name = String } = settingOf(field, now, choices);
-    const isCount = COUNTS.includes(field);
-    const shortName = (/** @type {string} */ id) =>
-      isCount ? id : (field === 'assignor' && now.offers.assignorNames.get(id)?.short) || name(id);
-    segments.update(value, isCount ? countOf(field, now, choices).label : caption, shortName);
+    const { caption, value } = settingOf(field, now, choices);
+    segments.update(value, COUNTS.includes(field) ? countOf(field, now, choices).label : caption, (id) =>
+      now.labels.value(field, id),
+    );
     return caption;
   };
   return { element: segments.element, update };
 }
 
 /** The values that a field offers as segments, if any. @param {string} field @param {Now} now @returns {string[] | undefined} */
-function valuesOf(field, { options, captioned, report }) {
-  if (options[field] || !captioned) return options[field];
-  return field.endsWith('.key')
-    ? report.settings.columns.map((name, index) => name || String(index + 1))
-    : CHOICES[field];
-}
-
-/** The label of a topic's setting where it is the figure's only text, as in "orders is keyed by". @param {string} field @param {Now} now */
-function phraseOf(field, { captioned, fields, report, words }) {
-  const [side, setting = 'count'] = field.split('.');
-  const id = { count: 'figure.count', client: 'figure.client', key: 'figure.key' }[setting];
-  if (!captioned || fields.length !== 1 || !id || (side !== 'a' && side !== 'b')) return undefined;
-  return words.text(id, { topic: report.settings[side].name });
+function valuesOf(field, { options, captioned, labels }) {
+  const values = options[field] ?? (captioned ? labels.values(field) : []);
+  return values.length > 0 ? values : undefined;
 }
 
 export class Fields {
@@ -127,11 +108,11 @@ export class Fields {
     this.#edit = edit;
   }
 
-  /** @param {string} field @param {string[] | undefined} values */
-  #make(field, values) {
+  /** @param {string} field @param {string[] | undefined} values @param {Now} first */
+  #make(field, values, first) {
     const control = values
       ? segmentsOf(field, values, this.#context, this.#edit)
-      : controlOf(field, this.#context, this.#edit);
+      : controlOf(field, this.#context, this.#edit, first.labels.values(field));
     const caption = el('span', { 'aria-hidden': 'true' });
     // The notice shows the issues, so there is no text for the control to refer to.
     for (const input of [control.element, ...control.element.children]) input.removeAttribute('aria-describedby');
@@ -139,7 +120,7 @@ export class Fields {
       element: el('div', { 'data-control': field }, caption, control.element),
       update: (/** @type {Now} */ now) => {
         const label = control.update(now);
-        setText(caption, phraseOf(field, now) ?? label);
+        setText(caption, (now.captioned && now.fields.length === 1 && now.labels.control(field)) || label);
       },
     };
   }
@@ -150,7 +131,7 @@ export class Fields {
     const values = fields.map((field) => valuesOf(field, now));
     const wanted = JSON.stringify([fields, values]);
     if (this.#shown !== wanted) {
-      this.#controls = fields.map((field, index) => this.#make(field, values[index]));
+      this.#controls = fields.map((field, index) => this.#make(field, values[index], now));
       this.element.replaceChildren(...this.#controls.map(({ element }) => element));
     }
     this.#shown = wanted;

@@ -12,7 +12,14 @@ const FLAGS = ['link', 'preset', 'lesson', 'panel', 'lang', 'theme', 'controls',
 /** What the page around may set later. */
 const SETTABLE = ['link', 'preset', 'lesson', 'panel', 'lang', 'theme', 'step'];
 
-const flags = new URLSearchParams(location.search);
+/** The options and the link of a fragment such as `#compact&controls=b&v1:a=3`. Frames that differ only there share one download. */
+function fromFragment() {
+  const [, options = '', link = location.hash.slice(1)] = /^#(?!v\d)(.*?)(?:&(v\d+z?:.*))?$/.exec(location.hash) ?? [];
+  const hasOptions = [...FLAGS, 'tell'].includes(options.split(/[=&]/)[0]);
+  return hasOptions ? { options, link: link === options ? '' : link } : { options: '', link: location.hash.slice(1) };
+}
+
+const flags = new URLSearchParams(`${fromFragment().options}&${location.search.slice(1)}`);
 const element = /** @type {CoPartition} */ (document.querySelector('co-partition'));
 const framed = parent !== window;
 
@@ -35,7 +42,7 @@ function around() {
 
 /** Keys stand in the fragment rather than in a flag: it is sent to no server. */
 function fragment() {
-  const link = location.hash.slice(1);
+  const { link } = fromFragment();
   if (link !== '') set('link', link);
 }
 

@@ -2,10 +2,10 @@
 
 import { splitLink } from '../base/fields.js';
 
-/** What an attribute may not hold as it is. @type {Record<string, string>} */
-const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+/** What an attribute may not hold as it is; site generators read braces as templates. @type {Record<string, string>} */
+const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', '{': '&#123;' };
 /** @param {string} text */
-const html = (text) => text.replace(/[&<>"]/g, (character) => ENTITIES[character]);
+const html = (text) => text.replace(/[&<>"{]/g, (character) => ENTITIES[character]);
 
 /** @typedef {import('./embed-idea.js').Attributes} Attributes */
 
@@ -45,28 +45,12 @@ export function presetPage(link, presets) {
   return preset ? `${pages}${preset.id}/` : null;
 }
 
-/**
- * The element, with the sentence and the way to the whole page for readers without scripts.
- * @param {{site: string | null, link: string, attributes?: Attributes, sentence: string, name: string}} what
- */
-export function elementCode({ site, link, attributes = {}, sentence, name }) {
-  const base = site ?? NO_SITE;
-  return [
-    `<script type="module" src="${html(base)}co-partition-define.js"></script>`,
-    `<co-partition link="${html(link)}"${attributesCode(attributes)}>`,
-    `  <p>${html(sentence)}</p>`,
-    `  <p><a href="${html(`${base}#${link}`)}">${html(name)}</a></p>`,
-    '</co-partition>',
-    '',
-  ].join('\n');
-}
+/** The element with a static figure inside. @param {string} link @param {Record<string, string>} attributes @param {string} figure */
+export const figureCode = (link, attributes, figure) => `<co-partition link="${html(link)}"${attributesCode(attributes)}>\n${figure}</co-partition>\n`;
 
-/**
- * The element with a whole figure inside, which stands there until it runs and wherever it cannot.
- * @param {{site: string | null, link: string, attributes?: Attributes, figure: string}} what
- */
-export const figureCode = ({ site, link, attributes = {}, figure }) =>
-  `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>\n<co-partition link="${html(link)}"${attributesCode(attributes)}>\n${figure}</co-partition>\n`;
+/** The tags that make a page's figures live. The preload starts the engine's download before the script asks for it. @param {string | null} site */
+export const scriptCode = (site) =>
+  `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>\n<link rel="preload" href="${html(site ?? NO_SITE)}pkg/copartition_bg.wasm" as="fetch" crossorigin="anonymous">\n`;
 
 /** Shrinks an iframe to its content. On a site that removes scripts, the iframe keeps the height that a phone needs. */
 export const RESIZE_SCRIPT = `<script>addEventListener('message', ({ source, data }) => { if (data?.type === 'copartition:height') for (const frame of document.querySelectorAll('iframe')) if (frame.contentWindow === source) frame.height = Math.min(data.height, 4000); });</script>\n`;
@@ -77,7 +61,7 @@ export const RESIZE_SCRIPT = `<script>addEventListener('message', ({ source, dat
  */
 export function frameCode({ site, link, attributes = {}, title, height }) {
   const query = String(new URLSearchParams(attributes));
-  return iframeTag(`${site ?? NO_SITE}embed.html${query && `?${query}`}#${link}`, title, height);
+  return iframeTag(`${site ?? NO_SITE}embed.html#${query && `${query}&`}${link}`, title, height);
 }
 
 /** @param {string} src @param {string} title @param {number} height */

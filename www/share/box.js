@@ -167,7 +167,7 @@ export class ShareBox {
     const module = await import('./embed-dialog.js').catch(() => null);
     this.#answer(module ? '' : this.#shown.words.text('share.failed'));
     const { frame } = this.#shown;
-    if (module && frame.isConnected && !frame.querySelector('.embed-dialog')) await new module.EmbedDialog(this.#stage).open();
+    if (module && frame.isConnected && !frame.querySelector('.embed-dialog')) await new module.EmbedDialog(this.#stage, () => this.#savePng()).open();
   }
 
   /** @param {Shown} now */

@@ -2,14 +2,17 @@
 
 import { choices } from '../base/engine.js';
 import { fieldNames, splitLink, valueOf, withoutFields } from '../base/fields.js';
+import { CONTROL_FIELDS } from '../base/form.js';
 import { CAPTIONED, roomOf } from '../base/heights.js';
 import { givenAway, toFragment } from '../base/link.js';
+import { settingsText } from '../base/settings.js';
 import { freshId } from '../ui/controls.js';
 import { copy } from '../ui/copy.js';
 import { el } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
-import { RESIZE_SCRIPT, elementCode, figureCode, frameCode, iframeTag, isLocal, siteOf } from './address.js';
+import { RESIZE_SCRIPT, figureCode, frameCode, iframeTag, isLocal, scriptCode, siteOf } from './address.js';
 import { choiceRow, embedForm } from './embed-form.js';
+import { confirmedFields, needsEngine } from './embed-idea.js';
 import { EmbedPreview, WIDTHS } from './embed-preview.js';
 import { captionedFallback, panelFallback } from './embed-static.js';
 import { NARROW } from './figure.js';
@@ -38,12 +41,21 @@ export class EmbedDialog {
   #attributes = {};
   /** Link fields that replace the scenario's. @type {string[]} */
   #fields = [];
+  #place = 'html';
+  #saveImage;
+  #live = el('input', { type: 'checkbox' });
+  #actions = el('div', { class: 'embed-actions' });
   #closed = new AbortController();
   #status = el('p', { role: 'status' });
   #code = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
 
-  /** @param {import('./share.js').Sharing} stage */
-  constructor(stage) {
+  /** @param {import('./share.js').Sharing} stage @param {() => void} saveImage */
+  constructor(stage, saveImage) {
+    this.#saveImage = saveImage;
+    this.#live.addEventListener('change', () => {
+      this.#showActions();
+      this.#live.focus();
+    });
     this.#stage = stage;
     const { report, frame, words } = (this.#shown = stage.shown());
     this.#site = siteOf(stage.full());
@@ -80,9 +92,11 @@ export class EmbedDialog {
     frame.append(dialog);
     // Closing the Share menu first focuses its button, to which the dialog then returns.
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
-    const isAssumed = said.assumedFields.length > 0 && !report.settings.isOwn;
+    const isAssumed = said.assumedFields.length > 0;
     const form = embedForm(this.#shown, await choices(), (embed) => this.#choose(embed), this.#closed.signal);
-    body.append(isAssumed ? this.#confirmation(dialog) : this.#options(report.linkComplete ? form.rows : []));
+    body.append(
+      isAssumed ? this.#confirmation(dialog, await choices()) : this.#options(report.linkComplete ? form.rows : []),
+    );
     dialog.showModal();
     if (isAssumed || !report.linkComplete) return;
 
@@ -95,20 +109,27 @@ export class EmbedDialog {
     body.prepend(el('div', { class: 'embed-stage' }, width, preview.element));
   }
 
-  /** Asks the author about values from the example, so that readers are not told about them. @param {HTMLDialogElement} dialog */
-  #confirmation(dialog) {
-    const { said, frame } = this.#shown;
+  /** Asks the author about assumed values, so that readers are not told about them. @param {HTMLDialogElement} dialog @param {import('../base/engine.js').Choices} offered */
+  #confirmation(dialog, offered) {
+    const { said, frame, report, words } = this.#shown;
     const { host } = /** @type {ShadowRoot} */ (frame.getRootNode());
+    const listed = CONTROL_FIELDS.filter((field) => said.assumedFields.includes(field));
     const accept = async () => {
-      this.#stage.edit('assumed', '');
+      for (const [field, value] of confirmedFields(said.assumedFields, report)) this.#stage.edit(field, value);
       await /** @type {import('../co-partition.js').CoPartition} */ (host).settled;
       dialog.close();
-      if (frame.isConnected) await new EmbedDialog(this.#stage).open();
+      if (frame.isConnected) await new EmbedDialog(this.#stage, this.#saveImage).open();
     };
     return el(
       'div',
       { class: 'embed-options' },
-      el('p', {}, plain(said.assumed)),
+      el(
+        'p',
+        {},
+        report.settings.isOwn && listed.length > 0
+          ? words.text('embed.assumed', { values: settingsText(listed, this.#shown, offered) })
+          : plain(said.assumed),
+      ),
       this.#action('accept', 'accept-assumed', accept),
       this.#action('revise', 'revise-assumed', () => dialog.close()),
     );
@@ -118,7 +139,7 @@ export class EmbedDialog {
   async #choose({ attributes, fields }) {
     this.#attributes = attributes;
     this.#fields = fields;
-    this.#showResult('', '');
+    this.#showActions();
     const preview = this.#preview;
     const measure = () => {
       preview.show(this.#link, attributes);
@@ -133,27 +154,76 @@ export class EmbedDialog {
   #options(formRows) {
     const { words, report, presets } = this.#shown;
     const what = words.list(givenAway(report.link, presets).map((id) => words.text(`gives.${id}`)));
+    const setPlace = (/** @type {string} */ place) => {
+      this.#place = place;
+      this.#showActions();
+    };
+    this.#showActions();
     return el(
       'div',
       { class: 'embed-options' },
+      this.#choice('embed.place', ['html', 'iframes', 'images'], this.#place, setPlace),
       ...formRows,
       this.#choice('page.theme', ['auto', 'light', 'dark'], this.#theme, (theme) => {
         this.#theme = this.#preview.figure.theme = theme;
         this.#showResult('', '');
       }),
       el('p', { class: 'hint' }, words.text('embed.autoHint')),
-      this.#downloadAction(),
-      ...(report.linkComplete
-        ? [
-            this.#action('element', 'copy-element', () => this.#copy(this.#elementCode())),
-            this.#action('frame', 'copy-frame', () => this.#copy(this.#frameCode())),
-          ]
-        : []),
-      this.#action('figure', 'copy-figure', () => this.#copy(this.#figureCode())),
+      this.#actions,
       el('p', {}, report.linkComplete ? what && words.text('share.typed', { what }) : words.text('embed.incomplete')),
       this.#status,
       this.#code,
     );
+  }
+
+  /** The one action for where the figure goes. */
+  #showActions() {
+    this.#showResult('', '');
+    this.#actions.dataset.place = this.#place;
+    if (this.#place === 'images') this.#actions.replaceChildren(this.#action('image', 'save-image', this.#saveImage));
+    else this.#actions.replaceChildren(...(this.#place === 'html' ? this.#forHtml() : this.#forIframes()));
+  }
+
+  #forHtml() {
+    const { words, report } = this.#shown;
+    const isOptional = !needsEngine(this.#attributes, report);
+    // Only the built site has the archive.
+    const hasArchive = this.#isLive && this.#site && document.querySelector('meta[name="copartition-file"]');
+    return [
+      isOptional ? el('label', {}, this.#live, words.text('embed.live')) : '',
+      this.#action(this.#isLive ? 'element' : 'snippet', 'copy-element', () => this.#copy(this.#elementCode())),
+      hasArchive
+        ? this.#otherHosting(
+            el('a', { href: `${this.#site}copartition.zip`, download: '' }, words.text('embed.files')),
+            el('p', { class: 'hint' }, words.text('embed.filesHint', { site: this.#site ?? '' })),
+          )
+        : '',
+    ];
+  }
+
+  /** An iframe needs a public site, or else a file to upload. */
+  #forIframes() {
+    const download = this.#downloadAction();
+    if (!this.#shown.report.linkComplete) return [download];
+    const frame = this.#action('frame', 'copy-frame', () => this.#copy(this.#frameCode()));
+    return this.#full ? [frame, this.#otherHosting(download)] : [download, this.#otherHosting(frame)];
+  }
+
+  /** @param {HTMLElement[]} content */
+  #otherHosting(...content) {
+    return el('details', {}, el('summary', {}, this.#shown.words.text('embed.hosting')), ...content);
+  }
+
+  get #isLive() {
+    const { report } = this.#shown;
+    return (
+      report.linkComplete && (this.#place === 'iframes' || this.#live.checked || needsEngine(this.#attributes, report))
+    );
+  }
+
+  /** The address of the full page, if it is public. */
+  get #full() {
+    return this.#site && !isLocal(this.#site) ? (this.#stage.full()?.split('#')[0] ?? null) : null;
   }
 
   /** @param {string} label a message ID @param {string[]} values @param {string} initial @param {(value: string) => void} onChange */
@@ -206,16 +276,6 @@ export class EmbedDialog {
     return 'caption' in this.#attributes ? '' : RESIZE_SCRIPT;
   }
 
-  async #elementCode() {
-    return elementCode({
-      site: this.#site,
-      link: await toFragment(this.#link),
-      attributes: this.#attributes,
-      sentence: (await this.#fallback()).text,
-      name: NAME,
-    });
-  }
-
   async #frameCode() {
     const link = await toFragment(this.#link);
     return (
@@ -229,28 +289,32 @@ export class EmbedDialog {
     );
   }
 
-  async #figureCode() {
+  async #elementCode() {
     const { dark, report } = this.#shown;
+    await this.#height;
     const isDark = this.#theme === 'auto' ? dark : this.#theme === 'dark';
     const figure = (await this.#fallback((svg) => svg(NARROW, isDark))).html();
-    return report.linkComplete
-      ? figureCode({ site: this.#site, link: await toFragment(this.#link), attributes: this.#attributes, figure })
-      : figure;
+    if (!report.linkComplete) return figure;
+    // A snippet has its own height.
+    const room =
+      'caption' in this.#attributes ? '' : `display: flow-root; min-height: ${this.#preview.heights.at(-1)}px`;
+    const attributes = { ...this.#attributes, ...(this.#full && { full: this.#full }), ...(room && { style: room }) };
+    return (this.#isLive ? scriptCode(this.#site) : '') + figureCode(await toFragment(this.#link), attributes, figure);
   }
 
   /** @param {import('./embed-static.js').Charts} charts */
   async #fallback(charts = () => '') {
     return 'caption' in this.#attributes
-      ? captionedFallback(this.#stage, this.#link, charts)
+      ? captionedFallback(this.#stage, this.#link, this.#attributes.controls ?? '', this.#full ?? '')
       : panelFallback(this.#stage, 'compact' in this.#attributes, charts);
   }
 
   /** @param {Promise<string>} code */
   async #copy(code) {
-    const { words, report } = this.#shown;
+    const { words } = this.#shown;
     const site = this.#site;
     const isCopied = await copy(code);
-    const warning = report.linkComplete && (site === null ? 'embed.noSite' : isLocal(site) && 'share.local');
+    const warning = this.#isLive && (site === null ? 'embed.noSite' : isLocal(site) && 'share.local');
     this.#showResult(
       words.text(isCopied ? warning || 'page.copied' : 'share.byHand', { site: site ?? '' }),
       await code,
@@ -274,7 +338,7 @@ export class EmbedDialog {
         )
         .join(''),
     );
-    const full = this.#site && !isLocal(this.#site) ? this.#stage.full() : null;
+    const full = this.#full;
     const content = {
       link: this.#link,
       attributes: this.#attributes,

@@ -11,6 +11,8 @@ import { effectiveFields, offeredFields } from '../base/form.js';
 const CLIENTS = ['java', 'confluent-kafka-python', 'sarama-hash'];
 /** The number of segments that a control aims for. */
 const SEGMENTS = 3;
+/** The most values of a snippet's control, as in src/snippet.rs. */
+const MAX_STATES = 6;
 /** The initial key if the scenario has none. Both text and number formats accept it. */
 const ANY_KEY = '42';
 
@@ -93,8 +95,11 @@ function listedValues(field, { settings, verdict }, maxPartitions) {
       .slice(0, SEGMENTS)
       .sort((x, y) => x - y);
   }
-  if (field.endsWith('.client'))
-    return distinct([...topics.map(({ client }) => client), ...CLIENTS]).slice(0, SEGMENTS);
+  if (field.endsWith('.client')) {
+    const fixes = verdict.fixes.filter(({ id }) => id === 'client').flatMap(({ edits }) => edits);
+    const fixed = fixes.flatMap(([name, client]) => (name === field ? [client] : []));
+    return distinct([...topics.map(({ client }) => client), ...fixed, ...CLIENTS]).slice(0, SEGMENTS);
+  }
   if (field.endsWith('.format')) return topics.map(({ format }) => format);
   if (field.endsWith('.salt')) return [0, own.salt || 4];
   if (field !== 'assignor') return [];
@@ -118,6 +123,17 @@ function linkFields(control, report) {
   return isOfFirst && settings.topics > 1 ? ['topics=1'] : [];
 }
 
+/** Whether a figure needs the engine: for its player, or for a control that is no choice of a few values. @param {Attributes} attributes @param {Report} report */
+export function needsEngine({ caption, controls }, { settings, redis }) {
+  const count = controls?.endsWith('.key')
+    ? settings.columns.length
+    : controls === 'redis.part'
+      ? redis.tagging?.parts.length
+      : 0;
+  const isChoice = !controls || /=|tags$/.test(controls) || (Number(count) > 1 && Number(count) <= MAX_STATES);
+  return caption === undefined || !isChoice || ['records', 'lag', 'trace', 'producer'].includes(settings.panel);
+}
+
 /**
  * The captioned figure with one of the `controlChoices`.
  * @param {string} control @param {Report} report @param {{maxPartitions: number}} limits @returns {Embed}
@@ -129,4 +145,21 @@ export function captionedEmbed(control, report, { maxPartitions }) {
     attributes: { compact: '', caption: '', ...(control !== 'none' && { controls }) },
     fields: linkFields(control, report),
   };
+}
+
+/**
+ * The edits that turn these assumed fields into given ones. A default counts as given once it is spelled out.
+ * @param {string[]} confirmed @param {Report} report @returns {[string, string][]}
+ */
+export function confirmedFields(confirmed, { settings, topics, link }) {
+  const all = [{ ...settings.a, id: 'a' }, { ...settings.b, id: 'b' }, ...topics];
+  /** @type {[string, string][]} */
+  const defaults = [
+    ['assignor', settings.assignor],
+    ['redis.a', settings.patternA],
+    ['redis.b', settings.patternB],
+  ];
+  for (const { id, format, schema } of all) defaults.push([`${id}.format`, format], [`${id}.schema`, String(schema)]);
+  const others = (valueOf(link, 'assumed') ?? '').split(',').filter((field) => !confirmed.includes(field));
+  return [['assumed', others.join(',')], ...defaults.filter(([field]) => confirmed.includes(field))];
 }

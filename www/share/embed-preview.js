@@ -10,6 +10,9 @@ const SPARE_HEIGHT = 40;
 const nextPaint = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
 export class EmbedPreview {
+  /** The measured height at each width. @type {number[]} */
+  heights = [];
+
   /** @param {Element} host the element that is being shared */
   constructor(host) {
     this.figure = new /** @type {typeof import('../co-partition.js').CoPartition} */ (host.constructor)();
@@ -33,14 +36,14 @@ export class EmbedPreview {
   async measure() {
     const { figure } = this;
     figure.style.visibility = 'hidden';
-    let height = 0;
+    this.heights = [];
     for (const name of Object.keys(WIDTHS)) {
       this.resize(name);
       await figure.settled;
       await nextPaint();
-      height = Math.max(height, figure.offsetHeight);
+      this.heights.push(figure.offsetHeight);
     }
     figure.style.visibility = '';
-    return height + (figure.compact ? 0 : SPARE_HEIGHT);
+    return Math.max(...this.heights) + (figure.compact ? 0 : SPARE_HEIGHT);
   }
 }

@@ -6,17 +6,14 @@ import { inlined } from './figure.js';
 
 /** @typedef {import('./share.js').Sharing} Sharing */
 /** Lays out one or more renderings of the chart as HTML. @typedef {(svg: (width: number, dark: boolean) => string) => string} Charts */
-/** @typedef {{lead: string, text: string, html: () => string}} Fallback */
-
-/** Leaves room for the result line within the figure's height, as in the CLI. */
-const CAPTIONED_CHART_HEIGHT = 340;
+/** @typedef {{lead: string,  html: () => string}} Fallback */
 
 /** A chart paints its own background. @param {{label: string}} chart @param {number} width @param {number} height @param {(canvas: HTMLCanvasElement) => void} draw */
 const svgOf = ({ label }, width, height, draw) => inlined({ width, height, draw, label, surface: 'none' });
 
 /** The open panel's summary and first chart, and its table unless it is compact. @param {Sharing} stage @param {boolean} isCompact @param {Charts} charts @returns {Fallback} */
 export function panelFallback(stage, isCompact, charts) {
-  const { lead, text, said } = stage.shown();
+  const { lead, said } = stage.shown();
   const [chart] = said.charts;
   const picture = charts((width, dark) => {
     if (!chart) return '';
@@ -30,26 +27,14 @@ export function panelFallback(stage, isCompact, charts) {
     whole?.free();
     return figure;
   };
-  return { lead, text, html };
+  return { lead, html };
 }
 
-/** The chart and result line of a link, which can differ from the scenario that is shown. @param {Sharing} stage @param {string} link @param {Charts} charts @returns {Promise<Fallback>} */
-export async function captionedFallback(stage, link, charts) {
-  const { words } = stage.shown();
-  const { language } = speechOf(await engine(), words);
-  const { view, report } = stage.scene(link);
-  const { line, chart } = view.caption(language);
-  const look = {
-    height: CAPTIONED_CHART_HEIGHT,
-    ratio: 1,
-    gone: -1,
-    labels: words.labels(report),
-    pin: report.settings.pin === null ? undefined : `key:${report.settings.pin}`,
-  };
-  const picture = charts((width, dark) =>
-    chart ? svgOf(chart, width, look.height, (canvas) => view.draw(chart.id, canvas, { ...look, width, dark })) : '',
-  );
-  const figure = view.captionedFigure(language, picture);
+/** The snippet of a link, which can differ from the scenario that is shown. @param {Sharing} stage @param {string} link @param {string} controls @param {string} full @returns {Promise<Fallback>} */
+export async function captionedFallback(stage, link, controls, full) {
+  const { language } = speechOf(await engine(), stage.shown().words);
+  const { view } = stage.scene(link);
+  const lead = plain(view.caption(language).line);
   view.free();
-  return { lead: plain(line), text: plain(line), html: () => figure };
+  return { lead, html: () => language.snippet(link, controls, full) };
 }

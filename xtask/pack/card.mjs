@@ -32,7 +32,7 @@ const font = {
 };
 
 /** The light colours of the element. */
-const css = readFileSync(new URL('../../www/style.css', import.meta.url), 'utf8');
+const css = readFileSync(new URL('../../www/styles/colours.css', import.meta.url), 'utf8');
 const colour = (name) => new RegExp(`--cp-${name}: (#\\w+);`).exec(css)[1];
 /** A picture in the picture: its styles are its own. */
 const logo = `<image x="${MARGIN}" y="40" width="36" height="36" href="data:image/svg+xml;base64,${readFileSync(new URL('../../www/logo.svg', import.meta.url), 'base64')}"/>`;

@@ -14,6 +14,7 @@ use crate::nearest::{nearest, plain};
 /// Writes the chart to NAME.svg, and a <co-partition> element to NAME.html. The element shows the static figure until its script loads.
 /// LINK is what `Copy link` gives: the whole URL, or the part from v1: onwards.
 #[derive(Args, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "one per flag")]
 pub struct Order {
     #[arg(value_name = "PRESET|LINK", required = true, value_parser = source, help = presets())]
     pub scenarios: Vec<Source>,
@@ -41,6 +42,9 @@ pub struct Order {
     /// Controls of the interactive figure: all, basic, none, or link fields such as "a b"
     #[arg(long, value_name = "CONTROLS")]
     pub controls: Option<String>,
+    /// Write one snippet whose control works without JavaScript, such as --controls 'b=6|8|12'. Implies --caption
+    #[arg(long, conflicts_with_all = ["width", "picture"])]
+    pub no_script: bool,
     /// Omit the <co-partition> element, for example for a feed
     #[arg(long)]
     pub bare: bool,

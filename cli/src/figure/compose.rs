@@ -4,6 +4,7 @@ use copartition::chart::{Chart, Look, captioned_svg, svg};
 use copartition::report::{Pick, Report, report, report_listing};
 use copartition::say::{SaidIssue, Voice, Words, escape};
 use copartition::scenario::{Lang, Panel, Theme, link};
+use copartition::snippet::{MAX_STATES, Snippet};
 
 use crate::{args::Picture, panel};
 
@@ -60,6 +61,18 @@ impl Figure {
     /// What could not be taken as it stood.
     pub fn issues(&self) -> Vec<SaidIssue> {
         Voice::new(&self.report, &self.words).all().issues
+    }
+
+    /// The figure with every state of its control.
+    pub fn snippet(&self, controls: &str) -> Result<String, String> {
+        let theme = self.asked.theme.unwrap_or(Theme::Auto).id();
+        let link = format!("{}&panel={}&theme={theme}", self.asked.link, self.report.panel().id());
+        let snippet = Snippet::new(&link, controls, None, &self.words)?;
+        if snippet.needs_script {
+            Err(self.words.with("cli.needsScript", &[("n", &MAX_STATES.to_string())], 1))
+        } else {
+            Ok(snippet.html())
+        }
     }
 
     /// The pictures, in files of this name, and the widths that they are for; the first is for most readers.

@@ -10,6 +10,7 @@ export class Language {
     constructor(lang: string, json: string);
     partitioners(): SaidGroup[];
     reading(reading: string): SaidReading;
+    snippet(link: string, controls: string, full: string): string;
     title(client: string): string;
 }
 
@@ -39,12 +40,13 @@ export class View {
     anchorPreview(preview: View): void;
     bounds(chart: string, pick: string): Float64Array;
     caption(language: Language): SaidCaption;
-    captionedFigure(language: Language, picture: string): string;
     compactFigure(language: Language, picture: string): string;
     companions(language: Language): Companion[];
+    controlLabel(language: Language, field: string): string | undefined;
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
     draft(line: string): KeyRow | undefined;
     draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): boolean;
+    encodedTable(topic?: number | null): Uint8Array | undefined;
     figure(language: Language, picture: string): string;
     forgetBefore(): void;
     formatFor(topic: string, client: string): string | undefined;
@@ -56,6 +58,7 @@ export class View {
     omitDefaultComparison(): void;
     pin(id?: number | null): string;
     preview(language: Language, after: View, fix: string): Sentence;
+    railDetails(language: Language, controlled: string): string[];
     rearranged(order: Uint32Array | number[]): string;
     report(): Report;
     risks(language: Language, fix: string): string[];
@@ -67,6 +70,8 @@ export class View {
     setBefore(before: View): void;
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
     table(language: Language, id: string, from: number, to: number): SortableTable | undefined;
+    usualValues(language: Language, field: string): string[];
+    valueName(language: Language, field: string, value: string): string;
 }
 
 export function __wbg_reset_state(): void;
@@ -969,7 +974,7 @@ export interface Said {
 
 export interface SaidCaption {
     line: Text;
-    tone: string;
+    sign: string;
     chart: SaidChart | null;
     legend: LegendEntry[];
 }

@@ -9,7 +9,7 @@ use std::{
 use serde_json::{Map, Value};
 
 /// Literals in `src/say` that look like message ids, but are link fields or the id of a note.
-const NOT_MESSAGES: [&str; 3] = ["plan.keys", "records.model", "redis.layout"];
+const NOT_MESSAGES: [&str; 4] = ["plan.keys", "records.model", "redis.layout", "redis.part"];
 
 /// The text of every file under `folder` whose name has one of these endings. Generated files are skipped.
 fn read_all(folder: &str, endings: &[&str]) -> Vec<String> {

@@ -1,0 +1,171 @@
+//! A figure to paste into an article. Every state of its control is rendered beforehand, and CSS switches between them.
+//!
+//! The markup has no script, request, id or blank line, so it works in Markdown and any number of times on a page. Without its styles,
+//! it reads as one labelled figure per state.
+
+use alloc::{format, string::String, vec::Vec};
+
+use crate::{
+    percent::encode,
+    report::{Report, report},
+    say::{Voice, Words, escape},
+    scenario::{Theme, link},
+};
+
+mod state;
+
+use state::Palette;
+
+/// The most values of a control.
+pub const MAX_STATES: usize = 6;
+
+/// A rendered figure.
+///
+/// ```
+/// use copartition::{say::Words, scenario::Lang, snippet::Snippet};
+///
+/// let snippet = Snippet::new("v1:by=keys", "b=6|8|12", None, &Words::of(Lang::En))?;
+/// assert!(!snippet.needs_script && snippet.html().contains("10 of 10 keys have matching partitions."));
+/// # Ok::<(), String>(())
+/// ```
+#[non_exhaustive]
+pub struct Snippet {
+    /// The card.
+    pub markup: String,
+    /// Its CSS, one rule per line.
+    pub style: String,
+    /// Whether the controls are more than one choice of a few values. The card then has none, and one state.
+    pub needs_script: bool,
+}
+
+struct Control<'a> {
+    field: &'a str,
+    label: String,
+    values: Vec<String>,
+}
+
+impl<'a> Control<'a> {
+    fn of(controls: &'a str, voice: &Voice, report: &Report) -> Option<Self> {
+        let (field, listed) = controls.split_once('=').unwrap_or((controls, ""));
+        let field = match field {
+            "tags" | "redis.tags" if report.settings.literal_keys => {
+                report.redis.tagging.as_ref().map(|_| "redis.tags")?
+            }
+            "redis.tags" => "tags",
+            field => field,
+        };
+        let values: Vec<_> = match (listed, field) {
+            ("", "redis.part") => report.redis.tagging.as_ref()?.parts.iter().map(|part| part.id.clone()).collect(),
+            ("", _) => voice.usual_values(field),
+            _ => listed.split('|').map(String::from).collect(),
+        };
+        let is_one_choice = (2..=MAX_STATES).contains(&values.len()) && !controls.contains([' ', ',']);
+        is_one_choice.then_some(Self { field, label: voice.control_label(field)?, values })
+    }
+
+    /// The form scopes the name of the radio buttons. Without styles they would do nothing, so only the styles reveal them.
+    fn html(&self, states: &[Report], current: usize, words: &Words) -> String {
+        let buttons = self.values.iter().zip(states).enumerate().map(|(index, (value, state))| {
+            let voice = Voice::new(state, words).conditional();
+            format!(
+                "<label><input type=\"radio\" name=\"{}\" value=\"{}\" aria-description=\"{}\"{} />{}</label>\n",
+                self.field,
+                escape(value),
+                escape(&state::result(&voice)),
+                if index == current { " checked=\"checked\"" } else { "" },
+                escape(&voice.value_name(self.field, value)),
+            )
+        });
+        let (label, buttons) = (escape(&self.label), buttons.collect::<String>());
+        format!(
+            "<form method=\"dialog\" hidden=\"until-found\">\n<span aria-hidden=\"true\">{label}</span>\n\
+             <span role=\"radiogroup\" aria-label=\"{label}\">\n{buttons}</span>\n</form>\n"
+        )
+    }
+}
+
+impl Snippet {
+    /// Renders a [link](crate::scenario::link). `controls` is the element's attribute, such as `b=6|8|12`, or empty. `full` is the address of
+    /// the full page, if it is public.
+    ///
+    /// # Errors
+    ///
+    /// The message for a value that the field does not accept.
+    pub fn new(link: &str, controls: &str, full: Option<&str>, words: &Words) -> Result<Self, String> {
+        let given = evaluate(link);
+        let control = Control::of(controls.trim(), &Voice::new(&given, words), &given);
+        let mut states = match &control {
+            Some(control) => control
+                .values
+                .iter()
+                .map(|value| with_value(link, control.field, value, words))
+                .collect::<Result<_, _>>()?,
+            None => Vec::from([given.clone()]),
+        };
+        let peak = states.iter().map(|state| state.load.peak()).fold(0.0, f64::max);
+        for state in &mut states {
+            state.load.min_scale = peak;
+        }
+
+        let theme = given.settings.theme;
+        let theme = if theme == Theme::Auto.id() { String::new() } else { format!(" data-cp-theme=\"{theme}\"") };
+        let mut markup = format!("<div class=\"cp-card\" lang=\"{}\"{theme}>\n", words.lang().id());
+        markup.extend(control.as_ref().map(|control| control.html(&states, current(&states, &given), words)));
+        let mut palette = Palette::new();
+        for (index, state) in states.iter().enumerate() {
+            let choice = control.as_ref().map(|control| (control, &*control.values[index]));
+            markup += &state::html(state, choice, full, words, &mut palette);
+        }
+        Ok(Self {
+            // Liquid and Hugo would read a doubled brace in a key as a template.
+            markup: markup.replace('{', "&#123;") + "</div>\n",
+            style: style(states.len(), &palette),
+            needs_script: control.is_none() && !matches!(controls.trim(), "" | "none"),
+        })
+    }
+
+    /// The card with its styles.
+    pub fn html(&self) -> String {
+        let (open, content) = self.markup.split_once('\n').unwrap_or_default();
+        format!("{open}\n<style>\n{}</style>\n{content}", self.style)
+    }
+}
+
+fn evaluate(text: &str) -> Report {
+    let (scenario, issues) = link::read(text, None);
+    report(&scenario, issues)
+}
+
+fn with_value(link: &str, field: &str, value: &str, words: &Words) -> Result<Report, String> {
+    let state = evaluate(&format!("{link}&{field}={}", encode(value.as_bytes(), b"+")));
+    // A key format may reject some keys, and still be what the figure is about.
+    let is_taken = [&state.settings.a, &state.settings.b].iter().any(|topic| topic.format == value);
+    match Voice::new(&state, words).all().issues.iter().find(|issue| issue.field == field && !is_taken) {
+        Some(issue) => Err(format!("{field}={value}: {}", issue.text)),
+        None => Ok(state),
+    }
+}
+
+/// The position of the state that the link has, or else 0. A link omits a default that a state may spell out.
+fn current(states: &[Report], given: &Report) -> usize {
+    let values = |report: &Report| {
+        let tagging = report.redis.tagging.as_ref().map(|tagging| (tagging.is_on, tagging.part.clone()));
+        let replay = report.records.as_ref().map(|records| (records.lookup, records.counts));
+        let shown = &report.shown().settings;
+        (tagging, replay, shown.a.clone(), shown.b.clone(), shown.assignor, report.consumers.members, shown.masters)
+    };
+    let same_link = states.iter().position(|state| state.link == given.link);
+    same_link.or_else(|| states.iter().position(|state| values(state) == values(given))).unwrap_or(0)
+}
+
+fn style(states: usize, palette: &Palette) -> String {
+    let rules = include_str!("snippet/card.css").split_inclusive("\n}\n");
+    let rules = rules.map(|rule| rule.split_whitespace().collect::<Vec<_>>().join(" ") + "\n");
+    let switches = (1..=states).map(|n| {
+        format!(".cp-card:has(label:nth-of-type({n}) :checked) figure:not(:nth-of-type({n})) {{ display: none; }}\n")
+    });
+    let colours = palette.iter().map(|((property, light), dark)| {
+        format!(".cp-card [{property}='#{light}'] {{ {property}: light-dark(#{light}, #{dark}); }}\n")
+    });
+    rules.chain(switches).chain(colours).collect()
+}

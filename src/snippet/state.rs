@@ -1,0 +1,91 @@
+//! One state of a snippet: the topics' names, the chart at two widths, its legend and the result.
+
+use alloc::{collections::BTreeMap, format, string::String};
+
+use super::Control;
+use crate::{
+    chart::{Chart, Drawing, Look, svg},
+    report::{Pick, Report},
+    say::{SaidChart, Voice, Words, caption::SaidCaption, escape, figure::html as text_html},
+};
+
+/// For a phone and for an article, in CSS pixels. `card.css` has the same widths.
+const WIDTHS: [f64; 2] = [312.0, 624.0];
+/// The height that the card leaves for its control, names, chart and legend, and what each of the others takes.
+const HEIGHT: f64 = 392.0;
+const CONTROL_HEIGHT: f64 = 44.0;
+const NAMES_HEIGHT: f64 = 34.0;
+const LEGEND_HEIGHT: f64 = 24.0;
+
+/// The dark colour for each light `fill` or `stroke`, in hex.
+pub(super) type Palette = BTreeMap<(&'static str, String), String>;
+
+pub(super) fn result(voice: &Voice) -> String {
+    SaidCaption::of(voice).line.plain()
+}
+
+pub(super) fn html(
+    report: &Report,
+    choice: Option<(&Control, &str)>,
+    full: Option<&str>,
+    words: &Words,
+    palette: &mut Palette,
+) -> String {
+    let voice = &Voice::new(report, words).conditional();
+    let caption = SaidCaption::of(voice);
+    let heading = choice.map(|(Control { field, label, .. }, value)| {
+        format!("<p class=\"cp-state\"><b>{}: {}</b></p>\n", escape(label), escape(&voice.value_name(field, value)))
+    });
+    let names = voice.rail_details(choice.map_or("", |(control, _)| control.field)).map(|[a, b]| {
+        let settings = &report.shown().settings;
+        let [a, b] = [(&settings.a, a), (&settings.b, b)]
+            .map(|(topic, detail)| format!("<span><b>{}</b> {}</span>", escape(&topic.name), escape(&detail)));
+        format!("<p class=\"cp-names\">{a} {b}</p>\n")
+    });
+    let entries = caption
+        .legend
+        .iter()
+        .map(|entry| format!("<span data-swatch=\"{}\">{}</span> ", entry.swatch, escape(&entry.text)));
+    let legend =
+        (!caption.legend.is_empty()).then(|| format!("<p class=\"cp-legend\">{}</p>\n", entries.collect::<String>()));
+
+    let parts = [(&heading, CONTROL_HEIGHT), (&names, NAMES_HEIGHT), (&legend, LEGEND_HEIGHT)];
+    let height = HEIGHT - parts.iter().filter(|(part, _)| part.is_some()).map(|(_, height)| height).sum::<f64>();
+    let picture = match &caption.chart {
+        Some(chart) => charts(report, voice, chart, height, palette),
+        None => voice.steps_table().map(|table| format!("<div class=\"cp-table\" tabindex=\"0\">\n{table}</div>\n")),
+    };
+    let link = full.map(|full| {
+        let (address, title) = (escape(&format!("{full}#{}", report.link)), escape(&words.text("foot.full")));
+        format!(" <a href=\"{address}\" title=\"{title}\" aria-label=\"{title}\">↗</a>")
+    });
+    format!(
+        "<figure>\n{}<figcaption data-sign=\"{}\"><span>{}</span>{}</figcaption>\n</figure>\n",
+        [heading, names, picture, legend].into_iter().flatten().collect::<String>(),
+        caption.sign,
+        text_html(&caption.line),
+        link.unwrap_or_default(),
+    )
+}
+
+/// Without styles, only the narrow chart is displayed.
+fn charts(report: &Report, voice: &Voice, chart: &SaidChart, height: f64, palette: &mut Palette) -> Option<String> {
+    let drawing = Drawing::from_id(chart.id)?;
+    let charts = WIDTHS.into_iter().zip(["", " display=\"none\""]).map(|(width, display)| {
+        let pin = report.settings.pin.map(|id| Pick::Key { id });
+        let look = |dark| Look { height, dark, pin, ..Look::new(Chart::Mapping, width, voice.labels()) };
+        let [light, dark] =
+            [false, true].map(|dark| svg::elements(drawing, report.shown(), &look(dark)).unwrap_or_default());
+        for property in ["fill", "stroke"] {
+            let start = format!(" {property}=\"#");
+            for (light, dark) in light.split(&start).zip(dark.split(&start)).skip(1) {
+                palette
+                    .entry((property, light.chars().take(6).collect()))
+                    .or_insert_with(|| dark.chars().take(6).collect());
+            }
+        }
+        let image = svg::finish(&light, &look(false)).replace('\n', "");
+        image.replacen('>', &format!("{display} role=\"img\" aria-label=\"{}\">", escape(&chart.label)), 1) + "\n"
+    });
+    Some(charts.collect())
+}

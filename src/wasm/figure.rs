@@ -1,0 +1,44 @@
+//! The labels of a captioned figure, and its snippet.
+
+use alloc::{string::String, vec::Vec};
+
+use wasm_bindgen::prelude::{JsError, wasm_bindgen};
+
+use super::{Language, View};
+use crate::snippet::Snippet;
+
+#[wasm_bindgen]
+impl View {
+    /// The label of a figure's only control, if its field is a choice.
+    #[wasm_bindgen(js_name = controlLabel)]
+    pub fn control_label(&self, language: &Language, field: &str) -> Option<String> {
+        self.voice(language).control_label(field)
+    }
+
+    /// The short name of a field's value.
+    #[wasm_bindgen(js_name = valueName)]
+    pub fn value_name(&self, language: &Language, field: &str, value: &str) -> String {
+        self.voice(language).value_name(field, value)
+    }
+
+    /// The values of a field that has only a few.
+    #[wasm_bindgen(js_name = usualValues)]
+    pub fn usual_values(&self, language: &Language, field: &str) -> Vec<String> {
+        self.voice(language).usual_values(field)
+    }
+
+    /// The setting to show below each topic's name; empty if the chart has no two rails.
+    #[wasm_bindgen(js_name = railDetails)]
+    pub fn rail_details(&self, language: &Language, controlled: &str) -> Vec<String> {
+        self.voice(language).rail_details(controlled).into_iter().flatten().collect()
+    }
+}
+
+#[wasm_bindgen]
+impl Language {
+    /// The HTML of a [`Snippet`].
+    pub fn snippet(&self, link: &str, controls: &str, full: &str) -> Result<String, JsError> {
+        let snippet = Snippet::new(link, controls, Some(full).filter(|full| !full.is_empty()), &self.0);
+        snippet.map(|snippet| snippet.html()).map_err(|message| JsError::new(&message))
+    }
+}

@@ -1,0 +1,49 @@
+//! The markup of a figure without scripts. Its behaviour is tested in `tests/browser/one-idea.spec.mjs`.
+
+use copartition::{say::Words, scenario::Lang, snippet::Snippet};
+
+fn snippet(link: &str, controls: &str) -> Result<Snippet, String> {
+    Snippet::new(link, controls, None, &Words::of(Lang::En))
+}
+
+#[test]
+fn user_text_is_neither_markup_nor_a_template() {
+    let keys = "%3Cscript%3E;%7B%7Bx%7D%7D;%7B%25y%25%7D;%22%20onload%3D%22;a%0A%0Ab";
+    for (fields, controls) in [("by=keys", "b=6|8"), ("panel=load", "a=3|6"), ("panel=redis", "tags")] {
+        let html = snippet(&format!("v1:rows={keys}&a.name=%3Cimg%3E&{fields}"), controls).unwrap().html();
+        for forbidden in ["<script", "<img", "{{", "{%", "\" onload", "\n\n", "\n    ", " id=", "url("] {
+            assert!(!html.contains(forbidden), "{fields}: {forbidden:?}");
+        }
+    }
+}
+
+#[test]
+fn the_value_of_the_link_is_checked() {
+    for (link, controls, value) in [
+        ("v1:", "b=6|8|12", "8"),
+        ("v1:b=12", "b=6|8|12", "12"),
+        ("v1:panel=redis&tags=on", "tags", "on"),
+        ("v1:origin=own&a=6&b=6&b.client=java&rows=x", "b.client=sarama-hash|java", "java"),
+    ] {
+        let markup = snippet(link, controls).unwrap().markup;
+        let checked: Vec<_> = markup.lines().filter(|line| line.contains("checked=")).collect();
+        assert!(matches!(checked[..], [line] if line.contains(&format!("value=\"{value}\""))), "{link}: {checked:?}");
+    }
+}
+
+#[test]
+fn only_one_choice_of_a_few_values_works_without_a_script() {
+    for controls in ["yours", "b", "a=3|4 b=3|4", "b=1|2|3|4|5|6|7"] {
+        let snippet = snippet("v1:", controls).unwrap();
+        assert!(snippet.needs_script && !snippet.markup.contains("<input"), "{controls}");
+    }
+    assert!(snippet("v1:", "b=6|many").is_err_and(|error| error.starts_with("b=many: ")));
+}
+
+#[test]
+fn each_state_links_to_its_own_scenario() {
+    let snippet = Snippet::new("v1:", "b=6|12", Some("https://example.org/"), &Words::of(Lang::Id)).unwrap();
+    for count in [6, 12] {
+        assert!(snippet.markup.contains(&format!("href=\"https://example.org/#v1:b={count}\"")));
+    }
+}
