@@ -85,7 +85,7 @@ impl<'a> Control<'a> {
 }
 
 impl Snippet {
-    /// Renders a [link](crate::scenario::link). `controls` is the element's attribute, such as `b=6|8|12`, or empty. `full` is the address of
+    /// Renders a [link](mod@link). `controls` is the element's attribute, such as `b=6|8|12`, or empty. `full` is the address of
     /// the full page, if it is public.
     ///
     /// # Errors

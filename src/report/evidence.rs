@@ -4,7 +4,7 @@
 //! record if it computes the partition in which the record was observed, and is *certain* if that fit is too good to be chance. As
 //! evidence, a key counts once per partition, however many records it has there. Records with a null or empty key are counted separately.
 //!
-//! A *row* of [`Seen`] is a distinct pair of key and partition. Evaluation calls `identify` on each topic's records, and then `report` to
+//! A *row* of [`Seen`](crate::scenario::Seen) is a distinct pair of key and partition. Evaluation calls `identify` on each topic's records, and then `report` to
 //! compare the two topics. The Producer panel also calls `add_details`.
 //!
 //! | type | what it holds |

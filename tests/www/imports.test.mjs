@@ -23,7 +23,19 @@ const WWW = {
   element: ['base', 'ui', 'state', 'figure', 'keys', 'lesson', 'app'],
   'co-partition': ['base', 'state', 'prose', 'element'],
   'co-partition-define': ['co-partition'],
-  page: ['base', 'ui', 'panels', 'plan', 'share', 'keys', 'lesson', 'app', 'co-partition', 'co-partition-define'],
+  page: [
+    'base',
+    'ui',
+    'panels',
+    'plan',
+    'share',
+    'figure',
+    'keys',
+    'lesson',
+    'app',
+    'co-partition',
+    'co-partition-define',
+  ],
 };
 /** The Share menu has *Add to a lesson*. */
 const WWW_EXCEPTIONS = ['share/box.js imports lesson'];

@@ -6,6 +6,7 @@ import { courses } from '../lesson/course.js';
 
 /** What fails now is asked for once more when it is wanted. */
 export const loadAhead = () => Promise.allSettled([
+  import('../figure/frame.js'),
   import('../panels/client-picker.js'),
   import('../share/box.js'),
   import('../share/embed-dialog.js'),
