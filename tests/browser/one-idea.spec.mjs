@@ -92,9 +92,14 @@ for (const [id, setup] of Object.entries(FIGURES))
   );
 
 for (const [name, link, confirm] of [
+  ...[6, 8].map((count) => [
+    `joined keys at 6 and ${count}`,
+    `v1:origin=own&join=keyed&b=${count}&assumed=a,b,a.client,b.client,members,masters&rows=maple;birch;cedar;oak`,
+    [click('[data-act="accept-assumed"]')],
+  ]),
   [
     'keys',
-    'v1:origin=own&a=4&b=10&assumed=b,members&rows=maple;birch;%3Cb%3E;cedar;oak',
+    'v1:origin=own&a=4&b=10&assumed=b,masters&rows=maple;birch;%3Cb%3E;cedar;oak',
     [click('[data-act="accept-assumed"]')],
   ],
   [
@@ -112,7 +117,7 @@ for (const [name, link, confirm] of [
       .locator('co-partition')
       .first()
       .evaluate((element) => element.report);
-    expect([report.issues, report.link.includes('assumed=members')]).toEqual([[], link.includes('members')]);
+    expect([report.issues, report.link.includes('assumed=masters')]).toEqual([[], link.includes(',masters')]);
   });
 
 test("the live figure keeps the reader's choice and focus, and loads only its own files", async ({ page }) => {

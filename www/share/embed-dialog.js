@@ -12,7 +12,7 @@ import { el } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { RESIZE_SCRIPT, figureCode, frameCode, iframeTag, isLocal, scriptCode, siteOf } from './address.js';
 import { choiceRow, embedForm } from './embed-form.js';
-import { confirmedFields, needsEngine } from './embed-idea.js';
+import { confirmedFields, fieldsToConfirm, needsEngine } from './embed-idea.js';
 import { EmbedPreview, WIDTHS } from './embed-preview.js';
 import { captionedFallback, panelFallback } from './embed-static.js';
 import { NARROW } from './figure.js';
@@ -92,7 +92,7 @@ export class EmbedDialog {
     frame.append(dialog);
     // Closing the Share menu first focuses its button, to which the dialog then returns.
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
-    const isAssumed = said.assumedFields.length > 0;
+    const isAssumed = fieldsToConfirm(said.assumedFields, report).length > 0;
     const form = embedForm(this.#shown, await choices(), (embed) => this.#choose(embed), this.#closed.signal);
     body.append(
       isAssumed ? this.#confirmation(dialog, await choices()) : this.#options(report.linkComplete ? form.rows : []),
@@ -113,9 +113,10 @@ export class EmbedDialog {
   #confirmation(dialog, offered) {
     const { said, frame, report, words } = this.#shown;
     const { host } = /** @type {ShadowRoot} */ (frame.getRootNode());
-    const listed = CONTROL_FIELDS.filter((field) => said.assumedFields.includes(field));
+    const assumed = fieldsToConfirm(said.assumedFields, report);
+    const listed = CONTROL_FIELDS.filter((field) => assumed.includes(field));
     const accept = async () => {
-      for (const [field, value] of confirmedFields(said.assumedFields, report)) this.#stage.edit(field, value);
+      for (const [field, value] of confirmedFields(assumed, report)) this.#stage.edit(field, value);
       await /** @type {import('../co-partition.js').CoPartition} */ (host).settled;
       dialog.close();
       if (frame.isConnected) await new EmbedDialog(this.#stage, this.#saveImage).open();

@@ -163,3 +163,13 @@ export function confirmedFields(confirmed, { settings, topics, link }) {
   const others = (valueOf(link, 'assumed') ?? '').split(',').filter((field) => !confirmed.includes(field));
   return [['assumed', others.join(',')], ...defaults.filter(([field]) => confirmed.includes(field))];
 }
+
+/**
+ * The assumed fields that an author confirms. Once a control aligns joined topics, the result also depends on their consumer group.
+ * @param {string[]} current those that the current result depends on @param {Report} report
+ */
+export function fieldsToConfirm(current, report) {
+  const isOwnJoin = report.settings.isOwn && valueOf(report.link, 'join') === 'keyed' && !isAboutSlots(report);
+  const group = isOwnJoin ? ['members', 'assignor'] : [];
+  return distinct([...current, ...group.filter((field) => report.origins?.assumed.includes(field))]);
+}
