@@ -19,6 +19,7 @@
 pub mod diagnose;
 #[cfg(feature = "data")]
 pub mod import;
+pub(crate) mod inspection;
 mod model;
 pub(crate) mod source;
 mod unit;

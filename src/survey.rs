@@ -20,16 +20,18 @@ use crate::{
     scenario::{Given, Scenario, Seen, TopicId, link, partitions},
 };
 
+#[cfg(feature = "say")]
+mod annotations;
 mod history;
 mod join;
 mod log;
 mod related;
 mod sample;
 mod traffic;
-#[cfg(feature = "say")]
-mod wording;
 
 pub use crate::judge::encoding::Encoding;
+#[cfg(feature = "say")]
+pub use annotations::Annotations;
 pub use join::{Join, JoinVerdict};
 pub use log::{Log, Record};
 pub use related::related;

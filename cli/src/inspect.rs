@@ -8,6 +8,7 @@ use std::time::Duration;
 use copartition::report::Report;
 use copartition::say::Words;
 use copartition::scenario::Scenario;
+use copartition::survey::Annotations;
 use copartition_inspect::{Error, Gap, Options, Phase, Run};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::Value;
@@ -34,8 +35,7 @@ const MIN_REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 /// The result for either kind of cluster.
 struct Inspection {
     document: Document,
-    /// The placeholders in suggested commands, each with what the user connected to.
-    addresses: Vec<(&'static str, String)>,
+    annotations: Annotations,
     /// What `--open` shows, and `report` evaluates.
     scenario: Scenario,
     report: Report,
@@ -48,7 +48,7 @@ struct Inspection {
 
 pub fn run(args: &Inspect) -> Result<ExitCode> {
     let words = &asked::words(args.lang).without_paste_hints();
-    let page = args.open.then(|| open::page(None, words)).transpose()?;
+    let page = args.open.then(|| open::page(args.page.as_deref(), words)).transpose()?;
     ctrlc::set_handler(|| {
         if INTERRUPTED.swap(true, Ordering::Relaxed) {
             process::exit(INTERRUPTED_STATUS);
@@ -66,6 +66,10 @@ pub fn run(args: &Inspect) -> Result<ExitCode> {
     let gaps: Vec<_> = found.gaps.iter().map(|gap| wording::gap(gap, words)).collect();
     ignore_broken_pipe(print(&found, &gaps, args, words))?;
     if let Some(page) = page {
+        if !gaps.is_empty() {
+            found.annotations.mark_partial();
+        }
+        found.annotations.add_to(&mut found.scenario);
         found.scenario.view.lang = args.lang;
         let file = open::save_privately(&open::fill(&page, &found.scenario, words)?)?;
         terminal::info(&file.display().to_string());
@@ -82,9 +86,7 @@ pub fn run(args: &Inspect) -> Result<ExitCode> {
 }
 
 fn print(found: &Inspection, gaps: &[String], args: &Inspect, words: &Words) -> Result {
-    let addressed = |text: String| {
-        found.addresses.iter().fold(text, |text, (placeholder, address)| text.replace(placeholder, address))
-    };
+    let addressed = |text: String| found.annotations.with_address(&text);
     if args.json {
         let mut value = export::value(&found.report)?;
         value["inspect"] = found.details.clone();
@@ -96,7 +98,7 @@ fn print(found: &Inspection, gaps: &[String], args: &Inspect, words: &Words) -> 
     }
     let mut document = Document::new(args.markdown);
     if !gaps.is_empty() {
-        document.heading(terminal::YELLOW, &words.text("cli.inspect.partial"));
+        document.heading(terminal::YELLOW, &words.text("observed.inspect.partial"));
         document.list(gaps, words);
     }
     document.append(&found.document);

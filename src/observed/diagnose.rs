@@ -62,7 +62,10 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{ConsumerLibrary, Field, GroupType, Metric, Note, Observed, model::Observations, stats::Stats};
+use super::{
+    ConsumerLibrary, Field, GroupType, Metric, Note, Observed, inspection::Inspection, model::Observations,
+    stats::Stats,
+};
 use crate::{
     judge::spread::{self, Spread},
     redis::cluster::Cluster,
@@ -169,6 +172,8 @@ pub struct Diagnosis {
     /// What is missing from the output or assumed about it.
     #[serde(skip)]
     pub(crate) caveats: Vec<Caveat>,
+    #[serde(skip)]
+    pub(crate) inspection: Inspection,
     /// The tables of the open panel. The first is also its chart.
     #[serde(skip)]
     pub(crate) views: Vec<View>,
@@ -288,6 +293,7 @@ impl Diagnosis {
             consumer_library: group.and_then(|group| group.library),
             live_master: redis.masters.iter().map(|master| &master.address).find(|at| redis.is_reachable(at)).cloned(),
             caveats: observations.caveats.clone(),
+            inspection: Inspection::read(observed),
             findings,
             checks,
             ..Self::default()

@@ -14,7 +14,7 @@ use core::ops::Range;
 
 use super::{
     LegendEntry, Note, Said, SaidFix, SaidMeasure, SaidNext, SaidTable, SaidVerdict, Sentence, SortableTable, Text,
-    Voice, assumed, conditional, facts, headline, notes,
+    Voice, assumed, conditional, facts, headline, inspection, notes,
     panel::{
         self, chart_area_text, cluster_output, diagnoses_cluster_output, displayed_text, drawn_text, headline_text,
         regular_text,
@@ -36,6 +36,10 @@ impl Voice<'_> {
     /// The headline: the result of the [open panel](crate::scenario::Panel) and its explanation.
     #[doc(alias = "headline")]
     pub fn sentence(&self) -> Sentence {
+        inspection::qualify(self, self.panel_sentence())
+    }
+
+    fn panel_sentence(&self) -> Sentence {
         if self.is_conditional && panel::is_editable(self) {
             return conditional::headline(self);
         }
@@ -90,6 +94,11 @@ impl Voice<'_> {
             }
             // Without the keys, the effect of a fix cannot be computed.
             fixes.iter_mut().for_each(disable_preview);
+        }
+        if let Some(diagnosis) = &self.report.observed {
+            for fix in &mut fixes {
+                fix.command = diagnosis.inspection.address.apply(&fix.command);
+            }
         }
         let mut links_to_other_panels = (text.other_problems)(self);
         // A conditional voice has the slot in the explanation of Mapping.
@@ -182,7 +191,7 @@ impl Voice<'_> {
     pub fn notes(&self) -> Vec<Note> {
         let shows_scenario_result = !diagnoses_cluster_output(self) && !panel::asks_for_input(self);
         let reproduced_bug = if shows_scenario_result { notes::bug_report(self) } else { None };
-        reproduced_bug.into_iter().chain((displayed_text(self).notes)(self)).collect()
+        reproduced_bug.into_iter().chain(inspection::note(self)).chain((displayed_text(self).notes)(self)).collect()
     }
 
     /// Statistics about the load, such as the number of empty partitions. Empty unless the open panel is [`Panel::Load`] or

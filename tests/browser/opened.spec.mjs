@@ -34,3 +34,12 @@ test('Share says when the link holds sampled keys', async ({ page }) => {
   await open(page, 'v1:origin=own&b.seen=maple+1', false);
   await expect(await menu(page, 'share')).toContainText('include sampled keys');
 });
+
+test('the findings and the address of inspect are in the page, and Share names the address', async ({ page }) => {
+  const facts = 'source+offsets;end+orders+900,9000,950;address+kafka-1:9093;inspect+bytes%20orders+2,4100000';
+  await open(page, `v1:origin=own&topics=1&observed.add=${facts}`, false);
+  await expect(sentence(page)).toContainText('orders: By bytes, partition 2 has about 4.10× the mean');
+  await expect(page.locator('co-partition')).toContainText('kcat -b kafka-1:9093');
+  await expect(page.locator('co-partition')).not.toContainText('localhost:9092');
+  await expect(await menu(page, 'share')).toContainText('cluster addresses');
+});

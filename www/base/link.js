@@ -100,6 +100,8 @@ export function givenAway(text, presets) {
     .map(([, what]) => what);
   // `*` stands for records that are not in the link.
   const hasSamples = own.some((field) => /^\w+\.seen=(?!\*\d*$)/.test(field));
+  const hasHosts = own.some((field) => /^observed=.*;(address\+(?!rediss:)|inspect\+consumer)/.test(field));
+  if (hasHosts) kinds.push('addresses');
   const isSampled = own.some((field) => /^\w+\.seen=/.test(field));
   return [...new Set([...kinds.map((kind) => (kind === 'keys' && isSampled ? 'samples' : kind)), ...(hasSamples ? ['samples'] : [])])];
 }

@@ -80,6 +80,9 @@ pub struct Inspect {
     /// Also open the result in the browser, as one offline HTML file
     #[arg(long, help_heading = "Output")]
     pub open: bool,
+    /// Use this copartition.html for --open, instead of the built-in page
+    #[arg(long, value_name = "FILE", requires = "open")]
+    pub page: Option<PathBuf>,
     /// Exit with status 1 unless the topics are co-partitioned, and 2 if that cannot be told
     #[arg(long, value_name = "CHECK", help_heading = "Output")]
     pub expect: Option<Expected>,

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use copartition::report::{Report, report};
+use copartition::report::report;
 use copartition::say::Words;
 use copartition::scenario::{MAX_TOPICS, Scenario, is_topic_name};
-use copartition::survey::{self, Join, JoinVerdict, Topic};
+use copartition::survey::{self, Annotations, Join, JoinVerdict, Topic};
 use copartition_inspect::kafka::{Cluster, Request, Settings, read_each};
 use regex::bytes::RegexBuilder;
 use serde_json::{Value, json};
@@ -68,16 +68,19 @@ pub fn inspect(args: &Inspect, words: &Words) -> Result<Inspection> {
     let scenario = survey.scenario();
     let report = report(&scenario, Vec::new());
     let mut document = Document::new(args.markdown);
-    survey.describe(&report, &mut document, words);
+    let mut annotations = Annotations::kafka(&brokers);
+    for topic in topics.iter().filter(|topic| scenario.topics().any(|(_, shown)| shown.name == topic.offsets.name)) {
+        annotations.add_topic(topic);
+    }
+    if cluster.group.is_some() {
+        document.report(&report, MAX_ROWS, words);
+        document.list(&wording::lagging_consumers(&report, &cluster, &mut annotations, words), words);
+    }
+    survey.describe(&mut document, words);
     document.paragraph(&wording::method(&topics, records, &cluster, words));
-    // The address ends up in shell commands.
-    let brokers = brokers.replace(|letter: char| !letter.is_ascii_alphanumeric() && !".,:-_/[]".contains(letter), "");
-    let addresses =
-        [("--bootstrap-server localhost:9092", "--bootstrap-server"), ("kcat -b localhost:9092", "kcat -b")];
-    let addresses = addresses.map(|(placeholder, flag)| (placeholder, format!("{flag} {brokers}"))).into();
     Ok(Inspection {
         document,
-        addresses,
+        annotations,
         scenario,
         report,
         details: survey.json(words),
@@ -155,11 +158,7 @@ impl Survey<'_> {
         survey::watched_scenario(&topics, self.cluster.group.as_ref(), self.cluster.commit_seconds, fields)
     }
 
-    fn describe(&self, report: &Report, document: &mut Document, words: &Words) {
-        if self.cluster.group.is_some() {
-            document.report(report, MAX_ROWS, words);
-            document.list(&wording::lagging_consumers(report, self.cluster, words), words);
-        }
+    fn describe(&self, document: &mut Document, words: &Words) {
         let pairs: Vec<_> = self.pairs.iter().map(|pair| wording::pair(pair.topics, &pair.join, words)).collect();
         if let Some(Pair { join, .. }) = self.worst_pair() {
             let (style, id) = match join.verdict {

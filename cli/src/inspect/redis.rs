@@ -6,6 +6,7 @@ use copartition::input::snapshot::redis_load_fields;
 use copartition::report::report;
 use copartition::say::{Voice, Words};
 use copartition::scenario::link;
+use copartition::survey::Annotations;
 use copartition_inspect::redis::{Cluster, read_with};
 use serde_json::json;
 
@@ -51,16 +52,21 @@ pub fn inspect(url: &str, args: &Inspect, words: &Words) -> Result<Inspection> {
     document.paragraph(&method(&cluster, scanned, period, words));
     let skew = args.max_skew.map_or(Ok(None), |limit| observed::check_skew(limit, &scenario, &report, words));
     let masters = cluster.masters.iter().zip(&cluster.loads).map(|(master, load)| {
- json!({ "address": master.address, "keys": master.keys, "bytes": load.bytes, "commandsPerSecond": load.commands_per_second })
- });
+        json!({
+            "address": master.address,
+            "keys": master.keys,
+            "bytes": load.bytes,
+            "commandsPerSecond": load.commands_per_second,
+        })
+    });
     let details = json!({ "scanned": scanned, "masters": masters.collect::<Vec<_>>(), "denied": cluster.denied });
-    let is_tls = url.starts_with("rediss:");
-    let addresses =
-        [("redis-cli -u redis://", "redis-cli -u rediss://"), ("redis-cli --cluster", "redis-cli --tls --cluster")];
-    let addresses = addresses.into_iter().filter(|_| is_tls).map(|(plain, tls)| (plain, tls.into())).collect();
+    let mut annotations = Annotations::redis(url.starts_with("rediss:") || url.starts_with("valkeys:"));
+    if !cluster.denied.is_empty() && cluster.gaps.is_empty() {
+        annotations.mark_partial();
+    }
     Ok(Inspection {
         document,
-        addresses,
+        annotations,
         scenario,
         report,
         details,

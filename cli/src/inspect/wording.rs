@@ -2,7 +2,7 @@
 
 use copartition::report::Report;
 use copartition::say::{SaidColumn, SaidRow, SaidTable, Text, Voice, Words, names};
-use copartition::survey::{Encoding, Join, JoinVerdict, Topic};
+use copartition::survey::{Annotations, Encoding, Join, JoinVerdict, Topic};
 use copartition_inspect::{Error, Gap, kafka::Cluster};
 
 /// `target` is the first topic, or the URL.
@@ -138,8 +138,13 @@ pub fn findings(topic: &Topic, words: &Words) -> String {
     format!("{}: {}", topic.offsets.name, problems.chain(topic.warnings(words)).collect::<Vec<_>>().join(" "))
 }
 
-/// If a consumer is stuck or slow, where the consumers with lag run, the most lag first.
-pub fn lagging_consumers(report: &Report, cluster: &Cluster, words: &Words) -> Vec<String> {
+/// If a consumer is stuck or slow, where the consumers with lag run, the most lag first. Adds them to `annotations`.
+pub fn lagging_consumers(
+    report: &Report,
+    cluster: &Cluster,
+    annotations: &mut Annotations,
+    words: &Words,
+) -> Vec<String> {
     let Some(observed) = &report.observed else { return Vec::new() };
     let Some(finding) = observed.findings.iter().find(|finding| matches!(finding.id, "stuck" | "slow-consumer")) else {
         return Vec::new();
@@ -148,22 +153,19 @@ pub fn lagging_consumers(report: &Report, cluster: &Cluster, words: &Words) -> V
         return Vec::new();
     };
     let members = cluster.group.iter().flat_map(|group| group.members.iter().flatten()).zip(&cluster.processes);
-    let mut lines = Vec::new();
+    let mut lagging = Vec::new();
     for (member, process) in members {
         let partitions =
             member.partitions.iter().filter(|(name, _)| *name == topic.name).map(|(_, partition)| *partition);
         let lag: u64 = partitions.clone().filter_map(|partition| *topic.lag.get(partition)?).sum();
-        let list: Vec<_> = partitions.map(|partition| partition.to_string()).collect();
-        let values = [
-            ("client", &*process.client_id),
-            ("host", &process.host),
-            ("list", &list.join(", ")),
-            ("topic", &topic.name),
-        ];
-        lines.extend((lag > 0).then(|| (lag, words.with("cli.inspect.consumer", &values, list.len() as u32))));
+        let partitions: Vec<_> = partitions.map(|partition| partition as u64).collect();
+        lagging.extend((lag > 0).then_some((lag, process, partitions)));
     }
-    lines.sort_unstable();
-    lines.into_iter().rev().map(|(_, line)| line).collect()
+    lagging.sort_by_key(|(lag, ..)| std::cmp::Reverse(*lag));
+    let sentences = lagging.iter().map(|(_, process, partitions)| {
+        annotations.add_consumer(&process.client_id, &process.host, &topic.name, partitions, words)
+    });
+    sentences.collect()
 }
 
 /// A topic's hot key with its share of the traffic, its warnings and its notes; `None` if it has none of them.

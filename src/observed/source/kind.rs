@@ -148,6 +148,10 @@ choice! {
         Command = "command",
         /// Name: the two masters of a rebalance move. Value: the number of slots.
         Move = "move",
+        /// Name: the bootstrap servers that `inspect` used, or `rediss://`.
+        Address = "address",
+        /// Name: the kind, topic and subject of an annotation by `inspect`, separated by spaces. Values: its numbers.
+        Annotation = "inspect",
     }
 }
 

@@ -60,6 +60,28 @@ pub trait Brokers {
         ended
     }
 
+    /// The terminal's output with `--open`, and the report of the page that it wrote.
+    #[cfg(unix)]
+    fn opened(&self, args: &str) -> (String, copartition::report::Report) {
+        use copartition::{report::report, scenario::link};
+        use std::{fs, os::unix::fs::PermissionsExt};
+        let folder = tempfile::tempdir().unwrap();
+        let page = folder.path().join("page.html");
+        fs::write(&page, "<co-partition controls=\"all\"></co-partition>").unwrap();
+        // No real browser may start.
+        for opener in ["xdg-open", "open"].map(|name| folder.path().join(name)) {
+            fs::write(&opener, "#!/bin/sh\n").unwrap();
+            fs::set_permissions(opener, fs::Permissions::from_mode(0o700)).unwrap();
+        }
+        let mut command = crate::command(&format!("inspect -b {} {args} --open --page", self.address()));
+        let ended = crate::finish(command.arg(page).env("PATH", folder.path()).env("TMPDIR", folder.path()), None);
+        assert_eq!(ended.status, 0, "{}", ended.said);
+        let written = fs::read_to_string(ended.said.trim()).unwrap();
+        let (scenario, issues) = link::read(&written.split('"').nth(3).unwrap().replace("&amp;", "&"), None);
+        assert_eq!(issues, []);
+        (ended.out, report(&scenario, issues))
+    }
+
     fn json(&self, args: &str) -> Value {
         let out = self.inspect(&format!("--json {args}"), 0).out;
         assert_has(&out, &[]);

@@ -27,7 +27,7 @@ pub fn record(key: impl Into<Vec<u8>>, count: u32, age: i64) -> Record {
 }
 
 /// One record per second, for 6,000 s. `count` gives the partition count with which each is written.
-fn users(count: impl Fn(i64) -> u32) -> impl Iterator<Item = Record> {
+pub fn users(count: impl Fn(i64) -> u32) -> impl Iterator<Item = Record> {
     (0..6000).map(move |id| record(format!("user-{id}"), count(id), (6000 - id) * 1000))
 }
 

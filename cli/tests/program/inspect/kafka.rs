@@ -184,6 +184,39 @@ fn time_and_size_matter() {
     history::time_and_size_matter(&Cluster::new());
 }
 
+#[cfg(unix)]
+#[test]
+fn the_opened_page_has_the_findings_and_the_address_of_the_terminal() {
+    use copartition::say::{Voice, Words};
+    let (cluster, words) = (Cluster::new(), Words::of(copartition::scenario::Lang::En));
+    let open = |records: Vec<Record>| {
+        let name = topic(&cluster, "delete", records.into_iter());
+        let (out, report) = cluster.opened(&name);
+        let line = out.lines().find_map(|line| line.strip_prefix("- ").filter(|line| line.starts_with(&name)));
+        (line.map(String::from), Voice::new(&report, &words).conditional().with_whole_names().all())
+    };
+    let users = || history::users(|_| 6);
+
+    let (line, healthy) = open(users().collect());
+    assert!(line.is_none() && healthy.notes.iter().all(|note| note.id != "inspect"));
+    let large = users().map(|record| Record { bytes: if record.partition == 2 { 400 } else { 20 }, ..record });
+    let burst = users().chain((0..3000).map(|index| record("acme corp", 6, index)));
+    for (records, finding) in [(large.collect(), "By bytes, partition 2"), (burst.collect(), "acme corp had one burst")]
+    {
+        let (line, said) = open(records);
+        assert_has(&said.sentence.plain(), &[finding, &line.unwrap()]);
+    }
+    let (_, hot) = open(users().chain((0..500).map(|index| record("acme", 6, index * 1200))).collect());
+    assert_has(&hot.sentence.plain(), &["acme has been hot"]);
+
+    let uneven = Cluster::new().topic("orders", 6, JAVA, &customers()).topic("payments", 8, JAVA, &customers());
+    let (_, report) = uneven.opened("orders payments");
+    let scenario = copartition::scenario::link::read(&format!("{}&panel=mapping", report.link), None).0;
+    let fixes = Voice::new(&copartition::report::report(&scenario, Vec::new()), &words).verdict().fixes;
+    let commands: String = fixes.into_iter().map(|fix| fix.command).collect();
+    assert_has(&commands, &[&format!("--bootstrap-server {} --alter", uneven.address())]);
+}
+
 #[test]
 fn commits_are_awaited() {
     history::commits_are_awaited(&Cluster::new());

@@ -1,0 +1,113 @@
+//! The findings that need timestamps, record sizes or consumers' hosts, for the terminal and for the page.
+
+use alloc::{format, rc::Rc, string::String, vec::Vec};
+
+use super::Topic;
+use crate::{
+    observed::inspection::{Address, Annotation, AnnotationKind, Inspection, RATIO_SCALE},
+    report::label,
+    say::{Words, inspection::describe, time::minute},
+    scenario::Scenario,
+};
+
+/// What an inspection knows besides offsets and keys: its address, and the findings that no report has.
+#[derive(Clone, Debug, Default)]
+pub struct Annotations(Inspection);
+
+impl Annotations {
+    /// For the Kafka cluster with these bootstrap servers.
+    pub fn kafka(brokers: &str) -> Self {
+        Self(Inspection { address: Address::brokers(brokers), annotations: Vec::new() })
+    }
+
+    /// For a Redis Cluster.
+    pub fn redis(is_tls: bool) -> Self {
+        let address = if is_tls { Address::RedisTls } else { Address::Placeholder };
+        Self(Inspection { address, annotations: Vec::new() })
+    }
+
+    /// Adds a topic's [warnings](Topic::warnings) and [notes](Topic::notes).
+    pub fn add_topic(&mut self, topic: &Topic) {
+        self.0.annotations.extend(topic.warning_annotations().chain(topic.note_annotations()));
+    }
+
+    /// Adds a consumer that lags on these partitions, and returns the sentence about it.
+    pub fn add_consumer(&mut self, client: &str, host: &str, topic: &str, partitions: &[u64], words: &Words) -> String {
+        let subject = format!("{host} {client}");
+        let consumer =
+            Annotation { kind: AnnotationKind::Consumer, topic: topic.into(), subject, numbers: partitions.into() };
+        let sentence = describe(&consumer, words);
+        self.0.annotations.push(consumer);
+        sentence
+    }
+
+    /// Records that not everything could be read.
+    pub fn mark_partial(&mut self) {
+        let (topic, subject, numbers) = Default::default();
+        self.0.annotations.push(Annotation { kind: AnnotationKind::Partial, topic, subject, numbers });
+    }
+
+    /// Rewrites the suggested commands in a text for the cluster's address.
+    pub fn with_address(&self, text: &str) -> String {
+        self.0.address.apply(text)
+    }
+
+    /// Stores them with the scenario's observations, so that its link and its text have them.
+    pub fn add_to(&self, scenario: &mut Scenario) {
+        if let Some(source) = Rc::make_mut(&mut scenario.observed).sources.last_mut() {
+            self.0.write(source);
+        }
+    }
+}
+
+impl Topic {
+    /// The time of the newest sampled record in UTC, to the minute.
+    pub fn last_write(&self) -> Option<String> {
+        self.sample.log.last_write.map(|time| minute(time as f64))
+    }
+
+    /// What is wrong besides the [`problems`](Self::problems), one sentence each.
+    pub fn warnings(&self, words: &Words) -> Vec<String> {
+        self.warning_annotations().map(|annotation| describe(&annotation, words)).collect()
+    }
+
+    /// What is worth knowing, but needs no fix.
+    pub fn notes(&self, words: &Words) -> Vec<String> {
+        self.note_annotations().map(|annotation| describe(&annotation, words)).collect()
+    }
+
+    fn warning_annotations(&self) -> impl Iterator<Item = Annotation> {
+        let bytes = self.sample.log.bytes.map(|bytes| {
+            self.annotation(AnnotationKind::Bytes, &[bytes.top as u64, (bytes.skew() * RATIO_SCALE) as u64])
+        });
+        let misplaced = self.counted(AnnotationKind::Misplaced, self.unexplained());
+        [self.surge(AnnotationKind::Surge), bytes, misplaced].into_iter().flatten()
+    }
+
+    fn note_annotations(&self) -> impl Iterator<Item = Annotation> {
+        let sample = &self.sample;
+        let notes = [
+            sample.log.past.map(|past| self.annotation(AnnotationKind::Past, &[past.records.into(), past.until])),
+            self.surge(AnnotationKind::Burst),
+            sample.log.is_windowed.then(|| self.annotation(AnnotationKind::Windowed, &[])),
+            self.counted(AnnotationKind::Exceptions, sample.exceptions),
+            self.counted(AnnotationKind::NullKeys, sample.null_keys),
+            self.counted(AnnotationKind::EmptyKeys, sample.empty_keys),
+        ];
+        notes.into_iter().flatten()
+    }
+
+    fn surge(&self, kind: AnnotationKind) -> Option<Annotation> {
+        let surge = self.sample.log.surge.as_ref().filter(|surge| surge.is_burst == (kind == AnnotationKind::Burst))?;
+        let subject = label(&super::sample::as_text(&surge.key, self.sample.format));
+        Some(Annotation { subject, ..self.annotation(kind, &[surge.partition.into(), surge.since]) })
+    }
+
+    fn counted(&self, kind: AnnotationKind, count: u32) -> Option<Annotation> {
+        (count > 0).then(|| self.annotation(kind, &[count.into()]))
+    }
+
+    fn annotation(&self, kind: AnnotationKind, numbers: &[u64]) -> Annotation {
+        Annotation { kind, topic: self.offsets.name.clone(), subject: String::new(), numbers: numbers.into() }
+    }
+}
