@@ -252,6 +252,33 @@ fn the_label_of_missing_partitions_is_shortened_to_fit_its_box() {
 }
 
 #[test]
+fn a_hot_keys_bar_is_as_long_for_any_partition_count() {
+    let [red, green, blue] = Theme::LIGHT.off.bytes();
+    let hot = format!("#{red:02x}{green:02x}{blue:02x}");
+    for width in [PHONE, WIDE] {
+        let length = |count: u32| {
+            let report = reported(&format!("{HOT_REGION}&topics=1&panel=load&a={count}"), None);
+            let drawn = captioned_svg(Chart::Load, &report, &Told("").look(Chart::Load, width)).to_lowercase();
+            let path = drawn.split(&format!("fill=\"{hot}\" d=\"m")).nth(1).expect("hot marks");
+            // Each mark after the first starts with a relative move.
+            let moves = path.split('"').next().expect("a path").split('m').skip(1);
+            moves.filter_map(|to| to.split([' ', '-']).next()?.parse::<u32>().ok()).sum::<u32>()
+        };
+        assert!(length(3) > 0 && (4..=12).all(|count| length(count) == length(3)), "at {width} px");
+    }
+}
+
+#[test]
+fn only_the_leftmost_turn_is_named_where_the_headings_would_collide() {
+    for (lang, width, name, count) in
+        [("en", 646.0, ">turn ", 5), ("id", 646.0, ">giliran ", 1), ("id", PAGE, ">giliran ", 5)]
+    {
+        let drawn = svg(Chart::Records, &reported("resize-order", None), &Told(lang).look(Chart::Records, width));
+        assert_eq!(drawn.matches(name).count(), count, "{lang} at {width} px");
+    }
+}
+
+#[test]
 fn an_svg_says_its_size_in_css_pixels() {
     let drawn = svg(Chart::Mapping, &reported("v1:", None), &Told("").look(Chart::Mapping, WIDE));
     assert!(drawn.starts_with(

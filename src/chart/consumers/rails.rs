@@ -207,9 +207,12 @@ impl<'a> Rails<'a> {
         for x in self.rail_x {
             pen.rect(x - RAIL_STROKE / 2.0, MARGIN_TOP, RAIL_STROKE, height, ink);
         }
-        let columns = Font::STRONG.columns_in((right - left + BOX_WIDTH - NAME_PADDING) / 2.0).max(1);
-        pen.text_left((left - BOX_WIDTH / 2.0, HEADING_Y), Font::STRONG, ink, &cut(&report.settings.a.name, columns));
-        pen.text_right((right + BOX_WIDTH / 2.0, HEADING_Y), Font::STRONG, ink, &cut(&report.settings.b.name, columns));
+        let (a, b) = (&report.settings.a.name, &report.settings.b.name);
+        let room = right - left + BOX_WIDTH - NAME_PADDING;
+        // A name gets half of the room, or all that the other name leaves.
+        let columns = |other: &str| Font::STRONG.columns_in(room - Font::STRONG.text_width(other).min(room / 2.0));
+        pen.text_left((left - BOX_WIDTH / 2.0, HEADING_Y), Font::STRONG, ink, &cut(a, columns(b).max(1)));
+        pen.text_right((right + BOX_WIDTH / 2.0, HEADING_Y), Font::STRONG, ink, &cut(b, columns(a).max(1)));
     }
 
     fn draw_connections(&self, pen: &mut Pen, report: &Report) {

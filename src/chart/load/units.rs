@@ -1,6 +1,6 @@
 //! The Load chart of a captioned figure: a row per partition, with a mark for each record. Lengths are in CSS pixels.
 //!
-//! A row has room for all records, so the scale is the same for every key column.
+//! A row has room for all records, so the scale is the same for every key column and partition count.
 
 use alloc::{
     format,
@@ -26,44 +26,51 @@ const MARGIN_BOTTOM: f64 = 20.0;
 /// For the count of a full row.
 const MARGIN_RIGHT: f64 = 36.0;
 const TITLE_HEIGHT: f64 = 20.0;
-/// A lower row has its title on the left.
+/// Lower rows share one title, and have their numbers on the left.
 const MIN_TITLED_HEIGHT: f64 = 46.0;
+const NUMBER_WIDTH: f64 = 24.0;
 const MAX_ROW_HEIGHT: f64 = 110.0;
 const ROW_GAP_FRACTION: f64 = 0.14;
 const GAP: f64 = 8.0;
-const MIN_MARK_PITCH: f64 = 7.0;
+/// Smaller marks have a thinner gap between them.
+const SMALL_MARK_PITCH: f64 = 7.0;
 const MAX_MARK_PITCH: f64 = 28.0;
-/// The most marks above one another.
-const MAX_STACK: u32 = 4;
+/// The number of marks above one another.
+const STACK: u32 = 4;
 
 pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let Some(units) = &report.load.units else { return };
     let (theme, labels, width) = (pen.theme, &pen.look.labels, pen.look.width);
-    let title = |partition: u32| fill_all(labels.partition(), &[("n", &partition.to_string())]);
+    let title = |numbers: &str| fill_all(labels.partition(), &[("n", numbers)]);
     let count = units.partitions.len() as u32;
-    let row_height = ((pen.look.height - MARGIN_BOTTOM) / f64::from(count)).floor().min(MAX_ROW_HEIGHT);
-    let title_width = (Font::STRONG.text_width(&title(count - 1)) + GAP).ceil();
-    let is_titled = row_height >= MIN_TITLED_HEIGHT;
-    let (left, title_height) = if is_titled { (0.0, TITLE_HEIGHT) } else { (title_width, 0.0) };
+    let height = pen.look.height - MARGIN_BOTTOM;
+    let is_titled = height / f64::from(count) >= MIN_TITLED_HEIGHT;
+    let (left, top, title_height) =
+        if is_titled { (0.0, 0.0, TITLE_HEIGHT) } else { (NUMBER_WIDTH, TITLE_HEIGHT, 0.0) };
+    let row_height = ((height - top) / f64::from(count)).floor().min(MAX_ROW_HEIGHT);
+    let title_width = (Font::STRONG.text_width(&title(&(count - 1).to_string())) + GAP).ceil();
     let room = row_height * (1.0 - ROW_GAP_FRACTION) - title_height;
-    let stack = ((room / MIN_MARK_PITCH) as u32).clamp(2, MAX_STACK);
-    let pitch_y = (room / f64::from(stack)).floor().max(2.0);
-    let pitch_x =
-        ((width - left - MARGIN_RIGHT) / f64::from(units.total.div_ceil(stack))).floor().clamp(2.0, MAX_MARK_PITCH);
-    let mark_gap = if pitch_x.min(pitch_y) > MIN_MARK_PITCH { 2.0 } else { 1.0 };
-    let mean_x = left + pitch_x * units.mean / f64::from(stack) - mark_gap / 2.0;
+    let pitch_y = (room / f64::from(STACK)).floor().max(2.0);
+    let pitch_x = ((width - NUMBER_WIDTH - MARGIN_RIGHT) / f64::from(units.total.div_ceil(STACK)))
+        .floor()
+        .clamp(2.0, MAX_MARK_PITCH);
+    let mark_gap = if pitch_x.min(pitch_y) > SMALL_MARK_PITCH { 2.0 } else { 1.0 };
+    let mean_x = left + pitch_x * units.mean / f64::from(STACK) - mark_gap / 2.0;
     let marked_color = if report.load.a.has_hot_key() { theme.off } else { theme.ink };
 
+    if !is_titled {
+        pen.text_left((0.0, TITLE_HEIGHT / 2.0), Font::STRONG, theme.ink, &title(&format!("0–{}", count - 1)));
+    }
     for (number, partition) in (0..).zip(&units.partitions) {
-        let row = Rect::new(0.0, row_height * f64::from(number), width, row_height);
-        let marks_width = pitch_x * f64::from(partition.records.div_ceil(stack));
-        let marks = Rect::new(left, row.y + title_height, marks_width, pitch_y * f64::from(stack));
+        let row = Rect::new(0.0, top + row_height * f64::from(number), width, row_height);
+        let marks_width = pitch_x * f64::from(partition.records.div_ceil(STACK));
+        let marks = Rect::new(left, row.y + title_height, marks_width, pitch_y * f64::from(STACK));
         let pick = Side::A.pick_range(number, number);
         if states.is_selected(&pick) {
             pen.fill_rect(row, theme.sunken);
         }
         for record in 0..partition.records {
-            let (x, y) = (left + pitch_x * f64::from(record / stack), marks.y + pitch_y * f64::from(record % stack));
+            let (x, y) = (left + pitch_x * f64::from(record / STACK), marks.y + pitch_y * f64::from(record % STACK));
             let color = if record < partition.marked { marked_color } else { theme.line2 };
             pen.rect(x, y, pitch_x - mark_gap, pitch_y - mark_gap, color);
         }
@@ -79,7 +86,9 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         } else {
             ((x + total_width).max(mean_x) + GAP, marks.center_y())
         };
-        pen.text_left((0.0, y), Font::STRONG, theme.ink, &title(number));
+        let name = if is_titled { title(&number.to_string()) } else { number.to_string() };
+        let name_color = if is_titled { theme.ink } else { theme.ink2 };
+        pen.text_left((0.0, y), Font::STRONG, name_color, &name);
         if let Some(keys) = keys_label(pen, partition, width - keys_x) {
             pen.text_left((keys_x, y), Font::KEY, theme.ink3, &keys);
         }
@@ -90,7 +99,7 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
     }
     let mean = format!("{} {}", labels.fair(), write(units.mean, 0, 1, labels.thousands(), labels.decimal()));
     let x = mean_x.max(Font::LABEL.text_width(&mean) / 2.0).min(width - Font::LABEL.text_width(&mean) / 2.0);
-    pen.text_centered((x, row_height * f64::from(count) + MARGIN_BOTTOM / 2.0), Font::LABEL, theme.ink2, &mean);
+    pen.text_centered((x, top + row_height * f64::from(count) + MARGIN_BOTTOM / 2.0), Font::LABEL, theme.ink2, &mean);
 }
 
 /// A partition's keys if they fit, or else their number.

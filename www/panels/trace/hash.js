@@ -122,7 +122,10 @@ export function hashFigure(trace, now) {
   const states = folded(hashing.states).map((state) => {
     const { step, value, compared } = state;
     const [name, note] = describe(state, hashing, client, words);
-    const text = (/** @type {number} */ number) => (step === 'sign' ? String(number) : hex(number, WIDTH));
+    // A captioned figure has no room for the footer's signed hash, which is the form of Kafka's test vectors.
+    const isDecimal = step === 'sign' || (step === 'hash' && now.captioned && isUnfolded(hashing));
+    const text = (/** @type {number} */ number) =>
+      isDecimal ? String(step === 'hash' ? number | 0 : number) : hex(number, WIDTH);
     const cleared = step === 'sign' && client.reduction === 'mask' ? 1 : 0;
     return stepRow(step, {
       name,

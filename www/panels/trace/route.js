@@ -43,6 +43,14 @@ function divisionOf(side, count, words) {
   );
 }
 
+/** The last step, with its arrow above the key's partition. @param {HTMLElement} strip @param {number | null} partition @param {number} count @param {Words} words */
+function partitionRow(strip, partition, count, words) {
+  const row = stepRow('partition', { name: words.text('trace.partition'), note: `0–${count - 1}`, drawing: [strip] });
+  if (partition !== null) row.style.setProperty('--target', `${((partition + 0.5) / count) * 100}%`);
+  row.toggleAttribute('data-unplaced', partition === null);
+  return row;
+}
+
 /** @param {TraceReport} trace @param {Now} now */
 export function routeFigure(trace, { report: { settings }, said, words }) {
   const topics = TOPICS.slice(0, settings.topics).map((id, index) => ({
@@ -71,11 +79,7 @@ export function routeFigure(trace, { report: { settings }, said, words }) {
     topics.length === 1
       ? [
           stepRow('divide', { name: words.text('trace.divide'), note: divisor(first), drawing: [sum(first)] }),
-          stepRow('partition', {
-            name: words.text('trace.partition'),
-            note: `0–${first.count - 1}`,
-            drawing: [strip(first)],
-          }),
+          partitionRow(strip(first), first.side.partition, first.count, words),
         ]
       : topics.map((topic) => {
           const row = stepRow('topic', { name: topic.name, drawing: [sum(topic), strip(topic)] });

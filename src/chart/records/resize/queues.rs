@@ -127,9 +127,14 @@ impl<'a> Queues<'a> {
         let labels = &pen.look.labels;
         // The current turn is fractional while it animates.
         let reached_turn = self.replay.current_turn() as u64;
-        for (column, &turn) in self.turns.iter().enumerate() {
+        let name = |turn: u64| {
             let digits = number::count(turn, labels);
-            let text = if digits.len() > MAX_NAMED_TURN_DIGITS { digits } else { fill(labels.turn(), &digits) };
+            if digits.len() > MAX_NAMED_TURN_DIGITS { digits } else { fill(labels.turn(), &digits) }
+        };
+        let names_fit = self.turns.iter().all(|&turn| Font::STRONG.words_fit(&name(turn), column_pitch(top_lane)));
+        for (column, &turn) in self.turns.iter().enumerate() {
+            // The leftmost heading has room beside it, and names the others too.
+            let text = if names_fit || column + 1 == COLUMNS { name(turn) } else { number::count(turn, labels) };
             let is_current = turn == reached_turn;
             let (font, color) = if is_current { (Font::STRONG, pen.theme.ink) } else { (Font::LABEL, pen.theme.ink3) };
             pen.text_centered(
@@ -231,9 +236,13 @@ impl<'a> Queues<'a> {
     }
 }
 
+fn column_pitch(lane: Rect) -> f64 {
+    (lane.width - NUMBER_WIDTH - LANE_PADDING) / COLUMNS as f64
+}
+
 /// The position of a record in a lane. Columns count from the right, from 0.
 fn slot_in_column(lane: Rect, column: usize) -> Rect {
-    let pitch = (lane.width - NUMBER_WIDTH - LANE_PADDING) / COLUMNS as f64;
+    let pitch = column_pitch(lane);
     chip_rect(lane.right() - LANE_PADDING - pitch * (column + 1) as f64, lane.center_y(), pitch - CHIP_GAP)
 }
 

@@ -60,7 +60,7 @@ struct Card {
 
 impl Card {
     fn new(replay: &Replay, area: Rect, index: usize) -> Self {
-        let pitch = (area.height + CARD_GAP) / CARDS;
+        let pitch = ((area.height + CARD_GAP) / CARDS).floor();
         let rect =
             Rect::snapped(area.x, area.y + pitch * index as f64, area.width, pitch.min(MAX_CARD_PITCH) - CARD_GAP);
         let left = rect.x + CARD_PADDING;

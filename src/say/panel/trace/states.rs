@@ -19,6 +19,8 @@ use crate::{
 pub(super) struct Unfolded<'a> {
     hash: &'static str,
     hex_digits: usize,
+    /// Whether the finished hash is written as a signed integer, as in Kafka's test vectors.
+    is_signed: bool,
     key: &'a str,
     compared: Option<&'a str>,
     states: &'a [HashState],
@@ -29,7 +31,14 @@ pub(super) fn unfolded<'a>(voice: &Voice<'a>) -> Option<Unfolded<'a>> {
     let trace = voice.report.trace.as_ref().filter(|trace| trace.view != Some(TraceView::Route))?;
     if let Some(slot) = &trace.slot {
         let compared = slot.compared.as_ref().map(|other| &*other.key);
-        return Some(Unfolded { hash: "CRC16", hex_digits: 4, key: &slot.traced.key, compared, states: &slot.states });
+        return Some(Unfolded {
+            hash: "CRC16",
+            hex_digits: 4,
+            is_signed: false,
+            key: &slot.traced.key,
+            compared,
+            states: &slot.states,
+        });
     }
     let sides = [(&trace.a, &trace.key), (&trace.b, trace.key_b.as_ref().unwrap_or(&trace.key))];
     sides.into_iter().find_map(|(side, key)| {
@@ -38,6 +47,7 @@ pub(super) fn unfolded<'a>(voice: &Voice<'a>) -> Option<Unfolded<'a>> {
         (states.first()?.step == HashStep::Seed).then_some(Unfolded {
             hash: "murmur2",
             hex_digits: 8,
+            is_signed: true,
             key,
             compared,
             states,
@@ -48,7 +58,7 @@ pub(super) fn unfolded<'a>(voice: &Voice<'a>) -> Option<Unfolded<'a>> {
 /// Without such a hash, the table has no rows and no caption.
 pub(super) fn table(table: &TableBuilder) -> Table {
     let voice = table.voice;
-    let Unfolded { hash, hex_digits, key, compared, states } = unfolded(voice).unwrap_or_default();
+    let Unfolded { hash, hex_digits, is_signed, key, compared, states } = unfolded(voice).unwrap_or_default();
     let columns = [
         table.text_column("step", "table.step"),
         table.text_column("bytes", "step.bytes"),
@@ -57,8 +67,13 @@ pub(super) fn table(table: &TableBuilder) -> Table {
         table.number_column("flipped", "trace.column.flipped"),
     ];
     let rows = states.iter().map(|state| {
-        let is_decimal = matches!(state.step, HashStep::Sign | HashStep::Slot);
-        let value = |value: u32| code(if is_decimal { value.to_string() } else { format!("0x{value:0hex_digits$x}") });
+        let value = |value: u32| {
+            code(match state.step {
+                HashStep::Hash if is_signed => i32::from_ne_bytes(value.to_ne_bytes()).to_string(),
+                HashStep::Sign | HashStep::Slot => value.to_string(),
+                _ => format!("0x{value:0hex_digits$x}"),
+            })
+        };
         let cells = [
             Some(Cell::from(voice.message_with(name(state.step), &values![n = state.number]))),
             (!state.bytes.is_empty()).then(|| code(spaced_bytes(&hex(&state.bytes), state.bytes.len() as u32))),
