@@ -139,8 +139,9 @@ export function actionsOf(controller) {
       // A fix is previewed at the same step of a replay.
       send({ type: 'preview', fix: id, fields: records?.steps ? [...set, [STEP, String(records.step)]] : set });
     },
-    /** Goes to a step of the replay, or of its preview. @param {number} step */
-    seek: (step) => send({ type: 'seek', step }, ...(store.preview ? [] : [STEP])),
+    /** Goes to a step of the replay, or of its preview. @param {number} step @param {boolean} [isAutomatic] no change by the user, so no `cp-change` */
+    seek: (step, isAutomatic) => send({ type: 'seek', step }, ...(store.preview || isAutomatic ? [] : [STEP])),
+    autoplays: () => host.autoplay,
     apply: () => send({ type: 'apply' }, ...(store.preview?.fields.map(([field]) => field) ?? [])),
     closePreview: () => send({ type: 'close' }),
     /** @param {string} name @param {string} [text] a lesson file */

@@ -9,6 +9,7 @@ import { Playback } from './playback.js';
 
 export class RecordsHost {
   #build;
+  #autoplays;
   /** @type {{bar: Bar, counts: Counts, playback: Playback} | null} */
   #parts = null;
   /** The steppers go directly above the chart, and the player and the row of controls below it. */
@@ -19,6 +20,7 @@ export class RecordsHost {
   /** @param {import('../element/controller.js').Context} context @param {() => void} redraw */
   constructor(context, redraw) {
     const { actions, signal } = context;
+    this.#autoplays = actions.autoplays;
     this.#build = () => {
       const [bar, counts] = [new Bar(actions.edit, signal), new Counts(context, actions.edit)];
       const playback = new Playback(this.playback.parentElement ?? this.playback, actions.seek, redraw, signal);
@@ -45,7 +47,8 @@ export class RecordsHost {
     // Other panels have exactly one part of this name.
     for (const row of [this.controls, this.counts]) row.part.toggle('controls', !row.hidden);
     if (records) this.#parts ??= this.#build();
-    this.#parts?.playback.update(isPlayable ? records : undefined, words);
+    this.#parts?.playback.update(isPlayable ? records : undefined, words, now.captioned);
+    if (isPlayable && !now.concealed && this.#autoplays()) this.#parts?.playback.autoplay();
     if (!records) return;
     this.#parts?.bar.update(records, now);
     this.#parts?.counts.update(records, now);

@@ -4,7 +4,7 @@
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
 import { Player } from '../ui/player.js';
 import { cells } from './timeline.js';
-import { STILL, durationOf, holdOf } from './timing.js';
+import { STILL, durationOf, eventOf, holdOf, pinnedStep } from './timing.js';
 
 /** @typedef {import('../pkg/copartition.js').RecordsReport} Records */
 
@@ -22,6 +22,9 @@ export class Playback {
   #wait = 0;
   /** The step at which to stop. */
   #last = Infinity;
+  /** The step of the only lookup that Play shows, if it follows one key. @type {number | undefined} */
+  #followed;
+  #mayAutoplay = true;
   #commit;
   #redraw;
   /** @type {Player} */
@@ -30,7 +33,7 @@ export class Playback {
   #forward = iconButton('next-step', 'right');
   #cells = el('div', { class: 'replay-steps', role: 'group' });
 
-  /** @param {Element} charts @param {(step: number) => void} commit sets the link's step @param {() => void} redraw @param {AbortSignal} signal */
+  /** @param {Element} charts @param {(step: number, isAutomatic?: boolean) => void} commit sets the link's step @param {() => void} redraw @param {AbortSignal} signal */
   constructor(charts, commit, redraw, signal) {
     this.#commit = commit;
     this.#redraw = redraw;
@@ -50,8 +53,15 @@ export class Playback {
     return this.time ?? this.#records?.step ?? 0;
   }
 
-  /** @param {Records | undefined} records @param {import('../base/words.js').Words} words */
-  update(records, words) {
+  /** The step at which Play ends. */
+  get #end() {
+    const followed = this.#followed ?? Infinity;
+    return this.#position <= followed ? Math.min(followed, this.#records?.steps ?? 0) : (this.#records?.steps ?? 0);
+  }
+
+  /** @param {Records | undefined} records @param {import('../base/words.js').Words} words @param {boolean} followsKey whether Play skips the lookups of keys other than the pinned one */
+  update(records, words, followsKey) {
+    this.#followed = records && followsKey ? pinnedStep(records) : undefined;
     // The step was changed from elsewhere: by Undo, a link, or another key or story.
     const hasJumped = records?.step !== this.#records?.step && records?.step !== Math.ceil(this.#position);
     const isOther = hasJumped || records?.story !== this.#records?.story;
@@ -59,6 +69,23 @@ export class Playback {
     if (isOther || records?.step === this.time) this.time = undefined;
     if (isOther) this.#player.setPlaying(false);
     this.render();
+  }
+
+  /** Rewinds, and plays once the chart is in view. Only the first call has an effect, and none with reduced motion. */
+  autoplay() {
+    if (!this.#mayAutoplay) return;
+    this.#mayAutoplay = false;
+    if (this.#player.reducesMotion) return;
+    this.#arrive(0, true);
+    [this.#wait, this.#last] = [STILL / 3, Infinity];
+    this.#player.setPlaying(true, true);
+  }
+
+  /** The step that playing leads to next. */
+  get #next() {
+    const next = Math.floor(this.#position) + 1;
+    const skipsOthers = this.#last === Infinity && this.#records && eventOf(this.#records, next)?.kind === 'lookup';
+    return skipsOthers ? Math.max(next, this.#followed ?? 0) : next;
   }
 
   /** Plays one step. During a step, it completes that one at once. */
@@ -70,7 +97,7 @@ export class Playback {
   }
 
   start() {
-    const isAtEnd = this.#position === this.#records?.steps;
+    const isAtEnd = this.#position === this.#end;
     if (isAtEnd) this.#arrive(0);
     [this.#wait, this.#last] = [isAtEnd ? STILL / 3 : 0, Infinity];
     return true;
@@ -78,20 +105,20 @@ export class Playback {
 
   /** @param {number} milliseconds */
   tick(milliseconds) {
-    const [records, { reducesMotion }] = [this.#records, this.#player];
-    const step = Math.floor(this.#position) + 1;
+    const [records, { reducesMotion, isAutomatic }] = [this.#records, this.#player];
+    const step = this.#next;
     if (!records || step > records.steps) return false;
     this.#wait -= milliseconds;
-    if (this.#wait > 0) return true;
-    const before = this.#position;
+    if (this.#wait > 0 || milliseconds === 0) return true;
+    const before = Math.max(this.#position, step - 1);
     this.time = reducesMotion ? step : Math.min(before + milliseconds / durationOf(records, step), step);
-    if (Math.ceil(this.time) > Math.ceil(before)) this.#commit(step);
+    if (Math.ceil(this.time) > Math.ceil(before)) this.#commit(step, isAutomatic);
     else this.#redraw();
     if (this.time < step) return true;
     if (records.step === step) this.time = undefined;
     this.render();
     this.#wait = reducesMotion ? STILL : holdOf(records, step);
-    return step < Math.min(this.#last, records.steps);
+    return step < Math.min(this.#last, this.#end);
   }
 
   /** @param {number} step */
@@ -100,10 +127,10 @@ export class Playback {
     this.#player.setPlaying(false);
   }
 
-  /** @param {number} step */
-  #arrive(step) {
+  /** @param {number} step @param {boolean} [isAutomatic] */
+  #arrive(step, isAutomatic = false) {
     this.time = step;
-    this.#commit(step);
+    this.#commit(step, isAutomatic);
   }
 
   render() {
@@ -112,7 +139,7 @@ export class Playback {
     const [step, { steps }] = [Math.ceil(this.#position), records];
     const isAtEnd = this.#position === steps;
     patch(this.#cells, cells(records, this.#position, words));
-    const start = isAtEnd ? 'player.replay' : 'plan.play';
+    const start = this.#position === this.#end ? 'player.replay' : 'plan.play';
     player.show({
       action: words.text(player.isPlaying ? 'plan.pause' : start),
       label: words.text('records.steps'),

@@ -10,6 +10,10 @@ const DURATIONS = { value: 1800, lookup: 1400, backlog: 700, resize: 400, send: 
 /** The last event of a step. @param {Records} records @param {number} step */
 export const eventOf = ({ events }, step) => events.filter((event) => event.step === step).at(-1);
 
+/** The step of the pinned key's lookup, if there is one. @param {Records} records */
+export const pinnedStep = ({ events, lookups }) =>
+  events.filter(({ kind }) => kind === 'lookup')[lookups.findIndex(({ isPinned }) => isPinned)]?.step;
+
 /** The time that a step's records travel. @param {Records} records @param {number} step */
 export const durationOf = (records, step) => DURATIONS[eventOf(records, step)?.kind ?? 'read'];
 

@@ -12,10 +12,15 @@ import { el, setAttribute, setText } from './dom.js';
 
 /** A longer gap between frames, in milliseconds, counts as a pause. */
 const MAX_FRAME = 250;
+/** The fraction of the chart that must be on screen before it plays by itself. */
+const IN_VIEW = 0.6;
 
 export class Player {
   #track;
   #isVisible = false;
+  #isInView = false;
+  /** Whether it plays without the user having asked. */
+  isAutomatic = false;
   #frame = 0;
   #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   isPlaying = false;
@@ -29,10 +34,15 @@ export class Player {
     this.button.addEventListener('click', () => this.setPlaying(!this.isPlaying && track.start()), { signal });
     this.slider.addEventListener('input', () => track.seek(this.slider.valueAsNumber), { signal });
     this.#reducedMotion.addEventListener('change', () => this.setPlaying(false), { signal });
-    const observer = new IntersectionObserver((entries) => {
-      this.#isVisible = entries.at(-1)?.isIntersecting ?? false;
-      this.#schedule();
-    });
+    const observer = new IntersectionObserver(
+      (entries) => {
+        const entry = entries.at(-1);
+        this.#isVisible = entry?.isIntersecting ?? false;
+        this.#isInView = (entry?.intersectionRatio ?? 0) >= IN_VIEW;
+        this.#schedule();
+      },
+      { threshold: [0, IN_VIEW] },
+    );
     observer.observe(charts);
     signal.addEventListener('abort', () => {
       observer.disconnect();
@@ -44,9 +54,10 @@ export class Player {
     return this.#reducedMotion.matches;
   }
 
-  /** @param {boolean} isPlaying */
-  setPlaying(isPlaying) {
+  /** @param {boolean} isPlaying @param {boolean} [isAutomatic] */
+  setPlaying(isPlaying, isAutomatic = false) {
     this.isPlaying = isPlaying;
+    this.isAutomatic = isAutomatic;
     this.#track.render();
     this.#schedule();
   }
@@ -54,7 +65,7 @@ export class Player {
   /** @param {number} [previous] the time of the previous frame */
   #schedule(previous) {
     cancelAnimationFrame(this.#frame);
-    if (!this.isPlaying || !this.#isVisible) return;
+    if (!this.isPlaying || !(this.isAutomatic ? this.#isInView : this.#isVisible)) return;
     this.#frame = requestAnimationFrame((now) => {
       if (this.#track.tick(Math.min(now - (previous ?? now), MAX_FRAME))) this.#schedule(now);
       else this.setPlaying(false);
