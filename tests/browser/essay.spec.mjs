@@ -57,7 +57,9 @@ for (const [name, width, colorScheme, tag] of [
     },
   );
 
-test("an answer waits for the guess, and the reader's key carries through", async ({ page }) => {
+test("a result waits for the guess, its explanation does not, and the reader's key carries through", async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/essay/index.html');
   await visit(page.locator('#hash'));
@@ -67,16 +69,64 @@ test("an answer waits for the guess, and the reader's key carries through", asyn
   await visit(page.locator('#topics'));
   await expect(guess.getByRole('button', { pressed: true })).toHaveCount(0);
   await guess.getByRole('button', { name: '3' }).click();
-  await expect(page.locator('#topics-answer > p').first()).toBeHidden();
+  await expect(page.locator('#topics-answer > p').first()).toBeVisible();
   await expect(yoursOf(page, 'topics')).toHaveCount(0);
   await guess.getByRole('button', { name: 'Lock in 3' }).press('Enter');
   await expect(guess.getByRole('status')).toBeFocused();
-  await expect(page.locator('#topics-answer > p').first()).toBeVisible();
   await expect(yoursOf(page, 'topics')).toHaveText('Your key jakarta matches: it goes to partition 1 in both topics.');
   await page.locator('#topics .segments button').first().click();
   await expect(page.locator('#topics .result')).toContainText(/All 10|10 of 10/);
   await expect(guess.getByRole('status')).toHaveText('You guessed 3. The answer is 1.');
 });
+
+test("the route's last arrow points at the key's partition", async ({ page }) => {
+  await page.goto('/essay/index.html');
+  await visit(page.locator('#hash'));
+  const offset = await page.locator('#hash [data-state="partition"] .step-drawing').evaluate((drawing) => {
+    const cell = drawing.querySelector('[data-traced]');
+    return parseFloat(getComputedStyle(drawing, '::before').left) - cell.offsetLeft - cell.offsetWidth / 2;
+  });
+  expect(Math.abs(offset)).toBeLessThan(3);
+});
+
+test("a captioned figure shows Kafka's test vector as a signed hash", async ({ page }) => {
+  await post(page, '<co-partition preset="kafka-vectors" compact caption></co-partition>');
+  await expect(page.locator('[data-state="hash"] code').first()).toHaveText('-973932308');
+});
+
+test('a player starts when it comes into view, follows its key and fires no cp-change', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('/essay/index.html');
+  const figure = page.locator('#join');
+  const play = figure.locator('.replay [data-act="play"]');
+  await figure.evaluate((one) => {
+    Object.assign(window, { steps: new Set(), changes: 0 });
+    one.addEventListener('cp-render', () => window.steps.add(one.report.records.step));
+    one.addEventListener('cp-change', () => (window.changes += 1));
+    scrollBy(0, one.getBoundingClientRect().top - innerHeight + 100);
+  });
+  await expect(play).toHaveText('Pause');
+  await page.waitForTimeout(800);
+  expect(await page.evaluate(() => [...window.steps])).toEqual([0]);
+  await visit(figure);
+  await expect(play).toHaveText('Replay', { timeout: 15_000 });
+  expect(await page.evaluate(() => [[...window.steps], window.changes])).toEqual([[0, 1, 3], 0]);
+  expect(await figure.evaluate((one) => one.report.records.events.find(({ step }) => step === 3).key)).toBe('BBRI');
+
+  await visit(page.locator('#resize'));
+  await page.locator('#resize').getByRole('button', { name: 'Pause' }).click();
+  await expect(page.locator('#resize .replay [data-act="play"]')).toHaveText('Play');
+});
+
+for (const [reducedMotion, attribute] of [
+  ['reduce', 'autoplay'],
+  ['no-preference', ''],
+])
+  test(`a player stays at its result with ${attribute ? 'reduced motion' : 'no autoplay'}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion });
+    await post(page, `<co-partition preset="resize-order" compact caption ${attribute}></co-partition>`);
+    await expect(page.locator('.replay [data-act="play"]')).toHaveText('Replay', { timeout: 3000 });
+  });
 
 test('a guess with fields takes its answer from the changed figure', async ({ page }) => {
   const guess =
@@ -171,7 +221,7 @@ test.describe('without JavaScript', () => {
     await page.goto('/essay/index.html');
     await expect(page.locator('co-partition figure:visible')).toHaveCount(11);
     await expect(page.getByRole('button')).toHaveCount(0);
-    await expect(page.locator('[data-hint]:visible')).toHaveCount(3);
+    await expect(page.locator('[id$="-answer"]:visible')).toHaveCount(3);
     await expect(yoursOf(page, 'topics')).toContainText('partitions 3 and 7');
   });
 });

@@ -81,6 +81,21 @@ for (const [name, lang] of [
     );
   });
 
+  test(`${name}: round robin deals the topics in the order that the prose says`, () => {
+    const { consumers, settings } = reportOf(links.group);
+    const dealt = ['a', 'b'].map((topic) => [
+      settings[topic].name,
+      Array.from({ length: settings[topic].partitions }, (_, partition) =>
+        consumers.rows.findIndex((row) => row[topic].includes(partition)),
+      ),
+    ]);
+    const written = [...html.matchAll(/class="dealt">(\w+)([^<]*)/g)];
+    assert.deepEqual(
+      written.map(([, topic, rest]) => [topic, rest.match(/\d+/g).map(Number)]),
+      dealt.sort(([, one], [, other]) => one[0] - other[0]),
+    );
+  });
+
   test(`${name}: has a title card`, () => {
     const card = read(`essay/${/"og:image" content="([^"]+)"/.exec(html)[1]}`);
     assert.deepEqual([card.readUInt32BE(16), card.readUInt32BE(20)], [1200, 630]);
