@@ -14,6 +14,7 @@ export interface CoPartitionAttributes {
   compact?: boolean;
   caption?: boolean;
   concealed?: boolean;
+  autoplay?: boolean;
   'key-from'?: string;
   static?: boolean;
   step?: number | string | null;
@@ -47,6 +48,12 @@ export interface CoPartitionGuessAttributes extends CoPartitionValueAttributes {
   reveals?: string;
 }
 
+/** The attributes of the table of remainders. */
+export interface CoPartitionCycleAttributes {
+  /** Two partition counts, separated by `|`. */
+  counts: string;
+}
+
 /** The events, by their names. */
 export interface CoPartitionEvents {
   'cp-change': CustomEvent<ChangeDetail>;
@@ -73,6 +80,8 @@ declare module 'react' {
       'co-partition-if': import('react').HTMLAttributes<HTMLElement> & CoPartitionIfAttributes;
       // @ts-ignore React is not installed
       'co-partition-guess': import('react').HTMLAttributes<HTMLElement> & CoPartitionGuessAttributes;
+      // @ts-ignore React is not installed
+      'co-partition-cycle': import('react').HTMLAttributes<HTMLElement> & CoPartitionCycleAttributes;
     }
   }
 }
@@ -94,6 +103,8 @@ declare module 'vue' {
     'co-partition-if': new () => { $props: import('vue').HTMLAttributes & CoPartitionIfAttributes };
     // @ts-ignore Vue is not installed
     'co-partition-guess': new () => { $props: import('vue').HTMLAttributes & CoPartitionGuessAttributes };
+    // @ts-ignore Vue is not installed
+    'co-partition-cycle': new () => { $props: import('vue').HTMLAttributes & CoPartitionCycleAttributes };
   }
 }
 
@@ -110,5 +121,7 @@ declare module 'svelte/elements' {
     'co-partition-if': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionIfAttributes;
     // @ts-ignore Svelte is not installed
     'co-partition-guess': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionGuessAttributes;
+    // @ts-ignore Svelte is not installed
+    'co-partition-cycle': import('svelte/elements').HTMLAttributes<HTMLElement> & CoPartitionCycleAttributes;
   }
 }

@@ -1,4 +1,4 @@
-//! Everything that can be drawn: a [`Chart`], its small companion, or the simpler form that it has in a captioned figure.
+//! Everything that can be drawn: a [`Chart`], its small companion, the simpler form that it has in a captioned figure, or its givens.
 
 use super::Chart;
 use crate::report::simple_chart::SimpleChart;
@@ -11,11 +11,17 @@ pub(crate) enum Drawing {
     Small(Chart),
     #[cfg_attr(not(feature = "svg"), expect(dead_code))]
     Simple(SimpleChart),
+    /// The givens of the open panel, without its result.
+    #[cfg_attr(not(any(test, feature = "svg")), expect(dead_code))]
+    Concealed,
 }
 
 #[cfg(feature = "svg")]
 impl Drawing {
     pub fn from_id(id: &str) -> Option<Self> {
+        if id == "concealed" {
+            return Some(Self::Concealed);
+        }
         if let Some(id) = id.strip_suffix("-small") {
             return [Chart::Mapping, Chart::Matrix, Chart::Load]
                 .into_iter()
@@ -33,7 +39,7 @@ impl Drawing {
         match self {
             Self::Full(chart) => chart.height(width),
             Self::Small(_) => SMALL_HEIGHT,
-            Self::Simple(_) => SIMPLE_HEIGHT,
+            Self::Simple(_) | Self::Concealed => SIMPLE_HEIGHT,
         }
     }
 }

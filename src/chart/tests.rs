@@ -244,3 +244,37 @@ fn a_keystroke_with_a_thousand_keys_repaints_few_marks() {
         assert!(marks < limit, "{open:?}: {marks}");
     }
 }
+
+/// The texts of the concealed chart on a phone.
+fn concealed_texts(fields: &str) -> Vec<String> {
+    let marks = Case::new(fields, None).plain(Drawing::Concealed, PHONE);
+    marks.into_iter().filter_map(|mark| if let Mark::Text { text, .. } = mark { Some(text) } else { None }).collect()
+}
+
+#[test]
+fn the_concealed_chart_does_not_depend_on_the_result() {
+    for (panel, other) in [
+        ("mapping", "b.client=sarama"),
+        ("load", "a.client=sarama"),
+        ("alignment", "a.client=sarama"),
+        ("consumers", "assignor=roundrobin"),
+        ("lag&topics=1&rate=1000&capacity=100", "a.client=sarama"),
+    ] {
+        let marks = |fields: &str| Case::new(&format!("panel={panel}&{fields}"), None).plain(Drawing::Concealed, PAGE);
+        assert!(marks("") == marks(other), "{panel}");
+    }
+}
+
+#[test]
+fn the_concealed_chart_shows_the_givens() {
+    for (fields, givens) in [
+        ("panel=load&topics=1&rows=oak,70;elm,30", &["oak", "70%", "elm", "30%", "partition 5", "?"][..]),
+        ("panel=load&topics=1&a=100", &["partition 0", "+85"]),
+        ("panel=consumers&members=4", &["consumer 3", "partition 7"]),
+        ("panel=redis&redis.a=a:<key>&redis.b=b:<key>&rows=x", &["a:x", "b:x", "master 2"]),
+        ("panel=change&b=6&change=12", &["BBCA", "11", "?"]),
+    ] {
+        let texts = concealed_texts(fields);
+        assert!(givens.iter().all(|given| texts.iter().any(|text| text == given)), "{fields}: {texts:?}");
+    }
+}

@@ -23,7 +23,9 @@ impl SimpleChart {
         match report.panel() {
             _ if report.observations().is_some() => None,
             Panel::Load if report.load.units.is_some() => Some(Self::LoadUnits),
-            Panel::Redis if has_few_pairs && is_about_pairs(report) => Some(Self::SlotPairs),
+            Panel::Redis if has_few_pairs && (is_about_pairs(report) || pairs_overload_master(report)) => {
+                Some(Self::SlotPairs)
+            }
             _ => None,
         }
     }
@@ -32,5 +34,13 @@ impl SimpleChart {
 /// Whether the Redis panel's answer is about pairs of keys, and not about commands or masters.
 pub(crate) fn is_about_pairs(report: &Report) -> bool {
     matches!(panel::redis::answer(report), RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsSpanSlots)
-        && report.redis.rows.iter().all(|row| row.keys.len() == 2)
+        && has_pairs(report)
+}
+
+fn pairs_overload_master(report: &Report) -> bool {
+    matches!(panel::redis::answer(report), RedisAnswer::PatternsOverloadMaster) && has_pairs(report)
+}
+
+fn has_pairs(report: &Report) -> bool {
+    report.redis.rows.iter().all(|row| row.keys.len() == 2)
 }

@@ -32,10 +32,10 @@ test('a two-step lesson with own keys needs no syntax', async ({ page }) => {
   await button(page, 'Start lesson').click();
   await button(page, 'Skip to the answer').click();
   await button(page, 'fares: 4 partitions').click();
-  await expect(page.locator('[data-answer] h2')).toHaveText('All 3 keys have matching partitions.');
+  await expect(page.locator('.outcome h2')).toHaveText('All 3 keys have matching partitions.');
   await button(page, 'Next question').click();
   await button(page, 'Skip to the answer').click();
-  await expect(page.locator('[data-answer] h2')).toHaveText('Idle consumers: 2 of 7.');
+  await expect(page.locator('.outcome h2')).toHaveText('Idle consumers: 2 of 7.');
 });
 
 test('a step is not shared while its answer has no chart or rests on an unset value', async ({ page }) => {

@@ -69,7 +69,8 @@ test('a concealed figure tells nobody its result', async ({ page }) => {
   const figure = page.locator('co-partition');
   await expect(result(figure)).toContainText('guess');
   await expect(figure.getByRole('button')).toHaveCount(0);
-  await expect(figure.locator('.charts')).toHaveAttribute('inert');
+  await expect(figure.getByRole('img')).toHaveAccessibleName(/^Chart without its result\. .* BBCA \(24%\)/);
+  await expect(figure.getByRole('img')).not.toHaveAttribute('tabindex');
   await figure.evaluate((element) => (element.concealed = false));
   await expect(result(figure)).toContainText('1 of 10');
 });

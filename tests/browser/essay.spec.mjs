@@ -79,6 +79,13 @@ test("a result waits for the guess, its explanation does not, and the reader's k
   await expect(guess.getByRole('status')).toHaveText('You guessed 3. The answer is 1.');
 });
 
+test('the reader scrubs the cycle of 24', async ({ page }) => {
+  await page.goto('/essay/index.html');
+  await page.locator('co-partition-cycle').getByRole('slider').fill('25');
+  await expect(page.locator('co-partition-cycle')).toContainText('Hash 25: partition 1 in both topics.');
+  await expect(page.locator('table.cycle')).toBeHidden();
+});
+
 test("the route's last arrow points at the key's partition", async ({ page }) => {
   await page.goto('/essay/index.html');
   await visit(page.locator('#hash'));

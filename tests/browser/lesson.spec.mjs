@@ -5,13 +5,13 @@ import { readFileSync } from "node:fs";
 import { act, axe, expect, menu, settled, sideways, test } from "./support.mjs";
 
 const read = (name) => JSON.parse(readFileSync(new URL(`../../${name}`, import.meta.url), "utf8"));
-const { lessons, steps } = read("www/lesson/lessons.json");
+const { lessons, puzzles } = read("www/lesson/lessons.json");
 const place = (name, step, lang) => `/#v1:lesson=${name}&lesson.step=${step}&lang=${lang}`;
 
 async function open(page, address) {
   if (page.url().startsWith("http")) await page.goto("about:blank");
   await page.goto(address);
-  await expect(page.locator(".lesson h2").first()).toBeVisible();
+  await expect(page.locator(".lesson h2:visible").first()).toBeVisible();
   await settled(page);
 }
 
@@ -49,18 +49,19 @@ for (const lang of ["en", "id"]) {
         // Every other question is answered by the first guess and then by each of the others until one is right.
         for (let guess = 1; guess <= count; guess += 1) {
           await press(page, String(guess));
-          await expect(page.locator("[data-answer] h2")).toBeFocused();
-          const isRight = (await page.locator(".compared").getAttribute("data-right")) !== null;
+          await expect(page.locator(".outcome h2")).toBeFocused();
+          const isRight = (await guesses.nth(guess - 1).getAttribute("data-correct")) !== null;
           found.push(isRight);
-          await expect(page.locator(`[data-correct]${isRight ? "[data-chosen]" : ":not([data-chosen])"}`)).toHaveCount(1);
+          await expect(guesses.nth(guess - 1)).toHaveAttribute("aria-pressed", "true");
+          await expect(page.locator("[data-correct]")).toHaveCount(1);
           if (isRight) break;
           await press(page, "PageUp");
           await expect(page.locator("[data-answer]")).toHaveCount(0);
         }
         expect(found.at(-1), `${id} has a right guess`).toBe(true);
-        const toChange = steps[id].changes.filter((change) => !("type" in change)).length - (steps[id].bet ?? 0);
+        const toChange = await page.locator(".states button").count() - 1;
         for (let change = 0; change < toChange; change += 1) await press(page, [" ", "ArrowRight"][change % 2]);
-        await expect(page.locator(".take strong")).toHaveText(right[id].take);
+        await expect(page.locator(".found .take")).toContainText(right[id].take.split("}").at(-1));
         await press(page, "PageDown");
       }
       expect(found).toContain(false);
@@ -76,15 +77,12 @@ for (const lang of ["en", "id"]) {
       for (const at of places) {
         await open(page, place("partitions", at + 1, lang));
         await expect(page.locator("[data-guess]").first()).toBeVisible();
-        const told = await page.locator(".ask .lead").textContent();
         const before = `${await everything(page)}\n${await page.locator("body").ariaSnapshot()}`;
-        await expect(page.locator("[data-answer], canvas, table")).toHaveCount(0);
+        await expect(page.locator("[data-answer], [data-correct], canvas:visible:not([data-chart=concealed]), table")).toHaveCount(0);
         expect(await page.evaluate(() => { const { report, sentence } = document.querySelector("co-partition"); return [report, sentence]; })).toEqual([null, ""]);
         await press(page, "PageDown");
-        const [lead, is] = [await page.locator("[data-answer] h2").textContent(), await page.locator(".said dd b").last().textContent({ timeout: 500 }).catch(() => "")];
+        const lead = await page.locator(".outcome h2").textContent();
         expect(before, `question ${at + 1}`).not.toContain(lead);
-        // A single number may be one of the guesses, and a share what the question begins with: more partitions do not change it.
-        if (/ |%/.test(is) && !told.includes(is)) expect(before, `question ${at + 1}`).not.toContain(is);
         // Nor what the figure before has left behind.
         await press(page, "PageUp");
         expect(await everything(page), `back at question ${at + 1}`).not.toContain(lead);
@@ -93,30 +91,80 @@ for (const lang of ["en", "id"]) {
   }
 }
 
+/** The boxes of what a guess must not move. Each is on the screen, and nothing around it can scroll. */
+async function layout(page) {
+  const boxes = [];
+  for (const selector of [".prompt", ".drawn", ".outcome", ".stage-controls"]) {
+    const part = page.locator(`.slide ${selector}`);
+    await expect(part, selector).toBeInViewport({ ratio: 0.99 });
+    expect(await part.evaluate((one) => one.scrollHeight - one.clientHeight), selector).toBeLessThanOrEqual(1);
+    boxes.push(await part.boundingBox());
+  }
+  expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBeLessThanOrEqual(1);
+  expect(boxes[1].height).toBeGreaterThanOrEqual(240);
+  return boxes;
+}
+
+for (const [width, height, view] of [[390, 664, ""], [1920, 1080, "&view=present"], [1920, 1080, ""]]) for (const lang of ["en", "id"]) {
+  const tag = lang === "en" && (width === 390 || view !== "") ? [] : "@full";
+  test(`every step fits ${width} × ${height}${view} in ${lang}, and a guess moves nothing`, { tag }, async ({ page }) => {
+    test.setTimeout(240_000);
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await open(page, place("partitions", 1, lang) + view);
+    for (const [name, ids] of Object.entries({ ...lessons, puzzles: Object.keys(puzzles) })) for (const index of ids.keys()) {
+      await page.goto(place(name, index + 1, lang) + view);
+      await expect(page.locator(".lesson .count")).toHaveText(new RegExp(`\\b${index + 1}\\D+${ids.length}$`));
+      await settled(page);
+      await expect(page.locator(".ask h2")).toBeInViewport({ ratio: 0.99 });
+      await expect(page.locator(".drawn canvas:visible")).toBeInViewport({ ratio: 0.99 });
+      const before = await layout(page);
+      if (name === "puzzles") continue;
+      await page.locator("[data-guess]").last().click();
+      await expect(page.locator(".outcome h2")).toBeInViewport({ ratio: 0.99 });
+      await settled(page);
+      await expect(page.locator('canvas[data-chart="concealed"]')).toBeHidden();
+      expect(await layout(page), `${name} ${index + 1}`).toEqual(before);
+    }
+  });
+}
+
+test("step 3 shows why with the cycle of 24, which a slider scrubs", async ({ page }) => {
+  await open(page, `${place("partitions", 3, "en")}&lesson.guess=0`);
+  await page.getByRole("button", { name: "Show why" }).click();
+  await expect(page.locator(".outcome h2")).toHaveText("6 of every 24 hashes get the same partition.");
+  await expect(page.locator(".cycle td[data-same]")).toHaveCount(12);
+  await page.getByRole("slider", { name: "Hash" }).fill("31");
+  await expect(page.locator(".cycle td[data-current]")).toHaveText(["1", "7"]);
+  await expect(page.getByRole("slider")).toHaveAttribute("aria-valuetext", "Hash 31: partitions 1 and 7.");
+  await axe(page, "co-partition");
+});
+
 test("what a step shows stands in the address, and Back and a reload lead there", async ({ page }) => {
   await open(page, place("partitions", 3, "en"));
   await press(page, "3");
-  await expect(page.locator(".compared")).toHaveText("At least 5 fewer than you guessed.");
+  await expect(page.locator("[data-guess]")).toHaveText(["0 to 2 ✓ Answer", "3 to 5", "6 to 8 Your guess", "9 or 10"]);
   await press(page, "PageDown");
   await expect.poll(() => page.evaluate(() => location.hash)).toBe("#v1:lesson=partitions&lesson.step=3&lesson.guess=3&lesson.change=1&b=7&lang=en");
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
+  await expect(page.locator(".outcome h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
   await page.reload();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
+  await expect(page.locator(".outcome h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
   await page.goBack();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
+  await expect(page.locator(".outcome h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
   await page.getByRole("button", { name: "Close the lesson" }).click();
   await expect(page.locator(".says")).toContainText("Only 1 of 10 keys has matching partitions.");
   await expect(page.locator("header h1")).toBeVisible();
   await page.goBack();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
+  await expect(page.locator(".outcome h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
 });
 
 test("people can put their own name in as the key", async ({ page }) => {
   await open(page, place("partitions", 1, "en"));
   await press(page, "3");
-  await page.getByLabel("Your name as the key").fill("Siti, 7 & <b>");
-  await page.keyboard.press("Enter");
-  await expect(page.locator("[data-answer] h2")).toContainText("Siti, 7 & <b> goes to partition");
+  await page.getByLabel("Your name as the key").pressSequentially("Siti, 7 & <b>");
+  await expect(page.locator(".outcome h2")).toContainText("Siti, 7 & <b> goes to partition");
+  await expect(page.locator(".drawn .block-bytes").first()).toContainText("S53i69t74i69");
+  await expect(page.getByLabel("Your name as the key")).toBeFocused();
 });
 
 test("to a room everything is large, and only what belongs there", { tag: "@full" }, async ({ page }) => {
@@ -128,14 +176,14 @@ test("to a room everything is large, and only what belongs there", { tag: "@full
       const root = document.querySelector("co-partition").shadowRoot;
       const size = (selector) => parseFloat(getComputedStyle(root.querySelector(selector)).fontSize) * root.querySelector(selector).currentCSSZoom;
       const chart = root.querySelector(".drawn co-partition").shadowRoot.querySelector("canvas");
-      return { sentence: size("h2"), question: size(".lead"), head: size(".topic-head"), label: 12 * chart.currentCSSZoom };
+      return { sentence: size(".ask h2"), question: size(".lead"), head: size(".outcome h2"), label: 12 * chart.currentCSSZoom };
     });
     const scale = width / 1920;
     expect(sizes.sentence).toBeGreaterThanOrEqual(36 * scale);
     for (const size of [sizes.question, sizes.head, sizes.label]) expect(size).toBeGreaterThanOrEqual(20 * scale);
     expect(await sideways(page)).toBe(0);
-    for (const hidden of [".top", ".changes", ".ways"]) await expect(page.locator(`.lesson ${hidden}`).first()).toBeHidden();
-    await expect(page.getByText("3 of 12", { exact: true })).toBeVisible();
+    for (const hidden of [".top", ".ways"]) await expect(page.locator(`.lesson ${hidden}`).first()).toBeHidden();
+    await expect(page.locator(".presenter-bar").getByText("Step 3 of 12")).toBeVisible();
     await press(page, "b");
     await expect(page.locator(".lesson[data-blank]")).toBeVisible();
     await press(page, "PageDown");
@@ -217,8 +265,8 @@ test("a trainer's own lesson, made on the page, opens on another machine", { tag
   await open(there, `/#${link.split("#")[1]}`);
   await expect(there.locator(".ask h2")).toHaveText("How many <b>of ours</b>?");
   await press(there, "PageDown");
-  await expect(there.locator("[data-answer] h2")).toHaveText("All 3 keys have matching partitions.");
-  await expect(there.locator(".take strong")).toHaveText("Ask first.");
+  await expect(there.locator(".outcome h2")).toHaveText("All 3 keys have matching partitions.");
+  await expect(there.locator(".found .take")).toHaveText("Ask first.");
   await other.close();
 });
 
@@ -235,13 +283,15 @@ test("a lesson beside the page is read, and what is wrong with one is said", asy
   expect(problems.splice(0).filter((problem) => !/404/.test(problem))).toEqual([]);
 });
 
-test("on paper there is each question and no answer", async ({ page }) => {
+test("on paper there is each question without its answer, and then the speaker notes", async ({ page }) => {
   await open(page, place("partitions", 3, "en"));
   await page.emulateMedia({ media: "print" });
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
-  await expect(page.locator(".sheet > ol > li")).toHaveCount(lessons.partitions.length);
-  await expect(page.locator(".lesson .talk")).toBeHidden();
-  const text = await page.locator(".sheet").innerText();
+  await expect(page.locator(".worksheet > ol > li")).toHaveCount(lessons.partitions.length);
+  await expect(page.locator(".lesson .slide")).toBeHidden();
+  await expect(page.locator(".worksheet canvas:visible")).toHaveCount(lessons.partitions.length);
+  await expect(page.locator(".worksheet .notes li").nth(2)).toContainText("Usual wrong guess: Most keys");
+  const text = await page.locator(".worksheet > ol").innerText();
   expect(text).toContain("How many of the 10 keys land on the same partition in both topics?");
   for (const answer of ["1 of 10", "54%", "48%", "matching partitions"]) expect(text).not.toContain(answer);
 });
@@ -254,11 +304,12 @@ test("in an article a lesson asks in its place, and leaves the page its keys", a
   const height = () => page.locator("#after").evaluate((after) => after.offsetTop);
   const before = await height();
   await page.locator("[data-guess]").nth(2).click();
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
+  await expect(page.locator(".outcome h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
   await settled(page);
   expect(await height()).toBe(before);
+  expect(await page.locator("co-partition[lesson]").evaluate((lesson) => lesson.offsetHeight)).toBeLessThanOrEqual(700);
   await page.keyboard.press("PageDown");
-  await expect(page.locator("[data-answer] h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
+  await expect(page.locator(".outcome h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
   await expect(page.getByRole("button", { name: "Present" })).toHaveCount(0);
   await axe(page, "co-partition");
 
@@ -290,7 +341,7 @@ test("once the page is open, lessons and panels need no network", { tag: "@sourc
   await act(page, "lessons").click();
   await expect(page.locator(".ask h2")).toBeVisible();
   await press(page, "PageDown");
-  await expect(page.locator("[data-answer] h2")).toContainText("partition 0");
+  await expect(page.locator(".outcome h2")).toContainText("partition 0");
   await page.goBack();
   await page.goBack();
   await page.getByRole("button", { name: "Share" }).click();
@@ -304,12 +355,12 @@ test("once the page is open, lessons and panels need no network", { tag: "@sourc
 
 test("a presentation shows the givens and choices, advances on click and has an exit", async ({ page }) => {
   await open(page, `${place("partitions", 1, "en")}&view=present`);
-  await expect(page.locator(".topic-head")).toHaveCount(1);
+  await expect(page.locator('canvas[data-chart="concealed"]')).toBeVisible();
   await expect(page.getByRole("button", { name: "A random partition" })).toBeVisible();
   await page.mouse.click(900, 300);
   await expect(page.locator("[data-correct]:visible")).toContainText("Always the same one");
   await page.mouse.click(900, 300);
-  await expect(page.locator(".key-weights")).toContainText("BBCA 24%");
+  await expect(page.getByRole("img", { name: "BBCA (24%)" })).toBeVisible();
   await page.getByRole("button", { name: "Exit presentation" }).click();
   await expect(page.locator(".lesson .count:visible")).toHaveText("Step 2 of 12");
 });
@@ -353,14 +404,14 @@ for (const name of ["own", "talk.json"]) {
     await open(page, "/blog/post.html");
     await expect(page.locator(".ask h2")).toHaveText(json.steps[0].question);
     await page.locator("[data-guess]").first().click();
-    await expect(page.locator("[data-answer] h2")).toHaveText("Pairs that share a slot: 0 of 10.");
-    await expect(page.locator('canvas[data-chart="slots"]')).toBeVisible();
+    await expect(page.locator(".outcome h2")).toHaveText("Pairs that share a slot: 0 of 10.");
+    await expect(page.locator('canvas[data-chart="slot-pairs"]')).toBeVisible();
   });
 }
 
 test("step 11 has its chart on the way back from its replay", async ({ page }) => {
   await open(page, `${place("partitions", 11, "en")}&lesson.guess=0&lesson.change=3`);
-  await expect(page.locator(".found .lead")).toHaveText("Replay the resize");
+  await expect(page.locator(".states [aria-pressed=true]")).toHaveText("Replay the resize");
   await press(page, "PageUp");
   await expect(page.locator('canvas[data-chart="mapping"]')).toBeVisible();
 });

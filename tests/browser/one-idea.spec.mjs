@@ -215,7 +215,7 @@ test('an own lesson shows its result on another origin', { tag: '@full' }, async
   const blog = await serve(info.outputPath(), { page: await page.evaluate(() => navigator.clipboard.readText()) });
   await page.goto(`${blog.address}/page.html`);
   await page.locator('[data-guess]').first().click();
-  await expect(page.locator('[data-answer] h2')).toHaveText('Pairs that share a slot: 0 of 10.');
+  await expect(page.locator('.outcome h2')).toHaveText('Pairs that share a slot: 0 of 10.');
   await Promise.all([site.close(), blog.close()]);
 });
 

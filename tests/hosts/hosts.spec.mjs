@@ -395,7 +395,7 @@ test("copartition.html teaches without a network, and the folder beside it says 
   await (await menu(page, "examples")).locator('[data-act="lessons"]').click();
   await expect(page.locator(".ask h2")).toHaveText("Which partition do they go to?");
   await page.keyboard.press("3");
-  await expect(page.locator("[data-answer] .compared")).toHaveText("Correct.");
+  await expect(page.locator("[data-correct]")).toHaveAttribute("aria-pressed", "true");
   expect(outside()).toEqual([]);
   // Browsers let no module be loaded from a disk.
   await page.goto(pathToFileURL(root("dist/site/index.html")).href);

@@ -6,15 +6,15 @@ import { test } from "node:test";
 
 import { at, written as number } from "../../www/base/paths.js";
 import { Words } from "../../www/base/words.js";
-import { compared, figure, filled, guess, guessesFor, isRight, told } from "../../www/lesson/asked.js";
+import { figure, filled, guess, guessesFor, isRight, told } from "../../www/lesson/asked.js";
 import { Unreadable, coursesOf, written } from "../../www/lesson/course.js";
-import { linkOf, placeIn, sameFields, scenariosOf } from "../../www/lesson/place.js";
+import { linkOf, placeIn, sameFields, scenariosOf, statesOf } from "../../www/lesson/place.js";
 import { best, changed, changes, isSolved } from "../../www/lesson/puzzle.js";
-import { reveal } from "../../www/lesson/reveal.js";
-import { supposition } from "../../www/lesson/supposed.js";
+import { chartOf, reveal } from "../../www/lesson/reveal.js";
+import { stateName } from "../../www/lesson/texts.js";
 import { completed } from "../../www/lesson/unset.js";
 import { VALUES, stepFor } from "../../www/lesson/values.js";
-import { changeName } from "../../www/lesson/view.js";
+import { cycleLength, cycleSummary } from "../../www/ui/cycle.js";
 import { plain } from "../../www/ui/said.js";
 import { Language, Session, choices } from "../engine.mjs";
 
@@ -48,7 +48,7 @@ test("every step can be read by the engine, and each of its texts is whole", () 
   for (const { step, name, ...all } of ["partitions", "six-against-eight", "sizing", "puzzles"].flatMap(stepsOf)) {
     const { reports, say } = shown(step, all);
     for (const { issues } of reports) assert.deepEqual(issues, [], name);
-    const texts = [step.lead, step.question, step.take, ...step.guesses].map((text) => say(text)).concat(step.changes.map(({ text }, change) => say(text, change + 1)));
+    const texts = [step.lead, step.question, step.take, step.start ?? "", ...step.notes, ...step.guesses].map((text) => say(text)).concat(step.changes.map(({ text }, change) => say(text, change + 1)));
     for (const text of texts) assert.doesNotMatch(text, /[{}]|undefined|null/, name);
     assert.ok(say(step.question).length > 10, name);
   }
@@ -70,7 +70,7 @@ test("the hour teaches what it says it does", () => {
   assert.deepEqual(outcomes, [
     ["Always the same one", "", ""],
     ["50 to 75%", "54%", "41.8%", "30%"],
-    ["0 to 2", "1 of 10", "2 of 10", "10 of 10"],
+    ["0 to 2", "1 of 10", "2 of 10", "10 of 10", "1 of 10"],
     ["6", "6", "3 of 10", "10 of 10"],
     ["0 to 2", "0 of 10", "10 of 10"],
     ["No", "", "34.3%"],
@@ -79,7 +79,7 @@ test("the hour teaches what it says it does", () => {
     ["0 to 2", "0 of 10", "10 of 10", "10 of 10", "0 of 10"],
     ["3", "3 of 9", "0 of 6", "6 of 12"],
     ["6 to 8", "7 of 10", "8 of 10", "7 of 10", ""],
-    ["No", "", "10 of 10", "5 of 5"],
+    ["No", "", "", ""],
   ]);
 });
 
@@ -107,10 +107,6 @@ test("a guess is read as people write it", () => {
   assert.deepEqual(guess("25–50%", words), { from: 0.25, to: 0.5, text: "25 to 50%" });
   assert.deepEqual(guess("10 = All of them", words), { from: 10, to: 10, text: "All of them" });
   assert.deepEqual(guess("!aligned = No", words), { is: "!aligned", text: "No" });
-  const one = { value: 1, of: 10, kind: "count" };
-  assert.equal(compared(guess("6-8", words), one, words), "At least 5 fewer than you guessed.");
-  assert.equal(compared(guess("0", words), one, words), "1 more than you guessed.");
-  assert.equal(compared(guess("1", words), one, words), "Correct.");
 });
 
 test("a place of the report is its own and nothing inherited", () => {
@@ -179,9 +175,33 @@ test("a link with two topics keeps both in a step that has one", () => {
   assert.deepEqual(counts(7, "v1:a=12&b=12", 1), ["2: 3 3", "2: 12 12", "2: 100 100"]);
 });
 
-test("a question about one topic supposes no second one", () => {
-  assert.equal(supposition(work("v1:topics=1"), english.words), "possible partitions");
-  assert.match(supposition(work("v1:topics=1&panel=change"), english.words), /stayed the same/);
+test("the cycle has the numbers of the report", () => {
+  for (let a = 1; a <= 12; a += 1) for (let b = 1; b <= 12; b += 1) {
+    const { chance } = work(`v1:a=${a}&b=${b}`).alignment;
+    const length = cycleLength([a, b]);
+    if (length !== null) assert.ok(Math.abs(Math.min(a, b) / length - chance) < 1e-6, `${a} vs ${b}`);
+  }
+  assert.equal(cycleSummary([6, 8], english.words), "6 of every 24 hashes get the same partition.");
+  assert.deepEqual([[11, 12], [0, 6], [6, NaN]].map(cycleLength), [null, null, null]);
+});
+
+test("step 3 offers no state that answers step 4, but a released link still opens it", () => {
+  const step = english.courses.get("partitions").steps[2];
+  const { reports } = shown(step, english);
+  assert.deepEqual(statesOf(step, 0).map((change) => reports[change].settings.b.partitions), [8, 7, 8]);
+  assert.deepEqual(statesOf(step, 2).map((change) => reports[change].settings.b.partitions), [8, 7, 6, 8]);
+});
+
+test("all states of a step share the scale of the tallest bar", () => {
+  const step = english.courses.get("partitions").steps[1];
+  const links = scenariosOf(step, "v1:", 0);
+  assert.deepEqual(links.map((_, change) => chartOf(step, { guess: 0, change }, links, links.map(work)).scale), [0.54, 0.54, 0.54]);
+});
+
+test("every built-in question has three speaker notes, and a file's notes are optional", () => {
+  for (const { step, name } of ["partitions", "sizing"].flatMap(stepsOf)) assert.equal(step.notes.length, 3, name);
+  const notesOf = (notes) => written(JSON.stringify({ steps: [{ link: "v1:", question: "?", notes }] }), "own").steps[0].notes;
+  assert.deepEqual([undefined, "One", ["A", "B"], { any: 1 }].map(notesOf), [[], ["One"], ["A", "B"], []]);
 });
 
 test("a suggested question about load names its topic", () => {
@@ -193,11 +213,11 @@ test("each button names its change", () => {
   const { words, courses } = english;
   const now = (step) => ({ words, step, reports: shown(step, english).reports, place: { change: step.bet }, choices: choices() });
   const steps = courses.get("partitions").steps;
-  assert.equal(changeName(now(steps[2]), 1), "7 partitions");
+  assert.equal(stateName(now(steps[2]), 1), "7 partitions");
   const [own] = written('{"steps": [{"link": "v1:", "question": "?", "changes": ["b=7"]}]}', "own").steps;
-  assert.equal(changeName(now(own), 1), "notifications: 7 partitions");
+  assert.equal(stateName(now(own), 1), "notifications: 7 partitions");
   for (const step of [...steps, ...courses.get("sizing").steps])
-    for (const change of step.changes.keys()) assert.match(changeName(now(step), change + 1), /^[^=]*[a-z][^=]*$/);
+    for (const change of step.changes.keys()) assert.match(stateName(now(step), change + 1), /^[^=]*[a-z][^=]*$/);
 });
 
 test("a solved puzzle never shows its limit as the result", () => {
@@ -235,7 +255,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "trace: Always the same one. BBCA goes to partition 0 of 6.",
     "load: The busiest partition gets 54% of the traffic.",
     "mapping: Only 1 of 10 keys has matching partitions.",
-    "alignment: 6 partitions, the same as the first topic.",
+    "mapping: 6 partitions, the same as the first topic.",
     "mapping: None of the 10 keys has matching partitions.",
     "mapping: No. Only 2 of 5 keys have matching partitions.",
     "load: The busiest partition gets 70% of the traffic.",
@@ -248,6 +268,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "lag: No. Lag grows by 216 records/s.",
     "lag: It drains gradually. The backlog drains in 33 s.",
   ]);
+  assert.match(revealed(steps[11], 2).text, /85%/);
   assert.equal(revealed(steps[5], 1).text, "mapping: 34.3% of the traffic has matching partitions.");
   assert.match(revealed(steps[10], 3).text, /^records: If market-updates grows from 6 to 12 partitions, BBCA can end up with a stale value/);
 });

@@ -20,8 +20,7 @@ export const HEIGHTS = {
   records: { basic: [880, 840, 790, 660], none: [740, 700, 650, 620] },
   trace: { basic: [1160, 945, 827, 534], none: [828, 720, 630, 360] },
   redis: { basic: [936, 884, 784, 576], none: [586, 528, 494, 469] },
-  // Its answers take more than its questions: what follows it in an article stays where it is.
-  lesson: { basic: [1630, 1420, 1140, 850], none: [1630, 1420, 1140, 850] },
+  lesson: { basic: [700, 664, 664, 664], none: [700, 664, 664, 664] },
 };
 /** The fixed heights of a compact figure. A replay also has its headline and its player. @type {Record<string, Heights>} */
 export const COMPACT = { usual: [420, 420, 420, 420], records: [590, 590, 590, 540] };

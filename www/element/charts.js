@@ -6,7 +6,7 @@ import { DRAW, WORK } from './loop.js';
 /** @typedef {{width: number, height: number, ratio: number, time?: number}} Size in CSS pixels; `time` is the second of the lag model */
 /**
  * @typedef {object} Context What charts need from their element.
- * @property {{controls: string | null, caption: boolean, concealed: boolean, dataset: DOMStringMap}} host
+ * @property {{controls: string | null, caption: boolean, dataset: DOMStringMap}} host
  * @property {import('../base/session.js').Session} session
  * @property {{isStopped: boolean, ask: (what: number) => void}} loop
  * @property {{isDark: boolean, forcedColours: import('./room.js').Room['forcedColours']}} room
@@ -85,7 +85,6 @@ export class Charts {
       focus: (canvas.matches(':focus-visible') && focus) || undefined,
       // Once the marks have arrived, their earlier positions go.
       gone: showsOneState && gone >= 1 ? -1 : gone,
-      concealed: host.caption && host.concealed,
     });
     canvas.toggleAttribute('data-before', hasEarlier);
   }

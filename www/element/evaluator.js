@@ -96,7 +96,8 @@ export class Evaluator {
       !moves ? null : settings.panel === 'mapping' && mapping.form === 'lines' ? 'travels' : 'moves';
     const report = this.#session.evaluate(asked, data, listed, motion, (view) => {
       this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
-      if (store.isPage) view.omitDefaultComparison();
+      if (store.isPage || store.lessonScale !== null) view.omitDefaultComparison();
+      if (store.lessonScale !== null) view.setLoadScale(store.lessonScale);
     });
     const inferred = detect ? this.#session.view?.inferred(detect.side) : undefined;
     store.dispatch({ type: 'settle', asked, report, inferred, presets: store.presets });

@@ -100,6 +100,12 @@ export class Store {
     return valueOf(this.scenario.link, 'lesson') || (this.#host.getAttribute('lesson') ?? '');
   }
 
+  /** The share that the load chart's scale must reach, if this is the figure of a lesson's step. */
+  get lessonScale() {
+    const scale = this.#host.getAttribute('data-lesson-scale');
+    return scale === null ? null : Number(scale);
+  }
+
   /** The requested language, or else that of the host page. */
   get language() {
     const inherited = this.#host.closest('[lang]')?.getAttribute('lang');

@@ -1,9 +1,17 @@
 // A figure of one idea, at a fixed height: a control, a chart, and a line with the result.
 
-import { shownIn } from '../base/pointer.js';
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
 import { nodes, plain } from '../ui/said.js';
 import { FixedHeight } from './fixed-height.js';
+
+const MAX_SPOKEN_KEYS = 10;
+
+/** The text alternative of the concealed chart. @param {import('../element/now.js').Now} now */
+function givens({ report, words }) {
+  const rows = report.keys.rows.filter(({ key }) => key !== null).slice(0, MAX_SPOKEN_KEYS);
+  const keys = rows.map(({ key, share }) => `${key} (${words.share(share ?? 0, 0)})`);
+  return words.text('figure.givens', { keys: keys.join(', ') });
+}
 
 export class Captioned extends FixedHeight {
   #result = el('p', { class: 'result', part: 'caption' });
@@ -18,16 +26,12 @@ export class Captioned extends FixedHeight {
 
   /** @override @param {import('../element/now.js').Now} shown */
   update(shown) {
-    const { report, said, words, caption, concealed } = shown;
+    const { said, words, caption, concealed } = shown;
     if (!caption) return;
-    const charts = caption.chart ? [caption.chart] : [];
-    super.update({ ...shown, said: { ...said, charts, legend: caption.legend } });
-
-    // Only a chart with a line for each key can be drawn without its answer.
-    const hasLines =
-      caption.chart?.id === 'mapping' && shownIn(report).mapping.form === 'lines' && shownIn(report).alignment.keys > 0;
-    setAttribute(this.element, 'data-concealed', concealed && (hasLines ? 'answer' : 'chart'));
-    this.charts.inert = concealed;
+    const chart = concealed ? { id: 'concealed', title: null, label: givens(shown) } : caption.chart;
+    const still = shown.still || concealed;
+    super.update({ ...shown, still, said: { ...said, charts: chart ? [chart] : [], legend: caption.legend } });
+    setAttribute(this.element, 'data-concealed', concealed);
 
     const line = concealed ? [words.text('figure.guess')] : caption.line;
     const mark = concealed ? '' : caption.sign;

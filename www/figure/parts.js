@@ -147,7 +147,7 @@ export class Parts {
     this.plan.update(now, now.issue);
     this.records.update(drawn);
     this.legend.update(drawn);
-    const { figure } = partsOf(drawn.report);
+    const figure = now.concealed ? undefined : partsOf(drawn.report).figure;
     // Elsewhere, steppers or cards name the topics.
     const needsNames = now.captioned || (controls === 'all' && Boolean(report.change));
     patch(this.instead, figure ? [figure(drawn)] : needsNames ? railNames(drawn) : []);

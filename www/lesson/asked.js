@@ -89,16 +89,3 @@ export function isRight({ from = 0, to = 0, is }, { value }) {
   const values = Array.isArray(value) ? value : [value];
   return values.some((one) => typeof one === 'number' && from <= one && one <= to);
 }
-
-/** How a guess compares with what is so. @param {Guess} guess @param {Figure} figure @param {Words} words */
-export function compared(guess, figure, words) {
-  const { from = 0, to = 0, is } = guess;
-  const { value, kind } = figure;
-  if (isRight(guess, figure)) return words.text('lesson.right');
-  if (is !== undefined || typeof value !== 'number') return words.text('lesson.wrong');
-  const isLess = value < from;
-  if (kind !== 'count') return words.text(isLess ? 'lesson.less' : 'lesson.greater');
-  const n = isLess ? from - value : value - to;
-  const exact = from === to ? '' : 'AtLeast';
-  return words.text(`lesson.${isLess ? 'fewer' : 'more'}${exact}`, { n }, n);
-}

@@ -1,8 +1,7 @@
 // The attempts at a puzzle: what is set becomes another link, and each outcome stays on the scale until the next puzzle.
 
-import { patch } from '../ui/dom.js';
 import { changed } from './puzzle.js';
-import { follow, puzzle, solved, tried } from './puzzle-view.js';
+import { puzzle, solved, tried } from './puzzle-view.js';
 
 /** @typedef {Omit<import('./puzzle-view.js').Open, 'tries' | 'solution'>} Open */
 
@@ -20,26 +19,19 @@ export class Attempts {
   }
 
   /** @param {Omit<Open, 'step'> & {step: import('./course.js').Step}} now */
-  show(now) {
+  parts(now) {
     const open = /** @type {Open} */ (now);
     if (open.step.link !== this.#now?.step.link) [this.#tries, this.#solution] = [[], ''];
     this.#now = open;
     this.#tries = tried(this.#tries, open);
-    this.#paint();
-  }
-
-  #paint() {
-    const { talk } = this.#lesson;
-    // What somebody is setting keeps the focus.
-    if (this.#now) patch(talk, [puzzle({ ...this.#now, tries: this.#tries, solution: this.#solution })]);
-    follow(talk);
+    return puzzle({ ...open, tries: this.#tries, solution: this.#solution });
   }
 
   /** Has the engine look for a solution. */
   solve() {
     if (!this.#now) return;
     this.#solution = solved(this.#now, (link) => this.#lesson.evaluate(link));
-    this.#paint();
+    this.#lesson.stage.update(puzzle({ ...this.#now, tries: this.#tries, solution: this.#solution }));
   }
 
   /** Takes what a field is set to, if it is one of the puzzle. @param {HTMLInputElement} field */

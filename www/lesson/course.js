@@ -19,6 +19,10 @@ import { panelsOf } from './values.js';
  * @property {string[]} guesses
  * @property {Change[]} changes
  * @property {string} take the sentence to take home
+ * @property {string[]} notes for the speaker
+ * @property {string} [start] the name of the state before any change
+ * @property {number} [cycle] the change that shows the cycle of remainders instead of a chart
+ * @property {number} [retired] a change that only released links lead to
  * @property {import('./puzzle.js').Puzzle} [puzzle] what is to be reached, in place of a question
  */
 /** @typedef {{name: string, title: string, steps: Step[], text?: string}} Course `text` is the JSON of one that is not built in */
@@ -68,11 +72,11 @@ export function coursesOf(all, said) {
   const step = (/** @type {string} */ name) => {
     const [does, says] = [all.steps[name], said.steps[name]];
     const guesses = does.guesses?.map((/** @type {string} */ guess, /** @type {number} */ at) => (says.guesses ? `${guess} = ${says.guesses[at]}` : guess));
-    return stepOf({ ...does, ...says, guesses, texts: says.changes, changes: does.changes });
+    return { ...stepOf({ ...does, ...says, guesses, texts: says.changes, changes: does.changes }), start: says.start, cycle: does.cycle, retired: does.retired };
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
     const { goals: says, why, ...texts } = said.puzzles[name];
-    return { ...stepOf({ link: does.link, ...texts }), puzzle: { ...does, says, why, names: said.puzzles.settings } };
+    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, says, why, names: said.puzzles.settings } };
   });
   return new Map([
     ...Object.entries(all.lessons).map(([name, steps]) => /** @type {[string, Course]} */ ([name, { name, title: said.lessons[name], steps: steps.map(step) }])),
@@ -81,9 +85,11 @@ export function coursesOf(all, said) {
 }
 
 /** @param {any} given @returns {Step} */
-export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, guesses = [], changes = [], texts = [], take = '' }) {
+export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, guesses = [], changes = [], texts = [], take = '', notes = [] }) {
   return {
     link, lead, question, figure, result, answer, shows, bet, guesses, take,
+    // Older files may have this field with any value.
+    notes: [notes].flat().filter((note) => typeof note === 'string'),
     panels: named && !shows ? panelsOf(named) : [],
     changes: changes.map((/** @type {any} */ change, /** @type {number} */ at) => changeOf(change, texts[at])),
   };

@@ -1,6 +1,7 @@
 // What a lesson gives to those in the room and after it: a code for their phones, a sheet, and the code that puts it into an article.
 
 import { siteOf } from '../share/address.js';
+import { el } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { articleCode } from './article.js';
 import { filled } from './asked.js';
@@ -8,6 +9,9 @@ import { codeOf } from './code.js';
 import { ASKING, linkOf, sameFields } from './place.js';
 import { reveal, revealedLink } from './reveal.js';
 import { sheet } from './sheet.js';
+
+/** A chart on paper, in CSS pixels. */
+const CHART = { width: 330, height: 210, ratio: 3 };
 
 export class Handout {
   #lesson;
@@ -35,8 +39,21 @@ export class Handout {
   print() {
     const { element, course } = this.#lesson;
     const { words } = this.#session;
-    element.querySelector('.sheet')?.remove();
-    if (course && words) element.append(sheet(course, words, (step) => this.#lesson.work(step), (step) => this.code(step)));
+    element.querySelector('.worksheet')?.remove();
+    if (!course || !words) return;
+    const steps = course.steps.map((given, index) => {
+      const { step, links, reports } = this.#lesson.work(given);
+      return { words, step, reports, chart: this.#concealedChart(revealedLink(step, links[step.bet] ?? links[0])), code: this.code(index + 1) };
+    });
+    element.append(sheet(course.title, steps, words));
+  }
+
+  /** @param {string} link */
+  #concealedChart(link) {
+    const labels = this.#session.words?.labels(this.#lesson.evaluate(link)) ?? '';
+    const canvas = el('canvas', { width: CHART.width * CHART.ratio, height: CHART.height * CHART.ratio });
+    this.#session.view?.draw('concealed', canvas, { ...CHART, labels, dark: false, gone: -1 });
+    return canvas;
   }
 
   /** The code that puts the lesson into an article, with its first question for readers without scripts. */
@@ -45,7 +62,7 @@ export class Handout {
     const { words } = this.#session;
     if (!words || !course?.steps.length) return '';
     const { step, links, reports } = this.#lesson.work(course.steps[0]);
-    const { headline } = reveal({ words, step, reports }, step.bet, this.#lesson.sentence(revealedLink(step, links[step.bet])));
+    const { headline } = reveal({ words, step, reports }, step.bet, this.#lesson.result(revealedLink(step, links[step.bet])).sentence);
     return articleCode(course, words, {
       site: siteOf(this.#host.full),
       question: filled(`${step.lead} ${step.question}`.trim(), reports[0], reports[step.bet], words),

@@ -1,4 +1,4 @@
-// A lesson in an element: it asks, takes a guess, and only then has the figure made that gives the answer.
+// A lesson in an element: it asks, takes a guess, and then reveals its figure.
 //
 // Where one is stands in the link alone (place.js): what is done writes another link, and `show` follows it.
 
@@ -8,20 +8,23 @@ import { style } from '../base/files.js';
 import { toFragment } from '../base/link.js';
 import { FIRST_ROWS, Session } from '../base/session.js';
 import { loadWords } from '../base/words.js';
+import { CHOICES_STYLE } from '../ui/choices.js';
 import { copyInto } from '../ui/controls.js';
-import { el, setAttribute } from '../ui/dom.js';
+import { CYCLE_STYLE } from '../ui/cycle.js';
+import { adopt, el, patch, setAttribute } from '../ui/dom.js';
 import { figure, filled } from './asked.js';
 import { Attempts } from './attempts.js';
+import { header, presenterBar } from './bars.js';
 import { publicAddress } from './code.js';
 import { NEW, PUZZLES, Unreadable, courseOf, courses } from './course.js';
 import { Handout } from './handout.js';
-import { ASKING, linkOf, placeIn, scenariosOf } from './place.js';
+import { refusal, summary } from './pages.js';
+import { ASKING, linkOf, placeIn, scenariosOf, statesOf } from './place.js';
+import { question } from './question.js';
 import { Remote } from './remote.js';
-import { revealedLink } from './reveal.js';
-import { Side } from './side.js';
-import { questionReport } from './supposed.js';
+import { chartOf, revealedLink } from './reveal.js';
+import { Stage } from './stage.js';
 import { completed, unsetText } from './unset.js';
-import * as view from './view.js';
 
 /** @typedef {import('./place.js').Place} Place */
 /** @typedef {import('./course.js').Course} Course */
@@ -38,13 +41,15 @@ import * as view from './view.js';
 
 /** What is shown to a room is laid out for this many pixels, and enlarged. */
 const ROOM = { width: 960, height: 540 };
+/** From this width, in pixels, the prompt is beside the chart. */
+const TWO_COLUMNS = 880;
 /** The link has the rows, always. */
 const NO_DATA = { rows: null };
 
 export class Lesson {
   #context;
   #session = new Session(() => {});
-  #side;
+  stage = new Stage(() => this.#newFigure());
   #attempts = new Attempts(this);
   #handout;
   /** @type {import('./compose.js').Composer | null} */
@@ -58,24 +63,22 @@ export class Lesson {
   #scenarios = [];
   /** counts what was asked for: the latest wins */
   #turn = 0;
-  /** Whether the next picture follows something that a person did here. */
-  #isAnswering = false;
+  /** Whether the next render follows a move to another question or to its answer, and so takes the focus. */
+  #movesFocus = false;
 
   /** @param {Context} context @param {AbortSignal} signal */
   constructor(context, signal) {
     this.#context = context;
-    this.#side = new Side(context.host, signal);
     this.#handout = new Handout(this, this.#session, context.host);
     this.top = el('header', { class: 'top' });
     this.talk = el('div', { class: 'talk' });
     this.foot = el('div', { class: 'for-the-room' });
-    this.floor = el('div', { class: 'floor' }, this.talk, this.#side.element, this.foot);
+    this.floor = el('div', { class: 'floor' }, this.talk, this.stage.element, this.foot);
     this.element = el('div', { class: 'frame lesson', part: 'frame', hidden: true }, this.top, this.floor);
     // The figure inside is an element as any other; what it tells is not the page's to hear.
     for (const event of ['cp-ready', 'cp-render', 'cp-change', 'cp-pin', 'cp-error']) this.element.addEventListener(event, (inner) => inner.stopPropagation());
     this.element.addEventListener('click', (event) => this.#press(event), { signal });
-    this.element.addEventListener('submit', (event) => this.#type(event), { signal });
-    this.element.addEventListener('input', ({ target }) => this.#attempts.set(/** @type {HTMLInputElement} */ (target)), { signal });
+    this.element.addEventListener('input', ({ target }) => this.#input(/** @type {HTMLInputElement} */ (target)), { signal });
     this.element.addEventListener('change', ({ target }) => {
       if (target instanceof HTMLSelectElement && target.dataset.do === 'choose') this.go({ lesson: target.value, own: '', step: 1, ...ASKING });
     }, { signal });
@@ -105,7 +108,7 @@ export class Lesson {
 
   /** Resolves once its figure is at rest. */
   get settled() {
-    return this.#side.settled;
+    return this.stage.settled;
   }
 
   get #isWhole() {
@@ -121,10 +124,12 @@ export class Lesson {
     place.lesson ||= host.getAttribute('lesson') ?? '';
     const root = /** @type {ShadowRoot} */ (host.shadowRoot);
     const [words, offered] = await Promise.all([loadWords(store.language), choices(), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
+    adopt(root, CHOICES_STYLE, CYCLE_STYLE);
     const all = await courses(words.lang);
     const [course, wrong] = place.lesson === NEW ? [{ name: NEW, title: '', steps: [] }, null]
       : await courseOf(place, words.lang).then((course) => [course, null], (error) => [null, error]);
-    if (turn !== this.#turn) return;
+    // A newer link may not have started its own turn yet, and this one would undo its edit.
+    if (turn !== this.#turn || asked !== store.asked()) return;
     this.#session.words = words;
     setWords(words);
     this.#place = place;
@@ -140,46 +145,53 @@ export class Lesson {
     } catch (error) {
       this.#refuse(error, words, [...all.values()]);
     }
-    if (this.#isAnswering) this.talk.querySelector('h2')?.focus({ preventScroll: true });
-    this.#isAnswering = false;
+    const heading = this.floor.querySelector('.outcome h2') ?? this.floor.querySelector('h2');
+    if (this.#movesFocus && heading instanceof HTMLElement) heading.focus({ preventScroll: true });
+    this.#movesFocus = false;
   }
 
   /** @param {Open} now @param {string} asked @param {string} theme @param {Course[]} all */
   async #open(now, asked, theme, all) {
     const { words, place, course } = now;
     const { step } = this;
-    this.top.replaceChildren(...view.top(now, this.#isWhole, all));
+    this.top.replaceChildren(...header(now, this.#isWhole, all));
     if (place.lesson === NEW) await this.#compose(now, theme);
     else if (step) this.#teach({ ...now, step }, asked, theme);
-    else {
-      this.#side.clear();
-      this.talk.replaceChildren(view.end(words, course.steps.map(({ take, link }) => filled(take, this.evaluate(link), null, words)).filter(Boolean)));
-    }
+    else this.#showPage(summary(words, course.steps.map(({ take, link }) => filled(take, this.evaluate(link), null, words)).filter(Boolean)));
     const code = place.presents && step ? this.#handout.code(place.step, this.#scenarios[0]) : null;
-    this.foot.replaceChildren(...(code ? [code] : []), el('p', {}, step ? words.text('lesson.stepOf', { n: place.step, m: course.steps.length }) : ''));
-    if (place.presents) this.foot.append(view.presenterBar(words, this.talk.querySelectorAll('[data-guess]').length));
+    const choices = this.floor.querySelectorAll('[data-guess]:enabled').length;
+    patch(this.foot, place.presents ? [presenterBar(now, choices), code ?? ''] : []);
   }
 
   /** @param {Open & {step: import('./course.js').Step}} now @param {string} asked @param {string} theme */
   #teach(now, asked, theme) {
-    const { place, step, words } = now;
+    const { place, step, words, course } = now;
     place.change = Math.min(Math.max(place.change, place.guess === null ? 0 : step.bet), step.changes.length);
     this.#scenarios = scenariosOf(step, asked, place.change);
     const worked = this.work(step, this.#scenarios);
     const { links, reports } = worked;
     // A link may leave out what its step has anyway; whoever is handed this one may know no lessons.
     this.#context.store.dispatch({ type: 'lesson', link: linkOf(place, this.#scenarios[place.change], asked) });
-    const isOpen = place.guess !== null || step.puzzle !== undefined;
     if (figure(reports[0], step.figure).value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
-    const { offers } = this.#session.speech;
-    const drawn = revealedLink(step, links[place.change]);
-    if (step.puzzle) this.#attempts.show({ words, step, link: this.#scenarios[0], report: reports[0], begun: this.evaluate(step.link), isLast: place.step === now.course.steps.length, offers });
-    else this.talk.replaceChildren(place.guess === null ? view.question({ ...now, ...worked }) : view.answer({ ...now, ...worked, offers }, this.sentence(drawn)));
-    const shown = isOpen ? reports[place.change] : questionReport(step, reports);
-    const goal = step.puzzle?.goals.find((goal) => goal.figure?.endsWith('maxOverMean'))?.below;
-    if (isOpen) this.#side.answer(step.shows ? this.evaluate(drawn) : shown, drawn, words, theme, goal);
-    else this.#side.ask(shown, words);
-    this.#side.showGivens(step, shown, words, offers);
+    const shared = { ...now, isLast: place.step === course.steps.length, offers: this.#session.speech.offers };
+    const typed = valueOf(this.#scenarios[place.change], step.changes[place.change - 1]?.type ?? '');
+    const start = step.puzzle && this.evaluate(step.link);
+    const parts = start
+      ? this.#attempts.parts({ ...shared, link: this.#scenarios[0], report: reports[0], begun: start })
+      : question({ ...shared, ...worked, typed }, this.result(revealedLink(step, links[place.change])));
+    this.talk.replaceChildren();
+    this.stage.show(parts, { ...chartOf(step, place, links, start ? [...reports, start] : reports), theme }, words);
+  }
+
+  /** Shows something other than a step. @param {HTMLElement} page */
+  #showPage(page) {
+    this.stage.hide();
+    if (page.parentNode !== this.talk) this.talk.replaceChildren(page);
+  }
+
+  /** An element of the host's class, whatever its tag. */
+  #newFigure() {
+    return new (/** @type {typeof import('../co-partition.js').CoPartition} */ (this.#context.host.constructor))();
   }
 
   /** Works a scenario out. @param {string} link */
@@ -196,9 +208,10 @@ export class Lesson {
     return { step: { ...step, lead: `${step.lead} ${assumed}`.trim() }, links, reports, assumed };
   }
 
-  /** The engine's headline for a scenario. @param {string} link */
-  sentence(link) {
-    return this.#said(link).sentence;
+  /** The engine's headline for a scenario, and its sign. @param {string} link */
+  result(link) {
+    const { sentence } = this.#said(link);
+    return { sentence, sign: this.#session.view?.caption(this.#session.speech.language).sign ?? '' };
   }
 
   /** @param {string} link */
@@ -212,23 +225,22 @@ export class Lesson {
     const { Composer } = await import('./compose.js');
     const hasChart = (/** @type {string} */ link) => this.#said(link).charts.length > 0;
     const tools = { words, choices, theme, hasChart, offers: this.#session.speech.offers, evaluate: (/** @type {string} */ link) => this.evaluate(link) };
-    this.#composer ??= new Composer(this, () => this.#side.newFigure(), tools);
-    this.#side.clear();
-    if (this.#composer.element.parentNode !== this.talk) this.talk.replaceChildren(this.#composer.element);
+    this.#composer ??= new Composer(this, () => this.#newFigure(), tools);
+    this.#showPage(this.#composer.element);
     this.#composer.show(this.#place.own, tools);
   }
 
   /** Says what is wrong with a lesson, and offers the others. @param {unknown} error @param {Words} words @param {Course[]} all */
   #refuse(error, words, all) {
     if (!(error instanceof Unreadable)) throw error;
-    this.#side.clear();
-    this.top.replaceChildren(...view.top({ words, place: this.#place, course: { name: this.#place.lesson, title: this.#place.lesson, steps: [] } }, this.#isWhole, all));
-    this.talk.replaceChildren(view.refusal(error.all, words));
+    this.top.replaceChildren(...header({ words, place: this.#place, course: { name: this.#place.lesson, title: this.#place.lesson, steps: [] } }, this.#isWhole, all));
+    this.#showPage(refusal(error.all, words));
   }
 
   /** To a room everything is shown as large as the screen allows: one drawing, whatever the projector. */
   #scale() {
     const { clientWidth, clientHeight } = this.element;
+    setAttribute(this.element, 'data-wide', this.#place.presents || clientWidth >= TWO_COLUMNS);
     this.floor.style.zoom = this.#place.presents ? String(Math.min(clientWidth / ROOM.width, clientHeight / ROOM.height)) : '';
   }
 
@@ -244,7 +256,7 @@ export class Lesson {
     const place = { ...this.#place, ...to };
     const isHere = place.lesson === this.#place.lesson;
     const own = isHere ? this.#course?.steps[place.step - 1]?.link : undefined;
-    this.#isAnswering = true;
+    this.#movesFocus = Object.keys(to).some((name) => name !== 'change');
     this.#change(place, isHere && place.step === this.#place.step ? this.#scenarios[place.change] ?? 'v1:' : own ?? 'v1:');
   }
 
@@ -269,15 +281,17 @@ export class Lesson {
     const { step } = this;
     const { guess, change } = this.#place;
     if (!step) return;
+    const next = statesOf(step, change).find((state) => state > change);
     if (guess === null && !step.puzzle) this.go({ guess: 0, change: step.bet });
-    else if (step.changes[change]?.type === null) this.go({ change: change + 1 });
+    else if (next !== undefined) this.go({ change: next });
     else this.#leap(1);
   }
 
   /** One back. */
   back() {
     const { step: at, guess, change } = this.#place;
-    if (guess !== null && change > (this.step?.bet ?? 0)) this.go({ change: change - 1 });
+    const previous = (this.step ? statesOf(this.step, change) : []).filter((state) => state < change).at(-1);
+    if (guess !== null && previous !== undefined) this.go({ change: previous });
     else if (guess !== null) this.go(ASKING);
     else if (at > 1) this.go({ step: at - 1, guess: this.#course?.steps[at - 2]?.puzzle ? null : 0, change: 0 });
   }
@@ -289,7 +303,7 @@ export class Lesson {
 
   /** @param {number} at from 1 */
   guess(at) {
-    if (this.talk.querySelector(`[data-guess="${at}"]`)) this.go({ guess: at, change: this.step?.bet ?? 0 });
+    if (this.floor.querySelector(`[data-guess="${at}"]:enabled`)) this.go({ guess: at, change: this.step?.bet ?? 0 });
   }
 
   /** Whether the screen is blank, so that the room looks at who speaks. */
@@ -315,9 +329,9 @@ export class Lesson {
   #press({ target }) {
     if (this.isBlank) return this.blank(false);
     // A click advances the presentation, except in a puzzle, where it would discard the attempt.
-    const isOnControl = target instanceof Element && target.closest('button, form, .drawn[data-panel="records"]');
+    const isOnControl = target instanceof Element && target.closest('button, label, .cycle, .drawn[data-panel="records"]');
     if (this.#place.presents && !isOnControl && !this.step?.puzzle) return this.next();
-    const pressed = /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest('button[data-do]') : null);
+    const pressed = /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest('[data-do], [data-guess]') : null);
     /** @type {Record<string, () => void>} */
     const acts = {
       guess: () => this.guess(Number(pressed?.dataset.guess)),
@@ -334,16 +348,16 @@ export class Lesson {
       solve: () => this.#attempts.solve(),
       undo: () => this.try(this.step?.link ?? 'v1:'),
     };
-    acts[pressed?.dataset.do ?? '']?.();
+    if (pressed) acts[pressed.dataset.do ?? 'guess']?.();
   }
 
-  /** A key that a person typed takes the place of the step's own. @param {SubmitEvent} event */
-  #type(event) {
-    event.preventDefault();
-    const box = /** @type {HTMLFormElement} */ (event.target).querySelector('input');
-    if (!box || box.value.trim() === '') return;
-    const change = (this.step?.changes.findIndex(({ type }) => type === box.name) ?? -1) + 1;
-    this.#scenarios[change] = `${this.#scenarios[0]}&${linkField(box.name, box.value.trim())}`;
-    this.go({ change });
+  /** A typed key replaces the step's own at once. Any other input belongs to a puzzle. @param {HTMLInputElement} input */
+  #input(input) {
+    const change = Number(input.dataset?.types);
+    const field = this.step?.changes[change - 1]?.type;
+    if (!field) return this.#attempts.set(input);
+    const text = input.value.trim();
+    const scenario = text === '' ? this.#scenarios[0] : `${this.#scenarios[0]}&${linkField(field, text)}`;
+    this.#change({ ...this.#place, change: text === '' ? 0 : change }, scenario, 'lesson.setting');
   }
 }

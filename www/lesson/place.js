@@ -87,3 +87,8 @@ export function scenariosOf({ link: own, changes, panels, puzzle }, link, change
   const asked = inPanel(first, panels);
   return [asked, ...changes.map(({ set, type }) => new Map([...asked, ...set, ...typed(type)]))].map(linkWith);
 }
+
+/** The states that a step offers after the guess, by their changes. @param {import('./course.js').Step} step @param {number} current */
+export const statesOf = ({ bet, changes, retired }, current) =>
+  Array.from({ length: changes.length + 1 }, (_, change) => change)
+    .filter((change) => change >= bet && !changes[change - 1]?.type && (change !== retired || change === current));

@@ -1,5 +1,6 @@
-// The headline of a reveal and its explanation. Both are about the step's question, whatever else the panel has found.
+// The chart of a reveal, its headline and its explanation. They are about the step's question, whatever else the panel has found.
 
+import { valueOf } from '../base/fields.js';
 import { figure, filled, guessesFor, isRight, told } from './asked.js';
 import { valueAt } from './values.js';
 
@@ -9,7 +10,27 @@ import { valueAt } from './values.js';
 export const revealedLink = ({ shows }, scenario) => (shows ? `${scenario}&${shows}` : scenario);
 
 /**
- * @param {Pick<import('./view.js').Now, 'words' | 'step' | 'reports'>} now
+ * The chart of a step's current state. Until the guess, it is that of the asked state, concealed.
+ * @param {import('./course.js').Step} step @param {import('./place.js').Place} place @param {string[]} links one per state
+ * @param {import('../base/engine.js').Report[]} reports all that share the scale
+ * @returns {Omit<import('./stage.js').Chart, 'theme'>}
+ */
+export function chartOf(step, place, links, reports) {
+  const isConcealed = place.guess === null && !step.puzzle;
+  const link = revealedLink(step, links[isConcealed ? Math.min(step.bet, step.changes.length) : place.change]);
+  // Lines of equal width are easier to count.
+  const countsKeys = /alignment\.keys/.test(step.result) && valueOf(link, 'by') === '';
+  return {
+    link: countsKeys ? `${link}&by=keys` : link,
+    panel: valueOf(link, 'panel'),
+    isConcealed,
+    scale: Math.max(...reports.flatMap(({ load }) => [load.a.busiestShare ?? 0, load.b.busiestShare ?? 0])),
+    goal: step.puzzle?.goals.find((goal) => goal.figure?.endsWith('maxOverMean'))?.below,
+  };
+}
+
+/**
+ * @param {import('./texts.js').Asked} now
  * @param {number} change the change that is shown, or 0
  * @param {{lead: Text, rest: Text}} sentence what the engine says of the revealed chart
  * @returns {{headline: Text, why: Text}}

@@ -16,7 +16,7 @@ import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
 /** @typedef {import('../base/engine.js').Report} Report */
 /**
  * A step as a lesson file has it. Fields without a control are kept as they are.
- * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], texts?: string[], bet?: number, take?: string}} Draft
+ * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], notes?: string[], texts?: string[], bet?: number, take?: string}} Draft
  */
 /**
  * @typedef {object} Tools
@@ -30,7 +30,7 @@ import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
 
 /** The fields that are typed. A list has one item per line. */
 const TEXTS = /** @type {const} */ (['lead', 'question', 'take', 'link']);
-const LISTS = /** @type {const} */ (['guesses', 'changes']);
+const LISTS = /** @type {const} */ (['guesses', 'changes', 'notes']);
 
 /** The fields go last, where they override `assumed`. @param {string} link @param {string} fields */
 const withFields = (link, fields) =>
@@ -69,8 +69,10 @@ export class StepEditor {
     this.#remove = action(onRemove);
     chart.compact = true;
     chart.addEventListener('cp-render', () => this.#showPending());
-    const [lead, question, take, link, guesses, changes] = [...TEXTS, ...LISTS].map((name) => fields[name].element);
-    const advanced = el('details', {}, this.#summary, lead, guesses, changes, link);
+    const [lead, question, take, link, guesses, changes, notes] = [...TEXTS, ...LISTS].map(
+      (name) => fields[name].element,
+    );
+    const advanced = el('details', {}, this.#summary, lead, guesses, changes, notes, link);
     const texts = el(
       'div',
       {},
@@ -89,7 +91,7 @@ export class StepEditor {
   #field(name, input) {
     return new FormField(input, async (text, isFinal) => {
       const lines = text.split('\n').map((line) => line.trim());
-      if (name === 'guesses' || name === 'changes') this.#step[name] = lines.filter(Boolean);
+      if (name === 'guesses' || name === 'changes' || name === 'notes') this.#step[name] = lines.filter(Boolean);
       // A whole URL and a compressed link are accepted too.
       else if (name === 'link') this.#step.link = (await fromFragment(text.trim().replace(/^[^#]*#/, ''))).text;
       else this.#step[name] = text.trim();

@@ -5,13 +5,19 @@ import { loadWords } from '../base/words.js';
 /** @typedef {import('../co-partition.js').CoPartition} CoPartition */
 
 /** On a server there are no elements. The class then exists, and does nothing. */
-const Base = /** @type {typeof HTMLElement} */ (globalThis.HTMLElement ?? class {});
+export const Base = /** @type {typeof HTMLElement} */ (globalThis.HTMLElement ?? class {});
 
 /** Resolves once the document is parsed, and a framework has mounted what it renders together. @returns {Promise<unknown>} */
 const parsed = () =>
   new Promise((resolve) =>
     document.readyState === 'loading' ? document.addEventListener('DOMContentLoaded', resolve) : setTimeout(resolve),
   );
+
+/** The messages in the language of the prose; `undefined` if they cannot be loaded, which a figure reports. @param {Element} element */
+export function wordsOf(element) {
+  const lang = element.closest('[lang]')?.getAttribute('lang') ?? '';
+  return loadWords(lang.toLowerCase().slice(0, 2)).catch(() => undefined);
+}
 
 export class Bound extends Base {
   #life = new AbortController();
@@ -47,12 +53,6 @@ export class Bound extends Base {
   /** @param {string} id */
   findById(id) {
     return /** @type {Document | ShadowRoot} */ (this.getRootNode()).getElementById?.(id);
-  }
-
-  /** The messages in the language of the prose; `undefined` if they cannot be loaded, which the figure reports. */
-  loadWords() {
-    const lang = this.closest('[lang]')?.getAttribute('lang') ?? '';
-    return loadWords(lang.toLowerCase().slice(0, 2)).catch(() => undefined);
   }
 
   #follow() {

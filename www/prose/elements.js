@@ -1,5 +1,6 @@
 // The elements for the prose around a figure, by the suffix of their tag.
 
+import { CoPartitionCycle } from './cycle.js';
 import { CoPartitionGuess } from './guess.js';
 import { CoPartitionIf } from './if.js';
 import { CoPartitionSet } from './set.js';
@@ -7,6 +8,7 @@ import { CoPartitionValue } from './value.js';
 
 /** @type {Record<string, CustomElementConstructor>} */
 export const PROSE_ELEMENTS = {
+  cycle: CoPartitionCycle,
   guess: CoPartitionGuess,
   if: CoPartitionIf,
   set: CoPartitionSet,

@@ -2,8 +2,9 @@
 // Until the figure has rendered it is only its question, and hides nothing, so an article stays readable if the engine fails to load.
 
 import { formatted } from '../base/paths.js';
-import { el, setAttribute, setText } from '../ui/dom.js';
-import { Bound } from './bound.js';
+import { CHOICES_STYLE, choices } from '../ui/choices.js';
+import { adopt, el, patch, setText } from '../ui/dom.js';
+import { Bound, wordsOf } from './bound.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
 
@@ -11,26 +12,17 @@ const STYLE = `
 :host(:not([hidden])) { display: grid; align-content: space-between; gap: 8px; }
 slot { display: block; font-weight: 600; }
 .row { display: flex; flex-wrap: wrap; gap: 6px 12px; }
-[role='group'] { display: flex; flex: 100 1 400px; gap: 2px; }
-button { box-sizing: border-box; height: 38px; padding: 0; border: 1px solid color-mix(in srgb, currentColor 50%, transparent); border-radius: 6px;
-  background: none; color: inherit; font: inherit; }
-button:enabled { cursor: pointer; }
-button:enabled:hover { border-color: currentColor; }
-button:disabled { border-color: color-mix(in srgb, currentColor 18%, transparent); }
-[part='option'] { flex: 1; }
-button[aria-pressed='true'] { border-color: currentColor; box-shadow: inset 0 0 0 2px; font-weight: 700; }
-button.filled { background: CanvasText; color: Canvas; font-weight: 600; forced-color-adjust: none; }
-[part='button'], p { flex: 1 0 150px; font-size: 14px; }
-p { display: flex; align-items: center; height: 38px; margin: 0; line-height: 18px; outline: none; }
+.row > div { flex: 100 1 400px; min-width: 0; }
+[part='button'], p { flex: 1 0 150px; box-sizing: border-box; height: 38px; font: inherit; font-size: 14px; }
+[part='button'] { padding: 0; border: 1px solid color-mix(in srgb, currentColor 50%, transparent); border-radius: 6px; background: none; color: inherit; cursor: pointer; }
+[part='button'].filled { background: CanvasText; color: Canvas; font-weight: 600; forced-color-adjust: none; }
+p { display: flex; align-items: center; margin: 0; line-height: 18px; outline: none; }
 `;
-
-/** @type {CSSStyleSheet | undefined} */
-let sheet;
 
 export class CoPartitionGuess extends Bound {
   static observedAttributes = ['for', 'options', 'reveals'];
 
-  #options = el('div', { role: 'group', 'aria-labelledby': 'question' });
+  #options = el('div');
   #submit = el('button', { type: 'button', part: 'button' });
   #result = el('p', { part: 'result', role: 'status', tabindex: -1 });
   #row = el('div', { class: 'row' });
@@ -44,14 +36,15 @@ export class CoPartitionGuess extends Bound {
 
   constructor() {
     super();
-    if (!sheet) (sheet = new CSSStyleSheet()).replaceSync(STYLE);
     const root = this.attachShadow({ mode: 'open' });
-    root.adoptedStyleSheets = [sheet];
-    root.append(el('slot', { id: 'question' }), this.#row);
+    adopt(root, CHOICES_STYLE, STYLE);
+    root.append(el('slot'), this.#row);
     this.#submit.addEventListener('click', () => this.#reveal());
     this.#options.addEventListener('click', ({ target }) => {
-      if (!(target instanceof HTMLButtonElement)) return;
-      this.#guess = target.value === this.#guess ? undefined : target.value;
+      const button = target instanceof Element ? target.closest('button') : null;
+      if (!button || this.#isRevealed) return;
+      const value = this.#values[Number(button.dataset.guess) - 1];
+      this.#guess = value === this.#guess ? undefined : value;
       this.#update();
     });
   }
@@ -61,7 +54,7 @@ export class CoPartitionGuess extends Bound {
   }
 
   async onRender() {
-    this.#words = await this.loadWords();
+    this.#words = await wordsOf(this);
     if (this.#words && !this.#row.hasChildNodes()) this.#row.append(this.#options, this.#submit);
     this.#update();
   }
@@ -92,27 +85,14 @@ export class CoPartitionGuess extends Bound {
   #update() {
     const [words, guess, answer] = [this.#words, this.#guess, this.#answer];
     if (!words) return;
-    this.#updateOptions();
+    const options = this.#values.map((text) => ({ text, isChosen: text === guess, isCorrect: text === answer }));
+    patch(this.#options, [choices(options, { label: this.textContent ?? '', isRevealed: this.#isRevealed })]);
     this.#updateProse();
     setText(this.#submit, guess === undefined ? words.text('prose.skip') : words.text('prose.lock', { guess }));
     this.#submit.classList.toggle('filled', guess !== undefined);
     if (answer === undefined) return;
     const id = guess === undefined ? 'prose.answer' : guess === answer ? 'prose.right' : 'prose.wrong';
     setText(this.#result, words.text(id, { guess: guess ?? '', answer }));
-  }
-
-  #updateOptions() {
-    const buttons = () => [...this.#options.querySelectorAll('button')];
-    const shown = buttons().map(({ value }) => value);
-    if (shown.join('|') !== this.#values.join('|'))
-      this.#options.replaceChildren(
-        ...this.#values.map((value) => el('button', { type: 'button', part: 'option', value }, value)),
-      );
-    for (const button of buttons()) {
-      setAttribute(button, 'aria-pressed', String(button.value === this.#guess));
-      button.classList.toggle('filled', button.value === this.#answer);
-      button.disabled = this.#isRevealed;
-    }
   }
 
   /** Hides the elements that `reveals` lists. They keep their room, so nothing moves when they appear. */

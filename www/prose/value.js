@@ -2,14 +2,14 @@
 
 import { formatted } from '../base/paths.js';
 import { setText } from '../ui/dom.js';
-import { Bound } from './bound.js';
+import { Bound, wordsOf } from './bound.js';
 
 export class CoPartitionValue extends Bound {
   static observedAttributes = ['for', 'path'];
 
   /** @param {import('../co-partition.js').CoPartition} figure */
   async onRender(figure) {
-    const words = await this.loadWords();
+    const words = await wordsOf(this);
     if (!words) return;
     const path = this.getAttribute('path') ?? '';
     const text = formatted(figure.report, path, words);

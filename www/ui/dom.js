@@ -65,6 +65,23 @@ export function setAttribute(element, name, value) {
   else if (element.getAttribute(name) !== String(value)) element.setAttribute(name, value === true ? '' : String(value));
 }
 
+/** @type {Map<string, CSSStyleSheet>} */
+const sheets = new Map();
+
+/**
+ * Adds style sheets to a shadow root, each once. A strict CSP allows constructed sheets.
+ * @param {ShadowRoot} root
+ * @param {...string} styles
+ */
+export function adopt(root, ...styles) {
+  for (const style of styles) {
+    const sheet = sheets.get(style) ?? new CSSStyleSheet();
+    if (!sheets.has(style)) sheet.replaceSync(style);
+    sheets.set(style, sheet);
+    if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+  }
+}
+
 const SVG = 'http://www.w3.org/2000/svg';
 
 // Signs always stand beside a word or a number. Circle: lines up. Diamond: does not. Nothing else is either.

@@ -1,0 +1,59 @@
+// The bars around a lesson: the header, and the presenter's footer.
+
+import { el } from '../ui/dom.js';
+import { button } from './button.js';
+import { NEW } from './course.js';
+
+/** @typedef {{words: import('../base/words.js').Words, place: import('./place.js').Place, course: import('./course.js').Course}} Now */
+
+/** @param {Now} now @param {boolean} isPage whether the lesson has the page to itself @param {{name: string, title: string}[]} lessons */
+export function header(now, isPage, lessons) {
+  const { words, course } = now;
+  const title = course.title || words.text('lesson.choose');
+  const position = [el('span', { class: 'count' }, stepCount(now)), progress(now)];
+  if (!isPage) return [el('b', {}, title), ...position];
+  const key = el('kbd', { 'aria-hidden': 'true' }, 'P');
+  return [
+    el('h1', { class: 'hidden' }, `Copartition: ${title}`),
+    picker(now, title, lessons),
+    ...position,
+    button('present', { class: 'plain', hidden: course.steps.length === 0 }, words.text('lesson.present'), key),
+    button('close', { class: 'quiet', 'aria-label': words.text('lesson.close') }, '×'),
+  ];
+}
+
+/** @param {Now} now */
+const stepCount = ({ words, place, course: { steps } }) =>
+  place.step > steps.length ? '' : words.text('lesson.step', { n: place.step, m: steps.length });
+
+/** @param {Now} now */
+function progress({ place, course: { steps } }) {
+  const line = el('span', { class: 'progress' });
+  line.style.width = `${steps.length === 0 ? 0 : 100 * Math.min(place.step / steps.length, 1)}%`;
+  return line;
+}
+
+/** @param {Now} now @param {string} title @param {{name: string, title: string}[]} lessons */
+function picker({ words, course }, title, lessons) {
+  const offered = [...lessons, { name: NEW, title: words.text('lesson.own') }];
+  if (!offered.some(({ name }) => name === course.name)) offered.push({ name: course.name, title });
+  const options = offered.map(({ name, title }) =>
+    el('option', { value: name, selected: name === course.name }, title),
+  );
+  return el('select', { 'data-do': 'choose', 'aria-label': words.text('lesson.choose') }, ...options);
+}
+
+/** The step, the keyboard hints and the exit. @param {Now} now @param {number} choices how many can be selected */
+export function presenterBar(now, choices) {
+  const hint = (/** @type {string} */ key, /** @type {string} */ id) => [el('kbd', {}, key), now.words.text(id)];
+  return el(
+    'div',
+    { class: 'presenter-bar' },
+    el('b', {}, stepCount(now)),
+    button('back', {}, ...hint('←', 'lesson.back')),
+    button('next', {}, ...hint('→', 'lesson.advance')),
+    el('span', { hidden: choices === 0 }, ...hint(`1–${Math.min(choices, 9)}`, 'lesson.select')),
+    el('span', {}, ...hint('B', 'lesson.blank')),
+    button('present', {}, ...hint('Esc', 'lesson.exit')),
+  );
+}

@@ -1,0 +1,86 @@
+// The layout of a step: a prompt, a card with a captioned figure and its outcome, controls, and navigation.
+
+import { Cycle } from '../ui/cycle.js';
+import { el, patch, setAttribute } from '../ui/dom.js';
+
+/**
+ * @typedef {object} Parts
+ * @property {Node[]} prompt
+ * @property {Node[]} outcome
+ * @property {Node[]} controls
+ * @property {Node[]} navigation
+ * @property {number[] | null} [cycle] two partition counts whose cycle covers the chart
+ */
+/**
+ * @typedef {object} Chart
+ * @property {string} link
+ * @property {string} panel
+ * @property {string} theme
+ * @property {boolean} isConcealed
+ * @property {number} scale the largest share of a partition in any state of the step
+ * @property {number} [goal] a puzzle's load limit, as a multiple of the mean
+ */
+
+export class Stage {
+  #newFigure;
+  /** @type {import('../co-partition.js').CoPartition | null} */
+  #figure = null;
+  #cycle = new Cycle();
+  #prompt = el('div', { class: 'prompt' });
+  #drawn = el('div', { class: 'drawn' }, this.#cycle.element);
+  #outcome = el('div', { class: 'outcome', role: 'status' });
+  #controls = el('div', { class: 'stage-controls' });
+  #navigation = el('div', { class: 'ways' });
+  #card = el('div', { class: 'stage-card' }, this.#drawn, this.#outcome);
+  element = el('section', { class: 'slide' }, this.#prompt, this.#card, this.#controls, this.#navigation);
+
+  /** @param {() => import('../co-partition.js').CoPartition} newFigure */
+  constructor(newFigure) {
+    this.#newFigure = newFigure;
+  }
+
+  /** @param {Parts} parts */
+  update({ prompt, outcome, controls, navigation }) {
+    patch(this.#prompt, prompt);
+    patch(this.#outcome, outcome);
+    patch(this.#controls, controls);
+    patch(this.#navigation, navigation);
+    this.#resetInputs();
+  }
+
+  /** @param {Parts} parts @param {Chart} chart @param {import('../base/words.js').Words} words */
+  show(parts, { link, panel, theme, isConcealed, scale, goal }, words) {
+    this.element.hidden = false;
+    this.update(parts);
+    const figure = (this.#figure ??= this.#newFigure());
+    setAttribute(figure, 'data-lesson-scale', scale);
+    setAttribute(figure, 'data-load-goal', goal ?? null);
+    setAttribute(figure, 'lang', words.lang);
+    Object.assign(figure, { compact: true, caption: true, autoplay: true, concealed: isConcealed, theme, link });
+    if (!figure.parentNode) this.#drawn.append(figure);
+    setAttribute(this.#drawn, 'data-panel', isConcealed ? null : panel);
+    figure.inert = Boolean(parts.cycle);
+    this.#cycle.element.hidden = !parts.cycle;
+    if (parts.cycle) this.#cycle.update(parts.cycle, words);
+  }
+
+  hide() {
+    this.element.hidden = true;
+    this.update({ prompt: [], outcome: [], controls: [], navigation: [] });
+    this.#figure?.remove();
+    this.#figure = null;
+  }
+
+  /** `patch` sets attributes, which an edited input no longer follows. Text that is being typed stays. */
+  #resetInputs() {
+    for (const option of this.#controls.querySelectorAll('option')) option.selected = option.defaultSelected;
+    for (const holder of [this.#prompt, this.#controls])
+      for (const input of /** @type {NodeListOf<HTMLInputElement>} */ (holder.querySelectorAll('input, textarea')))
+        if (input.type === 'range' || !input.matches(':focus')) input.value = input.defaultValue;
+  }
+
+  /** Resolves once the figure is at rest. */
+  get settled() {
+    return this.#figure?.settled ?? Promise.resolve();
+  }
+}
