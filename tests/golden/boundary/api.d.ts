@@ -68,6 +68,7 @@ export class View {
     select(lines: Uint8Array | number[]): Uint32Array;
     sentence(language: Language, panel: string): string;
     setBefore(before: View): void;
+    setLoadScale(share: number): void;
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
     table(language: Language, id: string, from: number, to: number): SortableTable | undefined;
     usualValues(language: Language, field: string): string[];
@@ -412,7 +413,6 @@ export interface DrawOptions {
     time?: number;
     goal?: number;
     goalLabel?: string;
-    concealed?: boolean;
     draft?: string;
     typed?: number[];
 }
