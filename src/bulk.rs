@@ -109,7 +109,7 @@ pub(crate) fn slots_of(text: &[u8], mut keys: impl Iterator<Item = Range<usize>>
 fn narrow_to_tags(text: &[u8], keys: &mut [Range<usize>]) -> bool {
     let (start, end) = (keys[0].start, keys[keys.len() - 1].end);
     let (mut nth, mut tag, mut has_tags) = (0, None, false);
-    for at in Found::<b'{', b'}'>::new(&text[start..end]) {
+    for at in Found::new(&text[start..end], [[b'{', b'}']]) {
         let at = start + at;
         while keys.get(nth).is_some_and(|key| key.end <= at) {
             (nth, tag) = (nth + 1, None);
@@ -131,13 +131,13 @@ fn narrow_to_tags(text: &[u8], keys: &mut [Range<usize>]) -> bool {
 
 /// Where each line stands, without its end.
 fn each(lines: &[u8]) -> Lines<'_> {
-    Lines { start: 0, len: lines.len(), ends: Found::new(lines) }
+    Lines { start: 0, len: lines.len(), ends: Found::new(lines, [[b'\n'; 2]]) }
 }
 
 struct Lines<'a> {
     start: usize,
     len: usize,
-    ends: Found<'a, b'\n', b'\n'>,
+    ends: Found<'a, 1>,
 }
 
 impl Iterator for Lines<'_> {

@@ -6,7 +6,7 @@
 //! [`sniff()`] (or [`look`], without options) finds the format and the column roles from the start of the input. A [`Gatherer`] then reads
 //! all of it, in chunks cut anywhere. Rejected rows are counted under a [`Code`], and [`warnings()`] lists what is ambiguous.
 //!
-//! Each module imports only those before it: `model`, `text`, `table`, `format`, `sniff`, `aggregate`.
+//! Each module imports only those before it: `model`, `text`, `counter`, `table`, `format`, `sniff`, `aggregate`.
 //!
 //! ```
 //! use copartition::data::{Gatherer, look};
@@ -28,12 +28,13 @@
 //! ```
 
 mod aggregate;
+mod counter;
 #[cfg(feature = "say")]
 pub(crate) mod flag;
 mod format;
+mod json;
 mod model;
 mod reading;
-mod serialize;
 mod sniff;
 mod table;
 mod text;

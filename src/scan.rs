@@ -54,22 +54,32 @@ fn of_block(block: &[u8; BLOCK], low: u8, high: u8) -> u64 {
     found.as_chunks().0.iter().rev().fold(0, |marks, found| (marks << 8) | eight(found))
 }
 
-/// The places of all bytes from `LOW` to `HIGH` in a text.
-pub(crate) struct Found<'a, const LOW: u8, const HIGH: u8> {
+/// The positions of all bytes that are in one of `N` inclusive ranges.
+pub(crate) struct Found<'a, const N: usize> {
     text: &'a [u8],
+    ranges: [[u8; 2]; N],
     block: usize,
     /// Those of this block that are still to come.
     marks: u64,
 }
 
-impl<'a, const LOW: u8, const HIGH: u8> Found<'a, LOW, HIGH> {
+impl<'a, const N: usize> Found<'a, N> {
     #[inline(always)]
-    pub(crate) fn new(text: &'a [u8]) -> Self {
-        Self { text, block: 0, marks: marks(text, 0, LOW, HIGH) }
+    pub(crate) fn new(text: &'a [u8], ranges: [[u8; 2]; N]) -> Self {
+        let mut found = Self { text, ranges, block: 0, marks: 0 };
+        found.mark_block();
+        found
+    }
+
+    #[inline(always)]
+    fn mark_block(&mut self) {
+        for [low, high] in self.ranges {
+            self.marks |= marks(self.text, self.block, low, high);
+        }
     }
 }
 
-impl<const LOW: u8, const HIGH: u8> Iterator for Found<'_, LOW, HIGH> {
+impl<const N: usize> Iterator for Found<'_, N> {
     type Item = usize;
 
     #[inline(always)]
@@ -79,7 +89,7 @@ impl<const LOW: u8, const HIGH: u8> Iterator for Found<'_, LOW, HIGH> {
                 return None;
             }
             self.block += BLOCK;
-            self.marks = marks(self.text, self.block, LOW, HIGH);
+            self.mark_block();
         }
         let place = self.block + self.marks.trailing_zeros() as usize;
         self.marks &= self.marks - 1;
@@ -96,8 +106,8 @@ mod tests {
         #[test]
         fn it_finds_what_a_look_at_each_byte_finds(text in vec(any::<u8>(), 0..400)) {
             let places = 0..text.len();
-            prop_assert!(Found::<b'\n', b'\n'>::new(&text).eq(places.clone().filter(|at| text[*at] == b'\n')));
-            prop_assert!(Found::<0x7f, b' '>::new(&text).eq(places.filter(|at| !text[*at].is_ascii_graphic())));
+            prop_assert!(Found::new(&text, [[b'\n'; 2]]).eq(places.clone().filter(|at| text[*at] == b'\n')));
+            prop_assert!(Found::new(&text, [[0x7f, b' '], [b','; 2]]).eq(places.filter(|at| !text[*at].is_ascii_graphic() || text[*at] == b',')));
         }
     }
 }

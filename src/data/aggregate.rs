@@ -7,21 +7,28 @@ mod warnings;
 use alloc::{string::String, vec::Vec};
 
 use super::{
-    format::reader::{Reader, Sink},
-    model::{Choice, Code, Dialect, Form, Note, SPAN_LIMIT, Shape, Sight, Style, diagnostic},
-    table::{NULL, Table},
+    counter::BATCH,
+    format::{
+        plain::{Fields, PlainKeys},
+        reader::{Reader, Sink},
+    },
+    model::{Choice, Code, Dialect, Form, Note, Shape, Sight, Style, diagnostic},
+    table::{NULL, TABLE_LIMIT, Table},
     text::{
-        banner::is_banner_without_blanks,
         cells::{Cell, Cells},
         decode::Decoder,
         is_null, number, unlabelled,
     },
 };
 use crate::key::Format;
-use crate::{key::has_lone_surrogate, scan::Found, scenario::Weight};
+use crate::{key::has_lone_surrogate, scenario::Weight};
 use key::KeyDecoder;
-use observed::Sighted;
+use observed::Partitions;
 pub use warnings::warnings;
+
+/// From this many distinct rows on, the start of the input predicts the size of the table.
+const MIN_RESERVED_ROWS: usize = 1 << 18;
+const RESERVE_MARGIN: f64 = 1.02;
 
 /// A streaming parser that aggregates a file of keys into distinct rows and sums their [`Weight`]s.
 ///
@@ -46,8 +53,9 @@ pub struct Gatherer {
     reader: Reader,
     picker: Picker,
     decodes_longs: bool,
-    /// How many bytes the file has, where that is known, and how many were read.
+    /// The input's size in bytes, if it is known and memory has not been reserved for it yet.
     size: Option<usize>,
+    /// The number of bytes read.
     fed: usize,
 }
 
@@ -108,8 +116,8 @@ impl Gatherer {
             has_nulls: shape.has_nulls,
             columns: chosen.iter().map(&mut place).collect(),
             weight: choice.weight.as_ref().map(&mut place),
-            sighted: sight.map(|sight| {
-                Sighted::new(sight.columns().map(|column| column.map(|column| (place(&column), label(&column)))))
+            observed: sight.map(|sight| {
+                Partitions::new(sight.columns().map(|column| column.map(|column| (place(&column), label(&column)))))
             }),
             changes: shape.columns.iter().position(|column| column.name == "op").filter(|_| shape.tool == "flink"),
             form: shape.form,
@@ -146,14 +154,14 @@ impl Gatherer {
     /// A random seed protects against input crafted to cause hash collisions. The result is the same with any seed.
     #[must_use]
     pub fn with_seed(mut self, seed: u64) -> Self {
-        self.picker.table.seed(seed);
+        self.picker.table.counter().seed(seed);
+        self.picker.observed.iter_mut().for_each(|observed| observed.seed(seed));
         self
     }
 
     /// Optimizes for a large input of `bytes` bytes, or 0 if the size is unknown. Call it before the first [`feed`](Self::feed).
     ///
-    /// Beyond a few hundred thousand distinct rows, duplicates are then merged only at the end, which takes a third of the time. Until
-    /// then, [`Gatherer::so_far`] may have duplicate rows.
+    /// If most rows turn out to be distinct, memory for all of them is then allocated at once.
     ///
     /// ```
     /// use copartition::data::{Gatherer, look};
@@ -166,17 +174,21 @@ impl Gatherer {
     /// ```
     #[must_use]
     pub fn for_size(mut self, bytes: usize) -> Self {
-        self.size = Some(bytes);
-        self.picker.table.allow_late();
+        self.size = Some(bytes).filter(|bytes| *bytes > 0);
         self
     }
 
     /// Parses the next chunk of the input, which may end anywhere. It never fails: problems are recorded in [`Table::notes`].
     pub fn feed(&mut self, chunk: &[u8]) {
         self.reader.feed(&self.decoder.feed(chunk), &mut self.picker);
-        if let Some(size) = self.size {
-            self.fed = self.fed.saturating_add(chunk.len());
-            self.picker.table.make_room(self.fed, size);
+        self.fed = self.fed.saturating_add(chunk.len());
+        let table = &mut self.picker.table;
+        table.counter().flush();
+        if let Some(size) =
+            self.size.take_if(|_| table.len() >= MIN_RESERVED_ROWS && 2 * table.len() >= table.rows_read as usize)
+        {
+            let factor = (size as f64 / self.fed as f64).min(TABLE_LIMIT as f64 / table.size() as f64);
+            table.counter().reserve(factor * RESERVE_MARGIN);
         }
     }
 
@@ -202,9 +214,10 @@ impl Gatherer {
         if cut && !matches!(self.picker.form, Form::Empty | Form::Binary) {
             diagnostic::add(&mut self.picker.table.notes, Code::CutCharacter, line);
         }
-        self.picker.table.tell_apart();
+        self.picker.table.counter().finish();
+        self.picker.observed.iter_mut().for_each(Partitions::flush);
         self.picker.skip_total();
-        let (mut table, seen) = (self.picker.table, self.picker.sighted.and_then(Sighted::finish));
+        let (mut table, seen) = (self.picker.table, self.picker.observed.and_then(Partitions::finish));
         table.empty_lines = self.reader.empty_lines();
         let (key, format) = match self.picker.binary_key {
             Some(key) if self.decodes_longs && table.has_longs(key) => (key, Format::Long),
@@ -239,7 +252,7 @@ struct Picker {
     /// What bytes that are not UTF-8 are.
     other_bytes: Code,
     table: Table,
-    sighted: Option<Sighted>,
+    observed: Option<Partitions>,
     /// The column in which Flink says whether a row is new or takes back what it said before.
     changes: Option<usize>,
     /// The chosen cells of a row end to end, and where each of them ends.
@@ -254,11 +267,11 @@ impl Picker {
         let is_total = if self.weight.is_some() {
             weight.thousandths() > 0 && weight.plus(weight) == self.table.total()
         } else {
-            weight == Weight::ONE && self.sighted.as_ref().is_some_and(|sighted| sighted.is_total(label))
+            weight == Weight::ONE && self.observed.as_ref().is_some_and(|observed| observed.is_total(label))
         };
         if is_total {
-            if let Some(sighted) = &mut self.sighted {
-                sighted.skip_last(label);
+            if let Some(observed) = &mut self.observed {
+                observed.skip_total(label);
             }
             self.table.skip_last();
         }
@@ -305,27 +318,19 @@ impl Picker {
             self.ends.push(self.bytes.len() as u32 | null);
         }
         if self.changes.is_some_and(|place| matches!(cells.get(place), Cell::Text(b"-U" | b"-D"))) {
-            self.table.take_back(&self.bytes, &self.ends, weight);
+            self.table.retract(&mut self.bytes, &self.ends, weight);
         } else {
-            self.table.add(&self.bytes, &self.ends, weight)?;
+            self.table.add(&mut self.bytes, &self.ends, weight)?;
         }
-        if let Some(sighted) = &mut self.sighted {
+        if let Some(observed) = &mut self.observed {
             let (has_nulls, form) = (self.has_nulls, self.form);
             let is_null = |text: &[u8], place| {
                 has_nulls && is_null(text, form) && (form == Form::Grid || !cells.is_quoted(place))
             };
-            sighted.add(cells, weight, &is_null);
+            observed.add(cells, weight, &is_null);
         }
         Ok([weight_note, missing, null_text, other_bytes, cut])
     }
-}
-
-/// Whether a line of letters, digits and marks of ASCII can be nothing but a key: no word for nothing, and nothing that a tool says.
-#[inline]
-fn is_plain(line: &[u8]) -> bool {
-    (1..SPAN_LIMIT).contains(&line.len())
-        && (line.len() > 4 || !is_null(line, Form::Lines))
-        && !is_banner_without_blanks(line)
 }
 
 /// Whether a program has cut this text to fit its column.
@@ -353,44 +358,26 @@ impl Sink for Picker {
         }
     }
 
-    fn lines(&mut self, text: &[u8]) -> (usize, u32) {
-        if self.columns != [0]
-            || self.weight.is_some()
-            || self.sighted.is_some()
-            || self.key_decoder.is_some()
-            || !self.labels.iter().all(String::is_empty)
-        {
+    fn plain_rows(&mut self, text: &[u8], fields: Fields) -> (usize, u32) {
+        let is_simple = self.weight.is_none() && self.observed.is_none() && self.key_decoder.is_none();
+        let ([key_field], true) = (&self.columns[..], is_simple && self.labels.iter().all(String::is_empty)) else {
             return (0, 0);
-        }
-        let (mut taken, mut count) = (0, 0_u32);
-        // All but the letters, digits and marks of ASCII: in a plain line the first of these is its end.
-        let mut others = Found::<0x7f, b' '>::new(text);
-        let (mut keys, mut places) = ([&text[..0]; Table::TOGETHER], [0; Table::TOGETHER]);
+        };
+        let mut keys = PlainKeys::new(text, fields, *key_field);
+        let (mut batch, mut consumed, mut count) = (Vec::new(), 0, 0);
         loop {
-            let (mut begin, mut found) = (taken, 0);
-            for (key, place) in keys.iter_mut().zip(&mut places) {
-                let Some(end) = others.next() else { break };
-                let line = &text[begin..end];
-                begin = match text[end..] {
-                    [b'\n', ..] => end + 1,
-                    [b'\r', b'\n', ..] => others.next().map_or(0, |end| end + 1),
-                    _ => break,
-                };
-                // What could be anything but a key is looked at closely.
-                if !is_plain(line) {
-                    break;
-                }
-                (*key, *place, found) = (line, begin, found + 1);
+            batch.clear();
+            batch.extend(keys.by_ref().take(BATCH));
+            if batch.is_empty() || !self.table.add_keys(&batch, keys.consumed - consumed) {
+                break;
             }
-            let added = self.table.add_keys(keys.get(..found).unwrap_or_default());
-            taken = added.checked_sub(1).and_then(|last| places.get(last)).copied().unwrap_or(taken);
-            count = count.saturating_add(added as u32);
-            if added < Table::TOGETHER {
+            (consumed, count) = (keys.consumed, count + batch.len() as u32);
+            if batch.len() < BATCH {
                 break;
             }
         }
         self.table.rows_read = self.table.rows_read.saturating_add(count);
-        (taken, count)
+        (consumed, count)
     }
 
     fn pass(&mut self, line: u32) {

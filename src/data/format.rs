@@ -10,6 +10,7 @@ mod json;
 pub(crate) mod kcat;
 pub(crate) mod named;
 pub(crate) mod nested;
+pub(crate) mod plain;
 pub(crate) mod reader;
 pub(crate) mod split;
 pub(crate) mod values;

@@ -1,22 +1,24 @@
 //! Decides how to read the input from its start, by an order of evidence: the user's options, a tool's fixed schema, then
 //! the names and values of a generic table.
 //!
-//! The phases are `head`, `dialect`, `layout`, `columns`, `roles` and `ambiguity`.
+//! The phases are `head`, `dialect`, `layout`, `columns`, `roles` and `ambiguity`. Each sampled column has a `profile`, from which the rules in
+//! `header`, `weight`, `key` and `partition` assign the roles.
 
 mod ambiguity;
 mod columns;
 mod compound;
-mod counts;
 mod dialect;
 mod head;
 mod header;
+mod key;
 mod layout;
 mod lines;
-mod metadata;
+mod partition;
+mod profile;
 mod roles;
 mod sample;
-mod statistics;
 mod tool;
+mod weight;
 
 use alloc::vec::Vec;
 
@@ -25,7 +27,7 @@ use super::{
     model::{Form, Options, Shape, UnknownColumn},
 };
 use ambiguity::Evidence;
-use columns::Profile;
+use columns::Columns;
 use head::Head;
 use layout::Layout;
 use roles::Chosen;
@@ -54,7 +56,7 @@ pub fn sniff(head: &[u8], options: &Options) -> Result<Shape, UnknownColumn> {
     let chosen = if sniffer.layout.width == 0 {
         Chosen::default()
     } else {
-        Chosen::of(options, &sniffer.profile, sniffer.schema.as_ref())?
+        Chosen::of(options, &sniffer.table, sniffer.schema.as_ref())?
     };
     Ok(sniffer.finish(options, chosen))
 }
@@ -93,7 +95,7 @@ struct Sniffer {
     head: Head,
     layout: Layout,
     schema: Option<Schema>,
-    profile: Profile,
+    table: Columns,
 }
 
 impl Sniffer {
@@ -102,18 +104,18 @@ impl Sniffer {
         let dialect = options.form.map_or_else(|| head.detect(), |form| head.dialect(form));
         let layout = Layout::of(&head, dialect, options);
         let schema = format::schema(&head.text, &layout.dialect, &layout.names, &layout.rows);
-        let profile = Profile::of(&layout.dialect, &layout.names, &layout.rows, layout.width);
-        Self { head, layout, schema, profile }
+        let table = Columns::of(&layout.dialect, &layout.names, &layout.rows, layout.width);
+        Self { head, layout, schema, table }
     }
 
     fn finish(self, options: &Options, chosen: Chosen) -> Shape {
-        let Self { head, layout, schema, mut profile } = self;
+        let Self { head, layout, schema, mut table } = self;
         let (form, header, has_schema) = (layout.dialect.form, layout.first_row.is_header(), schema.is_some());
-        let roles = roles::assign(form, header, &mut profile, schema.as_ref(), options, chosen);
+        let roles = roles::assign(&layout.dialect, header, &mut table, schema.as_ref(), options, chosen);
         let tool = schema
             .as_ref()
             .and_then(|schema| schema.tool)
-            .unwrap_or_else(|| tool::of(&head.text, form, &profile.columns));
+            .unwrap_or_else(|| tool::of(&head.text, form, &table.columns));
         // What a format says about its key field does not apply to another column.
         let Schema { mut coding, mut warnings, .. } =
             schema.filter(|schema| roles.choice.columns == [schema.key]).unwrap_or_default();
@@ -127,8 +129,9 @@ impl Sniffer {
             encoding: head.encoding,
             form,
             header,
-            columns: profile.columns.clone(),
+            columns: table.columns.clone(),
             choice: roles.choice,
+            candidates: roles.candidates,
             // pandas prints counts next to its index, never partitions.
             doubt: roles.doubt.filter(|_| tool != "pandas"),
             sight: roles.sight,
@@ -145,12 +148,12 @@ impl Sniffer {
         let evidence = Evidence {
             head: &head,
             layout: &layout,
-            profile: &profile,
+            table: &table,
             shape: &shape,
             options,
             runner_up: roles.runner_up,
         };
-        warnings.extend(evidence.warnings());
+        warnings.extend(evidence.warning());
         Shape { warnings, ..shape }
     }
 }

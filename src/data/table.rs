@@ -1,26 +1,23 @@
 //! Distinct rows with the sums of their weights, in the order in which they came first.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
 
-mod hash;
-mod keys;
-mod late;
-mod places;
-
-use super::model::{Code, Note};
-use crate::key::Format;
-use crate::{hash::hex_digit, scenario::Weight};
-use hash::{Hasher, same};
-use late::Late;
-use places::Places;
+use super::{
+    counter::{Counter, Entries, Tally},
+    model::{Code, Note},
+};
+use crate::{hash::hex_digit, key::Format, scenario::Weight};
 
 /// The maximum size of [`Table::to_bytes`], in bytes: 256 MiB. Rows that would exceed it are rejected with [`Code::TableFull`].
 pub const TABLE_LIMIT: usize = 1 << 28;
 
-/// So many numbers are written at once.
+/// The number of rows that are encoded at a time.
 const PIECE: usize = 1 << 13;
 
-/// Marks the end of a null.
+/// Set in the end offset of a null cell.
 pub(super) const NULL: u32 = 1 << 31;
 
 /// The result of parsing a file of keys: its distinct rows with their summed weights, and diagnostics.
@@ -49,37 +46,32 @@ pub struct Table {
     /// The number of empty lines skipped.
     pub(super) empty_lines: u32,
     key_format: Option<Format>,
-    /// The cells end to end, and where each of them ends: a million small vectors would take as long as the reading.
-    bytes: Vec<u8>,
-    ends: Vec<u32>,
-    weights: Vec<Weight>,
+    /// The number of cells in a row.
+    width: usize,
+    /// A row of one cell is its own key. Any other is its cells, followed by their end offsets.
+    rows: Counter<Weight>,
+    /// The row whose only cell is null.
+    null_row: Option<usize>,
     total: Weight,
-    /// Where each row is, as long as each stands there once.
-    places: Places,
-    hasher: Hasher,
-    late: Late,
 }
 
 impl Table {
     pub(super) fn new(names: Vec<String>) -> Self {
-        Self { names, ..Self::default() }
+        Self { width: names.len(), names, ..Self::default() }
     }
 
-    /// Takes another seed for the hash, as long as there are no rows.
-    pub(super) fn seed(&mut self, seed: u64) {
-        if self.is_empty() {
-            self.hasher = Hasher::new(seed);
-        }
+    pub(super) const fn counter(&mut self) -> &mut Counter<Weight> {
+        &mut self.rows
     }
 
     /// The number of distinct rows.
     pub const fn len(&self) -> usize {
-        self.weights.len()
+        self.rows.entries().values.len()
     }
 
     /// Whether the table has no rows.
     pub const fn is_empty(&self) -> bool {
-        self.weights.is_empty()
+        self.len() == 0
     }
 
     /// The total weight of all rows, at most 10^15. Without a weight column it is the number of records.
@@ -89,8 +81,8 @@ impl Table {
 
     /// Iterates over each row's cells and weight, in order of first occurrence. `None` is null, which differs from the empty string.
     pub fn iter(&self) -> impl Iterator<Item = (Vec<Option<&[u8]>>, Weight)> {
-        let cells = |row| (row * self.names.len()..(row + 1) * self.names.len()).map(|cell| self.cell(cell)).collect();
-        self.weights.iter().enumerate().map(move |(row, weight)| (cells(row), *weight))
+        let cells = |row| (0..self.width).map(|column| self.cell(row, column)).collect();
+        self.rows.entries().values.iter().enumerate().map(move |(row, weight)| (cells(row), *weight))
     }
 
     /// Encodes the rows for [`scenario::Table::from_bytes`](crate::scenario::Table::from_bytes). All numbers are little-endian.
@@ -120,7 +112,7 @@ impl Table {
         out
     }
 
-    /// The same a piece at a time, for those who have a place for them.
+    /// [`Self::to_bytes`] in pieces, which avoids a copy of the whole table.
     pub(super) fn pieces(&self, take: &mut dyn FnMut(&[u8])) {
         let number = |number: usize| (number as u32).to_le_bytes();
         take(b"CPT1");
@@ -130,101 +122,110 @@ impl Table {
             take(&number(name.len()));
             take(name.as_bytes());
         }
-        for weights in self.weights.chunks(PIECE) {
-            let weights: Vec<_> = weights.iter().map(|weight| weight.thousandths().to_le_bytes()).collect();
-            take(weights.as_flattened());
+        let Entries { bytes, values: weights, .. } = self.rows.entries();
+        let (mut piece, mut end) = (Vec::new(), 0);
+        for weights in weights.chunks(PIECE) {
+            take(weights.iter().map(|weight| weight.thousandths().to_le_bytes()).collect::<Vec<_>>().as_flattened());
         }
-        for ends in self.ends.chunks(PIECE) {
-            take(ends.iter().map(|end| end.to_le_bytes()).collect::<Vec<_>>().as_flattened());
+        let parts = || (0..self.len()).step_by(PIECE).map(|first| first..self.len().min(first + PIECE));
+        for rows in parts() {
+            piece.clear();
+            for row in rows {
+                for cell in (0..self.width).map(|column| self.cell(row, column)) {
+                    end += cell.map_or(0, <[u8]>::len) as u32;
+                    piece.extend((if cell.is_some() { end } else { end | NULL }).to_le_bytes());
+                }
+            }
+            take(&piece);
         }
-        take(&self.bytes);
+        if self.width == 1 {
+            return take(bytes);
+        }
+        for rows in parts() {
+            take(&rows.map(|row| self.split(row).0).collect::<Vec<_>>().concat());
+        }
     }
 
-    /// How many bytes that are.
+    /// The length of [`Self::to_bytes`]. While rows wait for their batch, it is an upper bound.
     pub(super) fn size(&self) -> usize {
         let names: usize = self.names.iter().map(|name| name.len() + 4).sum();
-        12 + names + 8 * self.weights.len() + 4 * self.ends.len() + self.bytes.len()
+        let (rows, key_bytes) = self.rows.max_size();
+        12 + names + rows * self.row_overhead() + key_bytes
     }
 
-    /// Adds a row by its cells end to end and where each of them ends, and says which one it is, or why it cannot be.
-    pub(super) fn add(&mut self, bytes: &[u8], ends: &[u32], weight: Weight) -> Result<u32, Code> {
-        self.add_hashed(self.hasher.row(bytes, ends), bytes, ends, weight)
+    /// The encoded size of a row beyond its key: the weight, and the end offset of an only cell.
+    const fn row_overhead(&self) -> usize {
+        if self.width == 1 { 12 } else { 8 }
     }
 
-    fn add_hashed(&mut self, hash: u32, bytes: &[u8], ends: &[u32], weight: Weight) -> Result<u32, Code> {
+    /// The counter's key for a row, which is given as its cells end to end and their end offsets; `None` for a single null.
+    fn key<'a>(&self, bytes: &'a mut Vec<u8>, ends: &[u32]) -> Option<&'a [u8]> {
+        if self.width != 1 {
+            bytes.extend(ends.iter().flat_map(|end| end.to_le_bytes()));
+        }
+        (self.width != 1 || ends != [NULL]).then_some(bytes)
+    }
+
+    /// Adds a row, given as for [`Self::key`].
+    pub(super) fn add(&mut self, bytes: &mut Vec<u8>, ends: &[u32], weight: Weight) -> Result<(), Code> {
         let total = self.total.plus(weight);
         if total > Weight::MAX_SUM {
             return Err(Code::WeightTooLarge);
         }
-        if self.is_late() && self.keep(hash, bytes, ends, weight) {
-            self.total = total;
-            return Ok(self.len() as u32 - 1);
+        let key = self.key(bytes, ends);
+        let has_room = |table: &Self| table.size() + table.row_overhead() + key.map_or(0, <[u8]>::len) <= TABLE_LIMIT;
+        // A lookup also counts the waiting rows, after which the size is exact.
+        if !has_room(self) && self.find(key).is_none() && !has_room(self) {
+            return Err(Code::TableFull);
         }
-        let row = self.find(hash, bytes, ends);
-        let place = row.unwrap_or(self.len()) as u32;
-        if let Some(sum) = row.and_then(|row| self.weights.get_mut(row)) {
-            *sum = sum.plus(weight);
+        if let Some(key) = key {
+            self.rows.add(key, weight);
         } else {
-            if !self.has_room(bytes, ends) {
-                return Err(Code::TableFull);
-            }
-            self.places.insert(hash, self.len());
-            self.push(bytes, ends, weight);
-            self.grown();
+            let row = *self.null_row.get_or_insert_with(|| self.rows.add_unindexed(&[], Weight::default()));
+            self.rows.value_mut(row).into_iter().for_each(|sum| sum.merge(weight));
         }
         self.total = total;
-        Ok(place)
+        Ok(())
     }
 
-    fn push(&mut self, bytes: &[u8], ends: &[u32], weight: Weight) {
-        let begin = self.bytes.len() as u32;
-        self.bytes.extend_from_slice(bytes);
-        self.ends.extend(ends.iter().map(|end| begin + end));
-        self.weights.push(weight);
+    /// Adds a batch of rows that have one cell and weigh 1. Near a limit it adds none, and returns `false`.
+    pub(super) fn add_keys(&mut self, keys: &[&[u8]], max_bytes: usize) -> bool {
+        let total = self.total.plus(Weight::whole(keys.len() as u64));
+        let fits =
+            total <= Weight::MAX_SUM && self.size() + self.row_overhead() * keys.len() + max_bytes <= TABLE_LIMIT;
+        if fits {
+            self.rows.add_batch(keys, Weight::ONE);
+            self.total = total;
+        }
+        fits
     }
 
-    fn has_room(&self, bytes: &[u8], ends: &[u32]) -> bool {
-        self.size() + 8 + size_of_val(ends) + bytes.len() <= TABLE_LIMIT
+    fn find(&mut self, key: Option<&[u8]>) -> Option<usize> {
+        self.rows.flush();
+        key.map_or(self.null_row, |key| self.rows.find(key))
     }
 
-    /// The row of this hash with these cells.
-    fn find(&self, hash: u32, bytes: &[u8], ends: &[u32]) -> Option<usize> {
-        self.places.find(hash, |row| self.is(row, bytes, ends))
-    }
-
-    /// Takes back what a row was said to weigh before.
-    pub(super) fn take_back(&mut self, bytes: &[u8], ends: &[u32], weight: Weight) {
-        self.leave();
-        let row = self.find(self.hasher.row(bytes, ends), bytes, ends);
-        if let Some(sum) = row.and_then(|row| self.weights.get_mut(row)) {
+    /// Subtracts from a row's weight, for a retraction in a changelog.
+    pub(super) fn retract(&mut self, bytes: &mut Vec<u8>, ends: &[u32], weight: Weight) {
+        let row = self.find(self.key(bytes, ends));
+        if let Some(sum) = row.and_then(|row| self.rows.value_mut(row)) {
             let left = sum.minus(weight);
             self.total = self.total.minus(sum.minus(left));
             *sum = left;
         }
     }
 
-    /// Whether a row has these cells.
-    fn is(&self, row: usize, bytes: &[u8], ends: &[u32]) -> bool {
-        let first = row * ends.len();
-        let begin = self.begin(first);
-        let own = self.ends.get(first..first + ends.len()).unwrap_or_default();
-        own.iter().zip(ends).all(|(own, end)| *own == begin as u32 + end)
-            && self.bytes.get(begin..begin + bytes.len()).is_some_and(|own| same(own, bytes))
-    }
-
     /// The label and weight of the last row, if it is labelled as a total: spreadsheets and `ROLLUP` put one there.
     pub(super) fn total_row(&self) -> Option<(&[u8], Weight)> {
-        let (width, row) = (self.names.len(), self.len().checked_sub(1).filter(|row| *row >= 2)?);
-        let label = (0..width).filter_map(|column| self.cell(row * width + column)).find(|cell| names_total(cell))?;
-        Some((label, *self.weights.last()?))
+        let row = self.len().checked_sub(1).filter(|row| *row >= 2)?;
+        let label = (0..self.width).filter_map(|column| self.cell(row, column)).find(|cell| names_total(cell))?;
+        Some((label, *self.rows.entries().values.last()?))
     }
 
     /// Removes the last row and counts it as skipped.
     pub(super) fn skip_last(&mut self) {
-        let (width, row) = (self.names.len(), self.len().saturating_sub(1));
-        let Some(weight) = self.weights.pop() else { return };
-        self.bytes.truncate(self.begin(row * width));
-        self.ends.truncate(row * width);
+        let Some(&weight) = self.rows.entries().values.last() else { return };
+        self.rows.remove_last();
         self.total = self.total.minus(weight);
         (self.rows_read, self.passed) = (self.rows_read.saturating_sub(1), self.passed.saturating_add(1));
     }
@@ -243,44 +244,59 @@ impl Table {
 
     /// Whether every key in a column has eight bytes, and some of them are not text.
     pub(super) fn has_longs(&self, column: usize) -> bool {
-        let keys = || (0..self.len()).filter_map(|row| self.cell(row * self.names.len() + column));
+        let keys = || self.column(column);
         let is_binary = |key: &[u8]| key.iter().any(u8::is_ascii_control) || str::from_utf8(key).is_err();
         keys().all(|key| key.len() == size_of::<i64>()) && keys().any(is_binary)
     }
 
     /// The same table with one column as the text that [`Format::Long`], or else [`Format::Hex`], serializes to its bytes.
     pub(super) fn into_format(mut self, column: usize, format: Format) -> Self {
-        let (mut bytes, mut ends) = (Vec::new(), Vec::new());
-        for (at, end) in self.ends.iter().enumerate() {
-            let cell = self.cell(at).unwrap_or_default();
-            match cell.try_into() {
-                _ if at % self.names.len() != column => bytes.extend_from_slice(cell),
-                Ok(long) if format == Format::Long => {
-                    bytes.extend(alloc::format!("{}", i64::from_be_bytes(long)).bytes());
+        let mut rows = Counter::default();
+        for (cells, weight) in self.iter() {
+            let (mut bytes, mut ends) = (Vec::new(), Vec::new());
+            for (index, cell) in cells.into_iter().enumerate() {
+                let text = cell.unwrap_or_default();
+                match text.try_into() {
+                    _ if index != column => bytes.extend_from_slice(text),
+                    Ok(long) if format == Format::Long => bytes.extend(i64::from_be_bytes(long).to_string().bytes()),
+                    _ => bytes.extend(text.iter().flat_map(|byte| [hex_digit(byte >> 4), hex_digit(byte & 15)])),
                 }
-                _ => bytes.extend(cell.iter().flat_map(|byte| [hex_digit(byte >> 4), hex_digit(byte & 15)])),
+                ends.push(bytes.len() as u32 | if cell.is_some() { 0 } else { NULL });
             }
-            ends.push(bytes.len() as u32 | end & NULL);
+            // Distinct rows stay distinct, so each keeps its number.
+            rows.add_unindexed(self.key(&mut bytes, &ends).unwrap_or_default(), weight);
         }
-        (self.bytes, self.ends, self.key_format) = (bytes, ends, Some(format));
+        (self.rows, self.key_format) = (rows, Some(format));
         self
     }
 
     /// The first value of a column that passes a test. Every such value contains `byte`, so most tables need one quick scan.
     pub(super) fn find_value(&self, column: usize, byte: u8, test: fn(&[u8]) -> bool) -> Option<&[u8]> {
-        memchr::memchr(byte, &self.bytes)?;
-        (0..self.len()).filter_map(|row| self.cell(row * self.names.len() + column)).find(|cell| test(cell))
+        memchr::memchr(byte, &self.rows.entries().bytes)?;
+        self.column(column).find(|cell| test(cell))
     }
 
-    fn cell(&self, cell: usize) -> Option<&[u8]> {
-        let end = *self.ends.get(cell)?;
-        if end & NULL == 0 { self.bytes.get(self.begin(cell)..end as usize) } else { None }
+    /// The non-null cells of a column.
+    fn column(&self, column: usize) -> impl Iterator<Item = &[u8]> {
+        (0..self.len()).filter_map(move |row| self.cell(row, column))
     }
 
-    /// Where a cell begins.
-    fn begin(&self, cell: usize) -> usize {
-        let before = cell.checked_sub(1).and_then(|before| self.ends.get(before));
-        before.map_or(0, |end| (end & !NULL) as usize)
+    /// The cells and end offsets of a row that has several cells.
+    fn split(&self, row: usize) -> (&[u8], &[[u8; 4]]) {
+        let key = self.rows.entries().key(row);
+        let (cells, ends) = key.split_at(key.len().saturating_sub(4 * self.width));
+        (cells, ends.as_chunks().0)
+    }
+
+    #[inline]
+    fn cell(&self, row: usize, column: usize) -> Option<&[u8]> {
+        if self.width == 1 {
+            return (self.null_row != Some(row)).then(|| self.rows.entries().key(row));
+        }
+        let (cells, ends) = self.split(row);
+        let end = |column: usize| ends.get(column).map(|end| u32::from_le_bytes(*end));
+        let start = end(column.wrapping_sub(1)).map_or(0, |end| end & !NULL);
+        cells.get(start as usize..end(column).filter(|end| end & NULL == 0)? as usize)
     }
 }
 

@@ -3,12 +3,14 @@
 use alloc::{boxed::Box, string::String, vec::Vec};
 
 use js_sys::Uint8Array;
+use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
 use super::{
-    Choice, Form, Gatherer, Options, ReadColumn, Reading, SNIFF_LIMIT, Shape, Sight, Table, look_as, serialize, sniff,
+    Choice, Form, Gatherer, Options, ReadColumn, Reading, SNIFF_LIMIT, Setting, Shape, Sight, Table, json, look_as,
+    sniff, warnings,
 };
-use crate::scenario::table::name_columns;
+use crate::{key::Format, report::label, scenario::table::name_columns};
 
 /// Smaller than the standard one by kilobytes, and quick for many small pieces. Where both are one module, that has its own.
 #[cfg(not(feature = "wasm"))]
@@ -51,9 +53,30 @@ impl Reader {
         sniff(head, &options).ok().map(Self::of)
     }
 
-    /// The warnings, first rows and banner lines as JSON, once the input is read.
+    /// The warnings, first rows, banner lines and candidate keys as JSON, once the input is read.
     pub fn review(&self) -> String {
-        serialize::review(&self.shape, &self.table)
+        let Self { shape, table, .. } = self;
+        let settings = |all: &[Setting]| all.iter().map(|(name, value)| json!({ *name: value })).collect::<Value>();
+        let warnings = warnings(shape, table).into_iter().map(|warning| {
+            json!({
+                "kind": warning.kind.id(),
+                "subject": label(warning.subject.as_bytes()),
+                "count": warning.count,
+                "alternative": settings(&warning.alternative),
+                "confirm": settings(warning.confirm.as_slice()),
+            })
+        });
+        let shown = |cell: &Option<String>| cell.as_ref().map(|text| label(text.as_bytes()));
+        let preview = shape.preview.iter().map(|row| json!({ "cells": row.iter().map(shown).collect::<Value>() }));
+        json::to_string(&json!({
+            "warnings": warnings.collect::<Value>(),
+            "preview": preview.collect::<Value>(),
+            "banners": table.passed,
+            "bannerLines": table.passed_lines,
+            "base64": shape.coding.base64,
+            "keyFormat": table.key_format().map_or("", Format::id),
+            "candidates": shape.candidates(),
+        }))
     }
 
     fn of(shape: Shape) -> Self {

@@ -89,6 +89,10 @@ impl Sample {
         if self.is_about_cluster() {
             return Err(TextKind::AdminOutput);
         }
+        // Python's `b'…'` is not the key's bytes.
+        if self.shape.form == Form::Spaces && self.keys().first().is_some_and(|key| key.starts_with("b'")) {
+            return Err(TextKind::Log);
+        }
         let foreign = if self.shape.form.is_json() && !self.is_unreadable_json(&lines) {
             self.foreign_json(&lines)
         } else if self.is_table(&lines) {
@@ -118,7 +122,7 @@ impl Sample {
     }
 
     fn has_named_key(&self) -> bool {
-        matches!(self.key_meaning(), Meaning::Key | Meaning::Id | Meaning::Usual | Meaning::Group)
+        matches!(self.key_meaning(), Meaning::Key | Meaning::Id | Meaning::Entity | Meaning::Group)
     }
 
     fn has_column(&self, names: &[&str]) -> bool {
@@ -171,7 +175,7 @@ impl Sample {
                 || is_one_of(name, &["lag", "value", "total"])
         };
         let is_key =
-            |name: &&str| matches!(Meaning::of(name), Meaning::Key | Meaning::Id | Meaning::Usual | Meaning::Group);
+            |name: &&str| matches!(Meaning::of(name), Meaning::Key | Meaning::Id | Meaning::Entity | Meaning::Group);
         let is_value = |cell: &str| {
             cell.split(' ').next().is_some_and(|number| {
                 number.trim_end_matches(['K', 'M', 'k']).bytes().all(|byte| b"0123456789.:+-eE".contains(&byte))
@@ -220,6 +224,7 @@ impl Sample {
             }
             Form::Record(_) => self.has_plain_keys(),
             Form::CountLast => *tool == "pandas",
+            Form::List if choice.weight.is_some() => !syntax::has_secret(&self.text),
             Form::List => {
                 lines.len() == 1 && self.table.rows_read > 5 && !self.keys().iter().any(|key| key.contains([' ', '=']))
             }

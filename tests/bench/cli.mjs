@@ -7,30 +7,27 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { dump } from './files.mjs';
+import { DUMPS, query, writeDump } from './dumps.mjs';
 import { times } from './timing.mjs';
 
 const CLI = fileURLToPath(new URL('../../target/release/copartition', import.meta.url));
-const QUERY = `SELECT key, count(*) AS n
-  FROM read_csv('keys.txt', auto_detect = false, header = false, delim = '\\t', quote = '', escape = '', columns = {'key': 'VARCHAR'})
-  GROUP BY key ORDER BY n DESC LIMIT 20`;
 
 /** The record counts in a printed table: the last field of each key's row. */
 const counts = (output) => [...output.matchAll(/^account-\d+[, ](?:.* )?(\d+)$/gm)].map(([, count]) => Number(count));
 
-/** Median milliseconds of both, for 100,000 distinct keys and for unique keys. */
+/** Median milliseconds of both, for each dump. */
 export async function cliTimes(rounds) {
   const cwd = await mkdtemp(join(tmpdir(), 'copartition-'));
   const run = (program, ...args) =>
     execFileSync(program, args, { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
-  const ways = {
-    ours: () => run(CLI, 'keys.txt', '--a', '6', '--b', '8', '--lang', 'en'),
-    theirs: () => run(process.env.DUCKDB, '-csv', '-c', QUERY),
-  };
   try {
     const result = { version: run(process.env.DUCKDB, '--version').split(' ')[0] };
-    for (const [name, distinct] of Object.entries({ few: 100_000, many: 0 })) {
-      await dump(join(cwd, 'keys.txt'), distinct);
+    for (const [name, dump] of Object.entries(DUMPS)) {
+      await writeDump(join(cwd, 'keys'), dump);
+      const ways = {
+        ours: () => run(CLI, 'keys', '--a', '6', '--b', '8', '--lang', 'en'),
+        theirs: () => run(process.env.DUCKDB, '-csv', '-c', query(dump, 20)),
+      };
       const expected = counts(ways.theirs());
       assert.equal(expected.length, 20);
       result[name] = times(ways, rounds, (way, output) => assert.deepEqual(counts(output), expected, way));

@@ -1,38 +1,20 @@
-// From the press that opens a file to the picture that stands, beside what DuckDB takes to group the same file in the same browser.
+// From the drop of a file to its rendered chart, beside what DuckDB takes to group the same file in the same browser.
 
-import { createWriteStream } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { finished } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 
 import { build } from 'esbuild';
 
+import { DUMPS, query, writeDump } from './dumps.mjs';
 import { serve } from './server.mjs';
 import { median } from './timing.mjs';
 
 const DUCKDB = ['duckdb-browser-eh.worker.js', 'duckdb-eh.wasm'];
 const PAGE = '<!doctype html><meta charset="utf-8"><title>Bench</title><input type="file">';
-const BYTES = 100e6;
 /** An own scenario with both partition counts: in an example, a file gets no chart until one is typed. */
 const SCENARIO = '/#v1:origin=own&a=6&b=8&rows=';
-
-/** A dump of a topic: a key on each line, of so many different ones; each comes in turn where they are as many as lines. */
-export async function dump(path, distinct) {
-  const out = createWriteStream(path);
-  let [written, seed] = [0, 1];
-  for (let line = 0; written < BYTES;) {
-    let text = '';
-    for (; text.length < 1 << 16; line++) {
-      seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0;
-      text += `account-${String(distinct ? Math.floor((seed / 2 ** 32) * distinct) : line).padStart(7, '0')}\n`;
-    }
-    written += text.length;
-    if (!out.write(text)) await new Promise((resolve) => out.once('drain', resolve));
-  }
-  await finished(out.end());
-}
 
 /** In the page of ours: milliseconds, and how often the heaviest key comes. */
 const ours = async () => {
@@ -43,7 +25,7 @@ const ours = async () => {
   const heard = (target, type) => new Promise((resolve) => target.addEventListener(type, resolve, { once: true }));
   const changed = heard(element, 'cp-change');
   input.dataset.ready = 'true';
-  await Promise.race([heard(input, 'change'), new Promise((resolve) => addEventListener('drop', resolve, true))]);
+  await new Promise((resolve) => addEventListener('drop', resolve, true));
   const pressed = performance.now();
   // It is told once the chart is drawn.
   await changed;
@@ -52,7 +34,7 @@ const ours = async () => {
 };
 
 /** In the page of theirs, where the database is ready before the press. */
-const theirs = async () => {
+const theirs = async (sql) => {
   const { AsyncDuckDB, DuckDBDataProtocol, VoidLogger } = await import('/duckdb.js');
   const db = new AsyncDuckDB(new VoidLogger(), new Worker('/duckdb-browser-eh.worker.js'));
   await db.instantiate('/duckdb-eh.wasm');
@@ -62,60 +44,61 @@ const theirs = async () => {
   await new Promise((resolve) => input.addEventListener('change', resolve, { once: true }));
   const pressed = performance.now();
   await db.registerFileHandle('keys', input.files[0], DuckDBDataProtocol.BROWSER_FILEREADER, true);
-  const groups = await connection.query(`SELECT key, count(*) AS n
-    FROM read_csv('keys', auto_detect = false, header = false, delim = '\\t', quote = '', escape = '', columns = {'key': 'VARCHAR'})
-    GROUP BY key ORDER BY n DESC LIMIT 1000`);
+  const groups = await connection.query(sql);
   return { taken: performance.now() - pressed, most: Number(groups.get(0).n) };
 };
 
-/** Median milliseconds of both for a file with 100,000 different keys, and for one in which no key comes twice. */
-export async function fileTimes(chrome, rounds) {
+/** The peak resident memory of the largest renderer, which includes its workers, in bytes. Linux only. */
+async function peakMemory(chrome) {
+  const { processInfo } = await (await chrome.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
+  const statuses = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => readFile(`/proc/${id}/status`, 'utf8').catch(() => ''));
+  return Math.max(...(await Promise.all(statuses)).map((status) => 1024 * Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? 0)));
+}
+
+/** Median milliseconds and peak bytes of both, for each dump. `chrome` must have no other large page open. */
+export async function fileTimes(chrome, rounds, { site, dumps = DUMPS } = {}) {
   const { outputFiles: [{ text }] } = await build({
     stdin: { contents: "export * from '@duckdb/duckdb-wasm'", resolveDir: fileURLToPath(new URL('.', import.meta.url)) },
     bundle: true, format: 'esm', write: false,
   });
   const duckdb = DUCKDB.map((name) => [`/${name}`, new URL(`node_modules/@duckdb/duckdb-wasm/dist/${name}`, import.meta.url).href]);
-  const server = await serve({ '/theirs.html': PAGE, '/duckdb.js': text, ...Object.fromEntries(duckdb) });
-  const once = async (address, way, file, isDropped) => {
+  const server = await serve({ '/theirs.html': PAGE, '/duckdb.js': text, ...Object.fromEntries(duckdb) }, site);
+  const once = async (address, way, file, sql) => {
     const context = await chrome.newContext({ viewport: { width: 1280, height: 800 } });
     try {
       const page = await context.newPage();
       await page.goto(server.origin + address);
-      const result = page.evaluate(way);
+      const result = page.evaluate(way, sql);
       const input = page.locator('input[data-ready]');
       await input.waitFor({ state: 'attached' });
-      if (isDropped) {
+      if (way === theirs) await input.setInputFiles(file);
+      else {
         const tools = await context.newCDPSession(page);
         const drag = { x: 600, y: 400, data: { items: [], files: [file], dragOperationsMask: 1 } };
         for (const type of ['dragEnter', 'dragOver', 'drop']) await tools.send('Input.dispatchDragEvent', { type, ...drag });
-        return await result;
       }
-      const asked = page.waitForEvent('filechooser');
-      await (way === ours ? page.locator('.entry [data-act="file"]') : input).click();
-      // As long as a person looks for the file.
-      await page.waitForTimeout(1500);
-      await (await asked).setFiles(file);
-      return await result;
+      const measured = await result;
+      // Memory includes the work that follows the first chart, such as counting the other columns.
+      if (way === ours) await page.evaluate(() => document.querySelector('co-partition').settled);
+      return { ...measured, bytes: await peakMemory(chrome) };
     } finally {
       await context.close();
     }
   };
   const folder = await mkdtemp(join(tmpdir(), 'copartition-'));
+  const medians = (runs) => ({ taken: median(runs.map(({ taken }) => taken)), bytes: median(runs.map(({ bytes }) => bytes)) });
   const times = {};
   try {
-    for (const [name, distinct] of [['few', 100_000], ['many', 0]]) {
-      const file = join(folder, name);
-      await dump(file, distinct);
-      const taken = { ours: [], dropped: [], theirs: [] };
+    for (const [name, dump] of Object.entries(dumps)) {
+      const [file, mine, other] = [join(folder, 'keys'), [], []];
+      await writeDump(file, dump);
       for (let round = 0; round < rounds; round++) {
-        const mine = await once(SCENARIO, ours, file);
-        const other = await once('/theirs.html', theirs, file);
-        if (mine.most !== other.most) throw new Error(`${mine.most} of the heaviest key, and ${other.most}`);
-        taken.ours.push(mine.taken);
-        taken.dropped.push((await once(SCENARIO, ours, file, true)).taken);
-        taken.theirs.push(other.taken);
+        mine.push(await once(SCENARIO, ours, file));
+        if (dump.needsExtension) continue;
+        other.push(await once('/theirs.html', theirs, file, query(dump, 1000)));
+        if (mine[round].most !== other[round].most) throw new Error(`${mine[round].most} of the heaviest key, and ${other[round].most}`);
       }
-      times[name] = { ours: median(taken.ours), dropped: median(taken.dropped), theirs: median(taken.theirs) };
+      times[name] = { ours: medians(mine), theirs: dump.needsExtension ? null : medians(other) };
     }
   } finally {
     await rm(folder, { recursive: true });

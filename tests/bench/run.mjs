@@ -5,6 +5,7 @@ import { availableParallelism, cpus } from 'node:os';
 
 import { browser } from './browser.mjs';
 import { cliTimes } from './cli.mjs';
+import { DUMPS } from './dumps.mjs';
 import { filterTimes } from './filter.mjs';
 import { inspectTimes } from './inspect.mjs';
 import { memoryNow, partitionTimes, slotTimes } from './node.mjs';
@@ -76,16 +77,22 @@ try {
 }
 
 const summary = [
-  ['[Chart a 100 MB file](#files), 100,000 keys', files.few.ours, 'duckdb-wasm', files.few.theirs],
-  ['The same, 6.3 million keys', files.many.ours, 'duckdb-wasm', files.many.theirs],
-  ['Read it in the CLI, 100,000 keys', cli.few.ours, 'DuckDB', cli.few.theirs],
-  ['The same, 6.3 million keys', cli.many.ours, 'DuckDB', cli.many.theirs],
+  ['[Chart a 100 MB file](#files) of lines', files.few.ours.taken, 'duckdb-wasm', files.few.theirs.taken],
+  ['Chart a 100 MB CSV', files.csv.ours.taken, 'duckdb-wasm', files.csv.theirs.taken],
   ['[Inspect a topic](#inspect)', inspect.one.milliseconds, 'kcat', inspect.kcat.milliseconds],
   ['[Load the page](#page-load) on a phone', paints.phone.live, 'a bare page', paints.bare.live],
   ...[64, 1000].map((count) => [`[Redraw](#charts) ${number(count)} partitions`, bars[count].ours.flushed, named('chart.js'), bars[count].theirs.flushed]),
   ['Redraw a 256 × 256 matrix', matrix.ours.flushed, named('echarts'), matrix.theirs.flushed],
   ['[Plan a partition count](#planner)', planner.engine, 'plain JavaScript', planner.javascript],
 ].map(([task, ours, peer, theirs]) => [task, number(ours), peer, number(theirs), times(theirs / ours)]);
+
+/** Our milliseconds, the peer's and the speedup. */
+const compared = (ours, theirs) => (theirs ? [number(ours), number(theirs), times(theirs / ours)] : [number(ours), '', '']);
+const fileRows = Object.entries(DUMPS).map(([name, { label }]) => {
+  const { ours, theirs } = files[name];
+  const memory = [ours, theirs].flatMap((one) => (one ? mebibytes(one.bytes) : [])).join(' vs ');
+  return [label, ...compared(ours.taken, theirs?.taken), memory, ...compared(cli[name].ours, cli[name].theirs)];
+});
 
 const loads = Object.entries({
   site: 'the site',
@@ -123,8 +130,10 @@ Compare ratios, since times depend on the machine; on a busy one, ratios vary by
 
 ## Files
 
-The file has one key per line; the table counts distinct keys. A fresh page is timed from opening the file to the rendered chart. ${named('@duckdb/duckdb-wasm')}, precompiled, groups it by key and returns the top 1,000.
-For both, the file dialog is first open for 1.5 s, during which the page starts its worker. Dropped without that head start, the files take ${number(files.few.dropped)} and ${number(files.many.dropped)} ms.
+${table(['100 MB of', 'page, ms', 'duckdb-wasm, ms', 'speedup', 'MiB', 'CLI, ms', 'DuckDB, ms', 'speedup'], fileRows)}
+
+A fresh page is timed from the drop to the rendered chart of the key column, including the start of its worker. ${named('@duckdb/duckdb-wasm')} is already running, is told the schema, and returns the top 1,000 keys. It cannot read JSON without downloading an extension.
+MiB is the renderer's peak resident memory.
 
 The CLI is timed from start to exit, and counts and partitions the keys for two topics on one core. DuckDB ${cli.version} groups them on all cores and prints the top 20.
 

@@ -2,6 +2,7 @@
 
 mod files;
 mod formats;
+mod tables;
 
 use std::{collections::BTreeMap, rc::Rc};
 

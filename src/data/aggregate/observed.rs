@@ -1,10 +1,14 @@
-//! Where the records of a file stand: partition, offset and time of each, gathered apart from the table.
+//! Collects the partition, offsets and times of each key's records.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
 
 use crate::{
     data::{
-        table::{NULL, Table},
+        counter::{Counter, Tally},
+        table::{NULL, TABLE_LIMIT, Table},
         text::{
             cells::{Cell, Cells},
             time::{moment, whole},
@@ -14,28 +18,42 @@ use crate::{
     scenario::{Seen, Weight},
 };
 
-/// Gathers them: each key with each of its partitions once.
-pub(super) struct Sighted {
-    /// Each column with what stands in front of its values.
-    pub(super) columns: [Option<(usize, String)>; 4],
-    pairs: Table,
-    /// The first and the last offset and time of each pair.
-    spans: Vec<[Option<[u64; 2]>; 2]>,
-    bytes: Vec<u8>,
+/// The records of one key in one partition.
+#[derive(Clone, Copy, Default)]
+struct Records {
+    weight: Weight,
+    /// The first and last offset, and the first and last time.
+    spans: [Option<[u64; 2]>; 2],
 }
 
-/// The partition in a row of [`Sighted::pairs`].
-fn partition(cells: &[Option<&[u8]>]) -> Option<u64> {
-    Some(u32::from_le_bytes(*(*cells.get(1)?)?.first_chunk()?).into())
+impl Tally for Records {
+    fn merge(&mut self, other: Self) {
+        self.weight.merge(other.weight);
+        for (span, other) in self.spans.iter_mut().zip(other.spans) {
+            let both = span.zip(other).map(|(one, other)| [one[0].min(other[0]), one[1].max(other[1])]);
+            *span = both.or(*span).or(other);
+        }
+    }
 }
 
-impl Sighted {
+pub(super) struct Partitions {
+    /// The key, partition, offset and time columns, each with the label in front of its values.
+    columns: [Option<(usize, String)>; 4],
+    /// By partition (4 bytes), whether the key is null (1 byte), and key.
+    pairs: Counter<Records>,
+    buffer: Vec<u8>,
+}
+
+impl Partitions {
     pub(super) fn new(columns: [Option<(usize, String)>; 4]) -> Self {
-        let pairs = Table::new([String::new(), String::new()].into());
-        Self { columns, pairs, spans: Vec::new(), bytes: Vec::new() }
+        Self { columns, pairs: Counter::default(), buffer: Vec::new() }
     }
 
-    /// Takes a record in, if it says where it stands.
+    pub(super) fn seed(&mut self, seed: u64) {
+        self.pairs.seed(seed);
+    }
+
+    /// Adds a record, if it has a partition.
     pub(super) fn add(&mut self, cells: &Cells, weight: Weight, is_null: &dyn Fn(&[u8], usize) -> bool) {
         let text = |column: usize| {
             let (place, label) = self.columns.get(column)?.as_ref()?;
@@ -46,30 +64,37 @@ impl Sighted {
         };
         // pandas prints a column of integers as `7.0` if it has a missing value.
         let number = |column| text(column).and_then(|text| whole(text.strip_suffix(b".0").unwrap_or(text)));
-        let Some(partition) = number(1) else { return };
-        let key = text(0);
-        self.bytes.clear();
-        self.bytes.extend_from_slice(key.unwrap_or_default());
-        let end = self.bytes.len() as u32;
-        self.bytes.extend((partition as u32).to_le_bytes());
-        let ends = [end | if key.is_some() { 0 } else { NULL }, end + 4];
-        let now = [number(2), text(3).and_then(moment)];
-        let Ok(row) = self.pairs.add(&self.bytes, &ends, weight) else { return };
-        if self.spans.len() == row as usize {
-            self.spans.push([None; 2]);
-        }
-        for (span, now) in self.spans.get_mut(row as usize).into_iter().flatten().zip(now) {
-            let both = |now: u64| span.map_or([now; 2], |[first, last]: [u64; 2]| [first.min(now), last.max(now)]);
-            *span = now.map(both).or(*span);
+        let (key, Some(partition)) = (text(0), number(1)) else { return };
+        self.buffer.clear();
+        self.buffer.extend((partition as u32).to_le_bytes());
+        self.buffer.push(key.is_none().into());
+        self.buffer.extend_from_slice(key.unwrap_or_default());
+        let (rows, bytes) = self.pairs.max_size();
+        // A sample of this size needs no further pairs.
+        if bytes + rows * size_of::<Records>() < TABLE_LIMIT || self.pairs.find(&self.buffer).is_some() {
+            let spans = [number(2), text(3).and_then(moment)].map(|value| value.map(|value| [value; 2]));
+            self.pairs.add(&self.buffer, Records { weight, spans });
         }
     }
 
+    /// Must follow the last record.
+    pub(super) fn flush(&mut self) {
+        self.pairs.finish();
+    }
+
+    fn iter(&self) -> impl Iterator<Item = (Option<&[u8]>, u64, Records)> {
+        self.pairs.entries().iter().filter_map(|(pair, records)| {
+            let (partition, [is_null, key @ ..]) = pair.split_first_chunk()? else { return None };
+            Some(((*is_null == 0).then_some(key), u32::from_le_bytes(*partition).into(), records))
+        })
+    }
+
     /// Whether this key has no partition, or one above all others that is their sum or their number.
-    pub(super) fn is_total(&self, key: &[u8]) -> bool {
+    pub(super) fn is_total(&self, label: &[u8]) -> bool {
         let (mut own, mut highest, mut sum, mut count) = (None, 0, 0_u64, 0);
-        for (cells, weight) in self.pairs.iter() {
-            let (partition, records) = (partition(&cells).unwrap_or(0), weight.thousandths() / 1_000);
-            if cells.first() == Some(&Some(key)) {
+        for (key, partition, Records { weight, .. }) in self.iter() {
+            let records = weight.thousandths() / 1_000;
+            if key == Some(label) {
                 own = Some(partition);
             } else {
                 highest = highest.max(partition);
@@ -81,39 +106,34 @@ impl Sighted {
     }
 
     /// Removes the last record if it is the total with this label.
-    pub(super) fn skip_last(&mut self, label: &[u8]) {
-        if self.pairs.total_row().is_some_and(|(last, _)| last == label) {
-            self.pairs.skip_last();
+    pub(super) fn skip_total(&mut self, label: &[u8]) {
+        if self.iter().last().is_some_and(|(key, ..)| key == Some(label)) {
+            self.pairs.remove_last();
         }
     }
 
-    /// All of it in the form that [`Seen`] reads; `None` where no record said where it stands.
+    /// The table that [`Seen`] reads; `None` if no record has a partition.
     pub(super) fn finish(self) -> Option<Table> {
-        let has = |at: usize| self.spans.iter().any(|spans| spans.get(at).is_some_and(Option::is_some));
-        let width = if has(1) {
-            6
-        } else if has(0) {
-            4
-        } else {
-            2
-        };
+        let last_span = (0..2).rfind(|span| self.iter().any(|(.., records)| records.spans[*span].is_some()));
+        let width = last_span.map_or(2, |span| 4 + 2 * span);
         let mut table = Table::new(Seen::columns(width).iter().map(|name| (*name).into()).collect());
         let (mut bytes, mut ends) = (Vec::new(), Vec::new());
-        for ((cells, weight), spans) in self.pairs.iter().zip(&self.spans) {
+        for (key, partition, Records { weight, spans }) in self.iter() {
             bytes.clear();
             ends.clear();
             let mut cell = |text: Option<&[u8]>| {
                 bytes.extend_from_slice(text.unwrap_or_default());
                 ends.push(bytes.len() as u32 | if text.is_some() { 0 } else { NULL });
             };
-            cell(cells.first().copied().flatten());
+            cell(key);
             let numbers = spans.iter().flat_map(|span| [span.map(|span| span[0]), span.map(|span| span[1])]);
-            for number in [partition(&cells)].into_iter().chain(numbers).take(width - 1) {
-                cell(number.map(|number| alloc::format!("{number}")).as_deref().map(str::as_bytes));
+            for number in [Some(partition)].into_iter().chain(numbers).take(width - 1) {
+                cell(number.map(|number| number.to_string()).as_deref().map(str::as_bytes));
             }
-            // A table that is full has as many as anybody needs.
-            let _ = table.add(&bytes, &ends, weight);
+            // A full table has enough of them.
+            let _ = table.add(&mut bytes, &ends, weight);
         }
+        table.counter().finish();
         (!table.is_empty()).then_some(table)
     }
 }

@@ -46,7 +46,7 @@ pub(crate) fn key_field(names: &[String]) -> Option<&str> {
     let (has_partition, has_offset) = (any(&["partition", "partitionID", "partition_id"]), any(&["offset"]));
     let Some(key) = field("key") else {
         let has_other_key = names.iter().any(|name| {
-            !is_in_payload(name) && matches!(Meaning::of(name), Meaning::Key | Meaning::Id | Meaning::Usual)
+            !is_in_payload(name) && matches!(Meaning::of(name), Meaning::Key | Meaning::Id | Meaning::Entity)
         });
         return (has_partition && has_offset && any(&["value", "value_size", "payload", "content"]) && !has_other_key)
             .then_some("key");

@@ -16,7 +16,8 @@ use super::{
     kcat::{self, Parsed},
     named::Named,
     nested::Seeker,
-    split::{items, split},
+    plain::Fields,
+    split::{counted_items, items, split},
     values::{Found, Values},
 };
 use crate::data::{
@@ -34,9 +35,8 @@ pub(crate) trait Sink {
     fn note(&mut self, line: u32, code: Code);
     /// A line that is no row and was never meant for one.
     fn pass(&mut self, line: u32);
-    /// Takes as many whole lines at the beginning of this text as are plain keys: how many bytes, and how many lines. A file of
-    /// keys has millions of them, and each by itself would take three times as long.
-    fn lines(&mut self, _: &[u8]) -> (usize, u32) {
+    /// Takes the [plain rows](super::plain) at the start of a text, and returns their length and their number.
+    fn plain_rows(&mut self, _: &[u8], _: Fields) -> (usize, u32) {
         (0, 0)
     }
 }
@@ -188,8 +188,8 @@ impl Reader {
                 self.skips = false;
             }
             rest = self.skip_line_ends(rest, sink);
-            if matches!(self.kind, Kind::Lines | Kind::Raw) && !self.header {
-                let (len, count) = sink.lines(rest);
+            if let Some(fields) = self.plain_fields() {
+                let (len, count) = sink.plain_rows(rest, fields);
                 if count > 0 {
                     self.lines.pass_lines(count);
                     rest = self.skip_line_ends(rest.get(len..).unwrap_or_default(), sink);
@@ -198,6 +198,19 @@ impl Reader {
             let row = if rest.is_empty() { None } else { self.row(rest, last, sink) };
             let Some(len) = row else { return text.len() - rest.len() };
             rest = rest.get(len..).unwrap_or_default();
+        }
+    }
+
+    /// How the next rows are split if they are plain; `None` if they need the general path.
+    fn plain_fields(&self) -> Option<Fields> {
+        match (&self.kind, self.dialect.form, self.width) {
+            _ if self.header => None,
+            (Kind::Lines | Kind::Raw, ..) => Some(Fields { separator: None, count: 1 }),
+            // The first line may be Excel's `sep=;`, and a blank line is no row of one field.
+            (_, Form::Delimited(separator), Some(count @ 2..)) if self.line() > 1 => {
+                Some(Fields { separator: Some(separator), count })
+            }
+            _ => None,
         }
     }
 
@@ -370,6 +383,19 @@ impl Reader {
             }
             Kind::Named(named) => {
                 if named.line(content, &mut self.cells) {
+                    sink.row(line, &self.cells);
+                }
+                return;
+            }
+            Kind::List if self.dialect.has_counts => {
+                for item in counted_items(content) {
+                    let Some((key, count)) = item else {
+                        sink.note(line, Code::WeightMissing);
+                        continue;
+                    };
+                    self.cells.clear();
+                    self.cells.push(key, Empty::Text);
+                    self.cells.push(count, Empty::Null);
                     sink.row(line, &self.cells);
                 }
                 return;

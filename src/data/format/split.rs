@@ -127,3 +127,37 @@ pub(crate) fn items(line: &[u8], mut each: impl FnMut(&[u8])) {
 pub(crate) fn list_separator(line: &[u8]) -> u8 {
     b",;\t".iter().copied().find(|separator| line.contains(separator)).unwrap_or(b' ')
 }
+
+/// The keys and counts of a list such as `north 64, south 14` or `{'north': 64, 'south': 14}`; `None` for an item without a count.
+pub(crate) fn counted_items(line: &[u8]) -> impl Iterator<Item = Option<(&[u8], &[u8])>> {
+    let line = line.trim_ascii();
+    let line = [&b"Counter({"[..], b"{", b"["].iter().find_map(|open| line.strip_prefix(*open)).unwrap_or(line);
+    let line = [&b"})"[..], b"}", b"]"].iter().find_map(|close| line.strip_suffix(*close)).unwrap_or(line);
+    let (separator, mut quote) = (list_separator(line), None);
+    let mut is_item_start = true;
+    let ends_item = move |byte: &u8| {
+        match quote {
+            Some(open) if open == *byte => quote = None,
+            None if is_item_start && matches!(byte, b'"' | b'\'') => quote = Some(*byte),
+            _ => {}
+        }
+        let is_end = quote.is_none() && *byte == separator && separator != b' ';
+        is_item_start = is_end || (is_item_start && *byte == b' ');
+        is_end
+    };
+    line.split(ends_item).map(<[u8]>::trim_ascii).filter(|item| !item.is_empty()).map(counted_item)
+}
+
+/// The count follows a space or `=`, or a colon and a space or quote. `user:42` is a key.
+fn counted_item(item: &[u8]) -> Option<(&[u8], &[u8])> {
+    let digits = item.iter().rev().take_while(|byte| byte.is_ascii_digit() || **byte == b'.').count();
+    let (key, count) = item.split_at(item.len() - digits);
+    let is_separated = matches!(key, [.., b' ' | b'='] | [.., b'\'' | b'"', b':']);
+    let key = key.trim_ascii_end();
+    let key = key.strip_suffix(b":").or(key.strip_suffix(b"=")).unwrap_or(key).trim_ascii_end();
+    let key = match key {
+        [open @ (b'"' | b'\''), inner @ .., close] if open == close => inner,
+        key => key,
+    };
+    (is_separated && !key.is_empty() && count.first().is_some_and(u8::is_ascii_digit)).then_some((key, count))
+}

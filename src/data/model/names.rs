@@ -44,7 +44,7 @@ const VALUES: &[&str] = &[
 ];
 /// What people call the columns of files of keys, so that a first row of such words is a header.
 #[rustfmt::skip]
-const USUAL: &[&str] = &[
+const ENTITIES: &[&str] = &[
     "name", "customer", "client", "user", "username", "account", "order", "product", "item", "sku", "symbol",
     "ticker", "shop", "branch", "merchant", "seller", "buyer", "driver", "vehicle", "device", "sensor", "tenant",
     "org", "organization", "company", "session", "host", "service", "email", "pelanggan", "pengguna", "pesanan",
@@ -159,9 +159,9 @@ pub(crate) enum Meaning {
     Count,
     /// A measure that may have decimals.
     Weight,
-    /// A usual name of what keys are made of.
-    Usual,
-    /// A usual name of what groups them.
+    /// Something that records are commonly keyed by, such as a customer.
+    Entity,
+    /// A group of those, such as a region.
     Group,
     /// Something else about a record, such as its partition.
     Other,
@@ -199,8 +199,8 @@ impl Meaning {
             Self::Weight
         } else if any(VALUES) {
             Self::Value
-        } else if any(USUAL) {
-            Self::Usual
+        } else if any(ENTITIES) {
+            Self::Entity
         } else if any(GROUPS) {
             Self::Group
         } else {
@@ -225,15 +225,15 @@ fn is_made_up(name: &str) -> bool {
         || name.strip_prefix('f').and_then(|name| name.strip_suffix('_')).is_some_and(digits)
 }
 
-/// What a column says of where a record stands.
+/// A column of record metadata.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stand {
+pub(crate) enum Metadata {
     Partition,
     Offset,
     Time,
 }
 
-impl Stand {
+impl Metadata {
     /// By the name of the column, in which no word may be about anything else: `partition_count` is none of them.
     pub(crate) fn of(name: &str) -> Option<Self> {
         const BESIDE: &[&str] =
@@ -253,18 +253,18 @@ impl Stand {
 
 #[cfg(test)]
 mod tests {
-    use super::{Meaning, Stand};
+    use super::{Meaning, Metadata};
 
     #[test]
-    fn a_name_says_where_a_record_stands() {
-        for (stand, names) in [
-            (Some(Stand::Partition), "partition Partition partitionID kafka_partition"),
-            (Some(Stand::Offset), "offset Offset record-offset"),
-            (Some(Stand::Time), "CreateTime LogAppendTime ts timestamp"),
+    fn a_name_identifies_record_metadata() {
+        for (metadata, names) in [
+            (Some(Metadata::Partition), "partition Partition partitionID kafka_partition"),
+            (Some(Metadata::Offset), "offset Offset record-offset"),
+            (Some(Metadata::Time), "CreateTime LogAppendTime ts timestamp"),
             (None, "partition_count partition_key tstype key time_zone id"),
         ] {
             for name in names.split(' ') {
-                assert_eq!(Stand::of(name), stand, "{name}");
+                assert_eq!(Metadata::of(name), metadata, "{name}");
             }
         }
     }
@@ -284,7 +284,7 @@ mod tests {
                 "partition partitionID offset ts createdAt.timestamp country_code price key_size partition_count unit-price",
             ),
             (Meaning::Unknown, "discount accounts amountless countryside miscounted total_sales"),
-            (Meaning::Usual, "Customer product_name"),
+            (Meaning::Entity, "Customer product_name"),
             (Meaning::Group, "region home-city"),
             (Meaning::Unnamed, "_col1 EXPR$0 f0_ ?column? 　"),
         ] {

@@ -19,11 +19,13 @@ pub struct Shape {
     pub header: bool,
     /// The columns, in input order.
     pub columns: Vec<Column>,
-    /// What is most likely meant.
+    /// The most likely key and weight.
     pub(crate) choice: Choice,
-    /// What it could be as well.
+    /// The columns that are worth comparing as keys.
+    pub(crate) candidates: Vec<u32>,
+    /// Set if the weight may be a partition.
     pub(crate) doubt: Option<Doubt>,
-    /// Where its records stand.
+    /// The columns with record metadata.
     pub(crate) sight: Option<Sight>,
     /// What printed it, see [`Reading::form`](crate::data::Reading::form).
     pub(crate) tool: &'static str,
@@ -44,7 +46,8 @@ pub struct Shape {
 }
 
 /// A column of the input, as detected from a sample of its rows.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Column {
     /// The column's name; empty if the input has none, in which case it is identified by its position.
     pub name: String,
@@ -56,8 +59,10 @@ pub struct Column {
     /// a key.
     pub is_weight: bool,
     /// How its numbers are written.
+    #[serde(skip)]
     pub(crate) style: Style,
     /// What stands in front of each value, such as `Partition:`.
+    #[serde(skip)]
     pub(crate) label: String,
 }
 
@@ -73,6 +78,18 @@ impl Shape {
         self.choice.clone()
     }
 
+    /// Up to three columns that could be the key, in input order and including the proposed one. It is empty if there is no other,
+    /// and for records that were read from a topic. Count each with its own [`Gatherer`](crate::data::Gatherer), and compare them with
+    /// [`Table::from_candidates`](crate::scenario::Table::from_candidates).
+    ///
+    /// ```
+    /// let shape = copartition::data::look(b"shipment,price,depot\nSH-1,2.50,leeds\nSH-2,1.25,hull\nSH-3,4.00,leeds\n");
+    /// assert_eq!(shape.candidates(), [0, 2]);
+    /// ```
+    pub fn candidates(&self) -> &[u32] {
+        &self.candidates
+    }
+
     /// The columns with each record's key, partition, offset and timestamp; `None` if there is no partition column.
     pub fn sight(&self) -> Option<Sight> {
         self.sight
@@ -82,7 +99,7 @@ impl Shape {
 /// A column selection for a [`Gatherer`](crate::data::Gatherer): the columns to read and the weight column, as zero-based indexes into
 /// [`Shape::columns`]. [`Shape::proposal`] returns the detected one.
 #[doc(alias = "column selection")]
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Choice {
     /// The zero-based indexes of the columns to read, usually only the key's, in output order. Rows that are equal in all of them are
     /// merged. Those after the first [`Choice::COLUMNS`] are ignored.
@@ -109,7 +126,7 @@ impl Choice {
 /// # Ok::<(), &str>(())
 /// ```
 #[doc(alias = "record metadata")]
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Sight {
     /// The zero-based index of the column with the record's key.
     pub key: u32,
@@ -165,6 +182,7 @@ pub(crate) type JsonPath = Vec<Option<Vec<u8>>>;
 
 /// Everything a parser needs to split the input into rows and fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent findings")]
 pub(crate) struct Dialect {
     pub(crate) form: Form,
     /// The number of bytes before the first row.
@@ -179,11 +197,22 @@ pub(crate) struct Dialect {
     pub(crate) path: JsonPath,
     /// Whether to remove the indentation that a tool added to JSON keys.
     pub(crate) compact: bool,
+    /// Whether each item of a [`Form::List`] ends in a count.
+    pub(crate) has_counts: bool,
 }
 
 impl From<Form> for Dialect {
     fn from(form: Form) -> Self {
-        Self { form, before: 0, metadata: 0, has_headers: false, has_value: true, path: Vec::new(), compact: false }
+        Self {
+            form,
+            before: 0,
+            metadata: 0,
+            has_headers: false,
+            has_value: true,
+            path: Vec::new(),
+            compact: false,
+            has_counts: false,
+        }
     }
 }
 

@@ -1,13 +1,13 @@
 //! Finds the other plausible readings of the sample. What the user specified is never questioned.
 
-use alloc::{string::String, vec::Vec};
+use alloc::string::String;
 
-use super::{columns::Profile, head::Head, header::FirstRow, layout::Layout, statistics::is_index};
+use super::{columns::Columns, head::Head, header::FirstRow, layout::Layout, profile::is_index};
 use crate::data::{
     format::envelope::padded_base64,
     model::{
         Form, Options, Shape, Warning, WarningKind as Kind,
-        names::{Meaning, Stand, is_in_payload, is_quantity},
+        names::{Meaning, Metadata, is_in_payload, is_quantity},
         values,
     },
     text::{
@@ -19,24 +19,22 @@ use crate::data::{
 pub(super) struct Evidence<'a> {
     pub(super) head: &'a Head,
     pub(super) layout: &'a Layout,
-    pub(super) profile: &'a Profile,
+    pub(super) table: &'a Columns,
     pub(super) shape: &'a Shape,
     pub(super) options: &'a Options,
     pub(super) runner_up: Option<u32>,
 }
 
 impl Evidence<'_> {
-    pub(super) fn warnings(&self) -> Vec<Warning> {
+    /// The ambiguity that matters most. Settling it changes the others, so they wait for the next reading.
+    pub(super) fn warning(&self) -> Option<Warning> {
         let key = match self.shape.choice.columns[..] {
             [key] => key,
             [] if self.shape.form == Form::Empty => {
                 let count = self.head.text.split(|byte| *byte == b'\n').count() as u32 - 1;
-                return (count > 1)
-                    .then(|| Warning::counting(Kind::EmptyLines, count).or("form", "raw"))
-                    .into_iter()
-                    .collect();
+                return (count > 1).then(|| Warning::counting(Kind::EmptyLines, count).or("form", "raw"));
             }
-            _ => return Vec::new(),
+            _ => return None,
         };
         let ignored = self
             .head
@@ -44,30 +42,26 @@ impl Evidence<'_> {
             .as_ref()
             .filter(|_| !self.shape.dialect.path.is_empty())
             .and_then(|found| found.ignored.as_ref());
-        let name = self.profile.reference(key);
+        let name = self.table.reference(key);
         let rival = self.runner_up.map(|other| {
-            Warning::new(Kind::KeyColumn, &name).or("key", &self.profile.reference(other)).confirmed_by("key", &name)
+            Warning::new(Kind::KeyColumn, &name).or("key", &self.table.reference(other)).confirmed_by("key", &name)
         });
         let is_partition = self.options.key.is_none()
             && ["partition", "partition_id"].iter().any(|known| name.eq_ignore_ascii_case(known))
             && self.column(key).all(|text| is_integer(text.as_bytes()));
         let partition = is_partition.then(|| Warning::new(Kind::PartitionAsKey, &name).confirmed_by("key", &name));
-        [
-            // Which column is the key matters only once there are columns.
-            partition.or_else(|| self.format(key)).or(rival),
-            self.header(),
-            self.weight(key),
-            self.decimal_point(),
-            self.base64(key),
-            ignored.map(|name| Warning::new(Kind::OtherArrays, name)),
-        ]
-        .into_iter()
-        .flatten()
-        .collect()
+        partition
+            .or_else(|| ignored.map(|name| Warning::new(Kind::OtherArrays, name)))
+            .or_else(|| self.header())
+            .or_else(|| self.format(key))
+            .or(rival)
+            .or_else(|| self.base64(key))
+            .or_else(|| self.weight(key))
+            .or_else(|| self.decimal_point())
     }
 
     fn column(&self, place: u32) -> impl Iterator<Item = &String> {
-        values(&self.profile.rows, place as usize)
+        values(&self.table.rows, place as usize)
     }
 
     /// Whether the lines could be split differently, or not at all.
@@ -83,7 +77,7 @@ impl Evidence<'_> {
         let first = lossy(lines.first()?);
         let (width, weight) = (shape.columns.len(), shape.choice.weight);
         let has_offsets = shape.sight.is_some_and(|sight| sight.offset.is_some());
-        let names_key = self.profile.facts.get(key as usize)?.meaning == Meaning::Key;
+        let names_key = self.table.profiles.get(key as usize)?.meaning == Meaning::Key;
         let id = match shape.form {
             Form::Delimited(byte) if shape.form.id() == "other" => lossy(&[byte]),
             form => form.id().into(),
@@ -98,7 +92,7 @@ impl Evidence<'_> {
                 }
                 let ends_in_number =
                     |line: &String| line.rsplit_once([' ', '\t']).is_some_and(|(_, last)| is_integer(last.as_bytes()));
-                if 2 * self.column(0).filter(|line| ends_in_number(line)).count() > self.profile.rows.len() {
+                if 2 * self.column(0).filter(|line| ends_in_number(line)).count() > self.table.rows.len() {
                     return Some(warning(Kind::TrailingNumber, &first).or("form", "count-last"));
                 }
                 return self
@@ -123,7 +117,7 @@ impl Evidence<'_> {
             Form::Named => {
                 shape.tool == "named"
                     && shape.sight.is_none()
-                    && !shape.columns.iter().any(|column| Stand::of(&column.name).is_some())
+                    && !shape.columns.iter().any(|column| Metadata::of(&column.name).is_some())
             }
             Form::JsonArray | Form::JsonArrayValues => {
                 !self.shape.has_schema && lines.len() > 1 && first.starts_with('[') && first.ends_with(']')
@@ -176,13 +170,13 @@ impl Evidence<'_> {
 
     /// Whether a numeric column could have another role.
     fn weight(&self, key: u32) -> Option<Warning> {
-        let Self { shape, profile, options, .. } = self;
+        let Self { shape, table, options, .. } = self;
         if options.weight.is_some() || self.shape.has_schema {
             return None;
         }
-        let keys = profile.facts.get(key as usize)?;
+        let keys = table.profiles.get(key as usize)?;
         if let Some(weight) = shape.choice.weight {
-            let name = profile.reference(weight);
+            let name = table.reference(weight);
             let warning = match &shape.doubt {
                 Some(doubt) => Warning::new(Kind::MaybePartition, &doubt.number).or("partition", &name),
                 None if is_quantity(&name) => Warning::new(Kind::WeightAssumed, &name).or("weight", "none"),
@@ -192,25 +186,26 @@ impl Evidence<'_> {
         }
         if let Some(sight) = shape.sight {
             // Partitions repeat across keys; counts rarely do.
-            let facts = profile.facts.get(sight.partition as usize)?;
-            let is_open =
-                options.partition.is_none() && facts.meaning == Meaning::Unnamed && 2 * facts.distinct > facts.filled;
-            let (name, example) = (profile.reference(sight.partition), self.column(sight.partition).next()?);
+            let profile = table.profiles.get(sight.partition as usize)?;
+            let is_open = options.partition.is_none()
+                && profile.meaning == Meaning::Unnamed
+                && 2 * profile.distinct > profile.non_null;
+            let (name, example) = (table.reference(sight.partition), self.column(sight.partition).next()?);
             return is_open
                 .then(|| Warning::new(Kind::MaybeCount, example).or("weight", &name).confirmed_by("partition", &name));
         }
-        let (place, ..) = profile.iter().find(|(place, column, facts)| {
+        let (place, ..) = table.iter().find(|(place, column, profile)| {
             let is_measure = column.is_number
-                && !facts.is_time()
-                && !matches!(facts.meaning, Meaning::Key | Meaning::Id)
-                && Stand::of(&column.name).is_none();
+                && !profile.is_time()
+                && !matches!(profile.meaning, Meaning::Key | Meaning::Id)
+                && Metadata::of(&column.name).is_none();
             *place != key
                 && is_measure
                 && !is_in_payload(&column.name)
-                && !(*place == 0 && is_index(&profile.rows, 0))
-                && (keys.distinct == keys.filled || column.name.is_empty())
+                && !(*place == 0 && is_index(&table.rows, 0))
+                && (keys.distinct == keys.non_null || column.name.is_empty())
         })?;
-        let name = profile.reference(place);
+        let name = table.reference(place);
         Some(Warning::new(Kind::WeightUnused, &name).or("weight", &name).confirmed_by("weight", "none"))
     }
 
@@ -222,7 +217,7 @@ impl Evidence<'_> {
             .get(weight as usize)
             .filter(|column| column.style.ambiguous_point && column.name != "weight")?;
         let example = self.column(weight).find(|text| text.contains('.'))?;
-        Some(Warning::new(Kind::DecimalPoint, example).confirmed_by("weight", &self.profile.reference(weight)))
+        Some(Warning::new(Kind::DecimalPoint, example).confirmed_by("weight", &self.table.reference(weight)))
     }
 
     fn base64(&self, key: u32) -> Option<Warning> {

@@ -5,11 +5,11 @@ use alloc::{
     vec::Vec,
 };
 
-use super::statistics::{Facts, is_number, style};
+use super::profile::{Profile, is_number, style};
 use crate::data::{
     model::{
         Column, Dialect, Form, Row, UnknownColumn,
-        names::{Meaning, Stand},
+        names::{Meaning, Metadata},
         values,
     },
     text::{is_integer, is_null, lossy, number::Known, unlabelled},
@@ -20,10 +20,10 @@ const EXAMPLES: usize = 3;
 /// The most characters of an example.
 const EXAMPLE_LENGTH: usize = 40;
 
-/// The sampled columns with their statistics.
-pub(super) struct Profile {
+/// The sampled columns with their profiles.
+pub(super) struct Columns {
     pub(super) columns: Vec<Column>,
-    pub(super) facts: Vec<Facts>,
+    pub(super) profiles: Vec<Profile>,
     /// The rows without labels and null markers.
     pub(super) rows: Vec<Row>,
 }
@@ -31,13 +31,13 @@ pub(super) struct Profile {
 /// The label before every number of a metadata column, such as `Partition:`.
 fn label(rows: &[Row], place: usize) -> Option<&str> {
     let (label, _) = values(rows, place).next()?.split_once(':')?;
-    Stand::of(label)?;
+    Metadata::of(label)?;
     values(rows, place)
         .all(|text| text.starts_with(label) && is_integer(unlabelled(text.as_bytes(), label).trim_ascii()))
         .then_some(label)
 }
 
-impl Profile {
+impl Columns {
     pub(super) fn of(dialect: &Dialect, names: &[String], sample: &[Row], width: usize) -> Self {
         let form = dialect.form;
         let labelled = match form {
@@ -52,34 +52,34 @@ impl Profile {
                     && (place == 0 || values(sample, place).any(|text| !is_integer(text.as_bytes())))
             });
         let separator = if let Form::Delimited(separator) = form { separator } else { 0 };
-        let mut profile = Self { columns: Vec::new(), facts: Vec::new(), rows: sample.to_vec() };
+        let mut table = Self { columns: Vec::new(), profiles: Vec::new(), rows: sample.to_vec() };
         for place in 0..width {
             let label = if has_key && place < labelled { label(sample, place).unwrap_or_default() } else { "" };
             for text in
-                profile.rows.iter_mut().filter_map(|row| row.get_mut(place)?.as_mut()).filter(|_| !label.is_empty())
+                table.rows.iter_mut().filter_map(|row| row.get_mut(place)?.as_mut()).filter(|_| !label.is_empty())
             {
                 *text = lossy(unlabelled(text.as_bytes(), label));
             }
-            let examples = examples(&profile.rows, place);
-            for cell in profile.rows.iter_mut().filter_map(|row| row.get_mut(place)) {
+            let examples = examples(&table.rows, place);
+            for cell in table.rows.iter_mut().filter_map(|row| row.get_mut(place)) {
                 cell.take_if(|text| is_null(text.as_bytes(), form));
             }
-            let rows = &profile.rows;
+            let rows = &table.rows;
             let unnamed = if dialect.has_headers && place == dialect.metadata { "Headers" } else { label };
             let name = names.get(place).map_or(unnamed, String::as_str).to_string();
             let style = style(rows, place, Known { separator, counts: Meaning::of(&name) == Meaning::Count });
             let is_number =
                 2 * values(rows, place).filter(|value| is_number(value, style)).count() > values(rows, place).count();
             let column = Column { name, examples, is_number, is_weight: false, style, label: label.into() };
-            profile.facts.push(Facts::of(rows, place, &column.name, &column));
-            profile.columns.push(column);
+            table.profiles.push(Profile::of(rows, place, &column));
+            table.columns.push(column);
         }
-        profile
+        table
     }
 
-    /// Each column with its position and statistics.
-    pub(super) fn iter(&self) -> impl Iterator<Item = (u32, &Column, &Facts)> {
-        (0..).zip(&self.columns).zip(&self.facts).map(|((place, column), facts)| (place, column, facts))
+    /// Each column with its position and profile.
+    pub(super) fn iter(&self) -> impl Iterator<Item = (u32, &Column, &Profile)> {
+        (0..).zip(&self.columns).zip(&self.profiles).map(|((place, column), profile)| (place, column, profile))
     }
 
     /// How an option refers to a column: by its name if that identifies it, else by its number.

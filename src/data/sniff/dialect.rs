@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use super::{
     compound::is_one_value,
     head::{Head, is_packed},
-    lines::{is_grid, is_list, is_named, record},
+    lines::{has_counted_items, is_grid, is_list, is_named, record},
     sample::Sample,
 };
 use crate::data::{
@@ -29,6 +29,11 @@ impl Head {
         if let Some(dialect) = TOOL_FORMATS.iter().find_map(|detect| detect(&self.text, &lines)) {
             return dialect;
         }
+        // A Python dictionary starts like JSON, but has single quotes.
+        let has_counts = has_counted_items(&lines);
+        if has_counts && first == b"{" && !self.text.contains(&b'"') {
+            return self.dialect(Form::List);
+        }
         // `{"id":1}:{"n":2}` is a key and a value, not a stream of JSON objects.
         let separator = record(&lines);
         if let Some(dialect) =
@@ -38,6 +43,8 @@ impl Head {
         }
         self.dialect(if lines.is_empty() || is_one_value(&lines) {
             Form::Lines
+        } else if has_counts {
+            Form::List
         } else if is_named(&lines) {
             Form::Named
         } else if is_grid(&lines) {
@@ -70,6 +77,7 @@ impl Head {
                 Some(separator) if separator.as_bytes() == [byte] => console::dialect(separator, &lines),
                 _ => form.into(),
             },
+            Form::List => Dialect { has_counts: has_counted_items(&lines), ..form.into() },
             // SCAN replies with a cursor, then the keys in a nested list.
             Form::Replies if lines.get(1).is_some_and(|line| numbered(line).0 > 1) => {
                 let before = self.text.split_inclusive(|byte| *byte == b'\n').take_while(|line| numbered(line).0 < 2);

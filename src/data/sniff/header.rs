@@ -2,7 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::statistics::{is_index, is_number, mostly_numbers};
+use super::profile::{ValueShape, is_index, is_number, mostly_numbers};
 use crate::data::{
     model::{
         Form, Row, Style,
@@ -11,6 +11,9 @@ use crate::data::{
     },
     text::is_null,
 };
+
+/// Fewer rows do not show the shape of a column.
+const MIN_ROWS_FOR_SHAPE: usize = 3;
 
 /// What the first row is, from certainly data to certainly a header.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,80 +29,101 @@ impl FirstRow {
         matches!(self, Self::ProbablyHeader | Self::Header)
     }
 
+    /// The first rule that applies decides.
     pub(super) fn of(rows: &[Row]) -> Self {
         let Some((first, rest)) = rows.split_first() else { return Self::Data };
-        let names: Vec<(usize, &str)> =
-            (0..).zip(first).filter_map(|(place, name)| Some((place, name.as_ref()?.trim()))).collect();
-        let count =
-            |test: &dyn Fn(usize, &str) -> bool| names.iter().filter(|(place, name)| test(*place, name)).count();
+        let cells: Vec<Cell> =
+            (0..).zip(first).filter_map(|(place, text)| Some(Cell::of(text.as_ref()?, rest, place))).collect();
+        let count = |test: fn(&Cell) -> bool| cells.iter().filter(|cell| test(cell)).count();
+        let any = |test: fn(&Cell) -> bool| count(test) > 0;
+
         // Spreadsheets save empty columns, and pandas an unnamed index.
         let may_be_unnamed = |place| values(rest, place).next().is_none() || (place == 0 && is_index(rest, 0));
-        if names.is_empty() {
-            return Self::Data;
+        let has_gap = (0..).zip(first).any(|(place, text)| text.is_none() && !may_be_unnamed(place));
+        let (is_table, known) = (first.len() > 1, count(|cell| cell.is_known_name));
+        let (repeats, contrasts) = (any(|cell| cell.repeats), count(|cell| cell.is_word_above_codes));
+        let names_key = any(|cell| cell.names_key());
+        let names_entity = any(|cell| cell.stands_out && matches!(cell.meaning, Meaning::Entity | Meaning::Group));
+        let only_words = !any(|cell| cell.is_value_like);
+        let shows_shapes = rest.len() >= MIN_ROWS_FOR_SHAPE;
+        // `user-1,n/a` above `user-2,5` is a row with a missing number.
+        let lacks_number = (repeats || any(|cell| cell.is_value_like && !cell.is_above_numbers))
+            && !any(|cell| cell.is_above_numbers && cell.meaning != Meaning::Unknown && !cell.text.starts_with('-'))
+            && known == 0;
+        // `api_key` above other words, or `ID` above other country codes.
+        let may_be_key = !is_table && names_key && contrasts == 0 && !any(|cell| cell.text.eq_ignore_ascii_case("key"));
+
+        let rules = [
+            (cells.is_empty(), Self::Data),
+            (has_gap || any(|cell| cell.is_number_or_null()), if known > 1 { Self::ProbablyData } else { Self::Data }),
+            (rest.is_empty(), if known > 1 && known == cells.len() { Self::Header } else { Self::Data }),
+            (known > 0 && first.first() == Some(&None), Self::Header),
+            (
+                is_table && any(|cell| cell.is_above_numbers),
+                if lacks_number { Self::ProbablyData } else { Self::Header },
+            ),
+            (repeats, if names_key || known > 1 { Self::ProbablyData } else { Self::Data }),
+            (may_be_key, Self::ProbablyHeader),
+            (names_key || count(|cell| cell.stands_out) > 1, Self::Header),
+            (contrasts > 0 && (names_entity || is_table && known > 0), Self::Header),
+            // The row has another shape than its columns.
+            (
+                shows_shapes
+                    && is_table
+                    && (contrasts > 1 || only_words && (contrasts > 0 || !any(|cell| !cell.differs))),
+                Self::Header,
+            ),
+            (only_words && (names_entity || shows_shapes && contrasts > 0), Self::ProbablyHeader),
+            (any(|cell| cell.stands_out) || contrasts > 0 && rest.len() > 1, Self::ProbablyData),
+        ];
+        rules.into_iter().find(|(applies, _)| *applies).map_or(Self::Data, |(_, first_row)| first_row)
+    }
+}
+
+/// A cell of the first row, compared with the rest of its column.
+#[expect(clippy::struct_excessive_bools, reason = "independent findings")]
+struct Cell<'a> {
+    text: &'a str,
+    meaning: Meaning,
+    is_known_name: bool,
+    is_value_like: bool,
+    /// Whether it is a known name, and most values below it are not.
+    stands_out: bool,
+    /// Whether it occurs again in its column.
+    repeats: bool,
+    is_above_numbers: bool,
+    /// As `shipment` is above `SH-40020`.
+    is_word_above_codes: bool,
+    /// Whether the values below it have one shape, and it has another.
+    differs: bool,
+}
+
+impl<'a> Cell<'a> {
+    fn of(text: &'a str, rest: &[Row], place: usize) -> Self {
+        const COMPARED: usize = 20;
+        let (text, below) = (text.trim(), || values(rest, place));
+        let is_known_name = is_column_name(text);
+        let known_below = || below().take(COMPARED).filter(|value| is_column_name(value)).count();
+        let is_above_codes = below().next().is_some() && below().all(|value| is_value_like(value));
+        Self {
+            text,
+            meaning: Meaning::of(text),
+            is_known_name,
+            is_value_like: is_value_like(text),
+            stands_out: is_known_name && 2 * known_below() < rest.len().min(COMPARED),
+            repeats: below().any(|value| value == text),
+            is_above_numbers: mostly_numbers(rest, place),
+            is_word_above_codes: !is_value_like(text) && is_above_codes,
+            differs: ValueShape::common(rest, place).is_some_and(|shape| shape != ValueShape::of(text)),
         }
-        let known = count(&|_, name| is_column_name(name));
-        if count(&|_, name| {
-            is_number(name.trim_start_matches('-'), Style::default()) || is_null(name.as_bytes(), Form::Lines)
-        }) > 0
-            || (0..).zip(first).any(|(place, name)| name.is_none() && !may_be_unnamed(place))
-        {
-            return if known > 1 { Self::ProbablyData } else { Self::Data };
-        }
-        if rest.is_empty() {
-            return if known > 1 && known == names.len() { Self::Header } else { Self::Data };
-        }
-        if known > 0 && first.first() == Some(&None) {
-            return Self::Header;
-        }
-        let repeats = count(&|place, name| values(rest, place).any(|value| value == name)) > 0;
-        let above_numbers = count(&|place, _| mostly_numbers(rest, place));
-        if first.len() > 1 && above_numbers > 0 {
-            let is_named = count(&|place, name| {
-                mostly_numbers(rest, place) && Meaning::of(name) != Meaning::Unknown && !name.starts_with('-')
-            }) > 0;
-            // `user-1,n/a` above `user-2,5` is a row with a missing number.
-            let like_data = repeats || count(&|place, name| is_value_like(name) && !mostly_numbers(rest, place)) > 0;
-            return if like_data && !is_named && known == 0 { Self::ProbablyData } else { Self::Header };
-        }
-        // `customer` above `c-17`, or `email` above addresses.
-        let contrasts = |place, name: &str| {
-            !is_value_like(name)
-                && values(rest, place).next().is_some()
-                && values(rest, place).all(|value| is_value_like(value))
-        };
-        // In a list of such words, the first is no more a name than the others.
-        let stands_out = |place, name: &str| {
-            is_column_name(name)
-                && 2 * values(rest, place).take(20).filter(|value| is_column_name(value)).count() < rest.len().min(20)
-        };
-        let names_key =
-            |place, name: &str| stands_out(place, name) && matches!(Meaning::of(name), Meaning::Key | Meaning::Id);
-        let names_entity =
-            |place, name: &str| stands_out(place, name) && matches!(Meaning::of(name), Meaning::Usual | Meaning::Group);
-        match () {
-            () if repeats => {
-                if count(&names_key) > 0 || known > 1 {
-                    Self::ProbablyData
-                } else {
-                    Self::Data
-                }
-            }
-            // `api_key` above other words, or `ID` above other country codes.
-            () if first.len() == 1
-                && count(&|place, name| {
-                    names_key(place, name) && !contrasts(place, name) && !name.eq_ignore_ascii_case("key")
-                }) > 0 =>
-            {
-                Self::ProbablyHeader
-            }
-            () if count(&names_key) > 0 || count(&stands_out) > 1 || count(&contrasts) > 1 && rest.len() > 2 => {
-                Self::Header
-            }
-            () if count(&contrasts) > 0 && (count(&names_entity) > 0 || first.len() > 1 && known > 0) => Self::Header,
-            () if count(&names_entity) > 0 && count(&|_, name| is_value_like(name)) == 0 => Self::ProbablyHeader,
-            () if count(&stands_out) > 0 || count(&contrasts) > 0 && rest.len() > 1 => Self::ProbablyData,
-            () => Self::Data,
-        }
+    }
+
+    fn names_key(&self) -> bool {
+        self.stands_out && matches!(self.meaning, Meaning::Key | Meaning::Id)
+    }
+
+    fn is_number_or_null(&self) -> bool {
+        is_number(self.text.trim_start_matches('-'), Style::default()) || is_null(self.text.as_bytes(), Form::Lines)
     }
 }
 

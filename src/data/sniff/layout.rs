@@ -63,6 +63,7 @@ impl Layout {
         let width = match form {
             _ if form.has_objects() => sample.names.len(),
             Form::Grid => sample.rows.first().map_or(0, Vec::len),
+            Form::List if dialect.has_counts => 2,
             Form::Raw | Form::Lines | Form::JsonValues | Form::JsonArrayValues | Form::List | Form::Replies => 1,
             Form::JsonMap | Form::CountFirst | Form::CountLast => 2,
             Form::Kcat | Form::KcatLength => 1 + dialect.metadata,

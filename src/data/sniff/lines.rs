@@ -1,13 +1,13 @@
 //! What the first lines of a file say of its form, each by itself.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeSet, vec::Vec};
 
 use crate::data::{
     format::{
         console::value,
         grid::{has_bars, is_plain, is_rule, titles},
         named::{fields, is_mark},
-        split::list_separator,
+        split::{counted_items, list_separator},
         values::length,
     },
     model::{Separator, names::Meaning},
@@ -111,4 +111,21 @@ pub(super) fn is_list(lines: &[&[u8]]) -> bool {
         b' ' => items.len() > 2 && items.iter().all(has_digit) && !items.iter().any(is_number),
         _ => (items.len() > 2 || (items.len() == 2 && spaced)) && !items.iter().any(known),
     }
+}
+
+/// Whether these lines are a list of different keys with their counts: on one line, or in braces with a comma after each line.
+pub(super) fn has_counted_items(lines: &[&[u8]]) -> bool {
+    let is_dictionary = || {
+        let is_continued = |line: &&[u8]| matches!(line.trim_ascii_end().last(), Some(b',' | b'{' | b'}' | b')'));
+        let is_open = |first: &&[u8]| first.trim_ascii().starts_with(b"{") && !first.contains(&b'}');
+        lines.first().is_some_and(is_open) && lines.iter().rev().skip(2).all(is_continued)
+    };
+    if lines.len() > 1 && !is_dictionary() {
+        return false;
+    }
+    let items: Option<Vec<_>> = lines.iter().flat_map(|line| counted_items(line)).collect();
+    let keys: BTreeSet<&[u8]> = items.iter().flatten().map(|(key, _)| *key).collect();
+    // `partition 3, offset 17` describes a record.
+    let is_field = |key: &&[u8]| str::from_utf8(key).is_ok_and(|name| Meaning::of(name) == Meaning::Other);
+    items.is_some_and(|items| items.len() > 1 && keys.len() == items.len()) && !keys.iter().any(is_field)
 }

@@ -1,18 +1,12 @@
 //! Assigns the key, weight and partition columns: by the user's options, else the format's schema, else names and values.
 
-use super::{
-    columns::Profile,
-    counts::Counts,
-    metadata::sight,
-    statistics::{Facts, is_index},
-};
+use alloc::vec::Vec;
+
+use super::{columns::Columns, key, partition::metadata_columns, weight::Counts};
 use crate::{
     data::{
         format::Schema,
-        model::{
-            Choice, Column, Doubt, Form, Options, Sight, UnknownColumn,
-            names::{Meaning, is_credential, is_in_payload},
-        },
+        model::{Choice, Dialect, Doubt, Form, Options, Sight, UnknownColumn, names::Meaning},
     },
     scenario::counted::is_counted,
 };
@@ -26,14 +20,14 @@ pub(super) struct Chosen {
 }
 
 impl Chosen {
-    pub(super) fn of(options: &Options, profile: &Profile, schema: Option<&Schema>) -> Result<Self, UnknownColumn> {
-        let optional = |given: Option<&str>| match given.map(|given| profile.resolve(given)) {
+    pub(super) fn of(options: &Options, table: &Columns, schema: Option<&Schema>) -> Result<Self, UnknownColumn> {
+        let optional = |given: Option<&str>| match given.map(|given| table.resolve(given)) {
             Some(Err(_)) if given == Some("none") => Ok(None),
             found => found.transpose(),
         };
         // `key` also names the key field of a tool that prints no names.
         let key = options.key.as_deref().map(|given| {
-            profile
+            table
                 .resolve(given)
                 .or_else(|error| schema.filter(|_| given == "key").map(|schema| schema.key).ok_or(error))
         });
@@ -47,6 +41,7 @@ impl Chosen {
 
 pub(super) struct Roles {
     pub(super) choice: Choice,
+    pub(super) candidates: Vec<u32>,
     pub(super) sight: Option<Sight>,
     pub(super) doubt: Option<Doubt>,
     /// Another column that is as plausible a key.
@@ -55,159 +50,87 @@ pub(super) struct Roles {
     pub(super) has_nulls: bool,
 }
 
-/// How strongly a column's name and type suggest a key.
-fn prior(column: &Column, facts: &Facts) -> i32 {
-    let name = match facts.meaning {
-        // It would be displayed and shared.
-        _ if is_credential(&column.name) => 1,
-        Meaning::Key if column.name.trim().eq_ignore_ascii_case("key") => 500,
-        Meaning::Key if is_in_payload(&column.name) => 50,
-        Meaning::Key => 100,
-        Meaning::Id => 60,
-        Meaning::Usual => 45,
-        Meaning::Group => 42,
-        Meaning::Unknown | Meaning::Unnamed => 40,
-        Meaning::Value => 5,
-        Meaning::Count | Meaning::Weight => 4,
-        Meaning::Other => 3,
-    };
-    // Ids are often numbers; other numbers are measures.
-    name - if facts.is_number && !matches!(facts.meaning, Meaning::Key | Meaning::Id) { 20 } else { 0 }
-}
-
-/// The best key column of a generic table, among those that have no other role.
-fn best_key(form: Form, profile: &Profile, taken: [Option<u32>; 2]) -> Option<u32> {
-    let Profile { rows, facts, columns } = profile;
-    let ids_first = Counts { form, rows, facts }.are_ids_in_front();
-    let score = |&(place, column, facts): &(u32, &Column, &Facts)| {
-        // Kafka tools print the key first, and it may be constant or null for the whole sample.
-        let leads = place == 0 && column.name.is_empty() && matches!(form, Form::Delimited(b'\t') | Form::Record(_));
-        let may_be_partition =
-            facts.filled > 0 && facts.whole.as_ref().is_some_and(|all| all.iter().all(|number| *number < 256));
-        let adjustment = match () {
-            () if place == 0 && ids_first || leads && columns.len() == 2 && !may_be_partition => 40,
-            () if facts.filled == 0 && !leads && facts.meaning != Meaning::Key => -300,
-            () if column.name.is_empty() && columns.len() > 2 && is_index(rows, place as usize) => -60,
-            () if leads && facts.is_number && !may_be_partition => 0,
-            // Below any varying text, but above numbers such as offsets.
-            () if facts.filled == 0 || facts.is_constant() => {
-                if facts.meaning == Meaning::Id {
-                    -22
-                } else {
-                    -18
-                }
-            }
-            () => 0,
-        };
-        (prior(column, facts) + adjustment, u32::MAX - place)
-    };
-    profile.iter().filter(|(place, ..)| !taken.contains(&Some(*place))).max_by_key(score).map(|(place, ..)| place)
-}
-
-/// A column that is as plausible as the key by its name, or that has neither a name nor a role.
-fn runner_up(profile: &Profile, choice: &Choice, sight: Option<Sight>) -> Option<u32> {
-    let (key, key_column, key_facts) = profile.iter().nth(*choice.columns.first()? as usize)?;
-    let metadata = sight.map(|sight| sight.columns()).unwrap_or_default();
-    // A constant may be the topic name, and a number the partition.
-    let is_weak = key_facts.is_number || key_facts.is_constant();
-    let is_rival = |(place, column, facts): &(u32, &Column, &Facts)| {
-        if *place == key || facts.filled == 0 && *place > 0 && !is_weak {
-            return false;
-        }
-        let is_free = Some(*place) != choice.weight && !metadata.contains(&Some(*place));
-        if key_column.name.is_empty() {
-            // Numbers before the key may be ids as well as counts or partitions.
-            column.name.is_empty() && (*place == 0 || is_free && (!facts.is_number || is_weak))
-        } else {
-            let varies_instead =
-                key_facts.is_constant() && key_facts.meaning != Meaning::Key && !facts.is_number && facts.distinct > 1;
-            is_free && (varies_instead || prior(column, facts) >= prior(key_column, key_facts))
-        }
-    };
-    profile.iter().find(is_rival).map(|(place, ..)| place)
-}
-
 pub(super) fn assign(
-    form: Form,
+    dialect: &Dialect,
     header: bool,
-    profile: &mut Profile,
+    table: &mut Columns,
     schema: Option<&Schema>,
     options: &Options,
     chosen: Chosen,
 ) -> Roles {
-    let Profile { columns, facts, rows } = profile;
-    let width = columns.len();
-    let doubt = if schema.is_some() {
-        // A record counts once, unless a query has already counted them.
-        for column in columns.iter_mut() {
-            column.is_weight = column.is_number && ["count", "records", "weight"].contains(&column.name.as_str());
-        }
-        None
-    } else {
-        Counts { form, rows, facts }.mark(columns)
-    };
-    let is_free = |place| ![chosen.key, chosen.partition].contains(&Some(place));
-    // If every column could be the weight, as in `part,count`, the first is the key.
-    let keeps_first = profile.columns.iter().all(|column| column.is_weight)
-        && chosen.key.is_none()
-        && profile.facts.first().is_some_and(|facts| facts.meaning != Meaning::Count);
-    let detected = profile
-        .iter()
-        .skip(usize::from(keeps_first))
-        .find(|(place, column, _)| width > 1 && column.is_weight && is_free(*place))
-        .map(|(place, ..)| place);
-    let weight = if options.weight.is_some() { chosen.weight } else { detected };
-    let is_own = form == Form::Delimited(b',')
+    let (form, width) = (dialect.form, table.columns.len());
+    let doubt = mark_weights(dialect, table, schema);
+    let detected_weight = first_weight(table, chosen);
+    let weight = if options.weight.is_some() { chosen.weight } else { detected_weight };
+    let is_typed = form == Form::Delimited(b',')
         && if header {
-            profile.columns.last().is_some_and(|column| column.name == "weight")
+            table.columns.last().is_some_and(|column| column.name == "weight")
         } else {
-            width == 2 && detected == Some(1)
+            width == 2 && detected_weight == Some(1)
         };
+    let has_nulls = !is_typed;
     // Records that a query engine counted by partition say so in their header.
-    if header && matches!(width, 3 | 4) && profile.columns.first().is_some_and(|column| is_counted(&column.name)) {
+    if header && matches!(width, 3 | 4) && table.columns.first().is_some_and(|column| is_counted(&column.name)) {
         let choice = Choice {
             columns: [0, 1, 3].into_iter().take(width - 1).collect(),
             weight: if options.weight.is_some() { weight } else { Some(2) },
         };
-        return Roles { choice, sight: None, doubt: None, runner_up: None, has_nulls: !is_own };
+        return Roles { choice, candidates: Vec::new(), sight: None, doubt: None, runner_up: None, has_nulls };
     }
-    let fixed = chosen.key.or(schema.map(|schema| schema.key));
-    let key = fixed
-        .or_else(|| best_key(form, profile, [weight.or(detected), chosen.partition]))
-        .or(Some(0))
-        .filter(|_| width > 0);
+
+    let fixed_key = chosen.key.or(schema.map(|schema| schema.key));
+    // Declining a weight makes that column neither a key nor a partition.
+    let reserved = weight.or(detected_weight);
+    let key =
+        fixed_key.or_else(|| key::best(form, table, [reserved, chosen.partition])).or(Some(0)).filter(|_| width > 0);
     let choice = Choice { columns: key.into_iter().collect(), weight };
-    let found = match (key, schema.map(|schema| schema.metadata)) {
+    let taken = Choice { weight: reserved, ..choice.clone() };
+
+    let detected_sight = match (key, schema.map(|schema| schema.metadata)) {
         (Some(key), Some([Some(partition), offset, time])) => Some(Sight { key, partition, offset, time }),
-        _ if is_own => None,
-        // Declining a weight does not make it a partition, and a record's value is none either.
-        _ => sight(
-            &profile.rows,
-            &profile.columns,
-            &profile.facts,
-            &Choice { weight: weight.or(detected), ..choice.clone() },
-        )
-        .filter(|sight| {
-            schema.is_none()
-                || profile.columns.get(sight.partition as usize).is_some_and(|column| !column.name.is_empty())
-        }),
+        _ if is_typed => None,
+        // In a tool's format, an unnamed number is the record's value.
+        _ => metadata_columns(&table.rows, &table.columns, &table.profiles, &taken)
+            .filter(|sight| schema.is_none() || !table.columns[sight.partition as usize].name.is_empty()),
     };
     let sight = if options.partition.is_some() {
         key.zip(chosen.partition).map(|(key, partition)| {
-            found.filter(|found| found.partition == partition).unwrap_or(Sight {
-                key,
-                partition,
-                offset: None,
-                time: None,
-            })
+            let alone = Sight { key, partition, offset: None, time: None };
+            detected_sight.filter(|sight| sight.partition == partition).unwrap_or(alone)
         })
     } else {
-        found
+        detected_sight
     };
-    let is_open = fixed.is_none() && !matches!(form, Form::CountFirst | Form::JsonMap);
-    let runner_up = runner_up(profile, &choice, sight)
-        .filter(|place| is_open && ![chosen.weight, chosen.partition].contains(&Some(*place)));
+
+    let is_key_open = fixed_key.is_none() && !dialect.has_counts && !matches!(form, Form::CountFirst | Form::JsonMap);
+    let runner_up = key::runner_up(form, table, &choice, sight)
+        .filter(|place| is_key_open && ![chosen.weight, chosen.partition].contains(&Some(*place)));
+    // Records from a topic already have their key.
+    let candidates = if schema.is_none() && sight.is_none() { key::candidates(table, &taken) } else { Vec::new() };
     let doubt =
         doubt.filter(|doubt| weight == Some(doubt.column) && options.weight.is_none() && options.partition.is_none());
-    Roles { choice, sight, doubt, runner_up, has_nulls: !is_own }
+    Roles { choice, candidates, sight, doubt, runner_up, has_nulls }
+}
+
+fn mark_weights(dialect: &Dialect, table: &mut Columns, schema: Option<&Schema>) -> Option<Doubt> {
+    let Columns { columns, profiles, rows } = table;
+    if schema.is_none() {
+        return Counts { form: dialect.form, rows, profiles }.mark(columns, dialect.has_counts);
+    }
+    // A record counts once, unless a query has already counted them.
+    for column in columns {
+        column.is_weight = column.is_number && ["count", "records", "weight"].contains(&column.name.as_str());
+    }
+    None
+}
+
+/// The first marked column that the user has given no other role.
+fn first_weight(table: &Columns, chosen: Chosen) -> Option<u32> {
+    // If every column could be the weight, as in `part,count`, the first is the key.
+    let keeps_first = table.columns.iter().all(|column| column.is_weight)
+        && chosen.key.is_none()
+        && table.profiles.first().is_some_and(|profile| profile.meaning != Meaning::Count);
+    let is_free = |place| table.columns.len() > 1 && ![chosen.key, chosen.partition].contains(&Some(place));
+    let mut columns = table.iter().skip(usize::from(keeps_first));
+    columns.find(|(place, column, _)| column.is_weight && is_free(*place)).map(|(place, ..)| place)
 }

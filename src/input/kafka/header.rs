@@ -110,14 +110,14 @@ impl Header {
             {
                 *offset = Role::EndOffset;
             }
+            // An unknown column could be the key, unless it follows the partition and its count or lag.
+            let count = header.index(Role::Records).or(header.index(Role::Lag).filter(|_| delimiter != " "));
+            let is_remark = |index| count.is_some() && count.max(header.index(Role::Partition)) < Some(index);
+            if header.index(Role::Unknown).is_some_and(is_remark) && !lower.contains("key") {
+                header.roles.iter_mut().filter(|role| **role == Role::Unknown).for_each(|role| *role = Role::Ignored);
+            }
             let has = |role| header.has(role);
-            // An unknown column could be the key, unless it follows the partition and its count.
-            let is_remark = |index| {
-                has(Role::Records)
-                    && header.index(Role::Records).max(header.index(Role::Partition)) < Some(index)
-                    && !lower.contains("key")
-            };
-            let has_counts = header.index(Role::Unknown).is_none_or(is_remark)
+            let has_counts = !has(Role::Unknown)
                 && !has(Role::Name)
                 && (has(Role::Records) || has(Role::Bytes) || has(Role::EndOffset) || has(Role::Lag));
             (header.is_group() || (has(Role::Partition) && has_counts) || header.is_topic_list()).then_some(header)

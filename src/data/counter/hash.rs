@@ -36,12 +36,6 @@ impl Hasher {
         Self { pairs, factor: rng.next() | 1 }
     }
 
-    /// The hash of a row: its cells end to end, and where each of them ends.
-    pub(super) fn row(&self, bytes: &[u8], ends: &[u32]) -> u32 {
-        ends.iter().fold(self.sum(bytes), |hash, end| self.stir(hash ^ u64::from(*end))) as u32
-    }
-
-    /// The same of a row that is one cell.
     #[inline(always)]
     pub(super) fn key(&self, key: &[u8]) -> u32 {
         self.stir(self.sum(key) ^ key.len() as u64) as u32
@@ -101,18 +95,17 @@ mod tests {
     use alloc::{collections::BTreeSet, vec::Vec};
 
     #[test]
-    fn rows_that_differ_have_hashes_that_differ() {
+    fn keys_that_differ_have_hashes_that_differ() {
         for seed in [0, 1, 0x5eed] {
             let secret = Hasher::new(seed);
             let mut hashes = BTreeSet::new();
             let mut count = 0;
-            // One byte set at each place of each length, in two columns parted at each place.
+            // One byte set at each position of each length.
             for len in 0..80 {
                 for at in 0..=len {
                     let mut bytes = [0].repeat(len);
                     bytes.iter_mut().skip(at).take(1).for_each(|byte| *byte = 0x80);
-                    hashes.insert(secret.row(&bytes, &[at as u32, len as u32]));
-                    assert_eq!(secret.key(&bytes), secret.row(&bytes, &[len as u32]));
+                    hashes.insert(secret.key(&bytes));
                     count += 1;
                 }
             }

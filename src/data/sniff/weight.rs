@@ -1,43 +1,43 @@
-//! Which numbers count the keys beside them.
+//! Finds the weight column: by its name, by the format, or by being the only number beside a key.
 
 use alloc::vec::Vec;
 
-use super::statistics::{Facts, is_index};
+use super::profile::{Profile, is_index};
 use crate::data::model::{
     Column, Doubt, Form, Row,
     names::{Meaning, is_in_payload},
     values,
 };
 
-/// A number below this may be that of a partition.
+/// A number below this may be a partition.
 const MOST_PARTITIONS: u64 = 1_000;
 
-/// Which columns are counts.
+/// The sample in which counts are looked for.
 pub(super) struct Counts<'a> {
     pub(super) form: Form,
     pub(super) rows: &'a [Row],
-    pub(super) facts: &'a [Facts],
+    pub(super) profiles: &'a [Profile],
 }
 
 impl Counts<'_> {
-    /// Marks the columns that are, and says what they could be as well.
-    pub(super) fn mark(&self, columns: &mut [Column]) -> Option<Doubt> {
-        for (column, facts) in columns.iter_mut().zip(self.facts) {
+    /// Marks the weight columns, and returns a doubt if the marked one may hold partitions. `has_counts` is for a list of counted items.
+    pub(super) fn mark(&self, columns: &mut [Column], has_counts: bool) -> Option<Doubt> {
+        for (column, profile) in columns.iter_mut().zip(self.profiles) {
             column.is_weight = column.is_number
                 && !is_in_payload(&column.name)
-                && matches!(facts.meaning, Meaning::Count | Meaning::Weight);
+                && matches!(profile.meaning, Meaning::Count | Meaning::Weight);
         }
-        if let Form::CountFirst | Form::JsonMap = self.form {
-            let place = usize::from(self.form == Form::JsonMap);
+        if has_counts || matches!(self.form, Form::CountFirst | Form::JsonMap) {
+            let place = usize::from(self.form != Form::CountFirst);
             columns.iter_mut().enumerate().for_each(|(at, column)| column.is_weight = at == place);
             return None;
         }
         if columns.iter().any(|column| column.is_weight) {
             return None;
         }
-        // Two columns, one of them numbers under no name that says what they are: a key and how often it came, by the look of it.
+        // Of two columns, unnamed numbers are probably the other one's counts.
         let mut filled =
-            (0..columns.len()).filter(|place| self.facts.get(*place).is_some_and(|facts| facts.filled > 0));
+            (0..columns.len()).filter(|place| self.profiles.get(*place).is_some_and(|profile| profile.non_null > 0));
         let (Some(first), Some(second), None) = (filled.next(), filled.next(), filled.next()) else { return None };
         let (key, number) = match [first, second].map(|place| columns.get(place).is_some_and(|column| column.is_number))
         {
@@ -55,18 +55,18 @@ impl Counts<'_> {
         })
     }
 
-    /// Whether numbers count the keys beside them, and then whether they may be partitions as well.
+    /// `None` if the numbers are not counts; otherwise, whether they may also be partitions.
     fn is_count(&self, key: usize, number: usize) -> Option<bool> {
-        let (keys, numbers) = (self.facts.get(key)?, self.facts.get(number)?);
+        let (keys, numbers) = (self.profiles.get(key)?, self.profiles.get(number)?);
         let are_ids =
             values(self.rows, number).all(|text| text.len() > 12 && text.bytes().all(|byte| byte.is_ascii_digit()));
         if numbers.is_time() || are_ids || numbers.meaning != Meaning::Unnamed {
             return None;
         }
-        // Typed lines are parted by commas, and what stands behind one is the weight.
+        // In typed lines, the weight follows a comma.
         let is_typed = self.form == Form::Delimited(b',') && number > key;
-        let Some(whole) = &numbers.whole else { return Some(false) };
-        if keys.distinct < keys.filled {
+        let Some(whole) = &numbers.integers else { return Some(false) };
+        if keys.distinct < keys.non_null {
             let offsets = numbers.is_sorted(|one, other| one < other) && numbers.distinct > 2;
             return (is_typed && !offsets && !self.are_partitions(key, number)).then_some(false);
         }
@@ -81,7 +81,7 @@ impl Counts<'_> {
             // Few distinct values, from 0, are what partitions look like.
             return Some(whole.len() >= 8 && whole.contains(&0) && 2 * numbers.distinct <= whole.len());
         }
-        // Nothing is counted as none.
+        // A query that counts records lists no zeros.
         if whole.contains(&0) {
             return None;
         }
@@ -89,7 +89,7 @@ impl Counts<'_> {
         Some(!sorted && whole.iter().all(|number| *number < MOST_PARTITIONS))
     }
 
-    /// Whether each key has one number wherever it stands, and there are several of both.
+    /// Whether each key always has the same number, and the numbers are not all equal.
     fn are_partitions(&self, key: usize, number: usize) -> bool {
         let pairs: Vec<_> = self.rows.iter().filter_map(|row| Some((row.get(key)?, row.get(number)?))).collect();
         let first = |key| pairs.iter().find(|(other, _)| *other == key).map(|(_, number)| *number);
@@ -97,12 +97,12 @@ impl Counts<'_> {
         several && pairs.iter().all(|(key, number)| first(*key) == Some(*number))
     }
 
-    /// Whether a file without names has ids and something about each: a key stands in front, as in typed lines.
+    /// Whether two unnamed columns are numeric ids followed by text.
     pub(super) fn are_ids_in_front(&self) -> bool {
-        let [ids, other] = self.facts else { return false };
+        let [ids, other] = self.profiles else { return false };
         let is_separated =
             matches!(self.form, Form::Delimited(_)) && ids.meaning == Meaning::Unnamed && !other.is_number;
-        is_separated && !is_index(self.rows, 0) && ids.whole.as_ref().is_some_and(|numbers| self.are_ids(numbers))
+        is_separated && !is_index(self.rows, 0) && ids.integers.as_ref().is_some_and(|numbers| self.are_ids(numbers))
     }
 
     /// Numbers that go up in small steps, as ids do.

@@ -1,0 +1,77 @@
+//! Finds the partition, offset and timestamp columns: by their names, or by how their numbers relate.
+
+use alloc::{collections::BTreeMap, vec::Vec};
+
+use super::profile::Profile;
+use crate::{
+    data::{
+        model::{
+            Choice, Column, Row, Sight,
+            names::{Meaning, Metadata},
+            values,
+        },
+        text::time::{moment, whole},
+    },
+    scenario::MAX_PARTITIONS,
+};
+
+/// The record metadata among the columns that are neither key nor weight.
+pub(super) fn metadata_columns(
+    rows: &[Row],
+    columns: &[Column],
+    profiles: &[Profile],
+    choice: &Choice,
+) -> Option<Sight> {
+    let key = *choice.columns.first()?;
+    let others = || {
+        let place = (0..).zip(columns.iter().zip(profiles));
+        place
+            .filter(|(place, _)| *place != key && Some(*place) != choice.weight)
+            .map(|(place, (column, profile))| (place, column, profile))
+    };
+    let named = |metadata| {
+        let is_one = |place: u32, profile: &Profile| {
+            let is_date = || values(rows, place as usize).all(|value| moment(value.as_bytes()).is_some());
+            profile.integers.is_some() || metadata == Metadata::Time && is_date()
+        };
+        let found = |(place, column, profile): &(u32, &Column, &Profile)| {
+            Metadata::of(&column.name) == Some(metadata) && is_one(*place, profile)
+        };
+        others().find(found).map(|one| one.0)
+    };
+    if let Some(partition) = named(Metadata::Partition) {
+        return Some(Sight { key, partition, offset: named(Metadata::Offset), time: named(Metadata::Time) });
+    }
+    // Numbers without names, as kcat prints them. Next to a named key, such a column is an index.
+    let keys = profiles.get(key as usize).filter(|keys| keys.meaning == Meaning::Unnamed)?;
+    let numbers: Vec<(u32, &Profile)> = others()
+        .filter(|(_, _, profile)| profile.meaning == Meaning::Unnamed && profile.non_null == rows.len())
+        .filter(|(_, _, profile)| profile.integers.as_ref().is_some_and(|whole| !whole.is_empty()))
+        .map(|(place, _, profile)| (place, profile))
+        .collect();
+    let time = numbers.iter().find(|(_, profile)| profile.is_time()).map(|(place, _)| *place);
+    let is_partition = |profile: &Profile| {
+        let most = u64::from(MAX_PARTITIONS);
+        profile.integers.as_ref().is_some_and(|whole| whole.iter().all(|number| *number < most))
+    };
+    let rest = || numbers.iter().filter(|(place, _)| Some(*place) != time);
+    // Far fewer partitions than offsets.
+    let (partition, profile) =
+        rest().filter(|(_, profile)| is_partition(profile)).min_by_key(|(_, profile)| profile.distinct)?;
+    let offset = rest().map(|(place, _)| *place).find(|place| place != partition && goes_up(rows, *partition, *place));
+    // Alone, numbers that go up from row to row are offsets, or count the rows.
+    let is_sorted = profile.distinct > 2 && profile.is_sorted(|one, other| one < other);
+    // A key is in few partitions, even with several producers.
+    let is_scattered = keys.non_null == rows.len() && profile.distinct > 4 * keys.distinct;
+    (offset.is_some() || !is_sorted && !is_scattered).then_some(Sight { key, partition: *partition, offset, time })
+}
+
+/// Whether within each partition the offset goes up from record to record.
+fn goes_up(rows: &[Row], partition: u32, offset: u32) -> bool {
+    let number = |row: &Row, place: u32| whole(row.get(place as usize)?.as_ref()?.as_bytes());
+    let mut last: BTreeMap<u64, u64> = BTreeMap::new();
+    rows.iter().all(|row| match (number(row, partition), number(row, offset)) {
+        (Some(partition), Some(offset)) => last.insert(partition, offset).is_none_or(|before| before < offset),
+        _ => false,
+    })
+}
