@@ -20,6 +20,7 @@ use crate::{
     simulate::Workload,
 };
 
+mod candidates;
 mod choices;
 pub mod client;
 pub mod consumers;

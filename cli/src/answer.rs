@@ -147,7 +147,7 @@ pub fn text(voice: &Voice, table: Option<&SaidTable>, rows: usize, hints: &str) 
         "hot-tag" | "uneven-masters" | "even-masters" if voice.tables().contains(&"redis-keys") => {
             &["masters", "redis-hot-tags"]
         }
-        _ => &["topics"],
+        _ => &["topics", "load-candidates"],
     };
     for overview in overviews.iter().filter_map(|id| voice.table(id)).filter(|table| !table.rows.is_empty()) {
         out += "\n";

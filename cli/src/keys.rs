@@ -7,7 +7,7 @@ use copartition::data::{self, Choice, Code, Form, Gatherer, Note, Options, Readi
 use copartition::key::Format;
 use copartition::report::label;
 use copartition::say::{SaidReading, Words, warning_line};
-use copartition::scenario::{Seen, Table, link};
+use copartition::scenario::{Panel, Seen, Table, link};
 
 use crate::asked::Asked;
 use crate::input::Source;
@@ -45,10 +45,17 @@ pub fn read(mut file: Inside, source: &Source, is_first: bool, asked: &Asked, ar
     let secret = RandomState::new().build_hasher().finish();
     let mut gatherer = Gatherer::seeing(&shape, &choice, shape.sight().as_ref())
         .with_seed(secret)
-        .for_size(0)
         .decoding_longs(!asked.sets("a.format"));
+    let is_compared = is_first && asked.settings().view.panel == Panel::Load && choice.columns.len() == 1;
+    let candidates = if is_compared { shape.candidates() } else { &[] };
+    let key = candidates.iter().position(|column| choice.columns == [*column]);
+    let others = candidates.iter().filter(|column| key.is_some() && choice.columns != [**column]);
+    let alone = |column: &u32| Gatherer::new(&shape, &Choice { columns: vec![*column], weight: choice.weight });
+    let mut others: Vec<_> = others.map(|column| alone(column).with_seed(secret)).collect();
     while !piece.is_empty() {
-        piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));
+        for gatherer in others.iter_mut().chain([&mut gatherer]) {
+            piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));
+        }
         file.piece(PIECE, &mut piece)?;
     }
     let (mut table, seen) = gatherer.finish_seeing();
@@ -72,10 +79,19 @@ pub fn read(mut file: Inside, source: &Source, is_first: bool, asked: &Asked, ar
     let names = names(&shape);
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
     let rows = |table: data::Table| Table::from_bytes(&table.to_bytes()).unwrap_or_default();
+    let format = table.key_format();
+    let mut columns: Vec<_> = others.into_iter().map(|other| rows(other.finish())).collect();
+    let keys = match key {
+        Some(key) => {
+            columns.insert(key, rows(table));
+            Table::from_candidates(columns, key).unwrap_or_default()
+        }
+        None => rows(table),
+    };
     Ok(Records {
-        format: table.key_format(),
+        format,
         topic: None,
-        keys: Rc::new(rows(table)),
+        keys: Rc::new(keys),
         observed: seen.map(|seen| Rc::new(Seen::new(rows(seen), "a.seen", &mut Vec::new()))),
         has_warnings: !warnings.is_empty(),
     })

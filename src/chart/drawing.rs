@@ -11,6 +11,9 @@ pub(crate) enum Drawing {
     Small(Chart),
     #[cfg_attr(not(feature = "svg"), expect(dead_code))]
     Simple(SimpleChart),
+    /// The load with the candidate key column at this index.
+    #[cfg_attr(not(any(test, feature = "svg")), expect(dead_code))]
+    Candidate(usize),
     /// The givens of the open panel, without its result.
     #[cfg_attr(not(any(test, feature = "svg")), expect(dead_code))]
     Concealed,
@@ -21,6 +24,9 @@ impl Drawing {
     pub fn from_id(id: &str) -> Option<Self> {
         if id == "concealed" {
             return Some(Self::Concealed);
+        }
+        if let Some(index) = id.strip_prefix("candidate-") {
+            return index.parse().ok().map(Self::Candidate);
         }
         if let Some(id) = id.strip_suffix("-small") {
             return [Chart::Mapping, Chart::Matrix, Chart::Load]
@@ -38,7 +44,7 @@ impl Drawing {
         const SMALL_HEIGHT: f64 = 150.0;
         match self {
             Self::Full(chart) => chart.height(width),
-            Self::Small(_) => SMALL_HEIGHT,
+            Self::Small(_) | Self::Candidate(_) => SMALL_HEIGHT,
             Self::Simple(_) | Self::Concealed => SIMPLE_HEIGHT,
         }
     }

@@ -19,6 +19,7 @@ use crate::{
 };
 
 mod bars;
+pub(super) mod candidate;
 mod layout;
 mod marks;
 mod totals;

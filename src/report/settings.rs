@@ -39,6 +39,10 @@ pub struct Settings {
     pub stable_keys: bool,
     /// The names of the input table's columns. A plain list of keys has one column, whose name is empty.
     pub columns: Vec<String>,
+    /// The names of the [candidate key columns](crate::scenario::Table::from_candidates); empty if the input has none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(optional))]
+    pub candidates: Vec<String>,
     /// The id of the [`Workload`](crate::simulate::Workload) that generated the keys: `orders`, `ticks` or `uniform`; empty if the keys
     /// were given.
     pub workload: &'static str,
@@ -170,6 +174,7 @@ pub(super) fn report(scenario: &Scenario, link_text: &str, selected_row: Option<
         literal_keys: scenario.has_literal_keys(),
         stable_keys: scenario.plan.stable_keys,
         columns,
+        candidates: scenario.data.candidates().into_iter().map(|table| table.columns().concat()).collect(),
         workload: generator.workload,
         events: generator.events,
         seed: generator.seed,

@@ -21,7 +21,8 @@ pub struct SaidTable {
     /// - `mapping`: each key's partitions; `topics`: the topics, grouped into co-partitioned sets; `trace`: one key's partitioning steps
     /// - `trace-route`: the main ones of those steps; `trace-states`: the states of that key's hash
     /// - `alignment`: keys per pair of partitions; `alignment-by-count`: matches by partition count of topic B
-    /// - `load`: each partition's load; `load-choices`: the load with other key columns or salts; `consumers`: the partition assignment
+    /// - `load`: each partition's load; `load-choices`: the load with other key columns or salts; `load-candidates`: that with each
+    ///   candidate key column; `consumers`: the partition assignment
     /// - `change`: each key's partition before and after a resize; `change-curve`: what moves, by new partition count; `change-flows`: the
     ///   moves between partitions
     /// - `plan`: traffic shares by partition count; `plan-comparison`: benefit and cost; `plan-options`: alternatives to more partitions

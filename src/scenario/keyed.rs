@@ -147,6 +147,7 @@ impl Scenario {
             self.rows = Rc::clone(&self.data);
             return;
         }
+        self.choose_candidate();
         let data = Rc::clone(&self.data);
         let names = data.columns();
         for id in (0..self.topic_count()).map_while(TopicId::new) {
@@ -200,8 +201,9 @@ impl Scenario {
 impl Table {
     /// The distinct keys of a topic with this key and partition count.
     pub(crate) fn keyed(self: &Rc<Self>, keyed: &Keyed, count: PartitionCount, budget: &Budget) -> Resumable<Rc<Self>> {
-        let is_unchanged = self.columns().len() < 2 && keyed.salt < 2;
-        if is_unchanged { Ok(Rc::clone(self)) } else { self.rekeyed(keyed, count, budget) }
+        let table = self.other_candidate(&keyed.columns).unwrap_or(self);
+        let is_unchanged = table.columns().len() < 2 && keyed.salt < 2;
+        if is_unchanged { Ok(Rc::clone(table)) } else { table.rekeyed(keyed, count, budget) }
     }
 
     /// The same without the salt.

@@ -8,7 +8,7 @@ use alloc::{
 };
 use core::cell::OnceCell;
 
-use super::{Weight, keyed::BETWEEN};
+use super::{Weight, candidates::Others, keyed::BETWEEN};
 use crate::{
     cache::{Budget, Cache, Job, Resumable},
     hash::murmur2,
@@ -34,6 +34,7 @@ pub struct Table {
     /// Where each cell ends; those that are null have [`NULL`] set.
     ends: Vec<u32>,
     weights: Vec<Weight>,
+    pub(super) others: Others,
     derived: Derived,
 }
 
@@ -80,6 +81,8 @@ pub struct Row {
 const NULL: u32 = 1 << 31;
 /// How a table begins that comes as bytes.
 const MAGIC: &[u8] = b"CPT1";
+/// How the encoding of candidate key columns begins.
+const CANDIDATES_MAGIC: &[u8] = b"CPC1";
 /// The maximum number of columns in a [`Table`] that is parsed from a link or from bytes.
 pub const MAX_COLUMNS: usize = 8;
 
@@ -91,6 +94,15 @@ impl Table {
 
     pub(crate) fn of(columns: Vec<String>) -> Self {
         Self { columns, ..Self::default() }
+    }
+
+    /// A copy with other candidate key columns.
+    pub(super) fn with_others(&self, others: Others) -> Self {
+        Self { others, ..self.clone() }
+    }
+
+    pub(crate) fn has_null(&self) -> bool {
+        self.ends.iter().any(|end| end & NULL != 0)
     }
 
     /// Appends a row. It must have one cell per column; `None` is null.
@@ -274,11 +286,24 @@ impl Table {
     /// - row by row, the end offset of each cell (32 bits, with the highest bit set for null)
     /// - the bytes of the cells
     ///
+    /// [Candidate key columns](Self::from_candidates) are `CPC1`, the key's index, and each table after its length (32 bits each).
+    ///
     /// ```
     /// use copartition::scenario::Table;
     /// assert_eq!(Table::from_bytes(b"key,1\n"), None);
     /// ```
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let Some(candidates) = bytes.strip_prefix(CANDIDATES_MAGIC) else { return Self::decode(bytes) };
+        let ((key, mut rest), mut tables) = (word(candidates)?, Vec::new());
+        while let Some((length, after)) = word(rest) {
+            let (table, after) = after.split_at_checked(length as usize)?;
+            tables.push(Self::decode(table)?);
+            rest = after;
+        }
+        Self::from_candidates(tables, key as usize)
+    }
+
+    fn decode(bytes: &[u8]) -> Option<Self> {
         let (count, rest) = word(bytes.strip_prefix(MAGIC)?)?;
         let (rows, mut rest) = word(rest)?;
         if count as usize > MAX_COLUMNS {
@@ -308,7 +333,7 @@ impl Table {
         }
         let ordered = ends.windows(2).all(|ends| ends[0] & !NULL <= ends[1] & !NULL);
         let whole = ends.last().is_none_or(|end| (end & !NULL) as usize == cells.len());
-        (ordered && whole).then(|| Self { columns, cells: cells.into(), ends, weights, derived: Derived::default() })
+        (ordered && whole).then(|| Self { columns, cells: cells.into(), ends, weights, ..Self::default() })
     }
 }
 

@@ -19,6 +19,9 @@ const stored = (page) =>
     return JSON.stringify([location.href, link, report, history.state, { ...sessionStorage }, { ...localStorage }]);
   });
 
+/** The same without the report, which names the heaviest key of each candidate key column. */
+const shared = async (page) => JSON.stringify(JSON.parse(await stored(page)).toSpliced(2, 1));
+
 const keyCount = (page) => page.locator('.keys > header .summary');
 const settings = (page) => page.evaluate(() => document.querySelector('co-partition').report.settings);
 
@@ -109,20 +112,20 @@ test('a link has only the columns in use', async ({ page }) => {
   await open(page, '', false);
   await paste(page, readFileSync(new URL('../fixtures/input/cases/hidden-columns-1.csv', import.meta.url), 'utf8'));
   await expect(keyCount(page)).toHaveText('3');
-  expect(await stored(page)).not.toMatch(/FAKETOK|mail\.example/);
-  await page.locator('.candidates').getByRole('button', { name: 'email' }).click();
-  await expect.poll(() => stored(page)).toContain('mail.example');
+  expect(await shared(page)).not.toContain('mail.example');
+  await page.getByRole('radio', { name: /^email/ }).check();
+  await expect.poll(() => page.url()).toContain('mail.example');
   expect(await stored(page)).not.toContain('FAKETOK');
 });
 
-test('a second column is kept only if it is recognised as a key', async ({ page }) => {
+test('a candidate key that is not chosen is not stored', async ({ page }) => {
   await open(page, '', false);
   for (const name of ['diagnosis', 'national_id']) {
     await paste(page, `order_id,${name}\no-1,PRIVATE1\no-2,PRIVATE2\no-3,PRIVATE1\n`);
-    await expect(page.locator('.datain .candidates')).toContainText(name);
+    await expect(page.locator('.key-candidates')).toContainText(name);
     await expect(page.locator('[data-kept]')).toHaveText('Columns kept for the link: order_id.');
     await expect.poll(() => stored(page)).toContain('o-3');
-    expect(await stored(page)).not.toContain('PRIVATE');
+    expect(await shared(page)).not.toContain('PRIVATE');
   }
 });
 

@@ -108,18 +108,14 @@ test("columns of a file are offered as keys, and what could not be read is named
   await give(page, "orders.csv", `\ufeff${rows.join("\r\n")}\r\nbroken;line\r\n"open;x;1\r\n`);
   await expect(said(page)).toHaveText("CSV with semicolons: key order, each row counts once, 40 rows, 2 rows rejected");
   await expect(notes(page)).toHaveText([/1 row rejected: it has too few fields\. Line 42\./, /1 row rejected: unclosed quote\. Line 43\./]);
-  await page.locator(".candidates").getByRole("button", { name: "region" }).click();
-  await field(page, "a").fill("3");
-  await (await keyColumn(page, "a")).selectOption("region");
-  await closeMenu(page);
-  await expect(heaviest(page)).toHaveText(/^jakarta75%/);
+  await page.getByRole("radio", { name: /^region/ }).check();
+  await expect(sentence(page)).toContainText("keying by region puts 75%");
   // As weights the prices have a decimal comma, which is said and not hidden.
   await page.locator(".datain").getByRole("button", { name: "Review import" }).click();
   await page.getByLabel("Role of price").selectOption("Weight");
   await expect(notes(page).first()).toContainText("40 weights were read with a decimal comma.");
   await expect(page.locator(".import dd code")).toContainText(["broken;line"]);
-  await page.getByLabel("Role of region").selectOption("Key");
-  await page.getByLabel("Role of order").selectOption("Ignore");
+  await expect(page.getByLabel("Role of region")).toHaveValue("key");
   await axe(page);
   await page.getByRole("button", { name: "Back to the charts" }).click();
   await expect(page.locator(".keylist li")).toHaveCount(2);
@@ -187,7 +183,7 @@ test("UTF-16, a printed table, JSON with paths, and names that are markup", { ta
   await expect(page.locator(".keylist li").first()).toContainText("medan");
   await give(page, "nested.json", '[{"user":{"id":"u1"},"<img src=x onerror=alert(1)>":"y"},{"user":{"id":"u2"},"<img src=x onerror=alert(1)>":"z"}]');
   await expect(said(page)).toContainText("key user.id");
-  await expect(page.locator(".candidates")).toContainText("<img src=x");
+  await expect(page.locator(".key-candidates")).toContainText("<img src=x");
   await expect(page.locator(".datain img, .frame img")).toHaveCount(0);
   await page.getByRole("button", { name: "Close" }).click();
   await expect(page.locator(".datain")).toBeHidden();
@@ -285,12 +281,36 @@ test("both topics are drawn, and a way to spread the load is taken from its line
   await expect(page.locator(".ways [data-certain] .number")).toHaveText(best);
 });
 
-test("a table of two candidate keys opens on Load, with a control for the key column", async ({ page }) => {
+/** A table with so many orders: unique ids, two regions and 50 customers. */
+const orders = (length) => ["order_id,region,customer", ...Array.from({ length }, (_, n) => `ord-${n},${n % 3 ? "us-east" : "eu-west"},c-${n % 50}`)].join("\n");
+
+test("a table opens on its candidate keys, and the arrow keys select one", async ({ page }) => {
   await open(page, "v1:origin=own&topics=1&rows=&a=12&a.client=java&members=4", false);
-  const rows = Array.from({ length: 90 }, (_, index) => `ord-${index},${index % 3 ? "us-east" : "eu-west"}`);
-  await file(page).setInputFiles({ name: "orders.csv", mimeType: "text/csv", buffer: Buffer.from(["order_id,region", ...rows].join("\n")) });
-  await page.locator('[data-field="load.key"]').selectOption("region");
-  await expect(sentence(page)).toContainText("Hot key: us-east");
+  await give(page, "orders.csv", orders(900));
+  const cards = page.locator(".candidate");
+  await expect(cards).toContainText([/order_id.*900 distinct.*no order/, /region.*2 distinct.*Ordered per region/, /customer.*50 distinct/]);
+  await expect(page.locator(".datain .warning")).toHaveCount(0);
+  await axe(page);
+  await cards.first().getByRole("radio").press("ArrowRight");
+  await expect(sentence(page)).toContainText(/^Keying by region puts 66.7% of the traffic on one partition\./);
+  await expect(cards.nth(1).getByRole("radio")).toBeFocused();
   await expect(said(page)).toContainText("key region,");
-  await expect(page.locator("[data-kept]")).toHaveText("Columns kept for the link: order_id, region.");
+  await expect(page.locator("[data-kept]")).toHaveText("Columns kept for the link: region.");
+  await expect(page).toHaveURL(/us-east/);
+  await expect(page).not.toHaveURL(/ord-1|c-1/);
+  await act(page, "undo").click();
+  await expect(cards.first().getByRole("radio")).toBeChecked();
+});
+
+test("of a large table the key comes first, and the other candidates follow", { tag: "@full" }, async ({ page }) => {
+  await open(page, "v1:origin=own&topics=1&rows=&a=12&a.client=java", false);
+  await page.evaluate(() => {
+    window.counts = new Set();
+    addEventListener("cp-render", () => window.counts.add(document.querySelector("co-partition").report.settings.candidates?.length ?? 0), true);
+  });
+  await give(page, "orders.csv", orders(150_000));
+  await expect(page.locator(".candidate")).toHaveCount(3);
+  expect(await page.evaluate(() => [...window.counts].at(0))).toBe(0);
+  await page.getByRole("radio", { name: /^region/ }).check();
+  await expect(sentence(page)).toContainText("Keying by region puts 66.7%");
 });

@@ -1,6 +1,7 @@
 //! The report, by panel.
 
 mod assumption;
+mod candidates;
 mod client_pairs;
 mod consumers;
 mod evidence;

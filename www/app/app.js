@@ -9,6 +9,7 @@ import { Zoom } from '../panels/zoom.js';
 import { freshId } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { Answer } from './answer.js';
+import { Candidates } from './candidates.js';
 import { Companions } from './companions.js';
 import { Comparison } from './comparison.js';
 import { Controls } from './controls.js';
@@ -40,6 +41,7 @@ export class App {
   #topics;
   #controls;
   #comparison;
+  #candidates;
   #companions;
   #details;
   #footer;
@@ -76,6 +78,7 @@ export class App {
     this.#topics = new TopicBar(context, edit);
     this.#controls = new Controls(context, parts.plan, command);
     this.#comparison = new Comparison(context);
+    this.#candidates = new Candidates(context);
     this.#companions = new Companions(context, openPanel);
     this.#details = new Details(context, parts.legend.element, () => this.#refresh(), openPanel);
     this.#footer = new Footer(context, {
@@ -94,7 +97,7 @@ export class App {
     const { panes, row } = this.#details;
     const main = el('div', { class: 'main-chart' }, this.#comparison.after, instead);
     main.append(records.counts, plan.playback, records.playback, records.controls);
-    this.#charts.append(this.#comparison.element, main, this.#companions.element, help);
+    this.#charts.append(this.#comparison.element, main, this.#candidates.element, this.#companions.element, help);
     this.#settings.append(this.#topics.element, this.#controls.element);
     legend.list.after(this.#draftLegend);
     panes.more.append(this.#below, plan.results);
@@ -222,7 +225,8 @@ export class App {
     this.#controls.update(now);
     this.#details.update(now);
     this.#comparison.update(now);
-    this.#companions.update(now, Boolean(this.#comparison.element.hidden));
+    this.#candidates.update(now);
+    this.#companions.update(now, Boolean(this.#comparison.element.hidden && this.#candidates.element.hidden));
     const more = this.#details.open === 'more' ? this.#below : null;
     parts.area.update(drawn, (index) => (index === 0 ? parts.plan.playback : more));
     parts.instead.inert = preview !== null;
@@ -306,6 +310,7 @@ export class App {
     this.#answer.fit();
     this.#comparison.draw();
     this.#parts.area.draw();
+    this.#candidates.draw();
     this.#companions.draw();
   }
 

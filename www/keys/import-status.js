@@ -4,7 +4,7 @@ import { topicsOf } from '../panels/topic-order.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { columnName, placeOf } from './columns.js';
-import { Importer, MAX_COLUMNS } from './importer.js';
+import { Importer } from './importer.js';
 import { UnrecognisedView } from './unrecognised-view.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
@@ -13,8 +13,6 @@ import { UnrecognisedView } from './unrecognised-view.js';
 
 /** This many line numbers are listed per diagnostic. */
 const LISTED_LINES = 5;
-/** This many unused columns are offered; the import view has all. */
-const OFFERED_COLUMNS = 4;
 
 /** @param {string} act @param {string} text @param {string | null} [value] */
 const button = (act, text, value = null) =>
@@ -63,17 +61,6 @@ function warningLine({ kind, subject, count, alternative, confirm }, words) {
   );
 }
 
-/** Buttons that keep an unused column as a candidate key. @param {Import} current @param {Words} words */
-function candidateOffers({ shape, extra = [], isLines }, words) {
-  if (!shape || isLines || shape.sight || shape.proposal.columns.length + extra.length >= MAX_COLUMNS) return [];
-  const used = [...shape.proposal.columns, shape.proposal.weight, ...extra];
-  const offers = shape.columns.flatMap(({ name, isNumber }, place) =>
-    name === '' || isNumber || used.includes(place) ? [] : [button('candidate', name, String(place))],
-  );
-  if (offers.length === 0) return [];
-  return [el('p', { class: 'candidates' }, words.text('import.candidates'), ...offers.slice(0, OFFERED_COLUMNS))];
-}
-
 /** Names the columns that a shared link can hold. @param {Import} current @param {Words} words */
 function keptColumns({ shape, table, extra = [] }, words) {
   if (!shape || !table?.rowsRead || shape.columns.length < 2) return [];
@@ -99,6 +86,7 @@ export class ImportStatus {
   #topics = [];
   /** The key columns of the topic that Load shows. @type {readonly string[]} */
   #key = [];
+  #showsCandidates = false;
   /** @type {import('./import-view.js').ImportView | null} */
   #view = null;
   /** @type {Offers | null} */
@@ -124,6 +112,7 @@ export class ImportStatus {
     this.#words = words;
     this.#topics = topicsOf(report);
     this.#key = report.settings[report.load.of].key;
+    this.#showsCandidates = report.load.candidates !== undefined;
     this.importer.follow(report);
     this.#render();
   }
@@ -134,8 +123,6 @@ export class ImportStatus {
     if (!pressed) return;
     const { act } = pressed.dataset;
     if (act === 'lines') this.importer.reread({ form: 'raw' });
-    else if (act === 'candidate')
-      this.importer.reread({}, [...(this.importer.current?.extra ?? []), Number(pressed.value)]);
     else if (act === 'reread') this.importer.reread(JSON.parse(pressed.value));
     else if (act === 'confirm') this.importer.confirm(JSON.parse(pressed.value));
     else if (act === 'assign') this.importer.assign(pressed.value);
@@ -180,7 +167,9 @@ export class ImportStatus {
     const failure = failureText(current, words);
     const key = changedKey(current, this.#key);
     const reading = table && key ? JSON.stringify({ ...JSON.parse(table.reading), key }) : table?.reading;
-    const warnings = (table?.warnings ?? []).filter(({ kind }) => !key || kind !== 'key-column');
+    // Only the first notice is shown. The cards of Load already ask which column is the key.
+    const isKeySettled = key !== null || this.#showsCandidates;
+    const warning = table?.warnings.find(({ kind }) => !isKeySettled || kind !== 'key-column');
     const line = progress
       ? words.text('data.reading', { n: progress.rows })
       : plain((reading && this.#actions.read(reading)?.line) || []);
@@ -200,7 +189,7 @@ export class ImportStatus {
         ...(table?.notes ?? []).map((note) => el('li', { 'data-code': note.code }, noteText(note, words))),
       ),
       ...(current.failure ? [el('p', { class: 'issue' }, failure)] : []),
-      ...candidateOffers(current, words),
+      ...(this.importer.isCounting ? [el('p', { class: 'hint' }, words.text('import.counting'))] : []),
       ...(shape ? [button('review', words.text('import.review'))] : []),
       ...keptColumns(current, words),
     ]);
@@ -208,7 +197,7 @@ export class ImportStatus {
       ...(failure
         ? [el('p', {}, el('span', {}, `${name}: ${failure}`), button('close', words.text('import.dismiss')))]
         : []),
-      ...warnings.map((warning) => warningLine(warning, words)),
+      ...(warning ? [warningLine(warning, words)] : []),
       ...(table?.seen && !current.topic ? [this.#topicQuestion(words)] : []),
     ]);
     if (!this.review.hidden) this.#view?.update({ current, name, line, topics: this.#topics, words });

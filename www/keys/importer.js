@@ -3,7 +3,8 @@
 import { fieldsOf, valueOf } from '../base/fields.js';
 import { isBlank } from '../base/origin.js';
 import { selectTopic, topicsOf } from '../panels/topic-order.js';
-import { placeOf, recognisedKeys } from './columns.js';
+import { countCandidates } from './candidates.js';
+import { placeOf } from './columns.js';
 import { DataReader } from './reader.js';
 
 /** @typedef {import('./read.js').Known} Options */
@@ -28,7 +29,8 @@ import { DataReader } from './reader.js';
  * @property {boolean} [isSheet]
  * @property {boolean} [isRedis] whether the keys look like Redis keys
  * @property {boolean} [isLines] whether the text became typed lines, perhaps after others
- * @property {number[]} [extra] the columns kept besides the key
+ * @property {number[]} [extra] the columns that the user keeps in the same rows as the key
+ * @property {boolean} [lacksCandidates] whether other candidate key columns are still to be counted
  * @property {Shape} [shape]
  * @property {Table} [table]
  * @property {string} [topicName] the topic that the records name
@@ -46,8 +48,8 @@ const OUTPUT = ['cluster-output', 'configuration', 'redis-command'];
 const MAX_TYPED = 2_000_000;
 /** The reader keeps at most this many columns. */
 export const MAX_COLUMNS = 8;
-/** A second column multiplies the distinct rows, so a larger file keeps it only on request. */
-const MAX_PAIR_BYTES = 5_000_000;
+/** Of a larger file, the key is shown first, and the other candidates are counted once Load is open. */
+const MAX_EAGER_BYTES = 2_000_000;
 /** This much of an unrecognised text is displayed. */
 const DISPLAYED_BYTES = 20_000;
 /** The page's export for spreadsheets starts with two byte order marks. */
@@ -77,7 +79,7 @@ const isPlain = ({ isRedis }, { columns, proposal }) =>
 
 /** Changes when the keys do, as after typing, a preset or undo. @param {Report} report */
 const fingerprintOf = ({ link, settings }) =>
-  [settings.exampleKeys, settings.workload, settings.columns, valueOf(link, 'rows')].join();
+  settings.candidates?.join() ?? [settings.exampleKeys, settings.workload, settings.columns, valueOf(link, 'rows')].join();
 
 export class Importer {
   #actions;
@@ -85,11 +87,15 @@ export class Importer {
   #reader = new DataReader();
   /** @type {AbortController | null} */
   #job = null;
+  /** Cancels the counting of candidates. @type {AbortController | null} */
+  #counting = null;
   /** @type {Import | null} */
   #import = null;
   #fingerprint = '';
   /** `null` unless a read is running. @type {import('./read.js').Progress | null} */
   progress = null;
+  /** Whether further candidate key columns are being counted. */
+  isCounting = false;
 
   /** @param {Actions} actions @param {() => void} onChange @param {AbortSignal} signal */
   constructor(actions, onChange, signal) {
@@ -161,7 +167,7 @@ export class Importer {
       if (next.isSheet && blob.size > 0) next.options.form = 'comma';
       const { shape, table } = await this.#read(next, signal);
       if (!isText || !into || found.extracted !== undefined || !isTyped(source, shape, table))
-        return this.#apply(next, shape, table);
+        return this.#apply(next, shape, table, signal);
       const lines = source.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n');
       const suitsLoad = this.#suitsLoad(next, shape);
       this.#actions.send(
@@ -206,7 +212,7 @@ export class Importer {
     };
     this.#run(next, async (signal) => {
       const { shape, table } = await this.#read(next, signal);
-      this.#apply(next, shape, table);
+      await this.#apply(next, shape, table, signal);
     });
   }
 
@@ -282,6 +288,7 @@ export class Importer {
     if (!last || last.previous === report) return;
     this.#fingerprint = fingerprintOf(report);
     if (last.previous !== undefined) [last.fingerprint, last.previous] = [this.#fingerprint, undefined];
+    this.#followCandidates(report);
     const { topic, shape } = last;
     if (!topic) return;
     // The topic may have been moved or renamed.
@@ -305,6 +312,39 @@ export class Importer {
     }
   }
 
+  /** Counts the candidates once they are needed, and takes over the one that the user selects. @param {Report} report */
+  #followCandidates({ settings }) {
+    const { current } = this;
+    if (!current?.shape || !current.table || this.#job) return;
+    const { shape, table } = current;
+    if (current.lacksCandidates && settings.panel === 'load') this.#actions.pending(this.#addCandidates(current, shape, table));
+    const [name] = settings.columns;
+    const place = placeOf(shape, name);
+    if (!settings.candidates || place < 0 || shape.proposal.columns.includes(place)) return;
+    const reading = JSON.stringify({ ...JSON.parse(table.reading), key: [{ place, name }] });
+    current.options = { ...current.options, key: `#${place + 1}` };
+    current.shape = { ...shape, proposal: { ...shape.proposal, columns: [place] } };
+    current.table = { ...table, reading, warnings: table.warnings.filter(({ kind }) => kind !== 'key-column') };
+  }
+
+  /** Gives the scenario each further candidate as soon as it is counted. @param {Import} current @param {Shape} shape @param {Table} table */
+  async #addCandidates(current, shape, table) {
+    const { signal } = (this.#counting = new AbortController());
+    [current.lacksCandidates, this.isCounting] = [false, true];
+    let given = table.bytes;
+    try {
+      for await (const extended of countCandidates(this.#reader, { ...current, shape, table }, signal)) {
+        if (this.current === current) Object.assign(current, { previous: this.#actions.report(), fingerprint: undefined });
+        this.#actions.send({ type: 'extend', table: given, extended });
+        given = extended;
+      }
+    } catch {
+      if (!signal.aborted) current.failure = 'data.failed';
+    }
+    this.isCounting = false;
+    this.#onChange();
+  }
+
   /** Opens the panel that suits an import, unless the host page has set one. @param {string} panel */
   #open(panel) {
     if (!this.#actions.hasPanelAttribute()) this.#actions.edit('panel', panel);
@@ -314,12 +354,12 @@ export class Importer {
    * Whether weights or candidate keys are about to become the first keys of a single topic, and no question has been chosen.
    * @param {Import} next @param {Shape} shape
    */
-  #suitsLoad({ extra }, { proposal }) {
+  #suitsLoad({ extra, table }, { proposal }) {
     const report = this.#actions.report();
     if (report?.settings.panel !== 'mapping') return false;
     const isFirst =
       this.#actions.isExample() || (report.keys.distinct === 0 && (report.settings.topics === 1 || isBlank(report)));
-    return isFirst && (typeof proposal.weight === 'number' || Boolean(extra?.length));
+    return isFirst && (typeof proposal.weight === 'number' || Boolean(extra?.length || table?.candidates.length));
   }
 
   get #topics() {
@@ -330,6 +370,7 @@ export class Importer {
   /** Runs one job, cancelling the one before. @param {Import} next @param {(signal: AbortSignal) => Promise<void>} work */
   async #run(next, work) {
     this.#job?.abort();
+    this.#counting?.abort();
     const { signal } = (this.#job = new AbortController());
     this.#import = next;
     this.progress = { bytes: 0, of: next.blob.size, rows: 0 };
@@ -352,9 +393,8 @@ export class Importer {
       sight,
     } = shape;
     const others = [...shape.columns.keys()].filter((place) => place !== weight && place !== sight?.partition);
-    const wanted = next.extra ?? (next.blob.size <= MAX_PAIR_BYTES ? recognisedKeys(shape, others) : []);
     const extra = others
-      .filter((place) => wanted.includes(place) && !keys.includes(place))
+      .filter((place) => next.extra?.includes(place) && !keys.includes(place))
       .slice(0, MAX_COLUMNS - keys.length);
     const columns = [...shape.columns.keys()].filter((place) => keys.includes(place) || extra.includes(place));
     const progress = (/** @type {import('./read.js').Progress} */ now) => {
@@ -371,14 +411,19 @@ export class Importer {
     return Object.assign(next, { shape, table, extra });
   }
 
-  /** @param {Import} next @param {Shape} shape @param {Table} table */
-  #apply(next, shape, table) {
+  /** @param {Import} next @param {Shape} shape @param {Table} table @param {AbortSignal} signal */
+  async #apply(next, shape, table, signal) {
     if (table.rowsRead === 0) return;
+    const hasCandidates = table.candidates.length > 0 && !next.extra?.length;
+    next.lacksCandidates = hasCandidates && next.blob.size > MAX_EAGER_BYTES;
+    let { bytes } = table;
+    if (hasCandidates && !next.lacksCandidates)
+      for await (bytes of countCandidates(this.#reader, { ...next, shape, table }, signal)) signal.throwIfAborted();
     const [place] = shape.proposal.columns;
     // A topic without a key column uses the first.
     const key = next.extra?.some((other) => other < place) ? shape.columns[place].name || String(place + 1) : '';
     const [previous, isOwn] = [this.#actions.report(), !this.#actions.isExample()];
-    const { bytes, keyFormat: format, seen } = table;
+    const { keyFormat: format, seen } = table;
     const hasRecords = seen !== undefined;
     const suitsLoad = !hasRecords && next.key === undefined && this.#suitsLoad(next, shape);
     const counted = shape.columns[0].name.startsWith('v1:') ? shape.columns[0].name : '';
@@ -386,7 +431,7 @@ export class Importer {
       {
         type: 'paste-table',
         table: bytes,
-        key: key === next.key ? null : key,
+        key: key === next.key && !hasCandidates ? null : key,
         format,
         hasRecords,
         counted,

@@ -34,7 +34,7 @@ export class LoadBar {
     this.#topic = load.of;
     this.topicRow.hidden = settings.topics === 1;
     this.keyRow.hidden = settings.columns.length < 2 || Boolean(keys.counted);
-    this.element.hidden = this.keyRow.hidden;
+    this.element.hidden = this.keyRow.hidden && (this.topicRow.hidden || !load.candidates);
     setText(this.label, words.text('load.of'));
     this.of.update(load.of, words.text('load.ofLabel'), (id) => settings[id === 'a' ? 'a' : 'b'].name);
     setText(this.keyLabel, words.text('load.keyColumn'));

@@ -11,7 +11,7 @@ import {
   valueOf,
   withoutFields,
 } from '../base/fields.js';
-import { begins, partsOf, together } from './given.js';
+import { isTable, partsOf, together } from './given.js';
 import { producerFields, topicFields } from './records.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -58,8 +58,6 @@ export const COMMAND = 'redis.command';
 export const REDACT = 'redis.redact';
 /** The counts that an own scenario can leave open. */
 const COUNT = /^(a|b|t\d+|members|masters)$/;
-/** The first bytes of a table from the file reader. */
-const TABLE = 'CPT1';
 
 /** @param {string} link @param {Beside | null} [beside] @returns {Scenario} */
 export const fromLink = (link, beside = null) => ({
@@ -184,7 +182,7 @@ export function rearranged(scenario, link, order) {
 /** The keys as they were typed; `null` if they came from a link or a file. @param {Scenario} scenario */
 export function typedKeys({ data }) {
   const [, , rows] = partsOf(data.rows);
-  return rows && !begins(rows, TABLE) ? rows : null;
+  return rows && !isTable(rows) ? rows : null;
 }
 
 /** A link's settings, whichever panel and step it opens. @param {string} link */

@@ -21,12 +21,14 @@ import { EMPTY, PREFERENCES, STEP, fromLink, linkOf, settled, withFields, withPr
  *   | {type: 'restore', scenario: Scenario}
  *   | {type: 'revert', scenario: Scenario}
  *   | {type: 'secure', keys: Uint8Array}
+ *   | {type: 'extend', table: Uint8Array, extended: Uint8Array}
  *   | ({type: 'settle'} & import('./scenario.js').Evaluation)
  *   | {type: 'preview', fix: string, fields: import('./scenario.js').Field[]}
  *   | {type: 'seek', step: number}
  *   | {type: 'lesson', link: string}
  *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number}} Action
  * `at` is the time in milliseconds. `restore` is a link from outside, and `revert` abandons a change that cannot be computed.
+ * `extend` adds candidate key columns to an imported table, wherever the history has it.
  */
 
 /** Edits of one field within this many milliseconds of each other are one undo step. */
@@ -99,6 +101,11 @@ export function update(state, action) {
       return { ...state, scenario: action.scenario, overlay: null, step: null };
     case 'secure':
       return { ...state, scenario: { ...scenario, data: { rows: action.keys } } };
+    case 'extend': {
+      const data = { rows: action.extended };
+      const extend = (/** @type {Scenario} */ one) => (one.data.rows === action.table ? { ...one, data } : one);
+      return { ...state, scenario: extend(scenario), past: past.map(extend), future: future.map(extend) };
+    }
     case 'settle':
       return {
         ...state,

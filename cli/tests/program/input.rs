@@ -191,3 +191,22 @@ fn a_refusal_gives_facts_and_commands_without_quoting_the_text() {
         assert_eq!(run(&args.replace("ID", "java"), None).status, 0, "{args}");
     }
 }
+
+#[test]
+fn modelled_tables_and_lists_get_their_answer_or_a_refusal() {
+    let answer = |name: &str, args: &str| {
+        finish(command(&format!("{name}-1.txt {args}")).current_dir(root().join("tests/fixtures/data/tables")), None)
+    };
+    for name in ["dict-weights", "inline-weights"] {
+        let ended = answer(name, "--partitions 3 --client java panel=load");
+        assert!(ended.out.lines().next().unwrap().contains("64%"), "{name}: {}", ended.out);
+    }
+    assert!(answer("extra-column", "").out.lines().next().unwrap().contains("artition 2"));
+    assert_eq!(answer("labelled-log", "").status, 2);
+
+    let compared = answer("header-as-key", "--partitions 4 --client java panel=load --key depot");
+    assert!(compared.said.contains("20 rows") && !compared.said.contains("warning"), "{}", compared.said);
+    for row in ["\nshipment ", "\ndepot (now) ", "\ncarrier "] {
+        assert!(compared.out.contains(row), "{row:?} in\n{}", compared.out);
+    }
+}

@@ -75,14 +75,19 @@ fn dependencies(report: &Report) -> Vec<Dependency> {
     all
 }
 
-/// Evaluates other keys, salts and a better partition count. A preview of a large table skips them.
+/// Evaluates other keys, salts and a better partition count. A preview of a large table has only the candidate key columns.
 fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     let Context { scenario, placements, options, budget, .. } = context;
-    if !context.has_keys() || (options.detail == Detail::Preview && is_too_large_for_preview(scenario)) {
+    let skips_choices = options.detail == Detail::Preview && is_too_large_for_preview(scenario);
+    if !context.has_keys() || (skips_choices && scenario.data.candidates().is_empty()) {
         return Ok(None);
     }
     let without_rows = None;
     let current = load::report(placements, without_rows)?;
+    let candidates = load::candidates::report(scenario, TopicId::named(current.of), budget)?;
+    if skips_choices {
+        return Ok(when_report_is_built(move |report| report.load.candidates = candidates));
+    }
     let mut choices = load::choices::report(scenario, budget)?;
     // The fix may take a salt from the plan, which is then listed too.
     if let Some(id) = current.hotter_topic()
@@ -95,6 +100,7 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     // Shown beside the choices of key, for comparison.
     let load_with_more_partitions = plan::count_choice(scenario, TopicId::named(current.of), budget)?;
     Ok(when_report_is_built(move |report| {
+        report.load.candidates = candidates;
         report.load.choices = choices;
         if report.topic_with_hot_empty_key().is_some() {
             report.load.choices.retain(|choice| !is_salted(choice) || choice.used_by() != UsedBy::Neither);

@@ -22,6 +22,7 @@ use crate::{
     scenario::{Setting, TopicId},
 };
 
+mod candidates;
 mod headline;
 mod notes;
 mod tables;
@@ -35,6 +36,7 @@ pub(super) const TEXT: PanelText = PanelText {
     shown_tables: |_| &["load"],
     tables: &[
         ("load", tables::partitions),
+        ("load-candidates", candidates::table),
         ("load-choices", tables::key_options),
         ("load-ways", tables::ranked_options),
     ],
@@ -88,12 +90,16 @@ fn advice(voice: &Voice) -> Option<String> {
 
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let topics = voice.pair();
-    let has_hot_key = topics.iter().any(|topic| voice.report.colors_hot_key(topic.id));
-    let has_hot_partition = topics.iter().any(|topic| voice.report.colors_hot_partition(topic.id));
+    let hot_candidates = || voice.report.load.candidates.iter().filter(|candidate| candidate.is_hot == Some(true));
+    let has_hot_key = topics.iter().any(|topic| voice.report.colors_hot_key(topic.id))
+        || hot_candidates().any(|candidate| candidate.load.has_hot_key());
+    let has_hot_partition = topics.iter().any(|topic| voice.report.colors_hot_partition(topic.id))
+        || hot_candidates().any(|candidate| !candidate.load.has_hot_key());
     let has_salt = topics.iter().any(|topic| topic.settings.salt > 0);
     let has_generated_keys = !voice.report.settings.workload.is_empty();
     let has_spread_records = topics.iter().any(|topic| topic.load.spread_weight() > 0.0);
-    let has_remainder = topics.iter().any(|topic| merges_keys(topic.load, voice.report.load.peak()));
+    let has_remainder = voice.report.load.candidates.is_empty()
+        && topics.iter().any(|topic| merges_keys(topic.load, voice.report.load.peak()));
     let groups_partitions = topics.iter().any(|topic| topic.load.partitions_per_bar() > 1);
     Legend::new(voice)
         .entry_if(has_hot_key, Swatch::HotBar, "legend.hot")

@@ -43,7 +43,8 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         LoadAnswer::Measured(skew) if voice.report.topic_with_hot_empty_key().is_some() => {
             Sentence::new(lead(voice, hotter, skew), empty_key::explanation(voice))
         }
-        LoadAnswer::Measured(skew) => Sentence::new(lead(voice, hotter, skew), cause(voice, hotter, skew)),
+        LoadAnswer::Measured(skew) => super::candidates::sentence(voice, skew, cause(voice, hotter, skew))
+            .unwrap_or_else(|| Sentence::new(lead(voice, hotter, skew), cause(voice, hotter, skew))),
     };
     // Adds the editable partition counts, and describes the key that the user has selected, if any.
     headline::with_counts_and_pin(voice, sentence)
@@ -83,7 +84,12 @@ fn commonest_key(voice: &Voice) -> Text {
 fn has_record_ids(voice: &Voice, load: &TopicLoad) -> bool {
     const MIN_IN_LIST: u32 = 20;
     const MIN_IN_TABLE: u32 = 5;
-    load.keys >= if voice.report.settings.columns.len() > 1 { MIN_IN_TABLE } else { MIN_IN_LIST }
+    load.keys
+        >= if voice.report.settings.columns.len() > 1 || !voice.report.load.candidates.is_empty() {
+            MIN_IN_TABLE
+        } else {
+            MIN_IN_LIST
+        }
 }
 
 /// No traffic has a fixed partition: the producers ignore keys or are not simulated, or every weight is zero.

@@ -70,7 +70,10 @@ pub(super) fn key_options(table: &TableBuilder) -> Table {
     columns.extend(columns_by_topic(table, "busiest", "choices.busiest"));
     columns.extend([table.text_column("order", "choices.order"), table.text_column("join", "choices.join")]);
     columns.extend(has_buttons.then(|| table.text_column("use", "choices.use")));
-    let rows = table.voice.report.load.choices.iter().map(|option| {
+    let report = table.voice.report;
+    let offers_salt = is_csv(table) || TopicId::PAIR.into_iter().any(|topic| report.is_skewed(topic));
+    let is_listed = |option: &&ChoiceRow| offers_salt || option.salt == 0 || option.used_by() != UsedBy::Neither;
+    let rows = report.load.choices.iter().filter(is_listed).map(|option| {
         let OptionText { name, order, join } = describe(table.voice, option);
         let button = has_buttons.then(|| use_button(table.voice, option, &name).into());
         let mut cells = vec![name.into(), table.count(option.keys)];
@@ -95,8 +98,8 @@ pub(super) fn ranked_options(table: &TableBuilder) -> Table {
     let mut rows = Vec::new();
     for option in &load.choices {
         let is_current = [UsedBy::Both, topic.select(UsedBy::A, UsedBy::B)].contains(&option.used_by());
-        // A salt cannot split a single record.
-        if option.salt > 0 && load.topic(topic).is_unique && !is_current {
+        // A salt costs the order of records, and cannot split a single one.
+        if option.salt > 0 && (!voice.report.is_skewed(topic) || load.topic(topic).is_unique) && !is_current {
             continue;
         }
         let OptionText { name, order, .. } = describe(voice, option);

@@ -1,0 +1,85 @@
+//! The load with one candidate key column. All candidates share a scale, so the bars need no axis. Lengths are in CSS pixels.
+
+use alloc::{format, string::ToString};
+
+use crate::{
+    chart::{
+        geometry::{Rect, clamp},
+        number,
+        pen::{MEAN_DASH, Pen},
+        scene::Font,
+    },
+    report::{Report, TopicLoad, load::Bar},
+    text::shorten::cut,
+};
+
+/// For the share above the tallest bar.
+const MARGIN_TOP: f64 = 22.0;
+/// For the partition numbers.
+const MARGIN_BOTTOM: f64 = 20.0;
+const BAR_FRACTION: f64 = 0.86;
+const MIN_HOT_WIDTH: f64 = 3.0;
+const LABEL_GAP: f64 = 8.0;
+const MAX_KEY_COLUMNS: usize = 14;
+
+pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, index: usize) {
+    let Some(candidate) = report.load.candidates.get(index) else { return };
+    let (theme, labels, width, load) = (pen.theme, &pen.look.labels, pen.look.width, &candidate.load);
+    let all_bars = report.load.candidates.iter().flat_map(|candidate| &candidate.load.bars);
+    let peak = all_bars.map(|bar| bar.share + bar.random).fold(f64::MIN_POSITIVE, f64::max);
+    let baseline = pen.look.height - MARGIN_BOTTOM;
+    let y = |share: f64| (baseline - (baseline - MARGIN_TOP) * share / peak).round();
+    let pitch = width / load.bars.len().max(1) as f64;
+    let bar_rect = |index: usize, share: f64| {
+        let bar_width = (pitch * BAR_FRACTION).max(1.0);
+        Rect::snapped(pitch * (index as f64 + 0.5) - bar_width / 2.0, y(share), bar_width, baseline - y(share))
+    };
+    let color = if pen.look.forced.is_some() || pitch < LABEL_GAP { theme.rest } else { theme.line2 };
+    for (index, Bar { share, random, .. }) in load.bars.iter().enumerate() {
+        pen.fill_rect(bar_rect(index, share + random), theme.line);
+        pen.fill_rect(bar_rect(index, *share), color);
+    }
+    pen.rect(0.0, baseline, width, 1.0, theme.edge);
+    draw_numbers(pen, load, pitch, baseline + MARGIN_BOTTOM / 2.0 + 1.0);
+
+    let busiest = load.busiest.map(|partition| (partition / load.partitions_per_bar()) as usize);
+    let is_hot = candidate.is_hot == Some(true);
+    if let Some((index, bar)) = busiest.and_then(|index| Some((index, load.bars.get(index)?))) {
+        let rect = bar_rect(index, bar.share + bar.random);
+        if is_hot {
+            let hot = bar_rect(index, load.busiest_key_share.filter(|_| load.has_hot_key()).unwrap_or(bar.share));
+            pen.fill_rect(Rect { width: hot.width.max(MIN_HOT_WIDTH), ..hot }, theme.off);
+            draw_hot_key(pen, load, hot);
+        }
+        let text = number::percent(load.busiest_share.unwrap_or(0.0), labels);
+        let half = Font::LARGE.text_width(&text) / 2.0;
+        let position = (clamp(rect.center_x(), half, width - half), rect.y - MARGIN_TOP / 2.0);
+        pen.text_centered(position, Font::LARGE, if is_hot { theme.off } else { theme.ink }, &text);
+    }
+    let mean = load.fair_share * f64::from(load.partitions_per_bar());
+    pen.dashed_hline(0.0, width, y(mean.min(peak)) + 0.5, 1.0, theme.ink, MEAN_DASH);
+}
+
+/// Names the hot key beside its segment, on the side that has more room.
+fn draw_hot_key(pen: &mut Pen, load: &TopicLoad, segment: Rect) {
+    let Some(key) = load.busiest_key.as_ref().filter(|_| load.has_hot_key()) else { return };
+    let (left, right, y) = (segment.x, pen.look.width - segment.right(), segment.y + LABEL_GAP);
+    let columns = Font::STRONG_KEY.columns_in(left.max(right) - LABEL_GAP).min(MAX_KEY_COLUMNS);
+    let name = if key.is_empty() { "\"\"".into() } else { cut(key, columns.saturating_sub(1)) };
+    if left > right {
+        pen.text_right((segment.x - 1.0, y), Font::STRONG_KEY, pen.theme.off, &format!("{name}–"));
+    } else {
+        pen.text_left((segment.right() + 1.0, y), Font::STRONG_KEY, pen.theme.off, &format!("–{name}"));
+    }
+}
+
+fn draw_numbers(pen: &mut Pen, load: &TopicLoad, pitch: f64, y: f64) {
+    let widest = Font::LABEL.text_width(&load.bars.last().map_or(0, |bar| bar.first).to_string());
+    let step = number::label_step(pitch, widest + LABEL_GAP) as usize;
+    for (index, bar) in load.bars.iter().enumerate().step_by(step) {
+        let text = bar.first.to_string();
+        let half = Font::LABEL.text_width(&text) / 2.0;
+        let x = clamp(pitch * (index as f64 + 0.5), half, pen.look.width - half);
+        pen.text_centered((x, y), Font::LABEL, pen.theme.ink3, &text);
+    }
+}

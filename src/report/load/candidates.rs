@@ -1,0 +1,67 @@
+//! The load that each [candidate key column](crate::scenario::Table::from_candidates) would cause.
+
+use alloc::{rc::Rc, string::String, vec::Vec};
+
+use serde::Serialize;
+
+use super::{TopicLoad, topic, traffic::Traffic};
+use crate::{
+    cache::{Budget, Resumable},
+    report::{Placements, kind::Skew},
+    scenario::{Keyed, Scenario, TopicId},
+};
+
+/// A column that could be the record key, as listed in [`LoadReport::candidates`](super::LoadReport::candidates).
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct KeyCandidate {
+    /// The column's name.
+    pub column: String,
+    /// Whether it is the present key.
+    pub is_key: bool,
+    /// The number of its distinct non-null values.
+    pub distinct: u32,
+    /// Whether every value occurs once, so that this key orders no records.
+    pub is_unique: bool,
+    /// Whether a partition would be hot; `None` if there are too few records to tell, or the key does not determine the partition.
+    pub is_hot: Option<bool>,
+    /// The load of topic [`of`](super::LoadReport::of) with this key, without its rows. Only the present key is salted.
+    pub load: TopicLoad,
+}
+
+/// The candidates in file order; empty if the input has only one.
+pub(in crate::report) fn report(scenario: &Scenario, id: TopicId, budget: &Budget) -> Resumable<Vec<KeyCandidate>> {
+    let mut all = Vec::new();
+    for table in scenario.data.candidates() {
+        let is_key = Rc::ptr_eq(table, &scenario.data);
+        let mut keyed = scenario.clone();
+        if !is_key {
+            (keyed.data, keyed.rows) = (Rc::clone(table), Rc::clone(table));
+            (keyed.a.keyed, keyed.b.keyed) = (Keyed::default(), Keyed::default());
+        }
+        let load = topic::report(&Traffic::new(&Placements::new(&keyed, budget)?, id)?, Some(0));
+        let distinct = table.len() - usize::from(table.has_null());
+        all.push(KeyCandidate {
+            column: table.columns().concat(),
+            is_key,
+            distinct: distinct as u32,
+            is_unique: load.is_unique,
+            is_hot: load.skew().filter(|_| !load.is_too_small_to_judge()).map(|skew| skew != Skew::Even),
+            load,
+        });
+    }
+    Ok(all)
+}
+
+#[cfg(feature = "say")]
+impl super::LoadReport {
+    /// The candidate with the least skew, if that is clearly less than the present key's.
+    pub(crate) fn better_candidate(&self) -> Option<&KeyCandidate> {
+        let skew = |candidate: &KeyCandidate| candidate.load.max_over_mean;
+        let present = skew(self.candidates.iter().find(|candidate| candidate.is_key)?);
+        let better = self.candidates.iter().filter(|one| crate::report::fix::is_clearly_lower(skew(one), present));
+        better.min_by(|one, other| skew(one).unwrap_or_default().total_cmp(&skew(other).unwrap_or_default()))
+    }
+}

@@ -1,0 +1,76 @@
+//! Compares the columns of a table as record keys: the skew of each, and the ordering that it keeps.
+
+use alloc::format;
+
+use crate::{
+    report::{kind::Skew, load::KeyCandidate},
+    say::{
+        Sentence, Text, Voice,
+        table::{Cell, Highlight, Row, Table, TableBuilder},
+    },
+};
+
+fn name(voice: &Voice, candidate: &KeyCandidate) -> Text {
+    voice.words.short_key(Some(&crate::report::label(candidate.column.as_bytes())))
+}
+
+/// What the present key does, and what the best other column would change; `None` without candidates.
+pub(super) fn sentence(voice: &Voice, skew: Skew, cause: Text) -> Option<Sentence> {
+    let load = &voice.report.load;
+    let present = load.candidates.iter().find(|candidate| candidate.is_key)?;
+    // These messages are about all records of one unsalted topic.
+    let settings = &voice.report.settings.a;
+    if !voice.report.is_single() || settings.partitions == 1 || settings.salt > 1 || present.load.spread_weight() > 0.0
+    {
+        return None;
+    }
+    let values = values![column = name(voice, present), share = voice.percent(present.load.busiest_share)];
+    if skew == Skew::Even {
+        let order = if present.load.is_unique { "candidates.unique" } else { "candidates.order" };
+        return Some(Sentence::new(voice.message_with("candidates.even", &values), voice.message_with(order, &values)));
+    }
+    let rest = load.better_candidate().map_or(cause, |other| {
+        let values = values![
+            other = name(voice, other),
+            column = name(voice, present),
+            share = voice.percent(other.load.busiest_share),
+        ];
+        voice.message_with(if other.load.is_unique { "candidates.better.unique" } else { "candidates.better" }, &values)
+    });
+    Some(Sentence::new(voice.message_with("candidates.hot", &values), rest))
+}
+
+/// One row for each candidate, in file order.
+pub(super) fn table(table: &TableBuilder) -> Table {
+    let voice = table.voice;
+    let columns = [
+        table.text_column("key", "load.keyColumn"),
+        table.number_column("keys", "load.keys"),
+        table.number_column("busiest", "choices.busiest"),
+        table.number_column("ratio", "choices.ratio"),
+        table.text_column("verdict", "load.verdict"),
+        table.text_column("order", "choices.order"),
+    ];
+    let rows = voice.report.load.candidates.iter().map(|candidate| {
+        let KeyCandidate { load, distinct, is_key, .. } = candidate;
+        let name = name(voice, candidate);
+        let verdict = match candidate.is_hot {
+            Some(_) => super::skew_label(voice, load),
+            None => voice.plain_message("candidates.undecided"),
+        };
+        let order = if load.is_unique { "candidates.noOrder" } else { "choices.orderPer" };
+        let order = voice.message_with(order, &values![key = name.plain()]);
+        let marked =
+            if *is_key { format!("{} ({})", name.plain(), voice.plain_message("choices.now")) } else { name.plain() };
+        let cells: [Cell; 6] = [
+            marked.into(),
+            table.count(*distinct),
+            table.percent(load.busiest_share),
+            table.ratio(load.max_over_mean),
+            verdict.into(),
+            order.into(),
+        ];
+        Row::new(cells).highlight_if(*is_key, Highlight::Current)
+    });
+    table.build("candidates.title", columns, rows)
+}

@@ -1,0 +1,85 @@
+//! The columns of a file that could be its key. Each is counted on its own, so memory grows with its distinct values.
+//!
+//! A scenario's [`data`](Scenario::data) is the chosen column, which carries the others. Only the chosen one is written to a link.
+
+use alloc::{rc::Rc, string::String, vec::Vec};
+
+use super::{Scenario, Table, TopicId};
+use crate::cache::{Budget, Job};
+
+/// The candidates besides the table that holds them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Others {
+    tables: Vec<Rc<Table>>,
+    /// How many of them precede it in the file.
+    position: usize,
+}
+
+impl Table {
+    /// The table at index `key`, together with the other columns that could be the key. `None` unless each table has one column.
+    ///
+    /// The Load panel compares them, and topic A's `key` field selects one for all topics. Only that one's values are written to a link.
+    ///
+    /// ```
+    /// use copartition::scenario::{Table, Weight, link};
+    ///
+    /// let column = |name, key: &str| {
+    ///     let mut table = Table::new([name]);
+    ///     table.push([Some(key.as_bytes())], Weight::ONE);
+    ///     table
+    /// };
+    /// let table = Table::from_candidates(vec![column("shipment", "SH-1"), column("depot", "leeds")], 0).ok_or("single columns")?;
+    /// let (scenario, _) = link::read_with("v1:topics=1&a.key=depot", Some((table.into(), Vec::new())), None);
+    /// assert!(link::write(&scenario).0.ends_with("&columns=depot&rows=leeds"));
+    /// # Ok::<(), &str>(())
+    /// ```
+    pub fn from_candidates(mut columns: Vec<Self>, key: usize) -> Option<Self> {
+        if key >= columns.len() || columns.iter().any(|table| table.columns().len() != 1) {
+            return None;
+        }
+        let mut table = columns.remove(key);
+        table.others = Others { tables: columns.into_iter().map(Rc::new).collect(), position: key };
+        Some(table)
+    }
+
+    /// All candidates in file order, including this table; empty if it has no others.
+    pub(crate) fn candidates(self: &Rc<Self>) -> Vec<&Rc<Self>> {
+        let Others { tables, position } = &self.others;
+        let mut all: Vec<_> = tables.iter().collect();
+        if !all.is_empty() {
+            all.insert(*position, self);
+        }
+        all
+    }
+
+    /// The other candidate that these key columns name.
+    pub(super) fn other_candidate(&self, columns: &[String]) -> Option<&Rc<Self>> {
+        self.others.tables.iter().find(|table| table.columns() == columns)
+    }
+}
+
+impl Scenario {
+    /// Makes the candidate that topic A names the scenario's data, and every topic's key.
+    pub(super) fn choose_candidate(&mut self) {
+        static CHOSEN: Job<usize, Table> = Job::with_cache_size(2);
+        let (key, candidates) = (self.a.keyed.columns.clone(), self.data.candidates());
+        let is_named = |table: &&Rc<Table>| table.columns() == key && !Rc::ptr_eq(table, &self.data);
+        let Some(position) = candidates.iter().position(is_named) else { return };
+        let chosen = || {
+            // The result is cached in the present table, so it must not refer to it.
+            let detached = |table: &&Rc<Table>| {
+                if Rc::ptr_eq(table, &self.data) {
+                    Rc::new(table.with_others(Others::default()))
+                } else {
+                    Rc::clone(table)
+                }
+            };
+            let mut tables: Vec<_> = candidates.iter().map(detached).collect();
+            Ok(tables.remove(position).with_others(Others { tables, position }))
+        };
+        self.data = Budget::unlimited(|budget| CHOSEN.once((self.data.cache(), position), budget, 0, chosen));
+        for id in (0..self.topic_count()).map_while(TopicId::new) {
+            self.entry_mut(id).0.keyed.columns.clone_from(&key);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+// In Load, a card for each column of a table that could be the key. They replace the panel's chart, and selecting one sets the key.
+
+import { written } from '../base/paths.js';
+import { ChartView, PASSIVE } from '../figure/chart-view.js';
+import { freshId } from '../ui/controls.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {import('../element/controller.js').Context} Context */
+/** @typedef {import('../pkg/copartition.js').KeyCandidate} KeyCandidate */
+
+class Card {
+  #name = el('bdi', { class: 'key' });
+  #distinct = el('span');
+  #result = el('span', { class: 'candidate-result' });
+
+  /** @param {number} index @param {string} group the name of the radio buttons @param {Context} context */
+  constructor(index, group, { charts, signal }) {
+    /** @type {import('../figure/chart-view.js').Stage} */
+    const stage = {
+      ...PASSIVE,
+      height: (id, width) => charts.height(id, width),
+      draw: (id, canvas, width, height, ratio) => charts.drawCurrent(id, canvas, { width, height, ratio }),
+    };
+    this.view = new ChartView(`candidate-${index}`, stage, signal);
+    // The result is its text alternative.
+    this.view.label('', true);
+    setAttribute(this.view.element, 'aria-hidden', 'true');
+    this.radio = el('input', { type: 'radio', name: group });
+    const head = el('span', { class: 'candidate-head' }, this.radio, this.#name, ' ', this.#distinct);
+    this.element = el('label', { class: 'candidate' }, head, this.view.element, ' ', this.#result);
+  }
+
+  /** @param {KeyCandidate} candidate @param {import('../base/words.js').Words} words */
+  update({ column, isKey, distinct, isHot, isUnique, load }, words) {
+    this.radio.value = column;
+    this.radio.checked = isKey;
+    setText(this.#name, column);
+    setText(this.#distinct, words.text('candidates.distinct', { n: distinct }, distinct));
+    const skew =
+      load.maxOverMean === null
+        ? ''
+        : words.text('candidates.skew', { ratio: written(load.maxOverMean, 'ratio', words) });
+    const order = words.text(isUnique ? 'candidates.card.noOrder' : 'candidates.card.order', { column });
+    const mark = sign(isHot === null ? 'random' : isHot ? 'hot' : 'on');
+    patch(this.#result, [mark, el('span', {}, el('b', {}, skew), ' ', el('span', {}, order))]);
+  }
+}
+
+export class Candidates {
+  #context;
+  #group = freshId();
+  /** @type {Card[]} */
+  #cards = [];
+  element = el('div', { class: 'key-candidates', role: 'radiogroup', hidden: true });
+
+  /** @param {Context} context */
+  constructor(context) {
+    this.#context = context;
+    const select = (/** @type {Event} */ { target }) =>
+      context.actions.edit('a.key', /** @type {HTMLInputElement} */ (target).value);
+    this.element.addEventListener('change', select, { signal: context.signal });
+  }
+
+  /** @param {Now} now */
+  update({ report, said, words, preview }) {
+    const isShown = !preview && said.charts[0]?.id === 'load' && !report.observed?.shown;
+    const candidates = (isShown && report.load.candidates) || [];
+    this.element.hidden = candidates.length === 0;
+    setAttribute(this.element, 'aria-label', words.text('load.keyColumn'));
+    for (const [index, candidate] of candidates.entries()) {
+      const card = (this.#cards[index] ??= new Card(index, this.#group, this.#context));
+      if (!card.element.parentNode) this.element.append(card.element);
+      card.update(candidate, words);
+    }
+    for (const card of this.#cards.slice(candidates.length)) card.element.remove();
+  }
+
+  draw() {
+    if (!this.element.hidden) for (const { view } of this.#cards) view.draw();
+  }
+}
