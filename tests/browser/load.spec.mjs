@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 
-import { act, axe, closeMenu, column, disclose, expect, field, go, menu, open, panel, preset, sentence, settled, table, test } from "./support.mjs";
+import { act, axe, column, disclose, expect, field, go, menu, open, panel, preset, sentence, settled, table, test } from "./support.mjs";
 
 const file = (page) => page.locator('co-partition input[type="file"]');
 const said = (page) => page.locator(".datain .said");

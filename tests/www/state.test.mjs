@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { bytesOf } from '../../www/base/fields.js';
 import { detect, look, read } from '../../www/keys/read.js';
 import { listedKeys } from '../../www/keys/typed.js';
-import { withCandidates } from '../../www/state/given.js';
+import { withCandidates } from '../../www/base/table.js';
 import { fromLink, linkOf, typedKeys } from '../../www/state/scenario.js';
 import { INITIAL, active, update } from '../../www/state/state.js';
 import { Language, Session, choices } from '../engine.mjs';
@@ -276,7 +276,9 @@ test('moving through a replay is no undo step, and stays inside a preview', () =
 
 test('candidates that are counted later reach every step of the history, and add none', async () => {
   const blob = new Blob(['order,region\no-1,eu\no-2,eu\no-3,us\n']);
-  const [order, region] = await Promise.all([0, 1].map(async (column) => (await read(blob, { columns: [column], weight: null }, Infinity, () => {})).bytes));
+  const [order, region] = await Promise.all(
+    [0, 1].map(async (column) => (await read(blob, { columns: [column], weight: null }, Infinity, () => {})).bytes),
+  );
   const page = new Page('v1:origin=own&topics=1&a=6&panel=load&rows=');
   page.do({ type: 'paste-table', table: order, key: '', format: '' }).do(edit('a', '4'));
   page.do({ type: 'extend', table: order, extended: withCandidates([order, region], 0) });

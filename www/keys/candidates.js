@@ -1,6 +1,6 @@
 // Counts the other columns of a table that could be its key, each in a pass of its own.
 
-import { withCandidates } from '../state/given.js';
+import { withCandidates } from '../base/table.js';
 
 /**
  * Yields the key column's table together with one more candidate each time, encoded for the engine.

@@ -79,7 +79,8 @@ const isPlain = ({ isRedis }, { columns, proposal }) =>
 
 /** Changes when the keys do, as after typing, a preset or undo. @param {Report} report */
 const fingerprintOf = ({ link, settings }) =>
-  settings.candidates?.join() ?? [settings.exampleKeys, settings.workload, settings.columns, valueOf(link, 'rows')].join();
+  settings.candidates?.join() ??
+  [settings.exampleKeys, settings.workload, settings.columns, valueOf(link, 'rows')].join();
 
 export class Importer {
   #actions;
@@ -317,7 +318,8 @@ export class Importer {
     const { current } = this;
     if (!current?.shape || !current.table || this.#job) return;
     const { shape, table } = current;
-    if (current.lacksCandidates && settings.panel === 'load') this.#actions.pending(this.#addCandidates(current, shape, table));
+    if (current.lacksCandidates && settings.panel === 'load')
+      this.#actions.pending(this.#addCandidates(current, shape, table));
     const [name] = settings.columns;
     const place = placeOf(shape, name);
     if (!settings.candidates || place < 0 || shape.proposal.columns.includes(place)) return;
@@ -334,7 +336,8 @@ export class Importer {
     let given = table.bytes;
     try {
       for await (const extended of countCandidates(this.#reader, { ...current, shape, table }, signal)) {
-        if (this.current === current) Object.assign(current, { previous: this.#actions.report(), fingerprint: undefined });
+        if (this.current === current)
+          Object.assign(current, { previous: this.#actions.report(), fingerprint: undefined });
         this.#actions.send({ type: 'extend', table: given, extended });
         given = extended;
       }

@@ -1,16 +1,13 @@
 // What comes beside a link in one piece of memory: where records were seen in topic A and in topic B, and the rows. See `Given::from_bytes`.
 
+import { begins } from '../base/table.js';
+
 /** @typedef {[seenA: Uint8Array | null, seenB: Uint8Array | null, rows: Uint8Array | null, ...seenOthers: (Uint8Array | null)[]]} Parts */
 
 const MAGIC = 'CPG1';
-const TABLE = 'CPT1';
-const CANDIDATES = 'CPC1';
 /** The length of a part that is not there. */
 const NONE = 0xffffffff;
 const HEAD = 16;
-
-/** Whether bytes begin with these letters. @param {Uint8Array} bytes @param {string} letters */
-export const begins = (bytes, letters) => String.fromCharCode(...bytes.subarray(0, letters.length)) === letters;
 
 /** Its parts; bytes that begin otherwise are rows. @param {Uint8Array | null} bytes @returns {Parts} */
 export function partsOf(bytes) {
@@ -39,21 +36,3 @@ export function together(parts) {
   }
   return bytes;
 }
-
-/** Candidate key columns as one table; see `Table::from_bytes`. @param {Uint8Array[]} tables @param {number} key the index of the chosen one */
-export function withCandidates(tables, key) {
-  const bytes = new Uint8Array(tables.reduce((sum, table) => sum + 4 + table.length, 8));
-  const view = new DataView(bytes.buffer);
-  new TextEncoder().encodeInto(CANDIDATES, bytes);
-  view.setUint32(4, key, true);
-  let at = 8;
-  for (const table of tables) {
-    view.setUint32(at, table.length, true);
-    bytes.set(table, at + 4);
-    at += 4 + table.length;
-  }
-  return bytes;
-}
-
-/** Whether rows come from the file reader, and were not typed. @param {Uint8Array} rows */
-export const isTable = (rows) => begins(rows, TABLE) || begins(rows, CANDIDATES);

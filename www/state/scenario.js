@@ -11,7 +11,8 @@ import {
   valueOf,
   withoutFields,
 } from '../base/fields.js';
-import { isTable, partsOf, together } from './given.js';
+import { isTable } from '../base/table.js';
+import { partsOf, together } from './given.js';
 import { producerFields, topicFields } from './records.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */

@@ -202,6 +202,8 @@ fn modelled_tables_and_lists_get_their_answer_or_a_refusal() {
         assert!(ended.out.lines().next().unwrap().contains("64%"), "{name}: {}", ended.out);
     }
     assert!(answer("extra-column", "").out.lines().next().unwrap().contains("artition 2"));
+    let reordered = run("", Some(b"Remarks,lag,partition,topic\nok,12,0,orders\nok,9,1,orders\nok,840000,2,orders\n"));
+    assert!(reordered.out.lines().next().unwrap().contains("artition 2"), "{}", reordered.said);
     assert_eq!(answer("labelled-log", "").status, 2);
 
     let compared = answer("header-as-key", "--partitions 4 --client java panel=load --key depot");

@@ -1,7 +1,7 @@
 //! Lines taken apart without quotes: what terminals print beside tables and CSV.
 
 // Manual: Redis | `KEYS`, `SCAN`; `--hotkeys` and other reports are [cluster output](cluster-output.md)
-// Manual: Shell | `sort \| uniq -c`, a key and its count, a list on one line, `kafka-dump-log`
+// Manual: Shell | `sort \| uniq -c`, a key and its count, a list on one line, with or without counts (`north 64, south 14`, a Python dictionary), `kafka-dump-log`
 
 use super::{console, kcat};
 use crate::{

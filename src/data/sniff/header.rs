@@ -104,7 +104,8 @@ impl<'a> Cell<'a> {
         let (text, below) = (text.trim(), || values(rest, place));
         let is_known_name = is_column_name(text);
         let known_below = || below().take(COMPARED).filter(|value| is_column_name(value)).count();
-        let is_above_codes = below().next().is_some() && below().all(|value| is_value_like(value));
+        // A few odd values do not change what a column is.
+        let is_above_codes = 10 * below().filter(|value| is_value_like(value)).count() > 9 * below().count();
         Self {
             text,
             meaning: Meaning::of(text),

@@ -110,9 +110,11 @@ impl Header {
             {
                 *offset = Role::EndOffset;
             }
-            // An unknown column could be the key, unless it follows the partition and its count or lag.
-            let count = header.index(Role::Records).or(header.index(Role::Lag).filter(|_| delimiter != " "));
-            let is_remark = |index| count.is_some() && count.max(header.index(Role::Partition)) < Some(index);
+            // An unknown column could be the key, unless it follows the partition and its count. A key has no lag.
+            let has_lag = header.has(Role::Lag) && delimiter != " ";
+            let count = header.index(Role::Records);
+            let is_remark =
+                |index| has_lag || (count.is_some() && count.max(header.index(Role::Partition)) < Some(index));
             if header.index(Role::Unknown).is_some_and(is_remark) && !lower.contains("key") {
                 header.roles.iter_mut().filter(|role| **role == Role::Unknown).for_each(|role| *role = Role::Ignored);
             }

@@ -565,6 +565,15 @@ export interface JoinSeen {
     apart: number;
 }
 
+export interface KeyCandidate {
+    column: string;
+    isKey: boolean;
+    distinct: number;
+    isUnique: boolean;
+    isHot: boolean | null;
+    load: TopicLoad;
+}
+
 export interface KeyExcerpt {
     bytes: number[];
     text: string;
@@ -650,6 +659,7 @@ export interface LoadReport {
     of: 'a' | 'b';
     choices: ChoiceRow[];
     countChoice?: CountChoice;
+    candidates?: KeyCandidate[];
 }
 
 export interface Lookup {
@@ -1091,6 +1101,7 @@ export interface Settings {
     exampleKeys: boolean;
     literalKeys: boolean;
     columns: string[];
+    candidates?: string[];
     workload: string;
     events: number;
     seed: number;

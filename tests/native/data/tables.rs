@@ -27,6 +27,7 @@ fn a_first_row_of_another_shape_is_a_header() {
         SHIPMENTS.replace(',', "\t"),
         SHIPMENTS.replace('\n', "\r\n"),
         SHIPMENTS.replace("shipment,depot,carrier", "Sendung,Lager,Spediteur"),
+        SHIPMENTS.replace("SH-40020", "unknown"),
         format!("\u{feff}{SHIPMENTS}\n"),
     ];
     for input in variants {

@@ -79,7 +79,7 @@ fn salt_is_offered_only_when_something_is_hot() {
     let words = Words::of(Lang::En);
     let offers_salt = |key: &str| {
         let report = compared(&format!("&a.key={key}"));
-        format!("{:?}", Voice::new(&report, &words).table("load-choices").unwrap()).contains("salted")
+        format!("{:?}", Voice::new(&report, &words).table("load-choices").unwrap()).contains("salted into")
     };
     assert_eq!(["shipment", "depot", "customer"].map(offers_salt), [false, true, false]);
 }

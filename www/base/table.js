@@ -1,0 +1,25 @@
+// The encoded tables that the file reader gives to the engine; see `Table::from_bytes`.
+
+const TABLE = 'CPT1';
+const CANDIDATES = 'CPC1';
+
+/** Whether bytes begin with these letters. @param {Uint8Array} bytes @param {string} letters */
+export const begins = (bytes, letters) => String.fromCharCode(...bytes.subarray(0, letters.length)) === letters;
+
+/** Candidate key columns as one table. @param {Uint8Array[]} tables @param {number} key the index of the chosen one */
+export function withCandidates(tables, key) {
+  const bytes = new Uint8Array(tables.reduce((sum, table) => sum + 4 + table.length, 8));
+  const view = new DataView(bytes.buffer);
+  new TextEncoder().encodeInto(CANDIDATES, bytes);
+  view.setUint32(4, key, true);
+  let at = 8;
+  for (const table of tables) {
+    view.setUint32(at, table.length, true);
+    bytes.set(table, at + 4);
+    at += 4 + table.length;
+  }
+  return bytes;
+}
+
+/** Whether rows come from the file reader, and were not typed. @param {Uint8Array} rows */
+export const isTable = (rows) => begins(rows, TABLE) || begins(rows, CANDIDATES);
