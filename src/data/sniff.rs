@@ -27,7 +27,7 @@ use super::{
     model::{Form, Options, Shape, UnknownColumn},
 };
 use ambiguity::Evidence;
-use columns::Columns;
+use columns::SampleTable;
 use head::Head;
 use layout::Layout;
 use roles::Chosen;
@@ -95,7 +95,7 @@ struct Sniffer {
     head: Head,
     layout: Layout,
     schema: Option<Schema>,
-    table: Columns,
+    table: SampleTable,
 }
 
 impl Sniffer {
@@ -104,7 +104,7 @@ impl Sniffer {
         let dialect = options.form.map_or_else(|| head.detect(), |form| head.dialect(form));
         let layout = Layout::of(&head, dialect, options);
         let schema = format::schema(&head.text, &layout.dialect, &layout.names, &layout.rows);
-        let table = Columns::of(&layout.dialect, &layout.names, &layout.rows, layout.width);
+        let table = SampleTable::of(&layout.dialect, &layout.names, &layout.rows, layout.width);
         Self { head, layout, schema, table }
     }
 

@@ -387,26 +387,7 @@ impl Reader {
                 }
                 return;
             }
-            Kind::List if self.dialect.has_counts => {
-                for item in counted_items(content) {
-                    let Some((key, count)) = item else {
-                        sink.note(line, Code::WeightMissing);
-                        continue;
-                    };
-                    self.cells.clear();
-                    self.cells.push(key, Empty::Text);
-                    self.cells.push(count, Empty::Null);
-                    sink.row(line, &self.cells);
-                }
-                return;
-            }
-            Kind::List => {
-                return items(content, |item| {
-                    self.cells.clear();
-                    self.cells.push(item, Empty::Text);
-                    sink.row(line, &self.cells);
-                });
-            }
+            Kind::List => return self.take_list(line, content, sink),
             Kind::Split => {
                 self.cells.clear();
                 split(&self.dialect, content, &mut self.cells);
@@ -427,6 +408,27 @@ impl Reader {
             Some(code) => sink.note(line, code),
             None if core::mem::take(&mut self.header) => {}
             None => sink.row(line, &self.cells),
+        }
+    }
+
+    /// Hands over each item of a list as a row.
+    fn take_list(&mut self, line: u32, content: &[u8], sink: &mut dyn Sink) {
+        if !self.dialect.has_counts {
+            return items(content, |item| {
+                self.cells.clear();
+                self.cells.push(item, Empty::Text);
+                sink.row(line, &self.cells);
+            });
+        }
+        for item in counted_items(content) {
+            let Some((key, count)) = item else {
+                sink.note(line, Code::WeightMissing);
+                continue;
+            };
+            self.cells.clear();
+            self.cells.push(key, Empty::Text);
+            self.cells.push(count, Empty::Null);
+            sink.row(line, &self.cells);
         }
     }
 }

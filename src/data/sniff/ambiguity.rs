@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 
-use super::{columns::Columns, head::Head, header::FirstRow, layout::Layout, profile::is_index};
+use super::{columns::SampleTable, head::Head, header::FirstRow, layout::Layout, profile::is_index};
 use crate::data::{
     format::envelope::padded_base64,
     model::{
@@ -19,7 +19,7 @@ use crate::data::{
 pub(super) struct Evidence<'a> {
     pub(super) head: &'a Head,
     pub(super) layout: &'a Layout,
-    pub(super) table: &'a Columns,
+    pub(super) table: &'a SampleTable,
     pub(super) shape: &'a Shape,
     pub(super) options: &'a Options,
     pub(super) runner_up: Option<u32>,

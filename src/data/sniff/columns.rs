@@ -21,7 +21,7 @@ const EXAMPLES: usize = 3;
 const EXAMPLE_LENGTH: usize = 40;
 
 /// The sampled columns with their profiles.
-pub(super) struct Columns {
+pub(super) struct SampleTable {
     pub(super) columns: Vec<Column>,
     pub(super) profiles: Vec<Profile>,
     /// The rows without labels and null markers.
@@ -37,7 +37,7 @@ fn label(rows: &[Row], place: usize) -> Option<&str> {
         .then_some(label)
 }
 
-impl Columns {
+impl SampleTable {
     pub(super) fn of(dialect: &Dialect, names: &[String], sample: &[Row], width: usize) -> Self {
         let form = dialect.form;
         let labelled = match form {

@@ -42,7 +42,7 @@ impl FirstRow {
         let has_gap = (0..).zip(first).any(|(place, text)| text.is_none() && !may_be_unnamed(place));
         let (is_table, known) = (first.len() > 1, count(|cell| cell.is_known_name));
         let (repeats, contrasts) = (any(|cell| cell.repeats), count(|cell| cell.is_word_above_codes));
-        let names_key = any(|cell| cell.names_key());
+        let names_key = cells.iter().any(Cell::names_key);
         let names_entity = any(|cell| cell.stands_out && matches!(cell.meaning, Meaning::Entity | Meaning::Group));
         let only_words = !any(|cell| cell.is_value_like);
         let shows_shapes = rest.len() >= MIN_ROWS_FOR_SHAPE;
@@ -55,7 +55,10 @@ impl FirstRow {
 
         let rules = [
             (cells.is_empty(), Self::Data),
-            (has_gap || any(|cell| cell.is_number_or_null()), if known > 1 { Self::ProbablyData } else { Self::Data }),
+            (
+                has_gap || cells.iter().any(Cell::is_number_or_null),
+                if known > 1 { Self::ProbablyData } else { Self::Data },
+            ),
             (rest.is_empty(), if known > 1 && known == cells.len() { Self::Header } else { Self::Data }),
             (known > 0 && first.first() == Some(&None), Self::Header),
             (

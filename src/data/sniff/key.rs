@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 use core::cmp::Reverse;
 
 use super::{
-    columns::Columns,
+    columns::SampleTable,
     profile::{Profile, ValueShape, is_index},
     weight::Counts,
 };
@@ -50,8 +50,8 @@ const MEANINGS: [&[Meaning]; 6] = [
 ];
 
 /// The first rule that applies gives the rank. Lower is better.
-fn rank(form: Form, table: &Columns, place: u32) -> (Rank, usize) {
-    let Columns { rows, profiles, columns } = table;
+fn rank(form: Form, table: &SampleTable, place: u32) -> (Rank, usize) {
+    let SampleTable { rows, profiles, columns } = table;
     let (index, width) = (place as usize, columns.len());
     let (Column { name, .. }, profile) = (&columns[index], &profiles[index]);
     let Profile { meaning, is_number, non_null, .. } = *profile;
@@ -85,13 +85,13 @@ fn rank(form: Form, table: &Columns, place: u32) -> (Rank, usize) {
 }
 
 /// The best key among the columns that have no other role. Of equals, the first wins.
-pub(super) fn best(form: Form, table: &Columns, taken: [Option<u32>; 2]) -> Option<u32> {
+pub(super) fn best(form: Form, table: &SampleTable, taken: [Option<u32>; 2]) -> Option<u32> {
     let free = (0..table.columns.len() as u32).filter(|place| !taken.contains(&Some(*place)));
     free.min_by_key(|place| rank(form, table, *place))
 }
 
 /// A column that is as plausible as the key, or that has neither a name nor a role.
-pub(super) fn runner_up(form: Form, table: &Columns, choice: &Choice, sight: Option<Sight>) -> Option<u32> {
+pub(super) fn runner_up(form: Form, table: &SampleTable, choice: &Choice, sight: Option<Sight>) -> Option<u32> {
     let (key, key_column, key_profile) = table.iter().nth(*choice.columns.first()? as usize)?;
     let metadata = sight.map(|sight| sight.columns()).unwrap_or_default();
     // A constant may be the topic name, and a number the partition.
@@ -120,7 +120,7 @@ pub(super) fn runner_up(form: Form, table: &Columns, choice: &Choice, sight: Opt
 /// The key and the other columns that are worth comparing with it, in input order; empty if there are no others.
 ///
 /// Columns with repeated values come first, since only they keep any records in order. Among them, more values spread better.
-pub(super) fn candidates(table: &Columns, choice: &Choice) -> Vec<u32> {
+pub(super) fn candidates(table: &SampleTable, choice: &Choice) -> Vec<u32> {
     let [key] = choice.columns[..] else { return Vec::new() };
     let has_own_name = |place: u32| {
         let name = &table.columns[place as usize].name;

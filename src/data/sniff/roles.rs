@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{columns::Columns, key, partition::metadata_columns, weight::Counts};
+use super::{columns::SampleTable, key, partition::metadata_columns, weight::Counts};
 use crate::{
     data::{
         format::Schema,
@@ -20,7 +20,7 @@ pub(super) struct Chosen {
 }
 
 impl Chosen {
-    pub(super) fn of(options: &Options, table: &Columns, schema: Option<&Schema>) -> Result<Self, UnknownColumn> {
+    pub(super) fn of(options: &Options, table: &SampleTable, schema: Option<&Schema>) -> Result<Self, UnknownColumn> {
         let optional = |given: Option<&str>| match given.map(|given| table.resolve(given)) {
             Some(Err(_)) if given == Some("none") => Ok(None),
             found => found.transpose(),
@@ -53,7 +53,7 @@ pub(super) struct Roles {
 pub(super) fn assign(
     dialect: &Dialect,
     header: bool,
-    table: &mut Columns,
+    table: &mut SampleTable,
     schema: Option<&Schema>,
     options: &Options,
     chosen: Chosen,
@@ -112,8 +112,8 @@ pub(super) fn assign(
     Roles { choice, candidates, sight, doubt, runner_up, has_nulls }
 }
 
-fn mark_weights(dialect: &Dialect, table: &mut Columns, schema: Option<&Schema>) -> Option<Doubt> {
-    let Columns { columns, profiles, rows } = table;
+fn mark_weights(dialect: &Dialect, table: &mut SampleTable, schema: Option<&Schema>) -> Option<Doubt> {
+    let SampleTable { columns, profiles, rows } = table;
     if schema.is_none() {
         return Counts { form: dialect.form, rows, profiles }.mark(columns, dialect.has_counts);
     }
@@ -125,7 +125,7 @@ fn mark_weights(dialect: &Dialect, table: &mut Columns, schema: Option<&Schema>)
 }
 
 /// The first marked column that the user has given no other role.
-fn first_weight(table: &Columns, chosen: Chosen) -> Option<u32> {
+fn first_weight(table: &SampleTable, chosen: Chosen) -> Option<u32> {
     // If every column could be the weight, as in `part,count`, the first is the key.
     let keeps_first = table.columns.iter().all(|column| column.is_weight)
         && chosen.key.is_none()
