@@ -2,9 +2,10 @@
 //!
 //! Each [`Topic`] has reports of its own, so its findings are those of the Load and Producer panels. A [`Join`] compares two topics.
 
-use alloc::{borrow::Cow, format, rc::Rc, string::String, vec::Vec};
+use alloc::{borrow::Cow, format, rc::Rc, vec::Vec};
 
 use crate::{
+    builder::{Builder, Defaults, Keys},
     input::snapshot,
     judge::{
         balance::{Balance, Subject, balance},
@@ -16,8 +17,9 @@ use crate::{
         Metric,
         diagnose::{Finding, FindingKind},
     },
+    report::Origin,
     report::{MAX_ROWS, Report, evidence::Candidate, load::HeavyKey, report_listing},
-    scenario::{Given, Scenario, Seen, TopicId, link, partitions},
+    scenario::{self, Scenario, Seen, Setting, TopicId, partitions},
 };
 
 #[cfg(feature = "say")]
@@ -267,23 +269,25 @@ struct Input<'a> {
 }
 
 fn scenario_of(topics: &[Input], observed: &str, fields: &str) -> Scenario {
-    let mut assumed = Vec::from(["members", "masters"].map(String::from));
-    let mut settings = Vec::new();
+    let mut builder = Builder::default();
+    builder.set("origin", "own", Origin::Given).set("topics", topics.len().max(1), Origin::Observed);
+    let mut assumed = Vec::from([Setting::Consumers, Setting::Masters]);
     for (Input { offsets, seen, format, producer }, id) in topics.iter().zip((0..).map_while(TopicId::new)) {
-        let (id, format) = (id.id(), producer.map_or(format.id(), |producer| producer.format));
-        settings.push(format!("{id}={}&{id}.name={}&{id}.format={format}", offsets.earliest.len(), offsets.name));
-        settings.extend((!seen.is_empty()).then(|| format!("{id}.seen=*")));
-        match producer {
-            Some(producer) => settings.push(format!("{id}.client={}", producer.client)),
-            None => assumed.push(format!("{id}.client")),
+        let format = producer.map_or(format.id(), |producer| producer.format);
+        builder.set(id.id(), offsets.earliest.len(), Origin::Observed);
+        builder.set(&format!("{}.name", id.id()), &offsets.name, Origin::Observed);
+        builder.set(&Setting::Format(id).field(), format, Origin::Observed);
+        if let Some(producer) = producer {
+            builder.set(&Setting::Client(id).field(), &producer.client, Origin::Observed);
+        } else {
+            assumed.push(Setting::Client(id));
         }
+        let table = if id == TopicId::A { Rc::new(sample::keys(seen)) } else { Rc::default() };
+        builder.add_keys(Keys { seen: (!seen.is_empty()).then(|| Rc::clone(seen)), ..Keys::new(table) });
     }
-    let (count, settings, assumed) = (topics.len().max(1), settings.join("&"), assumed.join(","));
+    builder.assume(assumed.into_iter());
     let first = topics.first().map_or("", |topic| &topic.offsets.name);
-    let link = format!(
-        "v1:origin=own&topics={count}&{settings}&assumed={assumed}&{observed}&observed.topic={first}&join=none&{fields}"
-    );
-    let seen = |index: usize| topics.get(index).map(|topic| Rc::clone(topic.seen));
-    let rows = topics.first().map(|topic| (Rc::new(sample::keys(topic.seen)), Vec::new()));
-    link::read_all(&link, &Given { rows, seen: [0, 1].map(seen) }, &(2..count).map(seen).collect::<Vec<_>>(), None).0
+    builder.add_fields(observed, Origin::Observed).set("observed.topic", first, Origin::Given);
+    builder.set("join", scenario::Join::None.id(), Origin::Assumed).add_fields(fields, Origin::Given);
+    builder.finish(Defaults::Example).0
 }

@@ -11,6 +11,7 @@ use copartition::scenario::{Lang, MAX_PARTITIONS, consumers::MAX_MEMBERS};
 pub mod figure;
 mod inspect;
 mod plan;
+pub mod questions;
 
 pub use figure::{Order, Picture, Source};
 pub use inspect::Inspect;
@@ -21,23 +22,26 @@ pub const NULL: &str = r"\N";
 
 const EXAMPLES: &str = "\
 Examples:
-  Find the partition of a key, or its Redis Cluster slot:
-    copartition key user-42 --partitions 12
-    copartition slot session:9f8a
-  Find hot partitions in one topic:
-    copartition keys.csv --partitions 12 --client librdkafka panel=load
-  Check whether two topics are co-partitioned:
-    copartition keys.csv --a 6 --b 6 --b-client sarama
-  Identify the partitioner that wrote a topic:
-    kcat -C -b localhost -t orders -e -f '%K\\t%k\\t%p\\t%o\\t%T\\n' |
-      copartition --partitions 12 panel=producer
+  copartition key user-42 -p 12 --client java
+  copartition join orders:6:java payments:8:sarama --keys ids.csv
+  copartition load tenants.csv -p 12 --client librdkafka
+  copartition consumers orders:4 payments:4 -n 8
+  copartition resize 12 18 --keys ids.csv
+  copartition redis MGET cart:1 user:1
+  copartition redis --keys scan.txt --tag auto
+
+A topic is NAME:COUNT[:CLIENT]. For a command's flags: copartition COMMAND -h";
+
+const WITHOUT_A_COMMAND: &str = "\
+Without a command:
   Diagnose cluster output, such as a consumer group description:
     kafka-consumer-groups.sh --bootstrap-server localhost:9092 \\
       --describe --group billing | copartition
-  Read the topics from a cluster instead:
-    copartition inspect -b localhost:9092 orders payments
-  Check three topics in CI:
-    copartition a=12 b=12 t3=12 t3.client=kcat --expect aligned < /dev/null
+  Identify the partitioner that wrote a topic:
+    kcat -C -b localhost -t orders -e -f '%K\\t%k\\t%p\\t%o\\t%T\\n' |
+      copartition --partitions 12 panel=producer
+  Answer a link from the page, or any link fields:
+    copartition 'v1:b=12' panel=alignment
 
 Common fields:
   panel=NAME          What to report: mapping (default), records, producer,
@@ -59,9 +63,12 @@ Exit status:
   1  The --expect or --max-skew check failed
   2  Invalid arguments or input, or a warning with --strict";
 
-/// Show which Kafka partition or Redis Cluster slot each key goes to, how even the load is, and whether topics are co-partitioned
+/// Show which Kafka partition or Redis Cluster slot your keys go to
 #[derive(Parser)]
-#[command(name = "copartition", version, after_help = EXAMPLES, args_conflicts_with_subcommands = true)]
+#[command(name = "copartition", version, args_conflicts_with_subcommands = true)]
+#[command(override_usage = "copartition <COMMAND>\n       copartition [OPTIONS] [FILE|LINK|PRESET|FIELD=VALUE]...")]
+#[command(after_help = EXAMPLES, after_long_help = format!("{EXAMPLES}\n\n{WITHOUT_A_COMMAND}"))]
+#[command(mut_args(|arg| arg.hide_short_help(true)))]
 pub struct Args {
     #[command(subcommand)]
     pub command: Option<Command>,
@@ -71,6 +78,11 @@ pub struct Args {
 
 #[derive(Subcommand)]
 pub enum Command {
+    Join(questions::Join),
+    Load(questions::Load),
+    Consumers(questions::Consumers),
+    Resize(questions::Resize),
+    Redis(questions::Redis),
     /// Print the Kafka partition of each key
     Key(Key),
     /// Print the Redis Cluster slot of each key
@@ -91,14 +103,14 @@ pub enum Command {
 }
 
 /// The topics and other settings.
-#[derive(Group, Default)]
+#[derive(Group)]
 pub struct Scenario {
     /// A file of keys, records, cluster output or client configuration (- for stdin), a link copied from the web page, a preset, or a setting such as panel=load. Several
     /// files are one per topic, in order. If a field is repeated, the last value wins
     #[arg(value_name = "FILE|LINK|PRESET|FIELD=VALUE")]
     pub words: Vec<OsString>,
     /// Partition count of the topic
-    #[arg(long, value_name = "N", value_parser = count(MAX_PARTITIONS), help_heading = "One topic", conflicts_with = "a")]
+    #[arg(short, long, value_name = "N", value_parser = count(MAX_PARTITIONS), help_heading = "One topic", conflicts_with = "a")]
     pub partitions: Option<u32>,
     /// Producer library, such as java (default), librdkafka or sarama
     #[arg(long, value_name = "ID", help_heading = "One topic", conflicts_with = "a_client")]
@@ -125,10 +137,17 @@ pub struct Scenario {
 
 /// The scenario, and how its input is read.
 #[derive(Group)]
-#[allow(clippy::struct_excessive_bools, reason = "one per flag")]
 pub struct Given {
     #[command(flatten)]
     pub scenario: Scenario,
+    #[command(flatten)]
+    pub reading: Reading,
+}
+
+/// How input is read.
+#[derive(Group)]
+#[allow(clippy::struct_excessive_bools, reason = "one per flag")]
+pub struct Reading {
     /// Input format: raw (every line is exactly one key), csv, tsv, json, or any delimiter [default: detected]
     #[arg(long, value_name = "FORMAT", help_heading = "Input")]
     pub form: Option<String>,
@@ -158,24 +177,31 @@ pub struct Given {
     pub strict: bool,
 }
 
-/// The default command.
+/// The format of an answer.
 #[derive(Group)]
 #[command(group = ArgGroup::new("output").multiple(false))]
-pub struct Answer {
-    #[command(flatten)]
-    pub given: Given,
+pub struct Output {
     /// Print the report as JSON. Totals cover all keys; lists stop at 1,000 rows
     #[arg(long, group = "output", help_heading = "Output")]
     pub json: bool,
-    /// Print every row of the panel's table as CSV
+    /// Print every row of the answer's table as CSV
     #[arg(long, group = "output", help_heading = "Output")]
     pub csv: bool,
-    /// Print the result, topics, fix and table as Markdown
+    /// Print the answer as Markdown
     #[arg(long, group = "output", help_heading = "Output")]
     pub markdown: bool,
     /// Maximum number of table rows in text and Markdown output
     #[arg(long, value_name = "N", default_value_t = 20, help_heading = "Output")]
     pub rows: usize,
+}
+
+/// The form without a command.
+#[derive(Group)]
+pub struct Answer {
+    #[command(flatten)]
+    pub given: Given,
+    #[command(flatten)]
+    pub output: Output,
     /// Exit with status 1 unless all topics have the same key bytes, partition count and partitioner
     #[arg(long, value_name = "CHECK", help_heading = "Output")]
     pub expect: Option<Expected>,
@@ -184,7 +210,7 @@ pub struct Answer {
     pub max_skew: Option<f64>,
 }
 
-/// Open the scenario and its keys in the browser, as one offline HTML file
+/// Open a scenario in the browser, as one offline HTML file
 #[derive(Group)]
 pub struct Open {
     #[command(flatten)]
@@ -215,7 +241,7 @@ pub struct Keys {
 #[derive(Group)]
 pub struct Key {
     /// Partition count of the topic
-    #[arg(long, value_name = "N", value_parser = count(MAX_PARTITIONS))]
+    #[arg(short, long, value_name = "N", value_parser = count(MAX_PARTITIONS))]
     pub partitions: u32,
     /// Producer library, such as java (default), librdkafka or sarama
     #[arg(long, value_name = "ID")]
@@ -255,7 +281,7 @@ Examples:
     USING 'copartition partitions a=6 b=8' AS (a INT, b INT)
     ROW FORMAT DELIMITED FIELDS TERMINATED BY '\\t' FROM records";
 
-/// Stream each key's partition in every topic, as a filter for query engines
+/// Stream each key's partitions, as a filter for query engines
 ///
 /// Reads one key per line and prints one tab-separated column per topic, in constant memory. Every byte before the line feed is part of
 /// the key. Pass binary keys as hex digits, with a.format=hex b.format=hex.

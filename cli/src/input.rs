@@ -1,76 +1,11 @@
-//! The one place where input is opened.
+//! Turns the arguments and the files that they name into a scenario.
 
-use std::fmt;
-use std::fs::File;
-use std::io::{self, BufRead, IsTerminal, Read};
-use std::path::PathBuf;
-use std::sync::mpsc::{self, RecvTimeoutError};
-use std::thread;
-use std::time::Duration;
-
-use copartition::say::Words;
-
-use crate::terminal;
-
-/// How long a pipe may stay silent before a hint is printed.
-const HINT_AFTER: Duration = Duration::from_secs(2);
-
-/// Where input comes from.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Source {
-    Stdin,
-    File(PathBuf),
-}
-
-impl Source {
-    /// Stdin, if it is a pipe or a file rather than a terminal or `/dev/null`.
-    #[cfg(unix)]
-    pub fn redirected() -> Option<Self> {
-        use std::os::{fd::AsFd, unix::fs::FileTypeExt};
-
-        let kind = File::from(io::stdin().as_fd().try_clone_to_owned().ok()?).metadata().ok()?.file_type();
-        (kind.is_file() || kind.is_fifo() || kind.is_socket()).then_some(Self::Stdin)
-    }
-
-    /// Stdin, unless it is a terminal.
-    #[cfg(not(unix))]
-    pub fn redirected() -> Option<Self> {
-        (!io::stdin().is_terminal()).then_some(Self::Stdin)
-    }
-
-    /// Opens the input. With `hints`, a silent stdin gets a note in that language.
-    pub fn open(&self, hints: Option<&Words>) -> io::Result<Box<dyn Read>> {
-        Ok(match (self, hints) {
-            (Self::File(path), _) => Box::new(File::open(path)?),
-            (Self::Stdin, None) => Box::new(io::stdin().lock()),
-            (Self::Stdin, Some(words)) => Box::new(wait_for_stdin(words)?),
-        })
-    }
-
-    /// A message about this input, with the file name in front.
-    pub fn about(&self, message: impl fmt::Display) -> String {
-        match self {
-            Self::Stdin => message.to_string(),
-            Self::File(path) => format!("{}: {message}", path.display()),
-        }
-    }
-}
-
-/// Waits for the first byte, with a hint if the command would otherwise seem to hang.
-fn wait_for_stdin(words: &Words) -> io::Result<impl Read + use<>> {
-    let mut stdin = io::stdin().lock();
-    if stdin.is_terminal() {
-        terminal::note(&words.text("cli.typeKeys"));
-        return Ok(stdin);
-    }
-    let hint = words.text("cli.waiting");
-    // Returning drops the sender, which cancels the hint.
-    let (_sender, receiver) = mpsc::channel::<()>();
-    thread::Builder::new().spawn(move || {
-        if receiver.recv_timeout(HINT_AFTER) == Err(RecvTimeoutError::Timeout) {
-            terminal::note(&hint);
-        }
-    })?;
-    stdin.fill_buf()?;
-    Ok(stdin)
-}
+mod classify;
+pub mod files;
+mod keys;
+pub mod link;
+pub mod nearest;
+mod packed;
+pub mod request;
+pub mod source;
+pub mod stream;

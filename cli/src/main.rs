@@ -1,54 +1,45 @@
-//! `copartition`: what the page says, in a terminal; the same rules as a filter for query engines; and figures for articles.
+//! `copartition`: the page's answers in a terminal, a filter for query engines, and figures for articles.
 
-mod answer;
 mod args;
-mod asked;
-mod assumed;
-mod check;
-mod classify;
-mod export;
-mod figure;
+mod commands;
 mod input;
-#[cfg(feature = "inspect")]
-mod inspect;
-mod keys;
-mod link;
-mod list;
-mod load;
-mod lookup;
-mod nearest;
-mod observed;
-mod open;
-mod own;
-mod packed;
-mod panel;
-mod papers;
-mod partitions;
-mod plan;
-mod records;
-mod refusal;
-mod stream;
-mod table;
-mod terminal;
+mod output;
 
+use std::ffi::OsString;
+use std::io::IsTerminal;
+use std::path::Path;
 use std::process::ExitCode;
 use std::{env, io};
 
-use clap::Parser;
+use clap::{CommandFactory, Parser};
 
 use args::{Args, Command};
+use commands::{answer, figure, list, lookup, manual, open, partitions, plan, questions};
+use input::source::Source;
+use output::terminal;
 
 type Result<T = ()> = std::result::Result<T, Box<dyn std::error::Error>>;
 
 /// The exit status for invalid arguments or input.
 const INVALID: u8 = 2;
 
+/// Commands whose names earlier releases read as files.
+const FORMER_FILE_NAMES: [&str; 5] = ["join", "load", "consumers", "resize", "redis"];
+
 fn main() -> ExitCode {
+    let mut words: Vec<OsString> = env::args_os().collect();
+    if words.len() == 1 && io::stdout().is_terminal() && Source::redirected().is_none() {
+        return Args::command().print_help().map_or(ExitCode::from(INVALID), |()| ExitCode::SUCCESS);
+    }
+    if let Some(first) = words.get_mut(1).filter(|first| names_file(first)) {
+        terminal::note(&input::request::words(None).with("cli.fileFirst", &[("given", &first.to_string_lossy())], 1));
+        *first = Path::new(".").join(&first).into();
+    }
     let is_escaped = |text: &str| terminal::escape(text) != text;
-    let args = match Args::try_parse() {
+    let args = match Args::try_parse_from(&words) {
         Ok(args) => args,
         // clap would echo the argument as it is.
-        Err(error) if error.use_stderr() && env::args_os().any(|arg| is_escaped(&arg.to_string_lossy())) => {
+        Err(error) if error.use_stderr() && words.iter().any(|arg| is_escaped(&arg.to_string_lossy())) => {
             terminal::error(error.to_string().lines().next().unwrap_or_default());
             return ExitCode::from(INVALID);
         }
@@ -60,13 +51,23 @@ fn main() -> ExitCode {
     })
 }
 
+fn names_file(word: &OsString) -> bool {
+    let path = Path::new(word);
+    FORMER_FILE_NAMES.iter().any(|name| word == name) && path.exists() && !path.is_dir()
+}
+
 fn run(args: &Args) -> Result<ExitCode> {
     let Some(command) = &args.command else { return answer::run(&args.answer) };
     ignore_broken_pipe(match command {
+        Command::Join(args) => return questions::join(args),
+        Command::Load(args) => return questions::load(args),
+        Command::Consumers(args) => return questions::consumers(args),
+        Command::Resize(args) => return questions::resize(args),
+        Command::Redis(args) => return questions::redis(args),
         #[cfg(feature = "inspect")]
-        Command::Inspect(args) => return inspect::run(args),
+        Command::Inspect(args) => return commands::inspect::run(args),
         #[cfg(not(feature = "inspect"))]
-        Command::Inspect(args) => Err(asked::words(args.lang).text("cli.inspect.notBuilt").into()),
+        Command::Inspect(args) => Err(input::request::words(args.lang).text("cli.inspect.notBuilt").into()),
         Command::Plan(args) => return plan::run(args),
         Command::Key(args) => lookup::partition(args),
         Command::Slot(args) => lookup::slot(args),
@@ -74,8 +75,8 @@ fn run(args: &Args) -> Result<ExitCode> {
         Command::Open(args) => open::run(args),
         Command::Partitions(args) => partitions::run(args),
         Command::Figure(args) => figure::run(args),
-        Command::Completions { shell } => papers::completions(*shell),
-        Command::Manual => papers::manual(),
+        Command::Completions { shell } => manual::completions(*shell),
+        Command::Manual => manual::man_page(),
     })?;
     Ok(ExitCode::SUCCESS)
 }

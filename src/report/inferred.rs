@@ -1,6 +1,6 @@
 //! The settings that a topic's sampled records imply: its partition count, and its producer's client and key format.
 //!
-//! The web page and the CLI use them for the settings that the user has not given.
+//! [`Builder`](crate::builder::Builder) uses them for the settings that the user has not given.
 
 use alloc::string::String;
 use serde::Serialize;
@@ -13,7 +13,6 @@ use crate::{observed::diagnose::FindingKind, scenario::TopicId};
 
 /// The settings that a topic's [sampled records](crate::scenario::Scenario::seen) imply; see [`Report::inferred`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Inferred {
@@ -25,7 +24,6 @@ pub struct Inferred {
 
 /// A partition count that sampled records imply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct InferredCount {
@@ -37,7 +35,6 @@ pub struct InferredCount {
 
 /// The producer that sampled records identify.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct InferredProducer {

@@ -65,6 +65,8 @@ mod write;
 
 pub(crate) use draw::Draw;
 pub(crate) use edit::edited;
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(crate) use topics::ONLY_TOPIC;
 pub use write::{write, write_whole};
 
 /// How a link begins.
@@ -132,7 +134,6 @@ pub fn read_all(
     other_records: &[Option<Rc<Seen>>],
     before: Option<&Scenario>,
 ) -> (Scenario, Vec<Issue>) {
-    let mut scenario = Scenario::default();
     let mut issues = Vec::new();
     let mut link = link.trim();
     while let Some(after) = link.strip_prefix('#') {
@@ -150,12 +151,29 @@ pub fn read_all(
         }
         _ => link,
     };
+    let (scenario, of_fields) = read_fields(split(fields), given, other_records, before);
+    issues.extend(of_fields);
+    (scenario, issues)
+}
+
+/// The names and encoded values of fields that are separated by `&`.
+pub(crate) fn split(fields: &str) -> impl Iterator<Item = (&str, &str)> {
+    fields.split('&').filter(|part| !part.is_empty()).map(|part| part.split_once('=').unwrap_or((part, "")))
+}
+
+/// Like [`read_all`], for fields that are already [`split`].
+pub(crate) fn read_fields<'a>(
+    fields: impl Iterator<Item = (&'a str, &'a str)>,
+    given: &Given,
+    other_records: &[Option<Rc<Seen>>],
+    before: Option<&Scenario>,
+) -> (Scenario, Vec<Issue>) {
+    let (mut scenario, mut issues) = (Scenario::default(), Vec::new());
     let (mut absent, mut steps, mut step) = (None, "", None);
     let (mut columns, mut rows, mut draw) = ("", None, Draw::default());
     let mut topics = topics::Parser::default();
     let mut observed = observed::Parser::default();
-    for part in fields.split('&').filter(|part| !part.is_empty()) {
-        let (field, value) = part.split_once('=').unwrap_or((part, ""));
+    for (field, value) in fields {
         match field {
             "rows" => rows = Some(value),
             "columns" => columns = value,

@@ -2,6 +2,7 @@
 
 mod alignment;
 mod assignor;
+mod builder;
 mod bulk;
 mod cache;
 mod chart;

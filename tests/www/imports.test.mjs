@@ -64,13 +64,14 @@ const SRC = {
   observed: [...CORE, 'judge'],
   scenario: [...CORE, 'observed'],
   report: [...CORE, 'judge', 'observed', 'scenario'],
+  builder: [...CORE, 'scenario', 'report'],
   data: [...CORE, 'scenario', 'report'],
   input: [...CORE, 'observed', 'data'],
-  survey: [...CORE, 'say', 'judge', 'observed', 'input', 'scenario', 'report'],
+  survey: [...CORE, 'builder', 'say', 'judge', 'observed', 'input', 'scenario', 'report'],
   say: [...CORE, 'judge', 'data', 'observed', 'input', 'scenario', 'report'],
   chart: [...CORE, 'observed', 'scenario', 'report'],
   snippet: [...CORE, 'scenario', 'report', 'say', 'chart'],
-  wasm: [...CORE, 'snippet', 'data', 'scenario', 'report', 'say', 'chart'],
+  wasm: [...CORE, 'builder', 'snippet', 'data', 'scenario', 'report', 'say', 'chart'],
 };
 /** A released module that calls the parsers. */
 const SRC_EXCEPTIONS = ['observed/import.rs imports input'];

@@ -21,11 +21,16 @@ const { presets } = choices();
 const presetLink = (id) => presets.find((preset) => preset.id === id).link;
 
 /** Evaluates a link in a session that has seen nothing else. */
-function evaluate(link, rows = null, side = 'a') {
+function evaluate(link, rows = null, detect = null) {
   const session = new Session();
   session.give(rows);
   const view = session.evaluate(link, 48);
-  const result = { report: view.report(), said: view.say(english), keys: view.rows(), inferred: view.inferred(side) };
+  const result = {
+    report: view.report(),
+    said: view.say(english),
+    keys: view.rows(),
+    implied: detect ? view.editsForRecords(detect.side, detect.name) : [],
+  };
   view.free();
   session.free();
   return result;
@@ -47,9 +52,9 @@ class Page {
     for (let isDetecting = true; isDetecting;) {
       const { scenario } = this.state;
       const asked = linkOf(scenario);
-      Object.assign(this, evaluate(asked, scenario.data.rows, scenario.detect?.side));
+      Object.assign(this, evaluate(asked, scenario.data.rows, scenario.detect));
       isDetecting = scenario.detect !== null;
-      this.state = update(this.state, { type: 'settle', asked, report: this.report, inferred: this.inferred, presets });
+      this.state = update(this.state, { type: 'settle', asked, report: this.report, implied: this.implied, presets });
     }
     return this;
   }

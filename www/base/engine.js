@@ -6,7 +6,6 @@ import { load, outOf } from './files.js';
 /** @typedef {import('../pkg/copartition.js').Session} Session */
 /** @typedef {import('../pkg/copartition.js').View} View */
 /** @typedef {import('../pkg/copartition.js').Report} Report */
-/** @typedef {import('../pkg/copartition.js').Inferred} Inferred the settings that a topic's records imply */
 /** @typedef {string} Pick a mark, a row or a key, such as `key:3` or `pair:0:2` */
 /** @typedef {import('../pkg/copartition.js').Said} Said what is said of the open panel */
 /** @typedef {import('../pkg/copartition.js').SaidRow & {values: (number | null)[]}} Row with the number behind each cell */

@@ -99,8 +99,8 @@ export class Evaluator {
       if (store.isPage || store.lessonScale !== null) view.omitDefaultComparison();
       if (store.lessonScale !== null) view.setLoadScale(store.lessonScale);
     });
-    const inferred = detect ? this.#session.view?.inferred(detect.side) : undefined;
-    store.dispatch({ type: 'settle', asked, report, inferred, presets: store.presets });
+    const implied = detect ? this.#session.view?.editsForRecords(detect.side, detect.name) : undefined;
+    store.dispatch({ type: 'settle', asked, report, implied, presets: store.presets });
     store.secureRecords(report, this.#session.view);
     this.#evaluated = detect ? null : store.scenario;
   }

@@ -177,7 +177,7 @@ export function changed(scenario, change) {
     case 'records': {
       const { topic: side, records, name } = change;
       const next = scenarios.withRecords(scenario, side, records);
-      return records && (side === 'a' || side === 'b') ? { ...next, detect: { step: 'topic', side, name } } : next;
+      return records && (side === 'a' || side === 'b') ? { ...next, detect: { side, name } } : next;
     }
   }
 }

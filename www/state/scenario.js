@@ -13,7 +13,6 @@ import {
 } from '../base/fields.js';
 import { isTable } from '../base/table.js';
 import { partsOf, together } from './given.js';
-import { producerFields, topicFields } from './records.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {[field: string, text: string]} Field */
@@ -28,7 +27,7 @@ import { producerFields, topicFields } from './records.js';
  * @typedef {object} Evaluation The engine's answer for a scenario.
  * @property {string} asked the link that the engine was given
  * @property {Report} report
- * @property {import('../base/engine.js').Inferred} [inferred] the settings that the records in `detect` imply
+ * @property {string[]} [implied] what the records in `detect` imply: each field, followed by its value
  * @property {readonly Preset[]} presets
  */
 /**
@@ -44,7 +43,7 @@ import { producerFields, topicFields } from './records.js';
  * @property {string[]} typed the lines that the user added one by one, newest first
  * @property {Uint8Array | null} aside the keys that a generated workload replaced
  * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
- * @property {{step: 'topic' | 'producer', side: 'a' | 'b', name: string} | null} detect the settings still to be taken from new records
+ * @property {{side: 'a' | 'b', name: string} | null} detect the settings still to be taken from new records
  * @property {import('../base/link.js').Found['issue']} issue what was wrong with the link's compressed form
  */
 
@@ -203,7 +202,7 @@ function exampleOf({ link, settings }, presets) {
  * @param {Scenario} scenario @param {Evaluation} evaluation
  * @returns {Scenario}
  */
-export function settled(scenario, { asked, report, inferred, presets }) {
+export function settled(scenario, { asked, report, implied = [], presets }) {
   const drafts = new Map(scenario.drafts.filter(([field]) => report.issues.some((issue) => issue.field === field)));
   for (const { field, code } of report.issues)
     if (code === 'not-in-link' && !drafts.has(field)) drafts.set(field, valueOf(asked, field));
@@ -212,11 +211,8 @@ export function settled(scenario, { asked, report, inferred, presets }) {
   if (hasField(asked, [REDACT]) && command !== report.redis.command.text) drafts.set(COMMAND, command).set(REDACT, '');
   const example = scenario.example === undefined ? exampleOf(report, presets) : scenario.example;
   const next = { ...scenario, link: report.link, drafts: [...drafts], example };
-  const { detect } = scenario;
-  if (!detect) return next;
-  if (!inferred) return { ...next, detect: null };
-  // A producer is identified for the topic's partition count, so that comes first.
-  return detect.step === 'topic'
-    ? { ...withFields(next, topicFields(report.settings, inferred, detect)), detect: { ...detect, step: 'producer' } }
-    : { ...withFields(next, producerFields(report.settings, inferred, detect.side)), detect: null };
+  if (!scenario.detect) return next;
+  /** @type {Field[]} */
+  const fields = implied.flatMap((field, index) => (index % 2 ? [] : [[field, implied[index + 1]]]));
+  return { ...withFields(next, fields), detect: null };
 }

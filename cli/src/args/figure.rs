@@ -6,10 +6,10 @@ use clap::{Args, ValueEnum};
 use copartition::scenario::preset::ALL as PRESETS;
 use copartition::scenario::{Lang, Panel, Theme};
 
-use crate::link::link_in;
-use crate::nearest::{nearest, plain};
+use crate::input::link::link_in;
+use crate::input::nearest::{nearest, plain};
 
-/// Render static figures for articles: a chart and a table that need no JavaScript
+/// Render static figures for articles, which need no JavaScript
 ///
 /// Writes the chart to NAME.svg, and a <co-partition> element to NAME.html. The element shows the static figure until its script loads.
 /// LINK is what `Copy link` gives: the whole URL, or the part from v1: onwards.

@@ -12,6 +12,7 @@ mod kcat;
 mod one_verdict;
 mod own;
 mod plan;
+mod questions;
 mod records;
 mod released;
 mod same_answer;

@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// The default name of a scenario's only topic, which is not the example's.
-pub(super) const ONLY_TOPIC: &str = "my-topic";
+pub(crate) const ONLY_TOPIC: &str = "my-topic";
 /// The default name of topic B in the user's own scenario.
 pub(super) const SECOND_TOPIC: &str = "topic-2";
 

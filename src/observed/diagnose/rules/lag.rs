@@ -3,8 +3,8 @@
 //! - `slow-consumer`, `hot-lag`: Some consumers have 10× the lag of the others, also relative to their end offsets, and different commit
 //!   times would give that in under 1% of snapshots.
 //! - `uneven-share`: Exactly the consumers with an extra partition lag. A single one must lag on all of at most 3 partitions.
-//! - `group-behind`, `partition-lag`: The lag per partition is 100 records and 25% of the end offsets, 10,000 and 1%, 100,000 and 0.01%,
-//!   or a million. For one listed partition of several it is `partition-lag`.
+//! - `group-behind`, `partition-lag`: The lag reaches one of the thresholds below.
+//!   For one listed partition of several it is `partition-lag`.
 //! - `lag-undecided`: A partition lags by 1,000 records or a tenth of a small partition, too little to prove a backlog.
 //! - `little-lag`: No partition lags by 1,000 records or a tenth of a small partition.
 

@@ -1,0 +1,191 @@
+//! The arguments of `join`, `load`, `consumers`, `resize` and `redis`.
+
+use std::ffi::OsString;
+use std::path::PathBuf;
+
+use clap::Args;
+use copartition::scenario::{Lang, MAX_MASTERS, MAX_PARTITIONS, consumers::MAX_MEMBERS};
+
+use super::{Expected, Output, Reading, count, lang, ratio};
+
+/// `NAME:COUNT[:CLIENT]`.
+#[derive(Clone)]
+pub struct Topic {
+    /// `None` if only a count was given.
+    pub name: Option<String>,
+    pub partitions: u32,
+    pub client: Option<String>,
+}
+
+fn topic(text: &str) -> Result<Topic, String> {
+    let (name, partitions, client) = match text.split(':').collect::<Vec<_>>()[..] {
+        [name, partitions] => (name, partitions, None),
+        [name, partitions, client] => (name, partitions, Some(client.into())),
+        _ => {
+            return Err(
+                "expected NAME:COUNT or NAME:COUNT:CLIENT, such as orders:12:java; a file goes after --keys".into()
+            );
+        }
+    };
+    let partitions = count(MAX_PARTITIONS)(partitions).map_err(|error| format!("{error} as COUNT in NAME:COUNT"))?;
+    Ok(Topic { name: Some(name.into()), partitions, client })
+}
+
+fn topic_or_count(text: &str) -> Result<Topic, String> {
+    if text.contains(':') {
+        return topic(text);
+    }
+    Ok(Topic { name: None, partitions: count(MAX_PARTITIONS)(text)?, client: None })
+}
+
+fn setting(text: &str) -> Result<(String, String), &'static str> {
+    let (field, value) = text.split_once('=').ok_or("expected FIELD=VALUE, such as a.format=long")?;
+    Ok((field.into(), value.into()))
+}
+
+/// The flags of all five commands.
+#[derive(Args)]
+pub struct Common {
+    /// Any other setting of the page's links, such as a.format=long or redis.client=ioredis (see --help without a command); can be repeated
+    #[arg(long, value_name = "FIELD=VALUE", value_parser = setting)]
+    pub set: Vec<(String, String)>,
+    /// Output language, English or Indonesian [default: from the locale]
+    #[arg(long, value_name = "en|id", value_parser = lang)]
+    pub lang: Option<Lang>,
+    #[command(flatten)]
+    pub output: Output,
+    /// Also open the answer in the browser, as one offline HTML file
+    #[arg(long, help_heading = "Output")]
+    pub open: bool,
+    /// Path to a release's copartition.html, if the CLI was built without the page
+    #[arg(long, value_name = "FILE", requires = "open", help_heading = "Output", hide_short_help = true)]
+    pub page: Option<PathBuf>,
+    #[command(flatten)]
+    pub reading: Reading,
+}
+
+#[derive(Args)]
+pub struct KeyFiles {
+    /// A file of keys or records (- for stdin); repeat it for one file of records per topic
+    #[arg(long, value_name = "FILE")]
+    pub keys: Vec<OsString>,
+}
+
+/// Check whether topics are co-partitioned for a join
+#[derive(Args)]
+#[command(after_help = "\
+Examples:
+  copartition join orders:6 payments:8
+  copartition join orders:6:java payments:6:sarama --keys ids.csv
+  copartition join orders:12:java payments:12:kcat --expect aligned")]
+pub struct Join {
+    /// Two or more topics, with their partition counts and producer libraries (see `copartition list clients`)
+    #[arg(value_name = "NAME:COUNT[:CLIENT]", num_args = 2.., required = true, value_parser = topic)]
+    pub topics: Vec<Topic>,
+    #[command(flatten)]
+    pub files: KeyFiles,
+    /// Exit with status 1 unless all topics have the same key bytes, partition count and partitioner
+    #[arg(long, value_name = "CHECK")]
+    pub expect: Option<Expected>,
+    #[command(flatten)]
+    pub common: Common,
+}
+
+/// Find hot partitions, and compare a table's columns as keys
+#[derive(Args)]
+#[command(after_help = "\
+Examples:
+  copartition load tenants.csv -p 12 --client librdkafka
+  copartition load orders.csv -p 12 --client java --key region --max-skew 1.5")]
+pub struct Load {
+    /// A file of keys, records or offsets [default: stdin]
+    #[arg(value_name = "FILE", conflicts_with = "keys")]
+    pub file: Vec<OsString>,
+    /// Partition count of the topic, unless the file shows it
+    #[arg(short, long, value_name = "N", value_parser = count(MAX_PARTITIONS))]
+    pub partitions: Option<u32>,
+    /// Producer library, such as java, librdkafka or sarama
+    #[arg(long, value_name = "ID")]
+    pub client: Option<String>,
+    /// The same as FILE
+    #[arg(long, value_name = "FILE", hide_short_help = true)]
+    pub keys: Vec<OsString>,
+    /// Exit with status 1 if the busiest partition exceeds this multiple of the mean
+    #[arg(long, value_name = "RATIO", value_parser = ratio)]
+    pub max_skew: Option<f64>,
+    #[command(flatten)]
+    pub common: Common,
+}
+
+/// Show which consumer reads each partition, and which are idle
+#[derive(Args)]
+#[command(after_help = "\
+Examples:
+  copartition consumers orders:4 payments:4 -n 8
+  copartition consumers orders:6 payments:6 -n 4 --assignor roundrobin --joined")]
+pub struct Consumers {
+    /// The topics that the group subscribes to
+    #[arg(value_name = "NAME:COUNT[:CLIENT]", required = true, value_parser = topic)]
+    pub topics: Vec<Topic>,
+    /// Number of consumers in the group
+    #[arg(short = 'n', long = "consumers", value_name = "N", value_parser = count(MAX_MEMBERS))]
+    pub members: u32,
+    /// Partition assignor, such as range or roundrobin (see `copartition list assignors`)
+    #[arg(long, value_name = "ID")]
+    pub assignor: Option<String>,
+    /// The topics are joined by key, so matching partitions must share a consumer
+    #[arg(long)]
+    pub joined: bool,
+    #[command(flatten)]
+    pub files: KeyFiles,
+    #[command(flatten)]
+    pub common: Common,
+}
+
+/// Show how many keys move when the partition count changes
+#[derive(Args)]
+#[command(after_help = "\
+Examples:
+  copartition resize 12 18
+  copartition resize orders:12:sarama 24 --keys ids.csv")]
+pub struct Resize {
+    /// The current partition count, or the topic as NAME:COUNT[:CLIENT]
+    #[arg(value_parser = topic_or_count)]
+    pub from: Topic,
+    /// The new partition count
+    #[arg(value_parser = count(MAX_PARTITIONS))]
+    pub to: u32,
+    /// Producer library, such as java, librdkafka or sarama
+    #[arg(long, value_name = "ID")]
+    pub client: Option<String>,
+    #[command(flatten)]
+    pub files: KeyFiles,
+    #[command(flatten)]
+    pub common: Common,
+}
+
+/// Check a Redis command for CROSSSLOT, or try hash tags on keys
+#[derive(Args)]
+#[command(after_help = "\
+Examples:
+  copartition redis MGET cart:1 user:1
+  copartition redis --keys scan.txt --tag auto")]
+pub struct Redis {
+    /// A command with its arguments. Put -- before it if an argument starts with a hyphen
+    #[arg(allow_negative_numbers = true)]
+    pub command: Vec<String>,
+    /// A file of keys, or the output of redis-cli (- for stdin); can be repeated
+    #[arg(long, value_name = "FILE")]
+    pub keys: Vec<OsString>,
+    /// Try a hash tag around this part of each key: auto (the shared id), last, or a position from 1; none removes the tags
+    #[arg(long, value_name = "PART")]
+    pub tag: Option<String>,
+    /// Number of masters in the cluster
+    #[arg(long, value_name = "N", value_parser = count(MAX_MASTERS.into()))]
+    pub masters: Option<u32>,
+    /// Exit with status 1 if the fullest master exceeds this multiple of the mean
+    #[arg(long, value_name = "RATIO", value_parser = ratio)]
+    pub max_skew: Option<f64>,
+    #[command(flatten)]
+    pub common: Common,
+}

@@ -1,0 +1,14 @@
+//! One module for each subcommand, and for the form without one.
+
+pub mod answer;
+pub mod check;
+pub mod figure;
+#[cfg(feature = "inspect")]
+pub mod inspect;
+pub mod list;
+pub mod lookup;
+pub mod manual;
+pub mod open;
+pub mod partitions;
+pub mod plan;
+pub mod questions;

@@ -1,0 +1,104 @@
+//! Answers a request: reads its input, runs its checks and prints the result.
+
+use std::io::Write;
+use std::process::ExitCode;
+
+use copartition::builder::Defaults;
+use copartition::report::{MAX_ROWS, Report, report_listing};
+use copartition::say::Words;
+use copartition::scenario::{Scenario, TopicId};
+
+use super::check::{self, Checks};
+use crate::input::files::Files;
+use crate::input::request::Request;
+use crate::output::document::Document;
+use crate::output::panel::{self, Subject};
+use crate::output::{answer, export, hints, terminal};
+use crate::{Result, args, ignore_broken_pipe};
+
+/// The form without a command.
+pub fn run(args: &args::Answer) -> Result<ExitCode> {
+    respond(Request::of(&args.given.scenario)?, args)
+}
+
+pub fn respond(request: Request, args: &args::Answer) -> Result<ExitCode> {
+    if args.expect.is_some() && request.builder.settings().is_single() {
+        return Err(request.words.text("cli.expectOneTopic").into());
+    }
+    let checks = Checks { expect: args.expect, max_skew: args.max_skew };
+    Answer::new(request, &args.given.reading, &args.output, checks)?.print(&args.output)
+}
+
+pub struct Answer {
+    pub request: Request,
+    pub scenario: Scenario,
+    pub report: Report,
+    files: Files,
+    checks: Checks,
+    is_strict: bool,
+    defaults: Defaults,
+    /// The number of rows in the report's lists.
+    listed: usize,
+}
+
+impl Answer {
+    /// Reads the input and evaluates it. Warnings and notes go to stderr.
+    pub fn new(mut request: Request, reading: &args::Reading, output: &args::Output, checks: Checks) -> Result<Self> {
+        let files = Files::read(&mut request, reading)?;
+        let defaults = if output.json || output.csv { request.defaults_for_programs() } else { Defaults::Assumed };
+        let listed = if output.json { usize::MAX } else { MAX_ROWS };
+        let (scenario, report) = files.report(&request, defaults, listed)?;
+        files.warn(&report, &request.words, reading.strict)?;
+        hints::print_notes(&request, &scenario, &report, defaults);
+        Ok(Self { request, scenario, report, files, checks, is_strict: reading.strict, defaults, listed })
+    }
+
+    /// Prints the answer. The exit status is the result of the checks.
+    pub fn print(&mut self, output: &args::Output) -> Result<ExitCode> {
+        let failures = self.checks.failures(&self.files, &self.request, self.is_strict)?;
+        if self.checks.expect.is_some() {
+            check::declare_join(&self.request, &mut self.scenario, &mut self.report, MAX_ROWS);
+        }
+        if self.defaults == Defaults::Assumed && !self.request.sets("pair") && self.report.missing.is_empty() {
+            self.compare_outlier();
+        }
+        ignore_broken_pipe(self.write(output))?;
+        for message in &failures {
+            terminal::error(message);
+        }
+        Ok(ExitCode::from(u8::from(!failures.is_empty())))
+    }
+
+    /// Makes a topic that differs one of the compared pair, so that the output includes its fix.
+    fn compare_outlier(&mut self) {
+        let Self { scenario, report, .. } = self;
+        let is_about_pair = panel::subject(report.panel()) == Subject::Pair && !report.keys.counted;
+        let Some(pair) = report.outlier_pair().filter(|_| is_about_pair) else { return };
+        let pair: Vec<_> = pair.iter().filter_map(|topic| TopicId::from_id(topic.id)).collect();
+        let others = scenario.topics().map(|(id, _)| id).filter(|id| !pair.contains(id)).collect();
+        scenario.rearrange(&[pair, others].concat());
+        scenario.choose(None, &mut Vec::new());
+        *report = report_listing(scenario, Vec::new(), self.listed);
+    }
+
+    fn write(&self, output: &args::Output) -> Result {
+        let Self { request, scenario, report, .. } = self;
+        if output.json {
+            return Ok(export::json(report)?);
+        }
+        if output.csv {
+            return Ok(export::csv(scenario, report, &Words::of(request.words.lang()))?);
+        }
+        let layout = answer::Layout {
+            report,
+            // The table has a report of its own, with as many rows as were asked for.
+            listed: &report_listing(scenario, Vec::new(), output.rows),
+            rows: output.rows,
+            hints: &hints::for_answer(request, scenario, report),
+            has_bars: request.is_question,
+        };
+        let mut document = Document::new(output.markdown);
+        layout.write(&mut document, &request.words);
+        Ok(anstream::stdout().write_all(document.text().as_bytes())?)
+    }
+}

@@ -1,0 +1,106 @@
+//! Figures that need no script: a scenario's picture, sentence and table as files.
+
+mod compose;
+#[cfg(test)]
+mod essay_tests;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::fs;
+
+use copartition::say::escape;
+use copartition::scenario::{Lang, Panel, Theme};
+
+use crate::Result;
+use crate::args::{Order, Source};
+use crate::output::terminal;
+use compose::{Asked, Figure, File};
+
+/// Writes the files, and names them.
+pub fn run(order: &Order) -> Result {
+    fs::create_dir_all(&order.out)?;
+    let mut names = BTreeMap::new();
+    for source in &order.scenarios {
+        let name = order.name(source);
+        let taken: &mut u32 = names.entry(name.clone()).or_default();
+        *taken += 1;
+        let name = if *taken > 1 { format!("{name}-{taken}") } else { name };
+        let files = if order.no_script { vec![order.snippet(source, &name)?] } else { order.files(source, &name) };
+        for File { name, text } in files {
+            let path = order.out.join(name);
+            fs::write(&path, text).map_err(|error| format!("{}: {error}", path.display()))?;
+            terminal::write_data(format!("{}\n", path.display()).as_bytes())?;
+        }
+    }
+    Ok(())
+}
+
+impl Order {
+    /// What tells its files from those of others.
+    fn name(&self, source: &Source) -> String {
+        let scenario = match source {
+            Source::Preset(id, _) => *id,
+            Source::Link(_) => "figure",
+        };
+        let lang = self.lang.filter(|lang| *lang != Lang::En).map(Lang::id);
+        let theme = self.theme.filter(|theme| *theme != Theme::Light).map(Theme::id);
+        let parts = [Some(scenario), self.panel.map(Panel::id), lang, theme];
+        parts.into_iter().flatten().collect::<Vec<_>>().join("-")
+    }
+
+    fn snippet(&self, source: &Source, name: &str) -> Result<File> {
+        let snippet = self.figure(source).snippet(self.controls.as_deref().unwrap_or_default())?;
+        let [before, after] = self.element(source);
+        Ok(File { name: format!("{name}.html"), text: format!("{}{snippet}{after}", before.replace('{', "&#123;")) })
+    }
+
+    fn files(&self, source: &Source, name: &str) -> Vec<File> {
+        let [before, after] = self.element(source);
+        self.figure(source).files(name, &before, &after)
+    }
+
+    fn figure(&self, source: &Source) -> Figure {
+        let link = match source {
+            Source::Preset(_, link) => link,
+            Source::Link(link) => link.as_str(),
+        };
+        let &Self { panel, lang, theme, width, picture, compact, caption, .. } = self;
+        let figure = Figure::new(Asked {
+            link: link.to_owned(),
+            panel,
+            lang,
+            theme,
+            width: width.map(f64::from),
+            picture,
+            compact,
+            caption,
+        });
+        for issue in figure.issues() {
+            eprintln!("warning: {}", terminal::escape(&format!("{}: {}", issue.field, issue.text)));
+        }
+        figure
+    }
+
+    /// The element's opening and closing lines.
+    fn element(&self, source: &Source) -> [String; 2] {
+        if self.bare {
+            return Default::default();
+        }
+        let (&Self { panel, lang, theme, compact, .. }, caption) = (self, self.caption || self.no_script);
+        let set = [
+            Some(match source {
+                Source::Preset(id, _) => ("preset", *id),
+                Source::Link(link) => ("link", link.as_str()),
+            }),
+            panel.map(|panel| ("panel", panel.id())),
+            lang.map(|lang| ("lang", lang.id())),
+            theme.map(|theme| ("theme", theme.id())),
+            self.controls.as_deref().map(|controls| ("controls", controls)),
+            (compact || caption).then_some(("compact", "")),
+            caption.then_some(("caption", "")),
+        ];
+        let set = set.into_iter().flatten().map(|(name, value)| format!(" {name}=\"{}\"", escape(value)));
+        [format!("<co-partition{}>\n", set.collect::<String>()), "</co-partition>\n".into()]
+    }
+}

@@ -1,0 +1,66 @@
+//! `copartition key` and `copartition slot`: one line of output per key.
+
+use copartition::key::Format;
+use copartition::redis;
+use copartition::say::Words;
+use copartition::scenario::TopicId;
+
+use super::partitions::{self, Side};
+use crate::input::request::{self, Argument, Request};
+use crate::input::source::Source;
+use crate::input::stream;
+use crate::output::terminal;
+use crate::{Result, args};
+
+pub fn partition(args: &args::Key) -> Result {
+    let mut request = Request::new(args.keys.lang);
+    request.set("topics", 1);
+    request.set("a", args.partitions);
+    request.declare(Argument::Flag("--client"), "a.client", args.client.as_ref());
+    request.declare(Argument::Flag("--format"), "a.format", args.format.as_ref());
+    request.declare(Argument::Flag("--schema"), "a.schema", args.schema);
+    if let Some(client) = &args.client {
+        request.set_stock_format(TopicId::A, client);
+    }
+    let topic = partitions::scenario(&request)?.a;
+    if topic.format == Format::Pattern {
+        return Err(request.words.text("cli.needsPattern").into());
+    }
+    if topic.format.has_schema() && args.schema.is_none() {
+        return Err(request.words.with("cli.needsSchema", &[("given", topic.format.id())], 1).into());
+    }
+    if args.client.is_none() && args.keys.keys.is_empty() {
+        terminal::note(&request.words.text("cli.assumedClient"));
+    }
+    let mut side = Side::new(&topic, args::NULL, '\n');
+    each_key(&args.keys, &request.words, |key, out| {
+        let partition = side.partition(Some(key), false).ok().flatten();
+        side.write(partition, out);
+    })?;
+    let rejected = side.rejections(&request.words);
+    if rejected.is_empty() { Ok(()) } else { Err(rejected.join(" ").into()) }
+}
+
+pub fn slot(args: &args::Keys) -> Result {
+    each_key(args, &request::words(args.lang), |key, out| {
+        out.extend_from_slice(redis::slot(key).get().to_string().as_bytes());
+        out.push(b'\n');
+    })
+}
+
+/// Answers the keys in the arguments, or else each line of stdin.
+fn each_key(args: &args::Keys, words: &Words, mut answer: impl FnMut(&[u8], &mut Vec<u8>)) -> Result {
+    if !args.keys.is_empty() && args.keys != ["-"] {
+        let mut out = Vec::new();
+        args.keys.iter().for_each(|key| answer(key.as_encoded_bytes(), &mut out));
+        return Ok(terminal::write_data(&out)?);
+    }
+    let mut has_warned = false;
+    Ok(stream::map_lines(Source::Stdin.open(Some(words))?, |key, _, out| {
+        if !has_warned && (key.ends_with(b"\r") || key.starts_with("\u{feff}".as_bytes())) {
+            has_warned = true;
+            terminal::warning(&words.text("cli.windowsText"));
+        }
+        answer(key, out);
+    })?)
+}

@@ -1,0 +1,55 @@
+//! Decides how a file is read: as keys, as link fields, or not at all.
+
+use copartition::input::{HEAD_BYTES, Input, MAX_BYTES, Rows, TextKind, classify};
+
+use super::packed::Inside;
+use super::request::Request;
+use crate::output::refusal;
+use crate::{Result, args};
+
+pub enum Class {
+    /// Keys or records, for the key reader.
+    Rows(Rows),
+    /// Cluster output, configuration or Redis commands.
+    Fields(String),
+}
+
+/// Unrecognised text is an error that does not quote it.
+pub fn file(file: &mut Inside, request: &Request, args: &args::Reading) -> Result<Class> {
+    if args.form.is_some() || args.key.is_some() || request.sets("a.key") {
+        return Ok(Class::Rows(Rows::default()));
+    }
+    let head = file.peek(HEAD_BYTES)?;
+    let mut input = classify(&head);
+    if head.len() == HEAD_BYTES && input.needs_rest() {
+        input = classify(&file.peek(MAX_BYTES + 1)?);
+    }
+    let has_count = request.sets("a") || request.sets("b");
+    Ok(match input {
+        Input::Keys(rows) | Input::Records(rows) => Class::Rows(rows),
+        // A partition count on the command line asks for keys, so ambiguous output is read as keys.
+        _ if has_count && input.may_be_weighted_keys() => Class::Rows(Rows::default()),
+        Input::ClusterOutput(fields) | Input::Configuration(fields) | Input::RedisCommand(fields) => {
+            Class::Fields(fields)
+        }
+        Input::Unrecognised(text) if !(describes_table(request, args) && may_be_table(text.kind)) => {
+            refusal::explain(text, &head, &request.words);
+            return Err(["unrecognised.title", "cli.unrecognised"].map(|id| request.words.text(id)).join(" ").into());
+        }
+        _ => Class::Rows(Rows::default()),
+    })
+}
+
+/// Whether a flag says how to read the input's columns.
+fn describes_table(request: &Request, args: &args::Reading) -> bool {
+    let has_switch = args.header || args.no_header || args.base64 || args.no_base64;
+    has_switch
+        || args.weight.is_some()
+        || args.partition_column.is_some()
+        || request.sets("b.key")
+        || !request.extra_columns.is_empty()
+}
+
+fn may_be_table(kind: TextKind) -> bool {
+    !matches!(kind, TextKind::StackTrace | TextKind::Link)
+}

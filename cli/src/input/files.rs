@@ -1,0 +1,150 @@
+//! Reads the input files into the request, and evaluates it.
+
+use copartition::builder::{Defaults, Keys};
+use copartition::input::Rows;
+use copartition::report::{Origin, Report, report_listing};
+use copartition::say::{Voice, Words};
+use copartition::scenario::{Panel, Scenario};
+
+use super::classify::{self, Class};
+use super::keys;
+use super::packed::Inside;
+use super::request::Request;
+use super::source::Source;
+use crate::output::terminal;
+use crate::{Result, args};
+
+/// What the files were. Their contents are in the request's builder.
+#[derive(Default)]
+pub struct Files {
+    /// The number of files of keys or records.
+    count: usize,
+    has_cluster_output: bool,
+    has_warnings: bool,
+}
+
+impl Files {
+    /// Reads all input, and adds it to the request with the settings that it implies.
+    pub fn read(request: &mut Request, args: &args::Reading) -> Result<Self> {
+        // Fail on a mistyped setting before waiting for input.
+        let (_, mut issues) = request.builder.finish(Defaults::Example);
+        issues.retain(|issue| !matches!(issue.code, "no-column" | "rows-not-in-link" | "seen-not-in-link"));
+        request.refuse(&issues, &[])?;
+
+        let has_no_settings = request.builder.is_empty();
+        let (mut files, mut all_keys, mut outputs) = (Self::default(), Vec::new(), Vec::new());
+        let sources = request.sources.clone();
+        for source in &sources {
+            let mut add = || -> Result {
+                let mut file = Inside::of(source.open(Some(&request.words))?, &request.words)?;
+                match classify::file(&mut file, request, args)? {
+                    Class::Fields(fields) => outputs.push(fields),
+                    Class::Rows(rows) => all_keys.push(files.read_keys(file, rows, source, request, args)?),
+                }
+                Ok(())
+            };
+            add().map_err(|error| source.about(error))?;
+        }
+        files.has_cluster_output = !outputs.is_empty();
+        let has_records = all_keys.first().is_some_and(|keys| keys.seen.is_some());
+
+        let Request { builder, words, .. } = request;
+        for fields in &outputs {
+            builder.add_output(fields);
+        }
+        for keys in all_keys {
+            builder.add_keys(keys);
+        }
+        builder.infer();
+        if files.count > builder.settings().topic_count() {
+            return Err(words.with("cli.tooManyFiles", &[("n", &files.count.to_string())], 1).into());
+        }
+        // Files of records without any setting ask who wrote them.
+        let names_file = sources.iter().any(|source| *source != Source::Stdin);
+        if has_records && has_no_settings && names_file && !files.has_cluster_output {
+            builder.set("panel", Panel::Producer.id(), Origin::Assumed);
+        }
+        if files.count > 1 {
+            terminal::note(&words.text("cli.severalFiles"));
+        }
+        Ok(files)
+    }
+
+    fn read_keys(
+        &mut self,
+        file: Inside,
+        rows: Rows,
+        source: &Source,
+        request: &mut Request,
+        args: &args::Reading,
+    ) -> Result<Keys> {
+        if rows.is_redis && request.builder.is_empty() && (*source != Source::Stdin || rows.extracted.is_some()) {
+            terminal::note(&source.about(request.words.text("cli.observed.redisKeys")));
+            request.builder.set("topics", 1, Origin::Assumed).set("panel", Panel::Redis.id(), Origin::Assumed);
+        }
+        let file = match &rows.extracted {
+            Some(text) => Inside::of(text.as_bytes(), &request.words)?,
+            None => file,
+        };
+        let (mut keys, has_warnings) = keys::read(file, source, self.count == 0, request, args)?;
+        if self.count > 0 && keys.seen.is_none() {
+            return Err(request.words.text("cli.noPartitions").into());
+        }
+        keys.topic = rows.topic;
+        self.count += 1;
+        self.has_warnings |= has_warnings;
+        Ok(keys)
+    }
+
+    /// Evaluates the request, with `listed` rows per list. Unless a panel is set, it is that of the most serious problem.
+    pub fn report(&self, request: &Request, defaults: Defaults, listed: usize) -> Result<(Scenario, Report)> {
+        let (mut scenario, issues) = request.builder.finish(defaults);
+        request.refuse(&issues, scenario.data.columns())?;
+        let mut report = report_listing(&scenario, issues.clone(), listed);
+        if request.sets("panel") {
+            return Ok((scenario, report));
+        }
+        // The output selected the panel before the records were read.
+        let worst =
+            report.observed.as_ref().and_then(|observed| observed.findings.first()).filter(|first| first.tone == "off");
+        if let Some(panel) = worst.and_then(|first| Panel::from_id(first.panel))
+            && panel != report.panel()
+            && self.has_cluster_output
+            && self.count > 0
+        {
+            scenario.view.panel = panel;
+            report = report_listing(&scenario, issues.clone(), listed);
+        }
+        if report.answer.tone != "off" && report.observed.is_some() && report.evidence.a.is_some() {
+            let mut other = scenario.clone();
+            other.view.panel = Panel::Producer;
+            let of_records = report_listing(&other, issues, listed);
+            if of_records.answer.tone == "off" {
+                return Ok((other, of_records));
+            }
+        }
+        Ok((scenario, report))
+    }
+
+    /// Prints the warnings about the input to stderr. With `is_strict`, any warning is an error.
+    pub fn warn(&self, report: &Report, words: &Words, is_strict: bool) -> Result {
+        let mut has_warnings = self.has_warnings;
+        for issue in report.issues.iter().filter(|issue| issue.field.ends_with(".format")) {
+            let values = [("given", &*issue.given), ("n", &words.count(issue.count))];
+            let message = words.with(&format!("issue.{}", issue.code), &values, issue.count);
+            terminal::warning(&format!("{}: {message}", issue.field));
+            has_warnings = true;
+        }
+        if report.observed.as_ref().is_some_and(|observed| observed.is_incomplete()) {
+            terminal::warning(&Voice::new(report, words).assumptions().plain());
+            has_warnings = true;
+        }
+        if self.count > 0 && report.keys.distinct == 0 && report.keys.left_out > 0 {
+            return Err(words.text("cli.allKeysRejected").into());
+        }
+        if is_strict && has_warnings {
+            return Err(words.text("cli.strict").into());
+        }
+        Ok(())
+    }
+}

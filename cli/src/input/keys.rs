@@ -1,0 +1,191 @@
+//! Reads a file of keys or records, in any format that the page reads.
+
+use std::hash::{BuildHasher, Hasher, RandomState};
+use std::rc::Rc;
+
+use copartition::builder::{Defaults, Keys};
+use copartition::data::{self, Choice, Code, Form, Gatherer, Note, Options, Reading, SNIFF_LIMIT, Shape};
+use copartition::report::{Origin, label};
+use copartition::say::{SaidReading, Words, warning_line};
+use copartition::scenario::{Panel, Seen, Table};
+
+use super::nearest::{nearest, plain, with_names};
+use super::packed::Inside;
+use super::request::Request;
+use super::source::Source;
+use crate::output::terminal;
+use crate::{Result, args};
+
+/// So much is read at once.
+const PIECE: usize = 1 << 18;
+
+/// Reads a file to its end, and describes on stderr how it was read. Fields such as `a.key` name columns of the first file.
+///
+/// Also returns whether there were warnings.
+pub fn read(
+    mut file: Inside,
+    source: &Source,
+    is_first: bool,
+    request: &Request,
+    args: &args::Reading,
+) -> Result<(Keys, bool)> {
+    let words = &request.words;
+    let mut piece = Vec::new();
+    file.piece(SNIFF_LIMIT, &mut piece)?;
+    let mut options = options(request, args)?;
+    if file.sheet.is_some() && !piece.is_empty() {
+        options.form.get_or_insert(Form::Delimited(b','));
+    }
+    let (shape, choice) = select_columns(&piece, options, is_first, request)?;
+    // Nobody can make keys that collide where nobody knows how they are hashed.
+    let secret = RandomState::new().build_hasher().finish();
+    let mut gatherer = Gatherer::seeing(&shape, &choice, shape.sight().as_ref())
+        .with_seed(secret)
+        .decoding_longs(!request.sets("a.format"));
+    let is_compared = is_first && request.builder.settings().view.panel == Panel::Load && choice.columns.len() == 1;
+    let candidates = if is_compared { shape.candidates() } else { &[] };
+    let key = candidates.iter().position(|column| choice.columns == [*column]);
+    let others = candidates.iter().filter(|column| key.is_some() && choice.columns != [**column]);
+    let alone = |column: &u32| Gatherer::new(&shape, &Choice { columns: vec![*column], weight: choice.weight });
+    let mut others: Vec<_> = others.map(|column| alone(column).with_seed(secret)).collect();
+    while !piece.is_empty() {
+        for gatherer in others.iter_mut().chain([&mut gatherer]) {
+            piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));
+        }
+        file.piece(PIECE, &mut piece)?;
+    }
+    let (mut table, seen) = gatherer.finish_seeing();
+    let is_fatal = |code: &Code| code.id().starts_with("file-") && *code != Code::Empty;
+    if let Some(note) = table.notes.iter().find(|note| is_fatal(&note.code)) {
+        return Err(self::note(note, words).into());
+    }
+
+    terminal::info(&source.about(summary(Reading::of(&shape, &choice, &table), file.sheet.as_deref(), words)));
+    for one in &table.notes {
+        terminal::info(&source.about(note(one, words)));
+    }
+    let warnings = data::warnings(&shape, &table);
+    for warning in &warnings {
+        terminal::warning(&source.about(warning_line(warning, words)));
+    }
+    if table.rows_read == 0 && table.rows_unread > 0 {
+        return Err(words.text("cli.allRowsRejected").into());
+    }
+
+    let names = names(&shape);
+    table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
+    let rows = |table: data::Table| Table::from_bytes(&table.to_bytes()).unwrap_or_default();
+    let format = table.key_format();
+    let mut columns: Vec<_> = others.into_iter().map(|other| rows(other.finish())).collect();
+    let table = match key {
+        Some(key) => {
+            columns.insert(key, rows(table));
+            Table::from_candidates(columns, key).unwrap_or_default()
+        }
+        None => rows(table),
+    };
+    let mut keys = Keys::new(Rc::new(table));
+    keys.format = format;
+    keys.seen = seen.map(|seen| Rc::new(Seen::new(rows(seen), "a.seen", &mut Vec::new())));
+    Ok((keys, !warnings.is_empty()))
+}
+
+fn options(request: &Request, args: &args::Reading) -> Result<Options> {
+    let switch = |on: bool, off: bool| (on || off).then_some(on);
+    let mut options = Options::default();
+    options.form = args.form.as_deref().map(|id| form(id, request)).transpose()?;
+    options.header = switch(args.header, args.no_header);
+    options.base64 = switch(args.base64, args.no_base64);
+    options.key.clone_from(&args.key);
+    options.weight.clone_from(&args.weight);
+    options.partition.clone_from(&args.partition_column);
+    Ok(options)
+}
+
+/// The names by which columns can be chosen: their own, or else their numbers; the one of plain lines has none.
+fn names(shape: &Shape) -> Vec<String> {
+    let is_plain = shape.columns.len() < 2;
+    let name = |(place, name): (usize, &String)| match () {
+        () if is_plain || !name.is_empty() => name.clone(),
+        () => (place + 1).to_string(),
+    };
+    shape.columns.iter().map(|column| &column.name).enumerate().map(name).collect()
+}
+
+fn form(id: &str, request: &Request) -> Result<Form> {
+    Form::from_id(id).ok_or_else(|| {
+        let said = request.words.with("cli.notPossible", &[("field", "--form"), ("given", &label(id.as_bytes()))], 1);
+        let ids = ["csv", "tsv"].into_iter().chain(Form::ALL.map(|(_, id)| id));
+        with_names(&request.words, said, &ids.map(String::from).collect::<Vec<_>>()).into()
+    })
+}
+
+/// Sniffs the file, and selects the columns that the topics are keyed by.
+fn select_columns(head: &[u8], mut options: Options, is_first: bool, request: &Request) -> Result<(Shape, Choice)> {
+    let sniff = |options: &Options| {
+        data::sniff(head, options).map_err(|error| {
+            let said = request.words.with("cli.noColumn", &[("given", &error.given)], 1);
+            with_names(&request.words, said, &nearest(&error.given, plain(error.columns)))
+        })
+    };
+    let mut shape = sniff(&options)?;
+    let proposal = shape.proposal();
+    // Several proposed columns are the partitions of a table of counts.
+    if !is_first || proposal.columns.len() > 1 {
+        return Ok((shape, proposal));
+    }
+    let named = named_columns(&names(&shape), request)?;
+    // The observed partitions are topic A's, so they belong to its key.
+    if let Some(column) = named[0].first() {
+        options.key = Some(format!("#{}", column + 1));
+        shape = sniff(&options)?;
+    }
+    // A topic that names no column takes the first.
+    let mut columns = if named.iter().any(Vec::is_empty) { proposal.columns } else { Vec::new() };
+    let mut extra = Vec::new();
+    for name in &request.extra_columns {
+        options.key = Some(name.clone());
+        extra.extend(sniff(&options)?.proposal().columns);
+    }
+    for column in named.concat().into_iter().chain(extra) {
+        if !columns.contains(&column) {
+            columns.push(column);
+        }
+    }
+    let weight = shape.proposal().weight;
+    Ok((shape, Choice { columns, weight }))
+}
+
+/// For each topic, the columns that its `key` field names.
+fn named_columns(names: &[String], request: &Request) -> Result<Vec<Vec<u32>>> {
+    // With another column beside it a lone one is asked for by its name like any other.
+    let table = Table::new(names.iter().map(String::as_str).chain(["\0"]));
+    let mut builder = request.builder.clone();
+    builder.add_keys(Keys::new(Rc::new(table))).set("pair", "", Origin::Assumed);
+    let (scenario, mut issues) = builder.finish(Defaults::Example);
+    issues.retain(|issue| issue.code == "no-column");
+    request.refuse(&issues, names)?;
+    let position = |name: &String| Some(names.iter().position(|one| one == name)? as u32);
+    Ok(scenario.topics().map(|(_, topic)| topic.keyed.columns.iter().filter_map(position).collect()).collect())
+}
+
+/// The format, the columns and the number of rows.
+fn summary(mut reading: Reading, sheet: Option<&str>, words: &Words) -> String {
+    match sheet {
+        Some("") => reading.form = "workbook".into(),
+        Some(name) => reading.form = format!("{} ({name})", words.text("reading.workbook")),
+        None => {}
+    }
+    SaidReading::of(&reading, words).line.plain()
+}
+
+/// What was not as it should be, with the first lines where it was so.
+fn note(note: &Note, words: &Words) -> String {
+    let said = words.with(&format!("unread.{}", note.code.id()), &[("n", &words.count(note.count))], note.count);
+    if note.lines.is_empty() || note.code.id().starts_with("file-") {
+        return said;
+    }
+    let lines = note.lines.iter().take(5).map(|line| words.count(*line)).collect::<Vec<_>>().join(", ");
+    let id = if note.count > 5 { "data.linesMore" } else { "data.lines" };
+    format!("{said} {}", words.with(id, &[("lines", &lines)], note.count))
+}

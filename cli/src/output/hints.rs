@@ -1,0 +1,242 @@
+//! Says what an answer needs, assumes or ignores, as the arguments that change that.
+
+use copartition::builder::Defaults;
+use copartition::report::{Origin, Report};
+use copartition::say::Words;
+use copartition::scenario::{Join, Panel, Scenario, Setting, TopicId};
+
+use super::panel::{self, Subject};
+use super::terminal;
+use crate::input::request::{Argument, Request};
+
+/// The most arguments or names in one message.
+const MAX_ARGUMENTS: usize = 12;
+const MAX_NAMES: usize = 20;
+
+/// What to add to the command line for an answer, or for a fuller one.
+pub fn for_answer(request: &Request, scenario: &Scenario, report: &Report) -> Vec<String> {
+    let words = &request.words;
+    if !scenario.is_own {
+        return Vec::from_iter((!request.builder.has_link()).then(|| words.text("cli.own.example")));
+    }
+    if report.observations().is_some() {
+        return Vec::new();
+    }
+    let mut hints = ignored_settings(request, scenario, report);
+    let keys = report.keys.distinct;
+    if !report.missing.is_empty() && keys > 0 {
+        hints.push(words.with("cli.own.read", &[("n", &words.count(keys))], keys));
+    }
+    let wanted = wanted(request, report, report.missing.iter().chain(&report.unconfirmed));
+    hints.extend(wanted.map(|flags| words.with("cli.own.add", &[("flags", &flags)], 1)));
+    let may_be_joined = !report.is_single() && scenario.join == Join::None && !request.sets("join");
+    let others = [
+        (report.panel() == Panel::Change && scenario.change.count.is_none(), "cli.own.change"),
+        (may_be_joined, if request.is_question { "cli.own.joined" } else { "cli.own.join" }),
+    ];
+    hints.extend(others.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| words.text(id)));
+    hints
+}
+
+/// For each setting that only another panel uses, the command that asks that panel's question.
+fn ignored_settings(request: &Request, scenario: &Scenario, report: &Report) -> Vec<String> {
+    if request.is_question || request.builder.has_link() || report.panel() != Panel::Mapping {
+        return Vec::new();
+    }
+    let count = |id, partitions: u32| {
+        if scenario.assumed.contains(&Setting::Partitions(id)) { "COUNT".into() } else { partitions.to_string() }
+    };
+    let topics = scenario.topics().map(|(id, topic)| format!("{}:{}", topic.name, count(id, topic.partitions.get())));
+    let value = |field, placeholder| request.builder.value(field).unwrap_or(placeholder);
+    let flags = |fields: &[&'static str]| -> String {
+        let set = fields.iter().filter(|field| request.sets(field));
+        set.map(|field| format!(" --{field} {}", value(field, ""))).collect()
+    };
+    let keys = if request.sources.is_empty() { "" } else { " --keys FILE" };
+    let from = count(TopicId::A, scenario.a.partitions.get());
+    let topics = topics.collect::<Vec<_>>().join(" ");
+    let commands: [(&[&str], String); 4] = [
+        (&["members", "assignor"], format!("consumers {topics} -n {}{}", value("members", "N"), flags(&["assignor"]))),
+        (&["change"], format!("resize {from} {}{keys}", value("change", "N"))),
+        (&["rate", "capacity"], format!("plan{}", flags(&["rate", "capacity"]))),
+        (&["masters", "tags", "redis.tags", "redis.part", "redis.command"], format!("redis{keys}")),
+    ];
+    let dependencies = report.dependencies();
+    let is_ignored = |field: &&&str| {
+        request.sets(field) && Setting::set_by(field).is_none_or(|setting| !dependencies.contains(&setting))
+    };
+    let hint = |(fields, command): &(&[&str], String)| {
+        let field = fields.iter().find(is_ignored)?;
+        let typed = match request.arguments.get(*field) {
+            Some(Argument::Flag(flag)) => flag,
+            _ => field,
+        };
+        let id = format!("cli.ignored.{}", command.split(' ').next()?);
+        Some(request.words.with(&id, &[("field", typed), ("command", command)], 1))
+    };
+    commands.iter().filter_map(hint).collect()
+}
+
+/// The error for a command that cannot answer without a further value.
+pub fn missing(request: &Request, report: &Report) -> Option<String> {
+    let words = &request.words;
+    if report.answer.id == "no-keys" {
+        return Some(words.text("cli.needs.keys"));
+    }
+    let flags = wanted(request, report, report.missing.iter()).filter(|_| report.observations().is_none())?;
+    let message = words.with("cli.needs.value", &[("flags", &flags)], 1);
+    let needs_client = report.missing.iter().any(|field| field.ends_with(".client"));
+    Some(if needs_client { format!("{message} {}", words.text("cli.hint.client")) } else { message })
+}
+
+/// The arguments for these fields, such as `--partitions N --client ID`; `None` if there are none.
+pub fn wanted<'a>(
+    request: &Request,
+    report: &Report,
+    fields: impl Iterator<Item = &'a &'static str>,
+) -> Option<String> {
+    let arguments = Arguments::new(request, report);
+    let settings = fields.filter_map(|field| Setting::set_by(field));
+    list(settings.map(|setting| arguments.text(setting, arguments.placeholder(setting))).collect())
+}
+
+/// Says on stderr what the output itself does not.
+pub fn print_notes(request: &Request, scenario: &Scenario, report: &Report, defaults: Defaults) {
+    if report.observed.is_some() {
+        note_choices(report, &request.words);
+    } else if !request.sources.is_empty() && !scenario.data.is_empty() {
+        if defaults == Defaults::Example {
+            note_example_values(request, scenario, report);
+        }
+        note_contradictions(request, report);
+    } else if report.is_single()
+        && report.settings.example_keys
+        && panel::subject(report.panel()) != Subject::Redis
+        && request.sets("a")
+    {
+        terminal::note(&request.words.text("cli.assumedKeys"));
+    }
+}
+
+/// Says how to select another group or topic of the cluster output.
+fn note_choices(report: &Report, words: &Words) {
+    let Some(observed) = report.observations() else { return };
+    let is_about_load = panel::subject(report.panel()) == Subject::Load;
+    let topics: Vec<_> = observed.topics.iter().filter(|_| is_about_load).map(|topic| topic.name.clone()).collect();
+    for (field, names) in [("observed.group", &observed.groups), ("observed.topic", &topics)] {
+        if names.len() > 1 {
+            let more = if names.len() > MAX_NAMES { ", …" } else { "" };
+            let list = names[..names.len().min(MAX_NAMES)].join(", ") + more;
+            terminal::note(&words.with("cli.observed.choose", &[("field", field), ("list", &list)], 1));
+        }
+    }
+}
+
+/// Says which of the example's values are in JSON or CSV output.
+fn note_example_values(request: &Request, scenario: &Scenario, report: &Report) {
+    let arguments = Arguments::new(request, report);
+    let is_from_example =
+        |setting: &Setting| report.origin(*setting) != Origin::Observed && !request.sets(&arguments.field(*setting));
+    let settings = report.dependencies().into_iter().filter(is_from_example);
+    if let Some(flags) =
+        list(settings.filter_map(|setting| Some(arguments.text(setting, &value(scenario, report, setting)?))).collect())
+    {
+        terminal::note(&request.words.with("cli.assumed", &[("flags", &flags)], 1));
+    }
+}
+
+/// `None` for a setting that the others imply, as a client does its default key format.
+fn value(scenario: &Scenario, report: &Report, setting: Setting) -> Option<String> {
+    Some(match setting {
+        Setting::Partitions(id) => scenario.topic(id)?.partitions.get().to_string(),
+        Setting::Client(id) => scenario.topic(id)?.client.id().into(),
+        Setting::Schema(id) => scenario.topic(id)?.schema.to_string(),
+        Setting::Consumers => scenario.consumers.members.to_string(),
+        Setting::Assignor => report.settings.assignor.into(),
+        Setting::Masters => scenario.redis.masters.to_string(),
+        Setting::Pattern(TopicId::A) => format!("'{}'", scenario.redis.pattern_a),
+        Setting::Pattern(_) => format!("'{}'", scenario.redis.pattern_b),
+        Setting::Format(_) | Setting::Topics | Setting::Keys => return None,
+    })
+}
+
+/// Names the settings that the records' own partitions point to, if the answer uses others.
+fn note_contradictions(request: &Request, report: &Report) {
+    let arguments = Arguments::new(request, report);
+    let Report { settings, evidence, .. } = report;
+    for (id, topic, found) in [(TopicId::A, &settings.a, &evidence.a), (TopicId::B, &settings.b, &evidence.b)] {
+        let writers: Vec<_> = found.iter().flat_map(|found| &found.candidates).filter(|one| one.certain).collect();
+        let [writer] = writers[..] else { continue };
+        let values = [
+            (Setting::Partitions(id), writer.partitions.to_string(), topic.partitions.to_string()),
+            (Setting::Client(id), writer.client.clone(), topic.client.clone()),
+            (Setting::Format(id), writer.format.into(), topic.format.into()),
+        ];
+        let differing = values.iter().filter(|(_, observed, set)| observed != set);
+        if let Some(flags) = list(differing.map(|(setting, value, _)| arguments.text(*setting, value)).collect()) {
+            terminal::note(&request.words.with("cli.observed", &[("flags", &flags)], 1));
+        }
+    }
+}
+
+fn list(mut arguments: Vec<String>) -> Option<String> {
+    if arguments.len() > MAX_ARGUMENTS {
+        arguments.splice(MAX_ARGUMENTS.., ["…".into()]);
+    }
+    (!arguments.is_empty()).then(|| arguments.join(" "))
+}
+
+/// Writes a report's settings as arguments. A report can have the topics in another order than the command line.
+struct Arguments<'a> {
+    request: &'a Request,
+    report: &'a Report,
+    /// The topics' names, in the order of the command line.
+    names: Vec<String>,
+}
+
+impl<'a> Arguments<'a> {
+    fn new(request: &'a Request, report: &'a Report) -> Self {
+        // The origin decides the default names.
+        let origin = if report.settings.is_own { "own" } else { "example" };
+        let scenario = request.builder.clone().set("origin", origin, Origin::Assumed).settings();
+        Self { request, report, names: scenario.topics().map(|(_, topic)| topic.name.clone()).collect() }
+    }
+
+    fn position(&self, topic: TopicId) -> Option<TopicId> {
+        let name = match topic {
+            TopicId::A => &self.report.settings.a.name,
+            TopicId::B => &self.report.settings.b.name,
+            _ => &self.report.topics.iter().find(|row| row.id == topic.id())?.name,
+        };
+        TopicId::new(self.names.iter().position(|other| other == name)?)
+    }
+
+    fn field(&self, setting: Setting) -> String {
+        let position = setting.topic().and_then(|topic| self.position(topic));
+        position.map_or(setting, |topic| setting.for_topic(topic)).field().into()
+    }
+
+    fn placeholder(&self, setting: Setting) -> &'static str {
+        match (setting, self.request.arguments.get(&self.field(setting))) {
+            (_, Some(Argument::Client(_))) => "CLIENT",
+            (Setting::Client(_) | Setting::Format(_) | Setting::Assignor, _) => "ID",
+            (Setting::Pattern(_), _) => "'PREFIX:<key>'",
+            _ => "N",
+        }
+    }
+
+    fn text(&self, setting: Setting, value: &str) -> String {
+        let field = self.field(setting);
+        if self.request.is_question {
+            let argument = self.request.arguments.get(&field);
+            return argument.map_or_else(|| format!("--set {field}={value}"), |argument| argument.with(value));
+        }
+        match &*field {
+            "a" if self.report.is_single() => format!("--partitions {value}"),
+            "a.client" if self.report.is_single() => format!("--client {value}"),
+            "a" | "b" | "a.client" | "b.client" => format!("--{} {value}", field.replace('.', "-")),
+            "members" => format!("--consumers {value}"),
+            _ => format!("{field}={value}"),
+        }
+    }
+}
