@@ -128,8 +128,6 @@ pub struct Scenario {
     /// Whether each key is a complete Redis key (`Some(true)`), or is first inserted into the key patterns of [`redis`](Self::redis)
     /// (`Some(false)`). `None` is the default of [`Scenario::has_literal_keys`].
     pub literal_keys: Option<bool>,
-    /// The hash tags to try on literal Redis keys.
-    pub tagging: tagging::TagOptions,
     /// Keys of real records with the partitions that they were read from, for topic A and topic B. They identify the partitioner that wrote
     /// them. Empty by default.
     pub seen: [Rc<Seen>; 2],
@@ -493,7 +491,6 @@ impl Default for Scenario {
             assumed: Vec::new(),
             explicit: BTreeSet::new(),
             literal_keys: None,
-            tagging: tagging::TagOptions::default(),
             seen: Default::default(),
             join: Join::default(),
             change: Change::default(),

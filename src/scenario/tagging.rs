@@ -10,11 +10,24 @@ use crate::redis::{
 
 /// How to rename [literal keys](super::Scenario::has_literal_keys). The link fields `redis.tags` and `redis.part` set it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct TagOptions {
     /// `None` leaves the keys as they are.
     pub(crate) is_on: Option<bool>,
     /// `None` selects the shared id.
     pub(crate) part: Option<Part>,
+}
+
+impl super::Scenario {
+    /// The hash tags to try on literal Redis keys.
+    pub const fn tagging(&self) -> TagOptions {
+        self.trace.tagging
+    }
+
+    /// Changes the hash tags to try on literal Redis keys.
+    pub const fn tagging_mut(&mut self) -> &mut TagOptions {
+        &mut self.trace.tagging
+    }
 }
 
 /// A rule that finds the same part in keys of different shapes. Positions count from 1.

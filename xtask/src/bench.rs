@@ -20,15 +20,17 @@ pub fn check() -> Result {
 /// Builds the site, brings the other programs, and has all of them timed. They have a
 /// package of their own: who only runs the tests need not fetch them.
 pub fn run() -> Result {
+    let (node, chromium, duckdb) = (tools::node()?, tools::chromium()?, tools::duckdb()?);
+    tools::packages()?;
+    tools::inspect()?;
+    tools::kcat()?;
+    tools::program("time", "time")?;
     build::site()?;
     dist::packages()?;
     check()?;
     project::run(&mut cargo("build --locked --release --package copartition-cli --features inspect"))?;
-    let node = tools::node()?;
     let folder: PathBuf = root().join("tests/bench");
     let npm = tools::npm().ok_or("npm is missing")?;
     project::run(command(npm).args(["ci", "--no-audit", "--no-fund"]).current_dir(folder))?;
-    project::run(
-        command(node).arg("tests/bench/run.mjs").env("CHROMIUM", tools::chromium()?).env("DUCKDB", tools::duckdb()?),
-    )
+    project::run(command(node).arg("tests/bench/run.mjs").env("CHROMIUM", chromium).env("DUCKDB", duckdb))
 }

@@ -15,9 +15,8 @@ const CONDA_SERVERS: [&str; 2] = ["redis-server=8.8.0", "valkey-server=9.1.0"];
 /// Installs the clients that `tests/native/report/fix/real_clients.rs` runs, and returns their folder.
 pub fn install() -> Result<PathBuf> {
     tools::redis()?;
-    if tools::on_path("kcat").is_none() {
-        tools::install("kcat", &["kcat"])?;
-    }
+    tools::kcat()?;
+    tools::python()?;
     let folder = root().join("target/clients");
     let (python, node) = (folder.join("python"), folder.join("node"));
     fs::create_dir_all(&node)?;

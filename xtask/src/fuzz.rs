@@ -41,6 +41,7 @@ pub fn check() -> Result {
 /// Runs each parser for its part of the minutes; the first input that breaks one is kept, and named at the end of its run.
 pub fn run(minutes: &str) -> Result {
     let minutes: u64 = minutes.parse().map_err(|_| format!("`{minutes}` is no number of minutes"))?;
+    crate::tools::program("c++", "g++")?;
     let target = project::output(command("rustc").arg("--print=host-tuple"))?;
     let folder = root().join("target/fuzz");
     let mut build = cargo("build --release --manifest-path tests/fuzz/Cargo.toml --target-dir target/fuzz");

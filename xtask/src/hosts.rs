@@ -28,6 +28,12 @@ const PROJECTS: [(&str, &str); 10] = [
     ("vue", "dist"),
 ];
 
+/// Checks for the site generators of the full run.
+pub fn check_tools(scope: Scope) -> Result {
+    let generators = [tools::hugo, tools::mdbook, tools::jekyll, tools::jupyter];
+    generators.iter().filter(|_| scope == Scope::Full).try_for_each(|find| find().map(drop))
+}
+
 /// Makes them out of what is in `dist`: the plain ones, and for the full run also those that are made with other programs.
 pub fn build(scope: Scope) -> Result {
     let (sources, examples, hosts) = (root().join("tests/hosts"), root().join("examples"), root().join("target/hosts"));

@@ -10,6 +10,8 @@ const PYTHON: &[&str] = &["confluent-kafka", "kafka-python", "aiokafka"];
 
 /// Installs them, runs them, and compares. What differs is a failure that names the client, the key and both partitions.
 pub fn compare() -> Result {
+    tools::python()?;
+    tools::node()?;
     let folder = root().join("target/newest");
     let (python, node) = (folder.join("python"), folder.join("node"));
     fs::create_dir_all(folder.join("clients"))?;

@@ -19,13 +19,19 @@ struct Step {
     /// The least that has it; by its name it always runs.
     since: Scope,
     run: fn(Scope) -> Result,
+    /// Checks for its tools. All checks precede the first step.
+    tools: fn(Scope) -> Result,
 }
 
 const fn step(name: &'static str, since: Scope, run: fn(Scope) -> Result) -> Step {
-    Step { name, since, run }
+    Step { name, since, run, tools: |_| Ok(()) }
 }
 
 impl Step {
+    const fn needs(self, tools: fn(Scope) -> Result) -> Self {
+        Self { tools, ..self }
+    }
+
     fn run(&self, scope: Scope) -> Result {
         let Self { name, run, .. } = self;
         println!("\n--- {name}");
@@ -54,17 +60,17 @@ impl Step {
 const RUST: &[Step] = &[
     step("format", Scope::Quick, |_| project::run(&mut cargo("fmt --all --check"))),
     step("core", Scope::Quick, |_| core()),
-    step("native", Scope::Quick, |_| native()),
+    step("native", Scope::Quick, |_| native()).needs(|_| tools::inspect()),
     // After `native`, whose procedural macros these reuse.
-    step("clippy", Scope::Quick, |_| clippy()),
+    step("clippy", Scope::Quick, |_| clippy()).needs(|_| tools::inspect()),
     step("features", Scope::Quick, |_| features()),
     step("docs", Scope::Quick, |_| docs()),
 ];
 
 const SITE: &[Step] = &[
-    step("npm", Scope::Quick, |_| tools::packages()),
+    step("npm", Scope::Quick, |_| tools::packages()).needs(|_| tools::node().map(drop)),
     step("lint", Scope::Quick, |_| lint()),
-    step("build", Scope::Quick, |_| build::site()),
+    step("build", Scope::Quick, |_| build::site()).needs(|_| tools::wasm_sysroot().map(drop)),
     step("replay", Scope::Quick, |_| build::replay()),
     step("types", Scope::Quick, |_| types()),
     step("dist", Scope::Quick, |_| dist::packages()),
@@ -73,17 +79,18 @@ const SITE: &[Step] = &[
 
 /// Run after the others, one at a time: they have timeouts or install packages.
 const ALONE: &[Step] = &[
-    step("fuzz", Scope::Full, |_| fuzz::check()),
+    step("fuzz", Scope::Full, |_| fuzz::check()).needs(|_| tools::program("c++", "g++")),
     step("bench", Scope::Full, |_| bench::check()),
-    step("redis", Scope::Full, |_| redis()),
-    step("kcat", Scope::Full, |_| kcat()),
-    step("clients", Scope::Full, |_| fixes_with_clients()),
-    step("engines", Scope::Full, |_| engines()),
-    step("browser", Scope::Quick, |scope| playwright("page", scope)),
-    step("browsers", Scope::Full, |_| browsers()),
+    step("redis", Scope::Full, |_| redis()).needs(|_| tools::redis()),
+    step("kcat", Scope::Full, |_| kcat()).needs(|_| tools::kcat()),
+    step("clients", Scope::Full, |_| fixes_with_clients()).needs(|_| tools::python()),
+    step("engines", Scope::Full, |_| engines()).needs(|_| tools::engines().map(drop)),
+    step("browser", Scope::Quick, |scope| playwright("page", scope)).needs(|scope| chromium(scope).map(drop)),
+    step("browsers", Scope::Full, |_| browsers()).needs(|_| tools::browsers()),
     step("random", Scope::Full, |_| project::run(&mut in_chromium("tests/random.mjs")?)),
-    step("hosts", Scope::Quick, |scope| hosts::build(scope).and_then(|()| playwright("hosts", scope))),
-    step("package", Scope::Full, |_| dist::package()),
+    step("hosts", Scope::Quick, |scope| hosts::build(scope).and_then(|()| playwright("hosts", scope)))
+        .needs(hosts::check_tools),
+    step("package", Scope::Full, |_| dist::package()).needs(|_| tools::inspect()),
 ];
 
 fn steps() -> impl Iterator<Item = &'static Step> {
@@ -104,22 +111,26 @@ pub fn run(asked: &[&str]) -> Result {
     if let Some(unknown) = named.iter().find(|wanted| steps().all(|step| step.name != **wanted)) {
         return Err(format!("test has no step `{unknown}`: {}", names()).into());
     }
+    let is_selected = |step: &&Step| match named {
+        [] => scope == Scope::Full || step.since == Scope::Quick,
+        named => named.contains(&step.name),
+    };
+    steps().filter(is_selected).try_for_each(|step| (step.tools)(scope))?;
     let here = |step: &Step| step.run(scope);
     if !named.is_empty() {
-        return steps().filter(|step| named.contains(&step.name)).try_for_each(here);
+        return steps().filter(is_selected).try_for_each(here);
     }
     let started = Instant::now();
-    // Both lists need it, and rustup cannot install it twice at once.
-    tools::wasm_sysroot()?;
-    tools::inspect()?;
     lanes::side_by_side((SITE, here), (RUST, Step::run_buffered))?;
-    ALONE.iter().filter(|step| scope == Scope::Full || step.since == Scope::Quick).try_for_each(here)?;
+    ALONE.iter().filter(is_selected).try_for_each(here)?;
     println!("\nAll is well ({:.1} s).", started.elapsed().as_secs_f32());
     Ok(())
 }
 
 /// The tests that have golden files, writing them: the native ones, and the boundary of the build.
 pub fn bless() -> Result {
+    tools::inspect()?;
+    tools::node()?;
     project::run(native_tests().env("BLESS", "1"))?;
     build::site()?;
     project::run(command(tools::node()?).args(["--test", "tests/wasm/boundary.test.mjs"]).env("BLESS", "1"))
@@ -203,7 +214,6 @@ fn fixes_with_clients() -> Result {
 
 /// The documented kcat command, against librdkafka's mock cluster.
 fn kcat() -> Result {
-    tools::kcat()?;
     project::run(native_tests().args(["--test", "program", "--", "--ignored", "kcat"]))
 }
 
@@ -245,7 +255,6 @@ fn types() -> Result {
 
 /// Every panel in Firefox and in the engine of Safari, beside Chromium.
 fn browsers() -> Result {
-    tools::browsers()?;
     project::run(&mut in_chromium("tests/browsers.mjs")?)
 }
 
@@ -258,10 +267,14 @@ fn in_chromium(script: &str) -> Result<Command> {
     Ok(node)
 }
 
+fn chromium(scope: Scope) -> Result<PathBuf> {
+    if scope == Scope::Full { tools::chromium() } else { tools::headless_chromium() }
+}
+
 /// One of the projects of `playwright.config.mjs`. A test may fail once, as on a busy machine, and is then named at the end; in the full
 /// run that is a failure, and what was ever seen to fail so runs five times more.
 fn playwright(project: &str, scope: Scope) -> Result {
-    let browser = if scope == Scope::Full { tools::chromium() } else { tools::headless_chromium() }?;
+    let browser = chromium(scope)?;
     let run = |arguments: &[&str]| {
         let mut tests = tools::from_npm("@playwright/test/cli.js")?;
         tests.args(["test", "--project", project]).args(arguments);

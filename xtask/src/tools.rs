@@ -101,10 +101,8 @@ pub fn redis() -> Result {
 /// What building librdkafka needs, for the CLI's `inspect` feature.
 pub fn inspect() -> Result {
     let unix = [("cc", "gcc"), ("c++", "g++"), ("make", "make"), ("pkg-config", "pkg-config")];
-    for (program, package) in unix.into_iter().filter(|_| cfg!(unix)).chain([("cmake", "cmake")]) {
-        if on_path(program).is_none() {
-            install(program, &[package])?;
-        }
+    for (name, package) in unix.into_iter().filter(|_| cfg!(unix)).chain([("cmake", "cmake")]) {
+        program(name, package)?;
     }
     if cfg!(target_os = "linux") && output(command("pkg-config").args(["--exists", "openssl"])).is_err() {
         install("OpenSSL", &["libssl-dev"])?;
@@ -112,9 +110,20 @@ pub fn inspect() -> Result {
     Ok(())
 }
 
+/// A program on the path, and the Debian package that has it.
+pub fn program(name: &str, package: &str) -> Result {
+    if on_path(name).is_none() { install(name, &[package]) } else { Ok(()) }
+}
+
 /// kcat, which includes librdkafka's mock cluster.
 pub fn kcat() -> Result {
-    if on_path("kcat").is_none() { install("kcat", &["kcat"]) } else { Ok(()) }
+    program("kcat", "kcat")
+}
+
+/// Python, with its module for virtual environments.
+pub fn python() -> Result {
+    let has_venv = output(command("python3").args(["-c", "import ensurepip"])).is_ok();
+    if has_venv { Ok(()) } else { install("Python with venv", &["python3-venv"]) }
 }
 
 /// Hugo.
@@ -148,9 +157,7 @@ fn python_with(packages: &[&str]) -> Result<PathBuf> {
     let folder = root().join("target/engines");
     let python = folder.join("bin/python");
     if !python.is_file() {
-        if on_path("python3").is_none() {
-            install("Python", &["python3-venv"])?;
-        }
+        self::python()?;
         run(command("python3").args(["-m", "venv"]).arg(&folder))?;
     }
     run(command(&python).args(["-m", "pip", "install", "--quiet"]).args(packages))?;
@@ -184,14 +191,23 @@ pub fn jupyter() -> Result<PathBuf> {
 
 /// mdBook of one version, compiled once: neither Debian nor npm has it, and what others have packed nobody has looked at.
 pub fn mdbook() -> Result<PathBuf> {
-    const VERSION: &str = "0.5.4";
+    compiled("mdbook", "0.5.4")
+}
+
+/// `cargo-semver-checks`, from the path or compiled once.
+pub fn semver_checks() -> Result<PathBuf> {
+    on_path("cargo-semver-checks").map_or_else(|| compiled("cargo-semver-checks", "0.51.0"), Ok)
+}
+
+/// One version of a program from crates.io, in `target/tools`.
+fn compiled(name: &str, version: &str) -> Result<PathBuf> {
     let tools = root().join("target/tools");
-    let program = tools.join("bin/mdbook").with_extension(env::consts::EXE_EXTENSION);
-    let is_there = || output(command(&program).arg("--version")).is_ok_and(|said| said.ends_with(VERSION));
-    if !program.is_file() || !is_there() {
-        // It makes two pages: what the compiler would do for its speed takes longer.
-        let mut install = cargo("install mdbook --locked --no-default-features --debug --force --version");
-        install.arg(VERSION).arg("--root").arg(&tools).arg("--target-dir").arg(tools.join("build"));
+    let program = tools.join("bin").join(name).with_extension(env::consts::EXE_EXTENSION);
+    if !output(command(&program).arg("--version")).is_ok_and(|printed| printed.ends_with(version)) {
+        // It runs so briefly that optimizing it would take longer than it saves.
+        let mut install =
+            cargo(&format!("install {name} --locked --no-default-features --debug --force --version {version}"));
+        install.arg("--root").arg(&tools).arg("--target-dir").arg(tools.join("build"));
         run(install.env("CARGO_PROFILE_DEV_DEBUG", "0"))?;
         wipe(&tools.join("build"))?;
     }

@@ -125,9 +125,9 @@ impl WhatIf {
             return Ok(None);
         }
         let candidates = Candidates::of(rows, budget)?;
-        let part = scenario.tagging.part.unwrap_or_else(|| candidates.preselected());
+        let part = scenario.tagging().part.unwrap_or_else(|| candidates.preselected());
         let are_tagged = [part, candidates.preselected()].contains(&Part::Tag);
-        let is_on = scenario.tagging.is_on.unwrap_or(are_tagged);
+        let is_on = scenario.tagging().is_on.unwrap_or(are_tagged);
         let rename = match (is_on, are_tagged) {
             (true, _) if part != Part::Tag => Rename::Tag(part),
             (false, true) => Rename::Untag,
@@ -164,7 +164,7 @@ impl WhatIf {
             groups: groups.shared,
             split: renamed.split,
             rows: groups.listed.iter().zip(&renamed.members).map(group).collect(),
-            is_picked: scenario.tagging.part.is_some(),
+            is_picked: scenario.tagging().part.is_some(),
             rename: self.rename,
         }
     }

@@ -79,7 +79,7 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
             redis.masters = number(field, text, (1, MAX_MASTERS.into()), redis.masters.into(), issues) as u16;
         }
         "redis.keys" => flag(field, text, ["patterns", "literal"], literal_keys.get_or_insert_default(), issues),
-        "redis.tags" | "redis.part" => tagging(field, text, &mut scenario.tagging, issues),
+        "redis.tags" | "redis.part" => tagging(field, text, scenario.tagging_mut(), issues),
         "redis.a" => pattern(field, text, &mut redis.pattern_a, MAX_PATTERN, issues),
         "redis.b" => pattern(field, text, &mut redis.pattern_b, MAX_PATTERN, issues),
         "redis.more" => more_patterns(field, text, redis, issues),

@@ -106,8 +106,8 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
         scenario.literal_keys.map_or("", |literal| if literal { "literal" } else { "patterns" }),
         "",
     );
-    out.text("redis.tags", scenario.tagging.is_on.map_or("", |is_on| if is_on { "on" } else { "off" }), "");
-    out.text("redis.part", &scenario.tagging.part.map(Part::id).unwrap_or_default(), "");
+    out.text("redis.tags", scenario.tagging().is_on.map_or("", |is_on| if is_on { "on" } else { "off" }), "");
+    out.text("redis.part", &scenario.tagging().part.map(Part::id).unwrap_or_default(), "");
     for (id, pattern, default) in
         [(TopicId::A, &redis.pattern_a, &usual.pattern_a), (TopicId::B, &redis.pattern_b, &usual.pattern_b)]
     {

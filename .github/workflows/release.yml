@@ -1,0 +1,87 @@
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
+  web:
+    needs: ci
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: cargo xtask dist
+      - name: Pack the site
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          # This fails if the tag is not the version in Cargo.toml.
+          ls "dist/copartition-$version.tgz"
+          tar -czf "dist/copartition-$version-site.tar.gz" -C dist site
+      - uses: actions/upload-artifact@v4
+        with:
+          name: web
+          path: |
+            dist/copartition.html
+            dist/*.tgz
+            dist/*.tar.gz
+
+  cli:
+    needs: web
+    strategy:
+      matrix:
+        # The oldest Ubuntu with OpenSSL 3, so that the program needs no newer glibc.
+        os: [ubuntu-22.04, macos-latest]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v5
+        with:
+          name: web
+          path: dist
+      - if: runner.os == 'macOS'
+        name: Link OpenSSL statically, since macOS has none
+        run: |
+          echo "OPENSSL_STATIC=1" >> "$GITHUB_ENV"
+          echo "OPENSSL_DIR=$(brew --prefix openssl@3)" >> "$GITHUB_ENV"
+      - run: cargo xtask archive
+      - name: Run the archive
+        run: |
+          tar -xzf dist/copartition-*-"$(rustc --print=host-tuple)".tar.gz -C "$RUNNER_TEMP" --strip-components 1
+          "$RUNNER_TEMP/copartition" open a=6 b=8 --to "$RUNNER_TEMP/page.html" < /dev/null
+          if [ "$RUNNER_OS" = macOS ] && otool -L "$RUNNER_TEMP/copartition" | grep homebrew; then exit 1; fi
+      - uses: actions/upload-artifact@v4
+        with:
+          name: cli-${{ matrix.os }}
+          path: |
+            dist/*.tar.gz
+            !dist/*-site.tar.gz
+
+  publish:
+    needs: cli
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          path: assets
+          merge-multiple: true
+      - run: sha256sum -- copartition* > SHA256SUMS
+        working-directory: assets
+      - uses: softprops/action-gh-release@v2
+        with:
+          files: assets/*
+          fail_on_unmatched_files: true
