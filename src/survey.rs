@@ -19,7 +19,7 @@ use crate::{
     },
     report::Origin,
     report::{MAX_ROWS, Report, evidence::Candidate, load::HeavyKey, report_listing},
-    scenario::{self, Scenario, Seen, Setting, TopicId, partitions},
+    scenario::{Scenario, Seen, Setting, TopicId, partitions},
 };
 
 #[cfg(feature = "say")]
@@ -288,6 +288,6 @@ fn scenario_of(topics: &[Input], observed: &str, fields: &str) -> Scenario {
     builder.assume(assumed.into_iter());
     let first = topics.first().map_or("", |topic| &topic.offsets.name);
     builder.add_fields(observed, Origin::Observed).set("observed.topic", first, Origin::Given);
-    builder.set("join", scenario::Join::None.id(), Origin::Assumed).add_fields(fields, Origin::Given);
+    builder.set("join", crate::scenario::Join::None.id(), Origin::Assumed).add_fields(fields, Origin::Given);
     builder.finish(Defaults::Example).0
 }

@@ -22,6 +22,9 @@ mod data;
 mod hash;
 #[path = "programs/key.rs"]
 mod key;
+#[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/literals.rs"]
+mod literals;
 #[cfg(feature = "report")]
 #[path = "programs/many_topics.rs"]
 mod many_topics;

@@ -46,12 +46,12 @@ export class View {
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
     draft(line: string): KeyRow | undefined;
     draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): boolean;
+    editsForRecords(topic: string, name: string): string[];
     encodedTable(topic?: number | null): Uint8Array | undefined;
     figure(language: Language, picture: string): string;
     forgetBefore(): void;
     formatFor(topic: string, client: string): string | undefined;
     hit(chart: string, x: number, y: number): string | undefined;
-    inferred(topic: string): Inferred | undefined;
     mark(language: Language, pick: string): string;
     markdown(language: Language, fix: string): string;
     means(pick: string): Uint32Array;
@@ -534,21 +534,6 @@ export interface HotTag {
     master: number | null;
     keys: number;
     share: number | null;
-}
-
-export interface Inferred {
-    count: InferredCount | null;
-    producer: InferredProducer | null;
-}
-
-export interface InferredCount {
-    partitions: number;
-    isLowerBound: boolean;
-}
-
-export interface InferredProducer {
-    client: string;
-    format: string;
 }
 
 export interface Issue {
