@@ -23,7 +23,8 @@ impl Servers {
     /// Starts them on free ports and joins them as `redis-cli --cluster create` does.
     pub fn start() -> Self {
         let ports = free_ports(3);
-        let folder = std::env::temp_dir().join(format!("copartition-cluster-{}", std::process::id()));
+        // Tests of one process run side by side, and each removes its folder.
+        let folder = std::env::temp_dir().join(format!("copartition-cluster-{}-{}", std::process::id(), ports[0]));
         let mut servers =
             Self { cluster: Cluster::created(3), server: installed(), ports, children: Vec::new(), folder };
         for (place, port) in servers.ports.clone().into_iter().enumerate() {
