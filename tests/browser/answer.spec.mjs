@@ -106,7 +106,10 @@ test("what nothing in a paste decides is asked once", async ({ page }) => {
     data.setData("text/plain", "BBCA 24\nTLKM 7\nASII 3\n");
     box.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true, composed: true }));
   });
-  const asked = page.locator(".screenful [data-warning]").filter({ hasText: "a count or a partition?" });
+  const notices = page.locator(".screenful [data-warning]");
+  await expect(notices).toHaveText([/the whole line may be the key/]);
+  await notices.getByRole("button", { name: "Keep as is" }).click();
+  const asked = notices.filter({ hasText: "a count or a partition?" });
   await expect(asked).toBeVisible();
   await asked.getByRole("button", { name: "Read as partitions" }).click();
   await expect(asked).toBeHidden();

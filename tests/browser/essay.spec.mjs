@@ -218,7 +218,7 @@ test('an iframe takes compact and a list of controls', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await page.goto('/embed.html?compact&controls=tags#v1:panel=redis');
   await expect(page.locator('[data-control]')).toHaveCount(1);
-  expect((await page.locator('co-partition').boundingBox()).height).toBe(420);
+  await expect.poll(async () => (await page.locator('co-partition').boundingBox()).height).toBe(420);
 });
 
 test.describe('without JavaScript', () => {

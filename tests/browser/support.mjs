@@ -26,6 +26,8 @@ export const test = base.extend({
     context.on("console", (message) => {
       // On a busy machine what was preloaded may be used a few seconds later: that says something of the machine only.
       if (/was preloaded using link preload but not used/.test(message.text())) return;
+      // The whole browser asks for an icon for a host page that names none. Our own pages name theirs.
+      if (message.location().url.endsWith("/favicon.ico")) return;
       if (message.type() === "error" || message.type() === "warning") {
         const { url, lineNumber } = message.location();
         problems.push(`console ${message.type()}: ${message.text()} (${url}:${lineNumber + 1})`);
