@@ -16,7 +16,7 @@ test('with one key in one topic, no view mentions the example or a join', { tag:
   await page.locator('[data-question="key"]').click();
   await addKey(page, 'user-42');
   await field(page, 'a').fill('12');
-  await expect(headline(page)).toHaveText('If my-topic is written by Java, user-42 goes to partition 4.');
+  await expect(headline(page)).toHaveText('If my-topic is written by Java, user-42 goes to partition 4 of 12.');
   await expect(page.getByRole('option', { name: /^user-42 / })).toBeVisible();
   expect(await report(page)).toMatchObject({ settings: { b: null }, load: { b: null }, alignment: null });
   await axe(page);
