@@ -7,6 +7,9 @@ use std::{fs, path::Path};
 
 #[path = "programs/assignor.rs"]
 mod assignor;
+#[cfg(feature = "report")]
+#[path = "programs/builder.rs"]
+mod builder;
 #[path = "programs/catalog.rs"]
 mod catalog;
 #[cfg(feature = "svg")]
@@ -54,6 +57,9 @@ mod signatures;
 #[path = "programs/signatures_2e7c920.rs"]
 mod signatures_2e7c920;
 #[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/signatures_cae56ab5.rs"]
+mod signatures_cae56ab5;
+#[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_d84342d8.rs"]
 mod signatures_d84342d8;
 #[cfg(all(feature = "data", feature = "svg"))]
@@ -62,6 +68,9 @@ mod signatures_d94ca61;
 #[cfg(feature = "data")]
 #[path = "programs/sniff.rs"]
 mod sniff;
+#[cfg(feature = "svg")]
+#[path = "programs/snippet.rs"]
+mod snippet;
 #[cfg(feature = "data")]
 #[path = "programs/survey.rs"]
 mod survey;

@@ -1,6 +1,8 @@
 // The element and its frame as pages of others use them since version 0.1.0. Only what README.md, www/LINKS.md and www/ACCESS.md promise
 // is used here, and no class or markup of the element's own: an element that is built anew passes this file as it stands.
 
+import { readFileSync } from "node:fs";
+
 import { article } from "./article.mjs";
 import { expect, settled, test as base } from "./support.mjs";
 
@@ -484,4 +486,65 @@ test("a custom lesson that was copied into an article asks and answers its quest
   await expect(page.getByRole("heading", { name: "How many match?" })).toBeVisible();
   await page.getByRole("button", { name: "Every key" }).click();
   await expect(page.getByRole("heading", { name: "We count 3." })).toBeVisible();
+});
+
+// What cae56ab5 added, as docs/embed.md describes it.
+
+/** Written by `copartition figure --no-script` of cae56ab5, as it is stored in an article. It is input, and is never generated again. */
+const SNIPPET = readFileSync(new URL("released-snippet.html", import.meta.url), "utf8");
+
+test("a stored snippet becomes the live figure, and keeps the reader's choice", async ({ page }) => {
+  // The script arrives after the reader has chosen.
+  await page.route("**/empty.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+  await article(page, { figure: RECORD_EVENTS + SNIPPET, script: "empty.js" });
+  await expect(page.getByRole("radio", { name: "8", exact: true })).toBeChecked();
+  await page.getByRole("radio", { name: "6", exact: true }).check();
+
+  await page.addScriptTag({ type: "module", url: "co-partition-define.js" });
+  await ready(page);
+  const figure = page.locator("co-partition");
+  const result = () => figure.evaluate(({ report, offsetHeight }) => [report.settings.b.partitions, report.alignment.keysTogether, offsetHeight]);
+  await expect.poll(result).toEqual([6, 2, 460]);
+  await expect(part(figure, "caption")).toBeVisible();
+});
+
+test("the control `tags` renames complete keys, and `redis.part` selects their part", async ({ page }) => {
+  const link = "v1:topics=1&amp;rows=cart:17;user:17:profile&amp;redis.part=2&amp;panel=redis";
+  await article(page, {
+    figure: `${RECORD_EVENTS}<co-partition id="tags" link="${link}&amp;redis.tags=off" compact caption controls="tags"></co-partition>
+      <co-partition id="part" link="${link}&amp;redis.tags=on" compact caption controls="redis.part=1|2"></co-partition>`,
+  });
+  await ready(page, 2);
+  const tagging = (id) => page.locator(id).evaluate((element) => element.report.redis.tagging);
+  await expect.poll(() => tagging("#tags")).toMatchObject({ isOn: false, renamed: 0, split: 1 });
+  await page.locator("#tags").getByRole("button", { pressed: false }).click();
+  await expect.poll(() => tagging("#tags")).toMatchObject({ isOn: true, renamed: 2, split: 0 });
+  await page.locator("#part").getByRole("button", { pressed: false }).click();
+  await expect.poll(() => tagging("#part")).toMatchObject({ part: "1", renamed: 2, groups: 0 });
+});
+
+test("`autoplay` plays Records from its first step without cp-change", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await article(page, {
+    figure: `${RECORD_EVENTS}<script>window.steps = []; addEventListener("cp-render", ({ target }) => steps.push(target.report.records.step));</script>
+      <co-partition preset="resize-order" compact caption autoplay></co-partition>`,
+  });
+  await page.waitForFunction(() => window.steps.includes(0) && window.steps.slice(window.steps.indexOf(0)).some((step) => step > 0));
+  expect(await page.locator("co-partition").evaluate((element) => element.autoplay)).toBe(true);
+  expect((await takeEvents(page)).map(([type]) => type)).toEqual(["cp-ready"]);
+});
+
+test("<co-partition-cycle> replaces its fallback with the remainders of its `counts`", async ({ page }) => {
+  await article(page, { figure: `<co-partition-cycle counts="2|3"><p>Two of six hashes agree.</p></co-partition-cycle>` });
+  const cycle = page.locator("co-partition-cycle");
+  await expect(cycle.getByRole("slider")).toBeVisible();
+  await expect(cycle.getByText("Two of six hashes agree.")).toBeHidden();
+  await expect(cycle.getByRole("cell")).toHaveText([..."010101", ..."012012"]);
+});
+
+test("the full page shows a child in the slot `examples`", async ({ page }) => {
+  await article(page, { figure: `${RECORD_EVENTS}<co-partition controls="all"><a slot="examples" href="#ours">Our example</a></co-partition>` });
+  await ready(page);
+  await page.getByRole("button", { name: "Examples" }).click();
+  await expect(page.getByRole("link", { name: "Our example" })).toBeVisible();
 });

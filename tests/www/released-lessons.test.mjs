@@ -80,3 +80,14 @@ test('links of d84342d8 open the replay of a step and the key column of a puzzle
     for (const [name, value] of Object.entries(fields)) assert.equal(valueOf(scenario, name), value, link);
   }
 });
+
+test('a lesson of cae56ab5 keeps its speaker notes', async () => {
+  const step = { link: 'v1:a=6&b=8', question: 'How many match?' };
+  const notes = ['Ask for a show of hands.', '{alignment.keysTogether} & no more'];
+  const file = JSON.stringify({ title: 'Our talk', steps: [{ ...step, notes }, { ...step, notes: notes[0] }, step] });
+  const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
+  assert.deepEqual(
+    steps.map((one) => one.notes),
+    [notes, [notes[0]], []],
+  );
+});

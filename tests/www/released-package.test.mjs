@@ -9,6 +9,7 @@ import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
+import { unzipSync } from "fflate";
 import ts from "typescript";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
@@ -110,6 +111,25 @@ test("TypeScript accepts the members that d84342d8 added", () => {
     figure.concealed = !figure.concealed;
     figure.keyFrom = "key";
     const key: string | undefined = figure.report?.yours?.key;`);
+  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
+  const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
+  assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
+});
+
+test("the files that cae56ab5 added for hosted figures keep their names", () => {
+  const names = ["compact.css", "pkg/en.compact.json", "pkg/id.compact.json"];
+  const files = [join(root, "www"), join(dist, "site")].flatMap((site) => names.map((name) => join(site, name)));
+  assert.deepEqual(files.filter((file) => !existsSync(file)), []);
+  const archive = unzipSync(readFileSync(join(dist, "site/copartition.zip")));
+  assert.deepEqual(["co-partition-define.js", ...names].filter((name) => !archive[`copartition/${name}`]), []);
+});
+
+test("TypeScript accepts the members that cae56ab5 added", () => {
+  const page = join(project, "cae56ab5.ts");
+  ts.sys.writeFile(page, `import { CoPartition } from "copartition";
+    declare const figure: CoPartition;
+    figure.autoplay = !figure.autoplay;
+    const renamed: number | undefined = figure.report?.redis.tagging?.renamed;`);
   const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
   const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
   assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);

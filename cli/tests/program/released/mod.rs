@@ -1,10 +1,13 @@
 //! What scripts rely on, recorded from the CLI of de58252. The recordings are never edited to fit.
 //! What 2e7c920 added is recorded from its CLI, at the end of each file and in `csv-starts.jsonl` and `lists.txt`.
 //! What d94ca61 and d84342d8 added follows it, recorded in the same way.
+//! So does what cae56ab5 added. Its calls name the key, the weight and the hash tag, since guesses are not held.
+
+use std::fs;
 
 use serde_json::Value;
 
-use crate::{out, run};
+use crate::{command, finish, out, run};
 
 /// Exit codes, CSV and filter output, link fields and partition-count tables.
 #[test]
@@ -89,5 +92,20 @@ fn every_json_field_keeps_its_name_and_type() {
             let path: Vec<_> = parent.split('/').filter(|part| !part.is_empty()).chain([name]).collect();
             assert!(has_field(&report, &path, kind), "{args}: {parent}/{name}");
         }
+    }
+}
+
+/// Build scripts of articles include the file by its name. Its charts and sentences are not held.
+#[test]
+fn a_snippet_is_one_file_with_the_element() {
+    let folder = tempfile::tempdir().unwrap();
+    let ended = finish(command("figure six-against-eight --controls b=6|8 --no-script --out").arg(folder.path()), None);
+    assert_eq!(ended.status, 0, "{}", ended.said);
+    let names: Vec<_> = fs::read_dir(folder.path()).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+    assert_eq!(names, ["six-against-eight.html"]);
+    let html = fs::read_to_string(folder.path().join(&names[0])).unwrap();
+    let (element, _) = html.split_once('>').unwrap();
+    for part in ["<co-partition ", " preset=\"six-against-eight\"", " controls=\"b=6|8\"", " compact", " caption"] {
+        assert!(element.contains(part), "{part} in {element}");
     }
 }
