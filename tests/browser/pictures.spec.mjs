@@ -1,7 +1,6 @@
-// What each panel looks like at three widths in both themes, held to tests/golden/pictures: its colours and its geometry. Fonts differ between machines, so how
-// many pixels differ from the kept pictures is only told. `BLESS=1` keeps anew what is seen; tests/golden/pictures/README.md says how.
+// Compares each panel's colours and geometry, at three widths and in both themes, with tests/golden/panels.json.
+// `BLESS=1 npx playwright test --project=page pictures` regenerates that file, and leaves screenshots to look at in test-results.
 
-import { spawn } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 
 import { act, expect, go, open, settled, test } from "./support.mjs";
@@ -11,18 +10,13 @@ const PANELS = ["mapping", "alignment", "load", "consumers", "change", "trace", 
 const VIEWS = [...PANELS, "producer", "table"];
 const HEIGHTS = { 360: 780, 768: 1024, 1280: 800 };
 const THEMES = ["light", "dark"];
-const FOLDER = new URL("../golden/pictures/", import.meta.url);
-const KEPT = new URL("pictures.json", FOLDER);
+const KEPT = new URL("../golden/panels.json", import.meta.url);
 const BLESS = process.env.BLESS === "1";
 
 /** So many CSS pixels a box may be off. */
 const OFF = 1.5;
 /** A colour is kept from this share of the pixels on. It is missed below the second, and new above the third: what lies between, a font may decide. */
 const [KEEP, MISSED, NEW] = [0.001, 0.00025, 0.004];
-/** Two pixels differ if a channel does by more; the kept pictures have few colours. */
-const CHANNEL = 40;
-/** A share of pixels that is worth a line. */
-const TOLD = 0.001;
 
 test.use({ deviceScaleFactor: 1, locale: "en-GB" });
 // In one go, since all of them are kept in one file.
@@ -122,21 +116,6 @@ async function shares({ png, colours }) {
   }));
 }
 
-/** The share of pixels in which two pictures differ; none where they are not of one size. Runs in an empty page. */
-async function difference({ pngs, channel }) {
-  const [one, other] = await Promise.all(pngs.map(async (png) => {
-    const bitmap = await createImageBitmap(await (await fetch(png)).blob(), { colorSpaceConversion: "none" });
-    const context = new OffscreenCanvas(bitmap.width, bitmap.height).getContext("2d");
-    context.drawImage(bitmap, 0, 0);
-    return context.getImageData(0, 0, bitmap.width, bitmap.height);
-  }));
-  if (one.width !== other.width || one.height !== other.height) return null;
-  let count = 0;
-  for (let at = 0; at < one.data.length; at += 4)
-    if ([0, 1, 2].some((place) => Math.abs(one.data[at + place] - other.data[at + place]) > channel)) count += 1;
-  return (count * 4) / one.data.length;
-}
-
 const url = (png) => `data:image/png;base64,${png.toString("base64")}`;
 const rounded = (box) => Object.fromEntries(Object.entries(box).map(([name, value]) => [name, Math.round(value * 2) / 2]));
 const read = () => (existsSync(KEPT) ? JSON.parse(readFileSync(KEPT, "utf8")) : { colours: {}, pictures: {} });
@@ -153,11 +132,6 @@ function write({ colours, pictures }) {
   writeFileSync(KEPT, `{\n  "colours": ${line("    ", colours)},\n  "pictures": {\n${parts.join(",\n")}\n  }\n}\n`);
 }
 
-/** Few colours, in a tenth of the room, where ImageMagick is there to do it. */
-const squeeze = (file) => new Promise((done) => {
-  spawn("convert", [file, "+dither", "-colors", "64", "-define", "png:compression-level=9", "-strip", file]).on("error", done).on("close", done);
-});
-
 for (const width of Object.keys(HEIGHTS).map(Number)) {
   for (const theme of THEMES) {
     test(`every panel looks as it is kept: ${width} pixels, ${theme}`, { tag: "@full" }, async ({ page, context }, info) => {
@@ -166,7 +140,6 @@ for (const width of Object.keys(HEIGHTS).map(Number)) {
       await open(page, `v1:theme=${theme}`, false);
       const empty = await context.newPage();
       const kept = read();
-      const squeezed = [];
       const colours = tokens(theme);
       if (BLESS) kept.colours[theme] = colours;
       expect.soft(colours, `the colours of the ${theme} theme`).toEqual(kept.colours[theme]);
@@ -187,12 +160,10 @@ for (const width of Object.keys(HEIGHTS).map(Number)) {
 
         const now = Object.fromEntries(Object.entries(boxes).map(([id, box]) => [id, rounded(fixed(id, box))]));
         const seen = { ...(await empty.evaluate(shares, { png: url(png), colours })), ...(await page.evaluate(shares, { colours })) };
-        const file = new URL(`${name}-${theme}.png`, FOLDER);
         if (BLESS) {
           const listed = (one) => Object.keys(colours).filter((colour) => one[colour] >= KEEP).join(" ");
           kept.pictures[name] = { ...kept.pictures[name], boxes: now, [theme]: Object.fromEntries(Object.entries(seen).map(([id, one]) => [id, listed(one)])) };
-          writeFileSync(file, png);
-          squeezed.push(squeeze(file.pathname));
+          writeFileSync(info.outputPath(`${name}-${theme}.png`), png);
           continue;
         }
 
@@ -213,14 +184,8 @@ for (const width of Object.keys(HEIGHTS).map(Number)) {
           ];
         });
         expect.soft(changed, `in which colours: ${name}, ${theme}`).toEqual([]);
-
-        const differs = existsSync(file) ? await empty.evaluate(difference, { pngs: [url(png), url(readFileSync(file))], channel: CHANNEL }) : null;
-        const told = differs === null ? "no kept picture of this size" : `${(differs * 100).toFixed(2)}% of the pixels differ from the kept picture`;
-        info.annotations.push({ type: "pixels", description: `${name}-${theme}: ${told}` });
-        if (differs === null || differs > TOLD) console.log(`${name}-${theme}: ${told}`);
       }
       if (BLESS) write(kept);
-      await Promise.all(squeezed);
       await empty.close();
     });
   }
