@@ -1,5 +1,7 @@
 import { defineConfig } from "@playwright/test";
 
+import { fontEnvironment } from "./tests/fonts.mjs";
+
 // Chromium's sandbox refuses to start for root; the rest keeps a browser that only sees 127.0.0.1 from calling home.
 const root = process.getuid?.() === 0;
 const args = [
@@ -37,10 +39,11 @@ export default defineConfig({
   use: {
     baseURL: process.env.COPARTITION_URL,
     // The system's browser: the tests download none.
-    launchOptions: { executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args },
+    launchOptions: { executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args, env: fontEnvironment() },
     // Most screens have more than one device pixel for a CSS pixel, and what goes wrong there shows in the full run; one is quicker to paint.
     deviceScaleFactor: Number(process.env.PIXEL_RATIO ?? 2),
     locale: "en-GB",
+    timezoneId: "UTC",
     screenshot: "only-on-failure",
     // Recorded for every test, it would take a fifth of the run.
     trace: "on-first-retry",

@@ -35,7 +35,10 @@ jobs:
       - if: env.FULL != 'true'
         run: .ci/run
       - if: env.FULL == 'true'
-        name: Run the full tests
+        name: Run the full tests and the lints, with new cases for the property tests
+        env:
+          CARGO_INCREMENTAL: 0
+          PROPTEST_RNG_SEED: ${{ github.run_number }}
         run: |
           apt-get update
           apt-get install -y --no-install-recommends python3-venv

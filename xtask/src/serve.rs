@@ -25,10 +25,10 @@ pub fn run(options: &[&str]) -> Result {
     let Options { port, build, dev, folder } = Options::parse(options)?;
     let started = Instant::now();
     if build {
-        if dev { watch::start() } else { build::page() }?;
+        if dev { watch::start() } else { build::quick_page() }?;
         *lock(&COMING) = Some(thread::spawn(move || {
-            if let Err(error) = if dev { build::dev_importers() } else { build::importers() } {
-                eprintln!("xtask: no file can be opened: {error:#}");
+            if let Err(error) = build::quick_extra_modules() {
+                eprintln!("xtask: workbooks and GIF export will not work: {error:#}");
             }
         }));
     }
@@ -39,14 +39,14 @@ pub fn run(options: &[&str]) -> Result {
     serve(&listener, &folder)
 }
 
-/// The importers while they are built: the page is there before.
+/// The build of the workbook reader and the GIF encoder, which continues after the page is served.
 static COMING: Mutex<Option<JoinHandle<()>>> = Mutex::new(None);
 
 fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
     shared.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn wait_for_importers() {
+fn wait_for_extra_modules() {
     // Concurrent callers wait for the lock.
     let mut coming = lock(&COMING);
     if let Some(build) = coming.take() {
@@ -60,7 +60,6 @@ fn bundled(folder: &Path) -> Option<Vec<u8>> {
     if root().join("www").canonicalize().ok()? != folder {
         return None;
     }
-    wait_for_importers();
     let _alone = lock(&BUNDLING);
     dist::figure_page().inspect_err(|error| eprintln!("xtask: Download HTML will save a static file: {error:#}")).ok()
 }
@@ -145,8 +144,8 @@ fn answer(mut stream: &TcpStream, root: &Path) -> io::Result<()> {
     let (method, target) = first.split_once(' ').unwrap_or_default();
     let target = target.split(' ').next().unwrap_or_default();
     watch::catch_up();
-    if ["/pkg/reader", "/pkg/workbook", "/pkg/animation"].iter().any(|module| target.starts_with(module)) {
-        wait_for_importers();
+    if ["/pkg/workbook", "/pkg/animation"].iter().any(|module| target.starts_with(module)) {
+        wait_for_extra_modules();
     }
     let file = || {
         let file = resolve(root, target)?;

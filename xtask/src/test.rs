@@ -1,4 +1,4 @@
-//! The steps of `cargo xtask test`.
+//! The steps of `cargo xtask test` and `cargo xtask lint`.
 
 use std::env;
 use std::fs;
@@ -7,12 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
-use crate::project::{self, Scope, cargo, command, output, root};
-use crate::{Result, bench, build, clients, dist, fuzz, hosts, lanes, tools};
-
-/// What the core may depend on. Nothing else, so that it can go wherever its numbers are wanted.
-const CORE: [&str; 9] =
-    ["copartition", "cfg-if", "crc", "crc-catalog", "crc32fast", "hash32", "libm", "seahash", "twox-hash"];
+use crate::project::{self, Scope, cargo, command, root};
+use crate::{Result, bench, build, clients, dist, fuzz, hosts, lanes, lint, tools};
 
 struct Step {
     name: &'static str,
@@ -56,20 +52,21 @@ impl Step {
     }
 }
 
-/// Run beside [`SITE`]: each of the two lists leaves a core idle for part of its time.
-const RUST: &[Step] = &[
-    step("format", Scope::Quick, |_| project::run(&mut cargo("fmt --all --check"))),
-    step("core", Scope::Quick, |_| core()),
-    step("native", Scope::Quick, |_| native()).needs(|_| tools::inspect()),
-    // After `native`, whose procedural macros these reuse.
-    step("clippy", Scope::Quick, |_| clippy()).needs(|_| tools::inspect()),
-    step("features", Scope::Quick, |_| features()),
-    step("docs", Scope::Quick, |_| docs()),
+/// The steps of `lint`. They reuse the macros and C libraries that the tests have built.
+const LINTS: &[Step] = &[
+    step("format", Scope::Full, |_| project::run(&mut cargo("fmt --all --check"))),
+    step("lint", Scope::Full, |_| lint::scripts()).needs(|_| tools::node().map(drop)),
+    step("core", Scope::Full, |_| lint::core()),
+    step("clippy", Scope::Full, |_| lint::clippy()).needs(|_| tools::inspect()),
+    step("features", Scope::Full, |_| lint::features()),
+    step("docs", Scope::Full, |_| lint::docs()),
 ];
+
+/// Run beside [`SITE`]: each of the two lists leaves a core idle for part of its time.
+const RUST: &[Step] = &[step("native", Scope::Quick, |_| native()).needs(|_| tools::inspect())];
 
 const SITE: &[Step] = &[
     step("npm", Scope::Quick, |_| tools::packages()).needs(|_| tools::node().map(drop)),
-    step("lint", Scope::Quick, |_| lint()),
     step("build", Scope::Quick, |_| build::site()).needs(|_| tools::wasm_sysroot().map(drop)),
     step("replay", Scope::Quick, |_| build::replay()),
     step("types", Scope::Quick, |_| types()),
@@ -86,6 +83,7 @@ const ALONE: &[Step] = &[
     step("clients", Scope::Full, |_| fixes_with_clients()).needs(|_| tools::python()),
     step("engines", Scope::Full, |_| engines()).needs(|_| tools::engines().map(drop)),
     step("browser", Scope::Quick, |scope| playwright("page", scope)).needs(|scope| chromium(scope).map(drop)),
+    step("fonts", Scope::Full, |_| fonts()).needs(|_| tools::fonts()),
     step("browsers", Scope::Full, |_| browsers()).needs(|_| tools::browsers()),
     step("random", Scope::Full, |_| project::run(&mut in_chromium("tests/random.mjs")?)),
     step("hosts", Scope::Quick, |scope| hosts::build(scope).and_then(|()| playwright("hosts", scope)))
@@ -94,7 +92,7 @@ const ALONE: &[Step] = &[
 ];
 
 fn steps() -> impl Iterator<Item = &'static Step> {
-    [RUST, SITE, ALONE].into_iter().flatten()
+    [RUST, SITE, LINTS, ALONE].into_iter().flatten()
 }
 
 /// The steps, for the help.
@@ -109,7 +107,7 @@ pub fn run(asked: &[&str]) -> Result {
         named => (Scope::Quick, named),
     };
     if let Some(unknown) = named.iter().find(|wanted| steps().all(|step| step.name != **wanted)) {
-        return Err(format!("test has no step `{unknown}`: {}", names()).into());
+        return Err(format!("there is no step `{unknown}`: {}", names()).into());
     }
     let is_selected = |step: &&Step| match named {
         [] => scope == Scope::Full || step.since == Scope::Quick,
@@ -122,9 +120,15 @@ pub fn run(asked: &[&str]) -> Result {
     }
     let started = Instant::now();
     lanes::side_by_side((SITE, here), (RUST, Step::run_buffered))?;
-    ALONE.iter().filter(is_selected).try_for_each(here)?;
+    LINTS.iter().chain(ALONE).filter(is_selected).try_for_each(here)?;
     println!("\nAll is well ({:.1} s).", started.elapsed().as_secs_f32());
     Ok(())
+}
+
+/// Runs the steps named, or all of [`LINTS`].
+pub fn lint(named: &[&str]) -> Result {
+    let all: Vec<_> = LINTS.iter().map(|step| step.name).collect();
+    run(if named.is_empty() { &all } else { named })
 }
 
 /// The tests that have golden files, writing them: the native ones, and the boundary of the build.
@@ -134,26 +138,6 @@ pub fn bless() -> Result {
     project::run(native_tests().env("BLESS", "1"))?;
     build::site()?;
     project::run(command(tools::node()?).args(["--test", "tests/wasm/boundary.test.mjs"]).env("BLESS", "1"))
-}
-
-/// Lints the native crates, the browser bindings and xtask. Each uses the target folder of the same build, and its macros.
-fn clippy() -> Result {
-    for mut clippy in [
-        cargo(&format!("clippy --locked --all-targets {NATIVE}")),
-        build::for_wasm("clippy", "copartition", "wasm,reader,replay", build::ENGINE)?,
-        cargo(&format!("clippy --all-targets {}", build::HELPERS)),
-    ] {
-        project::run(clippy.args(["--", "-D", "warnings"]))?;
-    }
-    Ok(())
-}
-
-/// Checks the core alone, and with each documented feature alone.
-fn features() -> Result {
-    ["", "report", "say", "chart", "svg", "data"].into_iter().try_for_each(|feature| {
-        let mut check = cargo("rustc --locked --package copartition --lib --profile check --features");
-        project::run(check.args([feature, "--", "-D", "warnings"]))
-    })
 }
 
 /// The xtask is tested apart, and as it was built to run this: nothing in it is slow enough to be compiled anew for speed.
@@ -166,33 +150,10 @@ fn native() -> Result {
 }
 
 /// The library and the crates around it: selected together, they compile the library once.
-const NATIVE: &str = "--workspace --exclude xtask --features copartition-cli/inspect";
+pub const NATIVE: &str = "--workspace --exclude xtask --features copartition-cli/inspect";
 
 fn native_tests() -> Command {
     cargo(&format!("test --locked {NATIVE}"))
-}
-
-/// Lints all JavaScript and checks the formatting of JavaScript and CSS.
-fn lint() -> Result {
-    project::run(tools::from_npm("oxlint/bin/oxlint")?.arg("--deny-warnings"))?;
-    project::run(tools::from_npm("prettier/bin/prettier.cjs")?.args(["--check", "{www,tests,xtask}/**/*.{js,mjs,css}"]))
-}
-
-fn docs() -> Result {
-    let mut doc = cargo("doc --locked --package copartition --no-deps --features svg,data");
-    project::run(doc.env("RUSTDOCFLAGS", "-D warnings"))
-}
-
-fn core() -> Result {
-    let mut tree = cargo("tree --locked --package copartition --no-default-features --edges normal");
-    let tree = output(tree.args(["--target", "all", "--prefix", "none"]))?;
-    let found = tree.lines().filter_map(|line| line.split(' ').next());
-    let others: Vec<_> = found.filter(|name| !CORE.contains(name)).collect();
-    if others.is_empty() {
-        Ok(())
-    } else {
-        Err(format!("without features the crate depends on {}", others.join(", ")).into())
-    }
 }
 
 /// The core and `inspect` against Redis Clusters of their own.
@@ -248,9 +209,15 @@ fn test_files(folder: &Path) -> Result<Vec<PathBuf>> {
 
 /// The types of the page's own modules, and those that a page which uses the element gets.
 fn types() -> Result {
-    // Emitting the declarations also checks the modules.
-    build::declarations(&root().join("target/types"))?;
+    build::declarations()?;
     project::run(build::tsc()?.args(["--project", "tests/types"]))
+}
+
+/// The layout tests with other common system fonts than the DejaVu Sans of all other browser tests.
+fn fonts() -> Result {
+    tools::FONTS.into_iter().try_for_each(|(family, _)| {
+        project::run(playwright_tests("page", Scope::Quick)?.arg("layout.spec").env("FONT", family))
+    })
 }
 
 /// Every panel in Firefox and in the engine of Safari, beside Chromium.
@@ -274,16 +241,18 @@ fn chromium(scope: Scope) -> Result<PathBuf> {
 /// One of the projects of `playwright.config.mjs`. A test may fail once, as on a busy machine, and is then named at the end; in the full
 /// run that is a failure, and what was ever seen to fail so runs five times more.
 fn playwright(project: &str, scope: Scope) -> Result {
-    let browser = chromium(scope)?;
-    let run = |arguments: &[&str]| {
-        let mut tests = tools::from_npm("@playwright/test/cli.js")?;
-        tests.args(["test", "--project", project]).args(arguments);
-        tests.env("CHROMIUM", &browser).env("XTASK", env::current_exe()?).env("SITE", "dist/site");
-        project::run(tests.env("PIXEL_RATIO", if scope == Scope::Full { "2" } else { "1" }))
-    };
+    let run = |arguments: &[&str]| project::run(playwright_tests(project, scope)?.args(arguments));
     if scope == Scope::Quick {
         return run(&["--grep-invert", "@full"]);
     }
     run(&["--fail-on-flaky-tests"])?;
     run(&["--grep", "@flaky", "--repeat-each", "5", "--retries", "0", "--pass-with-no-tests"])
+}
+
+fn playwright_tests(project: &str, scope: Scope) -> Result<Command> {
+    let mut tests = tools::from_npm("@playwright/test/cli.js")?;
+    tests.args(["test", &format!("--project={project}")]);
+    tests.env("CHROMIUM", chromium(scope)?).env("XTASK", env::current_exe()?).env("SITE", "dist/site");
+    tests.env("PIXEL_RATIO", if scope == Scope::Full { "2" } else { "1" });
+    Ok(tests)
 }

@@ -89,6 +89,17 @@ pub fn headless_chromium() -> Result<PathBuf> {
     on_path(SHELL).map_or_else(chromium, Ok)
 }
 
+/// Common system fonts, and their Debian packages.
+pub const FONTS: [(&str, &str); 2] = [("Noto Sans", "fonts-noto-core"), ("Roboto", "fonts-roboto-unhinted")];
+
+/// The [`FONTS`].
+pub fn fonts() -> Result {
+    program("fc-list", "fontconfig")?;
+    FONTS.into_iter().try_for_each(|(family, package)| {
+        if output(command("fc-list").arg(family))?.is_empty() { install(family, &[package]) } else { Ok(()) }
+    })
+}
+
 /// The server and the client of Redis.
 pub fn redis() -> Result {
     let missing = || ["redis-server", "redis-cli"].into_iter().any(|name| on_path(name).is_none());

@@ -17,7 +17,7 @@ static BUILT: Mutex<Option<Snapshot>> = Mutex::new(None);
 /// Builds the page, and again after every change.
 pub fn start() -> Result {
     *BUILT.lock()? = Some(snapshot(&root().join("src")));
-    build::dev_page()?;
+    build::quick_page()?;
     thread::spawn(|| {
         loop {
             thread::sleep(Duration::from_millis(250));
@@ -34,7 +34,7 @@ pub fn catch_up() {
     let (started, sources) = (Instant::now(), snapshot(&root().join("src")));
     if sources != *built {
         *built = sources;
-        match build::dev_page() {
+        match build::quick_page() {
             Ok(()) => println!("Rebuilt in {:.1} s: reload the page.", started.elapsed().as_secs_f32()),
             Err(_) => eprintln!("xtask: the build failed, so the page keeps the previous one."),
         }
