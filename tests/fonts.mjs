@@ -7,6 +7,8 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
+const pathTag = (name, path) => `<${name}>${path.replaceAll('&', '&amp;')}</${name}>`;
+
 /** The folders that have an installed font family. */
 function foldersOf(family) {
   const files = execFileSync('fc-list', ['--format=%{file}\n', family], { encoding: 'utf8' })
@@ -25,8 +27,8 @@ export function fontEnvironment() {
   const alias = (generic, name) =>
     `<alias binding="strong"><family>${generic}</family><prefer><family>${name}</family></prefer></alias>`;
   const settings = [
-    ...folders.map((folder) => `<dir>${folder.replaceAll('&', '&amp;')}</dir>`),
-    '<cachedir prefix="relative">.</cachedir>',
+    ...folders.map((folder) => pathTag('dir', folder)),
+    pathTag('cachedir', cache),
     ...['system-ui', 'sans-serif', 'sans'].map((generic) => alias(generic, family)),
     alias('serif', 'DejaVu Serif'),
     alias('monospace', 'DejaVu Sans Mono'),

@@ -213,7 +213,7 @@ fn types() -> Result {
     project::run(build::tsc()?.args(["--project", "tests/types"]))
 }
 
-/// The layout tests with other common system fonts than the DejaVu Sans of all other browser tests.
+/// The layout tests with other common system fonts than the one that all other browser tests have.
 fn fonts() -> Result {
     tools::FONTS.into_iter().try_for_each(|(family, _)| {
         project::run(playwright_tests("page", Scope::Quick)?.arg("layout.spec").env("FONT", family))
