@@ -141,7 +141,8 @@ async function compare({ chart, svg, png }) {
   const [, left, top] = /translate\((\d+) (\d+)\)/.exec(svg).map(Number);
   const [seen, taken] = [pixels(canvas, canvas.width, canvas.height), pixels(raster, canvas.width, canvas.height, left, top)];
   let fromScreen = 0;
-  for (let at = 0; at < seen.length; at += 4) if (far(seen, taken, at) > 0) fromScreen += 1;
+  // With some fonts, the anti-aliasing of a glyph differs by a few levels between two canvases.
+  for (let at = 0; at < seen.length; at += 4) if (far(seen, taken, at) > 8) fromScreen += 1;
   return {
     problem: problem || (vector.naturalWidth === width && vector.naturalHeight === height ? "" : "another size"),
     written: [...document_.querySelectorAll("g text")].map((text) => {
