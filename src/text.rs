@@ -1,5 +1,6 @@
 //! The text primitives that `say` and `chart` share.
 
+pub(crate) mod distinct;
 #[cfg(feature = "chart")]
 pub(crate) mod labels;
 pub(crate) mod number;

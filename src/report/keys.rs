@@ -307,6 +307,11 @@ fn row_for_null_key(scenario: &Scenario, index: usize) -> KeyRow {
 
 #[cfg(feature = "say")]
 impl super::Report {
+    /// The labels of the listed keys in both topics, which a shortened key must differ from.
+    pub(crate) fn listed_keys(&self) -> impl Iterator<Item = &str> {
+        self.keys.rows.iter().flat_map(|row| [&row.key, &row.key_b]).filter_map(Option::as_deref)
+    }
+
     /// The key and its partition, if the scenario is one key in one topic. The Mapping chart is then a single row of partitions.
     pub(crate) fn only_key_and_partition(&self) -> Option<(&KeyRow, u32)> {
         let [row] = &self.keys.rows[..] else { return None };

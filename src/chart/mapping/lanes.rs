@@ -145,7 +145,7 @@ impl Lanes {
         // The other layout in this frame draws bands of many keys, which have no key labels.
         let has_line_per_key = report.mapping.layout() == MappingLayout::Lines || report.possible().is_some();
         let yours = if report.yours.is_some() { pen.look.labels.yours().chars().count() } else { 0 };
-        let longest_key = if has_line_per_key { key_labels::widest(report).max(yours).min(MAX_KEY_COLUMNS) } else { 0 };
+        let longest_key = if has_line_per_key { key_labels::widest(report, MAX_KEY_COLUMNS).max(yours) } else { 0 };
         if is_narrow && longest_key > lanes.max_key_chars() && lane_height >= MIN_HEIGHT_FOR_HEADER {
             lanes.header_height = HEADER_HEIGHT;
         }

@@ -119,7 +119,7 @@ impl Axis {
     fn beside(pen: &Pen, report: &Report, rows: &[Content]) -> Self {
         let (width, is_narrow) = (pen.look.width, pen.is_narrow());
         let (mut widest, mut margin_right) = (0, LABEL_X);
-        let key_columns = key_labels::widest(report);
+        let key_columns = key_labels::widest(report, Font::KEY.columns_in(width));
         for row in rows {
             // A group has room for braces, so that the axis stays in place when hash tags are toggled.
             widest = widest.max(match row {
