@@ -18,7 +18,7 @@ use super::{
     state::States,
 };
 use crate::{
-    report::{Report, TopicSettings, kind::MappingLayout, redis::RedisKey},
+    report::{Report, TopicSettings, redis::RedisKey},
     scenario::Panel,
     text::{labels::fill, shorten::cut},
 };
@@ -52,7 +52,7 @@ struct Item {
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let shown = report.shown();
-    let has_lines = shown.mapping.layout() == MappingLayout::Lines && shown.alignment.compared_keys() > 0;
+    let has_lines = shown.mapping.has_few_keys && !shown.is_single() && shown.alignment.compared_keys() > 0;
     if matches!(report.panel(), Panel::Mapping | Panel::Change) && has_lines {
         return mapping::compose(pen, &without_topic_b(shown), states);
     }

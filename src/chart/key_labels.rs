@@ -15,7 +15,12 @@ pub(super) fn in_topic(row: &KeyRow, side: Side) -> &str {
 
 /// The columns that the longest label needs, up to `max_columns`.
 pub(super) fn widest(report: &Report, max_columns: usize) -> usize {
-    report.listed_keys().take(2 * MAX_LINES as usize).map(|key| columns(&fit(report, key, max_columns))).max().unwrap_or(0)
+    report
+        .listed_keys()
+        .take(2 * MAX_LINES as usize)
+        .map(|key| columns(&fit(report, key, max_columns)))
+        .max()
+        .unwrap_or(0)
 }
 
 /// One of a report's keys, shortened to `max_columns`. The empty key is `""`.

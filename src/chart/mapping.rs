@@ -1,17 +1,16 @@
-//! The Mapping chart: the partition of each key. The report chooses the layout from the number of topics, partitions and keys.
+//! The Mapping chart: the partition of each key.
 //!
-//! - [`lines`] and [`bands`] connect topic A's partitions on the left with topic B's on the right, in the frame that [`lanes`] renders.
-//! - [`matrix`] takes over when there are too many partitions for that. Before that point, `WidestBands` omits the smaller bands.
-//! - [`partitions`] shows a single topic. [`strip`] replaces any layout if there is only one key and its partition to show.
+//! - [`lines`] connects each of a few keys from topic A on the left to topic B on the right. Many keys are summed in [`bars`]. Both use the
+//!   frame of [`lanes`].
+//! - [`partitions`] shows a single topic, and [`strip`] a single key in it.
 //! - [`possible`] replaces them all if no key has fixed partitions.
 
-use super::{matrix, pen::Pen, state::States};
-use crate::report::{Report, kind::MappingLayout, possible::Possible};
+use super::{pen::Pen, state::States};
+use crate::report::{Report, possible::Possible};
 
-mod bands;
+mod bars;
 mod lanes;
 mod lines;
-mod link;
 mod partitions;
 mod possible;
 mod strip;
@@ -25,10 +24,11 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
         Some(Possible::Pairs(pairs)) => return possible::pairs(pen, report, states, pairs),
         None => {}
     }
-    match report.mapping.layout() {
-        MappingLayout::Lines => lines::compose(pen, report, states),
-        MappingLayout::Bands | MappingLayout::WidestBands => bands::compose(pen, report, states),
-        MappingLayout::Matrix => matrix::compose(pen, report, states),
-        MappingLayout::Partitions => partitions::compose(pen, report, states),
+    if report.is_single() {
+        partitions::compose(pen, report, states);
+    } else if report.mapping.has_few_keys {
+        lines::compose(pen, report, states);
+    } else {
+        bars::compose(pen, report, states);
     }
 }

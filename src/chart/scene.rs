@@ -119,10 +119,15 @@ impl Font {
         self.width(columns(text))
     }
 
-    /// Whether lowercase words fit in a width. They are narrower than [`width`](Self::width) allows for.
-    pub fn words_fit(self, text: &str, width: f64) -> bool {
+    /// The width of lowercase words, which are narrower than [`width`](Self::width) allows for.
+    pub fn words_width(self, text: &str) -> f64 {
         const LOWERCASE_FACTOR: f64 = 0.85;
-        self.text_width(text) * LOWERCASE_FACTOR <= width
+        self.text_width(text) * LOWERCASE_FACTOR
+    }
+
+    /// Whether lowercase words fit in a width.
+    pub fn words_fit(self, text: &str, width: f64) -> bool {
+        self.words_width(text) <= width
     }
 
     /// The number of characters that fit in a width.

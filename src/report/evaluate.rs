@@ -15,9 +15,7 @@ use super::{
     context::{Context, Detail, Options},
     evidence,
     fix::{FixVerifier, Metrics},
-    keys,
-    kind::MappingLayout,
-    load, observed, panel, redis, settings, topics, trace, verdict, yours,
+    keys, load, observed, panel, redis, settings, topics, trace, verdict, yours,
 };
 use crate::{
     cache::{Budget, Job, Resumable},
@@ -164,7 +162,7 @@ fn shared_sections(
     let alignment = alignment::report(placements, max_rows)?;
     let topics = topics::report(scenario);
     let consumers = consumers::report(placements, &topics, &alignment, &load, (max_rows, assignor_comparison))?;
-    let mapping = keys::mapping(scenario, &alignment);
+    let mapping = keys::mapping(placements, &alignment);
     let (link, link_complete) = link::write(scenario);
     // `Owners` has the consumer of each partition. Until the user has set the group size, no key is shown with a consumer.
     let no_owners = Owners::default();
@@ -173,7 +171,7 @@ fn shared_sections(
     let all_keys_match =
         alignment.compared_keys() > 0 && alignment.keys_without_partition() == 0 && alignment.mismatched_keys() == 0;
     // A key can be clicked if the mapping chart has a line for it, and selecting it needs its exact bytes.
-    let keys_are_selectable = mapping.layout() == MappingLayout::Lines;
+    let keys_are_selectable = mapping.has_few_keys && !scenario.single;
     placements.add_rejected_key_issues(&mut issues);
     Ok(Report {
         evidence: evidence::report(scenario, producers, &consumers, max_rows, budget)?,

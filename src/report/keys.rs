@@ -13,6 +13,7 @@ use super::{
     AlignmentReport,
     consumers::{self, Owners},
     context::Context,
+    flows::Flows,
     label, load,
     placed::{Placed, Placements, fixed_partition},
     share, weight,
@@ -101,7 +102,7 @@ pub struct KeyRow {
     /// The key's [exact bytes](crate::scenario::Table::name), to select it with [`View::pin`](crate::scenario::View::pin), since two labels
     /// can look alike.
     ///
-    /// `None` for the null key, and unless [`Mapping::form`] is `lines`. Never serialized.
+    /// `None` for the null key, with one topic, and with more than [`MAX_LINES`] keys. Never serialized.
     #[serde(skip)]
     pub name: Option<Vec<u8>>,
 }
@@ -127,9 +128,10 @@ impl KeyRow {
     }
 }
 
-/// The layout of the mapping chart, which connects each key's partition in topic A to its partition in topic B.
+/// How the keys could be grouped for a chart that connects each key's partition in topic A to its partition in topic B.
 ///
-/// The layout depends on the number of keys and partitions. A *band* stands for all keys with the same pair of partitions.
+/// A *band* stands for all keys with the same pair of partitions. The library's own chart has a line for each of up to [`MAX_LINES`] keys,
+/// and otherwise a bar for each partition.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
@@ -142,33 +144,30 @@ pub struct Mapping {
     /// - `bands`: one band per pair of partitions, for up to 24 partitions per topic
     /// - `widest`: the [`MAX_BANDS`] largest bands
     pub form: &'static str,
-    /// The number of bands rendered, one per pair of partitions; 0 unless `form` is `bands` or `widest`.
+    /// The number of bands, one per pair of partitions; 0 unless `form` is `bands` or `widest`.
     pub bands: u32,
     /// The number of pairs of a partition in topic A and one in topic B that have keys: the length of [`AlignmentReport::cells`].
     pub pairs: u32,
-    /// The share that the rendered bands cover, 0 to 1: of the traffic or of the keys, as [`Settings::by`](super::Settings::by) says. 0
+    /// The share that the bands cover, 0 to 1: of the traffic or of the keys, as [`Settings::by`](super::Settings::by) says. 0
     /// without bands.
     pub covers: f64,
+    /// Whether the chart can show each key on its own.
+    #[serde(skip)]
+    pub(crate) has_few_keys: bool,
+    #[serde(skip)]
+    pub(crate) flows: Flows,
 }
 
-impl Mapping {
-    pub(crate) fn layout(&self) -> MappingLayout {
-        MappingLayout::named(self.form)
-    }
-}
-
-/// The maximum number of keys for which the [mapping chart](Mapping) has one line per key. More keys are grouped by pair of partitions.
+/// The maximum number of keys for which the [mapping chart](Mapping) has one line per key. More keys are summed by partition.
 pub const MAX_LINES: u32 = 40;
 
-/// The partition count of topic A or B above which only the [`MAX_BANDS`] largest bands are rendered.
+/// The partition count of topic A or B above which only the [`MAX_BANDS`] largest bands are counted.
 const MAX_LANES_WITH_ALL_BANDS: u32 = 24;
 
-/// The maximum number of bands (pairs of partitions) in the [mapping chart](Mapping) if a topic has more than 24 partitions.
+/// The maximum number of bands (pairs of partitions) in [`Mapping::bands`] if a topic has more than 24 partitions.
 pub const MAX_BANDS: usize = 40;
 
-/// The partition count of topic A or B above which the [mapping chart](Mapping) is a matrix instead of lines or bands.
-///
-/// Those layouts give each partition a *lane* of its own.
+/// The partition count of topic A or B above which [`Mapping::form`] is `matrix`.
 pub const MAX_LANES: u32 = 64;
 
 /// What one row of the scenario's table stands for.
@@ -312,6 +311,11 @@ impl super::Report {
         self.keys.rows.iter().flat_map(|row| [&row.key, &row.key_b]).filter_map(Option::as_deref)
     }
 
+    /// Whether the Mapping chart has a bar for each partition of both topics.
+    pub(crate) fn has_mapping_bars(&self) -> bool {
+        !self.mapping.has_few_keys && !self.is_single() && self.possible().is_none()
+    }
+
     /// The key and its partition, if the scenario is one key in one topic. The Mapping chart is then a single row of partitions.
     pub(crate) fn only_key_and_partition(&self) -> Option<(&KeyRow, u32)> {
         let [row] = &self.keys.rows[..] else { return None };
@@ -324,17 +328,19 @@ impl super::Report {
     }
 }
 
-/// Chooses the layout of the mapping chart by the rules in [`Mapping::form`].
-pub(super) fn mapping(scenario: &Scenario, alignment: &AlignmentReport) -> Mapping {
+/// Groups the keys by the rules in [`Mapping::form`].
+pub(super) fn mapping(placements: &Placements, alignment: &AlignmentReport) -> Mapping {
+    let scenario = placements.scenario;
     // A key with a fixed partition in only one topic is still rendered, in that topic.
     let keys = alignment.compared_keys() + alignment.keys_without_partition();
+    let has_few_keys = keys <= MAX_LINES && RowKind::of(scenario) != RowKind::RecordCount;
     let max_partitions = scenario.a.partitions.get().max(scenario.b.partitions.get());
     let pairs = alignment.cells.len() as u32;
     let (layout, bands) = if scenario.single {
         (MappingLayout::Partitions, 0)
     } else if max_partitions > MAX_LANES {
         (MappingLayout::Matrix, 0)
-    } else if keys <= MAX_LINES && RowKind::of(scenario) != RowKind::RecordCount {
+    } else if has_few_keys {
         (MappingLayout::Lines, 0)
     } else if max_partitions <= MAX_LANES_WITH_ALL_BANDS {
         (MappingLayout::Bands, pairs)
@@ -345,5 +351,5 @@ pub(super) fn mapping(scenario: &Scenario, alignment: &AlignmentReport) -> Mappi
     let cells_largest_first = alignment.widest(measure);
     let rendered_cells = cells_largest_first.into_iter().take(bands as usize);
     let covered_share = rendered_cells.fold(0.0, |sum, cell| sum + alignment.share_of(cell, measure));
-    Mapping { form: layout.id(), bands, pairs, covers: covered_share }
+    Mapping { form: layout.id(), bands, pairs, covers: covered_share, has_few_keys, flows: Flows::new(placements) }
 }

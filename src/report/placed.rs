@@ -9,7 +9,7 @@
 //!
 //! Passes over all rows are cached [`Job`]s: `?` on one pauses the evaluation when the [`Budget`] runs out, and the next call resumes it.
 
-use alloc::{rc::Rc, vec::Vec};
+use alloc::{rc::Rc, sync::Arc, vec::Vec};
 
 use crate::{
     cache::{Budget, Job, Resumable, Search},
@@ -27,7 +27,8 @@ mod candidate_counts;
 mod ranked;
 mod rejected;
 
-use aggregate::{Aggregation, PairTotals};
+use aggregate::Aggregation;
+pub(crate) use aggregate::PairTotals;
 pub(crate) use ranked::{DistinctKeys, Ranked};
 
 /// The table column with topic A's keys.
@@ -122,7 +123,7 @@ pub(crate) struct Placements<'a> {
     /// The totals of each pair of partitions that has keys, sorted by the partition in A, then in B.
     ///
     /// It includes pairs in which a partition is not fixed, which sort last. [`Self::cells`] omits those.
-    pub(crate) pair_totals: Rc<Vec<PairTotals>>,
+    pub(crate) pair_totals: Arc<Vec<PairTotals>>,
     /// The number of rows with a key.
     pub(crate) keys: u32,
     /// The number of `keys` that are skipped because a key format rejects them.
@@ -172,7 +173,7 @@ impl<'a> Placements<'a> {
             hashed,
             null_placement: topics.map(|topic| topic.place(None)),
             pinned_row: find_selected_row(scenario, budget)?,
-            pair_totals: Rc::default(),
+            pair_totals: Arc::default(),
             keys: 0,
             skipped_keys: 0,
             null_key_row: None,
@@ -186,7 +187,7 @@ impl<'a> Placements<'a> {
             |aggregation| aggregation.resume(&without_totals),
         )?;
         Ok(Self {
-            pair_totals: Rc::clone(&totals.pair_totals),
+            pair_totals: Arc::clone(&totals.pair_totals),
             keys: totals.keys,
             skipped_keys: totals.skipped_keys,
             null_key_row: totals.first_null_row,

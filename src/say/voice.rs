@@ -8,7 +8,7 @@ use super::{Text, Words, names, words::Value};
 #[cfg(feature = "chart")]
 use crate::text::Labels;
 use crate::{
-    report::{Report, TopicLoad, TopicSettings},
+    report::{Report, TopicLoad, TopicSettings, flows::Source},
     scenario::{Panel, Setting, TopicId},
     text::shorten,
 };
@@ -31,6 +31,8 @@ pub struct Voice<'a> {
     pub(super) name_width: usize,
     /// See [`Voice::conditional`].
     pub(super) is_conditional: bool,
+    /// The partition that the Mapping chart follows, if the text accompanies a chart in which the user selects one.
+    pub(super) followed: Option<Source>,
 }
 
 /// The parts of a report that describe topic A or B.
@@ -65,6 +67,7 @@ impl<'a> Voice<'a> {
             words: words.with_variants(variants),
             name_width: MAX_NAME_WIDTH,
             is_conditional: false,
+            followed: None,
         }
     }
 
@@ -87,6 +90,12 @@ impl<'a> Voice<'a> {
     /// A formatter that also uses the messages with this suffix.
     pub(super) fn with_variant(&self, suffix: &'static str) -> Self {
         Self { words: self.words.with_variant(suffix), ..self.clone() }
+    }
+
+    /// A formatter whose headline also describes the partition that the Mapping chart follows for this selection.
+    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+    pub(crate) fn following(self, selection: Option<&crate::report::Pick>) -> Self {
+        Self { followed: self.report.has_mapping_bars().then(|| self.report.followed(selection)), ..self }
     }
 
     /// Disables the shortening of topic names, for exports.

@@ -115,7 +115,10 @@ mod tests {
 
     #[test]
     fn the_shared_words_go_first() {
-        assert_eq!(labels(&["prod.eu.customer.1042", "prod.eu.customer.77"], 15), ["…customer.1042", "…eu.customer.77"]);
+        assert_eq!(
+            labels(&["prod.eu.customer.1042", "prod.eu.customer.77"], 15),
+            ["…customer.1042", "…eu.customer.77"]
+        );
         assert_eq!(labels(&["tenant-0001", "tenant-2036"], 7), ["…0001", "…2036"]);
         assert_eq!(labels(&["sales.eu@example.com", "sales.us@example.com"], 9), ["sales.eu…", "sales.us…"]);
         assert_eq!(labels(&["tenant:{acme}:order:123", "tenant:{zeta}:order:123"], 9), ["…acme…", "…zeta…"]);

@@ -202,6 +202,7 @@ labels! {
     /// Marks the reader's key: `yours`.
     yours = "yours",
     ;
+    shared_rows = "sharedRows",
     all_keys = "allKeys",
     all_traffic = "allTraffic",
     traffic_share = "trafficShare",

@@ -12,6 +12,7 @@
 //! ends in a short crossbar, its *foot*, below the topic's last partition. Lengths are in CSS pixels.
 
 use alloc::{string::ToString, vec::Vec};
+use core::ops::RangeInclusive;
 
 use crate::{
     chart::{
@@ -25,7 +26,7 @@ use crate::{
         state::States,
         theme::Rgb,
     },
-    report::{MAX_LANES, Report, kind::MappingLayout},
+    report::{MAX_LANES, Report},
     scenario::Measure,
 };
 
@@ -79,8 +80,6 @@ const HEADER_TEXT_Y: f64 = 11.0;
 // From the middle of a lane down to its number, and to the share below that.
 const NUMBER_AND_SHARE_DY: [f64; 2] = [-6.5, 8.0];
 const SPACED_NUMBER_AND_SHARE_DY: [f64; 2] = [-7.5, 10.5];
-/// From the top of a box for several missing partitions to the middle of its label, at most.
-const MISSING_RANGE_LABEL_Y: f64 = 12.0;
 const MIN_LANES_PER_BLOCK: u32 = 8;
 const MAX_BLOCKS: u32 = 10;
 pub(super) const LANE_GAP: f64 = 1.0;
@@ -88,10 +87,9 @@ const RAIL_STROKE: f64 = 2.0;
 const RAIL_FOOT_WIDTH: f64 = 10.0;
 const PIN_MARKER_WIDTH: f64 = 3.0;
 
-/// The width of the longest share, at any partition count; `None` if shares would add nothing to the keys that are drawn or counted.
+/// The width of the longest share, at any partition count; `None` if shares would add nothing to the keys that are drawn.
 fn share_width(pen: &Pen, report: &Report) -> Option<f64> {
-    let is_informative =
-        report.settings.measure() == Measure::Traffic || report.mapping.layout() != MappingLayout::Lines;
+    let is_informative = report.settings.measure() == Measure::Traffic;
     let smallest = report.keys.rows.iter().filter_map(|row| row.share).filter(|share| *share > 0.0).fold(1.0, f64::min);
     let width = |share| Font::LABEL.text_width(&number::percent(share, &pen.look.labels));
     let largest = report.keys.rows.first().and_then(|row| row.share).unwrap_or(1.0);
@@ -112,40 +110,46 @@ pub(super) struct Lanes {
     /// The distance from each outer edge to its rail.
     gutter: f64,
     chart_width: f64,
+    height: f64,
 }
 
 impl Lanes {
-    pub fn new(pen: &Pen, report: &Report) -> Self {
-        let (is_narrow, is_small, chart_width) = (pen.is_narrow(), pen.is_small, pen.look.width);
+    /// Lanes from the top of the chart down to `height`, between gutters of a given width.
+    pub fn with_gutter(pen: &Pen, report: &Report, gutter: f64, height: f64) -> Self {
         let partition_counts = [report.settings.a.partitions, report.settings.b.partitions];
         let lane_count = partition_counts[Side::A].max(partition_counts[Side::B]).max(1);
-        let height_within = |margin: f64| (pen.look.height - 2.0 * margin).max(1.0) / f64::from(lane_count);
-        let min_height = if is_small { SMALL_NUMBER_PITCH } else { MIN_HEIGHT_FOR_TEXT };
+        let height_within = |margin: f64| (height - 2.0 * margin).max(1.0) / f64::from(lane_count);
+        let min_height = if pen.is_small { SMALL_NUMBER_PITCH } else { MIN_HEIGHT_FOR_TEXT };
         let margin_top = if height_within(MARGIN) < min_height { THIN_LANE_MARGIN } else { MARGIN };
-        let lane_height = height_within(margin_top);
-        let mut lanes = Self {
+        Self {
             partition_counts,
-            lane_height,
+            lane_height: height_within(margin_top),
             header_height: 0.0,
-            is_narrow,
-            is_small,
-            share_width: share_width(pen, report).filter(|_| lane_height >= MIN_HEIGHT_FOR_SHARE && !is_narrow),
+            is_narrow: pen.is_narrow(),
+            is_small: pen.is_small,
+            share_width: None,
             margin_top,
-            gutter: MIN_GUTTER,
-            chart_width,
-        };
+            gutter,
+            chart_width: pen.look.width,
+            height,
+        }
+    }
+
+    /// Lanes whose gutters have room for key labels.
+    pub fn new(pen: &Pen, report: &Report) -> Self {
+        let mut lanes = Self::with_gutter(pen, report, MIN_GUTTER, pen.look.height);
+        let Self { is_narrow, is_small, lane_height, chart_width, .. } = lanes;
+        lanes.share_width = share_width(pen, report).filter(|_| lane_height >= MIN_HEIGHT_FOR_SHARE && !is_narrow);
         if is_small {
-            let digits = (lane_count - 1).to_string().len().max(2);
+            let digits = (lanes.lane_count() - 1).to_string().len().max(2);
             lanes.gutter = (Font::LABEL.width(digits) + 2.0 * SMALL_PADDING).ceil();
             return lanes;
         }
         if is_narrow {
             lanes.gutter = (chart_width * NARROW_MIN_GUTTER_FRACTION).floor();
         }
-        // The other layout in this frame draws bands of many keys, which have no key labels.
-        let has_line_per_key = report.mapping.layout() == MappingLayout::Lines || report.possible().is_some();
         let yours = if report.yours.is_some() { pen.look.labels.yours().chars().count() } else { 0 };
-        let longest_key = if has_line_per_key { key_labels::widest(report, MAX_KEY_COLUMNS).max(yours) } else { 0 };
+        let longest_key = key_labels::widest(report, MAX_KEY_COLUMNS).max(yours);
         if is_narrow && longest_key > lanes.max_key_chars() && lane_height >= MIN_HEIGHT_FOR_HEADER {
             lanes.header_height = HEADER_HEIGHT;
         }
@@ -155,6 +159,11 @@ impl Lanes {
             (chart_width * if is_narrow { NARROW_MAX_GUTTER_FRACTION } else { MAX_GUTTER_FRACTION }).floor();
         lanes.gutter = clamp(needed_gutter, lanes.gutter, max_gutter);
         lanes
+    }
+
+    /// The height that the lanes fill, with their margins.
+    pub fn height(&self) -> f64 {
+        self.height
     }
 
     /// The larger partition count.
@@ -186,7 +195,7 @@ impl Lanes {
     fn reserved_width(&self) -> f64 {
         let outside_labels = if self.has_header() {
             MIN_EDGE_GAP
-        } else if self.lane_count() > MAX_LANES {
+        } else if !self.has_room_for_text() {
             PADDING + Font::STRONG.text_width(&self.lane_count().to_string()) + NARROW_NUMBER_GAP
         } else if self.is_narrow {
             NARROW_NUMBER_END + NARROW_NUMBER_GAP
@@ -216,6 +225,12 @@ impl Lanes {
         self.top(lane) + (self.lane_height - LANE_GAP) / 2.0
     }
 
+    /// Where labels can be that stay beside a topic's own partitions; at least one line.
+    pub fn label_bounds(&self, side: Side, line_height: f64) -> RangeInclusive<f64> {
+        let bottom = (self.top(self.partition_counts[side]) + self.margin_top).min(self.height);
+        line_height / 2.0..=bottom.max(line_height) - line_height / 2.0
+    }
+
     /// The middle of the part of a lane below its header.
     pub fn body_center_y(&self, lane: u32) -> f64 {
         self.center_y(lane) + self.header_height / 2.0
@@ -235,6 +250,11 @@ impl Lanes {
         Rect::new(side.select(0.0, self.chart_width - width), y, width, height)
     }
 
+    /// A strip across a gutter.
+    pub fn gutter_rect(&self, side: Side, y: f64, height: f64) -> Rect {
+        self.rect_at_edge(side, y, self.gutter, height)
+    }
+
     /// A rectangle in a gutter that touches its rail.
     pub fn rect_at_rail(&self, side: Side, y: f64, width: f64, height: f64) -> Rect {
         Rect::new(self.rail_x(side) - side.select(width, 0.0), y, width, height)
@@ -246,32 +266,57 @@ impl Lanes {
     }
 
     /// Draws text in a gutter, aligned to the outer edge.
-    fn text_at_edge(&self, pen: &mut Pen, side: Side, y: f64, font: Font, color: Rgb, text: &str) {
+    pub fn text_at_edge(&self, pen: &mut Pen, side: Side, y: f64, font: Font, color: Rgb, text: &str) {
         pen.text((self.x(side, PADDING), y), side.select(Anchor::Start, Anchor::End), font, color, text);
     }
 
     /// Draws the lines between the lanes, and each topic's gutter and rail.
     pub fn draw(&self, pen: &mut Pen, report: &Report, states: &States) {
-        let step = if self.has_room_for_text() { 1 } else { self.block() };
-        // The extra step draws the line below the last lane.
-        for lane in (0..self.lane_count() + step).step_by(step as usize).filter(|_| !self.is_small) {
-            let y = self.top(lane.min(self.lane_count()));
-            pen.rect(self.gutter, y, self.chart_width - 2.0 * self.gutter, 1.0, pen.theme.line);
-        }
+        self.draw_around(pen, report, states, &Default::default());
+    }
+
+    /// Like [`draw`](Self::draw), but leaves out the partition numbers near these y coordinates of each side.
+    pub fn draw_around(&self, pen: &mut Pen, report: &Report, states: &States, taken: &[Vec<f64>; 2]) {
+        self.draw_separators(pen);
         for side in Side::BOTH.into_iter().take(report.settings.topics as usize) {
             for lane in (0..self.partition_counts[side]).step_by(self.lanes_per_background() as usize) {
                 self.draw_background(pen, side, lane, states);
             }
             // After all backgrounds, because a number can be taller than its lane.
             for lane in (0..self.partition_counts[side]).step_by(self.number_step() as usize) {
-                self.draw_number(pen, side, lane, report);
+                if taken[side].iter().all(|y| (y - self.center_y(lane)).abs() >= MIN_HEIGHT_FOR_TEXT) {
+                    self.draw_number(pen, side, lane, report);
+                }
             }
-            self.draw_missing_partitions(pen, side);
-            let (x, bottom) = (self.rail_x(side), self.top(self.partition_counts[side]));
-            pen.rect(x - RAIL_STROKE / 2.0, 0.0, RAIL_STROKE, bottom, pen.theme.ink);
-            if !self.is_small {
-                pen.rect(x - RAIL_FOOT_WIDTH / 2.0, bottom - RAIL_STROKE, RAIL_FOOT_WIDTH, RAIL_STROKE, pen.theme.ink);
-            }
+            self.draw_rail(pen, side);
+        }
+    }
+
+    /// Draws the frame without partition numbers, and with gutters of one colour.
+    pub fn draw_plain(&self, pen: &mut Pen) {
+        self.draw_separators(pen);
+        for side in Side::BOTH {
+            pen.fill_rect(self.gutter_rect(side, 0.0, self.top(self.partition_counts[side])), pen.theme.chrome);
+            self.draw_rail(pen, side);
+        }
+    }
+
+    fn draw_separators(&self, pen: &mut Pen) {
+        let step = if self.has_room_for_text() { 1 } else { self.block() };
+        // The extra step draws the line below the last lane.
+        for lane in (0..self.lane_count() + step).step_by(step as usize).filter(|_| !self.is_small) {
+            let y = self.top(lane.min(self.lane_count()));
+            pen.rect(self.gutter, y, self.chart_width - 2.0 * self.gutter, 1.0, pen.theme.line);
+        }
+    }
+
+    /// Draws a topic's rail, and the partitions that it lacks below it.
+    fn draw_rail(&self, pen: &mut Pen, side: Side) {
+        self.draw_missing_partitions(pen, side);
+        let (x, bottom) = (self.rail_x(side), self.top(self.partition_counts[side]));
+        pen.rect(x - RAIL_STROKE / 2.0, 0.0, RAIL_STROKE, bottom, pen.theme.ink);
+        if !self.is_small {
+            pen.rect(x - RAIL_FOOT_WIDTH / 2.0, bottom - RAIL_STROKE, RAIL_FOOT_WIDTH, RAIL_STROKE, pen.theme.ink);
         }
     }
 
@@ -324,7 +369,7 @@ impl Lanes {
             pen.text_centered((self.x(side, self.gutter / 2.0), y), Font::LABEL, theme.ink3, &text);
         } else if self.has_header() {
             self.text_at_edge(pen, side, self.top(lane) + HEADER_TEXT_Y, font, theme.ink, &text);
-        } else if self.is_narrow && self.lane_count() <= MAX_LANES {
+        } else if self.is_narrow && self.has_room_for_text() {
             let anchor = side.select(Anchor::End, Anchor::Start);
             pen.text((self.x(side, NARROW_NUMBER_END), y), anchor, font, theme.ink, &text);
         } else if self.share_width.is_some()
@@ -356,8 +401,11 @@ impl Lanes {
             let (top, bottom) = (self.top(first), self.top(last + 1) - LANE_GAP);
             let rect = self.rect_at_edge(side, top, self.gutter - RAIL_STROKE / 2.0, bottom - top);
             pen.dashed_outline(rect, theme.line2);
-            if rect.height >= MIN_HEIGHT_FOR_TEXT - LANE_GAP && !self.is_small {
-                let y = if last == first { rect.center_y() } else { rect.center_y().min(top + MISSING_RANGE_LABEL_Y) };
+            // Beside thin lanes, numbers and key labels reach into the box.
+            let min_height =
+                if self.has_room_for_text() { MIN_HEIGHT_FOR_TEXT - LANE_GAP } else { MIN_HEIGHT_FOR_HEADER };
+            if rect.height >= min_height && !self.is_small {
+                let y = rect.center_y();
                 let text = number::missing_partitions(number::range(first, last), rect.width - PADDING, labels);
                 self.text_at_edge(pen, side, y, Font::LABEL, theme.ink3, &text);
             }
@@ -371,7 +419,7 @@ impl Lanes {
 
     /// Makes a partition's part of the gutter selectable.
     pub fn add_hit_region(&self, pen: &mut Pen, side: Side, lane: u32) {
-        let rect = self.rect_at_edge(side, self.top(lane), self.gutter, self.lane_height);
+        let rect = self.gutter_rect(side, self.top(lane), self.lane_height);
         pen.hits.add_rect(side.partition_pick(lane), rect, Layer::Back, self.keyboard_row(side, lane));
     }
 }

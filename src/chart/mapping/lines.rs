@@ -9,12 +9,10 @@
 use alloc::{format, string::ToString, vec, vec::Vec};
 
 use self::layout::{Emphasis, Line, MIN_LABEL_PITCH, Overflow, UNLABELLED_PITCH};
-use super::{
-    lanes::Lanes,
-    link::{Link, TooltipTarget, back_to_front, tooltip_targets},
-};
+use super::lanes::Lanes;
 use crate::{
     chart::{
+        Look,
         geometry::{Point, Rect, curve},
         hit::{Layer, Shape},
         key_labels, number,
@@ -26,15 +24,13 @@ use crate::{
         theme::Rgb,
     },
     order::OrderBy,
-    report::Report,
+    report::{Pick, Report},
     scenario::Measure,
-    text::{
-        labels::fill,
-        shorten::{columns, cut},
-    },
+    text::{labels::fill, shorten::columns},
 };
 
 mod ghosts;
+mod labels;
 mod layout;
 pub(super) mod overlay;
 
@@ -45,13 +41,13 @@ const MAX_STROKE: f64 = 6.0;
 /// Without weights, a thick line would only say that there are few keys.
 const MAX_UNWEIGHTED_STROKE: f64 = 2.0;
 const MAX_STUB_STROKE: f64 = 3.0;
-const MIN_MATCH_STROKE: f64 = 2.5;
+/// For the reader's key, and a key that is drawn over the others.
+const MIN_MARKED_STROKE: f64 = 2.5;
 const NARROW_STROKE_SCALE: f64 = 0.8;
 const HIGHLIGHT_EXTRA_STROKE: f64 = 1.0;
 const TYPED_STROKE: f64 = 3.0;
 /// For the lines of a small chart, and those of an example beside typed keys.
 const THIN_STROKE: f64 = 1.0;
-const THIN_MATCH_STROKE: f64 = 1.5;
 /// For the strokes and end markers of the keys that stand out in a small chart.
 const SMALL_SCALE: f64 = 0.7;
 
@@ -61,6 +57,10 @@ const MISMATCH_END_RADIUS: f64 = 5.0;
 // The width of the background-coloured rim that separates an end marker from the rail.
 const CIRCLE_HALO: f64 = 1.5;
 const DIAMOND_HALO: f64 = 1.75;
+
+// From a rail to the ends of the line that leads to a callout.
+const LEADER_START: f64 = 4.0;
+const LEADER_END: f64 = 10.0;
 
 const HIT_HALF_WIDTH: f64 = 1.5;
 /// Extends a key label's hit region to the rail.
@@ -74,14 +74,15 @@ const NARROW_TOOLTIP_KEY_COLUMNS: usize = 24;
 /// Draws the lanes, and on them the lines, their end markers, the key labels and the tooltips.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let lanes = Lanes::new(pen, report);
-    lanes.draw(pen, report, states);
     let (mut key_lines, overflows) = layout::lay_out(&lanes, report, states);
+    let callouts = Side::BOTH.map(|side| key_lines.iter().filter_map(|line| line.callout_y[side]).collect());
+    lanes.draw_around(pen, report, states, &callouts);
     // A ghost marks the partition that a key had in the previous report.
     let ghosts = ghosts::apply_transition(pen, &mut key_lines, states);
 
     ghosts::draw_trails(pen, &lanes, &key_lines, &ghosts);
-    let mut stacked = back_to_front(&key_lines);
-    stacked.order_by_key(|line| (line.state, line.emphasis));
+    let mut stacked: Vec<_> = key_lines.iter().collect();
+    stacked.order_by_key(|line| (line.state, line.emphasis, line.is_match()));
     for line in &stacked {
         draw_line(pen, &lanes, line, stroke_width(&lanes, report, line));
     }
@@ -98,7 +99,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let occupied = overlay::Occupied::by_lines(&key_lines);
     key_lines.retain(|line| !line.is_yours());
     add_hit_regions(pen, &lanes, &key_lines);
-    draw_tooltips(pen, &lanes, &key_lines, states);
+    draw_tooltips(pen, &lanes, report, &key_lines, states);
     overlay::draw(pen, &lanes, report, states, occupied);
 }
 
@@ -112,8 +113,8 @@ fn stroke_width(lanes: &Lanes, report: &Report, line: &Line) -> f64 {
     if lanes.is_narrow {
         stroke *= NARROW_STROKE_SCALE;
     }
-    if line.is_match() || line.is_yours() {
-        stroke = stroke.max(MIN_MATCH_STROKE);
+    if line.is_yours() {
+        stroke = stroke.max(MIN_MARKED_STROKE);
     }
     if line.emphasis == Emphasis::Typed {
         stroke = TYPED_STROKE;
@@ -121,7 +122,7 @@ fn stroke_width(lanes: &Lanes, report: &Report, line: &Line) -> f64 {
     if line.is_yours() || line.emphasis == Emphasis::Typed {
         stroke *= mark_scale(lanes);
     } else if lanes.is_small || line.emphasis == Emphasis::Example {
-        stroke = if line.is_match() { THIN_MATCH_STROKE } else { THIN_STROKE };
+        stroke = THIN_STROKE;
     }
     if line.state.is_highlighted() { stroke + HIGHLIGHT_EXTRA_STROKE } else { stroke }
 }
@@ -207,7 +208,12 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
         if line.has_label[side] && line.partitions[side].is_some() {
             let key = if line.is_yours() { pen.look.labels.yours() } else { key_labels::in_topic(line.key, side) };
             let label = key_labels::fit(report, key, lanes.max_key_chars());
-            lanes.text_at_rail(pen, side, line.y[side], font, color, &label);
+            lanes.text_at_rail(pen, side, line.label_y(side), font, color, &label);
+        }
+        if let (Some(y), Some(partition)) = (line.callout_y[side], line.partitions[side]) {
+            lanes.text_at_edge(pen, side, y, Font::STRONG, color, &partition.to_string());
+            let x = |distance| lanes.rail_x(side) - side.inward() * distance;
+            pen.path(vec![(x(LEADER_START), line.y[side]), (x(LEADER_END), y)], 1.0, theme.ink3);
         }
     }
 }
@@ -264,14 +270,30 @@ fn label_region(lanes: &Lanes, line: &Line, side: Side) -> Shape {
         (0, UNLABELLED_PITCH)
     };
     let width = Font::KEY.width(label_columns) + LABEL_HIT_PADDING;
-    Shape::Rect(lanes.rect_at_rail(side, line.y[side] - height / 2.0, width, height))
+    Shape::Rect(lanes.rect_at_rail(side, line.label_y(side) - height / 2.0, width, height))
+}
+
+/// The lines of the pinned, hovered and focused element, in that order and each once. A partition counts if it highlights only one line.
+fn tooltip_targets<'a, 'b>(look: &Look, key_lines: &'a [Line<'b>]) -> Vec<&'a Line<'b>> {
+    let target = |selected: Option<Pick>, state: State| {
+        let pick = selected?;
+        let highlighted: Vec<_> = key_lines.iter().filter(|line| line.state == state).collect();
+        let only = if let [line] = highlighted[..] { Some(line) } else { None };
+        key_lines.iter().find(|line| line.pick() == pick).or(only)
+    };
+    let pin = look.pin.filter(|_| look.pin != look.hover && look.pin != look.focus);
+    let hover = look.hover.filter(|_| look.hover != look.focus);
+    [target(pin, State::Pinned), target(hover, State::Hover), target(look.focus, State::Hover)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// A tooltip shows a selected key and its partitions, in the middle of its line.
-fn draw_tooltips(pen: &mut Pen, lanes: &Lanes, key_lines: &[Line], states: &States) {
+fn draw_tooltips(pen: &mut Pen, lanes: &Lanes, report: &Report, key_lines: &[Line], states: &States) {
     let key_columns = if lanes.is_narrow { NARROW_TOOLTIP_KEY_COLUMNS } else { TOOLTIP_KEY_COLUMNS };
     let mut previous: Option<Rect> = None;
-    for TooltipTarget { link: line, .. } in tooltip_targets(pen.look, key_lines) {
+    for line in tooltip_targets(pen.look, key_lines) {
         let [from, to] = line.ends(lanes);
         let (x, mut y) = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
         if let Some(previous) = previous
@@ -281,7 +303,7 @@ fn draw_tooltips(pen: &mut Pen, lanes: &Lanes, key_lines: &[Line], states: &Stat
         }
         let [a, b] = line.partitions.map(|partition| partition.map_or_else(|| "?".into(), |number| number.to_string()));
         let tooltip = Tooltip {
-            name: &cut(line.label(), key_columns),
+            name: &key_labels::fit(report, key_labels::in_topic(line.key, Side::A), key_columns),
             value: &format!("{a} → {b}"),
             color: outcome_color(pen, line),
             has_focus_ring: states.is_focused(&line.pick()),

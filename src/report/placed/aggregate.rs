@@ -8,7 +8,7 @@
 //!
 //! A *weight* is a key's traffic, in thousandths. A key is *skipped* if the key format of either topic rejects it.
 
-use alloc::{rc::Rc, vec::Vec};
+use alloc::{sync::Arc, vec::Vec};
 use core::{mem::take, ops::Range};
 
 use super::{Placements, RowState};
@@ -18,6 +18,7 @@ use crate::{cache::Resumable, order::Sorting, partitioner::Placement};
 const SMALL_TABLE_PAIRS: usize = 4_096;
 
 /// The totals of the keys that share one partition in topic A and one in topic B. Skipped keys are excluded.
+#[derive(Debug, PartialEq, Eq)]
 pub(crate) struct PairTotals {
     /// The partition in topic A, if it is fixed.
     pub(crate) a: Option<u32>,
@@ -53,7 +54,7 @@ impl PairTotals {
 #[derive(Default)]
 pub(super) struct Aggregation {
     /// The totals of each pair that has keys, sorted by the partition in topic A, then in B.
-    pub pair_totals: Rc<Vec<PairTotals>>,
+    pub pair_totals: Arc<Vec<PairTotals>>,
     /// The number of rows with a key, including `skipped_keys`.
     pub keys: u32,
     /// The number of keys that a key format rejects.
@@ -122,7 +123,7 @@ impl Aggregation {
         })?;
         self.partial_totals.retain(|pair| pair.keys > 0);
         self.total_weight = self.partial_totals.iter().fold(0, |sum, pair| sum.saturating_add(pair.weight));
-        self.pair_totals = Rc::new(take(&mut self.partial_totals));
+        self.pair_totals = Arc::new(take(&mut self.partial_totals));
         // The finished state stays in the cache, so free what only the work needed.
         self.sorted_rows = None;
         Ok(())

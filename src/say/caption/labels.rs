@@ -3,7 +3,7 @@
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    report::{TopicSettings, kind::MappingLayout},
+    report::TopicSettings,
     say::{Voice, names, panel::chart_area_text},
     scenario::TopicId,
 };
@@ -89,8 +89,7 @@ impl Voice<'_> {
     /// For each rail of the Mapping chart, the setting in which the topics differ, or else the controlled one. `None` without two rails.
     pub(crate) fn rail_details(&self, controlled: &str) -> Option<[String; 2]> {
         let (report, words) = (self.report.shown(), &self.words);
-        let is_matrix = report.mapping.layout() == MappingLayout::Matrix && report.alignment.compared_keys() > 0;
-        if (chart_area_text(self).charts)(self).first()?.id != "mapping" || report.is_single() || is_matrix {
+        if (chart_area_text(self).charts)(self).first()?.id != "mapping" || report.is_single() {
             return None;
         }
         if self.report.change.is_some() {

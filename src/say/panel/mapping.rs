@@ -9,7 +9,7 @@ use super::{PanelText, consumers, missing};
 use crate::{
     report::{
         Report,
-        kind::{MappingLayout, VerdictKind},
+        kind::VerdictKind,
         panel::mapping::{MappingAnswer, answer, mismatched_traffic},
         possible::{Pairs, Possible},
     },
@@ -25,12 +25,13 @@ use crate::{
     scenario::{Setting, TopicId},
 };
 
+mod bars;
 mod notes;
 mod table;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline_sentence,
-    caveat: |voice| Text::join([topics::caveat(voice, about_pair), layout_remark(voice), pair::exclusions(voice)]),
+    caveat: |voice| Text::join([topics::caveat(voice, about_pair), pair::exclusions(voice)]),
     checks: checks::co_partitioning,
     advice: pair::advice,
     charts: |voice| chart::describe(voice, &[ChartKind::Mapping]),
@@ -55,7 +56,7 @@ fn headline_sentence(voice: &Voice) -> Sentence {
     if let Some(lookup) = single_key_lookup(voice) {
         return lookup;
     }
-    let sentence = about_pair(voice);
+    let sentence = bars::with_followed(voice, about_pair(voice));
     // With three or more topics, the result for all of them comes first.
     let sentence = topics::headline(voice, sentence);
     // Adds the editable partition counts, and the partitions of the key that the user pinned (selected).
@@ -72,6 +73,7 @@ fn about_pair(voice: &Voice) -> Sentence {
         MappingAnswer::Placed => pair::unjoined(voice),
         MappingAnswer::Verdict(_) if voice.report.has_only_settings() => pair::without_keys(voice),
         MappingAnswer::Verdict(_) if !has_comparable_keys => headline::nothing_to_compare(voice),
+        MappingAnswer::Verdict(verdict) if bars::shows_missed_traffic(voice, verdict) => bars::headline(voice),
         MappingAnswer::Verdict(verdict) => pair::with_keys(voice, explain(voice, verdict)),
     }
 }
@@ -113,19 +115,6 @@ fn explain(voice: &Voice, verdict: VerdictKind) -> Text {
         | VerdictKind::BytesDiffer
         | VerdictKind::HashDiffers
         | VerdictKind::TopicsDiffer => pair::cause_and_effect(voice),
-    }
-}
-
-/// A remark if the chart is simplified. A *band* joins a partition of topic A to one of B, and is as wide as what goes to both.
-fn layout_remark(voice: &Voice) -> Text {
-    let mapping = &voice.report.mapping;
-    match mapping.layout() {
-        MappingLayout::WidestBands if mapping.bands < mapping.pairs => voice.message_with(
-            // "The chart shows the top {n} of {m} partition pairs, covering {share}."
-            "say.mapping.widest",
-            &values![n = mapping.bands, m = mapping.pairs, share = voice.percent(mapping.covers)],
-        ),
-        _ => Text::default(),
     }
 }
 
@@ -179,6 +168,9 @@ pub(super) fn question(voice: &Voice) -> Sentence {
 }
 
 pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
+    if voice.report.shown().has_mapping_bars() {
+        return legend_with(voice, bars::legend_messages(voice));
+    }
     legend_with(voice, ["legend.level", "legend.crosses"])
 }
 
@@ -186,11 +178,12 @@ pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
 pub(super) fn legend_with(voice: &Voice, [same, different]: [&str; 2]) -> Vec<LegendEntry> {
     let report = voice.report.shown();
     let Report { alignment, settings, .. } = report;
-    let swatches = match report.mapping.layout() {
-        _ if report.possible().is_some() => [Swatch::SolidLine, Swatch::DashedLine],
-        MappingLayout::Partitions | MappingLayout::Lines => [Swatch::SolidLineWithDot, Swatch::DashedLineWithDiamond],
-        MappingLayout::Matrix => [Swatch::MatchingCell, Swatch::MismatchedCell],
-        MappingLayout::Bands | MappingLayout::WidestBands => [Swatch::MatchingBand, Swatch::MismatchedBand],
+    let swatches = if report.possible().is_some() {
+        [Swatch::SolidLine, Swatch::DashedLine]
+    } else if report.has_mapping_bars() {
+        [Swatch::MatchingBar, Swatch::MissingBar]
+    } else {
+        [Swatch::SolidLineWithDot, Swatch::DashedLineWithDiamond]
     };
     let (has_match, has_mismatch, remark) = match report.possible() {
         Some(Possible::FanOut(key)) => {

@@ -15,7 +15,6 @@ use crate::{
         side::Side,
         state::{State, States},
     },
-    report::kind::MappingLayout,
     text::labels::fill,
 };
 
@@ -43,7 +42,7 @@ pub(super) fn apply_transition(pen: &Pen, key_lines: &mut [Line], states: &State
     let Some(before) = pen.before() else { return Vec::new() };
     let previous = before.charted_report();
     let progress = before.progress();
-    if previous.mapping.layout() != MappingLayout::Lines {
+    if !previous.mapping.has_few_keys || previous.is_single() {
         return Vec::new();
     }
     let (old_lines, _) = lay_out(&Lanes::new(pen, previous), previous, states);

@@ -5,16 +5,14 @@
 //!
 //! A *rail* is a topic's vertical axis, at its end of the lanes.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeSet, vec::Vec};
 
+use super::labels::{self, Quota};
 use crate::{
     chart::{
         geometry::Point,
         key_labels,
-        mapping::{
-            lanes::{LANE_GAP, Lanes},
-            link::Link,
-        },
+        mapping::lanes::{LANE_GAP, Lanes},
         scene::snap_to_unit,
         side::Side,
         state::{State, States},
@@ -44,6 +42,8 @@ pub(super) struct Line<'a> {
     pub y: [f64; 2],
     /// Whether there is room to write the key next to this end of the line.
     pub has_label: [bool; 2],
+    /// In lanes that are too thin for text, where the label is. It then includes the partition number.
+    pub callout_y: [Option<f64>; 2],
     pub state: State,
     pub emphasis: Emphasis,
 }
@@ -56,20 +56,6 @@ pub(super) enum Emphasis {
     Typed,
 }
 
-impl Link for Line<'_> {
-    fn pick(&self) -> Pick {
-        Pick::Key { id: self.key.id }
-    }
-
-    fn state(&self) -> State {
-        self.state
-    }
-
-    fn is_match(&self) -> bool {
-        self.partitions[Side::A] == self.partitions[Side::B]
-    }
-}
-
 impl<'a> Line<'a> {
     /// A line that has yet to be positioned.
     pub fn new(key: &'a KeyRow, states: &States) -> Self {
@@ -80,7 +66,27 @@ impl<'a> Line<'a> {
         } else {
             Emphasis::Normal
         };
-        Self { key, partitions: [key.a, key.b], y: [0.0; 2], has_label: [true; 2], state: states.key(key.id), emphasis }
+        Self {
+            key,
+            partitions: [key.a, key.b],
+            y: [0.0; 2],
+            has_label: [true; 2],
+            callout_y: [None; 2],
+            state: states.key(key.id),
+            emphasis,
+        }
+    }
+
+    pub fn pick(&self) -> Pick {
+        Pick::Key { id: self.key.id }
+    }
+
+    pub fn is_match(&self) -> bool {
+        self.partitions[Side::A] == self.partitions[Side::B]
+    }
+
+    pub fn label_y(&self, side: Side) -> f64 {
+        self.callout_y[side].unwrap_or(self.y[side])
     }
 
     /// Whether it is the reader's key or the draft, which is not counted and cannot be selected.
@@ -91,11 +97,6 @@ impl<'a> Line<'a> {
     /// For a stub, the side that has a partition.
     pub fn stub_side(&self) -> Option<Side> {
         Side::BOTH.into_iter().find(|side| self.partitions[side.opposite()].is_none())
-    }
-
-    /// The key, or `""` if it is empty. A row without a key has no label.
-    pub fn label(&self) -> &str {
-        self.key.key.as_deref().map_or("", |key| if key.is_empty() { "\"\"" } else { key })
     }
 
     /// The left and right end.
@@ -115,7 +116,7 @@ pub(super) struct Overflow {
     pub side: Side,
     pub y: f64,
     pub key_count: u32,
-    /// Whether the lane has room for no other row, so that none of its keys has a label.
+    /// Whether none of the lane's keys has a label.
     pub is_only_row: bool,
 }
 
@@ -127,8 +128,10 @@ pub(super) fn lay_out<'a>(lanes: &Lanes, report: &'a Report, states: &States) ->
     let mut key_lines: Vec<_> = keys.map(|key| Line::new(key, states)).collect();
     key_lines.order_by_key(|line| line.emphasis == Emphasis::Example);
     let mut overflows = Vec::new();
-    for lane in 0..lanes.lane_count() {
-        lay_out_lane(lanes, lane, &mut key_lines, &mut overflows);
+    let used_lanes: BTreeSet<_> = key_lines.iter().flat_map(|line| line.partitions).flatten().collect();
+    let mut quota = Quota::default();
+    for lane in used_lanes {
+        lay_out_lane(lanes, lane, &mut key_lines, &mut overflows, &mut quota);
     }
     for side in Side::BOTH {
         for index in 0..key_lines.len() {
@@ -138,8 +141,7 @@ pub(super) fn lay_out<'a>(lanes: &Lanes, report: &'a Report, states: &States) ->
         }
     }
     if !lanes.has_room_for_text() && !lanes.is_small {
-        // No lane can label all of its keys, but a few labels still fit by extending over the neighbouring lanes.
-        label_without_overlap(&mut key_lines);
+        labels::place_callouts(lanes, &mut key_lines);
     }
     (key_lines, overflows)
 }
@@ -158,7 +160,7 @@ fn shared_end(key_lines: &[Line], index: usize, side: Side) -> Option<usize> {
 }
 
 /// Centres the rows of one lane, on both sides.
-fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mut Vec<Overflow>) {
+fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mut Vec<Overflow>, quota: &mut Quota) {
     let has_room_for_text = lanes.has_room_for_text();
     let padding = if has_room_for_text && !lanes.has_header() { PADDING } else { TIGHT_PADDING };
     let available = (lanes.lane_height - lanes.header_height - padding).max(0.0);
@@ -169,67 +171,56 @@ fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mu
     } else {
         (MAX_UNLABELLED_ROWS, 0.0, UNLABELLED_PITCH)
     };
-    let orders = Side::BOTH.map(|side| lines_from_top(key_lines, side, lane, max_rows));
-    let has_match = key_lines.iter().any(|line| line.partitions == [Some(lane); 2]);
+    let in_lane = Side::BOTH.map(|side| lines_in_lane(key_lines, side, lane));
+    let matches = in_lane[Side::A].iter().filter(|&&index| key_lines[index].is_match()).count();
+    let fullest = in_lane[Side::A].len().max(in_lane[Side::B].len());
+    // A match has the same row on both sides, so that its line is horizontal.
+    let named_matches = if fullest > max_rows { quota.take(max_rows - 1, matches, fullest) } else { matches };
     for side in Side::BOTH {
-        let order = &orders[side];
-        // Matches come first on both sides. Their lines are horizontal only if both sides also have the same number of rows.
-        let wanted_rows = if has_match { order.len().max(orders[side.opposite()].len()) } else { order.len() };
-        let rows = wanted_rows.clamp(1, max_rows);
+        let rows = if matches > 0 { fullest } else { in_lane[side].len() }.clamp(1, max_rows);
+        let has_overflow = in_lane[side].len() > rows || named_matches < matches;
+        let own_rows = if has_overflow { rows - 1 } else { rows };
+        let (named, unnamed) = lines_from_top(key_lines, &in_lane[side], side, named_matches, own_rows);
         let last_row = rows - 1;
         let pitch = max_pitch.min(available / rows as f64).max(min_pitch);
         let first_y = lanes.body_center_y(lane) - pitch * last_row as f64 / 2.0;
         let row_y = |row: usize| first_y + pitch * row as f64;
-        let has_overflow = order.len() > rows;
-        for (position, &index) in order.iter().enumerate() {
-            let row = position.min(last_row);
-            let is_in_overflow_row = has_overflow && row == last_row;
-            key_lines[index].y[side] = snap_to_unit(row_y(row));
-            key_lines[index].has_label[side] = has_room_for_text && !is_in_overflow_row;
+        for (row, &index) in named.iter().enumerate() {
+            (key_lines[index].y[side], key_lines[index].has_label[side]) =
+                (snap_to_unit(row_y(row)), has_room_for_text);
+        }
+        for &index in &unnamed {
+            (key_lines[index].y[side], key_lines[index].has_label[side]) = (snap_to_unit(row_y(last_row)), false);
         }
         if has_overflow && has_room_for_text {
-            let key_count = order[last_row..].len() as u32;
-            overflows.push(Overflow { side, y: row_y(last_row), key_count, is_only_row: rows == 1 });
+            let key_count = unnamed.len() as u32;
+            overflows.push(Overflow { side, y: row_y(last_row), key_count, is_only_row: named.is_empty() });
         }
     }
 }
 
-/// The indices of the lines that end in a lane on one side, from top to bottom.
-///
-/// Matches come first, then the mismatches that get their own row, and then those in the overflow row. `key_lines` is sorted heaviest
-/// first, so the lightest mismatches overflow.
-fn lines_from_top(key_lines: &[Line], side: Side, lane: u32, max_rows: usize) -> Vec<usize> {
+/// The indices of the lines that have an end of their own in a lane, heaviest first.
+fn lines_in_lane(key_lines: &[Line], side: Side, lane: u32) -> Vec<usize> {
     let in_lane = (0..key_lines.len()).filter(|&index| key_lines[index].partitions[side] == Some(lane));
-    let in_lane = in_lane.filter(|&index| shared_end(key_lines, index, side).is_none());
-    let (matches, mut mismatches): (Vec<_>, Vec<_>) = in_lane.partition(|&index| key_lines[index].is_match());
-    let mismatches_with_own_row = if matches.len() + mismatches.len() <= max_rows {
-        mismatches.len()
-    } else {
-        let rows_above_overflow = max_rows - 1;
-        rows_above_overflow.saturating_sub(matches.len())
-    };
-    // Sorting by the partition at the other end avoids crossings. Stubs have none, and go last.
-    mismatches[..mismatches_with_own_row].order_by_key(|&index| {
-        let other_partition = key_lines[index].partitions[side.opposite()];
-        let is_stub = other_partition.is_none();
-        (is_stub, other_partition)
-    });
-    [matches, mismatches].concat()
+    in_lane.filter(|&index| shared_end(key_lines, index, side).is_none()).collect()
 }
 
-/// Labels that extend over several thin lanes need space between them to show which lane is theirs.
-const SPARSE_LABEL_PITCH: f64 = 28.0;
-
-/// Labels keys greedily, heaviest first, and skips those whose label would overlap an earlier one.
-fn label_without_overlap(key_lines: &mut [Line]) {
-    for side in Side::BOTH {
-        let mut label_ys: Vec<f64> = Vec::new();
-        for line in &mut *key_lines {
-            let y = line.y[side];
-            line.has_label[side] = label_ys.iter().all(|label_y| (label_y - y).abs() >= SPARSE_LABEL_PITCH);
-            if line.has_label[side] {
-                label_ys.push(y);
-            }
-        }
-    }
+/// Splits the lines of a lane into those with a row of their own, from top to bottom, and those in the overflow row.
+fn lines_from_top(
+    key_lines: &[Line],
+    in_lane: &[usize],
+    side: Side,
+    named_matches: usize,
+    rows: usize,
+) -> (Vec<usize>, Vec<usize>) {
+    let (mut matches, mut mismatches): (Vec<usize>, Vec<usize>) =
+        in_lane.iter().partition(|&&index| key_lines[index].is_match());
+    let mut unnamed = matches.split_off(named_matches.min(matches.len()));
+    unnamed.extend(mismatches.split_off((rows - matches.len()).min(mismatches.len())));
+    // Sorting by the partition at the other end avoids crossings. Stubs have none, and go last.
+    mismatches.order_by_key(|&index| {
+        let other_partition = key_lines[index].partitions[side.opposite()];
+        (other_partition.is_none(), other_partition)
+    });
+    ([matches, mismatches].concat(), unnamed)
 }

@@ -2,10 +2,10 @@
 
 use alloc::vec::Vec;
 
-use super::{MIN_MATCH_STROKE, draw_end_markers, draw_line, draw_tooltips, layout::Line, mark_scale, stroke_width};
+use super::{MIN_MARKED_STROKE, draw_end_markers, draw_line, draw_tooltips, layout::Line, mark_scale, stroke_width};
 use crate::{
     chart::{
-        mapping::{lanes::Lanes, link::Link},
+        mapping::lanes::Lanes,
         marked::{MarkedKey, PILL_HEIGHT, Role},
         pen::Pen,
         side::Side,
@@ -44,7 +44,7 @@ impl Occupied {
     fn add(&mut self, line: &Line) {
         self.keys.push(line.key.id);
         for side in Side::BOTH {
-            self.rows[side].extend(line.partitions[side].map(|_| line.y[side]));
+            self.rows[side].extend(line.partitions[side].map(|_| line.label_y(side)));
         }
     }
 
@@ -83,7 +83,7 @@ pub(in crate::chart::mapping) fn draw(
         if marked.role == Role::Draft {
             line.state = State::Plain;
             // The draft is last, and nothing may cover it.
-            draw_tooltips(pen, lanes, &core::mem::take(&mut selected), states);
+            draw_tooltips(pen, lanes, report, &core::mem::take(&mut selected), states);
         }
         line.has_label = [!lanes.is_small; 2];
         for side in Side::BOTH {
@@ -91,7 +91,7 @@ pub(in crate::chart::mapping) fn draw(
             let sides = if line.is_match() { &Side::BOTH[..] } else { &[side] };
             line.y[side] = line.partitions[side].map_or(0.0, |lane| occupied.free_y(lanes, sides, lane));
         }
-        let stroke = stroke_width(lanes, report, &line).max(MIN_MATCH_STROKE * mark_scale(lanes));
+        let stroke = stroke_width(lanes, report, &line).max(MIN_MARKED_STROKE * mark_scale(lanes));
         let [from, to] = line.ends(lanes);
         pen.path(lanes.curve(from, to), stroke + 2.0 * HALO, pen.theme.surface);
         draw_line(pen, lanes, &line, stroke);
@@ -104,7 +104,7 @@ pub(in crate::chart::mapping) fn draw(
             selected.push(line);
         }
     }
-    draw_tooltips(pen, lanes, &selected, states);
+    draw_tooltips(pen, lanes, report, &selected, states);
 }
 
 /// A pill is in the gutter like any label. If it would cover text there, it is on the other side of the rail.

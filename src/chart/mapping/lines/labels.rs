@@ -1,0 +1,62 @@
+//! Chooses the keys that the Mapping chart names if it cannot name them all. Lengths are in CSS pixels.
+
+use alloc::vec::Vec;
+
+use super::layout::{Emphasis, Line};
+use crate::{
+    chart::{
+        mapping::lanes::Lanes,
+        scene::to_units,
+        side::Side,
+        spread::{capacity, spread},
+    },
+    order::OrderBy,
+};
+
+const CALLOUT_PITCH: f64 = 15.0;
+/// The part of a rail that callouts may fill. More of them would be pushed far from their lines.
+const MAX_FILL: f64 = 0.6;
+
+/// Divides labels between matching and other keys in proportion to their numbers.
+#[derive(Default)]
+pub(super) struct Quota {
+    /// The labels that matches have lost or gained by rounding so far.
+    owed: f64,
+}
+
+impl Quota {
+    /// The number of matches among `labels` that name some of `keys`, which must be at least as many.
+    pub fn take(&mut self, labels: usize, matches: usize, keys: usize) -> usize {
+        let due = self.owed + (labels * matches) as f64 / keys.max(1) as f64;
+        let taken = (due.round() as usize).clamp(labels.saturating_sub(keys - matches), labels.min(matches));
+        self.owed = due - taken as f64;
+        taken
+    }
+}
+
+/// Labels the heaviest keys beside lanes that are too thin for text, and moves the labels apart.
+pub(super) fn place_callouts(lanes: &Lanes, key_lines: &mut [Line]) {
+    for side in Side::BOTH {
+        let bounds = lanes.label_bounds(side, CALLOUT_PITCH);
+        let room = (capacity(CALLOUT_PITCH, &bounds) as f64 * MAX_FILL).ceil() as usize;
+        let mut named = choose(key_lines, side, room);
+        named.order_by_key(|&index| to_units(key_lines[index].y[side]));
+        let wanted: Vec<_> = named.iter().map(|&index| key_lines[index].y[side]).collect();
+        for (index, y) in named.into_iter().zip(spread(&wanted, CALLOUT_PITCH, bounds)) {
+            (key_lines[index].has_label[side], key_lines[index].callout_y[side]) = (true, Some(y));
+        }
+    }
+}
+
+/// The indices of up to `room` lines: the user's own keys, then the heaviest matches and mismatches.
+fn choose(key_lines: &[Line], side: Side, room: usize) -> Vec<usize> {
+    let placed = (0..key_lines.len()).filter(|&index| key_lines[index].partitions[side].is_some());
+    let is_own = |&index: &usize| key_lines[index].is_yours() || key_lines[index].emphasis == Emphasis::Typed;
+    let (mut named, others): (Vec<_>, Vec<_>) = placed.partition(is_own);
+    named.truncate(room);
+    let (matches, mismatches): (Vec<usize>, Vec<_>) = others.iter().partition(|&&index| key_lines[index].is_match());
+    let labels = (room - named.len()).min(others.len());
+    let named_matches = Quota::default().take(labels, matches.len(), others.len());
+    named.extend(matches[..named_matches].iter().chain(&mismatches[..labels - named_matches]));
+    named
+}

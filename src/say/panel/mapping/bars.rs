@@ -1,0 +1,61 @@
+//! The text of the Mapping chart for many keys, whose bars show traffic and which follows one partition.
+
+use alloc::string::ToString;
+
+use crate::{
+    report::{
+        dependency::is_decided,
+        kind::{CheckKind, VerdictKind},
+        panel::mapping::mismatched_traffic,
+    },
+    say::{Sentence, Text, Voice, pair},
+    scenario::Measure,
+};
+
+/// Whether the bars show traffic that differs from the number of keys.
+fn shows_traffic(voice: &Voice) -> bool {
+    voice.report.settings.measure() == Measure::Traffic && !voice.report.load.a.is_unique
+}
+
+/// Whether the mismatched part of the bars is exactly the traffic that a join misses. With different key bytes, it would miss more.
+pub(super) fn shows_missed_traffic(voice: &Voice, verdict: VerdictKind) -> bool {
+    let report = voice.report;
+    report.has_mapping_bars()
+        && shows_traffic(voice)
+        && !report.keys.has_only_record_counts()
+        && report.settings.is_joined_by_key()
+        && matches!(verdict, VerdictKind::CountDiffers | VerdictKind::HashDiffers)
+        && !report.verdict.failed().any(|check| check == CheckKind::Key)
+        && (voice.is_conditional || is_decided(report, CheckKind::Partitioner))
+        && mismatched_traffic(report).is_some_and(|share| share > 0.0)
+}
+
+/// The missed traffic, and its cause or else the number of matching keys.
+pub(super) fn headline(voice: &Voice) -> Sentence {
+    let lead = voice.message_with("bars.missed", &values![share = voice.percent(mismatched_traffic(voice.report))]);
+    let causes = pair::causes(voice);
+    let has_explanation = !causes.is_empty() || voice.followed.is_some();
+    Sentence::new(lead, if has_explanation { causes } else { pair::matching_keys(voice) })
+}
+
+/// Adds how many keys of the followed partition match, unless they all match in every partition.
+pub(super) fn with_followed(voice: &Voice, sentence: Sentence) -> Sentence {
+    let report = voice.report;
+    let has_mismatch = report.alignment.mismatched_keys() > 0 && !report.keys.counts_rows();
+    let Some(source) = voice.followed.filter(|_| has_mismatch) else { return sentence };
+    let flow = report.mapping.flows.get(source);
+    let (matching, keys) = (flow.matching.keys as u32, flow.total().keys as u32);
+    let topic = voice.topic_name(report.settings.topic(source.topic));
+    let values = values![partition = source.partition.to_string(), topic = topic, n = matching, m = keys];
+    let followed = voice.plural_message("bars.followed", &values, matching);
+    Sentence { rest: Text::join([sentence.rest, followed]), ..sentence }
+}
+
+/// The legend's messages for the matching and the mismatched part of a bar.
+pub(super) fn legend_messages(voice: &Voice) -> [&'static str; 2] {
+    if shows_traffic(voice) {
+        ["bars.traffic.matches", "bars.traffic.misses"]
+    } else {
+        ["bars.keys.match", "bars.keys.miss"]
+    }
+}
