@@ -54,7 +54,10 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     };
     let (for_fix, assumed): (Vec<_>, Vec<_>) = without_field(voice).into_iter().partition(is_only_for_fix);
     let open_clients = (!for_fix.is_empty()).then(|| voice.message("assumed.clientsOpen"));
-    Text::join(open_clients.into_iter().chain([message(voice, "assumed.sentence", &assumed)]))
+    // A conditional headline has already said that the result rests on assumptions.
+    let follows_condition = voice.is_conditional && !conditional::conditions(voice).is_empty();
+    let id = if follows_condition { "assumed.further" } else { "assumed.sentence" };
+    Text::join(open_clients.into_iter().chain([message(voice, id, &assumed)]))
 }
 
 /// The assumed values that neither the headline's condition nor an editable field shows.

@@ -159,7 +159,7 @@ test("axe finds nothing in what a person leaves behind: a sorted table, errors, 
   await expect(page.locator(".topic-bar .issue:visible")).toBeVisible();
   await axe(page);
   await page.locator('co-partition input[type="file"]').setInputFiles({ name: "orders.csv", mimeType: "text/csv", buffer: Buffer.from("order,region\n1,medan\n2,bali\n3\n") });
-  await expect(page.locator(".datain .unread li")).toHaveCount(1);
+  await expect(page.locator(".inputwarnings .unread span")).toHaveCount(1);
   await axe(page, "co-partition");
   await field(page, "a").fill("6");
   await panel(page, "load");

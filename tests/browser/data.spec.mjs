@@ -150,7 +150,7 @@ test("records pasted anywhere set what was assumed and nothing else, in one undo
   await expect.poll(settings).toMatchObject({ exampleKeys: false, a: { partitions: 12, client: expect.stringContaining("librdkafka") } });
   await page.getByRole("button", { name: "Undo" }).click();
   await expect.poll(settings).toMatchObject({ exampleKeys: true, a: { partitions: 6 }, b: { partitions: 24 } });
-  await expect(page.locator(".datain")).toBeHidden();
+  await expect(page.locator(".source")).toBeEmpty();
 
   await open(page, "v1:origin=own&a=6&b=24&join=keyed&rows=&assumed=a.client,b.client&panel=producer", false);
   const [dialog] = await Promise.all([page.waitForEvent("filechooser"), page.locator('[data-file-for="b"]').click()]);

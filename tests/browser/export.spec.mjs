@@ -291,7 +291,7 @@ test("a spreadsheet gets no formula, and the page reads the same keys out of its
   await closeMenu(page);
   await go(page, "v1:rows=other");
   await page.locator('co-partition input[type="file"]').setInputFiles({ name: sheet.name, mimeType: "text/csv", buffer: sheet.bytes });
-  await expect(page.locator(".datain .said")).toContainText(`${keys.length} rows`);
+  await expect(page.locator(".source .said")).toContainText(`${keys.length} rows`);
   await expect(page.locator('[data-table="mapping"] tbody th').first()).toHaveText("=1+1");
 });
 

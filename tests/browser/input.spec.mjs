@@ -123,7 +123,9 @@ test('a candidate key that is not chosen is not stored', async ({ page }) => {
   for (const name of ['diagnosis', 'national_id']) {
     await paste(page, `order_id,${name}\no-1,PRIVATE1\no-2,PRIVATE2\no-3,PRIVATE1\n`);
     await expect(page.locator('.key-candidates')).toContainText(name);
+    await page.getByRole('button', { name: 'Pasted text' }).click();
     await expect(page.locator('[data-kept]')).toHaveText('Columns kept for the link: order_id.');
+    await page.getByRole('button', { name: 'Back to the charts' }).click();
     await expect.poll(() => stored(page)).toContain('o-3');
     expect(await shared(page)).not.toContain('PRIVATE');
   }

@@ -198,7 +198,8 @@ test("what is still in a link without its keys is named in the Share menu", asyn
   await act(page, "edit").click();
   await page.locator(".keylist li").first().click();
   const share = await menu(page, "share");
-  await expect(share).toContainText("The link and embed code include the pinned key. The link does not include the keys");
+  await expect(share).toContainText("The link and embed code include the pinned key.");
+  await expect(share).toContainText("The link does not include the keys");
   await expect(note(page)).toHaveText("Keys not in the link; kept on reload");
   await expect(note(page)).toBeVisible();
   await page.locator("co-partition").evaluate((element) => {

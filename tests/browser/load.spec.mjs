@@ -6,8 +6,8 @@ import { gzipSync } from "node:zlib";
 import { act, axe, column, disclose, expect, field, go, menu, open, panel, preset, sentence, settled, table, test } from "./support.mjs";
 
 const file = (page) => page.locator('co-partition input[type="file"]');
-const said = (page) => page.locator(".datain .said");
-const notes = (page) => page.locator(".datain .unread li");
+const said = (page) => page.locator(".source .said");
+const notes = (page) => page.locator(".inputwarnings .unread span");
 
 /** The keys with most of the load, each with its share. */
 const heaviest = (page) => page.locator('[data-note^="heaviest"] dl').first();
@@ -111,7 +111,7 @@ test("columns of a file are offered as keys, and what could not be read is named
   await page.getByRole("radio", { name: /^region/ }).check();
   await expect(sentence(page)).toContainText("keying by region puts 75%");
   // As weights the prices have a decimal comma, which is said and not hidden.
-  await page.locator(".datain").getByRole("button", { name: "Review import" }).click();
+  await page.getByRole("button", { name: "orders.csv" }).click();
   await page.getByLabel("Role of price").selectOption("Weight");
   await expect(notes(page).first()).toContainText("40 weights were read with a decimal comma.");
   await expect(page.locator(".import dd code")).toContainText(["broken;line"]);
@@ -135,14 +135,14 @@ test("a damaged file is explained, and replaces the keys only with what could be
     ['{"k":"a"}\n{"k":\n{"k":"b"}\n', /1 row rejected: it is not JSON\. Line 2\./, 2],
   ]) {
     await give(page, "file", content);
-    await expect(notes(page).first()).toHaveText(note);
+    await expect(page.locator(".inputwarnings")).toContainText(note);
     await expect(page.locator(".keylist li")).toHaveCount(keys);
   }
 });
 
 test("a .gz and a workbook are opened, and what keeps one shut is said", async ({ page }) => {
   await open(page, "v1:panel=load");
-  const issue = page.locator(".datain .issue");
+  const issue = page.locator(".inputwarnings .failure");
   const two = Buffer.concat(["key,count\nmedan,3\n", "bandung,1\n"].map((text) => gzipSync(text)));
   await give(page, "keys.csv.gz", two);
   await expect(said(page)).toHaveText("CSV: key key, weight count, 2 rows");
@@ -152,14 +152,14 @@ test("a .gz and a workbook are opened, and what keeps one shut is said", async (
   const book = (name) => readFileSync(new URL(`../fixtures/data/workbooks/${name}`, import.meta.url));
   await give(page, "orders.xlsx", book("orders.xlsx"));
   await expect(said(page)).toHaveText("Excel workbook: key customer_id, weight count, 3 rows");
-  await expect(page.locator(".datain header")).toContainText("orders.xlsx: Orders");
+  await expect(page.locator(".source button")).toContainText("orders.xlsx: Orders");
   await expect(page.locator(".keylist li").first()).toContainText("00042");
   await give(page, "locked.xlsx", book("locked.xlsx"));
   await expect(issue).toContainText("This workbook has a password");
   await give(page, "swelling.xlsx", book("swelling.xlsx"));
   await expect(issue).toContainText("This workbook is too large");
   await give(page, "keys.zip", book("keys.zip"));
-  await expect(notes(page)).toContainText("decompress the file");
+  await expect(issue).toContainText("decompress the file");
 });
 
 test("lines that bring keys are there to copy", async ({ page, context }) => {
@@ -184,9 +184,10 @@ test("UTF-16, a printed table, JSON with paths, and names that are markup", { ta
   await give(page, "nested.json", '[{"user":{"id":"u1"},"<img src=x onerror=alert(1)>":"y"},{"user":{"id":"u2"},"<img src=x onerror=alert(1)>":"z"}]');
   await expect(said(page)).toContainText("key user.id");
   await expect(page.locator(".key-candidates")).toContainText("<img src=x");
-  await expect(page.locator(".datain img, .frame img")).toHaveCount(0);
+  await expect(page.locator(".frame img")).toHaveCount(0);
+  await page.getByRole("button", { name: "nested.json" }).click();
   await page.getByRole("button", { name: "Close" }).click();
-  await expect(page.locator(".datain")).toBeHidden();
+  await expect(page.locator(".source")).toBeEmpty();
   await expect(page.locator(".keylist li")).toHaveCount(2);
 });
 
@@ -289,13 +290,15 @@ test("a table opens on its candidate keys, and the arrow keys select one", async
   await give(page, "orders.csv", orders(900));
   const cards = page.locator(".candidate");
   await expect(cards).toContainText([/order_id.*900 distinct.*no order/, /region.*2 distinct.*Ordered per region/, /customer.*50 distinct/]);
-  await expect(page.locator(".datain .warning")).toHaveCount(0);
+  await expect(page.locator("[data-warning]")).toHaveCount(0);
   await axe(page);
   await cards.first().getByRole("radio").press("ArrowRight");
   await expect(sentence(page)).toContainText(/^Keying by region puts 66.7% of the traffic on one partition\./);
   await expect(cards.nth(1).getByRole("radio")).toBeFocused();
   await expect(said(page)).toContainText("key region,");
+  await act(page, "review").click();
   await expect(page.locator("[data-kept]")).toHaveText("Columns kept for the link: region.");
+  await act(page, "done").click();
   await expect(page).toHaveURL(/us-east/);
   await expect(page).not.toHaveURL(/ord-1|c-1/);
   await act(page, "undo").click();

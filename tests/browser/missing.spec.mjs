@@ -116,10 +116,10 @@ test("a reader of files that did not load is loaded with the next file", { tag: 
   await page.route("**/*.wasm", ways["is missing"]);
   const give = () => page.locator('co-partition input[type="file"]').setInputFiles({ name: "keys.csv", mimeType: "text/csv", buffer: Buffer.from("city,count\nmedan,3\nbali,1\n") });
   await give();
-  await expect(page.locator(".datain .issue")).toContainText("The input could not be read.");
+  await expect(page.locator(".inputwarnings .failure")).toContainText("The input could not be read.");
   await page.unroute("**/*.wasm");
   await give();
-  await expect(page.locator(".datain .said")).toContainText("2 rows");
+  await expect(page.locator(".source .said")).toContainText("2 rows");
   await expect(page.locator(".keylist li").first()).toContainText("medan");
   problems.splice(0);
 });

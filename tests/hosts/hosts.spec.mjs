@@ -384,7 +384,7 @@ test("copartition.html opens from disk, reads a file, and asks for nothing", asy
   await drawn(element);
   // What reads workbooks would have to be fetched.
   await element.locator('input[type="file"]').setInputFiles(root("tests/fixtures/data/workbooks/orders.xlsx"));
-  await expect(element.locator(".datain .unread")).toContainText("save its sheet as CSV");
+  await expect(element.locator(".inputwarnings")).toContainText("save its sheet as CSV");
   expect(outside()).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-// The answer: whose scenario it is, the headline with its sign, and one sentence.
+// The answer: whose scenario it is and from which file, the headline with its sign, and one sentence.
 
 import { valueOf } from '../base/fields.js';
 import { signOfAnswer } from '../figure/answer-sign.js';
@@ -69,12 +69,17 @@ export class Answer {
   #origin = el('p', { class: 'origin' });
   #verdict = el('div', { class: 'verdict', part: 'verdict' });
 
-  /** @param {import('../element/controller.js').Context} context @param {import('../figure/sentence.js').Sentence} sentence */
-  constructor({ choices, signal }, sentence) {
+  /**
+   * @param {import('../element/controller.js').Context} context
+   * @param {import('../figure/sentence.js').Sentence} sentence
+   * @param {HTMLElement} source the link to the imported file
+   */
+  constructor({ choices, signal }, sentence, source) {
     addEventListener('resize', () => this.fit(), { signal });
     this.#presets = choices.presets;
     this.#sentence = sentence;
-    this.element = el('section', { class: 'answer' }, this.#origin, this.#verdict, sentence.element);
+    const above = el('div', { class: 'above' }, this.#origin, source);
+    this.element = el('section', { class: 'answer' }, above, this.#verdict, sentence.element);
   }
 
   /** @param {Now} now */

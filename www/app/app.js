@@ -14,6 +14,7 @@ import { Companions } from './companions.js';
 import { Comparison } from './comparison.js';
 import { Controls } from './controls.js';
 import { Details } from './details.js';
+import { FirstScreen } from './first-screen.js';
 import { Footer } from './footer.js';
 import { RedisCommand } from './redis-command.js';
 import { Sidebar } from './sidebar.js';
@@ -45,6 +46,7 @@ export class App {
   #companions;
   #details;
   #footer;
+  #firstScreen;
   /** Made when the Redis panel is first shown. @type {{command: RedisCommand, zoom: Zoom} | null} */
   #redisParts = null;
   /** Loaded with the first cluster output. @type {Promise<import('./observed-bar.js').ObservedBar> | null} */
@@ -74,7 +76,7 @@ export class App {
     this.#start = new Start(context, this.#entry, startOver);
     this.#sidebar = new Sidebar(context, { edit, entry: this.#entry, command });
     this.#tabs = new Tabs(edit, this.#view, signal);
-    this.#answer = new Answer(context, parts.sentence);
+    this.#answer = new Answer(context, parts.sentence, this.#entry.status.source);
     this.#topics = new TopicBar(context, edit);
     this.#controls = new Controls(context, parts.plan, command);
     this.#comparison = new Comparison(context);
@@ -87,6 +89,10 @@ export class App {
       saveTable: (id) => parts.share.saveTable(id),
       compareClients: () => this.#details.compareClients(),
     });
+    this.#firstScreen = new FirstScreen(
+      { frame: this.element, charts: this.#charts, controls: this.#controls, companions: this.#companions.element },
+      signal,
+    );
     this.#layOutView();
     this.#layOutPage();
     this.#listen(signal);
@@ -103,6 +109,7 @@ export class App {
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
     const messages = [this.#entry.status.warnings, notice.element];
+    this.#firstScreen.follow([this.#entry.status.summary, ...messages], this.#context.signal);
     const screenful = el(
       'div',
       { class: 'screenful' },
@@ -111,6 +118,7 @@ export class App {
       ...messages,
       this.#charts,
       row,
+      this.#firstScreen.further,
     );
     this.#view.append(screenful, this.#details.element);
     this.#stage.append(this.#view, this.#footer.element);
@@ -292,7 +300,7 @@ export class App {
 
   #showNotice() {
     const { now, notice } = this.#parts;
-    if (now) notice.update(now, this.element, this.#context.choices.maxLinkRows);
+    if (now) notice.update(now, this.element);
   }
 
   /** Input has paused. @param {Now | null} now the report with longer tables, if there is one */
@@ -308,6 +316,7 @@ export class App {
   draw() {
     this.#showDraft();
     this.#answer.fit();
+    this.#firstScreen.fit();
     this.#comparison.draw();
     this.#parts.area.draw();
     this.#candidates.draw();

@@ -1,4 +1,4 @@
-// A panel's own controls, below the topic bar. They are made when the panel is first shown.
+// A panel's own controls, below the topic bar or, on a phone, below the chart. They are made when the panel is first shown.
 
 import { ChangeBar } from '../panels/change-bar.js';
 import { GroupBar } from '../panels/group-bar.js';
@@ -46,6 +46,8 @@ export class Controls {
   #make;
   /** @type {Record<string, Bar>} */
   #made = {};
+  /** The controls that follow the chart on a phone. */
+  further = el('div', { class: 'controls' });
 
   /** @param {Context} context @param {import('../plan/host.js').PlanHost} plan @param {() => import('./redis-command.js').RedisCommand} command */
   constructor(context, plan, command) {
@@ -68,6 +70,16 @@ export class Controls {
     this.element = el('div', { class: 'controls' }, this.#views.element, plan.controls);
   }
 
+  /** Moves the controls that the first screen can do without to `further`, or back. @param {boolean} isSplit */
+  split(isSplit) {
+    const { load, redis } = this.#made;
+    if (load && isSplit !== (load.element.parentNode === this.further)) {
+      if (isSplit) this.further.append(load.element);
+      else this.#plan.controls.after(load.element);
+    }
+    if (redis instanceof RedisBar) redis.split(isSplit ? this.further : null);
+  }
+
   /** The panel whose controls apply; empty if there is nothing for them to change. @param {Now} now */
   #shown({ report: { settings, observed, trace }, said }) {
     if (settings.panel === 'trace') return trace && !observed?.shown ? 'trace' : '';
@@ -81,7 +93,7 @@ export class Controls {
     const { report, words, draft, issue } = now;
     const { panel } = report.settings;
     const shown = this.#shown(now);
-    this.element.hidden = now.preview !== null;
+    this.element.hidden = this.further.hidden = now.preview !== null;
     this.#views.element.hidden = !PLAN_VIEWS.includes(panel);
     this.#views.update(panel, words.text('plan.views'), (id) => words.text(`plan.view.${id}`));
     this.#rates?.update(now, words.text('page.rates'));
@@ -89,6 +101,7 @@ export class Controls {
       this.#plan.controls.after((this.#made[shown] = this.#make[shown]()).element);
     for (const [id, bar] of Object.entries(this.#made)) {
       bar.element.hidden = id !== shown;
+      if (bar instanceof RedisBar) bar.further.hidden = id !== shown;
       if (id === shown) bar.update(now, draft, issue);
     }
   }

@@ -48,10 +48,14 @@ function otherFixes(shown, now) {
   return items.length > 0 ? [el('details', { class: 'others' }, summary, ...items)] : [];
 }
 
-/** @param {{heading: string, title: string | Node, remark?: string}} text @param {HTMLElement[]} buttons */
-function line({ heading, title, remark = '' }, buttons) {
+/**
+ * @param {{heading: string, title: string | Node, remark?: string, isBrief?: boolean}} text
+ * `isBrief` cuts it to one line on a phone, and is for text that a button shows in full.
+ * @param {HTMLElement[]} buttons
+ */
+function line({ heading, title, remark = '', isBrief = false }, buttons) {
   const text = el('p', {}, el('span', { class: 'title' }, title), ' ', el('span', { class: 'cost' }, remark));
-  return el('header', {}, el('div', {}, el('h2', {}, heading), ' ', text), ...buttons);
+  return el('header', { 'data-brief': isBrief }, el('div', {}, el('h2', {}, heading), ' ', text), ...buttons);
 }
 
 /** The button that settles what the answer waits for, if there is one. @param {Now} now */
@@ -68,7 +72,7 @@ function offer(fix, now, isExpanded) {
     words,
     risks,
   } = now;
-  const text = { heading: verdict.heading, title: fix.title };
+  const text = { heading: verdict.heading, title: fix.title, isBrief: !isExpanded };
   const [main, ...further] = risks(fix.id);
   if (fix.set.length > 0) {
     const head = line({ ...text, remark: main }, [button('preview', words.text('page.preview'))]);
@@ -100,7 +104,7 @@ function nextStep(now) {
     button('panel', words.text('page.openIn', { panel: words.text(`tabs.${panel}`) }), { value: panel }),
   );
   const title = verdict.next.map(({ text }) => text).join(' ');
-  return open.length > 0 ? [line({ heading: words.text('page.also'), title }, open)] : [];
+  return open.length > 0 ? [line({ heading: words.text('page.also'), title, isBrief: true }, open)] : [];
 }
 
 /** The next step of the hash-tag what-if: the shared id as a tag, or the new names; `null` if there is none. @param {Now} now */
@@ -122,7 +126,12 @@ function tagStep({ report: { redis, observed }, said, words }) {
   if (tagging.renamed === 0) {
     const helps = tagging.split > 0 && !isHot && redis.command.text === '';
     return helps
-      ? [line({ heading: words.text('page.nextStep'), title: words.text('page.tagNext') }, tryPart(tagging.part))]
+      ? [
+          line(
+            { heading: words.text('page.nextStep'), title: words.text('page.tagNext'), isBrief: true },
+            tryPart(tagging.part),
+          ),
+        ]
       : null;
   }
   const better = isHot && tagging.part !== tagging.preselected ? tryPart(tagging.preselected) : [];

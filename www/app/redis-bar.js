@@ -1,10 +1,9 @@
 // The controls of the Redis tab: the hash-tag switch with the part that goes in braces, the masters, and the command.
 
 import { tagSwitch } from '../base/form.js';
-import { isAssumed } from '../base/origin.js';
 import { Count } from '../panels/count.js';
 import { KeyParts } from '../panels/key-parts.js';
-import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { el, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -15,11 +14,12 @@ export class RedisBar {
   #groupBy = el('span', { 'aria-hidden': 'true' });
   #tags;
   #count;
-  #countLabel = el('span', { 'aria-hidden': 'true' });
   #masters;
   #command;
   #try;
   #wantsCommand = false;
+  /** On a phone: the parts of a key and the command. */
+  further = el('div', { class: 'redis-bar' });
 
   /** @param {import('../element/controller.js').Context} context @param {import('./redis-command.js').RedisCommand} command */
   constructor({ actions, choices, signal }, command) {
@@ -41,7 +41,7 @@ export class RedisBar {
     this.#parts = new KeyParts(actions.edit, signal);
     this.#tags = el('div', { class: 'tagging' }, this.#switch, this.#groupBy, this.#parts.element);
     this.#count = new Count('masters', choices, actions.edit, signal);
-    this.#masters = el('div', { class: 'masters' }, this.#countLabel, this.#count.stepper);
+    this.#masters = el('div', { class: 'masters' }, this.#count.stepper);
     this.#try = button('link under', 'try-command', openCommand, signal);
     this.element = el(
       'div',
@@ -53,6 +53,20 @@ export class RedisBar {
       this.#count.issue.element,
       command.issue,
     );
+  }
+
+  /** Keeps only the switch and the masters, and moves the rest to `holder`; `null` moves it back. @param {HTMLElement | null} holder */
+  split(holder) {
+    if (this.further.parentNode === holder) return;
+    const command = [this.#command.element, this.#try, this.#command.issue];
+    if (holder) {
+      this.further.append(this.#parts.element, ...command);
+      holder.append(this.further);
+    } else {
+      this.#tags.append(this.#parts.element);
+      this.element.append(...command);
+      this.further.remove();
+    }
   }
 
   /** @param {Now} now */
@@ -72,14 +86,12 @@ export class RedisBar {
     setText(this.#groupBy, words.text('page.groupBy'));
     this.#groupBy.hidden = !report.redis.tagging;
     this.#parts.update(now);
+    this.#parts.element.hidden ||= !hasEffect;
   }
 
   /** @param {Now} now */
   #showMasters(now) {
-    const { report, words } = now;
-    const remark = isAssumed(report, 'masters') ? words.text('page.assumed') : '';
-    this.#masters.hidden = report.settings.layout !== '';
-    patch(this.#countLabel, [el('b', {}, words.text('redis.masters')), el('small', {}, remark)]);
+    this.#masters.hidden = now.report.settings.layout !== '';
     this.#count.show(now);
   }
 

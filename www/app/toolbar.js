@@ -1,5 +1,6 @@
 // New, Examples, Undo, Share and the settings menu.
 
+import { linkWarning } from '../figure/notice.js';
 import { Choice } from '../ui/controls.js';
 import { el, setAttribute, setText, sign } from '../ui/dom.js';
 import { Menu, button, setting } from '../ui/menu.js';
@@ -38,10 +39,12 @@ export class Toolbar {
   #new;
   #undo;
   #menus;
+  #maxLinkRows;
 
   /** @param {Context} context @param {import('../share/share.js').Share} share @param {() => void} startOver */
   constructor(context, share, startOver) {
-    const { actions, signal } = context;
+    const { actions, choices, signal } = context;
+    this.#maxLinkRows = choices.maxLinkRows;
     this.#new = button('ghost', 'new', startOver, signal);
     this.#undo = button('ghost square', 'undo', () => actions.send({ type: 'undo' }, 'link'), signal);
     this.#undo.append(sign('undo'));
@@ -75,6 +78,10 @@ export class Toolbar {
     setAttribute(this.#undo, 'aria-disabled', String(state.past.length === 0));
     this.#menus.examples.update(now, words.text('page.examples'));
     this.#menus.share.update(now, words.text('share.title'));
+    // The address bar can be copied without opening the menu, so its button is marked too.
+    const warning = linkWarning(now, this.#maxLinkRows);
+    setAttribute(this.#menus.share.button, 'data-incomplete', warning !== '');
+    setAttribute(this.#menus.share.button, 'title', warning || null);
     this.#menus.settings.update(now, words.text('page.settings'));
   }
 }

@@ -5,10 +5,17 @@ import { el, setText } from '../ui/dom.js';
 /** Containers whose content is out of sight. */
 const CLOSED = '[hidden]:not(.frame), [popover]:not(:popover-open), details:not([open])';
 
+/** Says that the link lacks the keys; empty if it has them. @param {Pick<import('../element/now.js').Now, 'report' | 'words'>} now @param {number} maxLinkRows */
+export const linkWarning = ({ report, words }, maxLinkRows) =>
+  report.linkComplete ? '' : words.text('state.incomplete', { most: maxLinkRows, each: maxLinkRows / 1000 - 1 });
+
 export class Notice {
   element = el('p', { class: 'issue', part: 'notice', role: 'status', hidden: true });
 
-  /** @param {import('../element/now.js').Now} now @param {Element} frame with its controls up to date @param {number} maxLinkRows */
+  /**
+   * @param {import('../element/now.js').Now} now @param {Element} frame with its controls up to date
+   * @param {number} [maxLinkRows] given where the notice also says that the link is incomplete
+   */
   update({ report, said, words, notice, issue }, frame, maxLinkRows) {
     const visible = (/** @type {string} */ selector) =>
       [...frame.querySelectorAll(selector)].filter((one) => one !== this.element && !one.closest(CLOSED));
@@ -19,8 +26,7 @@ export class Notice {
         ['link', 'topics', 'rows'].includes(field) || visible(`[data-field="${CSS.escape(field)}"]`).length > 0;
       return [isNamed ? text : `${field}: ${text}`];
     });
-    const limit = { most: maxLinkRows, each: maxLinkRows / 1000 - 1 };
-    const text = [...issues, notice, report.linkComplete ? '' : words.text('state.incomplete', limit)].filter(Boolean);
+    const text = [...issues, notice, maxLinkRows ? linkWarning({ report, words }, maxLinkRows) : ''].filter(Boolean);
     setText(this.element, text.join(' '));
     this.element.hidden = text.length === 0;
   }

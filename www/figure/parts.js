@@ -10,7 +10,7 @@ import { Announcer } from './announcer.js';
 import { ChartArea } from './chart-area.js';
 import { isOurs, isShortcut } from './keyboard.js';
 import { Legend } from './legend.js';
-import { Notice } from './notice.js';
+import { Notice, linkWarning } from './notice.js';
 import { railNames } from './rail-names.js';
 import { Sentence } from './sentence.js';
 import { Tables } from './tables.js';
@@ -126,6 +126,7 @@ export class Parts {
       frame,
       charts: this.area.sizes(now),
       presets: this.#context.choices.presets,
+      linkWarning: linkWarning(now, this.#context.choices.maxLinkRows),
     };
   }
 

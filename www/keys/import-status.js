@@ -1,9 +1,9 @@
-// What the page shows of an import: a summary above the keys, warnings next to the answer, and the import view on request.
+// What the page shows of an import: its progress, a link above the headline, warnings next to the answer, and the import view.
 
 import { topicsOf } from '../panels/topic-order.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
-import { columnName, placeOf } from './columns.js';
+import { placeOf } from './columns.js';
 import { Importer } from './importer.js';
 import { UnrecognisedView } from './unrecognised-view.js';
 
@@ -61,13 +61,30 @@ function warningLine({ kind, subject, count, alternative, confirm }, words) {
   );
 }
 
-/** Names the columns that a shared link can hold. @param {Import} current @param {Words} words */
-function keptColumns({ shape, table, extra = [] }, words) {
-  if (!shape || !table?.rowsRead || shape.columns.length < 2) return [];
-  const kept = [...shape.proposal.columns, shape.proposal.weight, ...extra, ...Object.values(shape.sight ?? {})];
-  const names = shape.columns.flatMap((_, place) => (kept.includes(place) ? [columnName(shape, place, words)] : []));
-  return [el('p', { class: 'hint', 'data-kept': true }, words.text('import.kept', { names: names.join(', ') }))];
+/** The diagnostics of the rows that were read, in one paragraph. @param {Import} current @param {Words} words */
+function notesLine({ table }, words) {
+  // If no row was read, the first is the failure.
+  const notes = table?.notes.slice(table.rowsRead === 0 ? 1 : 0) ?? [];
+  const items = notes.flatMap((note) => [el('span', { 'data-code': note.code }, noteText(note, words)), ' ']);
+  return notes.length > 0 ? [el('p', { class: 'unread' }, ...items)] : [];
 }
+
+/** @param {Import} current @param {string} text @param {Words} words */
+const failureLine = ({ shape }, text, words) =>
+  el(
+    'p',
+    { class: 'failure' },
+    el('span', {}, text),
+    ...(shape ? [button('review', words.text('import.review'))] : []),
+    button('close', words.text('import.dismiss')),
+  );
+
+/** @param {import('./read.js').Progress} progress @param {string} name @param {string} line @param {Words} words */
+const progressParts = ({ bytes, of }, name, line, words) => [
+  el('header', {}, el('b', {}, name), button('cancel', words.text('data.cancel'))),
+  el('progress', { value: of ? bytes / of : 0, 'aria-label': line }),
+  el('p', {}, line),
+];
 
 /** The key columns, if the user has selected others since the import. @param {Import} current @param {readonly string[]} key */
 function changedKey({ shape, extra }, key) {
@@ -87,11 +104,15 @@ export class ImportStatus {
   /** The key columns of the topic that Load shows. @type {readonly string[]} */
   #key = [];
   #showsCandidates = false;
+  #keyCount = 0;
   /** @type {import('./import-view.js').ImportView | null} */
   #view = null;
   /** @type {Offers | null} */
   #offers = null;
+  /** Below the input: the progress, or a failure while there is no answer to show it beside. */
   summary = el('section', { class: 'datain', hidden: true, role: 'group' });
+  /** The file's name, which opens the import view. */
+  source = el('p', { class: 'source' });
   warnings = el('div', { class: 'inputwarnings', role: 'status' });
   review = el('section', { class: 'import', hidden: true, tabindex: -1 });
   unrecognised = new UnrecognisedView();
@@ -101,7 +122,7 @@ export class ImportStatus {
     this.#actions = actions;
     this.#signal = signal;
     this.importer = new Importer(actions, () => this.#render(), signal);
-    for (const part of [this.summary, this.warnings, this.review, this.unrecognised.element])
+    for (const part of [this.summary, this.source, this.warnings, this.review, this.unrecognised.element])
       part.addEventListener('click', (event) => this.#click(event), { signal });
     this.review.addEventListener('keydown', ({ key }) => key === 'Escape' && this.#closeReview(), { signal });
   }
@@ -113,6 +134,7 @@ export class ImportStatus {
     this.#topics = topicsOf(report);
     this.#key = report.settings[report.load.of].key;
     this.#showsCandidates = report.load.candidates !== undefined;
+    this.#keyCount = report.keys.distinct;
     this.importer.follow(report);
     this.#render();
   }
@@ -148,21 +170,18 @@ export class ImportStatus {
 
   #closeReview() {
     this.review.hidden = true;
-    /** @type {HTMLElement | null} */ (this.summary.querySelector('[data-act="review"]'))?.focus({
-      preventScroll: true,
-    });
+    (this.source.querySelector('button') ?? this.warnings).focus({ preventScroll: true });
   }
 
   #render() {
     const [words, { current, progress }] = [this.#words, this.importer];
-    this.summary.hidden = !current;
     if (words && this.#offers) this.unrecognised.update(current?.unrecognised, words, this.#offers);
     if (!current || !words) {
-      this.review.hidden = true;
-      patch(this.warnings, []);
+      this.summary.hidden = this.review.hidden = true;
+      for (const part of [this.summary, this.source, this.warnings]) patch(part, []);
       return;
     }
-    const { table, shape } = current;
+    const { table } = current;
     const name = current.name || words.text('data.pasted');
     const failure = failureText(current, words);
     const key = changedKey(current, this.#key);
@@ -173,34 +192,33 @@ export class ImportStatus {
     const line = progress
       ? words.text('data.reading', { n: progress.rows })
       : plain((reading && this.#actions.read(reading)?.line) || []);
+    const failed = () => (failure && !progress ? [failureLine(current, `${name}: ${failure}`, words)] : []);
+    this.summary.hidden = !progress && !failure;
     setAttribute(this.summary, 'aria-label', words.text('data.label', { name }));
-    patch(this.summary, [
-      el(
-        'header',
-        {},
-        el('b', {}, name),
-        progress ? button('cancel', words.text('data.cancel')) : button('close', words.text('data.close')),
-      ),
-      el('progress', { hidden: !progress, value: progress?.of ? progress.bytes / progress.of : 0, 'aria-label': line }),
-      el('p', { class: 'said', role: 'status', 'aria-busy': String(progress !== null) }, line),
-      el(
-        'ul',
-        { class: 'unread' },
-        ...(table?.notes ?? []).map((note) => el('li', { 'data-code': note.code }, noteText(note, words))),
-      ),
-      ...(current.failure ? [el('p', { class: 'issue' }, failure)] : []),
-      ...(this.importer.isCounting ? [el('p', { class: 'hint' }, words.text('import.counting'))] : []),
-      ...(shape ? [button('review', words.text('import.review'))] : []),
-      ...keptColumns(current, words),
-    ]);
+    patch(this.summary, progress ? progressParts(progress, name, line, words) : failed());
+    patch(this.source, this.#sourceParts(current, name, progress ? '' : line, words));
     patch(this.warnings, [
-      ...(failure
-        ? [el('p', {}, el('span', {}, `${name}: ${failure}`), button('close', words.text('import.dismiss')))]
-        : []),
+      ...failed(),
+      ...notesLine(current, words),
       ...(warning ? [warningLine(warning, words)] : []),
       ...(table?.seen && !current.topic ? [this.#topicQuestion(words)] : []),
     ]);
     if (!this.review.hidden) this.#view?.update({ current, name, line, topics: this.#topics, words });
+  }
+
+  /** @param {Import} current @param {string} name @param {string} line how the file was read @param {Words} words */
+  #sourceParts({ shape, table, isLines }, name, line, words) {
+    const isRead = Boolean(shape && table?.rowsRead);
+    const status = el('span', { class: 'said hidden', role: 'status' }, isRead ? line : '');
+    if (!isRead) return [status];
+    const title = `${words.text('import.review')}. ${line}`;
+    // Pasted lines may have joined other keys.
+    const count = isLines ? '' : words.text('import.keys', { n: this.#keyCount }, this.#keyCount);
+    return [
+      status,
+      el('button', { type: 'button', class: 'link under', 'data-act': 'review', title }, name),
+      el('span', {}, this.importer.isCounting ? words.text('import.counting') : count),
+    ];
   }
 
   /** @param {Words} words */

@@ -107,6 +107,14 @@ function preview({ current, words }) {
   );
 }
 
+/** Names the columns that a shared link can hold. @param {State} state */
+function keptColumns({ current: { shape, table, extra = [] }, words }) {
+  if (!shape || !table?.rowsRead || shape.columns.length < 2) return [];
+  const kept = [...shape.proposal.columns, shape.proposal.weight, ...extra, ...Object.values(shape.sight ?? {})];
+  const names = shape.columns.flatMap((_, place) => (kept.includes(place) ? [columnName(shape, place, words)] : []));
+  return [el('p', { class: 'hint', 'data-kept': true }, words.text('import.kept', { names: names.join(', ') }))];
+}
+
 /** @param {State} state @param {string[]} source the first lines of the input */
 function skipped({ current: { table }, words }, source) {
   if (!table) return [];
@@ -165,6 +173,7 @@ export class ImportView {
         'header',
         {},
         el('h2', {}, name),
+        el('button', { type: 'button', class: 'plain', 'data-act': 'close' }, words.text('data.close')),
         el('button', { type: 'button', class: 'plain', 'data-act': 'done' }, words.text('import.done')),
       ),
       el('p', { role: 'status', 'aria-busy': String(isBusy) }, line),
@@ -172,6 +181,7 @@ export class ImportView {
       el('h3', {}, words.text('import.firstRows')),
       preview(state),
       el('p', { class: 'hint' }, words.text('import.hint')),
+      ...keptColumns(state),
       ...skipped(state, this.#source),
     ]);
     if (isBusy) return;

@@ -2,6 +2,7 @@
 
 import { countOf } from '../base/counts.js';
 import { NumberField } from '../ui/controls.js';
+import { setAttribute } from '../ui/dom.js';
 
 export class Count extends NumberField {
   #field;
@@ -20,6 +21,10 @@ export class Count extends NumberField {
   /** @param {Pick<import('../element/now.js').Now, 'report' | 'words' | 'draft' | 'issue'>} now */
   show(now) {
     const field = this.#field;
-    this.update({ ...countOf(field, now, this.#choices), draft: now.draft(field), issue: now.issue(field) });
+    const count = countOf(field, now, this.#choices);
+    this.update({ ...count, draft: now.draft(field), issue: now.issue(field) });
+    // The large steppers of the full page show it below the number.
+    const unit = field === 'masters' ? 'page.unit.masters' : /^(a|b|t\d+)$/.test(field) && 'page.unit.partitions';
+    setAttribute(this.stepper, 'data-unit', unit && now.words.text(unit, {}, count.value));
   }
 }

@@ -4,7 +4,7 @@ import { isAlone } from '../base/files.js';
 import { givenAway } from '../base/link.js';
 import { withStep } from '../lesson/draft.js';
 import { stepFor } from '../lesson/values.js';
-import { Choice, copyInto } from '../ui/controls.js';
+import { Choice, copyInto, freshId } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { pageAddress, presetPage, shortAddress, siteOf } from './address.js';
@@ -64,6 +64,7 @@ export class ShareBox {
     }, signal);
     this.chart = el('select');
     this.table = el('select');
+    this.warning = el('p', { class: 'issue', id: freshId(), hidden: true });
     this.typed = el('p', { class: 'hint' });
     this.story = el('p', { class: 'hint' });
     this.said = el('p', { class: 'hint', hidden: true });
@@ -77,7 +78,7 @@ export class ShareBox {
     this.animation = row(this.heads.animation, gif, this.story);
     this.lesson = row(this.heads.lesson, lesson);
     this.whole = row(this.heads.offline, this.offline);
-    this.element = el('div', {},
+    this.element = el('div', {}, this.warning,
       row(this.heads.link, link, this.typed), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture, this.animation,
       row(this.heads.table, this.table, exact, sheet), this.lesson, this.whole,
       this.said, this.byHand, this.image);
@@ -95,8 +96,12 @@ export class ShareBox {
     }
     for (const [id, button] of Object.entries(this.buttons)) setText(button, say(id));
     const what = words.list(givenAway(report.link, now.presets).map((id) => words.text(`gives.${id}`)));
-    setText(this.typed, [now.preview ? say('withoutFix') : '', what && words.text('share.typed', { what }), report.linkComplete ? '' : say('incomplete')].filter(Boolean).join(' '));
+    setText(this.typed, [now.preview ? say('withoutFix') : '', what && words.text('share.typed', { what })].filter(Boolean).join(' '));
     this.typed.hidden = this.typed.textContent === '';
+    setText(this.warning, now.linkWarning);
+    this.warning.hidden = report.linkComplete;
+    for (const button of [this.buttons.link, this.buttons.markdown])
+      setAttribute(button, 'aria-describedby', report.linkComplete ? null : this.warning.id);
     this.picture.hidden = charts.length === 0;
     const story = storyOf(now);
     this.animation.hidden = charts.length === 0 || isAlone();

@@ -24,6 +24,7 @@ import { el, setAttribute, setText, sign } from '../ui/dom.js';
  * @property {{id: string, link: string} | null} preset
  * @property {{id: string, link: string}[]} presets
  * @property {import('../base/engine.js').Said['verdict']['fixes'][number] | null} fix the one that is shown
+ * @property {string} linkWarning empty if the link has the keys
  * @property {HTMLElement} frame
  */
 /** @typedef {import('../element/now.js').Now & More} Shown */

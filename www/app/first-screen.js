@@ -1,0 +1,60 @@
+// The first screen of a phone: the chart gets the height that the answer leaves, and all else follows the chart.
+
+import { el } from '../ui/dom.js';
+
+/** The phone breakpoint of the style sheets. */
+const PHONE_WIDTH = 600;
+
+export class FirstScreen {
+  #frame;
+  #charts;
+  #controls;
+  #companions;
+  /** Marks where the small charts are on a wide screen. */
+  #home = new Comment();
+  /** What follows the chart and its legend. It is moved here, so that the tab order matches the layout. */
+  further = el('div', { class: 'further' });
+
+  /**
+   * @param {{frame: HTMLElement, charts: HTMLElement, controls: import('./controls.js').Controls, companions: HTMLElement}} parts
+   * @param {AbortSignal} signal
+   */
+  constructor({ frame, charts, controls, companions }, signal) {
+    this.#frame = frame;
+    this.#charts = charts;
+    this.#controls = controls;
+    this.#companions = companions;
+    this.further.append(controls.further);
+    addEventListener('resize', () => this.fit(), { signal });
+  }
+
+  /** Fits again whenever one of these messages above the chart comes or goes. @param {Element[]} messages @param {AbortSignal} signal */
+  follow(messages, signal) {
+    const resized = new ResizeObserver(() => this.#measure());
+    for (const message of messages) resized.observe(message);
+    signal.addEventListener('abort', () => resized.disconnect());
+  }
+
+  fit() {
+    if (!this.#charts.offsetParent) return;
+    const isPhone = this.#frame.clientWidth < PHONE_WIDTH;
+    this.#controls.split(isPhone);
+    this.#placeCompanions(isPhone);
+    this.#measure();
+  }
+
+  #measure() {
+    if (!this.#charts.offsetParent || this.#frame.clientWidth >= PHONE_WIDTH) return;
+    const above = this.#charts.getBoundingClientRect().top - this.#frame.getBoundingClientRect().top;
+    this.#charts.style.setProperty('--above', `${Math.ceil(above)}px`);
+  }
+
+  /** @param {boolean} isPhone */
+  #placeCompanions(isPhone) {
+    if (isPhone === (this.#companions.parentNode === this.further)) return;
+    if (isPhone) {
+      this.#companions.replaceWith(this.#home);
+      this.further.append(this.#companions);
+    } else this.#home.replaceWith(this.#companions);
+  }
+}
