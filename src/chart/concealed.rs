@@ -20,7 +20,7 @@ use super::{
 use crate::{
     report::{Report, TopicSettings, redis::RedisKey},
     scenario::Panel,
-    text::{labels::fill, shorten::cut},
+    text::{distinct, labels::fill, shorten::cut},
 };
 
 const TITLE_HEIGHT: f64 = 24.0;
@@ -144,7 +144,7 @@ fn draw_column(pen: &mut Pen, column: &Column, area: Rect, gap: f64, is_last: bo
     pen.text((x, top - TITLE_HEIGHT / 2.0), anchor, Font::STRONG, theme.ink, &title);
     for (index, item) in items.iter().enumerate() {
         let rect = row(index);
-        draw_item(pen, item, rect, column.is_keys);
+        draw_item(pen, item, rect, column);
         if !is_last {
             let (from, to) = (rect.right() + ROW_GAP, rect.right() + gap * STUB_FRACTION);
             pen.dashed_hline(from, to, rect.center_y(), STUB_STROKE, theme.ink3, RANDOM_DASH);
@@ -157,7 +157,7 @@ fn draw_column(pen: &mut Pen, column: &Column, area: Rect, gap: f64, is_last: bo
 }
 
 /// A box with a name. A share fills that part of it.
-fn draw_item(pen: &mut Pen, item: &Item, rect: Rect, is_key: bool) {
+fn draw_item(pen: &mut Pen, item: &Item, rect: Rect, column: &Column) {
     let (theme, y) = (pen.theme, rect.center_y());
     pen.fill_rect(rect, theme.sunken);
     let mut room = rect.width - 2.0 * PADDING;
@@ -167,8 +167,9 @@ fn draw_item(pen: &mut Pen, item: &Item, rect: Rect, is_key: bool) {
         pen.text_right((rect.right() - PADDING / 2.0, y), Font::STRONG, theme.ink, &text);
         room -= Font::STRONG.text_width(&text);
     }
-    if is_key {
-        let name = cut(&item.name, Font::KEY.columns_in(room));
+    if column.is_keys {
+        let name =
+            distinct::shorten(&item.name, column.items.iter().map(|item| &*item.name), Font::KEY.columns_in(room));
         pen.text_left((rect.x + PADDING, y), Font::KEY, theme.ink, &name);
     } else {
         // Where the label does not fit, its number is enough.

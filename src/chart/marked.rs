@@ -14,7 +14,7 @@ use super::{
     scene::Font,
     side::Side,
 };
-use crate::{report::KeyRow, text::shorten::cut};
+use crate::report::{KeyRow, Report};
 
 pub(super) const PILL_HEIGHT: f64 = 18.0;
 const PADDING: f64 = 5.0;
@@ -36,6 +36,7 @@ pub(super) enum Role {
 
 #[derive(Clone, Copy)]
 pub(super) struct MarkedKey<'a> {
+    pub report: &'a Report,
     pub key: &'a KeyRow,
     pub role: Role,
 }
@@ -56,11 +57,10 @@ impl MarkedKey<'_> {
         let room = max_width - 2.0 * (PADDING + HALO) - Font::KEY.text_width(suffix);
         let key = match key_labels::in_topic(self.key, side) {
             "" if self.key.key.is_none() => "∅",
-            "" => "\"\"",
             key => key,
         };
         Pill {
-            text: cut(key, Font::KEY.columns_in(room).min(MAX_COLUMNS)) + suffix,
+            text: key_labels::fit(self.report, key, Font::KEY.columns_in(room).min(MAX_COLUMNS)) + suffix,
             is_filled: self.role == Role::Draft,
         }
     }

@@ -89,6 +89,7 @@ const fn pack(a: u32, b: u32) -> u64 {
 
 /// The hovered, focused and pinned elements of a chart.
 pub(super) struct States<'a> {
+    report: &'a Report,
     hover: Selection<'a>,
     focus: Selection<'a>,
     pin: Selection<'a>,
@@ -106,6 +107,7 @@ impl<'a> States<'a> {
         let select = |pick: &'a Option<Pick>| Selection::new(pick.as_ref(), report, group_size);
         let typed = extras.typed.iter().filter_map(|id| report.keys.rows.iter().find(|row| row.id == *id)).collect();
         Self {
+            report,
             hover: select(&look.hover),
             focus: select(&look.focus),
             pin: select(&look.pin),
@@ -129,14 +131,15 @@ impl<'a> States<'a> {
 
     /// The keys that a chart must show individually, from back to front. Each is listed once.
     pub fn marked_keys(&self) -> Vec<MarkedKey<'a>> {
-        let mut marked: Vec<_> = self.typed.iter().map(|&key| MarkedKey { key, role: Role::Typed }).collect();
+        let mark = |key, role| MarkedKey { report: self.report, key, role };
+        let mut marked: Vec<_> = self.typed.iter().map(|&key| mark(key, Role::Typed)).collect();
         for selection in [&self.pin, &self.hover, &self.focus] {
             if let (Some(Pick::Key { .. }), Some(&key)) = (selection.pick, selection.keys.first()) {
                 marked.retain(|other| other.key.id != key.id);
-                marked.push(MarkedKey { key, role: Role::Selected });
+                marked.push(mark(key, Role::Selected));
             }
         }
-        marked.extend(self.draft.map(|key| MarkedKey { key, role: Role::Draft }));
+        marked.extend(self.draft.map(|key| mark(key, Role::Draft)));
         marked
     }
 

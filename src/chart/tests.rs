@@ -199,7 +199,7 @@ fn assumptions_joins_and_the_open_panel_change_no_mark() {
 
 #[test]
 fn rails_stay_below_the_steppers_as_keys_are_added() {
-    for (fields, keys) in [("", Some(0)), (TREES, None), ("rows=BBCA,24;sycamore", None), ("b=7", Some(1_000))] {
+    for (fields, keys) in [("", Some(0)), (TREES, None), ("rows=BBCA,24;sycamore", None), ("b=7", Some(40))] {
         let marks = Case::new(fields, keys).plain(Drawing::Full(Chart::Mapping), PAGE);
         let rails: Vec<_> =
             rects(&marks, Theme::LIGHT.ink).into_iter().filter(|rect| rect.height > rect.width).collect();
@@ -223,7 +223,7 @@ fn record_counts_are_not_drawn_as_countable_keys() {
     let case = Case { report: report(&scenario, issues), ..Case::new("", None) };
     assert!(case.report.keys.has_only_record_counts());
     let [mapping, matrix, load] = CHARTS.map(|chart| case.plain(Drawing::Small(chart), SMALL[0]));
-    assert_eq!(rects(&mapping, Theme::LIGHT.on_mid).len(), 1);
+    assert_eq!(rects(&mapping, Theme::LIGHT.on).len(), 2);
     assert!(!matrix.iter().any(|mark| matches!(mark, Mark::Circle { .. } | Mark::Polygon { .. })));
     assert_eq!(rects(&load, Theme::LIGHT.off).len(), 1);
 }

@@ -18,6 +18,8 @@ use plotters_backend::{
 use proptest::prelude::*;
 use serde_json::Value;
 
+mod scale;
+
 /// A picture to compare: file, chart, width, link, and what is said in [`Told`].
 const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("mapping-default", Chart::Mapping, WIDE, "v1:", ""),
@@ -36,9 +38,9 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("mapping-phone", Chart::Mapping, PHONE, "v1:", ""),
     ("mapping-phone-long-names", Chart::Mapping, PHONE, REGIONS, "id"),
     ("mapping-full-lanes", Chart::Mapping, WIDE, "v1:a=2&b=8", "keys=20"),
-    ("mapping-bands", Chart::Mapping, WIDE, "v1:", "keys=1000"),
-    ("mapping-bands-moved", Chart::Mapping, WIDE, "v1:", "keys=1000 before=v1:b=7 gone=1"),
-    ("mapping-bands-phone", Chart::Mapping, PHONE, "v1:", "keys=1000 pin=key:3 id"),
+    ("mapping-bars", Chart::Mapping, WIDE, "v1:", "keys=1000"),
+    ("mapping-bars-followed", Chart::Mapping, WIDE, "v1:b.client=sarama", "keys=1000 pin=partition:b:7:7"),
+    ("mapping-bars-phone", Chart::Mapping, PHONE, "v1:", "keys=1000 pin=key:3 id"),
     (
         "mapping-change-moved",
         Chart::Mapping,
@@ -47,7 +49,7 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
         "before=v1:panel=change&change=9 gone=1",
     ),
     ("mapping-64", Chart::Mapping, WIDE, "v1:a=48&b=64", ""),
-    ("mapping-64-bands", Chart::Mapping, WIDE, "v1:a=48&b=64", "keys=1000"),
+    ("mapping-64-bars", Chart::Mapping, WIDE, "v1:a=48&b=64", "keys=1000"),
     ("mapping-nothing", Chart::Mapping, WIDE, "v1:rows=", ""),
     ("mapping-one-key", Chart::Mapping, PAGE, "v1:topics=1&a=24&rows=cust-88213", "height=110"),
     ("mapping-one-key-phone", Chart::Mapping, PHONE, "v1:topics=1&a=1000&rows=cust-88213", "dark"),
@@ -56,7 +58,8 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("matrix-moved", Chart::Matrix, WIDE, "v1:", "before=v1:b=7 gone=1 dark"),
     ("matrix-24", Chart::Matrix, WIDE, "v1:a=24&b=20&by=keys", "keys=300"),
     ("matrix-heat", Chart::Matrix, WIDE, "v1:a=40&b=64", "keys=1000 pin=key:7"),
-    ("matrix-groups", Chart::Mapping, WIDE, "v1:a=1000&b=300", "keys=300 hover=key:0"),
+    ("mapping-shared-rows", Chart::Mapping, WIDE, "v1:a=1000&b=300", "keys=300"),
+    ("matrix-groups", Chart::Matrix, WIDE, "v1:a=1000&b=300", "keys=300 hover=key:0"),
     ("by-count-default", Chart::ByCount, WIDE, "v1:by=keys", "hover=count:12"),
     ("by-count-phone", Chart::ByCount, PHONE, "v1:", "id dark"),
     ("by-count-moved", Chart::ByCount, WIDE, "v1:by=keys", "before=v1:a=5&b=6&by=keys gone=1"),
@@ -418,7 +421,14 @@ fn heights_change_between_phone_and_wide_figures_only() {
 #[derive(Clone, Debug)]
 enum Drawn {
     Shape([f64; 4]),
-    Text { area: [f64; 4], size: f64, text: String },
+    /// Follows the shape of a rectangle.
+    Fill([u8; 3]),
+    Text {
+        area: [f64; 4],
+        size: f64,
+        text: String,
+        is_key: bool,
+    },
 }
 
 /// A backend that writes down what it is asked for. Its root is larger than the picture, so that what leaves the
@@ -473,9 +483,10 @@ impl DrawingBackend for Recorder {
         panic!("no picture has single pixels")
     }
 
-    fn draw_rect<S: BackendStyle>(&mut self, from: BackendCoord, to: BackendCoord, _: &S, fill: bool) -> Done {
+    fn draw_rect<S: BackendStyle>(&mut self, from: BackendCoord, to: BackendCoord, style: &S, fill: bool) -> Done {
         assert!(fill, "outlines are rectangles too");
         self.shape([from, to], 0.0);
+        self.drawn.borrow_mut().push(Drawn::Fill(style.color().rgb.into()));
         Ok(())
     }
 
@@ -507,7 +518,7 @@ impl DrawingBackend for Recorder {
             HPos::Right => x - width,
         };
         let area = [left, y - size * 0.72, left + width, y];
-        self.drawn.borrow_mut().push(Drawn::Text { area, size, text: text.to_owned() });
+        self.drawn.borrow_mut().push(Drawn::Text { area, size, text: text.to_owned(), is_key: mono });
         Ok(())
     }
 
@@ -551,7 +562,8 @@ fn check(chart: Chart, report: &Report, look: &Look) -> Result<(), String> {
                     return Err(format!("{mark:?} leaves {width} × {height}"));
                 }
             }
-            Drawn::Text { area: area @ [left, top, right, bottom], size, text } => {
+            Drawn::Fill(_) => {}
+            Drawn::Text { area: area @ [left, top, right, bottom], size, text, .. } => {
                 if *size < 12.0 {
                     return Err(format!("{text:?} has {size} pixels"));
                 }

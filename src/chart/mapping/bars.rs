@@ -43,8 +43,9 @@ const PART_GAP: f64 = 1.0;
 const NUMBER_PADDING: f64 = 8.0;
 /// The least distance between the numbers of an axis that has no room for all.
 const TICK_PITCH: f64 = 30.0;
-/// From a number to another number or a badge.
-const NUMBER_CLEARANCE: f64 = 15.0;
+// From the middle of a number to that of another, and of a badge.
+const NUMBER_CLEARANCE: f64 = 14.0;
+const BADGE_CLEARANCE: f64 = 15.0;
 /// For the note that rows are shared.
 const NOTE_HEIGHT: f64 = 16.0;
 
@@ -148,10 +149,11 @@ impl<'a> Bars<'a> {
     fn draw_numbers(&self, pen: &mut Pen, side: Side, badges: &[f64]) {
         let (lanes, last) = (&self.lanes, self.lanes.partition_counts[side] - 1);
         let step = if lanes.has_room_for_text() { 1 } else { number::label_step(lanes.lane_height, TICK_PITCH) };
-        let mut taken = badges.to_vec();
+        let mut taken = Vec::new();
         for partition in [0, last].into_iter().chain((0..last).step_by(step as usize)) {
             let y = lanes.center_y(partition);
-            if taken.iter().all(|other| (other - y).abs() >= NUMBER_CLEARANCE - 1.0) {
+            let is_clear = |others: &[f64], clearance| others.iter().all(|other| (other - y).abs() >= clearance);
+            if is_clear(&taken, NUMBER_CLEARANCE) && is_clear(badges, BADGE_CLEARANCE) {
                 taken.push(y);
                 pen.text_centered((self.number_x(pen, side), y), Font::LABEL, pen.theme.ink3, &partition.to_string());
             }

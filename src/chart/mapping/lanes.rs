@@ -12,7 +12,7 @@
 //! ends in a short crossbar, its *foot*, below the topic's last partition. Lengths are in CSS pixels.
 
 use alloc::{string::ToString, vec::Vec};
-use core::ops::RangeInclusive;
+use core::ops::{Range, RangeInclusive};
 
 use crate::{
     chart::{
@@ -222,12 +222,13 @@ impl Lanes {
     }
 
     pub fn center_y(&self, lane: u32) -> f64 {
-        self.top(lane) + (self.lane_height - LANE_GAP) / 2.0
+        self.top(lane) + (self.lane_height - LANE_GAP).max(0.0) / 2.0
     }
 
-    /// Where labels can be that stay beside a topic's own partitions; at least one line.
+    /// Where labels can be: beside a topic's own partitions, and down to the label of those that it lacks.
     pub fn label_bounds(&self, side: Side, line_height: f64) -> RangeInclusive<f64> {
-        let bottom = (self.top(self.partition_counts[side]) + self.margin_top).min(self.height);
+        let missing = self.missing_box(side, self.partition_counts[side]..self.lane_count());
+        let bottom = if self.has_label(missing) { missing.center_y() - line_height / 2.0 } else { self.height };
         line_height / 2.0..=bottom.max(line_height) - line_height / 2.0
     }
 
@@ -367,9 +368,11 @@ impl Lanes {
         let share = load.bars.get(lane as usize).and_then(|bar| bar_share(report, load, bar));
         if self.is_small {
             pen.text_centered((self.x(side, self.gutter / 2.0), y), Font::LABEL, theme.ink3, &text);
+        } else if !self.has_room_for_text() {
+            self.text_at_edge(pen, side, y, Font::LABEL, theme.ink3, &text);
         } else if self.has_header() {
             self.text_at_edge(pen, side, self.top(lane) + HEADER_TEXT_Y, font, theme.ink, &text);
-        } else if self.is_narrow && self.has_room_for_text() {
+        } else if self.is_narrow {
             let anchor = side.select(Anchor::End, Anchor::Start);
             pen.text((self.x(side, NARROW_NUMBER_END), y), anchor, font, theme.ink, &text);
         } else if self.share_width.is_some()
@@ -398,18 +401,24 @@ impl Lanes {
         let lanes_per_box = if self.lane_height >= MIN_HEIGHT_FOR_SEPARATE_BOXES { 1 } else { missing.len().max(1) };
         for first in missing.step_by(lanes_per_box) {
             let last = first + lanes_per_box as u32 - 1;
-            let (top, bottom) = (self.top(first), self.top(last + 1) - LANE_GAP);
-            let rect = self.rect_at_edge(side, top, self.gutter - RAIL_STROKE / 2.0, bottom - top);
+            let rect = self.missing_box(side, first..last + 1);
             pen.dashed_outline(rect, theme.line2);
-            // Beside thin lanes, numbers and key labels reach into the box.
-            let min_height =
-                if self.has_room_for_text() { MIN_HEIGHT_FOR_TEXT - LANE_GAP } else { MIN_HEIGHT_FOR_HEADER };
-            if rect.height >= min_height && !self.is_small {
-                let y = rect.center_y();
+            if self.has_label(rect) {
                 let text = number::missing_partitions(number::range(first, last), rect.width - PADDING, labels);
-                self.text_at_edge(pen, side, y, Font::LABEL, theme.ink3, &text);
+                self.text_at_edge(pen, side, rect.center_y(), Font::LABEL, theme.ink3, &text);
             }
         }
+    }
+
+    fn missing_box(&self, side: Side, lanes: Range<u32>) -> Rect {
+        let (top, bottom) = (self.top(lanes.start), self.top(lanes.end) - LANE_GAP);
+        self.rect_at_edge(side, top, self.gutter - RAIL_STROKE / 2.0, bottom - top)
+    }
+
+    /// Whether a box for missing partitions has room for its label. Beside thin lanes, numbers and callouts reach into it.
+    fn has_label(&self, missing_box: Rect) -> bool {
+        let min_height = if self.has_room_for_text() { MIN_HEIGHT_FOR_TEXT - LANE_GAP } else { MIN_HEIGHT_FOR_HEADER };
+        missing_box.height >= min_height && !self.is_small
     }
 
     /// A lane's row for keyboard navigation, which goes down topic A and then down topic B.

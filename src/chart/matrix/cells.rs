@@ -59,7 +59,7 @@ const MIN_ROW_PITCH_FOR_TEXT: f64 = 15.0;
 const CELL_GAP: f64 = 2.0;
 const TEXT_PADDING: f64 = 4.0;
 /// A key is not shortened to fewer characters. Its cell shows a count instead.
-const MIN_KEY_CHARS: usize = 6;
+const MIN_KEY_CHARS: usize = 9;
 const DIAGONAL_STROKE: f64 = 1.5;
 const HIGHLIGHT_STROKE: f64 = 2.0;
 

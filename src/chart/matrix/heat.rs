@@ -52,7 +52,7 @@ const MAX_TILE_SIZE: f64 = 36.0;
 /// Tile sizes are multiples of this, so that they are equal at a device pixel ratio of 2.
 const TILE_SIZE_STEP: f64 = 0.5;
 /// The colour intensity of the lightest tile, 0 to 1, which keeps it distinct from an empty one.
-const MIN_INTENSITY: f64 = 0.25;
+const MIN_INTENSITY: f64 = 0.45;
 
 /// With smaller tiles, the diagonal is marked by two straight lines instead of a staircase.
 const MIN_STAIR_SIZE: f64 = 4.0;
@@ -247,7 +247,8 @@ fn draw_diagonal(pen: &mut Pen, plot: &Plot) {
     let diagonal_tile = |step: u32| plot.tile(step * group_size, step * group_size);
     let first = diagonal_tile(0);
     if first.width < MIN_STAIR_SIZE || first.height < MIN_STAIR_SIZE {
-        let last = diagonal_tile(steps - 1);
+        // Lines in the colour of a match would outweigh the tiles.
+        let (last, color) = (diagonal_tile(steps - 1), pen.theme.line2);
         for offset in [-DIAGONAL_LINE_OFFSET, DIAGONAL_LINE_OFFSET] {
             pen.path(
                 vec![(first.x + offset, first.y - offset), (last.right() + offset, last.bottom() - offset)],

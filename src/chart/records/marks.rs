@@ -1,7 +1,7 @@
 //! The shapes of a replay. A *card* is a rounded box, such as a partition or consumer. A *chip* is a small card for one record, and a
 //! *route* is the arrow along which a chip travels. Lengths are in CSS pixels.
 
-use alloc::{string::String, vec};
+use alloc::vec;
 
 use super::polyline::{self, rounded_rect};
 use crate::{
@@ -13,7 +13,6 @@ use crate::{
         theme::Rgb,
     },
     report::Pick,
-    text::shorten::cut,
 };
 
 pub(super) const CHIP_HEIGHT: f64 = 20.0;
@@ -107,11 +106,6 @@ pub(super) fn chip_width(text: &str) -> f64 {
 /// The number of characters that fit a chip of a fixed width, with half the usual padding.
 pub(super) fn chip_columns(width: f64) -> usize {
     Font::KEY.columns_in(width - CHIP_PADDING)
-}
-
-/// A key shortened to `max_columns`. The empty key is `""`.
-pub(super) fn key_text(key: &str, max_columns: usize) -> String {
-    if key.is_empty() { "\"\"".into() } else { cut(key, max_columns) }
 }
 
 impl Pen<'_> {

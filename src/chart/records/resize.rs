@@ -81,7 +81,7 @@ pub(super) fn compose(
     resize: &Resize,
     moment: Moment,
 ) -> Option<()> {
-    let replay = Replay { records, resize, moment, is_narrow: pen.look.width < MIN_WIDE_WIDTH };
+    let replay = Replay { report, records, resize, moment, is_narrow: pen.look.width < MIN_WIDE_WIDTH };
     let (queue_area, result_area) = split_chart(pen.look, &replay);
     let queues = Queues::new(&replay, queue_area);
     if !replay.is_narrow {

@@ -22,7 +22,7 @@ use crate::{
         Pick, RedisRow, Report,
         redis::{GroupMember, HotTag, KeyGroup},
     },
-    text::{labels::fill, shorten::cut},
+    text::{distinct, labels::fill, shorten::cut},
 };
 
 const SQUARE_SIZE: f64 = 9.0;
@@ -41,7 +41,8 @@ pub(super) fn draw(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, repo
     let mut members: Vec<_> = group.members.iter().collect();
     members.order_by_key(|member| member.slot);
     let is_tagged = report.redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on);
-    let name = cut(&group.name, axis.label_columns().saturating_sub("{}".len()));
+    let names = report.redis.tagging.iter().flat_map(|tagging| &tagging.rows).map(|group| &*group.name);
+    let name = distinct::shorten(&group.name, names, axis.label_columns().saturating_sub("{}".len()));
     let name = if is_tagged { format!("{{{name}}}") } else { name };
     let slots = group.slot.map_or_else(
         || {
@@ -214,8 +215,8 @@ fn draw_disc(pen: &mut Pen, axis: &Axis, row: Rect, slot: u16, keys: u32) -> Rec
 
 /// Labels `members`, which are in slot order. A label shifts to make room, and is skipped if it would then be off its square.
 fn draw_member_labels(pen: &mut Pen, axis: &Axis, members: &[&GroupMember], y: f64) {
-    let label = |member: &&GroupMember| (axis.x(member.slot), cut(&member.label, MAX_LABEL_COLUMNS));
-    let labels: Vec<_> = members.iter().map(label).collect();
+    let shorten = |label| distinct::shorten(label, members.iter().map(|member| &*member.label), MAX_LABEL_COLUMNS);
+    let labels: Vec<_> = members.iter().map(|member| (axis.x(member.slot), shorten(&member.label))).collect();
     let mut free_from = axis.left;
     for (index, (x, text)) in labels.iter().enumerate().filter(|(_, label)| !label.1.is_empty()) {
         let width = Font::KEY.text_width(text);

@@ -199,7 +199,9 @@ pub(super) fn legend_with(voice: &Voice, [same, different]: [&str; 2]) -> Vec<Le
         }
         None if report.only_key_and_partition().is_some() => (false, false, None),
         None if report.is_single() => (false, false, Some("legend.partitions")),
-        None => (alignment.matching_keys() > 0, alignment.mismatched_keys() > 0, None),
+        None => {
+            (alignment.matching_keys() > 0, alignment.mismatched_keys() > 0, voice.followed.and(Some("bars.select")))
+        }
     };
     let legend =
         Legend::new(voice).entry_if(has_match, swatches[0], same).entry_if(has_mismatch, swatches[1], different);

@@ -106,7 +106,7 @@ fn draw_line(pen: &mut Pen, bars: &Bars, [start, end]: [Point; 2], stroke: f64, 
         pen.ring(end, radius + HALO / 2.0, HALO, theme.surface, theme.on);
     } else {
         pen.dashed_path(&bars.lanes.curve(start, end), stroke, theme.off, SHORT_MISMATCH_DASH);
-        pen.diamond(end, radius + 2.0 * HALO, theme.surface);
+        pen.diamond(end, radius + 1.5 * HALO, theme.surface);
         pen.diamond(end, radius + HALO / 2.0, theme.off);
     }
 }

@@ -16,6 +16,8 @@ use crate::{
 const CALLOUT_PITCH: f64 = 15.0;
 /// The part of a rail that callouts may fill. More of them would be pushed far from their lines.
 const MAX_FILL: f64 = 0.6;
+/// This many keys get a callout even if that fills the rail.
+const FEW_KEYS: usize = 10;
 
 /// Divides labels between matching and other keys in proportion to their numbers.
 #[derive(Default)]
@@ -38,7 +40,8 @@ impl Quota {
 pub(super) fn place_callouts(lanes: &Lanes, key_lines: &mut [Line]) {
     for side in Side::BOTH {
         let bounds = lanes.label_bounds(side, CALLOUT_PITCH);
-        let room = (capacity(CALLOUT_PITCH, &bounds) as f64 * MAX_FILL).ceil() as usize;
+        let capacity = capacity(CALLOUT_PITCH, &bounds);
+        let room = ((capacity as f64 * MAX_FILL) as usize).max(FEW_KEYS).min(capacity);
         let mut named = choose(key_lines, side, room);
         named.order_by_key(|&index| to_units(key_lines[index].y[side]));
         let wanted: Vec<_> = named.iter().map(|&index| key_lines[index].y[side]).collect();

@@ -11,12 +11,7 @@ use alloc::{format, string::String};
 
 use super::layout::{Layout, StoreGroup};
 use crate::{
-    chart::{
-        Look,
-        geometry::clamp,
-        records::{Moment, marks::key_text},
-        side::Side,
-    },
+    chart::{Look, geometry::clamp, key_labels, records::Moment, side::Side},
     report::{
         Report,
         records::{Lookup, RecordsReport},
@@ -116,7 +111,7 @@ impl<'a> Frame<'a> {
             Side::B => (lookup_key, "?"),
         };
         match key {
-            Some(key) => key_text(key, self.layout.max_key_chars) + suffix,
+            Some(key) => key_labels::fit(self.report, key, self.layout.max_key_chars) + suffix,
             None => self.labels.no_key().into(),
         }
     }

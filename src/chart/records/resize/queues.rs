@@ -14,11 +14,11 @@ use super::{LAST_OLD_VERSION, replay::Replay};
 use crate::{
     chart::{
         geometry::Rect,
-        number,
+        key_labels, number,
         pen::Pen,
         records::{
             fold::{Run, runs},
-            marks::{CARD_PADDING, CHIP_GAP, CONNECTOR_STROKE, Chip, Emphasis, chip_columns, chip_rect, key_text},
+            marks::{CARD_PADDING, CHIP_GAP, CONNECTOR_STROKE, Chip, Emphasis, chip_columns, chip_rect},
         },
         scene::Font,
     },
@@ -200,7 +200,9 @@ impl<'a> Queues<'a> {
             // If the partition has no other known key, its chips are blank.
             let key = keys.next();
             let slot = slot_in_column(lane.rect, column);
-            let text = key.map(|key| key_text(&key.key, chip_columns(slot.width))).unwrap_or_default();
+            let text = key
+                .map(|key| key_labels::fit(self.replay.report, &key.key, chip_columns(slot.width)))
+                .unwrap_or_default();
             let is_read = self.replay.current_turn() >= turn as f64;
             pen.chip(slot, if is_read { Chip::Faded } else { Chip::Value }, &text);
             pen.make_selectable(slot, key.and_then(|key| key.id));

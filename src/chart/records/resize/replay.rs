@@ -3,11 +3,14 @@
 use alloc::{format, string::String};
 
 use crate::{
-    chart::records::{
-        Moment,
-        marks::{chip_columns, key_text},
+    chart::{
+        key_labels,
+        records::{Moment, marks::chip_columns},
     },
-    report::records::{EventKind, RecordsReport, Resize},
+    report::{
+        Report,
+        records::{EventKind, RecordsReport, Resize},
+    },
     scenario::replay::Rollout,
 };
 
@@ -17,6 +20,7 @@ const VERSION_COLUMNS: usize = 3;
 const MIN_KEY_COLUMNS: usize = 4;
 
 pub(super) struct Replay<'a> {
+    pub report: &'a Report,
     pub records: &'a RecordsReport,
     pub resize: &'a Resize,
     pub moment: Moment,
@@ -62,7 +66,7 @@ impl Replay<'_> {
     pub fn record_text(&self, version: u32, width: f64) -> String {
         let key_columns = chip_columns(width).saturating_sub(VERSION_COLUMNS);
         if key_columns >= MIN_KEY_COLUMNS {
-            format!("{} v{version}", key_text(&self.resize.key, key_columns))
+            format!("{} v{version}", key_labels::fit(self.report, &self.resize.key, key_columns))
         } else {
             format!("v{version}")
         }

@@ -1,0 +1,214 @@
+//! The charts of keys at production sizes: no label overlaps, no two keys look alike, and the bars show the report's traffic.
+
+use std::{
+    collections::BTreeMap,
+    fmt::Write,
+    panic::{AssertUnwindSafe, catch_unwind},
+    rc::Rc,
+};
+
+use copartition::{
+    chart::{Chart, Hits, Look, Step, Theme},
+    report::{MAX_LINES, Pick, Report, report_listing},
+    rng::SplitMix64,
+    scenario::{Table, link, rows},
+};
+
+use super::{Drawn, Told, check, record};
+
+/// The chart on a phone of 390 × 664 and on a desktop of 1280 × 720.
+const SIZES: [(f64, f64); 2] = [(358.0, 260.0), (664.0, 372.0)];
+/// The rows that the page lists at first.
+const LISTED: usize = 48;
+
+#[derive(Clone, Copy, Debug)]
+enum Kind {
+    Short,
+    Uuid,
+    SharedPrefix,
+}
+
+/// Distinct keys with a few heavy ones.
+fn table(kind: Kind, keys: u32, random: &mut SplitMix64) -> Rc<Table> {
+    let mut text = String::new();
+    for index in 0..keys {
+        let key = match kind {
+            Kind::Short => format!("k{index}"),
+            Kind::Uuid => {
+                let hex = format!("{:016x}{:016x}", random.next(), random.next());
+                [0..8, 8..12, 12..16, 16..20, 20..32].map(|group| &hex[group]).join("-")
+            }
+            Kind::SharedPrefix => format!("prod.eu-west-1.commerce.customer.{:07}.profile", index * 37 + 11),
+        };
+        writeln!(text, "{key},{}", 1 + 10_000 / (1 + random.below(keys))).unwrap();
+    }
+    Rc::new(rows::read(text.as_bytes()).0)
+}
+
+/// Calls `test` with every chart size and a description, for each combination of key kind, number of keys and partition counts.
+fn for_each_case(key_counts: &[u32], test: impl Fn(&Report, &Look, &str)) {
+    let (mut random, mut failures) = (SplitMix64::new(1), 0);
+    for kind in [Kind::Short, Kind::Uuid, Kind::SharedPrefix] {
+        for &keys in key_counts {
+            let table = table(kind, keys, &mut random);
+            let fixed = [[1, 1], [6, 8], [48, 64], [1_000, 12], [1_000, 1_000]];
+            let generated = [24, 100, 1_000].map(|most| [(); 2].map(|()| 1 + random.below(most)));
+            for ([a, b], client) in fixed.into_iter().chain(generated).zip(["sarama", "java", "java"].iter().cycle()) {
+                for fields in [format!("a={a}&b={b}&b.client={client}"), format!("topics=1&a={b}")] {
+                    let given = Some((Rc::clone(&table), Vec::new()));
+                    let (scenario, issues) = link::read_with(&format!("v1:{fields}"), given, None);
+                    let report = report_listing(&scenario, issues, LISTED);
+                    for (width, height) in SIZES {
+                        let look = Look { height, ..Told("").look(Chart::Mapping, width) };
+                        let case = format!("{keys} {kind:?} keys, {fields}, {width} px");
+                        // One run reports every failing case.
+                        failures +=
+                            usize::from(catch_unwind(AssertUnwindSafe(|| test(&report, &look, &case))).is_err());
+                    }
+                }
+            }
+        }
+    }
+    assert_eq!(failures, 0);
+}
+
+/// The rectangles of one colour.
+fn rects(drawn: &[Drawn], color: [u8; 3]) -> impl Iterator<Item = [f64; 4]> {
+    drawn.windows(2).filter_map(move |pair| match pair {
+        [Drawn::Shape(area), Drawn::Fill(fill)] if *fill == color => Some(*area),
+        _ => None,
+    })
+}
+
+fn picks(hits: &Hits) -> Vec<Pick> {
+    let next = |pick: &Pick| hits.step(Some(pick), Step::Next).copied().filter(|next| next != pick);
+    std::iter::successors(hits.step(None, Step::First).copied(), next).collect()
+}
+
+/// A key has at most one label in each topic, and two labels that are alike point at the same key.
+fn assert_labels_differ(chart: Chart, report: &Report, look: &Look, case: &str) {
+    let (drawn, hits) = record(chart, report, look);
+    let mut picks_by_label = BTreeMap::<_, Vec<_>>::new();
+    for mark in &drawn {
+        let Drawn::Text { area: [left, top, right, bottom], text, is_key: true, .. } = mark else { continue };
+        let pick = hits.at(f64::midpoint(*left, *right), f64::midpoint(*top, *bottom));
+        picks_by_label.entry(text).or_default().push(pick);
+    }
+    for (label, picks) in picks_by_label {
+        let are_two_keys = matches!(picks[..], [Some(Pick::Key { id }), Some(Pick::Key { id: other })] if id != other);
+        assert!(picks.len() <= 2 && !are_two_keys, "{chart:?}, {case}: {label} labels {picks:?}");
+        let keys = report.keys.rows.iter().filter_map(|row| row.key.as_deref());
+        let readings = keys.filter(|key| could_be(label, key)).count();
+        assert!(readings == 1, "{chart:?}, {case}: {label} could be {readings} of the listed keys");
+    }
+}
+
+/// Whether a label is the key, with any text in place of each `…`.
+fn could_be(label: &str, key: &str) -> bool {
+    let Some((head, tail)) = label.split_once('…') else { return label == key };
+    key.strip_prefix(head).is_some_and(|rest| (0..=rest.len()).any(|start| could_be(tail, &rest[start..])))
+}
+
+/// Each row's two parts have the lengths of the report's cells, on one scale. Unless rows are shared, that is all traffic.
+fn assert_bars_show_the_traffic(report: &Report, look: &Look, case: &str) {
+    /// A part's least length, and the rounding of its ends.
+    const TOLERANCE: f64 = 0.7;
+    let (drawn, hits) = record(Chart::Mapping, report, look);
+    let parts = [Theme::LIGHT.on, Theme::LIGHT.off].map(|color| rects(&drawn, color.bytes()).collect::<Vec<_>>());
+    let mut rows = Vec::new();
+    for pick in picks(&hits) {
+        let Pick::Partition { topic, partition, .. } = pick else { panic!("{case}: {pick:?} is no partition") };
+        let [x, y, width, height] = hits.bounds(&pick).unwrap();
+        let is_inside =
+            |[left, top, right, _]: &&[f64; 4]| *left >= x && *right <= x + width && (y..y + height).contains(top);
+        let lengths =
+            parts.each_ref().map(|rects| rects.iter().filter(is_inside).map(|rect| rect[2] - rect[0]).sum::<f64>());
+        rows.push((topic, partition, lengths));
+    }
+    let longest = rows.iter().map(|(.., [matching, missing])| matching + missing).fold(0.0, f64::max);
+    let scale = longest / report.load.a.busiest_share.unwrap().max(report.load.b.busiest_share.unwrap());
+    assert!(longest > look.width / 8.0, "{case}: the longest bar has {longest} px");
+    for (topic, load, count) in
+        [("a", &report.load.a, report.settings.a.partitions), ("b", &report.load.b, report.settings.b.partitions)]
+    {
+        let rows: Vec<_> = rows.iter().filter(|row| row.0 == topic).collect();
+        assert!(
+            rows.iter().any(|row| Some(row.1) == load.busiest),
+            "{case}: the busiest partition of {topic} has no row"
+        );
+        for (_, partition, [matching, missing]) in &rows {
+            let Some(listed) = load.rows.iter().find(|row| row.partition == *partition) else { continue };
+            let expected = listed.share.unwrap() * scale;
+            assert!(
+                (matching + missing - expected).abs() <= 2.0 * TOLERANCE,
+                "{case}: partition {partition} of {topic}"
+            );
+        }
+        if rows.len() == count as usize {
+            let matching = report.alignment.share_weight.unwrap();
+            for (part, share) in [matching, 1.0 - matching].into_iter().enumerate() {
+                let length: f64 = rows.iter().map(|row| row.2[part]).sum();
+                let slack = TOLERANCE * f64::from(count) + share * scale / 100.0;
+                assert!((length - share * scale).abs() <= slack, "{case}: {length} px for {share} of {scale}");
+            }
+        } else {
+            let has_note = |mark: &Drawn| matches!(mark, Drawn::Text { text, .. } if text.contains("busiest of"));
+            assert!(drawn.iter().any(has_note), "{case}: rows are shared without a note");
+        }
+    }
+}
+
+fn assert_legible_and_exact(report: &Report, look: &Look, case: &str) {
+    for chart in [Chart::Mapping, Chart::Matrix, Chart::Load] {
+        if chart != Chart::Matrix || !report.is_single() {
+            check(chart, report, look).unwrap_or_else(|problem| panic!("{chart:?}, {case}: {problem}"));
+            assert_labels_differ(chart, report, look, case);
+        }
+    }
+    if report.is_single() {
+        return;
+    }
+    if report.keys.distinct > MAX_LINES {
+        assert_bars_show_the_traffic(report, look, case);
+    } else {
+        let (_, hits) = record(Chart::Mapping, report, look);
+        assert!(
+            report.keys.rows.iter().all(|row| hits.bounds(&Pick::Key { id: row.id }).is_some()),
+            "{case}: a key has no line"
+        );
+    }
+}
+
+#[test]
+fn a_few_keys_are_legible_at_any_partition_count() {
+    for_each_case(&[1, 5, 40], assert_legible_and_exact);
+}
+
+#[test]
+fn many_keys_are_legible_and_their_bars_show_the_traffic() {
+    for_each_case(&[41, 5_000], assert_legible_and_exact);
+}
+
+#[test]
+fn a_hundred_thousand_keys_are_legible_and_their_bars_show_the_traffic() {
+    for_each_case(&[100_000], assert_legible_and_exact);
+}
+
+#[test]
+fn the_named_keys_match_about_as_often_as_all_keys() {
+    for_each_case(&[40], |report, look, case| {
+        let (drawn, hits) = record(Chart::Mapping, report, look);
+        let is_match = |mark: &Drawn| {
+            let Drawn::Text { area: [left, top, right, bottom], is_key: true, .. } = mark else { return None };
+            let Pick::Key { id } = hits.at(f64::midpoint(*left, *right), f64::midpoint(*top, *bottom))? else {
+                return None;
+            };
+            report.keys.rows.iter().find(|row| row.id == *id)?.lines_up
+        };
+        let named: Vec<_> = drawn.iter().filter_map(is_match).collect();
+        let matches = named.iter().filter(|is_match| **is_match).count() as f64;
+        let expected = named.len() as f64 * report.alignment.share_keys.unwrap();
+        // A match is named in both topics.
+        assert!((matches - expected).abs() <= 4.0, "{case}: {matches} of {} labels, not {expected}", named.len());
+    });
+}
