@@ -189,7 +189,7 @@ async function openStopped(page, link, chart = "mapping") {
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
 }
 
-// Chart, link, and which field is set to what. With 500 keys the Mapping has bands.
+// Chart, link, and which field is set to what. With 500 keys the Mapping has bars.
 for (const [chart, link, name, text] of [
   ["mapping", "v1:", "b", "6"],
   ["mapping", "v1:workload=uniform&events=500&b=7", "b", "8"],

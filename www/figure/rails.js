@@ -50,11 +50,14 @@ export class Rails {
     });
     chart.element.append(...this.ends);
     chart.onDraw = (width) => {
-      const [, top = 0, rail = 0, lane = 1] = Array.from(charts.bounds('mapping', 'partition:a:0:0'));
-      this.#lane = lane;
+      const bounds = (/** @type {string} */ side, /** @type {number} */ partition) =>
+        Array.from(charts.bounds('mapping', `partition:${side}:${partition}:${partition}`));
+      const [, top = 0, rail = 0] = bounds('a', 0);
       this.ends.forEach(({ style }, at) => {
+        const [, lastTop = 0, , lastHeight = 1] = bounds(SIDES[at], this.#counts[at] - 1);
+        this.#lane = (lastTop + lastHeight - top) / this.#counts[at];
         style.insetInlineStart = `${at === 0 ? rail : width - rail}px`;
-        style.insetBlockStart = `${top + this.#counts[at] * lane}px`;
+        style.insetBlockStart = `${lastTop + lastHeight}px`;
       });
     };
   }
@@ -62,7 +65,7 @@ export class Rails {
   /** @param {Report} report @param {boolean} canSet */
   update({ settings, mapping }, canSet) {
     this.#counts = [settings.a.partitions, settings.b.partitions];
-    // Where cells stand for lanes there are no rails.
+    // Above 64 partitions, the lanes are too thin to drag by.
     for (const end of this.ends) end.hidden = !canSet || settings.panel !== 'mapping' || mapping.form === 'matrix' || settings.topics === 1;
   }
 }
