@@ -1,6 +1,6 @@
 // The sidebar in the Redis panel: the key patterns and the cluster, each a row with a popover.
 
-import { asAssumed } from '../base/origin.js';
+import { asAssumed, isAssumed } from '../base/origin.js';
 import { LayoutBox, MorePatterns, PatternCard } from '../panels/redis-card.js';
 import { Choice } from '../ui/controls.js';
 import { badge, el, setText } from '../ui/dom.js';
@@ -72,8 +72,8 @@ export class RedisRows {
       menu.update(now, asAssumed(now, field, pattern) || pattern);
     }
     setText(this.#more, morePatterns && `+${morePatterns.split(';').length}`);
-    const value = words.text('assumed.masters', { n }, n);
-    setText(this.#masters, asAssumed(now, 'masters', value) || value);
+    // An assumed number is in the headline and its dashed stepper.
+    setText(this.#masters, isAssumed(report, 'masters') ? '' : words.text('assumed.masters', { n }, n));
     this.#cluster.update(now, words.text('page.cluster'));
   }
 }
