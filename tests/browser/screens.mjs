@@ -172,8 +172,8 @@ export const collisions = (page, part) =>
             if (around.popover) break;
           }
           if (isUnseen) continue;
-          // Trace shows all bytes, and its list names the clients of the matrix.
-          if (isCut && !element.closest('.bytes, .key-head, [data-table="agreement"] th'))
+          // Trace shows all bytes, and its list names the clients of the matrix. A brief fix's button shows all of it.
+          if (isCut && !element.closest('.bytes, .key-head, [data-table="agreement"] th, [data-brief]'))
             found.push(`cut off: ${nameOf(node)}`);
           else if (box.right > box.left && box.bottom > box.top) seen.push({ node, layer, ...box });
         }
