@@ -1,6 +1,9 @@
 //! Finding bytes in much text, 64 at a time: a search of its own for each short line would take longer than its hash.
 #![expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
 
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(crate) mod search;
+
 /// So many bytes are looked at together: several short keys at once.
 const BLOCK: usize = 64;
 

@@ -45,6 +45,8 @@ mod timeline;
 mod weighting;
 
 pub use causes::Cause;
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(super) use comparison::partitions_of_keys;
 pub use comparison::{Against, Flow, KeySeen};
 pub use coverage::Coverage;
 pub use distinguish::{Telling, TellingPlace};

@@ -283,7 +283,7 @@ fn lists_null_key(context: &Context) -> bool {
 /// The result for the records with a null key, which are at `index` in the table of keys.
 ///
 /// It has a partition only if the client sends them all to one.
-fn row_for_null_key(scenario: &Scenario, index: usize) -> KeyRow {
+pub(super) fn row_for_null_key(scenario: &Scenario, index: usize) -> KeyRow {
     let [a, b] = [&scenario.a, &scenario.b].map(|topic| topic.place(None));
     KeyRow {
         id: index as u32,

@@ -25,6 +25,8 @@ use crate::{
 mod command;
 mod counter;
 mod difference;
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(super) mod list;
 mod load;
 mod slots;
 mod tagging;

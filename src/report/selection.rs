@@ -22,18 +22,24 @@ impl Report {
             let mut unlisted: BTreeSet<_> = typed.iter().copied().chain(self.settings.pin).collect();
             unlisted.retain(|id| self.keys.more > 0 && self.keys.rows.iter().all(|row| row.id != *id));
             if !unlisted.is_empty() {
-                let (placements, owners) = (Placements::new(scenario, budget)?, self.known_owners());
-                let placed: Vec<_> = unlisted.into_iter().filter_map(|id| placements.get(id)).collect();
-                self.redis.list(scenario, &placed);
-                let mut added: Vec<_> = placed.iter().map(|key| keys::row(&placements, &owners, key)).collect();
-                added.sort_by(|one, other| other.weight.total_cmp(&one.weight));
-                self.keys.more -= added.len() as u32;
-                // The null key stays last.
-                let end = self.keys.rows.len().saturating_sub(placements.null_key_row.is_some().into());
-                self.keys.rows.splice(end..end, added);
+                self.list(&Placements::new(scenario, budget)?, &Vec::from_iter(unlisted));
             }
             Ok(typed.to_vec())
         })
+    }
+
+    /// Adds keys that [`Keys::rows`](super::Keys::rows) lacks. Returns the ids of those that exist.
+    pub(super) fn list(&mut self, placements: &Placements, ids: &[u32]) -> Vec<u32> {
+        let owners = self.known_owners();
+        let placed: Vec<_> = ids.iter().filter_map(|id| placements.get(*id)).collect();
+        self.redis.list(placements.scenario, &placed);
+        let mut added: Vec<_> = placed.iter().map(|key| keys::row(placements, &owners, key)).collect();
+        added.sort_by(|one, other| other.weight.total_cmp(&one.weight));
+        self.keys.more -= added.len() as u32;
+        // The null key stays last.
+        let end = self.keys.rows.len().saturating_sub(placements.null_key_row.is_some().into());
+        self.keys.rows.splice(end..end, added);
+        placed.iter().map(|key| key.id).collect()
     }
 
     /// Where the key of a line would go if it were added; `None` if the line has none, or a salt would change it.
@@ -44,7 +50,7 @@ impl Report {
         Some(yours::route(scenario, key?, &self.known_owners()).row)
     }
 
-    fn known_owners(&self) -> Owners {
+    pub(super) fn known_owners(&self) -> Owners {
         if self.is_unset(Setting::Consumers) { Owners::default() } else { self.consumers.owners.clone() }
     }
 }

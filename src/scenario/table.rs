@@ -15,6 +15,9 @@ use crate::{
     order::{Sorting, ascending},
 };
 
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(crate) mod search;
+
 /// A table of keys or records, whose columns can serve as record keys. Each cell is a byte string or null, and each row has a [`Weight`]:
 /// its traffic, such as a number of records.
 ///

@@ -1,5 +1,6 @@
 // The time from an edit in the page to its painted charts.
 // Runs alone after `cargo xtask dist`: node tests/bench/editing.mjs
+// With the argument `list`, it times only the key list.
 
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
@@ -16,12 +17,13 @@ async function timeEdit([kind, round]) {
   const canvases = [...root.querySelectorAll('canvas')].filter((canvas) => canvas.offsetParent);
   const edits = {
     keystroke: () => input.dispatchEvent(new Event('input')),
-    enter: () => input.form.requestSubmit(),
+    // With a file open, Enter only looks a key up.
+    add: () => root.querySelector('[data-act="add-key"]').click(),
     toggle: () => root.querySelector('[role="switch"]').click(),
     // Every count is new, so that no result is cached.
     count: () => root.querySelector('[data-topic="b"] .step:last-child').click(),
   };
-  input.value = ['keystroke', 'enter'].includes(kind) ? `${kind}-${round}` : '';
+  input.value = ['keystroke', 'add'].includes(kind) ? `${kind}-${round}` : '';
   await element.settled;
   await new Promise((resolve) => setTimeout(resolve));
   // A keystroke needs no report, and is drawn in a microtask.
@@ -35,6 +37,37 @@ async function timeEdit([kind, round]) {
   const taken = performance.now() - started;
   if (kind === 'keystroke' && root.querySelector('.draft-key .name')?.textContent !== input.value)
     throw new Error('the key was not drawn');
+  return taken;
+}
+
+/** Runs in the page. The same for a search of the key list, or for an arrow key that selects the next partition. */
+async function timeListing([kind, round]) {
+  const element = document.querySelector('co-partition');
+  const root = element.shadowRoot;
+  const input = root.querySelector('.add');
+  const canvases = [...root.querySelectorAll('canvas')].filter((canvas) => canvas.offsetParent);
+  const header = () => root.querySelector('.keys > header').textContent;
+  // Every text and partition is new, so that no result is cached. The texts match from all keys to a few.
+  const texts = ['u', 'us', 'use', 'user', 'user-', 'user-7', 'user-73', 'user-735', 'user-7351', 'r-', '0', '00'];
+  const press = (key) => canvases[0].dispatchEvent(new KeyboardEvent('keydown', { key }));
+  input.value = '';
+  input.dispatchEvent(new Event('input'));
+  await element.settled;
+  await new Promise((resolve) => setTimeout(resolve));
+  const before = header();
+  const started = performance.now();
+  if (kind === 'select') press('ArrowRight');
+  else {
+    input.value = texts[round] ?? String(round);
+    input.dispatchEvent(new Event('input'));
+  }
+  // Neither needs a report, so both are painted in a microtask.
+  await undefined;
+  void element.offsetHeight;
+  for (const canvas of canvases) canvas.getContext('2d').getImageData(0, 0, 1, 1);
+  const taken = performance.now() - started;
+  if (header() === before || !header().includes(kind === 'select' ? 'Partition' : 'Found'))
+    throw new Error(`the list did not follow: ${header()}`);
   return taken;
 }
 
@@ -88,14 +121,40 @@ async function timeEdits(page, origin, count, kinds) {
   return result;
 }
 
-/** Edits of 1,000 and 100,000 keys, and toggles of 100,000 and a million. */
-export async function editing(browser) {
+/** Searches and selections among this many weighted keys, on 48 vs 64 partitions. */
+async function timeLists(page, origin, count) {
+  await openKeys(page, origin, count, (n) => `user-${n},${1 + ((n * 7919) % 1000)}`);
+  await page.evaluate(async () => {
+    const element = document.querySelector('co-partition');
+    for (const [field, text] of Object.entries({ topics: '2', a: '48', b: '64', join: 'keyed', panel: 'mapping' }))
+      element.edit(field, text);
+    await element.settled;
+  });
+  const result = {};
+  for (const kind of ['filter', 'select']) {
+    const times = [];
+    for (let round = 0; round < ROUNDS; round++) times.push(await page.evaluate(timeListing, [kind, round]));
+    result[kind] = summary(times);
+  }
+  return result;
+}
+
+/** The key list with 100,000 keys and a million. */
+const lists = async (page, origin) => [
+  await timeLists(page, origin, 100_000),
+  await timeLists(page, origin, 1_000_000),
+];
+
+/** Edits of 1,000 and 100,000 keys, and toggles and lists of 100,000 and a million. */
+export async function editing(browser, isListOnly = false) {
   const server = await serve({});
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   try {
-    const kinds = ['keystroke', 'enter', 'count'];
+    if (isListOnly) return { lists: await lists(page, server.origin) };
+    const kinds = ['keystroke', 'add', 'count'];
     return {
       edits: [await timeEdits(page, server.origin, 1000, kinds), await timeEdits(page, server.origin, 100_000, kinds)],
+      lists: await lists(page, server.origin),
       toggles: [await timeToggles(page, server.origin, 100_000), await timeToggles(page, server.origin, 1_000_000)],
     };
   } finally {
@@ -109,5 +168,5 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
     args: ['--disable-gpu'],
   });
-  console.dir(await editing(browser).finally(() => browser.close()), { depth: 3 });
+  console.dir(await editing(browser, process.argv[2] === 'list').finally(() => browser.close()), { depth: 3 });
 }

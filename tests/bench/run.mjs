@@ -112,8 +112,11 @@ const hashing = Object.entries({
   clusterKeySlot: `${named('cluster-key-slot')}, strings`,
 }).map(([name, label]) => [label, ...[placed, here, slots, tagged].map((run) => (run[name] ? millions(run[name]) : ''))]);
 
-const editRows = Object.entries({ keystroke: 'a keystroke', enter: 'Enter, which adds the key', count: 'one more partition, from 9 to 29' })
+const editRows = Object.entries({ keystroke: 'a keystroke', add: 'adding the key', count: 'one more partition, from 9 to 29' })
   .map(([kind, label]) => [label, ...editing.edits.map((run) => `${number(run[kind].median)} (${number(run[kind].max)})`)]);
+
+const listRows = Object.entries({ filter: 'a keystroke that filters the list', select: 'selecting a partition' })
+  .map(([kind, label]) => [label, ...editing.lists.map((run) => `${number(run[kind].median)} (${number(run[kind].max)})`)]);
 
 const updates = changes.map(([name, { evaluate, whole, memory }]) => [name, number(evaluate), number(whole), mebibytes(memory)]);
 const [, million] = changes.find(([, { rows }]) => rows === 1_000_000);
@@ -165,6 +168,10 @@ Both sides hash 100,000 weighted keys once and evaluate 256 partition counts. Ov
 Milliseconds from the event to the page's rasterized charts, at 1280 × 800 pixels: the median of 21 edits, and the slowest in parentheses.
 
 ${table(['edit', '1,000 keys', '100,000 keys'], editRows)}
+
+The same for the key list, with weighted keys on 48 vs 64 partitions. The budget is 16 ms for 100,000 keys and 100 ms for a million.
+
+${table(['action', '100,000 keys', '1,000,000 keys'], listRows)}
 
 The first toggle of hash tags, over five fresh pages, takes ${number(editing.toggles[0].median)} (${number(editing.toggles[0].max)}) ms with 100,000 untagged Redis keys and ${number(editing.toggles[1].median)} ms with a million, where the longest frame is ${number(editing.toggles[1].frame)} ms.
 

@@ -173,7 +173,7 @@ export const collisions = (page, part) =>
           }
           if (isUnseen) continue;
           // Trace shows all bytes, and its list names the clients of the matrix. A brief fix's button shows all of it.
-          if (isCut && !element.closest('.bytes, .key-head, [data-table="agreement"] th, [data-brief]'))
+          if (isCut && !element.closest('.bytes, [data-table="agreement"] th, [data-brief]'))
             found.push(`cut off: ${nameOf(node)}`);
           else if (box.right > box.left && box.bottom > box.top) seen.push({ node, layer, ...box });
         }

@@ -327,11 +327,9 @@ export class App {
   #showDraft() {
     const { now } = this.#parts;
     if (!now) return;
-    const row = this.#companions.element.hidden ? null : this.#context.actions.drafted();
-    this.#sidebar.keys.showDraft(row, now);
-    this.#entry.showDraft(row, now);
+    this.#sidebar.keys.followInput(now);
     setText(this.#draftLegend, now.words.text('page.legend.draft'));
-    this.#draftLegend.hidden = !row;
+    this.#draftLegend.hidden = this.#companions.element.hidden || !this.#entry.hasDraft;
   }
 
   /** The arguments of the last `mark`, for a table that opens later. @type {Parameters<App['mark']>} */
@@ -342,6 +340,6 @@ export class App {
     const ids = new Set(keys);
     this.#marks = [report, pick, ids, pinned];
     this.#parts.tables.mark(report, pick, ids, pinned);
-    this.#sidebar.keys.mark(ids, report.settings.pin);
+    this.#sidebar.keys.mark(ids, pick, report.settings.pin);
   }
 }

@@ -13,8 +13,9 @@ import { privacy } from './start.js';
 /** A URL without what does not select the page. @param {string} url */
 const pageOf = (url) => url.replace(/(index\.html)?([?#].*)?$/, '');
 
-/** @param {Now} now */
-function drawerLabel({ state, report: { keys, observed }, words }) {
+/** @param {import('../keys/listing.js').Listing} listing @param {Now} now */
+function drawerLabel({ isFiltered, keys: listed, total }, { state, report: { keys, observed }, words }) {
+  if (isFiltered) return words.text(keys.byRow ? 'list.rowsOf' : 'list.keysOf', { n: listed, total }, total);
   const n = keys.distinct;
   if (n === 0) return words.text(observed ? 'observed.control.sources' : 'page.ownKeys');
   return words.text(state.scenario.example ? 'page.exampleKeys' : 'page.keyCount', { n }, n);
@@ -50,7 +51,12 @@ export class Sidebar {
       // The button goes with the example. On a phone, the input would open the keyboard.
       if (!this.#closeSheet()) entry.input.focus();
     };
-    this.keys = new KeyList(context, entry.status.importer, keepTyped);
+    /** @param {import('../keys/listing.js').Listing} listing @param {Now} now */
+    const onListed = (listing, now) => {
+      entry.showListing(listing, now);
+      patch(this.#drawer, [drawerLabel(listing, now), sign('down')]);
+    };
+    this.keys = new KeyList(context, entry, { keepTyped, onListed });
     this.#join = new JoinControls(context, edit);
     this.#makeRedis = () => new RedisRows(context, command());
     this.#drawer = button('drawer', 'sheet', () => this.#open(this.#drawer.ariaExpanded !== 'true'), signal);
@@ -91,7 +97,6 @@ export class Sidebar {
     this.#join.element.hidden = isRedis;
     (isRedis ? this.#redis : this.#join)?.update(now);
     patch(this.#file, [now.words.text('data.file')]);
-    patch(this.#drawer, [drawerLabel(now), sign('down')]);
     patch(this.#footer, [privacy(now.words), fullPageLink(now)]);
   }
 }

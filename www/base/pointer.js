@@ -6,6 +6,9 @@
 /** The id of the key that a pick is, if it is one. @param {Pick | null} pick */
 export const keyOf = (pick) => (pick?.startsWith('key:') ? Number(pick.slice('key:'.length)) : null);
 
+/** Whether the key list can show the keys of a mark. @param {Pick | null} pick */
+export const hasKeyList = (pick) => /^(partition|pair|master):/.test(pick ?? '');
+
 /** The report that the charts draw: in Change, that of the topic compared with itself. @param {Report} report @returns {Report} */
 export const shownIn = (report) => report.change?.held ?? report;
 
@@ -14,6 +17,17 @@ export class Pointer {
   hovered = null;
   /** A pinned mark other than a key; keys are pinned in the link. @type {Pick | null} */
   held = null;
+  /** The mark whose keys the page lists. It stays while one of them is pinned. @type {Pick | null} */
+  selection = null;
+
+  release() {
+    this.held = this.selection = null;
+  }
+
+  /** The ids of the hovered and the pinned key. @param {Report | null} report */
+  keysIn(report) {
+    return Uint32Array.from([this.hovered, this.pinnedIn(report)].flatMap((pick) => keyOf(pick) ?? []));
+  }
 
   /** @param {Report | null} report @returns {Pick | null} */
   pinnedIn(report) {

@@ -2,11 +2,11 @@
 
 import { fieldNames, hasField, linkField, pickFields, pinnedBytes } from '../base/fields.js';
 import { formIn } from '../base/form.js';
-import { keyOf, shownIn } from '../base/pointer.js';
+import { hasKeyList, keyOf } from '../base/pointer.js';
 import { loadWords, speaks } from '../base/words.js';
 import { weighed } from '../keys/weights.js';
 import { EMPTY, PREFERENCES, STEP } from '../state/scenario.js';
-import { DRAW, WORK } from './loop.js';
+import { DRAW, PAINT, WORK } from './loop.js';
 import { FIELDS } from './store.js';
 
 /** @typedef {import('../base/engine.js').Pick} Pick */
@@ -39,7 +39,7 @@ export function actionsOf(controller) {
     if (fields.includes('link')) {
       // Pasted output opens its own panel, unless the host page has set one.
       if (action.type !== 'paste-output') host.removeAttribute('panel');
-      pointer.held = null;
+      pointer.release();
     }
     if (fields.includes('link') || IMPORTS.includes(action.type)) evaluator.startOver();
     const leavesExample = store.scenario.example && host.controls === 'all' && STARTS.includes(action.type);
@@ -89,15 +89,25 @@ export function actionsOf(controller) {
     if (report.plan && formIn(host).level !== 'none' && pick?.startsWith('count:'))
       return edit('change', pick === `count:${report.plan.selected?.count}` ? '' : pick.slice('count:'.length));
     const pinned = pointer.pinnedIn(report);
-    const next = pick === pinned ? null : pick;
+    const key = keyOf(pick);
+    if (key !== null) view?.reveal(Uint32Array.of(key));
+    // The list stays as it is while one of its keys is pinned or unpinned.
+    const staysListed = key !== null && pointer.selection !== null && view?.means(pointer.selection).includes(key);
+    if (!staysListed) pointer.selection = store.isPage && pick !== pinned && hasKeyList(pick) ? pick : null;
+    const next = pick === pinned ? pointer.selection : pick;
     // The keys of one topic have other ids than rows that have a key for each topic.
     const id = report.change && report.keys.byRow ? null : keyOf(next);
     pointer.held = id === null ? next : null;
     if (view && (id !== null || hasField(report.link, ['pin']))) send({ type: 'append', text: view.pin(id) }, 'pin');
-    else loop.ask(WORK, true);
+    else loop.ask(PAINT, true);
     if (next === pinned) return;
-    const key = shownIn(report).keys.rows.find((row) => row.id === keyOf(next))?.key ?? null;
-    room.tell('cp-pin', { pick: next, key, text: next === null ? '' : session.describe(next) });
+    const label = (next === pick && key !== null ? view?.keyLabel(key) : null) ?? null;
+    room.tell('cp-pin', { pick: next, key: label, text: next === null ? '' : session.describe(next) });
+  }
+
+  /** Pins a mark, unless it is pinned. @param {Pick} pick */
+  function keepPinned(pick) {
+    if (pick !== pointer.pinnedIn(session.report)) pin(pick);
   }
 
   return {
@@ -106,10 +116,28 @@ export function actionsOf(controller) {
     setFields,
     open,
     pin,
+    keepPinned,
+    /** Lists the keys of a mark; `false` if it has none, or there is no list. @param {Pick | null} pick */
+    select(pick) {
+      if (!pick || !store.isPage || !hasKeyList(pick)) return false;
+      keepPinned(pick);
+      return true;
+    },
+    /** Lists all keys again. A pinned key stays pinned. */
+    deselect() {
+      if (pointer.held !== null && pointer.held === pointer.selection) pin(null);
+      pointer.selection = null;
+      loop.ask(PAINT, true);
+    },
+    /** Some rows of the key list. @param {import('../pkg/copartition.js').KeyQuery} query */
+    keys: (query) => session.view?.keys(query) ?? null,
+    /** Tells screen readers. @param {string} text @returns {void} */
+    announce: (text) => controller.view?.announcer.say(text),
     /** Points at a mark, or at none. @param {Pick | null} pick */
     hover(pick) {
       if (pick === pointer.hovered || host.static) return;
       pointer.hovered = pick;
+      session.view?.reveal(pointer.keysIn(session.report));
       if (pick) controller.view?.announcer.say(session.describe(pick));
       loop.ask(DRAW);
     },
@@ -118,8 +146,6 @@ export function actionsOf(controller) {
       store.draft = line;
       loop.ask(DRAW, true);
     },
-    /** Where that key would go. */
-    drafted: () => (store.draft && !store.preview && session.view?.draft(store.draft)) || null,
     /** Goes back to what the host page gave, or else to the default scenario in the same panel. */
     reset() {
       const isOwn = host.controls === 'all' && !host.hasAttribute('link') && !host.hasAttribute('preset');

@@ -137,7 +137,7 @@ export class Controller {
   /** @param {string} link @param {Beside | null | Promise<Beside | null>} beside */
   restore(link, beside) {
     const restored = this.store.restore(link, beside, () => {
-      this.pointer.held = null;
+      this.pointer.release();
       this.evaluator.startOver();
       stopTyping(this.#root);
       this.view?.announcer.say('');
@@ -336,7 +336,13 @@ export class Controller {
     return undefined;
   }
 
+  /** The hovered or pinned key may be too light for the report to list. */
+  #revealKeys() {
+    this.session.view?.reveal(this.pointer.keysIn(this.session.report));
+  }
+
   #paint() {
+    this.#revealKeys();
     const now = nowOf(this);
     if (now) this.view?.update(now);
   }
@@ -350,6 +356,7 @@ export class Controller {
   }
 
   #draw() {
+    this.#revealKeys();
     this.view?.draw();
     this.#mark();
     // Marks are still moving.

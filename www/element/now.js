@@ -21,6 +21,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {number[]} typed the ids of the keys that the user typed, newest first
  * @property {boolean} dark
  * @property {Pick | null} held a pinned mark other than a key
+ * @property {Pick | null} selection the mark whose keys are listed
  * @property {(field: string) => string | undefined} draft a field's rejected text
  * @property {(field: string) => string} issue what is wrong with a field
  * @property {string} notice a message of the element's own
@@ -67,6 +68,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     words: topics === 1 ? words.variant('@one') : words,
     dark: charts.isDark,
     held: pointer.held,
+    selection: pointer.selection,
     draft: (field) => drafts.find(([name]) => name === field)?.[1],
     issue: (field) => said.issues.flatMap((one) => (one.field === field ? [one.text] : [])).join(' '),
     before: session.before.view?.sentence(language, panel === 'change' ? 'mapping' : panel) ?? null,

@@ -37,6 +37,7 @@ export class ChartArea {
       step: (id, from, direction) => charts.step(id, from, direction),
       hover: actions.hover,
       pin: actions.pin,
+      select: actions.select,
     };
     chart = { view: new ChartView(id, stage, signal), title: el('h3', { hidden: true }) };
     this.#charts.set(id, chart);

@@ -11,6 +11,7 @@ import { el, setAttribute } from '../ui/dom.js';
  * @property {(chart: string, from: Pick | null, step: string) => Pick | null} step
  * @property {(pick: Pick | null) => void} hover
  * @property {(pick: Pick | null) => void} pin
+ * @property {(pick: Pick | null) => boolean} [select] lists a mark's keys, if it can
  */
 
 /** @type {Record<string, string>} */
@@ -76,7 +77,8 @@ export class ChartView {
       stage.hover(pick);
     }, { signal });
     canvas.addEventListener('pointerleave', () => stage.hover(null), { signal });
-    canvas.addEventListener('click', (event) => stage.pin(at(event)), { signal });
+    // The arrow keys go on from a mark that was clicked.
+    canvas.addEventListener('click', (event) => stage.pin((this.#focus = at(event))), { signal });
     canvas.addEventListener('blur', () => this.#focusOn(null), { signal });
     canvas.addEventListener('keydown', (event) => this.#key(event), { signal });
   }
@@ -94,9 +96,12 @@ export class ChartView {
   #key(event) {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const step = STEPS[event.key];
-    if (step) this.#focusOn(this.#stage.step(this.#id, this.#focus, step));
-    else if ((event.key === 'Enter' || event.key === ' ') && this.#focus) this.#stage.pin(this.#focus);
-    else if (event.key === 'Escape') this.#stage.pin(null);
+    if (step) {
+      this.#focusOn(this.#stage.step(this.#id, this.#focus, step));
+      this.#stage.select?.(this.#focus);
+    } else if ((event.key === 'Enter' || event.key === ' ') && this.#focus) {
+      if (!this.#stage.select?.(this.#focus)) this.#stage.pin(this.#focus);
+    } else if (event.key === 'Escape') this.#stage.pin(null);
     else return;
     event.preventDefault();
   }

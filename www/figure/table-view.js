@@ -129,6 +129,7 @@ export class TableView {
       setAttribute(cell, 'title', column.head);
     });
     this.#group(columns);
+    this.#fitNumbers(columns, rows);
     if (this.columns.children.length !== columns.length)
       this.columns.replaceChildren(...columns.map((column) => el('col', { class: `col-${column.id}` })));
     setText(this.more, more);
@@ -137,6 +138,14 @@ export class TableView {
     const isShort = more !== '' && rows.length <= 2 * ROWS && this.#bodies.length > 2;
     this.#given = [columns, isShort ? rows.slice(0, ROWS) : rows];
     this.#order();
+  }
+
+  /** Gives tables with fixed columns the length of each one's longest number. @param {Column[]} columns @param {Row[]} rows */
+  #fitNumbers(columns, rows) {
+    for (const [place, { isNumber }] of columns.entries()) {
+      const texts = isNumber ? rows.map(({ cells }) => plain(cells[place])).filter((text) => /^\d/.test(text)) : [];
+      this.table.style.setProperty(`--number-${place}`, `${Math.max(0, ...texts.map(({ length }) => length))}ch`);
+    }
   }
 
   /** @param {Element} target @param {TableStage['tell']} tell */

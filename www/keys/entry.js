@@ -1,4 +1,4 @@
-// The one input: a typed key, a paste, or a file.
+// The one input: a key to find or add, a paste, or a file.
 
 import { hasField } from '../base/fields.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
@@ -6,11 +6,15 @@ import { button } from '../ui/menu.js';
 import { acceptInFields } from './any-field.js';
 import { acceptAnywhere } from './anywhere.js';
 import { ImportStatus } from './import-status.js';
+import { FEW, totalOf } from './listing.js';
 import { columnsOf } from './places.js';
 import { placeCells } from './row.js';
 import { isKeys, listedKeys, needsClassifying } from './typed.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
+
+/** Below this width in pixels, the input has the shorter placeholder. */
+const NARROW = 240;
 
 /** Whether pasted text is more than one typed key: several lines, JSON, or a list. @param {string} text */
 export const isImport = (text) => /[\r\n]|^(\{\s*"|\[\s*["'{])|^[^",\t]*([,\t][^",\t]*){2}/.test(text.trim());
@@ -34,6 +38,9 @@ export class Entry {
   /** @type {Now | null} */
   #now = null;
   #isStart = false;
+  #isNarrow = false;
+  /** Whether the text is an unknown key, which is shown where it would go. */
+  hasDraft = false;
   #file = el('input', { type: 'file', class: 'hidden', tabindex: -1, 'aria-hidden': 'true' });
   /** The topic that the file being chosen is for. @type {string | undefined} */
   #topic;
@@ -64,9 +71,19 @@ export class Entry {
 
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
-      if (this.input.value !== '') this.#submit(this.input.value);
-      this.#clear();
+      if (this.input.value !== '') this.#enter(this.input.value);
     };
+    const escape = (/** @type {KeyboardEvent} */ { key, isComposing }) => {
+      if (key !== 'Escape' || isComposing) return;
+      if (this.input.value === '') actions.deselect();
+      else this.#clear();
+    };
+    const resized = new ResizeObserver(([{ contentRect }]) => {
+      this.#isNarrow = contentRect.width < NARROW;
+      this.#showPlaceholder();
+    });
+    resized.observe(this.input);
+    signal.addEventListener('abort', () => resized.disconnect());
     const paste = (/** @type {ClipboardEvent} */ event) => {
       const text = event.clipboardData?.getData('text/plain') ?? '';
       if (!isImport(text)) return;
@@ -81,6 +98,7 @@ export class Entry {
     };
     form.addEventListener('submit', submit, { signal });
     this.input.addEventListener('input', () => this.#draft(), { signal });
+    this.input.addEventListener('keydown', escape, { signal });
     this.input.addEventListener('paste', paste, { signal });
     this.#file.addEventListener('change', openFile, { signal });
     const receive = (/** @type {File | string} */ source) => importer.receive(source);
@@ -92,10 +110,68 @@ export class Entry {
   #canJoin = (report, line = this.input.value) =>
     !isCompleteKey(line, report) && !isTable(report) && !report.keys.counted && report.keys.distinct > 0;
 
-  /** Draws what is typed, unless it is a row of a table, whose key is only a part of it. */
+  /** @returns {import('./listing.js').Search} */
+  get search() {
+    const [text, report] = [this.input.value, this.#actions.report()];
+    if (!report) return { text, isKey: false, isLookup: false };
+    const { current } = this.status.importer;
+    const isFile = isTable(report) || Boolean(current?.name && current.table?.rowsRead);
+    const replacesPatterns = isCompleteKey(text, report) && !report.settings.literalKeys;
+    // The key of a table's row is only a part of it.
+    const isRow = isTable(report) && text.includes(',');
+    return {
+      text,
+      isKey: !isRow && !replacesPatterns && !report.keys.counted,
+      isLookup: isFile && !this.#actions.isExample() && totalOf(report) > 0,
+    };
+  }
+
+  /** Draws what is typed, and filters the list. */
   #draft() {
-    const { value } = this.input;
-    this.#actions.draft(isTable(this.#actions.report()) && value.includes(',') ? '' : value);
+    const { text, isKey } = this.search;
+    this.#actions.draft(isKey ? text : '');
+  }
+
+  /** Pins a known key. An unknown one is added, or only looked up if the keys are a file's. @param {string} text */
+  #enter(text) {
+    const { report } = this.#actions.current();
+    const found = this.#actions.keys({ text, selection: '', first: [], from: 0, to: 0, columns: text.length });
+    const known = found?.known ?? null;
+    if (known !== null) {
+      this.#actions.keepPinned(`key:${known}`);
+      // Among many keys, the filter keeps the pinned one in sight.
+      if (totalOf(report) <= FEW) this.#clear();
+      else this.#actions.draft('');
+    } else if (this.search.isLookup) {
+      const lookUp = () => this.#announceUnknown(text, found?.draft ?? null);
+      if (found?.length) lookUp();
+      else this.#submit(text, lookUp);
+    } else {
+      this.#submit(text, () => this.#add(text));
+      this.#clear();
+    }
+    // The next key replaces what stays.
+    this.input.select();
+  }
+
+  /** @param {string} key @param {import('../pkg/copartition.js').ListedKey | null} draft */
+  #announceUnknown(key, draft) {
+    const now = this.#now;
+    if (!now) return;
+    const cells = draft && this.search.isKey ? placeCells(draft, columnsOf(now), now) : [];
+    const places = cells.flatMap(({ textContent }) => textContent || []).join(', ');
+    const { words } = now;
+    this.#actions.announce(
+      `${words.text('list.unknown', { key })} ${places && words.text('list.wouldGo', { places })}`,
+    );
+  }
+
+  /** Adds the key that Enter only looks up. */
+  addTyped() {
+    const line = this.input.value;
+    this.#submit(line, () => this.#add(line));
+    this.#clear();
+    this.input.focus();
   }
 
   #clear() {
@@ -117,12 +193,13 @@ export class Entry {
     this.input.focus();
   }
 
-  /** Adds a key. Any other text is imported as if it had been pasted. @param {string} line */
-  async #submit(line) {
+  /** Text other than a key is imported as if it had been pasted. @param {string} line @param {() => void} onKey */
+  async #submit(line, onKey) {
     const { importer } = this.status;
     const isUnclear = needsClassifying(line) && listedKeys(line).length === 0;
-    if (isUnclear && !(await isKeys(line, (text) => importer.detect(text)))) importer.receive(line);
-    else this.#add(line);
+    if (!isUnclear || (await isKeys(line, (text) => importer.detect(text)))) return onKey();
+    if (this.input.value === line) this.#clear();
+    importer.receive(line);
   }
 
   /** @param {string} line */
@@ -152,17 +229,35 @@ export class Entry {
     [this.#now, this.#isStart] = [now, isStart];
     setText(this.#choose, words.text('data.file'));
     setAttribute(this.input, 'aria-label', words.text('keys.add'));
-    setAttribute(this.input, 'placeholder', words.text('page.input'));
+    this.#showPlaceholder();
     this.status.update(report, words, offers);
   }
 
-  /** @param {import('../pkg/copartition.js').KeyRow | null} row the key that is being typed @param {Now} now */
-  showDraft(row, now) {
-    const { state, report, words } = now;
-    const inExample = this.#canJoin(report) ? 'example' : 'new';
-    const hint = this.#isStart ? 'start' : state.scenario.example ? inExample : row ? 'enter' : 'own';
-    setText(this.#hint, words.text(`page.hint.${hint}`));
-    patch(this.#partitions, row ? placeCells(row, columnsOf(now), now) : []);
+  #showPlaceholder() {
+    if (!this.#now) return;
+    const { report, words } = this.#now;
+    const find = this.#isNarrow ? 'page.input.short' : 'page.input.find';
+    setAttribute(this.input, 'placeholder', words.text(totalOf(report) > FEW ? find : 'page.input'));
+  }
+
+  /** What Enter does. @param {import('./listing.js').Listing} listing @param {Now} now */
+  #hintId({ known, draft, total }, { state, report }) {
+    const { text, isLookup } = this.search;
+    if (this.#isStart) return 'page.hint.start';
+    if (known !== null) return known === report.settings.pin ? 'page.hint.pinned' : 'page.hint.pin';
+    if (text === '' && (isLookup || (total > FEW && !state.scenario.example))) return 'page.hint.search';
+    if (isLookup) return 'page.hint.unknown';
+    if (state.scenario.example) return this.#canJoin(report) ? 'page.hint.example' : 'page.hint.new';
+    return draft ? 'page.hint.enter' : 'page.hint.own';
+  }
+
+  /** Says what the list has found for the text. @param {import('./listing.js').Listing} listing @param {Now} now */
+  showListing(listing, now) {
+    const [{ draft, known, text, total }, { words }] = [listing, now];
+    this.hasDraft = draft !== null;
+    setText(this.#hint, words.text(this.#hintId(listing, now), { n: total }));
+    const key = known !== null && text ? listing.rows(0, 1)[0] : draft;
+    patch(this.#partitions, key ? placeCells(key, columnsOf(now), now) : []);
     const n = this.#listed.length;
     this.#split.hidden = n === 0;
     setText(this.#split, words.text('page.split', { n }));

@@ -1,19 +1,36 @@
 // The keys in the sidebar: the one being typed, the typed ones, then the heaviest; and the switch to their text.
 
 import { shownIn } from '../base/pointer.js';
-import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { showsSlots } from '../base/settings.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
+import { keyNode } from '../ui/said.js';
 import { KeyEditor } from './editor.js';
+import { isTable } from './entry.js';
 import { Listbox } from './listbox.js';
+import { FEW, listingOf } from './listing.js';
 import { columnsOf } from './places.js';
 import { nameCell, placeCells } from './row.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-/** @typedef {import('../pkg/copartition.js').KeyRow} KeyRow */
+/** @typedef {import('./listing.js').Listing} Listing */
 
-/** The number of keys that are listed at first, and on request. The table has more. */
-const FEW = 10;
-const MANY = 48;
+/** Beyond this many keys, a weight cannot be dragged: each step writes all of them again. */
+const MAX_WEIGHABLE = 10_000;
+/** A list of more rows scrolls by itself, and a shorter one with the sidebar. */
+const MAX_UNSCROLLED = 12;
+/** The width in pixels of a character of a key, and of a digit of a weight and of a partition; see sidebar.css. */
+const KEY_CHARACTER = 7.25;
+const WEIGHT_DIGIT = 7;
+const PLACE_DIGIT = 8.5;
+
+/** @param {Now['report']} report */
+function canWeigh(report) {
+  const { keys, settings } = report;
+  const isDerived = settings.workload !== '' || settings.a.salt + settings.b.salt > 0 || isTable(report);
+  const isCommand = settings.panel === 'redis' && settings.literalKeys && settings.exampleKeys;
+  return !isDerived && !isCommand && keys.distinct <= MAX_WEIGHABLE;
+}
 
 /** @param {HTMLElement} action */
 function header(action) {
@@ -23,58 +40,85 @@ function header(action) {
     setText(title, text);
     setText(count, n);
   };
-  return { element: el('header', {}, title, count, action), update };
-}
-
-/** The typed keys, newest first, and the others. @param {Now} now */
-function grouped({ report, typed }) {
-  const { rows } = shownIn(report).keys;
-  return {
-    typed: typed.flatMap((id) => rows.filter((row) => row.id === id)),
-    others: rows.filter(({ id }) => !typed.includes(id)),
-  };
+  return { element: el('header', {}, title, count, action), title, update };
 }
 
 export class KeyList {
+  #actions;
+  #entry;
+  #onListed;
   #makeEditor;
   /** @type {KeyEditor | null} */
   #editor = null;
   /** @type {Now | null} */
   #now = null;
-  #limit = FEW;
-  #heads = el('p', { class: 'listhead', 'aria-hidden': 'true' });
+  /** The text and the selection that were last listed, and which of them changed last. */
+  #filters = { text: '', selection: '', isSelectionNewer: false };
+  /** The number of characters that a key has room for. */
+  #labelWidth = 24;
+  #heads = el('p', { class: 'listhead', 'aria-hidden': 'true' }, el('span'));
   #draft = el('p', { class: 'draft-key', 'aria-hidden': 'true', hidden: true });
   #empty = el('p', { class: 'hint' });
   #header;
+  #chip;
   #list;
   /** The example's keys have a list of their own once the user has typed some. */
   #example;
   #edit;
-  #more;
+  #add;
   #view;
   isEditing = false;
 
   /**
    * @param {import('../element/controller.js').Context} context
-   * @param {import('./importer.js').Importer} importer
-   * @param {() => void} keepTyped removes the example's keys
+   * @param {import('./entry.js').Entry} entry
+   * @param {{keepTyped: () => void, onListed: (listing: Listing, now: Now) => void}} callbacks `keepTyped` removes the example's keys
    */
-  constructor(context, importer, keepTyped) {
-    const { signal } = context;
-    this.#makeEditor = () => new KeyEditor(context, importer);
+  constructor(context, entry, { keepTyped, onListed }) {
+    const { actions, signal } = context;
+    this.#actions = actions;
+    this.#entry = entry;
+    this.#onListed = onListed;
+    this.#makeEditor = () => new KeyEditor(context, entry.status.importer);
     this.#edit = button('link', 'edit', () => this.#showEditor(!this.isEditing), signal);
-    const toggleMore = () => {
-      this.#limit = this.#limit === FEW ? MANY : FEW;
-      if (this.#now) this.update(this.#now);
-    };
-    this.#more = button('link', 'more-keys', toggleMore, signal);
+    this.#add = button('link add-key', 'add-key', () => entry.addTyped(), signal);
+    this.#chip = button('selection-chip', 'clear-selection', () => this.#clearSelection(), signal);
     this.#header = header(this.#edit);
+    this.#header.element.prepend(this.#chip);
     this.#list = new Listbox(context);
     const only = button('link under', 'adopt', keepTyped, signal);
     const [head, list] = [header(only), new Listbox(context)];
     this.#example = { only, head, list, element: el('div', { class: 'example-keys' }, head.element, list.element) };
-    this.#view = el('div', { class: 'keyview' }, this.#heads, this.#draft, this.#list.element, this.#empty, this.#more);
+    this.#view = el('div', { class: 'keyview' }, this.#heads, this.#draft, this.#list.element, this.#empty, this.#add);
     this.element = el('section', { class: 'keys', role: 'region' }, this.#header.element, this.#view);
+    this.#listen(signal);
+  }
+
+  /** @param {AbortSignal} signal */
+  #listen(signal) {
+    const enterList = (/** @type {KeyboardEvent} */ event) => {
+      if (event.key !== 'ArrowDown' || event.isComposing) return;
+      event.preventDefault();
+      this.#list.focus();
+    };
+    this.#entry.input.addEventListener('keydown', enterList, { signal });
+    const escape = (/** @type {KeyboardEvent} */ { key }) => key === 'Escape' && this.#clearSelection();
+    this.#chip.addEventListener('keydown', escape, { signal });
+    const resized = new ResizeObserver(([{ contentRect }]) => {
+      const width = Math.floor(contentRect.width / KEY_CHARACTER);
+      if (width === 0 || width === this.#labelWidth) return;
+      this.#labelWidth = width;
+      // Rendering here could resize what other observers have already seen in this frame.
+      requestAnimationFrame(() => !signal.aborted && this.#now && this.update(this.#now));
+    });
+    resized.observe(this.#heads.children[0]);
+    signal.addEventListener('abort', () => resized.disconnect());
+  }
+
+  #clearSelection() {
+    // The chip goes away.
+    (this.#list.element.hidden ? this.#edit : this.#list.element).focus();
+    this.#actions.deselect();
   }
 
   closeEditor() {
@@ -91,85 +135,132 @@ export class KeyList {
     if (isEditing) this.#editor.text.focus();
   }
 
+  /** Filters the list, if the text in the input has changed. @param {Now} now */
+  followInput(now) {
+    if (this.#entry.search.text === this.#filters.text) return;
+    const listing = this.update(now);
+    if (listing?.text) this.#actions.announce(`${now.words.text('list.found')} ${this.#count(listing, now)}`);
+  }
+
   /** @param {Now} now */
   update(now) {
     this.#now = now;
-    const {
-      state,
-      typed,
-      report: { keys },
-      words,
-    } = now;
-    const isSplit = Boolean(state.scenario.example) && typed.length > 0 && !this.isEditing;
+    const [search, selection, last] = [this.#entry.search, now.selection ?? '', this.#filters];
+    const isSelectionNewer = search.text === last.text && (selection !== last.selection || last.isSelectionNewer);
+    this.#filters = { text: search.text, selection, isSelectionNewer };
+    const listing = listingOf(this.#actions, now, search, isSelectionNewer, this.#labelWidth);
+    if (!listing) return null;
+    const isSplit = Boolean(now.state.scenario.example) && listing.typed > 0 && !this.isEditing;
+    this.#showHeader(listing, now, isSplit);
+    setAttribute(this.element, 'data-long', listing.length > MAX_UNSCROLLED && !this.isEditing);
+    if (this.isEditing) this.#editor?.update(now);
+    else this.#showRows(listing, now, isSplit);
+    this.#onListed(listing, now);
+    return listing;
+  }
+
+  /** The number of keys that a filter leaves. @param {Listing} listing @param {Now} now */
+  #count({ text, keys: n, total }, { report, words }) {
+    if (text) return words.text('list.partOf', { n, total });
+    return words.text(shownIn(report).keys.byRow ? 'list.rows' : 'list.keys', { n }, n);
+  }
+
+  /** @param {Listing} listing @param {Now} now @param {boolean} isSplit */
+  #showHeader(listing, now, isSplit) {
+    const [{ state, report, words }, { selection }] = [now, listing];
     const whose = state.scenario.example && !isSplit ? 'page.exampleKeys' : 'page.ownKeys';
     const title = words.text(
-      now.report.redis.tagging?.renamed ? 'page.renamedKeys' : keys.byRow ? 'keys.title@rows' : whose,
+      report.redis.tagging?.renamed ? 'page.renamedKeys' : report.keys.byRow ? 'keys.title@rows' : whose,
     );
-    this.#header.update(title, words.number(isSplit ? typed.length : keys.distinct));
+    const isFiltered = listing.isFiltered && !this.isEditing;
+    if (isFiltered) this.#header.update(listing.text ? words.text('list.found') : title, this.#count(listing, now));
+    else this.#header.update(title, words.number(isSplit ? listing.typed : report.keys.distinct));
+    this.#chip.hidden = !(isFiltered && selection);
+    this.#header.title.classList.toggle('hidden', !this.#chip.hidden);
+    patch(this.#chip, [el('span', { title: selection }, selection), sign('cross')]);
+    setAttribute(this.#chip, 'aria-label', words.text('list.clear', { selection }));
     setAttribute(this.element, 'aria-label', title);
     setText(this.#edit, words.text(this.isEditing ? 'page.done' : 'page.edit'));
-    if (this.isEditing) this.#editor?.update(now);
-    else this.#showRows(now, isSplit);
+    this.#edit.hidden = !this.#chip.hidden && listing.length > 0;
   }
 
-  /** @param {Now} now @param {boolean} isSplit */
-  #showRows(now, isSplit) {
-    const {
-      report: { keys, settings },
-      words,
-    } = now;
-    const [{ typed, others }, columns] = [grouped(now), columnsOf(now)];
-    // The pinned key is always listed, and one or two further keys need no button.
-    const areFew = others.length <= FEW + 2;
-    const listed = others.filter(({ id }, index) => areFew || index < this.#limit || id === settings.pin);
-    this.#showHeads(now, columns);
-    this.#list.update(isSplit ? typed : [...typed, ...listed], columns, now);
-    if (isSplit) this.#showExample(listed, columns, now);
+  /** @param {Listing} listing @param {Now} now @param {boolean} isSplit */
+  #showRows(listing, now, isSplit) {
+    const { text, selection, total, typed, length, heaviest, draft } = listing;
+    const columns = columnsOf(now);
+    /** @param {number} start @param {number} end @returns {import('./listbox.js').Source} */
+    const part = (start, end) => ({
+      subject: [text, selection, total, start].join('\n'),
+      length: end - start,
+      rows: (from, to) => listing.rows(start + from, start + to),
+      indexOf(id) {
+        const index = listing.indexOf(id);
+        return index < end ? index - start : -1;
+      },
+      text,
+      heaviest,
+      canWeigh: canWeigh(now.report),
+      columns,
+      now,
+    });
+    this.#showHeads(listing, now, columns);
+    this.#draft.hidden = !draft;
+    patch(this.#draft, draft ? [nameCell(draft, now), ...placeCells(draft, columns, now)] : []);
+    this.#list.update(part(0, isSplit ? typed : length));
+    if (isSplit) this.#showExample(part(typed, length), total - typed);
     else this.#example.element.remove();
-    const n = Math.min(keys.rows.length + keys.more, MANY);
-    this.#more.hidden = areFew;
-    setText(
-      this.#more,
-      words.text(this.#limit === MANY ? 'page.fewerKeys' : n < MANY ? 'page.allKeys' : 'page.moreKeys', { n }),
-    );
+    this.#showAdd(listing, now);
   }
 
-  /** @param {Now} now @param {import('./places.js').Columns} columns */
-  #showHeads({ report, words }, { heads, caption }) {
-    const { rows } = shownIn(report).keys;
-    const isEqual = rows.every(({ weight }) => weight === rows[0].weight);
-    const texts = [words.text('keys.key'), caption ?? (isEqual ? '' : words.text('keys.weight')), ...heads];
+  /** @param {Listing} listing @param {Now} now @param {import('./places.js').Columns} columns */
+  #showHeads(listing, now, { heads, caption }) {
+    const [{ isWeighted, length, total, selection, isFiltered, draft }, { report, words }] = [listing, now];
+    const texts = [words.text('keys.key'), caption ?? (isWeighted ? words.text('keys.weight') : ''), ...heads];
     patch(
       this.#heads,
       texts.map((text) => el('span', {}, text)),
     );
     setAttribute(this.#view, 'data-one-place', heads.length === 1);
-    setAttribute(this.#view, 'data-no-weights', isEqual || Boolean(caption));
-    setText(this.#empty, words.text('keys.empty'));
-    this.#heads.hidden = rows.length === 0;
-    this.#empty.hidden = rows.length > 0;
+    setAttribute(this.#view, 'data-no-weights', !isWeighted || Boolean(caption));
+    setAttribute(this.#view, 'data-no-bars', total > FEW && !canWeigh(report));
+    this.#sizeColumns(listing, now);
+    setText(this.#empty, words.text(selection ? 'list.noneSelected' : 'keys.empty'));
+    this.#heads.hidden = length === 0 && !draft;
+    this.#empty.hidden = length > 0 || Boolean(draft) || (isFiltered && !selection);
   }
 
-  /** @param {KeyRow[]} rows @param {import('./places.js').Columns} columns @param {Now} now */
-  #showExample(rows, columns, now) {
-    const [{ only, head, list, element }, { report, typed, words }] = [this.#example, now];
-    if (!element.parentNode) this.#more.before(element);
-    head.update(
-      words.text('page.exampleKeys'),
-      words.number(report.keys.distinct + report.keys.leftOut - typed.length),
-    );
+  /** Makes the columns as wide as their longest numbers. @param {Listing} listing @param {Now} now */
+  #sizeColumns({ heaviest }, { report, words }) {
+    const { keys, settings } = shownIn(report);
+    const hasFractions = keys.rows.some(({ weight }) => !Number.isInteger(weight));
+    const weight = words.number(Math.floor(heaviest)).length + (hasFractions ? '.000'.length : 0);
+    const highest = showsSlots(report) ? 16_383 : Math.max(settings.a.partitions, settings.b.partitions) - 1;
+    const place = `${Math.max(String(highest).length * PLACE_DIGIT, 26)}px`;
+    for (const [name, value] of Object.entries({ '--weight': `${weight * WEIGHT_DIGIT}px`, '--place': place }))
+      if (this.#view.style.getPropertyValue(name) !== value) this.#view.style.setProperty(name, value);
+  }
+
+  /** Offers to add a key that Enter only looks up. @param {Listing} listing @param {Now} now */
+  #showAdd({ known, draft }, { words }) {
+    const { text, isLookup } = this.#entry.search;
+    this.#add.hidden = !isLookup || text === '' || known !== null;
+    const [before, after] = words.text('list.add').split('{key}');
+    patch(this.#add, this.#add.hidden ? [] : [before, keyNode(draft?.labels[0] ?? text), after]);
+  }
+
+  /** @param {import('./listbox.js').Source} source @param {number} count */
+  #showExample(source, count) {
+    const [{ only, head, list, element }, { words }] = [this.#example, source.now];
+    if (!element.parentNode) this.#add.before(element);
+    head.update(words.text('page.exampleKeys'), words.number(count));
     setText(only, words.text('page.adopt'));
-    list.update(rows, columns, now);
+    list.update(source);
   }
 
-  /** @param {KeyRow | null} row the key that is being typed @param {Now} now */
-  showDraft(row, now) {
-    this.#draft.hidden = !row;
-    patch(this.#draft, row ? [nameCell(row, now), ...placeCells(row, columnsOf(now), now)] : []);
-  }
-
-  /** @param {Set<number>} marked @param {number | null} pinned */
-  mark(marked, pinned) {
+  /** @param {Set<number>} ids the keys of the mark @param {import('../base/engine.js').Pick | null} pick @param {number | null} pinned */
+  mark(ids, pick, pinned) {
+    // Every listed key belongs to the selection.
+    const marked = this.#chip.hidden || pick !== this.#now?.selection ? ids : new Set();
     for (const list of [this.#list, this.#example.list]) list.mark(marked, pinned);
   }
 }

@@ -1,37 +1,58 @@
-// A list of keys to point at, pin and weigh, by pointer or keyboard.
+// A list of keys to point at, pin and weigh, by pointer or keyboard. Only the rows in sight exist.
 
 import { draggable } from '../figure/scrub.js';
 import { freshId } from '../ui/controls.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { alike } from './alike.js';
-import { isTable } from './entry.js';
-import { nameCell, placeCells, weightCells } from './row.js';
+import { nameCell, placeCells, weightCells, wholeName } from './row.js';
+import { Scroll } from './scroll.js';
 import { stepped } from './weights.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-/** @typedef {import('../pkg/copartition.js').KeyRow} KeyRow */
+/** @typedef {import('../pkg/copartition.js').ListedKey} ListedKey */
+/**
+ * @typedef {object} Source The rows of a list.
+ * @property {string} subject changes when it becomes another list, which starts at its top
+ * @property {number} length
+ * @property {(from: number, to: number) => ListedKey[]} rows
+ * @property {(id: number) => number} indexOf negative if the list lacks that key
+ * @property {string} text what was searched for
+ * @property {number} heaviest the weight of a full bar
+ * @property {boolean} canWeigh
+ * @property {import('./places.js').Columns} columns
+ * @property {Now} now
+ */
 
-/** Beyond this many keys, a weight cannot be dragged: each step writes all of them again. */
-const MAX_WEIGHABLE = 10_000;
-
-/** @param {Now['report']} report */
-function canWeigh(report) {
-  const { keys, settings } = report;
-  const isDerived = settings.workload !== '' || settings.a.salt + settings.b.salt > 0 || isTable(report);
-  const isCommand = settings.panel === 'redis' && settings.literalKeys && settings.exampleKeys;
-  return !isDerived && !isCommand && keys.distinct <= MAX_WEIGHABLE;
-}
+/** A list of up to this many rows is rendered whole. */
+const WHOLE = 48;
+/** The number of rows that are rendered beyond each edge. */
+const OVERSCAN = 6;
+/** Scrolling has ended after this many milliseconds. */
+const SCROLL_END = 150;
 
 export class Listbox {
   #actions;
-  /** The weights that can be set here, by key id. @type {Map<number, number>} */
-  #weights = new Map();
+  /** @type {Source | null} */
+  #source = null;
+  #scroll = new Scroll();
+  /** In pixels, until the style sheet has been read. */
+  #rowHeight = 26;
+  /** The greatest visible height so far: a filter that finds few keys shrinks the list only for a moment. */
+  #room = 0;
+  /** The rendered rows, and the index of the first. @type {ListedKey[]} */
+  #rows = [];
+  #first = 0;
+  /** The row that has the keyboard focus. @type {{index: number, id: number, weight: number} | null} */
+  #active = null;
+  /** @type {[marked: Set<number>, pinned: number | null]} */
+  #marks = [new Set(), null];
   element = el('ul', { role: 'listbox', class: 'keylist', id: freshId(), tabindex: 0 });
 
   /** @param {import('../element/controller.js').Context} context */
   constructor({ actions, signal }) {
     this.#actions = actions;
     this.#listen(signal);
+    this.#followScrolling(signal);
   }
 
   /** @param {AbortSignal} signal */
@@ -44,8 +65,9 @@ export class Listbox {
     /** The key whose weight is being dragged. @type {{id: number, weight: number, moved: boolean} | null} */
     let held = null;
     const grab = (/** @type {Event} */ { target }) => {
-      const row = this.#weighable(/** @type {Element} */ (target).closest('.bar')?.parentElement);
-      held = row && { ...row, moved: false };
+      const id = Number(/** @type {Element} */ (target).closest('.bar')?.parentElement?.dataset.id);
+      const row = this.#rows.find(({ row }) => row.id === id)?.row;
+      held = row?.weight && this.#source?.canWeigh ? { id, weight: row.weight, moved: false } : null;
       return held !== null;
     };
     draggable(list, signal, grab, (steps) => {
@@ -55,94 +77,170 @@ export class Listbox {
       hover(`key:${held.id}`);
     });
     const click = (/** @type {Event} */ event) => {
-      if (!held?.moved) pin(held ? `key:${held.id}` : pickAt(event));
+      const pick = held ? `key:${held.id}` : pickAt(event);
+      // A click on the scrollbar has no row.
+      if (pick && !held?.moved) pin(pick);
       held = null;
     };
     list.addEventListener('click', click, { signal });
     list.addEventListener('pointerover', (event) => event.pointerType !== 'touch' && hover(pickAt(event)), { signal });
     list.addEventListener('pointerleave', () => hover(null), { signal });
-    list.addEventListener('blur', () => this.#activate(null), { signal });
+    list.addEventListener('blur', () => this.#activate(-1), { signal });
     list.addEventListener('keydown', (event) => this.#key(event), { signal });
+  }
+
+  /** @param {AbortSignal} signal */
+  #followScrolling(signal) {
+    const [list, scroll] = [this.element, this.#scroll];
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    let end;
+    const scrolled = () => {
+      scroll.follow(list.scrollTop);
+      this.#render();
+      clearTimeout(end);
+      // In a very long list, steps move the rows less than the scrollbar says.
+      if (scroll.height < scroll.content) end = setTimeout(() => this.#scrollTo(scroll.position), SCROLL_END);
+    };
+    list.addEventListener('scroll', scrolled, { signal, passive: true });
+    const resized = new ResizeObserver(([{ contentRect }]) => {
+      if (contentRect.height === 0) return;
+      scroll.viewport = contentRect.height;
+      this.#room = Math.max(this.#room, scroll.viewport);
+      this.#rowHeight = list.querySelector('li')?.offsetHeight || this.#rowHeight;
+      scroll.content = (this.#source?.length ?? 0) * this.#rowHeight;
+      // An element that was hidden has lost its position.
+      if (scroll.top > 0) this.#scrollTo(scroll.position);
+      else this.#render();
+    });
+    resized.observe(list);
+    signal.addEventListener('abort', () => {
+      resized.disconnect();
+      clearTimeout(end);
+    });
+  }
+
+  /** @param {number} position */
+  #scrollTo(position) {
+    const top = this.#scroll.moveTo(position);
+    this.#render();
+    if (Math.abs(this.element.scrollTop - top) >= 1) this.element.scrollTop = top;
   }
 
   /** @param {KeyboardEvent} event */
   #key(event) {
-    if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const rows = [...this.element.querySelectorAll('li')];
-    const at = rows.findIndex((row) => row.hasAttribute('data-active'));
+    if (event.altKey || event.ctrlKey || event.metaKey || !this.#source) return;
+    const [active, { length, canWeigh, now }, { position, viewport }] = [this.#active, this.#source, this.#scroll];
+    const at = active?.index ?? Math.ceil(position / this.#rowHeight) - 1;
+    const page = Math.max(Math.floor(viewport / this.#rowHeight) - 1, 1);
     /** @type {Record<string, number>} */
-    const to = { ArrowDown: at + 1, ArrowUp: Math.max(at - 1, 0), Home: 0, End: rows.length - 1 };
-    const [held, steps] = [this.#weighable(rows[at]), { ArrowRight: 1, ArrowLeft: -1 }[event.key]];
-    if (event.key in to) this.#activate(rows[Math.min(to[event.key], rows.length - 1)] ?? null);
-    else if (held && steps) {
-      const weight = stepped(held.weight, steps);
+    const to = { ArrowDown: at + 1, ArrowUp: at - 1, PageDown: at + page, PageUp: at - page, Home: 0, End: length };
+    const steps = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (event.key in to) this.#activate(Math.min(Math.max(to[event.key], 0), length - 1));
+    else if (active?.weight && canWeigh && steps) {
       // Two presses within a frame are two steps.
-      this.#weights.set(held.id, weight);
-      this.#actions.weigh(held.id, weight);
+      active.weight = stepped(active.weight, steps);
+      this.#actions.weigh(active.id, active.weight);
     } else if (event.key === 'Enter' || event.key === ' ') {
-      if (at >= 0) this.#actions.pin(`key:${rows[at].dataset.id}`);
-    } else if (event.key === 'Escape' && this.#actions.report()?.settings.pin !== null) this.#actions.pin(null);
+      if (active) this.#actions.pin(`key:${active.id}`);
+    } else if (event.key === 'Escape' && (this.#actions.report()?.settings.pin !== null || now.selection))
+      this.#actions.pin(null);
     else return;
     event.preventDefault();
   }
 
-  /** A row's key, if its weight can be set. @param {HTMLElement | null | undefined} row */
-  #weighable(row) {
-    const id = Number(row?.dataset.id);
-    const weight = this.#weights.get(id);
-    return weight ? { id, weight } : null;
+  /** Moves the keyboard focus to the first row. */
+  focus() {
+    this.element.focus();
+    if (this.element.matches(':focus')) this.#activate(0);
   }
 
-  /** @param {HTMLElement | null} row */
-  #activate(row) {
-    for (const other of this.element.children) setAttribute(other, 'data-active', other === row);
-    setAttribute(this.element, 'aria-activedescendant', row?.id ?? null);
-    row?.scrollIntoView({ block: 'nearest' });
-    this.#actions.hover(row ? `key:${row.dataset.id}` : null);
+  /** Moves the keyboard focus to a row and scrolls to it. @param {number} index negative for none */
+  #activate(index) {
+    if (index >= 0) {
+      const [{ position, viewport }, top] = [this.#scroll, index * this.#rowHeight];
+      this.#scrollTo(Math.min(Math.max(position, top + this.#rowHeight - viewport), top));
+    }
+    const row = this.#rows[index - this.#first]?.row;
+    this.#active = row ? { index, id: row.id, weight: row.weight } : null;
+    this.#showMarks();
+    this.element.querySelector('[data-active]')?.scrollIntoView({ block: 'nearest' });
+    this.#actions.hover(row ? `key:${row.id}` : null);
   }
 
-  /** @param {KeyRow[]} rows @param {import('./places.js').Columns} columns @param {Now} now */
-  update(rows, columns, now) {
-    const list = this.element;
-    const active = list.querySelector('[data-active]')?.getAttribute('data-id');
-    const named = rows.filter(({ key, keyB }) => key !== null || keyB !== null);
+  /** @param {Source} source */
+  update(source) {
+    const [list, scroll, active] = [this.element, this.#scroll, this.#active];
+    const position = source.subject === this.#source?.subject ? scroll.position : 0;
+    this.#source = source;
+    this.#rows = [];
+    scroll.content = source.length * this.#rowHeight;
+    setAttribute(list, 'data-typed', source.canWeigh);
+    setAttribute(list, 'aria-label', source.now.words.text('keys.listLabel'));
+    list.hidden = source.length === 0;
+    // Reading the element's position would force a layout.
+    if (position === scroll.position) this.#render();
+    else this.#scrollTo(position);
+    if (!active) return;
+    // The key that has the keyboard focus may have moved.
+    const index = source.indexOf(active.id);
+    if (index !== active.index) this.#activate(index);
+    else active.weight = this.#rows[index - this.#first]?.row.weight ?? active.weight;
+  }
+
+  /** Positions the rows, and reads others once those in sight are not among them. */
+  #render() {
+    const [source, list, { position, top, height }, size] = [this.#source, this.element, this.#scroll, this.#rowHeight];
+    if (!source) return;
+    const isWhole = source.length <= WHOLE;
+    const visible = Math.ceil(this.#room / size) + 1;
+    const from = isWhole ? 0 : Math.max(Math.min(Math.floor(position / size), source.length - visible), 0);
+    const to = isWhole ? source.length : Math.min(from + visible, source.length);
+    if (this.#rows.length === 0 || from < this.#first || to > this.#first + this.#rows.length) {
+      this.#first = Math.max(from - OVERSCAN, 0);
+      this.#rows = source.rows(this.#first, Math.min(to + OVERSCAN, source.length));
+      this.#fill(source);
+    }
+    list.style.setProperty('--height', `${height}px`);
+    for (const [at, item] of [...list.querySelectorAll('li')].entries())
+      item.style.top = `${(this.#first + at) * size - position + top}px`;
+  }
+
+  /** @param {Source} source */
+  #fill({ length, text, heaviest, columns, now }) {
+    const [list, rows] = [this.element, this.#rows];
+    const named = rows.map(({ row }) => row).filter(({ key, keyB }) => key !== null || keyB !== null);
     const lookalikes = alike(
       named.map(({ id, key, keyB }) => ({ id, text: `${key} ${keyB}` })),
       this.#actions.bytes,
     );
-    this.#weights = new Map(canWeigh(now.report) ? rows.map(({ id, weight }) => [id, weight]) : []);
-    setAttribute(list, 'data-typed', this.#weights.size > 0);
-    setAttribute(list, 'aria-label', now.words.text('keys.listLabel'));
-    list.hidden = rows.length === 0;
     while (list.children.length > rows.length) list.lastElementChild?.remove();
-    for (const [index, row] of rows.entries()) {
-      const item = list.children[index] ?? list.appendChild(el('li', { role: 'option', id: `${list.id}-${index}` }));
-      const cells = [
-        nameCell(row, now, lookalikes.get(row.id)),
-        ...weightCells(row, now),
-        ...placeCells(row, columns, now),
-      ];
-      // A screen reader would read the two halves of a long key as two words.
-      const label = cells
-        .map(({ textContent }) => textContent)
-        .filter(Boolean)
-        .join(' ');
-      setAttribute(item, 'aria-label', cells[0].querySelector('.key-head') && label);
-      setAttribute(item, 'data-id', row.id);
-      patch(item, cells);
+    for (const [at, key] of rows.entries()) {
+      const item = list.children[at] ?? list.appendChild(el('li', { role: 'option' }));
+      const cells = [...weightCells(key, heaviest, now), ...placeCells(key, columns, now)];
+      setAttribute(item, 'id', `${list.id}-${this.#first + at}`);
+      setAttribute(item, 'aria-posinset', this.#first + at + 1);
+      setAttribute(item, 'aria-setsize', length);
+      setAttribute(item, 'aria-label', wholeName(key, cells));
+      setAttribute(item, 'data-id', key.row.id);
+      patch(item, [nameCell(key, now, text, lookalikes.get(key.row.id)), ...cells]);
     }
-    // The key that has the keyboard focus may have moved.
-    /** @type {HTMLElement | null} */
-    const row = list.querySelector(`[data-id="${active}"]`);
-    if (active && !row?.hasAttribute('data-active')) this.#activate(row);
+    this.#showMarks();
   }
 
   /** @param {Set<number>} marked @param {number | null} pinned */
   mark(marked, pinned) {
-    for (const item of this.element.querySelectorAll('li')) {
+    this.#marks = [marked, pinned];
+    this.#showMarks();
+  }
+
+  #showMarks() {
+    const [list, [marked, pinned]] = [this.element, this.#marks];
+    for (const item of list.querySelectorAll('li')) {
       const id = Number(item.dataset.id);
       setAttribute(item, 'data-marked', marked.has(id) ? 'true' : null);
+      setAttribute(item, 'data-active', id === this.#active?.id);
       setAttribute(item, 'aria-selected', String(id === pinned));
     }
+    setAttribute(list, 'aria-activedescendant', list.querySelector('[data-active]')?.id ?? null);
   }
 }

@@ -8,7 +8,7 @@ import { showsSlots } from '../base/settings.js';
 /**
  * @typedef {object} Columns
  * @property {string[]} heads one or two
- * @property {(row: KeyRow) => {at: (number | null)[], matches: boolean | null}} of
+ * @property {(key: import('../pkg/copartition.js').ListedKey) => {at: (number | null)[], matches: boolean | null}} of
  * @property {[undecided: string, same: string, different: string]} answers message ids
  * @property {string} [caption] what the columns hold, if not the computed partitions
  * @property {(row: KeyRow, side: number) => string} [instead] the text of a cell that has no certain number
@@ -20,16 +20,17 @@ const SPREAD = ['random', 'sticky', 'round-robin'];
 
 /** @param {Now} now @returns {Columns} */
 export function columnsOf({ report, words }) {
-  const { settings, redis, evidence } = report;
+  const { settings, evidence } = report;
   const { panel, topics, join, assignor, literalKeys } = settings;
   const isJudged =
     ['mapping', 'alignment', 'load'].includes(panel) || (join !== 'none' && !['plan', 'lag'].includes(panel));
   const heads = (/** @type {string} */ only) => (topics === 1 ? [words.text(only)] : ['A', 'B']);
   if (showsSlots(report)) {
-    const of = (/** @type {KeyRow} */ row) => {
-      const pair = redis.rows.find(({ id }) => id === row.id);
-      return { at: pair?.keys.slice(0, 2).map(({ slot }) => slot) ?? [null, null], matches: pair?.together ?? null };
-    };
+    /** @type {Columns['of']} */
+    const of = ({ slots }) => ({
+      at: slots,
+      matches: slots.length > 0 ? slots.every((slot) => slot === slots[0]) : null,
+    });
     const answers = /** @type {const} */ (['keys.random', 'keys.together', 'keys.apart']);
     return { heads: literalKeys ? [words.text('keys.slot')] : ['A', 'B'], of, answers: [...answers], isJudged: true };
   }
@@ -46,7 +47,7 @@ export function columnsOf({ report, words }) {
       heads: heads('table.member'),
       caption: topics > 1 ? words.text('page.consumerIn') : undefined,
       instead,
-      of: ({ memberA, memberB, linesUp }) => ({
+      of: ({ row: { memberA, memberB, linesUp } }) => ({
         at: [memberA, memberB],
         matches: isShared || linesUp === null ? null : memberA === memberB,
       }),
@@ -58,15 +59,13 @@ export function columnsOf({ report, words }) {
   const columns = {
     heads: heads('table.partition'),
     instead,
-    of: ({ a, b, linesUp }) => ({ at: [a, b], matches: linesUp }),
+    of: ({ row: { a, b, linesUp } }) => ({ at: [a, b], matches: linesUp }),
     answers: ['keys.neither', 'keys.linesUp', 'keys.doesNot'],
     isJudged,
   };
   if (panel === 'change')
     return { ...columns, heads: [words.text('keys.old'), words.text('keys.new')], isJudged: true };
-  const seen = [evidence.a, evidence.b].map(
-    (found) => found && new Map(found.places.map(({ id, partition }) => [id, partition])),
-  );
+  const seen = [evidence.a, evidence.b];
   if (panel !== 'producer' || !seen.some(Boolean)) return columns;
   // Where a key was seen takes the place of where it belongs.
   return {
@@ -76,8 +75,8 @@ export function columnsOf({ report, words }) {
         ? words.text('producer.seen')
         : `${words.text('producer.seen')}: ${columns.heads.filter((_, side) => seen[side]).join(', ')}`,
     instead: (row, side) => (seen[side] ? '' : instead(row, side)),
-    of(row) {
-      const [a, b] = [row.a, row.b].map((at, side) => (seen[side] ? (seen[side].get(row.id) ?? null) : at));
+    of(key) {
+      const [a, b] = [key.row.a, key.row.b].map((at, side) => (seen[side] ? (key.seen[side] ?? null) : at));
       return { at: [a, b], matches: a === null || b === null ? null : a === b };
     },
   };

@@ -1,52 +1,58 @@
 // The cells of one key in the list: its name, its weight, and where it goes.
 
-import { shownIn } from '../base/pointer.js';
 import { el, sign } from '../ui/dom.js';
 import { keyNode } from '../ui/said.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-/** @typedef {import('../pkg/copartition.js').KeyRow} KeyRow */
+/** @typedef {import('../pkg/copartition.js').ListedKey} ListedKey */
 /** @typedef {import('./places.js').Columns} Columns */
 
-/** A key of more characters may be shortened in the middle, and then keeps this many at its end. */
-const SHORT = 12;
-const TAIL = 6;
+/** As the engine compares them: only ASCII letters have a case. @param {string} text */
+const folded = (text) => text.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 
-/** A key on one line. CSS shortens its head to the room that there is. @param {string} key */
-function oneLine(key) {
-  const node = keyNode(key);
-  const characters = key.match(/\P{M}\p{M}*|\p{M}+/gu) ?? [];
-  if (characters.length > SHORT)
-    node.replaceChildren(
-      el('span', { class: 'key-head' }, characters.slice(0, -TAIL).join('')),
-      el('span', {}, characters.slice(-TAIL).join('')),
-    );
+/** A key's label, with the text that was searched for marked. @param {string} key @param {string} label @param {string} text */
+function labelNode(key, label, text) {
+  const node = keyNode(label);
+  if (label !== key) node.title = key;
+  const start = text ? folded(label).indexOf(folded(text)) : -1;
+  const end = start + text.length;
+  if (start >= 0)
+    node.replaceChildren(label.slice(0, start), el('mark', {}, label.slice(start, end)), label.slice(end));
   return node;
 }
 
-/** @param {KeyRow} row @param {Now} now @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same */
-export function nameCell({ id, key: given, keyB }, { report, words }, bytes) {
-  const renamed = report.redis.tagging?.renamed ? report.redis.rows.find((row) => row.id === id)?.keys[0] : undefined;
-  const key = renamed ? renamed.before + renamed.hashed + renamed.after : given;
+/**
+ * @param {ListedKey} key @param {Now} now @param {string} [text] what was searched for
+ * @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same
+ */
+export function nameCell({ row, labels }, { report, words }, text = '', bytes) {
   const none = words.text(report.keys.counted ? 'table.otherKeys' : 'keys.none');
-  const shown = (/** @type {string | null} */ key) =>
-    key === null ? el('em', { class: 'nokey' }, none) : oneLine(key);
-  const name = keyB === null ? shown(key) : el('span', { class: 'twokeys' }, shown(key), ' · ', shown(keyB));
+  const [a, b] = [row.key, row.keyB].map((key, side) =>
+    key === null ? el('em', { class: 'nokey' }, none) : labelNode(key, labels[side] ?? key, text),
+  );
+  const name = row.keyB === null ? a : el('span', { class: 'twokeys' }, a, ' · ', b);
   return el('span', { class: 'name' }, name, ...(bytes ? [' ', el('small', { title: bytes.all }, bytes.part)] : []));
 }
 
-/** @param {KeyRow} row @param {Now} now */
-export function weightCells({ weight }, { report, words }) {
+/** A row as it is read aloud, if its key is shortened. @param {ListedKey} key @param {HTMLElement[]} cells those after the name */
+export function wholeName({ row, labels }, cells) {
+  const keys = [row.key, row.keyB];
+  if (keys.every((key, side) => key === (labels[side] ?? null))) return null;
+  return [...keys, ...cells.map(({ textContent }) => textContent)].filter(Boolean).join(' ');
+}
+
+/** @param {ListedKey} key @param {number} heaviest @param {Now} now */
+export function weightCells({ row: { weight } }, heaviest, { words }) {
   const bar = el('span', { class: 'bar' });
-  bar.style.setProperty('--share', String(weight / (shownIn(report).keys.rows[0].weight || 1)));
+  bar.style.setProperty('--share', String(weight / (heaviest || 1)));
   return [bar, el('span', { class: 'weight' }, words.number(weight))];
 }
 
-/** The key's partition, consumer or slot on each side, and whether they match. @param {KeyRow} row @param {Columns} columns @param {Now} now */
-export function placeCells(row, columns, { words }) {
-  const { at, matches } = columns.of(row);
+/** The key's partition, consumer or slot on each side, and whether they match. @param {ListedKey} key @param {Columns} columns @param {Now} now */
+export function placeCells(key, columns, { words }) {
+  const { at, matches } = columns.of(key);
   const [a, b] = columns.heads.map((_, side) => {
-    const instead = columns.instead?.(row, side);
+    const instead = columns.instead?.(key.row, side);
     return el('b', { 'data-uncertain': Boolean(instead) }, instead || String(at[side] ?? '–'));
   });
   if (!b) return [a];

@@ -125,6 +125,12 @@ fn chart(seen: &Seen, client: &str, hypothesis: Hypothesis) -> Option<Against> {
 
 /// For each of the scenario's heaviest keys, the partition in which most of its records were observed.
 pub(super) fn partitions_of_heaviest_keys(scenario: &Scenario, id: TopicId) -> Vec<KeySeen> {
+    let ranked = scenario.rows.by_weight();
+    partitions_of_keys(scenario, id, &ranked[..ranked.len().min(LISTED_KEYS)])
+}
+
+/// The same for the keys with these ids.
+pub(in crate::report) fn partitions_of_keys(scenario: &Scenario, id: TopicId, keys: &[u32]) -> Vec<KeySeen> {
     #[derive(Default)]
     struct Busiest {
         partition: u32,
@@ -135,7 +141,7 @@ pub(super) fn partitions_of_heaviest_keys(scenario: &Scenario, id: TopicId) -> V
     if seen.len() > MAX_OBSERVED_ROWS {
         return Vec::new();
     }
-    let key_ids = heaviest_key_ids(scenario, id);
+    let key_ids = ids_by_key(scenario, id, keys);
     let mut by_key_id: BTreeMap<u32, Busiest> = BTreeMap::new();
     for row in 0..seen.len() {
         let Some((key, partition)) = seen.key_and_partition(row) else { continue };
@@ -149,14 +155,14 @@ pub(super) fn partitions_of_heaviest_keys(scenario: &Scenario, id: TopicId) -> V
     by_key_id.into_iter().map(|(id, Busiest { partition, .. })| KeySeen { id, partition }).collect()
 }
 
-/// The id of each of a topic's heaviest input keys, by its bytes. If several ids have the same key in this topic, the lightest is kept.
-fn heaviest_key_ids(scenario: &Scenario, id: TopicId) -> BTreeMap<&[u8], u32> {
+/// These ids by their key in a topic. If several have the same key, the last is kept.
+fn ids_by_key<'a>(scenario: &'a Scenario, id: TopicId, key_ids: &[u32]) -> BTreeMap<&'a [u8], u32> {
     let keys = &scenario.rows;
     // Topic B's keys are in a second column if they differ from topic A's.
     let is_in_second_column = id == TopicId::B && keys.has_key_per_topic();
     let column = usize::from(is_in_second_column);
     let mut ids = BTreeMap::new();
-    for &key_id in keys.by_weight().iter().take(LISTED_KEYS) {
+    for &key_id in key_ids {
         if let Some(key) = keys.cell(key_id as usize, column) {
             ids.insert(key, key_id);
         }

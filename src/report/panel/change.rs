@@ -237,7 +237,7 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
 /// A scenario with the topic before the change as topic A, and after it as topic B.
 ///
 /// Everything else, such as the join and the consumer group, has its default, unless it is copied below.
-fn before_and_after_scenario(scenario: &Scenario, budget: &Budget) -> Resumable<Scenario> {
+pub(in crate::report) fn before_and_after_scenario(scenario: &Scenario, budget: &Budget) -> Resumable<Scenario> {
     let (topic, count) = scenario.changed();
     let Scenario { data, rows, .. } = scenario;
     // If the topics are keyed differently, the rows have a key for each. Only the changed topic's key is wanted here.

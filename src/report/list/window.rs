@@ -1,0 +1,265 @@
+//! The visible rows of the page's key list. The order of the whole list is cached, so scrolling costs only those rows.
+
+use alloc::{rc::Rc, string::String, vec::Vec};
+
+use serde::{Deserialize, Serialize};
+use tsify::Tsify;
+
+use super::{in_partitions, ranked, row};
+use crate::{
+    cache::{Budget, Job, Resumable},
+    report::{
+        KeyRow, Pick, Placements, Report,
+        evidence::{Weighted, partitions_of_keys},
+        panel::change::before_and_after_scenario,
+        redis::list::RedisKeys,
+        weight,
+    },
+    scenario::{Panel, Scenario, TopicId, rows, table::search::Match},
+    text::distinct::shorten,
+};
+
+/// The number of keys at the top of the list that each label must also differ from, so that few labels change while it scrolls.
+const REFERENCE_KEYS: usize = 8;
+/// The columns of the separator between the two keys of a row.
+const SEPARATOR_COLUMNS: usize = 2;
+/// In a table of record counts, the columns before this one hold partitions.
+const COUNTED_KEY_COLUMN: usize = 2;
+
+/// Which rows of which list to return.
+#[derive(Deserialize, Tsify)]
+pub struct KeyQuery {
+    /// Lists the keys that contain this text. It may be quoted, as in a typed line.
+    pub text: String,
+    /// Without a text, lists the keys of the partitions, pair or master with this [id](Pick::id). Without either, lists all keys.
+    pub selection: String,
+    /// The ids of the keys that precede the others in the list of all keys.
+    pub first: Vec<u32>,
+    /// The position of the first row.
+    pub from: u32,
+    /// The position after the last row.
+    pub to: u32,
+    /// The width of a label, in monospace columns.
+    pub columns: u32,
+    /// The id of a key whose position is wanted.
+    #[tsify(optional)]
+    pub locate: Option<u32>,
+}
+
+/// Some rows of a list, and its totals.
+#[derive(Default, Serialize, Tsify)]
+#[tsify(missing_as_null)]
+#[serde(rename_all = "camelCase")]
+pub struct KeyWindow {
+    /// The rows that were asked for.
+    pub rows: Vec<ListedKey>,
+    /// The number of rows in the whole list.
+    pub length: u32,
+    /// The same without the null key.
+    pub keys: u32,
+    /// The id of the key that equals the text. It is the first row.
+    pub known: Option<u32>,
+    /// The position of the key that was to be located, if the list has it.
+    pub located: Option<u32>,
+    /// The highest weight in the scenario.
+    pub heaviest: f64,
+    /// Whether the scenario's weights differ.
+    pub is_weighted: bool,
+    /// Where the text's key would go, unless it is known.
+    pub draft: Option<ListedKey>,
+}
+
+/// A row of the list.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+pub struct ListedKey {
+    /// The key and its partitions. A Redis key has its new name, if it is being renamed.
+    pub row: KeyRow,
+    /// The row's `key` and `keyB`, shortened.
+    pub labels: Vec<Option<String>>,
+    /// The slot of each of its Redis keys.
+    pub slots: Vec<u16>,
+    /// In the Producer panel, the partitions of topics A and B in which it was observed.
+    pub seen: Vec<Option<u32>>,
+}
+
+impl ListedKey {
+    fn new(row: KeyRow, slots: Vec<u16>) -> Self {
+        Self { row, labels: Vec::new(), slots, seen: Vec::new() }
+    }
+}
+
+/// The rows that match a text.
+#[derive(Default)]
+struct Found {
+    ids: Rc<Vec<u32>>,
+    known: Option<u32>,
+}
+
+impl Report {
+    /// The rows that a query asks for, from the keys that the [charts show](Self::shown).
+    pub(crate) fn window(&self, scenario: &Scenario, query: &KeyQuery) -> KeyWindow {
+        with_placements(scenario, self.change.is_some(), |placements| {
+            let shown = self.shown();
+            let found = search(placements, &query.text)?;
+            // A panel that needs keys ignores record counts.
+            let ids = if shown.keys.rows.is_empty() {
+                Rc::default()
+            } else if query.text.is_empty() {
+                shown.selected(placements, query)?
+            } else {
+                Rc::clone(&found.ids)
+            };
+            let (owners, redis) = (shown.known_owners(), RedisKeys::new(placements.scenario, &shown.redis));
+            let listed_key = |id: &u32| {
+                let mut row = row(placements, &owners, *id);
+                let key = placements.get(*id);
+                if let Some(name) = key.and_then(|key| redis.new_name(key.key)) {
+                    row.key = Some(name);
+                }
+                ListedKey::new(row, key.map(|key| redis.slots(key.key, key.key_b)).unwrap_or_default())
+            };
+            let range = query.from as usize..query.to as usize;
+            let mut rows: Vec<_> = ids.iter().skip(range.start).take(range.len()).map(listed_key).collect();
+            if self.panel() == Panel::Producer {
+                add_observed_partitions(placements.scenario, &mut rows);
+            }
+            let draft = shown.draft(placements.scenario, query.text.as_bytes()).filter(|_| found.known.is_none());
+            let mut draft =
+                draft.zip(key_of(&query.text)).map(|(row, key)| ListedKey::new(row, redis.slots(&key, &key)));
+            let top: Vec<_> = ids.iter().take(REFERENCE_KEYS).map(listed_key).collect();
+            add_labels(rows.iter_mut().chain(&mut draft).collect(), &top, query.columns as usize);
+
+            let table = placements.rows;
+            let [heaviest, lightest] = [table.by_weight().first(), table.by_weight().last()]
+                .map(|id| id.map_or(0, |id| table.weight(*id as usize).thousandths()));
+            let has_null_key = ids.last().is_some_and(|id| placements.null_key_row == Some(*id as usize));
+            Ok(KeyWindow {
+                rows,
+                length: ids.len() as u32,
+                keys: ids.len() as u32 - u32::from(has_null_key),
+                known: found.known,
+                located: query.locate.and_then(|id| ids.iter().position(|other| *other == id)).map(|at| at as u32),
+                heaviest: weight(heaviest),
+                is_weighted: heaviest != lightest,
+                draft,
+            })
+        })
+    }
+
+    /// Adds the keys with these ids to the rows that the charts show, and returns those that were not there.
+    pub(crate) fn reveal(&mut self, scenario: &Scenario, ids: &[u32]) -> Vec<u32> {
+        let keys = &self.shown().keys;
+        let mut unlisted = ids.to_vec();
+        unlisted.dedup();
+        unlisted.retain(|id| keys.more > 0 && keys.rows.iter().all(|row| row.id != *id));
+        if unlisted.is_empty() {
+            return unlisted;
+        }
+        let is_change = self.change.is_some();
+        with_placements(scenario, is_change, |placements| Ok(self.shown_mut().list(placements, &unlisted)))
+    }
+
+    /// Undoes [`reveal`](Self::reveal).
+    pub(crate) fn conceal(&mut self, ids: &[u32]) {
+        let Self { keys, redis, .. } = self.shown_mut();
+        keys.rows.retain(|row| !ids.contains(&row.id));
+        keys.more += ids.len() as u32;
+        let listed = redis.rows.len();
+        redis.rows.retain(|row| !ids.contains(&row.id));
+        redis.more += (listed - redis.rows.len()) as u32;
+    }
+
+    fn shown_mut(&mut self) -> &mut Self {
+        match self {
+            Self { change: Some(change), .. } => &mut change.held,
+            _ => self,
+        }
+    }
+
+    /// The rows of the query's selection, or all rows.
+    fn selected(&self, placements: &Placements, query: &KeyQuery) -> Resumable<Rc<Vec<u32>>> {
+        static ALL: Job<Vec<u32>, Vec<u32>> = Job::with_cache_size(1);
+        let Placements { rows, budget, null_key_row, .. } = *placements;
+        match Pick::from_id(&query.selection) {
+            Some(Pick::Partition { topic, partition, last }) => {
+                in_partitions(placements, TopicId::PAIR.map(|id| (id.id() == topic).then_some(partition..=last)))
+            }
+            Some(Pick::Pair { a, b }) => {
+                let size = self.alignment.group.max(1);
+                in_partitions(
+                    placements,
+                    [a, b].map(|at| Some(at - at % size..=(at - at % size).saturating_add(size - 1))),
+                )
+            }
+            Some(Pick::Master { master }) => {
+                RedisKeys::new(placements.scenario, &self.redis)
+                    .on_master(master, placements, |is_listed| ranked(rows, null_key_row, |row| is_listed[row]))
+            }
+            _ => ALL.once((rows.cache(), query.first.clone()), budget, rows.len(), || {
+                let mut is_first = alloc::vec![false; rows.len()];
+                let mut ids = query.first.clone();
+                ids.retain(|id| is_first.get_mut(*id as usize).is_some_and(|seen| !core::mem::replace(seen, true)));
+                ids.extend(ranked(rows, null_key_row, |row| !is_first[row]));
+                Ok(ids)
+            }),
+        }
+    }
+}
+
+/// Runs a computation on the placements of a scenario, or of its topic before and after a change.
+fn with_placements<T>(scenario: &Scenario, is_change: bool, mut compute: impl FnMut(&Placements) -> Resumable<T>) -> T {
+    Budget::unlimited(|budget| {
+        let weighted = Weighted::of(scenario, budget)?;
+        let scenario = weighted.as_ref().map_or(scenario, |weighted| &weighted.scenario);
+        let change = is_change.then(|| before_and_after_scenario(scenario, budget)).transpose()?;
+        compute(&Placements::new(change.as_ref().unwrap_or(scenario), budget)?)
+    })
+}
+
+/// The key of a typed line, without its quotes and its weight.
+fn key_of(line: &str) -> Option<Vec<u8>> {
+    rows::read(line.as_bytes()).0.cell(0, 0).map(Vec::from)
+}
+
+/// The rows whose keys contain a text: the one that equals it, and then the others, heaviest first.
+fn search(placements: &Placements, text: &str) -> Resumable<Rc<Found>> {
+    static SEARCH: Job<Vec<u8>, Found> = Job::with_cache_size(2);
+    let Placements { scenario, rows, budget, .. } = *placements;
+    let is_quoted = text.starts_with('"') && text.ends_with('"');
+    let text = key_of(text).filter(|_| is_quoted).unwrap_or_else(|| text.into());
+    if text.is_empty() {
+        return Ok(Rc::default());
+    }
+    SEARCH.once((rows.cache(), text.clone()), budget, rows.len(), || {
+        let matches = rows.search(&text, if scenario.data.counted().is_some() { COUNTED_KEY_COLUMN } else { 0 });
+        let mut ids = ranked(rows, None, |row| matches[row] != Match::None);
+        let whole = ids.iter().position(|id| matches[*id as usize] == Match::Whole);
+        let known = whole.map(|position| ids.remove(position));
+        ids.splice(..0, known);
+        Ok(Found { ids: ids.into(), known })
+    })
+}
+
+fn add_observed_partitions(scenario: &Scenario, rows: &mut [ListedKey]) {
+    let ids: Vec<_> = rows.iter().map(|key| key.row.id).collect();
+    for topic in TopicId::PAIR {
+        let seen = partitions_of_keys(scenario, topic, &ids);
+        for key in &mut *rows {
+            key.seen.push(seen.iter().find(|seen| seen.id == key.row.id).map(|seen| seen.partition));
+        }
+    }
+}
+
+/// Shortens the keys of some rows, so that they differ from each other and from those of `others`.
+fn add_labels(mut rows: Vec<&mut ListedKey>, others: &[ListedKey], columns: usize) {
+    for side in TopicId::PAIR {
+        let name = |key: &ListedKey| side.select(&key.row.key, &key.row.key_b).clone();
+        let names: Vec<_> = rows.iter().map(|key| name(key)).chain(others.iter().map(name)).collect();
+        for (key, name) in rows.iter_mut().zip(&names) {
+            let width = if key.row.key_b.is_some() { columns.saturating_sub(SEPARATOR_COLUMNS) / 2 } else { columns };
+            let others = names.iter().flatten().map(String::as_str);
+            key.labels.push(name.as_ref().map(|name| shorten(name, others, width.max(1))));
+        }
+    }
+}

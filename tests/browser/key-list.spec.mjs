@@ -1,0 +1,112 @@
+// The key list with many keys: finding one, and listing those of a partition. The lists themselves are tested in Node.js.
+
+import { axe, expect, field, open, settled, sideways, test } from './support.mjs';
+
+const tenant = (n) => `tenant-${String(n).padStart(4, '0')}`;
+const TENANTS = `key,count\n${Array.from({ length: 5000 }, (_, n) => `${tenant(n + 1)},${Math.ceil(100_000 / (n + 1))}`).join('\n')}\n`;
+
+const input = (page) => page.getByRole('textbox', { name: 'Find or add a key' });
+const keys = (page) => page.getByRole('region', { name: 'Your keys' });
+const options = (page) => keys(page).getByRole('option');
+const chip = (page) => page.getByRole('button', { name: 'show all keys' });
+const reportOf = (page) => page.locator('co-partition').evaluate((element) => element.report);
+
+async function openFile(page, name, text) {
+  await open(page, '', false);
+  await page
+    .locator('.entry input[type="file"]')
+    .setInputFiles({ name, mimeType: 'text/csv', buffer: Buffer.from(text) });
+  await expect.poll(async () => (await reportOf(page)).settings.isOwn, { timeout: 30_000 }).toBe(true);
+  await settled(page);
+}
+
+async function openTenants(page) {
+  await openFile(page, 'tenants.csv', TENANTS);
+  await page.getByRole('button', { name: 'Add a topic' }).click();
+  await page.keyboard.press('Escape');
+  await field(page, 'a').fill('48');
+  await field(page, 'b').fill('64');
+  await page.getByRole('tab', { name: 'Mapping' }).click();
+  await settled(page);
+}
+
+/** Selects a partition of topic A with the arrow keys. */
+async function select(page, partition) {
+  const chart = page.locator('canvas[data-chart="mapping"]');
+  await chart.press('Home');
+  for (let step = 0; step < partition; step++) await page.keyboard.press('ArrowRight');
+}
+
+test('among 5,000 keys, one is found and pinned, and the hot partition is listed', async ({ page }) => {
+  await openTenants(page);
+  const before = await reportOf(page);
+  await input(page).fill('tenant-203');
+  await expect(keys(page)).toContainText('Found10 of 5,000');
+  await input(page).pressSequentially('6');
+  await page.keyboard.press('Enter');
+  await expect(keys(page).getByRole('option', { selected: true })).toContainText('tenant-2036');
+  expect((await reportOf(page)).keys).toMatchObject({ distinct: 5000, weight: before.keys.weight });
+
+  const hot = before.load.a.rows.find(({ partition }) => partition === before.keys.rows[0].a);
+  await select(page, hot.partition);
+  await expect(chip(page)).toContainText(`Partition ${hot.partition} of`);
+  await expect(keys(page)).toContainText(`${hot.keys} keys`);
+  await expect(options(page).first()).toContainText('tenant-0001100,000');
+  await options(page).nth(1).click();
+  await expect(options(page).nth(1)).toHaveAttribute('aria-selected', 'true');
+  await expect(options(page).first()).toHaveAttribute('aria-setsize', String(hot.keys));
+  await axe(page, { fromShadowDom: ['co-partition', '.sheet'] });
+
+  await page.keyboard.press('Escape');
+  await expect(chip(page)).toBeHidden();
+  await page.keyboard.press('Escape');
+  await input(page).press('Escape');
+  await keys(page).getByRole('listbox').press('End');
+  await expect(options(page).last()).toContainText('tenant-5000');
+  await expect(options(page).last()).toBeInViewport();
+  expect(await options(page).count()).toBeLessThan(60);
+});
+
+test(
+  'finding a key adds no record and keeps the column cards, and Add adds one',
+  { tag: '@full' },
+  async ({ page }) => {
+    const rows = Array.from({ length: 900 }, (_, n) => `ord-${n % 300},cust-${n % 41},${n % 5 ? 'jakarta' : 'medan'}`);
+    await openFile(page, 'orders.csv', `order_id,customer,region\n${rows.join('\n')}\n`);
+    const { keys: before } = await reportOf(page);
+    for (const text of [before.rows[7].key, 'absent']) {
+      await input(page).fill(text);
+      await page.keyboard.press('Enter');
+      await settled(page);
+      expect((await reportOf(page)).keys).toMatchObject({ distinct: before.distinct, weight: before.weight });
+      await expect(page.locator('.key-candidates')).toBeVisible();
+    }
+    await page.getByRole('button', { name: 'Add absent as a new key' }).click();
+    await expect.poll(async () => (await reportOf(page)).keys.distinct).toBe(before.distinct + 1);
+  },
+);
+
+test('on a phone, the drawer counts the keys of the selection', { tag: '@full' }, async ({ page }) => {
+  await openTenants(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await select(page, 3);
+  await page.getByRole('button', { name: `${(await reportOf(page)).load.a.rows[3].keys} of 5,000 keys` }).click();
+  expect(await sideways(page)).toBe(0);
+  await chip(page).click();
+  await expect(page.getByRole('button', { name: 'Your 5,000 keys' })).toBeVisible();
+});
+
+test('a million keys scroll to the last, and a wheel skips none', { tag: '@full' }, async ({ page }) => {
+  test.slow();
+  await openFile(page, 'keys.txt', Array.from({ length: 1_000_000 }, (_, n) => `user-${n}\n`).join(''));
+  const list = keys(page).getByRole('listbox');
+  await list.evaluate((list) => list.scrollTo(0, list.scrollHeight));
+  await expect(list.getByRole('option', { name: 'user-999999' })).toBeInViewport();
+  await list.evaluate((list) => list.scrollTo(0, list.scrollHeight / 2));
+  await settled(page);
+  const row = list.getByRole('option', { name: await options(page).nth(15).locator('.name').textContent() });
+  const { y } = await row.boundingBox();
+  await list.hover();
+  await page.mouse.wheel(0, 104);
+  await expect.poll(async () => Math.round(y - (await row.boundingBox()).y)).toBe(104);
+});
