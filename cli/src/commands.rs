@@ -9,6 +9,7 @@ pub mod list;
 pub mod lookup;
 pub mod manual;
 pub mod open;
+pub mod partition_keys;
 pub mod partitions;
 pub mod plan;
 pub mod questions;

@@ -38,6 +38,20 @@ fn topic_or_count(text: &str) -> Result<Topic, String> {
     Ok(Topic { name: None, partitions: count(MAX_PARTITIONS)(text)?, client: None })
 }
 
+/// `[TOPIC:]PARTITION`.
+#[derive(Clone)]
+pub struct On {
+    /// `None` for the first topic.
+    pub topic: Option<String>,
+    pub partition: u32,
+}
+
+fn on(text: &str) -> Result<On, &'static str> {
+    let (topic, partition) = text.rsplit_once(':').map_or((None, text), |(topic, rest)| (Some(topic.into()), rest));
+    let partition = partition.parse().or(Err("expected a partition number from 0, such as 10 or payments:10"))?;
+    Ok(On { topic, partition })
+}
+
 fn setting(text: &str) -> Result<(String, String), &'static str> {
     let (field, value) = text.split_once('=').ok_or("expected FIELD=VALUE, such as a.format=long")?;
     Ok((field.into(), value.into()))
@@ -87,6 +101,9 @@ pub struct Join {
     /// Exit with status 1 unless all topics have the same key bytes, partition count and partitioner
     #[arg(long, value_name = "CHECK")]
     pub expect: Option<Expected>,
+    /// List the keys of this partition of the first topic, heaviest first; NAME:PARTITION selects another topic
+    #[arg(long, value_name = "PARTITION", value_parser = on)]
+    pub on: Option<On>,
     #[command(flatten)]
     pub common: Common,
 }
@@ -96,6 +113,7 @@ pub struct Join {
 #[command(after_help = "\
 Examples:
   copartition load tenants.csv -p 12 --client librdkafka
+  copartition load tenants.csv -p 12 --client librdkafka --on 7
   copartition load orders.csv -p 12 --client java --key region --max-skew 1.5")]
 pub struct Load {
     /// A file of keys, records or offsets [default: stdin]
@@ -113,6 +131,9 @@ pub struct Load {
     /// Exit with status 1 if the busiest partition exceeds this multiple of the mean
     #[arg(long, value_name = "RATIO", value_parser = ratio)]
     pub max_skew: Option<f64>,
+    /// List the keys of this partition, heaviest first
+    #[arg(long, value_name = "PARTITION", value_parser = on)]
+    pub on: Option<On>,
     #[command(flatten)]
     pub common: Common,
 }

@@ -9,6 +9,7 @@ use copartition::say::Words;
 use copartition::scenario::{Scenario, TopicId};
 
 use super::check::{self, Checks};
+use super::partition_keys::PartitionKeys;
 use crate::input::files::Files;
 use crate::input::request::Request;
 use crate::output::document::Document;
@@ -33,6 +34,8 @@ pub struct Answer {
     pub request: Request,
     pub scenario: Scenario,
     pub report: Report,
+    /// The list to print instead of the answer.
+    pub partition: Option<PartitionKeys>,
     files: Files,
     checks: Checks,
     is_strict: bool,
@@ -50,7 +53,17 @@ impl Answer {
         let (scenario, report) = files.report(&request, defaults, listed)?;
         files.warn(&report, &request.words, reading.strict)?;
         hints::print_notes(&request, &scenario, &report, defaults);
-        Ok(Self { request, scenario, report, files, checks, is_strict: reading.strict, defaults, listed })
+        Ok(Self {
+            request,
+            scenario,
+            report,
+            partition: None,
+            files,
+            checks,
+            is_strict: reading.strict,
+            defaults,
+            listed,
+        })
     }
 
     /// Prints the answer. The exit status is the result of the checks.
@@ -62,7 +75,10 @@ impl Answer {
         if self.defaults == Defaults::Assumed && !self.request.sets("pair") && self.report.missing.is_empty() {
             self.compare_outlier();
         }
-        ignore_broken_pipe(self.write(output))?;
+        ignore_broken_pipe(match self.partition.take() {
+            Some(keys) => keys.write(output, &self.request.words),
+            None => self.write(output),
+        })?;
         for message in &failures {
             terminal::error(message);
         }

@@ -10,8 +10,9 @@ use copartition::scenario::{Join, Panel, Setting, TopicId};
 use super::answer::Answer;
 use super::check::Checks;
 use super::open;
+use super::partition_keys::PartitionKeys;
 use crate::Result;
-use crate::args::questions::{self as args, Common, Topic};
+use crate::args::questions::{self as args, Common, On, Topic};
 use crate::input::request::{Argument, Request};
 use crate::input::source::Source;
 use crate::output::{hints, terminal};
@@ -20,7 +21,7 @@ pub fn join(args: &args::Join) -> Result<ExitCode> {
     let mut request = request(Panel::Mapping, &args.files.keys, &args.common)?;
     set_topics(&mut request, &args.topics)?;
     request.set("join", Join::Keyed.id());
-    respond(request, &args.common, Checks { expect: args.expect, max_skew: None })
+    respond(request, &args.common, Checks { expect: args.expect, max_skew: None }, args.on.as_ref())
 }
 
 pub fn load(args: &args::Load) -> Result<ExitCode> {
@@ -28,7 +29,7 @@ pub fn load(args: &args::Load) -> Result<ExitCode> {
     require_input(&mut request, "cli.needs.file")?;
     request.declare(Argument::Flag("--partitions"), "a", args.partitions);
     set_client(&mut request, Argument::Flag("--client"), TopicId::A, args.client.as_deref());
-    respond(request, &args.common, Checks { expect: None, max_skew: args.max_skew })
+    respond(request, &args.common, Checks { expect: None, max_skew: args.max_skew }, args.on.as_ref())
 }
 
 pub fn consumers(args: &args::Consumers) -> Result<ExitCode> {
@@ -39,7 +40,7 @@ pub fn consumers(args: &args::Consumers) -> Result<ExitCode> {
     if args.joined {
         request.set("join", Join::Keyed.id());
     }
-    respond(request, &args.common, Checks::default())
+    respond(request, &args.common, Checks::default(), None)
 }
 
 pub fn resize(args: &args::Resize) -> Result<ExitCode> {
@@ -52,7 +53,7 @@ pub fn resize(args: &args::Resize) -> Result<ExitCode> {
         set_client(&mut request, Argument::Flag("--client"), TopicId::A, args.client.as_deref());
     }
     request.set("change", args.to);
-    respond(request, &args.common, Checks::default())
+    respond(request, &args.common, Checks::default(), None)
 }
 
 pub fn redis(args: &args::Redis) -> Result<ExitCode> {
@@ -73,7 +74,7 @@ pub fn redis(args: &args::Redis) -> Result<ExitCode> {
         let part = Some(tag).filter(|tag| !["auto", "none"].contains(tag));
         request.declare(Argument::Flag("--tag"), "redis.part", part);
     }
-    respond(request, &args.common, Checks { expect: None, max_skew: args.max_skew })
+    respond(request, &args.common, Checks { expect: None, max_skew: args.max_skew }, None)
 }
 
 /// Joins the arguments of a Redis command as `redis-cli` would read them. A single argument is a whole command line.
@@ -131,7 +132,7 @@ fn set_client(request: &mut Request, argument: Argument, topic: TopicId, client:
     }
 }
 
-fn respond(request: Request, common: &Common, checks: Checks) -> Result<ExitCode> {
+fn respond(request: Request, common: &Common, checks: Checks, on: Option<&On>) -> Result<ExitCode> {
     let page = common.open.then(|| open::page(common.page.as_deref(), &request.words)).transpose()?;
     // It is not read unasked, since a script's own stdin may be a pipe that never ends.
     if request.sources.is_empty() && Source::redirected().is_some() {
@@ -141,6 +142,7 @@ fn respond(request: Request, common: &Common, checks: Checks) -> Result<ExitCode
     if let Some(message) = hints::missing(&answer.request, &answer.report) {
         return Err(message.into());
     }
+    answer.partition = on.map(|on| PartitionKeys::new(&answer, on)).transpose()?;
     if common.output.csv && Voice::new(&answer.report, &answer.request.words).tables().is_empty() {
         return Err(answer.request.words.text("cli.needs.rows").into());
     }

@@ -83,9 +83,17 @@ pub fn missing(request: &Request, report: &Report) -> Option<String> {
     if report.answer.id == "no-keys" {
         return Some(words.text("cli.needs.keys"));
     }
-    let flags = wanted(request, report, report.missing.iter()).filter(|_| report.observations().is_none())?;
+    let settings: Vec<_> = report.missing.iter().filter_map(|field| Setting::set_by(field)).collect();
+    needs(request, report, &settings).filter(|_| report.observations().is_none())
+}
+
+/// The error that asks for these settings; `None` if there are none.
+pub fn needs(request: &Request, report: &Report, settings: &[Setting]) -> Option<String> {
+    let (words, arguments) = (&request.words, Arguments::new(request, report));
+    let flags =
+        list(settings.iter().map(|&setting| arguments.text(setting, arguments.placeholder(setting))).collect())?;
     let message = words.with("cli.needs.value", &[("flags", &flags)], 1);
-    let needs_client = report.missing.iter().any(|field| field.ends_with(".client"));
+    let needs_client = settings.iter().any(|setting| matches!(setting, Setting::Client(_)));
     Some(if needs_client { format!("{message} {}", words.text("cli.hint.client")) } else { message })
 }
 

@@ -11,6 +11,7 @@ mod inspect;
 mod kcat;
 mod one_verdict;
 mod own;
+mod partition_keys;
 mod plan;
 mod questions;
 mod records;
