@@ -1,13 +1,19 @@
 //! The Load chart: a bar per partition for its share of the topic's traffic, with a dotted line at the mean.
 //!
 //! Two topics share one y scale. [`layout`] arranges them. This file draws the axes and reference lines, [`bars`] the bars, [`totals`] the
-//! percentages above them, and [`marks`] single keys. Lengths are in CSS pixels.
+//! percentages above them, [`names`] the keys' names, [`marks`] single keys, and [`inside`] the open partition. [`motion`] moves the bars
+//! after a change. Lengths are in CSS pixels.
 
 use alloc::{format, string::ToString};
 
-use self::layout::{Plot, Scale, Style, TICK_LABEL_GAP};
+use self::{
+    inside::OpenBar,
+    layout::{Plot, Scale, Style, TICK_LABEL_GAP},
+};
 use super::{
-    Goal, number,
+    Chart, Extras, Goal,
+    geometry::Rect,
+    number,
     pen::{MEAN_DASH, Pen},
     scene::Font,
     side::Side,
@@ -20,8 +26,13 @@ use crate::{
 
 mod bars;
 pub(super) mod candidate;
+mod inside;
 mod layout;
 mod marks;
+mod motion;
+mod names;
+#[cfg(test)]
+mod tests;
 mod totals;
 pub(super) mod units;
 
@@ -52,12 +63,28 @@ const THIN_BAR_LABEL_GAP: f64 = 20.0;
 /// How far the first partition number may extend beyond the plot on the left.
 const FIRST_LABEL_OVERHANG: f64 = 8.0;
 
-/// Draws a plot for each of `sides`. `goal` adds a line at a multiple of the mean.
-pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, sides: &[Side], goal: Option<Goal>) {
+/// Draws a plot for each topic of `chart`.
+pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &States, extras: &Extras) {
+    let sides: &[Side] = match chart {
+        Chart::Load if !report.is_single() => &Side::BOTH,
+        Chart::LoadB => &[Side::B],
+        _ => &[Side::A],
+    };
+    let goal = extras.goal;
     // Randomly assigned records can take a bar above 100%, which only an axis shows.
     let style = Style::choose(pen, sides, goal.is_some() || report.load.peak() > 1.0);
-    let scale = if style == Style::Small { Scale::small(report) } else { scale(pen, report, sides, goal) };
-    let plots = layout::plots(pen, report, sides, scale, style);
+    let previous = pen.before().filter(|_| !extras.is_traceless).map(super::Before::charted_report);
+    let scale = if style == Style::Small { Scale::small(report) } else { scale(report, previous, goal) };
+    // The charts of one of two topics, and of a fix's preview, are compared with another chart.
+    let open_bar = OpenBar::choose(pen, report).filter(|_| !matches!(chart, Chart::LoadA | Chart::LoadB));
+    let reserved_height = if open_bar.is_some() { inside::HEIGHT } else { 0.0 };
+    let mut plots = layout::plots(pen, report, sides, scale, style, reserved_height);
+    if let Some(before) = pen.before() {
+        let previous_scale = self::scale(before.charted_report(), None, goal);
+        for plot in &mut plots {
+            motion::apply(plot, before, previous_scale);
+        }
+    }
     for plot in &plots {
         if style == Style::Axes {
             draw_y_axis(pen, plot);
@@ -65,47 +92,48 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, sides: &[
         bars::draw(pen, plot, report, states);
         pen.rect(plot.left, plot.baseline, plot.right - plot.left, 1.0, pen.theme.edge);
         draw_mean(pen, plot);
-        draw_axis_title(pen, plot);
+        if open_bar.is_none() {
+            draw_axis_title(pen, plot);
+        }
         if style == Style::Small {
             continue;
         }
-        if let Some(previous) = pen.look.ghost_report() {
+        if let Some(previous) = pen.look.ghost_report().filter(|_| !extras.is_traceless) {
             draw_ghosts(pen, plot, previous.load.topic(plot.side.topic()));
         }
         if let Some(goal) = goal {
             draw_goal(pen, plot, goal);
         }
     }
+    let open_number = open_bar.zip(plots.first()).map(|(open_bar, plot)| open_bar.draw(pen, plot, report, states));
     // These texts come last, so that no line crosses them. Drawing them together saves font changes, which are slow on a canvas.
     for plot in &plots {
         if style != Style::Small && plot.load.total > 0 {
             totals::draw(pen, plot);
+            names::draw_beside(pen, plot, report);
         }
         if plot.has_numbers {
             // A shared axis has the numbers of the topic with more partitions.
             let longer = plots.iter().find(|other| !other.has_numbers && other.right > plot.right);
-            draw_partition_numbers(pen, longer.unwrap_or(plot), plot.baseline);
+            draw_partition_numbers(pen, longer.unwrap_or(plot), plot.baseline, open_number);
         }
     }
     for plot in &plots {
-        marks::draw(pen, plot, states);
+        marks::draw(pen, plot, states, open_bar.and_then(OpenBar::marked_id));
     }
 }
 
 /// The scale of a full-size chart.
-fn scale(pen: &Pen, report: &Report, sides: &[Side], goal: Option<Goal>) -> Scale {
+fn scale(report: &Report, previous: Option<&Report>, goal: Option<Goal>) -> Scale {
     let load = &report.load;
-    let previous_peak = pen.look.before.as_ref().map_or(0.0, |before| before.charted_report().load.peak());
+    let previous_peak = previous.map_or(0.0, |previous| previous.load.peak());
     let larger_mean = load.a.fair_share.max(load.b.fair_share);
     let goal_share = goal.map_or(0.0, |(multiple_of_mean, _)| multiple_of_mean * larger_mean);
     // Covering the previous report's tallest bar too makes the two reports comparable.
-    Scale::covering(
-        load.peak().max(load.min_scale).max(previous_peak).max(goal_share),
-        layout::records(pen, report, sides),
-    )
+    Scale::covering(load.peak().max(load.min_scale).max(previous_peak).max(goal_share))
 }
 
-/// Draws the grid lines, and their labels unless another plot is on the left. Only the top label has a percent sign.
+/// Draws the grid lines, and their labels unless another plot is on the left.
 fn draw_y_axis(pen: &mut Pen, plot: &Plot) {
     let (theme, labels) = (pen.theme, &pen.look.labels);
     let has_labels = pen.is_narrow() || plot.index == 0;
@@ -117,11 +145,7 @@ fn draw_y_axis(pen: &mut Pen, plot: &Plot) {
         if tick > 0 {
             pen.rect(plot.left, y, plot.right - plot.left, 1.0, theme.line);
         }
-        let text = if tick == top_tick || plot.scale.records.is_some() {
-            plot.scale.label(share, labels)
-        } else {
-            number::percent_digits(share, labels)
-        };
+        let text = number::percent(share, labels);
         if has_labels && Font::LABEL.text_width(&text) <= label_x {
             pen.text_right((label_x, y), Font::LABEL, theme.ink3, &text);
         }
@@ -143,7 +167,12 @@ fn draw_mean(pen: &mut Pen, plot: &Plot) {
     }
     // Two lines: `mean`, and its value.
     pen.text_left((x, y - MEAN_LABEL_LINE_HEIGHT / 2.0), Font::LABEL, theme.ink3, labels.fair());
-    pen.text_left((x, y + MEAN_LABEL_LINE_HEIGHT / 2.0), Font::LABEL, theme.ink3, &plot.scale.mean_label(mean, labels));
+    pen.text_left(
+        (x, y + MEAN_LABEL_LINE_HEIGHT / 2.0),
+        Font::LABEL,
+        theme.ink3,
+        &number::percent_tenths(mean, labels),
+    );
 }
 
 /// Draws a solid line at a multiple of the mean, with a halo that keeps it visible across the bars.
@@ -169,22 +198,15 @@ fn draw_ghosts(pen: &mut Pen, plot: &Plot, previous: &TopicLoad) {
 fn draw_axis_title(pen: &mut Pen, plot: &Plot) {
     let (color, labels, width) = (pen.theme.ink3, &pen.look.labels, plot.right - plot.left);
     let title = fill_all(labels.partition_of(), &[("topic", &cut(&plot.topic.name, MAX_TOPIC_CHARS))]);
-    // The total gives the unit of the numbers above the bars.
-    let with_total = |text: &str| match plot.scale.records {
-        Some(total) => format!("{text} · {}: {}", labels.records(), number::count(total, labels)),
-        None => text.to_string(),
-    };
     let (x, y) = (f64::midpoint(plot.left, plot.right), plot.baseline + AXIS_TITLE_OFFSET);
     match plot.style {
-        Style::Axes => pen.text_centered((x, y), Font::LABEL, color, &with_total(&title)),
+        Style::Axes => pen.text_centered((x, y), Font::LABEL, color, &title),
         Style::Small => {
             pen.text_left((0.0, plot.baseline - Font::STRONG.size() / 2.0), Font::STRONG, color, plot.side.letter());
         }
         Style::Pair => {
-            let mean = format!("{} {}", labels.fair(), plot.scale.mean_label(plot.mean(), labels));
-            for (y, long, short) in
-                [(y, title, &plot.topic.name), (y + MEAN_LABEL_LINE_HEIGHT, with_total(&mean), &mean)]
-            {
+            let mean = format!("{} {}", labels.fair(), number::percent_tenths(plot.mean(), labels));
+            for (y, long, short) in [(y, title, &plot.topic.name), (y + MEAN_LABEL_LINE_HEIGHT, mean.clone(), &mean)] {
                 let text = if !pen.is_narrow() && Font::LABEL.text_width(&long) <= width {
                     long
                 } else {
@@ -196,8 +218,8 @@ fn draw_axis_title(pen: &mut Pen, plot: &Plot) {
     }
 }
 
-/// Numbers the partitions at a step that fits: 1, 2 or 5 times a power of ten.
-fn draw_partition_numbers(pen: &mut Pen, plot: &Plot, baseline: f64) {
+/// Numbers the partitions at a step that fits: 1, 2 or 5 times a power of ten. `taken` has the number of the open partition.
+fn draw_partition_numbers(pen: &mut Pen, plot: &Plot, baseline: f64, taken: Option<Rect>) {
     let (font, color, offset) = if pen.is_small {
         (Font::LABEL, pen.theme.ink3, SMALL_LABEL_OFFSET)
     } else {
@@ -214,7 +236,8 @@ fn draw_partition_numbers(pen: &mut Pen, plot: &Plot, baseline: f64) {
         let half_width = Font::STRONG.text_width(&text) / 2.0;
         let x =
             plot.left + (pitch * (f64::from(partition) + 0.5)).max(half_width - FIRST_LABEL_OVERHANG.min(plot.left));
-        if partition == 0 || x + half_width <= (plot.right + LINE_OVERHANG).min(pen.look.width) {
+        let is_free = taken.is_none_or(|taken| (x - taken.center_x()).abs() > half_width + taken.width / 2.0);
+        if is_free && (partition == 0 || x + half_width <= (plot.right + LINE_OVERHANG).min(pen.look.width)) {
             pen.text_centered((x, baseline + offset), font, color, &text);
         }
     }

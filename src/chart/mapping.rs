@@ -2,7 +2,7 @@
 //!
 //! - [`lines`] connects each of a few keys from topic A on the left to topic B on the right. Many keys are summed in [`bars`]. Both use the
 //!   frame of [`lanes`].
-//! - [`partitions`] shows a single topic, and [`strip`] a single key in it.
+//! - [`partitions`] shows a few keys in a single topic, and [`strip`] a single key. Many keys in one topic get the Load chart.
 //! - [`possible`] replaces them all if no key has fixed partitions.
 
 use super::{pen::Pen, state::States};

@@ -35,6 +35,7 @@ impl SaidCaption {
             _ if chart.is_none() => Vec::new(),
             (Some(SimpleChart::LoadUnits), _) => units_legend(voice),
             (Some(SimpleChart::SlotPairs), _) | (None, Panel::Records) => Vec::new(),
+            (None, Panel::Mapping) if voice.report.maps_as_load() => voice.legend(),
             (None, Panel::Mapping | Panel::Change) if voice.report.possible().is_none() => Vec::new(),
             (None, _) => voice.legend(),
         };

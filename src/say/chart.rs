@@ -108,6 +108,7 @@ pub(super) fn alt_text(voice: &Voice, chart: ChartKind) -> String {
     let replays_resize = replay.as_ref().is_some_and(|replay| replay.story == Story::Resize);
     let id = match chart {
         ChartKind::Mapping if resize.is_some() => "chartLabel.change.mapping",
+        ChartKind::Mapping if voice.report.maps_as_load() => "chartLabel.load",
         ChartKind::Mapping => "chartLabel.mapping",
         ChartKind::Matrix => "chartLabel.matrix",
         ChartKind::ByCount if resize.is_some() => "chartLabel.change.by-count",

@@ -41,7 +41,9 @@ impl Companion {
     pub(crate) fn all(voice: &Voice) -> Vec<Self> {
         let applies = |panel| panel != Panel::Alignment || !voice.report.is_single();
         let has_companions = matches!(voice.panel, Panel::Mapping | Panel::Alignment | Panel::Load);
-        if !has_companions || !applies(voice.panel) || diagnoses_cluster_output(voice) {
+        // Mapping and Load are then the same chart, and Alignment needs two topics.
+        let is_only_chart = voice.report.maps_as_load();
+        if !has_companions || is_only_chart || !applies(voice.panel) || diagnoses_cluster_output(voice) {
             return Vec::new();
         }
         let shown = COMPANIONS.into_iter().map(|one| if one.0 == voice.panel { MAPPING } else { one });
@@ -137,6 +139,7 @@ mod tests {
         assert_eq!(captions("v1:panel=load"), ["alignment: 9 of 10 keys misaligned", "mapping: 1 of 10 keys matching"]);
         assert_eq!(captions("v1:topics=1"), ["load! Partition 0 has 54%"]);
         assert!(captions("v1:panel=consumers").is_empty());
+        assert!(captions("v1:topics=1&workload=uniform&keys=100&events=1000").is_empty());
     }
 
     #[test]

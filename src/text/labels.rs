@@ -207,6 +207,12 @@ labels! {
     all_traffic = "allTraffic",
     traffic_share = "trafficShare",
     slots_many = "slotsMany",
+    inside = "inside",
+    inside_range = "insideRange",
+    of_partition = "ofPartition",
+    more_keys = "moreKeys",
+    records_one = "recordsOne",
+    records_many = "recordsMany",
 }
 
 impl Labels {

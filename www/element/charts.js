@@ -85,6 +85,7 @@ export class Charts {
       focus: (canvas.matches(':focus-visible') && focus) || undefined,
       // Once the marks have arrived, their earlier positions go.
       gone: showsOneState && gone >= 1 ? -1 : gone,
+      traceless: showsOneState,
     });
     canvas.toggleAttribute('data-before', hasEarlier);
   }

@@ -2,9 +2,17 @@
 
 import { STILL } from '../base/before.js';
 import { bytesOf } from '../base/fields.js';
+import { hasFewKeys } from '../base/few-keys.js';
 import { ALL_ROWS, FIRST_ROWS } from '../base/session.js';
 import { AGAIN } from './loop.js';
 import { Working } from './working.js';
+
+/** Whether the open chart animates a change: Load's bars and Mapping's lines do. @param {import('../base/engine.js').Report} report */
+function hasTravellingMarks(report) {
+  const { panel, topics } = report.settings;
+  if (panel !== 'mapping') return panel === 'load';
+  return topics === 1 ? !hasFewKeys(report) : hasFewKeys(report);
+}
 
 export class Evaluator {
   #store;
@@ -92,8 +100,8 @@ export class Evaluator {
     const store = this.#store;
     const [asked, { data, detect }] = [store.asked(), store.scenario];
     const moves = !this.#isReplaced && [...store.changed].some((field) => !STILL.includes(field));
-    const motion = (/** @type {import('../base/engine.js').Report} */ { settings, mapping }) =>
-      !moves ? null : settings.panel === 'mapping' && mapping.form === 'lines' ? 'travels' : 'moves';
+    const motion = (/** @type {import('../base/engine.js').Report} */ report) =>
+      !moves ? null : hasTravellingMarks(report) ? 'travels' : 'moves';
     const report = this.#session.evaluate(asked, data, listed, motion, (view) => {
       this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
       if (store.isPage || store.lessonScale !== null) view.omitDefaultComparison();

@@ -1,5 +1,6 @@
 // What the strokes and tints of a chart mean, with the choice of what they count.
 
+import { hasFewKeys } from '../base/few-keys.js';
 import { Choice } from '../ui/controls.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
 
@@ -33,7 +34,7 @@ export class Legend {
     setText(this.hint, words.text('legend.drag'));
     this.hint.hidden = still || isObserved || panel !== 'mapping' || report.mapping.form === 'matrix' || topics === 1;
     // Of records that were counted by partition no keys are known, and the load of members is traffic.
-    this.measure.element.hidden = controls === 'none' || isObserved || !MEASURED.includes(panel) || report.keys.counted || (panel === 'consumers' && join === 'none') || (panel === 'alignment' && topics === 1);
+    this.measure.element.hidden = controls === 'none' || isObserved || !MEASURED.includes(panel) || report.keys.counted || (panel === 'consumers' && join === 'none') || (panel === 'alignment' && topics === 1) || (panel === 'mapping' && topics === 1 && !hasFewKeys(report));
     this.measure.update(by, words.text('measure.label'), (id) => words.text(id === 'keys' && report.keys.byRow ? 'measure.keys@rows' : `measure.${id}`));
     setAttribute(this.element, 'data-panel', panel);
   }

@@ -5,12 +5,11 @@ use alloc::{format, string::ToString};
 use crate::{
     chart::{
         geometry::{Rect, clamp},
-        number,
+        key_labels, number,
         pen::{MEAN_DASH, Pen},
         scene::Font,
     },
     report::{Report, TopicLoad, load::Bar},
-    text::shorten::cut,
 };
 
 /// For the share above the tallest bar.
@@ -42,14 +41,14 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, index: usize) {
     pen.rect(0.0, baseline, width, 1.0, theme.edge);
     draw_numbers(pen, load, pitch, baseline + MARGIN_BOTTOM / 2.0 + 1.0);
 
-    let busiest = load.busiest.map(|partition| (partition / load.partitions_per_bar()) as usize);
+    let busiest = load.busiest.map(|partition| load.bar_index(partition));
     let is_hot = candidate.is_hot == Some(true);
     if let Some((index, bar)) = busiest.and_then(|index| Some((index, load.bars.get(index)?))) {
         let rect = bar_rect(index, bar.share + bar.random);
         if is_hot {
             let hot = bar_rect(index, load.busiest_key_share.filter(|_| load.has_hot_key()).unwrap_or(bar.share));
             pen.fill_rect(Rect { width: hot.width.max(MIN_HOT_WIDTH), ..hot }, theme.off);
-            draw_hot_key(pen, load, hot);
+            draw_hot_key(pen, report, load, hot);
         }
         let text = number::percent(load.busiest_share.unwrap_or(0.0), labels);
         let half = Font::LARGE.text_width(&text) / 2.0;
@@ -61,11 +60,11 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, index: usize) {
 }
 
 /// Names the hot key beside its segment, on the side that has more room.
-fn draw_hot_key(pen: &mut Pen, load: &TopicLoad, segment: Rect) {
+fn draw_hot_key(pen: &mut Pen, report: &Report, load: &TopicLoad, segment: Rect) {
     let Some(key) = load.busiest_key.as_ref().filter(|_| load.has_hot_key()) else { return };
     let (left, right, y) = (segment.x, pen.look.width - segment.right(), segment.y + LABEL_GAP);
     let columns = Font::STRONG_KEY.columns_in(left.max(right) - LABEL_GAP).min(MAX_KEY_COLUMNS);
-    let name = if key.is_empty() { "\"\"".into() } else { cut(key, columns.saturating_sub(1)) };
+    let name = key_labels::fit(report, key, columns.saturating_sub(1));
     if left > right {
         pen.text_right((segment.x - 1.0, y), Font::STRONG_KEY, pen.theme.off, &format!("{name}–"));
     } else {

@@ -1,6 +1,6 @@
 //! The scales and plot areas of the Load chart, which has one bar chart per topic. Lengths are in CSS pixels.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{borrow::Cow, vec::Vec};
 
 use crate::{
     chart::{
@@ -14,7 +14,6 @@ use crate::{
         Report, TopicLoad, TopicSettings,
         load::{Bar, Piece},
     },
-    text::{Labels, number::write},
 };
 
 /// For the percentages above the bars.
@@ -92,65 +91,30 @@ fn countable_share(report: &Report) -> Option<f64> {
 /// randomly assigned records, which are stacked on top, can take a bar above 1.
 #[derive(Clone, Copy)]
 pub(super) struct Scale {
-    /// The distance between grid lines. In the unit of the labels, it is 1, 2 or 5 times a power of ten.
+    /// The distance between grid lines: 1, 2 or 5 times a power of ten.
     pub step: f64,
     /// The top of the axis, a multiple of `step`.
     pub max: f64,
-    /// The number of records in each plot, if the labels are record counts and not percentages.
-    pub records: Option<u64>,
 }
 
 impl Scale {
     /// The smallest scale that contains this share.
-    pub fn covering(share: f64, records: Option<u64>) -> Self {
+    pub fn covering(share: f64) -> Self {
         /// Keeps rounding error in an exact multiple from adding a step.
         const EPSILON: f64 = 1e-9;
         let share = if share > 0.0 { share } else { 1.0 };
         let fractions = [0.000_5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5];
         let integers = (0..).map(|exponent| 10_f64.powi(exponent)).flat_map(|power| [power, power * 2.0, power * 5.0]);
-        let covers = |step: &f64| share <= step * MAX_TICKS;
-        let step = match records {
-            Some(total) => integers.map(|count| count / total as f64).find(covers),
-            None => fractions.into_iter().chain(integers).find(covers),
-        };
-        let step = step.unwrap_or(share);
-        Self { step, max: (share / step - EPSILON).ceil().max(1.0) * step, records }
+        let step = fractions.into_iter().chain(integers).find(|step| share <= step * MAX_TICKS).unwrap_or(share);
+        Self { step, max: (share / step - EPSILON).ceil().max(1.0) * step }
     }
 
     /// The scale of a small chart, which has no ticks and ends at the tallest bar.
     pub fn small(report: &Report) -> Self {
         let min = countable_share(report).map_or(0.0, |share| share * f64::from(MIN_SQUARE_ROWS));
         let max = Some(report.load.peak().max(min)).filter(|max| *max > 0.0).unwrap_or(1.0);
-        Self { step: max, max, records: None }
+        Self { step: max, max }
     }
-
-    /// A share in the unit of the axis.
-    pub fn label(self, share: f64, labels: &Labels) -> String {
-        match self.records {
-            Some(total) => number::count((share * total as f64).round() as u64, labels),
-            None => number::percent(share, labels),
-        }
-    }
-
-    /// Like [`Self::label`], with a decimal for a percentage or a small count.
-    pub fn mean_label(self, share: f64, labels: &Labels) -> String {
-        const MIN_ROUNDED: f64 = 100.0;
-        match self.records.map(|total| share * total as f64) {
-            Some(mean) if mean >= MIN_ROUNDED => self.label(share, labels),
-            Some(mean) => write(mean, 0, if mean < 1.0 { 3 } else { 1 }, labels.thousands(), labels.decimal()),
-            None => number::percent_tenths(share, labels),
-        }
-    }
-}
-
-/// The number of records in each plot, if the weights are counts, the plots can share an axis of them, and its labels fit.
-pub(super) fn records(pen: &Pen, report: &Report, sides: &[Side]) -> Option<u64> {
-    /// The fraction of the chart's width that a label may take.
-    const MAX_LABEL_WIDTH: f64 = 0.2;
-    let mut totals = sides.iter().map(|side| report.counted_records(report.load.topic(side.topic())));
-    let total = totals.next()??;
-    let fits = Font::LABEL.text_width(&number::count(total, &pen.look.labels)) <= pen.look.width * MAX_LABEL_WIDTH;
-    (fits && totals.all(|other| other == Some(total))).then_some(total)
 }
 
 /// One topic's bar chart.
@@ -160,14 +124,20 @@ pub(super) struct Plot<'a> {
     pub side: Side,
     pub topic: &'a TopicSettings,
     pub load: &'a TopicLoad,
+    /// The bars at the heights to draw, which differ from those of `load` during a transition.
+    pub bars: Cow<'a, [Bar]>,
     pub scale: Scale,
     pub style: Style,
     /// Whether each key is a square of a small chart.
     pub is_countable: bool,
+    /// Whether the keys are too many to tell apart. Only the topic's heaviest then have segments.
+    pub has_many_keys: bool,
     /// Whether the partition numbers are below this plot, rather than shared with the next.
     pub has_numbers: bool,
     /// The index of the bar that is marked as hot.
     pub hot_bar: Option<usize>,
+    /// The id of the key that makes that bar hot.
+    pub hot_key: Option<u32>,
     pub left: f64,
     pub right: f64,
     pub top: f64,
@@ -177,12 +147,19 @@ pub(super) struct Plot<'a> {
     pub bar_width: f64,
 }
 
-/// Lays out a plot for each of `sides`.
-pub(super) fn plots<'a>(pen: &Pen, report: &'a Report, sides: &[Side], scale: Scale, style: Style) -> Vec<Plot<'a>> {
+/// Lays out a plot for each of `sides`. Plots with axes leave `reserved_height` free below them.
+pub(super) fn plots<'a>(
+    pen: &Pen,
+    report: &'a Report,
+    sides: &[Side],
+    scale: Scale,
+    style: Style,
+    reserved_height: f64,
+) -> Vec<Plot<'a>> {
     let is_countable = style == Style::Small && countable_share(report).is_some();
     let plot = |(index, &side): (u32, &Side)| {
         let area = match style {
-            Style::Axes => area_with_axes(pen, scale, index, sides.len()),
+            Style::Axes => area_with_axes(pen, scale, index, sides.len(), reserved_height),
             Style::Pair => pair_area(pen, report, side),
             Style::Small => small_area(pen, report, side, sides.len()),
         };
@@ -195,7 +172,8 @@ pub(super) fn plots<'a>(pen: &Pen, report: &'a Report, sides: &[Side], scale: Sc
         } else {
             report.colors_hot_key(id) || report.colors_hot_partition(id)
         };
-        let hot_bar = load.busiest.filter(|_| is_hot).map(|busiest| (busiest / load.partitions_per_bar()) as usize);
+        let hot_bar = load.busiest.filter(|_| is_hot).map(|busiest| load.bar_index(busiest));
+        let hot_key = load.busiest_key_id.filter(|_| report.colors_hot_key(id));
         let has_numbers = style != Style::Small || !can_share_numbers(report) || sides.last() == Some(&side);
         let (left, right, top, baseline) = (area.x, area.right(), area.y, area.bottom());
         Plot {
@@ -203,11 +181,14 @@ pub(super) fn plots<'a>(pen: &Pen, report: &'a Report, sides: &[Side], scale: Sc
             side,
             topic,
             load,
+            bars: Cow::Borrowed(&load.bars),
             scale,
             style,
             is_countable,
+            has_many_keys: !report.mapping.has_few_keys,
             has_numbers,
             hot_bar,
+            hot_key,
             left,
             right,
             top,
@@ -251,20 +232,18 @@ fn small_area(pen: &Pen, report: &Report, side: Side, count: usize) -> Rect {
     }
 }
 
-fn area_with_axes(pen: &Pen, scale: Scale, index: u32, count: usize) -> Rect {
-    let (width, height, count) = (pen.look.width, pen.look.height, count as f64);
+fn area_with_axes(pen: &Pen, scale: Scale, index: u32, count: usize, reserved_height: f64) -> Rect {
+    let (width, height, count) = (pen.look.width, pen.look.height - reserved_height, count as f64);
     // Tick labels that would take a third of the chart get no extra margin, and are omitted.
-    let label_width = Font::LABEL.text_width(&scale.label(scale.max, &pen.look.labels)) + TICK_LABEL_GAP;
+    let label_width = Font::LABEL.text_width(&number::percent(scale.max, &pen.look.labels)) + TICK_LABEL_GAP;
     let margin_left = if label_width < width / 3.0 { label_width.max(MIN_MARGIN_LEFT) } else { MIN_MARGIN_LEFT };
-    // As a record count, the mean can be as wide as the top tick.
-    let margin_right = if scale.records.is_some() { MARGIN_RIGHT.max(label_width + 1.0) } else { MARGIN_RIGHT };
     let (left, right, top, bottom) = if pen.is_narrow() {
         let row_height = height / count;
-        (margin_left, width - margin_right, row_height * f64::from(index), row_height * f64::from(index + 1))
+        (margin_left, width - MARGIN_RIGHT, row_height * f64::from(index), row_height * f64::from(index + 1))
     } else {
         let column_width = (width - margin_left) / count;
         let left = margin_left + column_width * f64::from(index);
-        (left, left + column_width - margin_right, 0.0, height)
+        (left, left + column_width - MARGIN_RIGHT, 0.0, height)
     };
     Rect::new(left, top + MARGIN_TOP, right - left, bottom - top - MARGIN_TOP - MARGIN_BOTTOM)
 }
@@ -298,16 +277,32 @@ impl Plot<'_> {
         Rect::new(fast_round(self.center_x(bar_index) - self.bar_width / 2.0), top, self.bar_width, bottom - top)
     }
 
-    /// The keys of a bar that get their own segment, heaviest first. A thin bar has segments only for the topic's five heaviest keys.
+    /// The keys of a bar that get their own segment, heaviest first. With thin bars or many keys, only the hot key and the topic's five
+    /// heaviest do.
     pub fn segments<'b>(&self, bar: &'b Bar) -> &'b [Piece] {
+        let shows_light_keys = self.is_countable || !(self.has_thin_bars() || self.has_many_keys);
         let mut stacked = 0.0;
         let fits = |piece: &&Piece| {
             let bottom = self.y(stacked);
             stacked += piece.share;
             bottom - self.y(stacked) >= MIN_SEGMENT_HEIGHT
-                && (!self.has_thin_bars() || self.is_countable || piece.hue.is_some())
+                && (shows_light_keys || piece.hue.is_some() || self.hot_key == Some(piece.id))
         };
         &bar.pieces[..bar.pieces.iter().take_while(fits).count()]
+    }
+
+    /// The hot key's part of its bar, even if that is too low to be one of the [`segments`](Self::segments).
+    pub fn hot_segment(&self) -> Option<Rect> {
+        let index = self.hot_bar?;
+        let pieces = &self.bars.get(index)?.pieces;
+        let position = pieces.iter().position(|piece| self.hot_key == Some(piece.id))?;
+        let below: f64 = pieces[..position].iter().map(|piece| piece.share).sum();
+        Some(self.bar_rect(index, self.y(below + pieces[position].share), self.y(below)))
+    }
+
+    /// Whether a key is a bucket of the heaviest key, which is salted.
+    pub fn is_bucket_of_heaviest(&self, piece: &Piece) -> bool {
+        self.topic.salt > 0 && piece.hue == Some(0)
     }
 
     pub fn has_thin_bars(&self) -> bool {

@@ -15,22 +15,25 @@ const RADIUS: f64 = 4.5;
 const TOTAL_HEIGHT: f64 = 17.0;
 const HOT_TOTAL_HEIGHT: f64 = 32.0;
 
-pub(super) fn draw(pen: &mut Pen, plot: &Plot, states: &States) {
+/// `named_below` is the id of a key that needs no flag, because the open partition names it.
+pub(super) fn draw(pen: &mut Pen, plot: &Plot, states: &States, named_below: Option<u32>) {
     for marked in states.marked_keys() {
         let Some(partition) = plot.side.select(marked.key.a, marked.key.b) else { continue };
-        let index = (partition / plot.load.partitions_per_bar()) as usize;
-        let Some(bar) = plot.load.bars.get(index) else { continue };
+        let index = plot.load.bar_index(partition);
+        let Some(bar) = plot.bars.get(index) else { continue };
         let (x, top) = (plot.center_x(index), plot.bar_top(bar));
         let has_segment = plot.segments(bar).iter().any(|piece| piece.id == marked.key.id);
+        let is_inked = marked.role == Role::Typed || (marked.role == Role::Selected && plot.has_many_keys);
+        if is_inked && !has_segment && !pen.is_small {
+            let y = plot.y(bar.share).min(plot.baseline - MIN_SEGMENT_HEIGHT);
+            pen.fill_rect(plot.bar_rect(index, y, y + MIN_SEGMENT_HEIGHT), pen.theme.ink);
+        }
         match marked.role {
-            Role::Typed if pen.is_small || has_segment => {}
-            Role::Typed => {
-                let y = plot.y(bar.share).min(plot.baseline - MIN_SEGMENT_HEIGHT);
-                pen.fill_rect(plot.bar_rect(index, y, y + MIN_SEGMENT_HEIGHT), pen.theme.ink);
-            }
+            Role::Typed => {}
             Role::Draft if pen.is_small => pen.diamond((x, top - RADIUS - 1.0), RADIUS, pen.theme.ink),
             Role::Selected if pen.is_small => draw_pointer(pen, (x, top - 2.0)),
-            Role::Selected if has_segment && !plot.has_thin_bars() => {}
+            Role::Selected if named_below == Some(marked.key.id) => {}
+            Role::Selected if has_segment && !plot.has_thin_bars() && !plot.has_many_keys => {}
             Role::Selected | Role::Draft => draw_flag(pen, plot, marked, index, top),
         }
     }

@@ -1,4 +1,4 @@
-//! The percentages or record counts above the bars of the Load chart: for every bar if they fit, and otherwise for the busiest three.
+//! The percentages above the bars of the Load chart: for every bar if they fit, and otherwise for the busiest three.
 //! A hot partition's is larger, and has a warning triangle. Lengths are in CSS pixels.
 
 use alloc::{string::String, vec::Vec};
@@ -39,7 +39,6 @@ const SORT_SCALE: f64 = 1e12;
 enum Format {
     Percent,
     PercentDigits,
-    Records { total: u64 },
 }
 
 impl Format {
@@ -47,7 +46,6 @@ impl Format {
         match self {
             Self::Percent => number::percent(share, labels),
             Self::PercentDigits => number::percent_digits(share, labels),
-            Self::Records { total } => number::count((share * total as f64).round() as u64, labels),
         }
     }
 }
@@ -73,7 +71,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
         let bar = &bars[index];
         let text = format.text(bar.share, labels);
         let mut x = plot.center_x(index);
-        let bar_top = plot.bar_top(bar).min(plot.baseline - EMPTY_BAR_HEIGHT);
+        let bar_top = plot.bar_top(&plot.bars[index]).min(plot.baseline - EMPTY_BAR_HEIGHT);
         let y = bar_top - LABEL_OFFSET;
         if is_sparse {
             x = keep_inside(plot, (x, y), &text);
@@ -104,10 +102,7 @@ fn choose_labelling(plot: &Plot, labels: &Labels) -> Labelling {
     };
     // Some languages write `17 %`. The width estimate counts that space as a whole character, but it is only half as wide.
     let overestimate = if labels.percent().contains(' ') { Font::STRONG.width(1) / 2.0 } else { 0.0 };
-    if let Some(total) = plot.scale.records {
-        let format = Format::Records { total };
-        Labelling { format, label_count: if all_fit(format, 0.0) { bars.len() } else { MAX_SPARSE_LABELS } }
-    } else if all_fit(Format::Percent, overestimate) {
+    if all_fit(Format::Percent, overestimate) {
         Labelling { format: Format::Percent, label_count: bars.len() }
     } else if plot.style == Style::Axes && all_fit(Format::PercentDigits, 0.0) {
         Labelling { format: Format::PercentDigits, label_count: bars.len() }

@@ -1,5 +1,5 @@
-//! The Mapping chart for one topic: a box per partition, in columns. Each box has a header on its left with the partition's number and
-//! share, followed by its heaviest keys, wrapped like text. Lengths are in CSS pixels.
+//! The Mapping chart for a few keys in one topic: a box per partition, in columns. Each box has a header on its left with the partition's
+//! number and share, followed by its keys, wrapped like text. Lengths are in CSS pixels.
 
 use alloc::{
     string::{String, ToString},
@@ -20,45 +20,53 @@ use crate::{
         state::{State, States},
     },
     order::OrderBy,
-    report::{KeyRow, Pick, Report, TopicLoad, load::MAX_BARS},
+    report::{KeyRow, Pick, Report},
     text::labels::fill,
 };
 
 const MAX_BOX_HEIGHT: f64 = 184.0;
+const MAX_BOX_COLUMNS: f64 = 5.0;
 /// The top margin, the gap between columns, and the padding of text.
 const GAP: f64 = 8.0;
 const ROW_GAP: f64 = 2.0;
 const HEADER_BORDER: f64 = 2.0;
 const LINE_HEIGHT: f64 = 18.0;
-/// A box with less room has only its number of keys.
-const MIN_KEY_COLUMNS: usize = 4;
+/// Every box has room for a label of this length, unless all keys are shorter.
+const KEY_COLUMNS: usize = 12;
+const SMALL_KEY_COLUMNS: usize = 9;
 
-/// The lengths that differ in a small chart.
+/// The lengths that depend on the report, or differ in a small chart.
 struct Sizes {
     margin_top: f64,
     min_box_height: f64,
     min_box_width: f64,
     header_width: f64,
+    has_shares: bool,
     /// Reserved at the right of a box for the number of keys that do not fit.
     overflow_width: f64,
 }
 
 impl Sizes {
     fn new(pen: &Pen, report: &Report) -> Self {
-        if !pen.is_small {
-            return Self {
-                margin_top: GAP,
-                min_box_height: 22.0,
-                min_box_width: 220.0,
-                header_width: 104.0,
-                overflow_width: 60.0,
-            };
-        }
-        let header_width =
-            (Font::LABEL.text_width(&report.settings.a.partitions.to_string()) + GAP + HEADER_BORDER).ceil();
-        let most_keys = report.load.a.bars.iter().map(|bar| bar.keys).max().unwrap_or(0);
-        let overflow_width = Font::LABEL.text_width(&number::count(most_keys, &pen.look.labels)) + 2.0 * GAP;
-        Self { margin_top: 0.0, min_box_height: 15.0, min_box_width: header_width + 58.0, header_width, overflow_width }
+        let (labels, load) = (&pen.look.labels, &report.load.a);
+        let last_number = (report.settings.a.partitions - 1).to_string();
+        // With many partitions, the report has shares only for groups of them.
+        let has_shares = !pen.is_small && has_weights(report) && load.partitions_per_bar() == 1;
+        let shares =
+            load.bars.iter().filter(|bar| has_shares && bar.keys > 0).filter_map(|bar| bar_share(report, load, bar));
+        let share_width =
+            shares.map(|share| Font::LABEL.text_width(&number::percent(share, labels)) + GAP).fold(0.0, f64::max);
+        let (margin_top, min_box_height, number_width, key_columns) = if pen.is_small {
+            (0.0, 15.0, Font::LABEL.text_width(&last_number) + GAP, SMALL_KEY_COLUMNS)
+        } else {
+            (GAP, 22.0, Font::NUMBER.text_width(&last_number) + 2.0 * GAP, KEY_COLUMNS)
+        };
+        let header_width = (number_width + share_width + HEADER_BORDER).ceil();
+        let others = load.bars.iter().map(|bar| bar.keys.saturating_sub(1)).max().unwrap_or(0);
+        let overflow_width = Font::LABEL.text_width(&fill(labels.more(), &number::count(others, labels))) + GAP;
+        let key_width = Font::KEY.width(key_labels::widest(report, key_columns).max(2)).ceil();
+        let min_box_width = header_width + key_width + overflow_width + 2.0 * GAP + 1.0;
+        Self { margin_top, min_box_height, min_box_width, header_width, has_shares, overflow_width }
     }
 }
 
@@ -66,7 +74,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let sizes = Sizes::new(pen, report);
     let (width, height) = (pen.look.width, pen.look.height - sizes.margin_top);
     let max_rows = ((height / sizes.min_box_height) as usize).max(2);
-    let max_columns = ((width / sizes.min_box_width) as usize).max(1);
+    let max_columns = ((width + GAP) / sizes.min_box_width).clamp(1.0, MAX_BOX_COLUMNS) as usize;
     let shown = shown_partitions(report, states, max_rows * max_columns);
     let omitted = report.settings.a.partitions - shown.len() as u32;
     let boxes = shown.len() + usize::from(omitted > 0);
@@ -87,8 +95,9 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     }
     if omitted > 0 {
         let (rect, labels) = (box_rect(shown.len()), &pen.look.labels);
-        let text =
-            fill(if pen.is_small { labels.more() } else { labels.more_partitions() }, &number::count(omitted, labels));
+        let [long, short] =
+            [labels.more_partitions(), labels.more()].map(|text| fill(text, &number::count(omitted, labels)));
+        let text = if !pen.is_small && Font::LABEL.text_width(&long) <= rect.width - GAP { long } else { short };
         pen.text_left((rect.x + GAP, rect.y + sizes.min_box_height / 2.0), Font::LABEL, pen.theme.ink3, &text);
     }
     for marked in states.marked_keys().into_iter().filter(|marked| marked.role != Role::Typed) {
@@ -145,31 +154,16 @@ fn draw_box(pen: &mut Pen, sizes: &Sizes, report: &Report, states: &States, part
     let (padding, font, color) =
         if pen.is_small { (GAP / 2.0, Font::LABEL, theme.ink3) } else { (GAP, Font::NUMBER, theme.ink) };
     pen.text_left((rect.x + padding, rect.center_y()), font, color, &partition.to_string());
-    // Above `MAX_BARS`, the report has shares only for groups of partitions.
-    if report.settings.a.partitions <= MAX_BARS
-        && (!pen.is_small || report.keys.has_only_record_counts())
-        && has_weights(report)
+    if sizes.has_shares
         && let Some(share) = load.bars.get(partition as usize).and_then(|bar| bar_share(report, load, bar))
     {
         let text = number::percent(share, &pen.look.labels);
-        let right = if pen.is_small { rect.right() } else { header.right() };
-        pen.text_right((right - GAP, rect.center_y()), Font::LABEL, theme.ink3, &text);
+        pen.text_right((header.right() - GAP, rect.center_y()), Font::LABEL, theme.ink3, &text);
     }
     if states.is_focused(&pick) {
         pen.focus_ring(rect);
     }
     pen.hits.add_rect(pick, rect, Layer::Back, partition);
-}
-
-/// The number of non-null keys in a partition; `None` if the report does not have it.
-fn key_count(load: &TopicLoad, partition: u32) -> Option<u32> {
-    // With many partitions, a bar sums several, and only the busiest have a row of their own.
-    let keys = match load.bars.get(partition as usize) {
-        Some(bar) if bar.first == bar.last => bar.keys,
-        _ => load.rows.iter().find(|row| row.partition == partition)?.keys,
-    };
-    let includes_null_key = load.null_keys().partition == Some(partition);
-    Some(keys.saturating_sub(u32::from(includes_null_key)))
 }
 
 /// A key's label in the wrapped text of a box.
@@ -182,16 +176,13 @@ struct Word {
     width: f64,
 }
 
-/// Wraps as many keys as fit into `max_lines` lines.
-fn wrap(report: &Report, keys: &[&KeyRow], line_width: f64, max_lines: usize) -> Vec<Word> {
+/// Wraps as many keys as fit into `max_lines` lines, with labels of up to `max_columns`.
+fn wrap(report: &Report, keys: &[&KeyRow], line_width: f64, max_lines: usize, max_columns: usize) -> Vec<Word> {
+    let max_columns = max_columns.min(Font::KEY.columns_in(line_width));
     let mut words = Vec::new();
-    if Font::KEY.columns_in(line_width - GAP) < MIN_KEY_COLUMNS {
-        return words;
-    }
     let (mut line, mut offset) = (0, 0.0);
     for key in keys {
-        let text =
-            key_labels::fit(report, key.key.as_deref().unwrap_or_default(), Font::KEY.columns_in(line_width - GAP));
+        let text = key_labels::fit(report, key_labels::in_topic(key, Side::A), max_columns);
         let width = Font::KEY.text_width(&text);
         if offset > 0.0 && offset + width > line_width {
             (line, offset) = (line + 1, 0.0);
@@ -205,7 +196,7 @@ fn wrap(report: &Report, keys: &[&KeyRow], line_width: f64, max_lines: usize) ->
     words
 }
 
-/// Draws the keys that fit into a partition's box, and `+3` for the others, or `…` if their number is unknown.
+/// Draws the keys that fit into a partition's box, and `+3` for the others.
 ///
 /// Returns the id and area of each key that it drew.
 fn draw_keys(
@@ -220,11 +211,14 @@ fn draw_keys(
     let mut keys: Vec<_> =
         report.keys.rows.iter().filter(|row| row.a == Some(partition) && row.key.is_some()).collect();
     keys.order_by_key(|key| !states.is_typed(key.id));
-    let total = key_count(&report.load.a, partition);
     let max_lines = ((rect.height / LINE_HEIGHT) as usize).max(1);
-    let has_line_per_key = total.is_some_and(|total| total as usize <= max_lines);
-    let overflow_width = if has_line_per_key { 0.0 } else { sizes.overflow_width };
-    let words = wrap(report, &keys, rect.width - sizes.header_width - GAP - overflow_width, max_lines);
+    let line_width = rect.width - sizes.header_width - GAP;
+    // Labels are shortened before any key is omitted.
+    let attempts = [usize::MAX, KEY_COLUMNS].into_iter();
+    let words = attempts
+        .map(|max_columns| wrap(report, &keys, line_width - GAP / 2.0, max_lines, max_columns))
+        .find(|words| words.len() == keys.len())
+        .unwrap_or_else(|| wrap(report, &keys, line_width - sizes.overflow_width, max_lines, KEY_COLUMNS));
     let lines = words.last().map_or(0, |word| word.line + 1);
     let top = rect.y + (rect.height - LINE_HEIGHT * lines as f64) / 2.0;
     let mut drawn = Vec::new();
@@ -246,14 +240,9 @@ fn draw_keys(
         pen.hits.add_rect(pick, region, Layer::Front, partition);
         drawn.push((word.key_id, region));
     }
-    let has_unlisted_keys = report.keys.more > 0;
-    let overflow = match total {
-        Some(total) if total as usize > words.len() && !report.keys.has_only_record_counts() => {
-            fill(labels.more(), &number::count(total - words.len() as u32, labels))
-        }
-        None if keys.len() > words.len() || has_unlisted_keys => "…".into(),
-        _ => return drawn,
-    };
-    pen.text_right((rect.right() - GAP / 2.0, rect.center_y()), Font::LABEL, theme.ink3, &overflow);
+    if keys.len() > words.len() {
+        let text = fill(labels.more(), &number::count((keys.len() - words.len()) as u32, labels));
+        pen.text_right((rect.right() - GAP / 2.0, rect.center_y()), Font::LABEL, theme.ink3, &text);
+    }
     drawn
 }

@@ -16,6 +16,12 @@ impl super::TopicLoad {
     pub(crate) fn partitions_per_bar(&self) -> u32 {
         self.bars.first().map_or(1, |bar| bar.last - bar.first + 1)
     }
+
+    /// The index of the bar that has this partition.
+    #[cfg(feature = "chart")]
+    pub(crate) fn bar_index(&self, partition: u32) -> usize {
+        (partition / self.partitions_per_bar()) as usize
+    }
 }
 
 #[cfg(feature = "chart")]
@@ -26,7 +32,7 @@ impl crate::report::Report {
         let are_whole = partitions.chain(load.heaviest.iter().map(|key| key.weight)).all(|weight| weight % 1.0 == 0.0);
         let total = weight(load.total).round() as u64;
         let may_be_percentages = total == 100 && !load.is_unique;
-        let is_counted = self.load.is_counted.unwrap_or(self.settings.is_own && are_whole && !may_be_percentages);
+        let is_counted = self.settings.is_own && are_whole && !may_be_percentages;
         (is_counted && total > 0).then_some(total)
     }
 }

@@ -1,4 +1,4 @@
-//! What the Load chart and its legend mark as hot. It follows the Load panel's answer, whichever panel is open and whatever is assumed.
+//! Where the Load chart is shown, and what it and its legend mark as hot. That follows the Load panel's answer, whichever panel is open and whatever is assumed.
 
 use crate::{
     report::{
@@ -10,6 +10,11 @@ use crate::{
 };
 
 impl Report {
+    /// Whether the Mapping chart is the Load chart: there is one topic, with too many keys to name, or with only record counts.
+    pub(crate) fn maps_as_load(&self) -> bool {
+        self.is_single() && !self.mapping.has_few_keys && self.possible().is_none()
+    }
+
     /// Whether a topic's busiest partition is hot. A small or partial sample has no verdict.
     pub(crate) fn is_skewed(&self, topic: TopicId) -> bool {
         matches!(answer(self), LoadAnswer::Measured(_))

@@ -57,6 +57,7 @@ pub(super) fn report(traffic: &Traffic, max_rows: Option<usize>) -> TopicLoad {
         busiest_share,
         busiest_key: busiest_key.map(|key| label(traffic.key_bytes(&key))),
         busiest_key_share,
+        busiest_key_id: busiest_key.map(|key| key.id),
         idle: load.idle(),
         gini: load.gini(),
         deviation: load.deviation(),

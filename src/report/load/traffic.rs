@@ -147,6 +147,15 @@ impl<'scenario, 'placements> Traffic<'scenario, 'placements> {
         })
     }
 
+    /// The number of other non-null keys in the pinned key's partition; `None` if that is not known.
+    pub fn neighbours_of_pin(&self) -> Option<u32> {
+        let placements = self.ranked.placements;
+        let pinned = placements.get(placements.pinned_row.filter(|_| !self.has_only_record_counts)?)?;
+        let partition = self.partition(&pinned)?;
+        let keys = self.load.partitions.get(partition as usize)?.keys as u32;
+        keys.checked_sub(1 + u32::from(self.null_keys.partition == Some(partition)))
+    }
+
     /// A row's key in this topic.
     pub fn key_bytes(&self, row: &Placed<'scenario>) -> &'scenario [u8] {
         self.id.select(row.key, row.key_b)

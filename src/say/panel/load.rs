@@ -24,8 +24,11 @@ use crate::{
 
 mod candidates;
 mod headline;
+mod neighbours;
 mod notes;
 mod tables;
+
+pub(super) use neighbours::with_neighbours;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
@@ -88,7 +91,7 @@ fn advice(voice: &Voice) -> Option<String> {
     Some(voice.plain_message(if null_keys_are_on_busiest { "fix.load.null" } else { "fix.load.none" }))
 }
 
-fn legend(voice: &Voice) -> Vec<LegendEntry> {
+pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let topics = voice.pair();
     let hot_candidates = || voice.report.load.candidates.iter().filter(|candidate| candidate.is_hot == Some(true));
     let has_hot_key = topics.iter().any(|topic| voice.report.colors_hot_key(topic.id))
@@ -98,19 +101,34 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let has_salt = topics.iter().any(|topic| topic.settings.salt > 0);
     let has_generated_keys = !voice.report.settings.workload.is_empty();
     let has_spread_records = topics.iter().any(|topic| topic.load.spread_weight() > 0.0);
-    let has_remainder = voice.report.load.candidates.is_empty()
-        && topics.iter().any(|topic| merges_keys(topic.load, voice.report.load.peak()));
+    let has_bars = voice.report.load.candidates.is_empty();
+    let has_many_keys = !voice.report.mapping.has_few_keys;
+    let has_pinned_key = has_bars && has_many_keys && is_pin_inked(voice.report);
+    let has_stripes =
+        has_bars && !has_many_keys && topics.iter().any(|topic| merges_keys(topic.load, voice.report.load.peak()));
+    let has_other_keys = has_bars && has_many_keys && (has_hot_key || has_pinned_key || has_salt);
     let groups_partitions = topics.iter().any(|topic| topic.load.partitions_per_bar() > 1);
     Legend::new(voice)
         .entry_if(has_hot_key, Swatch::HotBar, "legend.hot")
         .entry_if(has_hot_partition, Swatch::HotBar, "legend.hotPartition")
         .entry_if(has_salt, Swatch::MismatchedCell, "legend.salted") // The salt buckets of the heaviest key.
+        .entry_if(has_pinned_key, Swatch::SquareA, "legend.pinned")
+        .entry_if(has_other_keys, Swatch::FaintSquareA, "legend.rest")
         .entry(Swatch::DottedLine, "legend.fair") // The mean load.
-        .entry_if(has_remainder, Swatch::StripedBar, "legend.rest") // All but the heaviest keys.
+        .entry_if(has_stripes, Swatch::StripedBar, "legend.rest") // All but the heaviest keys.
         .entry_if(has_generated_keys, Swatch::Tick, "legend.expected") // The load that the generator gives on average.
         .entry_if(has_spread_records, Swatch::DottedBar, "legend.drawn") // Records placed at random or round-robin.
         .entry_if(groups_partitions, Swatch::None, "legend.groupedBars")
         .finish()
+}
+
+/// Whether a key is pinned that has a bar, and is not coloured as hot.
+fn is_pin_inked(report: &Report) -> bool {
+    let Some(row) = report.keys.rows.iter().find(|row| Some(row.id) == report.settings.pin) else { return false };
+    TopicId::PAIR.into_iter().any(|topic| {
+        let is_hot = report.colors_hot_key(topic) && report.load.topic(topic).busiest_key_id == Some(row.id);
+        topic.select(row.a, row.b).is_some() && !is_hot
+    })
 }
 
 /// Whether a bar has keys without a segment of their own: there are too many, or they are too light to draw beside the `peak`.

@@ -5,7 +5,7 @@
 
 use alloc::{string::ToString, vec::Vec};
 
-use super::{PanelText, consumers, missing};
+use super::{PanelText, consumers, load, missing};
 use crate::{
     report::{
         Report,
@@ -60,7 +60,7 @@ fn headline_sentence(voice: &Voice) -> Sentence {
     // With three or more topics, the result for all of them comes first.
     let sentence = topics::headline(voice, sentence);
     // Adds the editable partition counts, and the partitions of the key that the user pinned (selected).
-    headline::with_counts_and_pin(voice, sentence)
+    load::with_neighbours(voice, headline::with_counts_and_pin(voice, sentence))
 }
 
 /// The headline about topics A and B.
@@ -168,6 +168,9 @@ pub(super) fn question(voice: &Voice) -> Sentence {
 }
 
 pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
+    if voice.report.shown().maps_as_load() {
+        return load::legend(voice);
+    }
     if voice.report.shown().has_mapping_bars() {
         return legend_with(voice, bars::legend_messages(voice));
     }

@@ -47,7 +47,7 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
             .unwrap_or_else(|| Sentence::new(lead(voice, hotter, skew), cause(voice, hotter, skew))),
     };
     // Adds the editable partition counts, and describes the key that the user has selected, if any.
-    headline::with_counts_and_pin(voice, sentence)
+    super::with_neighbours(voice, headline::with_counts_and_pin(voice, sentence))
 }
 
 /// What a sample lacks, and the records that the shares exclude: skipped keys, null keys and keys without a fixed partition.

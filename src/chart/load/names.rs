@@ -1,0 +1,114 @@
+//! The names of the keys in the Load chart: inside their segments and, for a hot key that does not fit there, beside its bar.
+//!
+//! Lengths are in CSS pixels.
+
+use alloc::string::String;
+
+use super::layout::Plot;
+use crate::{
+    chart::{geometry::Rect, key_labels, number, pen::Pen, scene::Font, theme::Rgb},
+    report::Report,
+    text::shorten::columns,
+};
+
+const MIN_LABELLED_HEIGHT: f64 = 17.0;
+/// A shorter label would not identify the key.
+pub(super) const MIN_COLUMNS: usize = 7;
+/// A key of up to `MIN_COLUMNS` is still recognizable at this length.
+const MIN_SHORT_COLUMNS: usize = 5;
+/// With less room, the hot key's name is beside its bar rather than shortened.
+const MIN_HOT_COLUMNS: usize = 14;
+const MAX_HOT_COLUMNS: usize = 24;
+const PADDING: f64 = 8.0;
+/// A label is centred within this distance from the top of its segment.
+const LABEL_BOX_HEIGHT: f64 = 22.0;
+/// The minimum distance between the middle of a label and the mean line.
+const MEAN_CLEARANCE: f64 = 9.0;
+
+/// Between a bar and the name beside it.
+const GAP: f64 = 6.0;
+/// From the top of another bar up to the middle of that name, which leaves room for the bar's percentage.
+const TOTAL_CLEARANCE: f64 = 24.0;
+/// How far such a percentage can be from the middle of its bar.
+const TOTAL_REACH: f64 = 40.0;
+
+/// Names a key inside its segment, and returns whether there was room.
+pub(super) fn draw_inside(pen: &mut Pen, plot: &Plot, report: &Report, segment: Rect, id: u32, color: Rgb) -> bool {
+    let Some((text, y)) = label_inside(plot, report, segment, id) else { return false };
+    if Font::KEY.text_width(&text) + 2.0 * PADDING <= segment.width {
+        pen.text_left((segment.x + PADDING, y), Font::STRONG_KEY, color, &text);
+    } else {
+        pen.text_centered((segment.center_x(), y), Font::STRONG_KEY, color, &text);
+    }
+    true
+}
+
+/// The text and the vertical position of a segment's label, if it has room for one.
+fn label_inside(plot: &Plot, report: &Report, segment: Rect, id: u32) -> Option<(String, f64)> {
+    let room = Font::KEY.columns_in(segment.width - 1.0);
+    // Most segments are too small, so this comes before the search for the key.
+    if segment.height < MIN_LABELLED_HEIGHT || room == 0 {
+        return None;
+    }
+    let y = label_y(segment, plot.mean_y())?;
+    if plot.hot_key == Some(id) {
+        let key = plot.load.busiest_key.as_deref()?;
+        let text = key_labels::fit(report, key, room.max(MIN_HOT_COLUMNS));
+        return (columns(&text) <= room).then_some((text, y));
+    }
+    let key = key_labels::in_topic(report.keys.rows.iter().find(|row| row.id == id)?, plot.side);
+    let is_short = columns(key) <= MIN_COLUMNS;
+    let min_columns = columns(key).min(if is_short { MIN_SHORT_COLUMNS } else { MIN_COLUMNS });
+    // Fragments of many equally heavy ids would tell nothing. The tooltip has the key.
+    let is_fragment_of_id = !is_short && plot.load.is_unique && plot.load.keys > 1 && columns(key) > room;
+    (!key.is_empty() && room >= min_columns && !is_fragment_of_id).then(|| (key_labels::fit(report, key, room), y))
+}
+
+/// The middle of a segment's label: near its top, or moved off the mean line. `None` if it fits neither below nor above that line.
+fn label_y(segment: Rect, mean_y: f64) -> Option<f64> {
+    let preferred = segment.y + segment.height.min(LABEL_BOX_HEIGHT) / 2.0;
+    let (above, below, half_height) = (mean_y - MEAN_CLEARANCE, mean_y + MEAN_CLEARANCE, Font::KEY.size() / 2.0);
+    if (preferred - mean_y).abs() >= MEAN_CLEARANCE {
+        Some(preferred)
+    } else if below + half_height <= segment.bottom() {
+        Some(below)
+    } else {
+        (above - half_height > segment.y).then_some(above)
+    }
+}
+
+/// Names the hot key beside its bar, unless its segment has the name. It is level with that segment, or as much higher as the
+/// neighbouring bars require.
+pub(super) fn draw_beside(pen: &mut Pen, plot: &Plot, report: &Report) {
+    let (Some(id), Some(index), Some(key)) = (plot.hot_key, plot.hot_bar, &plot.load.busiest_key) else { return };
+    let Some(segment) = plot.hot_segment() else { return };
+    let has_segment = plot.segments(&plot.bars[index]).iter().any(|piece| piece.id == id);
+    if has_segment && label_inside(plot, report, segment, id).is_some() {
+        return;
+    }
+    let full_width = Font::KEY.text_width(&key_labels::fit(report, key, MAX_HOT_COLUMNS));
+    let (room_left, room_right) = (segment.x - plot.left, plot.right - segment.right());
+    let total_width = Font::LARGE.text_width(&number::percent(plot.load.bars[index].share, &pen.look.labels));
+    let is_right = room_right >= room_left.min(full_width + GAP + total_width);
+    let (room, near_edge, direction) =
+        if is_right { (room_right, segment.right(), 1.0) } else { (room_left, segment.x, -1.0) };
+
+    let reach = -TOTAL_REACH..=full_width + GAP + total_width + TOTAL_REACH;
+    let is_below_name =
+        |other: usize| other != index && reach.contains(&((plot.center_x(other) - near_edge) * direction));
+    let tops = (0..plot.bars.len()).filter(|other| is_below_name(*other)).map(|other| plot.bar_top(&plot.bars[other]));
+    let level = (segment.y + segment.height.min(LABEL_BOX_HEIGHT) / 2.0).min(plot.mean_y() - MEAN_CLEARANCE);
+    let y = tops.map(|top| top - TOTAL_CLEARANCE).fold(level, f64::min);
+
+    // Above its bar, the name must also clear the bar's own percentage, which is shifted inwards at the ends of the plot.
+    let is_above_bar = y - Font::KEY.size() / 2.0 < plot.bar_top(&plot.bars[index]);
+    let overhang = ((total_width - segment.width) / 2.0).max(total_width - segment.width - room_left.min(room_right));
+    let indent = GAP + if is_above_bar { overhang.max(0.0) } else { 0.0 };
+    let text = key_labels::fit(report, key, Font::KEY.columns_in(room - indent).min(MAX_HOT_COLUMNS));
+    let (x, color) = (near_edge + direction * indent, pen.theme.off);
+    if is_right {
+        pen.text_left((x, y), Font::STRONG_KEY, color, &text);
+    } else {
+        pen.text_right((x, y), Font::STRONG_KEY, color, &text);
+    }
+}
