@@ -75,8 +75,9 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
     let style = Style::choose(pen, sides, goal.is_some() || report.load.peak() > 1.0);
     let previous = pen.before().filter(|_| !extras.is_traceless).map(super::Before::charted_report);
     let scale = if style == Style::Small { Scale::small(report) } else { scale(report, previous, goal) };
-    // The charts of one of two topics, and of a fix's preview, are compared with another chart.
-    let open_bar = OpenBar::choose(pen, report).filter(|_| !matches!(chart, Chart::LoadA | Chart::LoadB));
+    // A chart of one named topic is compared with another, such as that of a fix's preview.
+    let has_only_bars = extras.is_captioned || matches!(chart, Chart::LoadA | Chart::LoadB);
+    let open_bar = OpenBar::choose(pen, report).filter(|_| !has_only_bars);
     let reserved_height = if open_bar.is_some() { inside::HEIGHT } else { 0.0 };
     let mut plots = layout::plots(pen, report, sides, scale, style, reserved_height);
     if let Some(before) = pen.before() {

@@ -50,16 +50,22 @@ impl Surface for SVGBackend<'_> {
 ///
 /// The output is byte-identical on every platform. It is empty if rendering fails.
 pub fn svg(chart: Chart, report: &Report, look: &Look) -> String {
-    render(Drawing::Full(chart), report, look)
+    render(Drawing::Full(chart), report, look, &Extras::default())
 }
 
 /// Like [`svg`], for a captioned figure: with a small input, the Load and Redis panels have a simpler chart in place of `chart`.
 pub fn captioned_svg(chart: Chart, report: &Report, look: &Look) -> String {
-    render(SimpleChart::of(report).map_or(Drawing::Full(chart), Drawing::Simple), report, look)
+    render(SimpleChart::of(report).map_or(Drawing::Full(chart), Drawing::Simple), report, look, &Extras::captioned())
 }
 
-fn render(drawing: Drawing, report: &Report, look: &Look) -> String {
-    elements(drawing, report, look).map(|body| finish(&body, look)).unwrap_or_default()
+impl Extras<'_> {
+    pub(crate) fn captioned() -> Self {
+        Self { is_captioned: true, ..Self::default() }
+    }
+}
+
+fn render(drawing: Drawing, report: &Report, look: &Look, extras: &Extras) -> String {
+    elements(drawing, report, look, extras).map(|body| finish(&body, look)).unwrap_or_default()
 }
 
 fn size(look: &Look) -> (u32, u32) {
@@ -67,11 +73,11 @@ fn size(look: &Look) -> (u32, u32) {
 }
 
 /// Plotters' own output, which has the same elements in either theme.
-pub(crate) fn elements(drawing: Drawing, report: &Report, look: &Look) -> Option<String> {
+pub(crate) fn elements(drawing: Drawing, report: &Report, look: &Look, extras: &Extras) -> Option<String> {
     let mut raw = String::new();
     let mut backend = SVGBackend::with_string(&mut raw, size(look));
     let is_rendered =
-        super::draw_with(drawing, &mut backend, report, look, &Extras::default()).is_ok() && backend.present().is_ok();
+        super::draw_with(drawing, &mut backend, report, look, extras).is_ok() && backend.present().is_ok();
     drop(backend);
     // Drops plotters' opening `<svg>` tag, which `finish` replaces. The closing tag stays.
     let body = raw.split_once('>').map_or("", |(_, body)| body);

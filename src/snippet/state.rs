@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, format, string::String};
 
 use super::Control;
 use crate::{
-    chart::{Chart, Drawing, Look, svg},
+    chart::{Chart, Drawing, Extras, Look, svg},
     report::{Pick, Report},
     say::{SaidChart, Voice, Words, caption::SaidCaption, escape, figure::html as text_html},
 };
@@ -74,8 +74,8 @@ fn charts(report: &Report, voice: &Voice, chart: &SaidChart, height: f64, palett
     let charts = WIDTHS.into_iter().zip(["", " display=\"none\""]).map(|(width, display)| {
         let pin = report.settings.pin.map(|id| Pick::Key { id });
         let look = |dark| Look { height, dark, pin, ..Look::new(Chart::Mapping, width, voice.labels()) };
-        let [light, dark] =
-            [false, true].map(|dark| svg::elements(drawing, report.shown(), &look(dark)).unwrap_or_default());
+        let [light, dark] = [false, true]
+            .map(|dark| svg::elements(drawing, report.shown(), &look(dark), &Extras::captioned()).unwrap_or_default());
         for property in ["fill", "stroke"] {
             let start = format!(" {property}=\"#");
             for (light, dark) in light.split(&start).zip(dark.split(&start)).skip(1) {

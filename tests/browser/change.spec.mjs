@@ -213,21 +213,22 @@ for (const [chart, link, name, text] of [
   });
 }
 
-test("marks travel, but not where the reader wants no motion", async ({ page }) => {
-  const pictures = async () => {
-    await openStopped(page, "");
-    const seen = new Set([await picture(page)]);
-    await field(page, "b").fill("6");
-    for (let time = 0; time < 1000; time += 50) {
-      await page.clock.runFor(50);
-      seen.add(await picture(page));
-    }
-    return seen.size;
-  };
-  expect(await pictures()).toBeGreaterThan(4);
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  expect(await pictures()).toBe(2);
-});
+for (const [chart, link, tag] of [["mapping", "", []], ["load", "v1:panel=load", []], ["mapping", "v1:a=100&b=100", ["@full"]]])
+  test(`marks travel, but not where the reader wants no motion: ${chart} of ${link || "the default"}`, { tag }, async ({ page }) => {
+    const pictures = async () => {
+      await openStopped(page, link);
+      const seen = new Set([await picture(page, chart)]);
+      await field(page, "b").fill("6");
+      for (let time = 0; time < 1000; time += 50) {
+        await page.clock.runFor(50);
+        seen.add(await picture(page, chart));
+      }
+      return seen.size;
+    };
+    expect(await pictures()).toBeGreaterThan(4);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    expect(await pictures()).toBe(2);
+  });
 
 test("Undo and Redo go through the steps, and so do Back and Forward, after a reload too", async ({ page }) => {
   await open(page, "", false);

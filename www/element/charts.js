@@ -149,8 +149,9 @@ export class Charts {
   }
 
   get #look() {
-    const { session, pointer } = this.#context;
+    const { host, session, pointer } = this.#context;
     const { words, report } = session;
-    return { dark: this.isDark, labels: words?.labels(report) ?? '', pin: pointer.pinnedIn(report) ?? undefined };
+    const pin = pointer.pinnedIn(report) ?? undefined;
+    return { dark: this.isDark, labels: words?.labels(report) ?? '', pin, captioned: host.caption };
   }
 }

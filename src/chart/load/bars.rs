@@ -34,7 +34,7 @@ const MAX_EXPECTED_TICK_WIDTH: f64 = 12.0;
 const EXPECTED_TICK_STROKE: f64 = 2.0;
 
 /// Thinner bars have no room for an outline, and would hide their colour.
-const MIN_DISTINCT_WIDTH: f64 = 3.0;
+pub(super) const MIN_DISTINCT_WIDTH: f64 = 3.0;
 
 const SEGMENT_GAP: f64 = 1.0;
 const HIGHLIGHT_GAP: f64 = 0.5;

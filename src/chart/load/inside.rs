@@ -24,7 +24,7 @@ use crate::{
 
 pub(super) const HEIGHT: f64 = 96.0;
 /// A lower chart needs all its height for the bars.
-const MIN_CHART_HEIGHT: f64 = 350.0;
+const MIN_CHART_HEIGHT: f64 = 330.0;
 const PADDING: f64 = 12.0;
 const TITLE_HEIGHT: f64 = 32.0;
 const STRIP_HEIGHT: f64 = 34.0;
@@ -78,7 +78,10 @@ impl<'a> OpenBar<'a> {
             vec![(chip.x, chip.bottom()), (chip.right(), chip.bottom()), (panel.right(), panel.y), (0.0, panel.y)];
         pen.polygon(funnel, theme.chrome, 1.0);
         pen.fill_rect(panel, theme.chrome);
-        bars::draw_outline(pen, plot, self.index);
+        // An outline would hide the colour of a very thin bar.
+        if plot.bar_width >= bars::MIN_DISTINCT_WIDTH {
+            bars::draw_outline(pen, plot, self.index);
+        }
         pen.rounded_rect(chip, NUMBER_RADIUS, theme.ink);
         pen.text_centered(chip.center(), Font::STRONG, theme.surface, &numbers);
 

@@ -14,6 +14,7 @@ const RADIUS: f64 = 4.5;
 // From the top of a bar to above its total.
 const TOTAL_HEIGHT: f64 = 17.0;
 const HOT_TOTAL_HEIGHT: f64 = 32.0;
+const HOT_TOTAL_HALF_WIDTH: f64 = 26.0;
 
 /// `named_below` is the id of a key that needs no flag, because the open partition names it.
 pub(super) fn draw(pen: &mut Pen, plot: &Plot, states: &States, named_below: Option<u32>) {
@@ -45,12 +46,19 @@ fn draw_pointer(pen: &mut Pen, (x, y): Point) {
     pen.polygon(vec![(x, y), (x - RADIUS, y - RADIUS - 1.0), (x + RADIUS, y - RADIUS - 1.0)], pen.theme.ink, 1.0);
 }
 
-/// A pill with a pointer, above a bar's total. If the bar is too tall for that, it is on the bar.
+/// A pill with a pointer, above a bar's total. If the bar is too tall for that, it is on the bar or, among many keys, beside its total.
 fn draw_flag(pen: &mut Pen, plot: &Plot, marked: MarkedKey, index: usize, bar_top: f64) {
     let (x, height) = (plot.center_x(index), PILL_HEIGHT + RADIUS);
     let above = bar_top - if plot.hot_bar == Some(index) { HOT_TOTAL_HEIGHT } else { TOTAL_HEIGHT };
     let tip = if above - height > plot.top - MARGIN_TOP { above } else { bar_top + height + 2.0 };
     let pill = marked.pill(plot.side, plot.right - plot.left);
+    if tip > bar_top && plot.has_many_keys {
+        // On the bar, it would seem to point at the heaviest key.
+        let offset = HOT_TOTAL_HALF_WIDTH + pill.width() / 2.0;
+        let center_x = if x < f64::midpoint(plot.left, plot.right) { x + offset } else { x - offset };
+        pen.hline(x.min(center_x), x.max(center_x), bar_top + 0.5, 1.0, pen.theme.ink);
+        return pill.draw(pen, (center_x, bar_top + 1.0 - PILL_HEIGHT / 2.0));
+    }
     let center_x = clamp(x, plot.left + pill.width() / 2.0, plot.right - pill.width() / 2.0);
     pill.draw(pen, (center_x, tip - RADIUS - PILL_HEIGHT / 2.0));
     draw_pointer(pen, (x, tip));

@@ -102,6 +102,17 @@ fn mapping_is_the_same_chart() {
 }
 
 #[test]
+fn a_captioned_figure_opens_no_partition() {
+    let report = tenants("a=48");
+    let look = look(&report, 624.0, 370.0);
+    let is_open = |is_captioned| {
+        let pen = compose(Drawing::Full(Chart::Load), &report, &look, &Extras { is_captioned, ..Extras::default() });
+        pen.scene.marks.iter().any(|mark| matches!(mark, Mark::Text { text, .. } if text.starts_with("Inside")))
+    };
+    assert_eq!([false, true].map(is_open), [true, false]);
+}
+
+#[test]
 fn bars_travel_to_their_new_heights() {
     let (previous, report) = (Rc::new(tenants("a=7")), tenants("a=6"));
     let still = look(&report, 912.0, 300.0);

@@ -33,7 +33,8 @@ const HEADER_BORDER: f64 = 2.0;
 const LINE_HEIGHT: f64 = 18.0;
 /// Every box has room for a label of this length, unless all keys are shorter.
 const KEY_COLUMNS: usize = 12;
-const SMALL_KEY_COLUMNS: usize = 9;
+/// Replaces `KEY_COLUMNS` in a small chart, and if partitions with keys would otherwise be omitted.
+const MIN_KEY_COLUMNS: usize = 9;
 
 /// The lengths that depend on the report, or differ in a small chart.
 struct Sizes {
@@ -47,7 +48,7 @@ struct Sizes {
 }
 
 impl Sizes {
-    fn new(pen: &Pen, report: &Report) -> Self {
+    fn new(pen: &Pen, report: &Report, key_columns: usize) -> Self {
         let (labels, load) = (&pen.look.labels, &report.load.a);
         let last_number = (report.settings.a.partitions - 1).to_string();
         // With many partitions, the report has shares only for groups of them.
@@ -56,10 +57,10 @@ impl Sizes {
             load.bars.iter().filter(|bar| has_shares && bar.keys > 0).filter_map(|bar| bar_share(report, load, bar));
         let share_width =
             shares.map(|share| Font::LABEL.text_width(&number::percent(share, labels)) + GAP).fold(0.0, f64::max);
-        let (margin_top, min_box_height, number_width, key_columns) = if pen.is_small {
-            (0.0, 15.0, Font::LABEL.text_width(&last_number) + GAP, SMALL_KEY_COLUMNS)
+        let (margin_top, min_box_height, number_width) = if pen.is_small {
+            (0.0, 15.0, Font::LABEL.text_width(&last_number) + GAP)
         } else {
-            (GAP, 22.0, Font::NUMBER.text_width(&last_number) + 2.0 * GAP, KEY_COLUMNS)
+            (GAP, 22.0, Font::NUMBER.text_width(&last_number) + 2.0 * GAP)
         };
         let header_width = (number_width + share_width + HEADER_BORDER).ceil();
         let others = load.bars.iter().map(|bar| bar.keys.saturating_sub(1)).max().unwrap_or(0);
@@ -68,14 +69,24 @@ impl Sizes {
         let min_box_width = header_width + key_width + overflow_width + 2.0 * GAP + 1.0;
         Self { margin_top, min_box_height, min_box_width, header_width, has_shares, overflow_width }
     }
+
+    fn max_rows(&self, pen: &Pen) -> usize {
+        (((pen.look.height - self.margin_top) / self.min_box_height) as usize).max(2)
+    }
+
+    /// The number of boxes that fit.
+    fn capacity(&self, pen: &Pen) -> usize {
+        self.max_rows(pen) * ((pen.look.width + GAP) / self.min_box_width).clamp(1.0, MAX_BOX_COLUMNS) as usize
+    }
 }
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
-    let sizes = Sizes::new(pen, report);
-    let (width, height) = (pen.look.width, pen.look.height - sizes.margin_top);
-    let max_rows = ((height / sizes.min_box_height) as usize).max(2);
-    let max_columns = ((width + GAP) / sizes.min_box_width).clamp(1.0, MAX_BOX_COLUMNS) as usize;
-    let shown = shown_partitions(report, states, max_rows * max_columns);
+    let used_partitions = (report.settings.a.partitions - report.load.a.empty_partitions()) as usize;
+    let sizes = Some(Sizes::new(pen, report, KEY_COLUMNS))
+        .filter(|roomy| !pen.is_small && used_partitions < roomy.capacity(pen))
+        .unwrap_or_else(|| Sizes::new(pen, report, MIN_KEY_COLUMNS));
+    let (width, height, max_rows) = (pen.look.width, pen.look.height - sizes.margin_top, sizes.max_rows(pen));
+    let shown = shown_partitions(report, states, sizes.capacity(pen));
     let omitted = report.settings.a.partitions - shown.len() as u32;
     let boxes = shown.len() + usize::from(omitted > 0);
     let columns = boxes.div_ceil(max_rows);
@@ -214,11 +225,11 @@ fn draw_keys(
     let max_lines = ((rect.height / LINE_HEIGHT) as usize).max(1);
     let line_width = rect.width - sizes.header_width - GAP;
     // Labels are shortened before any key is omitted.
-    let attempts = [usize::MAX, KEY_COLUMNS].into_iter();
+    let attempts = [usize::MAX, KEY_COLUMNS, MIN_KEY_COLUMNS].into_iter();
     let words = attempts
         .map(|max_columns| wrap(report, &keys, line_width - GAP / 2.0, max_lines, max_columns))
         .find(|words| words.len() == keys.len())
-        .unwrap_or_else(|| wrap(report, &keys, line_width - sizes.overflow_width, max_lines, KEY_COLUMNS));
+        .unwrap_or_else(|| wrap(report, &keys, line_width - sizes.overflow_width, max_lines, MIN_KEY_COLUMNS));
     let lines = words.last().map_or(0, |word| word.line + 1);
     let top = rect.y + (rect.height - LINE_HEIGHT * lines as f64) / 2.0;
     let mut drawn = Vec::new();
