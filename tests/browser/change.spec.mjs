@@ -119,7 +119,7 @@ test("weights are stepped for quoted keys and in a long list, but not for genera
   await act(page, "edit").click();
   for (const key of ["End", "ArrowRight"]) await page.locator(".keylist").press(key);
   await expect(keys).toContainText(['a,"b"5', "plain4"]);
-  // A key that leaves the list takes the keyboard with it: the one in its place stays as it was.
+  // The keyboard follows a key to the end of the list: the one in its place stays as it was.
   await typeKeys(page, Array.from({ length: 60 }, (_, n) => `k${n},5\n`).join(""));
   await act(page, "edit").click();
   for (const key of ["Home", "ArrowLeft"]) await page.locator(".keylist").press(key);
@@ -127,7 +127,7 @@ test("weights are stepped for quoted keys and in a long list, but not for genera
   await settled(page);
   for (const key of ["ArrowLeft", "ArrowLeft"]) await page.locator(".keylist").press(key);
   await settled(page);
-  expect((await link(page)).match(/k\d+,[1-4]\b/g)).toEqual(["k0,4"]);
+  expect((await link(page)).match(/k\d+,[1-4]\b/g)).toEqual(["k0,2"]);
   // What is drawn has its weights from elsewhere.
   await open(page, "v1:workload=uniform&events=50");
   const before = await link(page);

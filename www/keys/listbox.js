@@ -25,8 +25,9 @@ import { stepped } from './weights.js';
 
 /** A list of up to this many rows is rendered whole. */
 const WHOLE = 48;
-/** The number of rows that are rendered beyond each edge. */
-const OVERSCAN = 6;
+/** The number of rows that are rendered beyond each edge while scrolling, and after a change, which must be quick. */
+const OVERSCAN = 8;
+const FIRST_OVERSCAN = 1;
 /** Scrolling has ended after this many milliseconds. */
 const SCROLL_END = 150;
 
@@ -196,8 +197,9 @@ export class Listbox {
     const from = isWhole ? 0 : Math.max(Math.min(Math.floor(position / size), source.length - visible), 0);
     const to = isWhole ? source.length : Math.min(from + visible, source.length);
     if (this.#rows.length === 0 || from < this.#first || to > this.#first + this.#rows.length) {
-      this.#first = Math.max(from - OVERSCAN, 0);
-      this.#rows = source.rows(this.#first, Math.min(to + OVERSCAN, source.length));
+      const overscan = this.#rows.length === 0 ? FIRST_OVERSCAN : OVERSCAN;
+      this.#first = Math.max(from - overscan, 0);
+      this.#rows = source.rows(this.#first, Math.min(to + overscan, source.length));
       this.#fill(source);
     }
     list.style.setProperty('--height', `${height}px`);
