@@ -188,7 +188,9 @@ export class ImportStatus {
     const reading = table && key ? JSON.stringify({ ...JSON.parse(table.reading), key }) : table?.reading;
     // Only the first notice is shown. The cards of Load already ask which column is the key.
     const isKeySettled = key !== null || this.#showsCandidates;
-    const warning = table?.warnings.find(({ kind }) => !isKeySettled || kind !== 'key-column');
+    // The notes name the rejected rows.
+    const said = [isKeySettled && 'key-column', table?.notes.length && 'rejected'];
+    const warning = table?.warnings.find(({ kind }) => !said.includes(kind));
     const line = progress
       ? words.text('data.reading', { n: progress.rows })
       : plain((reading && this.#actions.read(reading)?.line) || []);

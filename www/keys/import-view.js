@@ -173,7 +173,6 @@ export class ImportView {
         'header',
         {},
         el('h2', {}, name),
-        el('button', { type: 'button', class: 'plain', 'data-act': 'close' }, words.text('data.close')),
         el('button', { type: 'button', class: 'plain', 'data-act': 'done' }, words.text('import.done')),
       ),
       el('p', { role: 'status', 'aria-busy': String(isBusy) }, line),
@@ -183,6 +182,7 @@ export class ImportView {
       el('p', { class: 'hint' }, words.text('import.hint')),
       ...keptColumns(state),
       ...skipped(state, this.#source),
+      el('button', { type: 'button', class: 'plain', 'data-act': 'close' }, words.text('data.close')),
     ]);
     if (isBusy) return;
     // A control that was used no longer follows its attributes.
