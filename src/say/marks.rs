@@ -8,10 +8,10 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{Text, Voice, names, ranges};
+use super::{Text, Voice, names, panel::mapping::bars, ranges};
 use crate::{
     key::Format,
-    report::{KeyRow, PartitionRow, Pick, Report, TopicLoad, TopicSettings},
+    report::{KeyRow, PartitionRow, Pick, Report, TopicLoad, TopicSettings, flows::Source},
     scenario::TopicId,
 };
 
@@ -92,6 +92,10 @@ fn describe_partition_pair(voice: &Voice, a: u32, b: u32) -> Text {
 
 /// A partition with its load. A range of partitions that is rendered as one mark is only named.
 fn describe_partitions(voice: &Voice, topic: TopicId, first: u32, last: u32) -> Text {
+    let matches = bars::describe_partition(voice, Source { topic, partition: first });
+    if let Some(matches) = matches.filter(|_| first == last) {
+        return matches;
+    }
     let topic = voice.topic(topic);
     let name = voice.topic_name(topic.settings);
     let Some(row) = partition_row(topic.load, first, last) else {

@@ -26,7 +26,7 @@ pub(super) mod cluster_output;
 mod consumers;
 mod lag;
 pub(super) mod load;
-mod mapping;
+pub(super) mod mapping;
 mod missing;
 mod other_problems;
 mod partial_sample;

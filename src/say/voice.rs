@@ -92,10 +92,10 @@ impl<'a> Voice<'a> {
         Self { words: self.words.with_variant(suffix), ..self.clone() }
     }
 
-    /// A formatter whose headline also describes the partition that the Mapping chart follows for this selection.
-    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
-    pub(crate) fn following(self, selection: Option<&crate::report::Pick>) -> Self {
-        Self { followed: self.report.has_mapping_bars().then(|| self.report.followed(selection)), ..self }
+    /// A formatter whose headline also describes the partition that the Mapping chart follows at first.
+    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+    pub(crate) fn following(self) -> Self {
+        Self { followed: self.report.has_mapping_bars().then(|| self.report.followed(None)), ..self }
     }
 
     /// Disables the shortening of topic names, for exports.

@@ -20,7 +20,7 @@ class Card {
     const stage = {
       ...PASSIVE,
       height: (id, width) => charts.height(id, width),
-      draw: (id, canvas, width, height, ratio) => charts.drawCurrent(id, canvas, { width, height, ratio }),
+      draw: (id, canvas, width, height, ratio) => charts.draw(id, canvas, { width, height, ratio }, null),
     };
     this.view = new ChartView(`candidate-${index}`, stage, signal);
     // The result is its text alternative.

@@ -47,7 +47,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
   const { language, offers } = session.speech;
   const { panel, topics } = report.settings;
   const { drafts, issue } = store.scenario;
-  const said = store.isPage ? view.saySelected(language, pointer.pinnedIn(report) ?? '') : view.say(language);
+  const said = store.isPage ? view.sayInPage(language) : view.say(language);
   const [after, fix] = [session.preview, store.preview?.fix];
   const { kind, level, fields, options } = formIn(host);
   const captioned = kind === 'captioned';

@@ -5,9 +5,12 @@ use alloc::{format, string::ToString};
 use crate::{
     chart::{
         geometry::{Rect, clamp},
-        key_labels, number,
+        key_labels,
+        marked::{PILL_HEIGHT, Role},
+        number,
         pen::{MEAN_DASH, Pen},
         scene::Font,
+        state::States,
     },
     report::{Report, TopicLoad, load::Bar},
 };
@@ -21,7 +24,7 @@ const MIN_HOT_WIDTH: f64 = 3.0;
 const LABEL_GAP: f64 = 8.0;
 const MAX_KEY_COLUMNS: usize = 14;
 
-pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, index: usize) {
+pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States, index: usize) {
     let Some(candidate) = report.load.candidates.get(index) else { return };
     let (theme, labels, width, load) = (pen.theme, &pen.look.labels, pen.look.width, &candidate.load);
     let all_bars = report.load.candidates.iter().flat_map(|candidate| &candidate.load.bars);
@@ -57,6 +60,11 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, index: usize) {
     }
     let mean = load.fair_share * f64::from(load.partitions_per_bar());
     pen.dashed_hline(0.0, width, y(mean.min(peak)) + 0.5, 1.0, theme.ink, MEAN_DASH);
+    // The report's keys are those of the selected column.
+    for marked in states.marked_keys().into_iter().filter(|marked| candidate.is_key && marked.role != Role::Typed) {
+        let Some(index) = marked.key.a.map(|partition| load.bar_index(partition)) else { continue };
+        marked.pill_with_partition(width).draw(pen, (pitch * (index as f64 + 0.5), baseline - PILL_HEIGHT / 2.0));
+    }
 }
 
 /// Names the hot key beside its segment, on the side that has more room.

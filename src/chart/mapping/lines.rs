@@ -283,10 +283,10 @@ fn tooltip_targets<'a, 'b>(look: &Look, key_lines: &'a [Line<'b>]) -> Vec<&'a Li
     };
     let pin = look.pin.filter(|_| look.pin != look.hover && look.pin != look.focus);
     let hover = look.hover.filter(|_| look.hover != look.focus);
-    [target(pin, State::Pinned), target(hover, State::Hover), target(look.focus, State::Hover)]
-        .into_iter()
-        .flatten()
-        .collect()
+    let all = [target(pin, State::Pinned), target(hover, State::Hover), target(look.focus, State::Hover)];
+    let mut targets: Vec<_> = all.into_iter().flatten().collect();
+    targets.dedup_by_key(|line| line.key.id);
+    targets
 }
 
 /// A tooltip shows a selected key and its partitions, in the middle of its line.

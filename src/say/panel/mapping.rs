@@ -25,7 +25,7 @@ use crate::{
     scenario::{Setting, TopicId},
 };
 
-mod bars;
+pub(in crate::say) mod bars;
 mod notes;
 mod table;
 

@@ -5,11 +5,12 @@ use alloc::string::ToString;
 use crate::{
     report::{
         dependency::is_decided,
+        flows::Source,
         kind::{CheckKind, VerdictKind},
         panel::mapping::mismatched_traffic,
     },
     say::{Sentence, Text, Voice, pair},
-    scenario::Measure,
+    scenario::{Measure, Panel},
 };
 
 /// Whether the bars show traffic that differs from the number of keys.
@@ -38,17 +39,24 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
     Sentence::new(lead, if has_explanation { causes } else { pair::matching_keys(voice) })
 }
 
-/// Adds how many keys of the followed partition match, unless they all match in every partition.
+/// Adds how many keys of the followed partition match.
 pub(super) fn with_followed(voice: &Voice, sentence: Sentence) -> Sentence {
+    let followed = voice.followed.and_then(|source| describe_partition(voice, source));
+    Sentence { rest: Text::join([sentence.rest, followed.unwrap_or_default()]), ..sentence }
+}
+
+/// How many keys of a partition match; `None` unless the chart has bars, and they show keys that do not match.
+pub(in crate::say) fn describe_partition(voice: &Voice, source: Source) -> Option<Text> {
     let report = voice.report;
-    let has_mismatch = report.alignment.mismatched_keys() > 0 && !report.keys.counts_rows();
-    let Some(source) = voice.followed.filter(|_| has_mismatch) else { return sentence };
+    let has_bars = voice.panel == Panel::Mapping && report.has_mapping_bars();
     let flow = report.mapping.flows.get(source);
     let (matching, keys) = (flow.matching.keys as u32, flow.total().keys as u32);
+    if !has_bars || keys == 0 || report.alignment.mismatched_keys() == 0 || report.keys.counts_rows() {
+        return None;
+    }
     let topic = voice.topic_name(report.settings.topic(source.topic));
     let values = values![partition = source.partition.to_string(), topic = topic, n = matching, m = keys];
-    let followed = voice.plural_message("bars.followed", &values, matching);
-    Sentence { rest: Text::join([sentence.rest, followed]), ..sentence }
+    Some(voice.plural_message("bars.followed", &values, matching))
 }
 
 /// The legend's messages for the matching and the mismatched part of a bar.
