@@ -5,6 +5,7 @@ pub(crate) mod distinct;
 pub(crate) mod labels;
 pub(crate) mod number;
 pub(crate) mod shorten;
+pub(crate) mod topic_names;
 
 #[cfg(feature = "chart")]
 pub use labels::Labels;

@@ -156,8 +156,8 @@ fn find_selected_row(scenario: &Scenario, budget: &Budget) -> Resumable<Option<u
 impl<'a> Placements<'a> {
     /// Hashes the keys, ranks them by weight, and sums them by pair of partitions.
     pub(super) fn new(scenario: &'a Scenario, budget: &'a Budget) -> Resumable<Self> {
-        // Caches the totals for each routing.
-        static AGGREGATE: Job<Routing, Aggregation> = Job::with_cache_size(2);
+        // Caches the totals for each routing. The page shows up to three pairs of topics, and a preview.
+        static AGGREGATE: Job<Routing, Aggregation> = Job::with_cache_size(4);
         let rows = &*scenario.rows;
         let topics = [&scenario.a, &scenario.b];
         let hashed =

@@ -42,7 +42,7 @@ const LARGEST_CLASS: u32 = 0;
 
 impl TopicRow {
     /// Whether the topic is not co-partitioned with the largest class.
-    pub(super) fn is_outlier(&self) -> bool {
+    pub(crate) fn is_outlier(&self) -> bool {
         self.class != LARGEST_CLASS
     }
 
@@ -170,6 +170,22 @@ pub(crate) struct TopicSummary<'a> {
     pub format: &'static str,
     /// The schema id, which only Schema Registry formats use.
     pub schema: u32,
+}
+
+#[cfg(feature = "say")]
+impl Report {
+    /// The names of all topics.
+    pub(crate) fn topic_names(&self) -> Vec<&str> {
+        if self.topics.is_empty() {
+            return Vec::from([&*self.settings.a.name, &*self.settings.b.name]);
+        }
+        self.topics.iter().map(|topic| &*topic.name).collect()
+    }
+
+    /// A topic's name without what all topics' names share, in at most `max_columns`.
+    pub(crate) fn topic_label(&self, name: &str, max_columns: usize) -> String {
+        crate::text::topic_names::label(name, &self.topic_names(), max_columns)
+    }
 }
 
 impl Report {

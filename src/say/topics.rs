@@ -62,7 +62,11 @@ fn lead(voice: &Voice) -> Option<Text> {
 /// How the first outlier differs, and then the result for the pair.
 fn details(voice: &Voice, pair: Sentence) -> Vec<Text> {
     let Report { topics, settings, verdict, .. } = voice.report;
-    let compared = voice.report.outliers().next().zip(topics.first());
+    // The page explains the pair that it shows.
+    let is_shown = |topic: &TopicRow, id: TopicId| voice.is_conditional && topic.id == id.id();
+    let outlier = voice.report.outliers().find(|topic| is_shown(topic, TopicId::B));
+    let reference = topics.iter().find(|topic| !topic.is_outlier() && is_shown(topic, TopicId::A));
+    let compared = outlier.or_else(|| voice.report.outliers().next()).zip(reference.or(topics.first()));
     let mut details = compared.map(|(outlier, reference)| differences(voice, outlier, reference)).unwrap_or_default();
     let is_elsewhere = verdict.kind() == VerdictKind::TopicsDiffer;
     // Otherwise topics A and B match only for their assumed clients.
@@ -121,7 +125,7 @@ pub(super) fn overview(table: &TableBuilder) -> Table {
     ];
     let rows = report.topics.iter().map(|topic| {
         Row::new([
-            topic.name.as_str().into(),
+            table.voice.shorten(&topic.name).into(),
             table.count(topic.partitions),
             table.voice.marked_client_name(TopicId::named(topic.id)).into(),
             names::format_name(topic.format, words).into(),

@@ -10,7 +10,6 @@ use crate::text::Labels;
 use crate::{
     report::{Report, TopicLoad, TopicSettings, flows::Source},
     scenario::{Panel, Setting, TopicId},
-    text::shorten,
 };
 
 /// In a sentence, topic names are shortened to this many terminal columns.
@@ -44,7 +43,8 @@ pub(super) struct Topic<'a> {
 }
 
 impl<'a> Voice<'a> {
-    /// Creates a formatter for a report, in the language of `words`. Topic names wider than 28 terminal columns are shortened.
+    /// Creates a formatter for a report, in the language of `words`. Long topic names lose the prefix and suffix
+    /// that they all share, and are shortened to 28 terminal columns.
     pub fn new(report: &'a Report, words: &Words) -> Self {
         // A message can have variants for some kinds of report: with one topic, the message `say.counts@one` replaces `say.counts`.
         // If several suffixes apply, the first one for which the message has a variant wins.
@@ -162,8 +162,11 @@ impl<'a> Voice<'a> {
         self.shorten(&topic.name)
     }
 
-    pub(super) fn shorten(&self, topic_name: &str) -> String {
-        shorten::cut(topic_name, self.name_width)
+    pub(crate) fn shorten(&self, topic_name: &str) -> String {
+        if self.name_width == usize::MAX || self.words.is_machine_readable() {
+            return topic_name.into();
+        }
+        self.report.topic_label(topic_name, self.name_width)
     }
 
     /// The name of a topic's producer client, with its partitioner if that is not the default.

@@ -43,7 +43,7 @@ function sentenceOf(now) {
 }
 
 /** The scenario's tags, and the question of an unchanged example. @param {Now} now @param {readonly import('../state/scenario.js').Preset[]} presets */
-function origin({ state, report, words, preview }, presets) {
+function origin({ state, report, words, preview, topicPattern }, presets) {
   const { example } = state.scenario;
   const preset = presets.find(({ id }) => id === example?.id);
   const isUnchanged = preset && settingsOf(preset.link) === settingsOf(report.link);
@@ -55,9 +55,11 @@ function origin({ state, report, words, preview }, presets) {
     el('span', { class: example ? 'tag' : 'tag own' }, example ? label : words.text('page.own')),
     ...(report.redis.tagging?.renamed ? [el('span', { class: 'tag solid what-if' }, words.text('page.whatIf'))] : []),
   ];
+  const pattern = report.settings.panel !== 'redis' && topicPattern();
+  const named = pattern ? words.text('topics.named', { n: report.settings.topics, pattern }) : '';
   return [
     el('span', { class: 'tags' }, ...tags),
-    el('span', { class: 'asks' }, isAsked ? words.text(`question.${preset.id}`) : ''),
+    el('span', { class: 'asks' }, isAsked ? words.text(`question.${preset.id}`) : named),
   ];
 }
 

@@ -22,6 +22,7 @@ import { Start } from './start.js';
 import { Tabs } from './tabs.js';
 import { Toolbar } from './toolbar.js';
 import { TopicBar } from './topic-bar.js';
+import { TopicCards } from './topic-cards.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../base/engine.js').Pick} Pick */
@@ -40,6 +41,7 @@ export class App {
   #tabs;
   #answer;
   #topics;
+  #cards;
   #controls;
   #comparison;
   #candidates;
@@ -78,6 +80,7 @@ export class App {
     this.#tabs = new Tabs(edit, this.#view, signal);
     this.#answer = new Answer(context, parts.sentence, this.#entry.status.source);
     this.#topics = new TopicBar(context, edit);
+    this.#cards = new TopicCards(context, edit, () => this.#topics.focus());
     this.#controls = new Controls(context, parts.plan, command);
     this.#comparison = new Comparison(context);
     this.#candidates = new Candidates(context);
@@ -103,9 +106,10 @@ export class App {
     const { panes, row } = this.#details;
     const main = el('div', { class: 'main-chart' }, this.#comparison.after, instead);
     main.append(records.counts, plan.playback, records.playback, records.controls);
-    this.#charts.append(this.#comparison.element, main, this.#candidates.element, this.#companions.element, help);
+    const cards = [this.#candidates.element, this.#cards.element];
+    this.#charts.append(this.#comparison.element, main, ...cards, this.#companions.element, help);
     this.#settings.append(this.#topics.element, this.#controls.element);
-    legend.list.after(this.#draftLegend);
+    legend.list.after(this.#draftLegend, this.#cards.hint);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
     const messages = [this.#entry.status.warnings, notice.element];
@@ -163,7 +167,8 @@ export class App {
     const answer = this.#answer.element;
     const holdHeight = () => (answer.style.minHeight = `${answer.offsetHeight}px`);
     for (const type of ['pointerdown', 'keydown'])
-      this.#settings.addEventListener(type, holdHeight, { signal, capture: true });
+      for (const controls of [this.#settings, this.#cards.element])
+        controls.addEventListener(type, holdHeight, { signal, capture: true });
     for (const type of ['pointerdown', 'focusin'])
       this.element.addEventListener(type, (event) => this.#sidebar.dismiss(event), { signal });
     // The first keystroke is drawn too.
@@ -234,9 +239,12 @@ export class App {
     this.#details.update(now);
     this.#comparison.update(now);
     this.#candidates.update(now);
-    this.#companions.update(now, Boolean(this.#comparison.element.hidden && this.#candidates.element.hidden));
+    this.#cards.update(drawn);
+    const hasRoom = [this.#comparison, this.#candidates, this.#cards].every(({ element }) => element.hidden);
+    this.#companions.update(now, hasRoom);
     const more = this.#details.open === 'more' ? this.#below : null;
-    parts.area.update(drawn, (index) => (index === 0 ? parts.plan.playback : more));
+    const first = this.#cards.element.hidden ? parts.plan.playback : null;
+    parts.area.update(drawn, (index) => (index === 0 ? first : more));
     parts.instead.inert = preview !== null;
     this.#footer.update(now);
     parts.fix = this.#footer.shown;
@@ -320,6 +328,7 @@ export class App {
     this.#comparison.draw();
     this.#parts.area.draw();
     this.#candidates.draw();
+    this.#cards.draw();
     this.#companions.draw();
   }
 
@@ -329,7 +338,8 @@ export class App {
     if (!now) return;
     this.#sidebar.keys.followInput(now);
     setText(this.#draftLegend, now.words.text('page.legend.draft'));
-    this.#draftLegend.hidden = this.#companions.element.hidden || !this.#entry.hasDraft;
+    const isDrawn = !this.#companions.element.hidden || !this.#cards.element.hidden;
+    this.#draftLegend.hidden = !isDrawn || !this.#entry.hasDraft;
   }
 
   /** The arguments of the last `mark`, for a table that opens later. @type {Parameters<App['mark']>} */

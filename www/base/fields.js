@@ -46,6 +46,9 @@ export const fieldsIn = (link) =>
 /** The link with these fields. @param {Fields} fields */
 export const linkWith = (fields) => `v1:${[...fields].map(([name, value]) => `${name}=${value}`).join('&')}`;
 
+/** The position of a topic in the link. @param {string} id */
+export const topicIndex = (id) => (id.startsWith('t') ? Number(id.slice(1)) - 1 : Number(id === 'b'));
+
 /** The id of the topic that a field belongs to, such as `t3` for `t3.client`; empty for other fields. @param {string} name */
 export const topicOf = (name) => TOPIC.exec(name)?.[0] ?? '';
 

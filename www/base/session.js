@@ -18,7 +18,7 @@ const MUCH = 4_000_000;
 /** A link of so many characters is one that a file was made with. */
 const LONG = 200_000;
 /** Before anything is worked out, what is slow of it is done for so many rows at a time, a few milliseconds each, and for so long in one task. */
-const PART = 20_000;
+export const PART = 20_000;
 const SLICE = 12;
 
 export class Session {

@@ -1,6 +1,7 @@
 // What charts ask of their element: their height, their drawing, and the mark at a position.
 
 import { DRAW, WORK } from './loop.js';
+import { Pairs } from './pairs.js';
 
 /** @typedef {import('../base/engine.js').Pick} Pick */
 /** @typedef {{width: number, height: number, ratio: number, time?: number}} Size in CSS pixels; `time` is the second of the lag model */
@@ -28,6 +29,7 @@ export class Charts {
   /** @param {Context} context */
   constructor(context) {
     this.#context = context;
+    this.pairs = new Pairs(context);
   }
 
   /** The engine's name of a chart. A preview compares the load of one topic, now and with the fix. @param {string} chart */
@@ -94,6 +96,12 @@ export class Charts {
   drawCurrent(chart, canvas, size) {
     const { session, room } = this.#context;
     session.view?.draw(this.#name(chart), canvas, { ...size, ...this.#look, forced: room.forcedColours, gone: -1 });
+  }
+
+  /** Draws the pair of a card that is not selected. @param {object} card @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size */
+  drawPair(card, chart, canvas, size) {
+    const look = { ...this.#look, pin: undefined, forced: this.#context.room.forcedColours };
+    this.pairs.view(card)?.draw(chart, canvas, { ...size, ...look, gone: -1 });
   }
 
   /** Draws for export: without hover or forced colours. @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {boolean} [dark] */

@@ -1,9 +1,10 @@
 // Brings the engine's report up to date with the state, in slices that keep the page responsive.
 
 import { STILL } from '../base/before.js';
-import { bytesOf } from '../base/fields.js';
+import { bytesOf, topicOf } from '../base/fields.js';
 import { hasFewKeys } from '../base/few-keys.js';
 import { ALL_ROWS, FIRST_ROWS } from '../base/session.js';
+import { betterOrder } from '../state/pairing.js';
 import { AGAIN } from './loop.js';
 import { Working } from './working.js';
 
@@ -49,13 +50,27 @@ export class Evaluator {
       const { detect } = store.scenario;
       this.#evaluate(FIRST_ROWS);
       // New records change settings, which is a part of the same undo step.
-      if (detect) return AGAIN;
+      if (detect || this.#selectPair()) return AGAIN;
     }
     const link = preview ? store.asked(preview.fields) : '';
     if (preview && !this.#prepare(link, FIRST_ROWS, stop)) return AGAIN;
     session.setPreview(link);
     this.#isReplaced = false;
     return undefined;
+  }
+
+  /** The full page compares two topics that differ, if there are any. Returns whether the pair has changed. */
+  #selectPair() {
+    const [store, { report, view }] = [this.#store, this.#session];
+    const { pairing, drafts } = store.scenario;
+    // A new order would drop what was typed into a topic's field and rejected.
+    if (!store.isPage || store.preview || !report || !view || drafts.some(([field]) => topicOf(field))) return false;
+    const order = betterOrder(pairing, report);
+    if (!order) return false;
+    store.secureKeys(report, view);
+    store.dispatch({ type: 'pair', link: view.rearranged(Uint32Array.from(order)), order });
+    this.startOver();
+    return true;
   }
 
   /** Adds the long tables and late comparisons; whether the report has changed, or `AGAIN`. */

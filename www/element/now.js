@@ -18,6 +18,8 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {import('../base/engine.js').Offers} offers the clients and assignors, with their names
  * @property {import('../base/words.js').Words} words
  * @property {() => import('../pkg/copartition.js').Companion[]} companions the small charts beside the open panel's
+ * @property {(name: string) => string} topicLabel a topic's name without what all topics' names share
+ * @property {() => string | undefined} topicPattern what they share, such as `prod.*.v1`
  * @property {number[]} typed the ids of the keys that the user typed, newest first
  * @property {boolean} dark
  * @property {Pick | null} held a pinned mark other than a key
@@ -63,6 +65,8 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     describe: (pick) => session.describe(pick),
     risks: (id) => session.view?.risks(session.speech.language, id) ?? [],
     companions: () => (session.preview ?? session.view)?.companions(session.speech.language) ?? [],
+    topicLabel: (name) => session.view?.topicLabel(session.speech.language, name) ?? name,
+    topicPattern: () => session.view?.topicPattern(),
     typed: evaluator.typed,
     offers,
     words: topics === 1 ? words.variant('@one') : words,

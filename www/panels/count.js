@@ -18,9 +18,8 @@ export class Count extends NumberField {
     this.#choices = choices;
   }
 
-  /** @param {Pick<import('../element/now.js').Now, 'report' | 'words' | 'draft' | 'issue'>} now */
-  show(now) {
-    const field = this.#field;
+  /** @param {Pick<import('../element/now.js').Now, 'report' | 'words' | 'draft' | 'issue'>} now @param {string} [field] */
+  show(now, field = this.#field) {
     const count = countOf(field, now, this.#choices);
     this.update({ ...count, draft: now.draft(field), issue: now.issue(field) });
     // The large steppers of the full page show it below the number.

@@ -1,15 +1,12 @@
 // Adds, removes and reorders a scenario's topics.
 
-import { pickFields, topicOf } from '../base/fields.js';
+import { pickFields, topicIndex, topicOf } from '../base/fields.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('../base/engine.js').Report} Report */
 
 /** The prefix of the link fields of the topic at a position. @param {number} index */
 const topicId = (index) => ['a', 'b'][index] ?? `t${index + 1}`;
-
-/** @param {string} id */
-const indexOf = (id) => (id.startsWith('t') ? Number(id.slice(1)) - 1 : Number(id === 'b'));
 
 /** Every topic of a report, in link order; the report groups them by set. @param {Report} report @returns {{id: string, name: string, partitions: number, client: string, format: string}[]} */
 export function topicsOf({ topics, settings }) {
@@ -18,7 +15,7 @@ export function topicsOf({ topics, settings }) {
     { id: 'b', ...settings.b },
   ];
   return topics.length > 0
-    ? [...topics].sort((one, other) => indexOf(one.id) - indexOf(other.id))
+    ? [...topics].sort((one, other) => topicIndex(one.id) - topicIndex(other.id))
     : pair.slice(0, settings.topics);
 }
 
@@ -26,18 +23,19 @@ export function topicsOf({ topics, settings }) {
 function rearrange(actions, change) {
   const { report, view } = actions.current();
   const order = change(Array.from({ length: report.settings.topics }, (_, index) => index));
-  actions.send({ type: 'rearrange', link: view.rearranged(Uint32Array.from(order)), order }, 'topics');
+  const pairing = order.length === report.settings.topics ? 'chosen' : 'open';
+  actions.send({ type: 'rearrange', link: view.rearranged(Uint32Array.from(order)), order, pairing }, 'topics');
 }
 
 /** Makes a topic one side of the compared pair. @param {Actions} actions @param {string} id @param {string} side */
 export function selectTopic(actions, id, side) {
-  const [from, to] = [id, side].map(indexOf);
+  const [from, to] = [id, side].map(topicIndex);
   rearrange(actions, (order) => order.map((index) => (index === from ? to : index === to ? from : index)));
 }
 
 /** @param {Actions} actions @param {string} id */
 export const removeTopic = (actions, id) =>
-  rearrange(actions, (order) => order.filter((index) => index !== indexOf(id)));
+  rearrange(actions, (order) => order.filter((index) => index !== topicIndex(id)));
 
 /** Adds a topic, which becomes topic B. In an own scenario its partition count is assumed; in an example it copies topic A. @param {Actions} actions */
 export function addTopic(actions) {

@@ -10,7 +10,7 @@ import * as scenarios from './scenario.js';
  * @typedef {{type: 'edit', field: string, text: string, place?: string}
  *   | {type: 'append', text: string, place?: string}
  *   | {type: 'workload', id: string, keys: Uint8Array | null}
- *   | {type: 'rearrange', link: string, order: number[]}
+ *   | {type: 'rearrange', link: string, order: number[], pairing?: Scenario['pairing']}
  *   | {type: 'open', link: string}
  *   | {type: 'new'}
  *   | {type: 'ask', fields: Field[]}
@@ -151,7 +151,7 @@ export function changed(scenario, change) {
     case 'workload':
       return scenarios.withWorkload(scenario, change.id, change.keys);
     case 'rearrange':
-      return scenarios.rearranged(scenario, change.link, change.order);
+      return { ...scenarios.rearranged(scenario, change.link, change.order), pairing: change.pairing ?? 'chosen' };
     case 'open':
       return scenarios.withPreferencesOf(scenarios.fromLink(change.link), scenario);
     case 'new':
@@ -173,7 +173,7 @@ export function changed(scenario, change) {
     case 'paste-table':
       return pasteTable(importing(scenario, change), change);
     case 'paste-output':
-      return scenarios.withLinkText(withoutTopics(scenario), change.text);
+      return { ...scenarios.withLinkText(withoutTopics(scenario), change.text), pairing: 'open' };
     case 'records': {
       const { topic: side, records, name } = change;
       const next = scenarios.withRecords(scenario, side, records);

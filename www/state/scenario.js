@@ -13,6 +13,7 @@ import {
 } from '../base/fields.js';
 import { isTable } from '../base/table.js';
 import { partsOf, together } from './given.js';
+import { settledPairing } from './pairing.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {[field: string, text: string]} Field */
@@ -44,6 +45,7 @@ import { partsOf, together } from './given.js';
  * @property {Uint8Array | null} aside the keys that a generated workload replaced
  * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
  * @property {{side: 'a' | 'b', name: string} | null} detect the settings still to be taken from new records
+ * @property {import('./pairing.js').Pairing} pairing
  * @property {import('../base/link.js').Found['issue']} issue what was wrong with the link's compressed form
  */
 
@@ -68,6 +70,7 @@ export const fromLink = (link, beside = null) => ({
   aside: null,
   example: undefined,
   detect: null,
+  pairing: hasField(link, ['pair']) ? 'chosen' : 'open',
   issue: null,
 });
 
@@ -210,7 +213,8 @@ export function settled(scenario, { asked, report, implied = [], presets }) {
   const command = valueOf(asked, COMMAND);
   if (hasField(asked, [REDACT]) && command !== report.redis.command.text) drafts.set(COMMAND, command).set(REDACT, '');
   const example = scenario.example === undefined ? exampleOf(report, presets) : scenario.example;
-  const next = { ...scenario, link: report.link, drafts: [...drafts], example };
+  const pairing = settledPairing(scenario.pairing, report);
+  const next = { ...scenario, link: report.link, drafts: [...drafts], example, pairing };
   if (!scenario.detect) return next;
   /** @type {Field[]} */
   const fields = implied.flatMap((field, index) => (index % 2 ? [] : [[field, implied[index + 1]]]));

@@ -2,7 +2,7 @@
 
 import { valueOf } from '../base/fields.js';
 import { changed } from './change.js';
-import { EMPTY, PREFERENCES, STEP, fromLink, linkOf, settled, withFields, withPreferencesOf } from './scenario.js';
+import { EMPTY, PREFERENCES, STEP, fromLink, linkOf, rearranged, settled, withFields, withPreferencesOf } from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
 /** @typedef {import('./change.js').Change} Change */
@@ -24,10 +24,12 @@ import { EMPTY, PREFERENCES, STEP, fromLink, linkOf, settled, withFields, withPr
  *   | {type: 'extend', table: Uint8Array, extended: Uint8Array}
  *   | ({type: 'settle'} & import('./scenario.js').Evaluation)
  *   | {type: 'preview', fix: string, fields: import('./scenario.js').Field[]}
+ *   | {type: 'pair', link: string, order: number[]}
  *   | {type: 'seek', step: number}
  *   | {type: 'lesson', link: string}
  *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number}} Action
  * `at` is the time in milliseconds. `restore` is a link from outside, and `revert` abandons a change that cannot be computed.
+ * `pair` is the page's own choice of two topics to compare, and no undo step.
  * `extend` adds candidate key columns to an imported table, wherever the history has it.
  */
 
@@ -112,6 +114,8 @@ export function update(state, action) {
         scenario: settled(scenario, action),
         step: step && { ...step, isOpen: false },
       };
+    case 'pair':
+      return { ...state, scenario: { ...rearranged(scenario, action.link, action.order), pairing: 'following' } };
     case 'preview':
       return { ...state, overlay: { kind: 'preview', fix: action.fix, fields: action.fields } };
     case 'seek':

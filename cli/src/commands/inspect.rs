@@ -41,7 +41,7 @@ const MIN_REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 struct Inspection {
     document: Document,
     annotations: Annotations,
-    /// What `--open` shows, and `report` evaluates.
+    /// What `--open` shows.
     scenario: Scenario,
     report: Report,
     /// The `inspect` object of the JSON output.

@@ -20,7 +20,7 @@ use crate::{
         state::States,
     },
     report::{KeyRow, Report, consumers::TopicAssignment},
-    text::{labels::fill, shorten::cut},
+    text::labels::fill,
 };
 
 /// The topics that do not fit at this width are only counted, in a heading of [`MORE_TOPICS_WIDTH`].
@@ -66,7 +66,7 @@ pub(super) fn draw(pen: &mut Pen, table: &Table, report: &Report, states: &State
     for (index, topic) in topics.iter().enumerate() {
         let left = table.left + step * index as f64;
         let column = Column { table, topic, side: Side::BOTH.get(index).copied(), left, width, highlighted };
-        column.draw_heading(pen);
+        column.draw_heading(pen, report);
         if report.settings.is_share_group() {
             column.draw_shared(pen, states);
         } else if most_partitions <= MAX_SINGLE_PARTITIONS && pitch >= MIN_PITCH {
@@ -87,10 +87,10 @@ impl Column<'_> {
     }
 
     /// The topic's name and, if there is room, its partition count.
-    fn draw_heading(&self, pen: &mut Pen) {
+    fn draw_heading(&self, pen: &mut Pen, report: &Report) {
         let theme = pen.theme;
         pen.rect(self.left, MARGIN_TOP - HEADING_RULE, self.width, HEADING_RULE, theme.ink);
-        let name = cut(&self.topic.name, Font::STRONG.columns_in(self.width).max(1));
+        let name = report.topic_label(&self.topic.name, Font::STRONG.columns_in(self.width).max(1));
         pen.text_left((self.left, HEADING_Y), Font::STRONG, theme.ink, &name);
         let count = number::count(self.topic.partitions, &pen.look.labels);
         if !pen.is_narrow() && Font::STRONG.text_width(&name) + PADDING + Font::LABEL.text_width(&count) <= self.width {

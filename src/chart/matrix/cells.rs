@@ -32,7 +32,7 @@ use crate::{
     report::{MAX_LINES, Pick, Report, TopicLoad},
     text::{
         Labels,
-        shorten::{self, cut},
+        shorten,
     },
 };
 
@@ -88,7 +88,7 @@ struct Grid {
 impl Grid {
     fn new(pen: &Pen, report: &Report) -> Self {
         let (rows, columns) = (report.settings.a.partitions, report.settings.b.partitions);
-        let name_width = Font::LABEL.text_width(&cut(&report.settings.a.name, MAX_NAME_CHARS)) + ROW_LABEL_GAP;
+        let name_width = Font::LABEL.text_width(&report.topic_label(&report.settings.a.name, MAX_NAME_CHARS)) + ROW_LABEL_GAP;
         let (left, margin_right) = if pen.is_small {
             (SMALL_MARGIN_LEFT, -CELL_GAP)
         } else if pen.is_narrow() {
@@ -254,12 +254,12 @@ fn draw_titles(pen: &mut Pen, grid: &Grid, report: &Report) {
     let (color, width, settings) = (pen.theme.ink3, pen.look.width, &report.settings);
     if pen.is_narrow() {
         let max_chars = Font::LABEL.columns_in(width / 2.0 - ARROW_WIDTH).min(MAX_NAME_CHARS);
-        let title = |side: Side| with_arrow(side, &cut(&settings.topic(side.topic()).name, max_chars));
+        let title = |side: Side| with_arrow(side, &report.topic_label(&settings.topic(side.topic()).name, max_chars));
         pen.text_left((0.0, TITLE_Y), Font::LABEL, color, &title(Side::A));
         pen.text_right((width, TITLE_Y), Font::LABEL, color, &title(Side::B));
     } else {
-        pen.text_left((grid.left, TITLE_Y), Font::LABEL, color, &axis_title(&settings.b, &pen.look.labels));
-        pen.text_left((0.0, COLUMN_LABEL_Y), Font::LABEL, color, &cut(&settings.a.name, MAX_NAME_CHARS));
+        pen.text_left((grid.left, TITLE_Y), Font::LABEL, color, &axis_title(report, &settings.b, &pen.look.labels));
+        pen.text_left((0.0, COLUMN_LABEL_Y), Font::LABEL, color, &report.topic_label(&settings.a.name, MAX_NAME_CHARS));
     }
 }
 

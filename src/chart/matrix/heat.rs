@@ -32,7 +32,6 @@ use crate::{
     },
     copartition::Cell,
     report::{MAX_LINES, Pick, Report},
-    text::shorten::cut,
 };
 
 const MARGIN_TOP: f64 = 44.0;
@@ -272,9 +271,9 @@ fn draw_titles(pen: &mut Pen, report: &Report) {
     for side in Side::BOTH {
         let topic = report.settings.topic(side.topic());
         let title = if pen.is_narrow() {
-            cut(&topic.name, Font::LABEL.columns_in(half_width - ARROW_WIDTH).min(MAX_NAME_CHARS))
+            report.topic_label(&topic.name, Font::LABEL.columns_in(half_width - ARROW_WIDTH).min(MAX_NAME_CHARS))
         } else {
-            axis_title(topic, &pen.look.labels)
+            axis_title(report, topic, &pen.look.labels)
         };
         pen.text_left((side.select(0.0, half_width), TITLE_Y), Font::LABEL, pen.theme.ink3, &with_arrow(side, &title));
     }

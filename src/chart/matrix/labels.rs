@@ -12,7 +12,7 @@ use crate::{
     },
     copartition::Cell,
     report::{Report, TopicSettings},
-    text::{Labels, labels::fill_all, shorten::cut},
+    text::{Labels, labels::fill_all},
 };
 
 /// Longer topic names are shortened.
@@ -42,8 +42,8 @@ pub(super) fn draw_letters(pen: &mut Pen, area: Rect) {
 }
 
 /// `notifications, 8 partitions`.
-pub(super) fn axis_title(topic: &TopicSettings, labels: &Labels) -> String {
-    let (name, count) = (cut(&topic.name, MAX_NAME_CHARS), number::count(topic.partitions, labels));
+pub(super) fn axis_title(report: &Report, topic: &TopicSettings, labels: &Labels) -> String {
+    let (name, count) = (report.topic_label(&topic.name, MAX_NAME_CHARS), number::count(topic.partitions, labels));
     fill_all(labels.topic_partitions(), &[("topic", &name), ("n", &count)])
 }
 

@@ -35,7 +35,7 @@ use crate::{
         Report,
         records::{EventKind, NEWEST, RecordsReport, Resize},
     },
-    text::{labels::fill_all, shorten::cut},
+    text::labels::fill_all,
 };
 
 mod queues;
@@ -123,7 +123,7 @@ fn split_chart(&Look { width, height, .. }: &Look, replay: &Replay) -> (Rect, Re
 /// `orders, 6 → 8 partitions`.
 fn draw_title(pen: &mut Pen, report: &Report, records: &RecordsReport) {
     let labels = &pen.look.labels;
-    let name = cut(&records.topic(&report.settings).name, MAX_TOPIC_COLUMNS);
+    let name = report.topic_label(&records.topic(&report.settings).name, MAX_TOPIC_COLUMNS);
     let counts = records.counts.map(|count| number::count(count, labels)).join(" → ");
     let title = fill_all(labels.topic_partitions(), &[("topic", &name), ("n", &counts)]);
     pen.text_left((0.0, TITLE_Y), Font::STRONG, pen.theme.ink, &title);

@@ -82,7 +82,7 @@ pub fn inspect(args: &Inspect, words: &Words) -> Result<Inspection> {
     Ok(Inspection {
         document,
         annotations,
-        scenario,
+        scenario: args.open.then(|| survey.broken_join(words)).flatten().unwrap_or(scenario),
         report,
         details: survey.json(words),
         gaps,
@@ -141,14 +141,18 @@ impl Survey<'_> {
         self.pairs.first().filter(|_| self.is_join)
     }
 
+    /// The most topics in a scenario.
+    fn limit(&self) -> usize {
+        if self.is_overview { OPENED_TOPICS } else { MAX_TOPICS }
+    }
+
     fn scenario(&self) -> Scenario {
-        let limit = if self.is_overview { OPENED_TOPICS } else { MAX_TOPICS };
         let mut topics: Vec<_> = self.topics.iter().collect();
         // The page compares its first two topics.
         topics.sort_by_key(|topic| {
             self.worst_pair().is_some_and(|pair| pair.topics.iter().all(|one| one.offsets.name != topic.offsets.name))
         });
-        topics.truncate(limit);
+        topics.truncate(self.limit());
         let fields = match (self.cluster.group.is_some(), self.is_join) {
             (true, true) => "panel=consumers&join=keyed",
             (true, false) => "panel=consumers",
@@ -157,6 +161,25 @@ impl Survey<'_> {
             (false, false) => "panel=load",
         };
         survey::watched_scenario(&topics, self.cluster.group.as_ref(), self.cluster.commit_seconds, fields)
+    }
+
+    /// The page for a join that is broken: Mapping with the fix if settings explain it, or else Producer with the topic at fault first.
+    fn broken_join(&self, words: &Words) -> Option<Scenario> {
+        let worst = self.worst_pair().filter(|pair| pair.join.is_broken() && self.cluster.group.is_none())?;
+        let is_in = |pair: &Pair, topic: &Topic| pair.topics.iter().any(|one| one.offsets.name == topic.offsets.name);
+        let fault = |topic: &Topic| {
+            let broken_pairs = self.pairs.iter().filter(|pair| pair.join.is_broken() && is_in(pair, topic)).count();
+            (topic.producer.answer.is_problem(), broken_pairs, topic.warnings(words).len())
+        };
+        let [a, b] = worst.topics;
+        let [healthy, faulty] = if fault(a) > fault(b) { [b, a] } else { [a, b] };
+        let (pair, fields) = match survey::join_fixes(healthy, faulty) {
+            Some(_) => ([healthy, faulty], "panel=mapping&join=keyed&observed.view=computed"),
+            None => ([faulty, healthy], "panel=producer&join=keyed"),
+        };
+        let others = self.topics.iter().filter(|topic| !is_in(worst, topic));
+        let topics: Vec<_> = pair.into_iter().chain(others).take(self.limit()).collect();
+        Some(survey::scenario(&topics, None, fields))
     }
 
     fn describe(&self, document: &mut Document, words: &Words) {

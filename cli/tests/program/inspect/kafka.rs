@@ -218,6 +218,23 @@ fn the_opened_page_has_the_findings_and_the_address_of_the_terminal() {
 }
 
 #[test]
+#[cfg(unix)]
+fn a_broken_join_opens_on_the_pair_that_differs() {
+    let cluster = Cluster::healthy().topic("refunds", 8, JAVA, &customers()).topic("mixed", 6, JAVA, &customers());
+    cluster.write("mixed", CRC32, &customers());
+    let open = |topics| {
+        let report = cluster.opened(topics).1;
+        (format!("{}: {}, {}", report.settings.panel, report.settings.a.name, report.settings.b.name), report)
+    };
+    let (first_screen, report) = open("refunds orders payments");
+    assert_eq!(first_screen, "mapping: orders, refunds");
+    assert!(report.answer.is_problem() && !report.verdict.fixes.is_empty());
+    assert_eq!(open("orders payments mixed").0, "producer: mixed, orders");
+    assert_eq!(open("orders payments").0, "producer: orders, payments");
+    assert_eq!(cluster.json("refunds orders payments")["settings"]["panel"], "producer");
+}
+
+#[test]
 fn commits_are_awaited() {
     history::commits_are_awaited(&Cluster::new());
 }
