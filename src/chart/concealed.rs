@@ -92,7 +92,9 @@ fn columns(pen: &Pen, report: &Report) -> Vec<Column> {
         items: numbers.take(limit).map(|n| Item { name: fill(label, &n.to_string()), share: None }).collect(),
         is_keys: false,
     };
-    let partitions = |topic: &TopicSettings| numbered(&report.topic_label(&topic.name, usize::MAX), labels.partition(), &mut (0..topic.partitions));
+    let partitions = |topic: &TopicSettings| {
+        numbered(&report.topic_label(&topic.name, usize::MAX), labels.partition(), &mut (0..topic.partitions))
+    };
     let consumers = || numbered("", labels.consumer(), &mut report.consumers.present.iter().copied());
     let is_group = matches!(report.panel(), Panel::Consumers | Panel::Plan | Panel::Lag | Panel::Records);
     match (report.panel(), report.shown().is_single()) {

@@ -169,7 +169,7 @@ fn value(voice: &Voice, Dependency { setting, need }: Dependency) -> String {
 }
 
 /// "a, b and c".
-fn list(voice: &Voice, mut items: Vec<String>) -> String {
+pub(super) fn list(voice: &Voice, mut items: Vec<String>) -> String {
     let last = items.pop().unwrap_or_default();
     if items.is_empty() {
         return last;

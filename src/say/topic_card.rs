@@ -32,11 +32,8 @@ impl TopicCard {
     pub(crate) fn of(voice: &Voice) -> Self {
         let report = voice.report;
         let is_certain = CHECKS.into_iter().all(|check| is_decided(report, check));
-        let (cause, is_co_partitioned) = if report.verdict.is_overruled() {
-            from_records(voice)
-        } else {
-            from_settings(voice, is_certain)
-        };
+        let (cause, is_co_partitioned) =
+            if report.verdict.is_overruled() { from_records(voice) } else { from_settings(voice, is_certain) };
         let is_hypothetical = !is_certain || report.verdict.is_overruled();
         let voice = &if is_hypothetical { voice.with_variant("@if") } else { voice.clone() };
         Self { matching: matching(voice).plain(), cause: cause.plain(), is_co_partitioned }
@@ -72,7 +69,8 @@ fn from_settings(voice: &Voice, is_certain: bool) -> (Text, Option<bool>) {
     let fails = |check: &CheckKind| report.verdict.failed().any(|failed| failed == *check);
     let failed: Vec<_> = CHECKS.into_iter().filter(fails).collect();
     let are_simulated = voice.topics().all(|topic| is_computed(&topic.settings.client));
-    let is_known = |check: &CheckKind| is_decided(report, *check) && (are_simulated || *check != CheckKind::Partitioner);
+    let is_known =
+        |check: &CheckKind| is_decided(report, *check) && (are_simulated || *check != CheckKind::Partitioner);
     match (failed.iter().copied().find(is_known), failed.first()) {
         (Some(check), _) => (difference(voice, check), Some(false)),
         (None, Some(CheckKind::Partitioner)) if !are_simulated => (voice.message("topics.card.undecided"), None),

@@ -6,7 +6,7 @@
 use alloc::{string::String, vec::Vec};
 
 use super::{
-    Sentence, Text, Voice, names,
+    Sentence, Text, Voice, assumed, names,
     table::{Row, Table, TableBuilder},
 };
 use crate::report::{
@@ -82,9 +82,12 @@ fn details(voice: &Voice, pair: Sentence) -> Vec<Text> {
     details
 }
 
-/// The names of the first few topics, as in "a, b, c and 2 more".
+/// The names of the first few topics, as in "a and b" or "a, b, c and 2 more".
 pub(super) fn list(voice: &Voice, topics: &[&TopicRow]) -> String {
     let named: Vec<_> = topics.iter().take(MAX_NAMED).map(|topic| voice.shorten(&topic.name)).collect();
+    if named.len() == topics.len() {
+        return assumed::list(voice, named);
+    }
     let more = voice.count_if_any("topics.more", (topics.len() - named.len()) as u32);
     Text::join([named.join(", ").into(), more]).plain()
 }

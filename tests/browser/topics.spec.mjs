@@ -1,6 +1,6 @@
 // The user's own topics and Redis keys, from a fresh page.
 
-import { act, axe, disclose, expect, field, menu, open, test, verdict } from './support.mjs';
+import { act, applyFix, axe, disclose, expect, field, menu, open, test, verdict } from './support.mjs';
 
 const headline = (page) => page.locator('co-partition .says strong');
 const report = (page) => page.locator('co-partition').evaluate((element) => element.report);
@@ -60,6 +60,53 @@ test('topics are added, compared and removed by keyboard', async ({ page }) => {
   await expect(page.locator('[data-menu^="topic-"]')).toHaveCount(2);
   await choose('market-updates', 'Remove market-updates');
   await expect(page).toHaveURL(/#v1:topics=1&a.name=topic-3&a.client=kcat$/);
+});
+
+const FOUR = `v1:a=12&b=12&t3=8&t4=12&t4.client=kcat&${['a', 'b', 't3', 't4']
+  .map((id, index) => `${id}.name=prod.commerce.${['orders', 'payments', 'refunds', 'shipments'][index]}.v1`)
+  .join('&')}`;
+const card = (page, topic) => page.getByRole('radio', { name: `Compare orders with ${topic}` });
+
+test('four topics open on a card that differs, and cards stay in place during an edit', async ({ page }) => {
+  await open(page, FOUR, false);
+  await expect(headline(page)).toHaveText('refunds and shipments are not co-partitioned with the other 2 topics.');
+  await expect(page.getByText('4 topics named prod.commerce.*.v1')).toBeVisible();
+  await expect(card(page, 'refunds')).toBeChecked();
+  await expect(card(page, 'shipments')).toHaveAccessibleDescription(/of 10 match.* murmur2 vs crc32/);
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled();
+  await axe(page);
+
+  await card(page, 'refunds').press('ArrowLeft');
+  await expect.poll(async () => (await report(page)).settings.b.name).toBe('prod.commerce.payments.v1');
+  await card(page, 'payments').press('ArrowRight');
+  const count = page.getByRole('textbox', { name: /refunds/ });
+  await expect(count).toHaveAttribute('data-field', 'b');
+  const { x } = await count.boundingBox();
+  await count.fill('12');
+  await expect(card(page, 'shipments')).toBeChecked();
+  await expect(card(page, 'refunds')).toHaveAccessibleDescription('10 of 10 match co-partitioned');
+  await page.keyboard.type('0');
+  await expect(card(page, 'refunds')).toHaveAccessibleDescription(/12 vs 120 partitions/);
+  expect((await count.boundingBox()).x).toBe(x);
+});
+
+test('on a phone, each fix leads to the next card that differs', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, FOUR, false);
+  for (const topic of ['refunds', 'shipments']) {
+    await expect(card(page, topic)).toBeChecked();
+    for (const part of [headline(page), page.locator('[data-chart="mapping"]'), card(page, topic), act(page, 'preview')])
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    await applyFix(page);
+  }
+  await expect(headline(page)).toHaveText('All 4 topics are co-partitioned.');
+});
+
+test('beyond three cards, each stands for a class of topics', { tag: '@full' }, async ({ page }) => {
+  await open(page, 'v1:topics=200&a.name=orders&b=6&t7=48&t9=48', false);
+  await expect(page.getByRole('radio', { name: /^Compare/ })).toHaveCount(2);
+  await page.getByRole('combobox', { name: '2 topics like this' }).selectOption('topic-9');
+  await expect(card(page, 'topic-9')).toBeChecked();
 });
 
 test('the Redis panel hashes a typed key or command as it is', async ({ page }) => {

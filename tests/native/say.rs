@@ -7,4 +7,5 @@ mod message_ids;
 mod messages;
 pub mod preview;
 mod tables;
+mod topic_names;
 mod voice;

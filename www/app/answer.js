@@ -59,7 +59,7 @@ function origin({ state, report, words, preview, topicPattern }, presets) {
   const named = pattern ? words.text('topics.named', { n: report.settings.topics, pattern }) : '';
   return [
     el('span', { class: 'tags' }, ...tags),
-    el('span', { class: 'asks' }, isAsked ? words.text(`question.${preset.id}`) : named),
+    el('span', { class: named ? 'asks named' : 'asks' }, isAsked ? words.text(`question.${preset.id}`) : named),
   ];
 }
 

@@ -109,7 +109,7 @@ export class App {
     const cards = [this.#candidates.element, this.#cards.element];
     this.#charts.append(this.#comparison.element, main, ...cards, this.#companions.element, help);
     this.#settings.append(this.#topics.element, this.#controls.element);
-    legend.list.after(this.#draftLegend, this.#cards.hint);
+    legend.list.after(this.#draftLegend);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
     const messages = [this.#entry.status.warnings, notice.element];

@@ -16,6 +16,9 @@ import { Topic } from './topic.js';
 /** Cards that are further out of sight than this many pixels are not evaluated. */
 const NEAR = 400;
 
+/** A narrower chart has no room for the names of keys. */
+const MIN_LABELLED_WIDTH = 360;
+
 /** Whether cards replace the panel's chart. @param {Now} now */
 export const showsCards = ({ report, said }) =>
   joinsManyTopics(report) && report.settings.panel === 'mapping' && said.charts[0]?.id === 'mapping';
@@ -61,14 +64,16 @@ class Card {
   /** Only the selected card's chart is the scenario's, with its marks. @returns {import('../figure/chart-view.js').Stage} */
   #stage() {
     const { actions, charts } = this.#context;
+    let chart = 'mapping';
     return {
       height: (id, width) => charts.height(id, width),
-      draw: (id, canvas, width, height, ratio, focus) =>
-        this.isSelected
-          ? charts.draw(id, canvas, { width, height, ratio }, focus)
-          : charts.drawPair(this, id, canvas, { width, height, ratio }),
-      hit: (id, x, y) => (this.isSelected ? charts.hit(id, x, y) : null),
-      step: (id, from, direction) => charts.step(id, from, direction),
+      draw: (id, canvas, width, height, ratio, focus) => {
+        chart = width < MIN_LABELLED_WIDTH ? `${id}-small` : id;
+        if (this.isSelected) charts.draw(chart, canvas, { width, height, ratio }, focus);
+        else charts.drawPair(this, chart, canvas, { width, height, ratio });
+      },
+      hit: (_, x, y) => (this.isSelected ? charts.hit(chart, x, y) : null),
+      step: (_, from, direction) => charts.step(chart, from, direction),
       hover: actions.hover,
       pin: (pick) => this.isSelected && actions.pin(pick),
     };
@@ -119,8 +124,6 @@ export class TopicCards {
   /** The selected card that was last scrolled into view. @type {Card | undefined} */
   #revealed;
   element = el('div', { class: 'topic-cards', role: 'group', hidden: true });
-  /** For the legend. */
-  hint = el('span', { class: 'cards-hint', hidden: true });
 
   /** @param {Context} context @param {Owner['edit']} edit @param {Owner['refocus']} refocus */
   constructor(context, edit, refocus) {
@@ -134,11 +137,10 @@ export class TopicCards {
   update(now) {
     const { report, words, preview, topicLabel } = now;
     const isEditing = preview !== null || this.element.matches(':hover, :focus-within');
-    this.element.hidden = this.hint.hidden = !showsCards(now);
+    this.element.hidden = !showsCards(now);
     this.#keep(this.element.hidden ? [] : slotsOf(report, this.#slots, isEditing));
     if (this.element.hidden) return;
     setAttribute(this.element, 'aria-label', words.text('topics.cards', { topic: topicLabel(report.settings.a.name) }));
-    setText(this.hint, words.text('topics.card.hint'));
     this.element.inert = preview !== null;
     for (const slot of this.#slots) (this.#cards.get(slot.key) ?? this.#add(slot)).update(slot, now);
   }

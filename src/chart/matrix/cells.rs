@@ -30,10 +30,7 @@ use crate::{
     },
     copartition::Cell,
     report::{MAX_LINES, Pick, Report, TopicLoad},
-    text::{
-        Labels,
-        shorten,
-    },
+    text::{Labels, shorten},
 };
 
 const MARGIN_TOP: f64 = 46.0;
@@ -88,7 +85,8 @@ struct Grid {
 impl Grid {
     fn new(pen: &Pen, report: &Report) -> Self {
         let (rows, columns) = (report.settings.a.partitions, report.settings.b.partitions);
-        let name_width = Font::LABEL.text_width(&report.topic_label(&report.settings.a.name, MAX_NAME_CHARS)) + ROW_LABEL_GAP;
+        let name_width =
+            Font::LABEL.text_width(&report.topic_label(&report.settings.a.name, MAX_NAME_CHARS)) + ROW_LABEL_GAP;
         let (left, margin_right) = if pen.is_small {
             (SMALL_MARGIN_LEFT, -CELL_GAP)
         } else if pen.is_narrow() {

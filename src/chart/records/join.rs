@@ -66,7 +66,8 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, records: &RecordsReport, m
 fn draw_titles(pen: &mut Pen, report: &Report, records: &RecordsReport) {
     let (labels, color, width) = (&pen.look.labels, pen.theme.ink, pen.look.width);
     let topic_title = |topic: &TopicSettings| {
-        let (name, count) = (report.topic_label(&topic.name, MAX_TOPIC_COLUMNS), number::count(topic.partitions, labels));
+        let (name, count) =
+            (report.topic_label(&topic.name, MAX_TOPIC_COLUMNS), number::count(topic.partitions, labels));
         fill_all(labels.topic_partitions(), &[("topic", &name), ("n", &count)])
     };
     let stores_title = match records.store() {

@@ -103,6 +103,10 @@ pub(super) fn check_settings(scenario: &Scenario, fix: &mut Fix) -> bool {
         if !fix.breaks.is_empty() {
             fix.rank += BREAKING_PENALTY;
         }
+        // If a change to either topic breaks something, the topic in the smaller class should change.
+        if (1..fix.breaks.len()).contains(&fewest_peers(scenario)) {
+            fix.rank += BREAKING_PENALTY;
+        }
     }
 
     let is_co_partitioning_fix = matches!(target, Target::Key | Target::Count | Target::Partitioner);
@@ -150,6 +154,13 @@ impl CheckChanges {
         self.still_failing.retain(|failing| *failing != check);
         self.solved.push(check);
     }
+}
+
+/// The number of other topics that are co-partitioned with topic A, or with topic B if those are fewer.
+fn fewest_peers(scenario: &Scenario) -> usize {
+    let peers =
+        |topic| scenario.others.iter().filter(|other| differences(scenario, topic, &other.topic).is_empty()).count();
+    peers(&scenario.a).min(peers(&scenario.b))
 }
 
 /// The names of the other topics that are co-partitioned with topic A or B before a fix, but not after it.

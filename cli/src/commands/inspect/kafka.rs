@@ -169,7 +169,7 @@ impl Survey<'_> {
         let is_in = |pair: &Pair, topic: &Topic| pair.topics.iter().any(|one| one.offsets.name == topic.offsets.name);
         let fault = |topic: &Topic| {
             let broken_pairs = self.pairs.iter().filter(|pair| pair.join.is_broken() && is_in(pair, topic)).count();
-            (topic.producer.answer.is_problem(), broken_pairs, topic.warnings(words).len())
+            (topic.producer.answer.tone == "off", broken_pairs, topic.warnings(words).len())
         };
         let [a, b] = worst.topics;
         let [healthy, faulty] = if fault(a) > fault(b) { [b, a] } else { [a, b] };

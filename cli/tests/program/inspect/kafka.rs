@@ -228,7 +228,7 @@ fn a_broken_join_opens_on_the_pair_that_differs() {
     };
     let (first_screen, report) = open("refunds orders payments");
     assert_eq!(first_screen, "mapping: orders, refunds");
-    assert!(report.answer.is_problem() && !report.verdict.fixes.is_empty());
+    assert!(report.answer.tone == "off" && !report.verdict.fixes.is_empty());
     assert_eq!(open("orders payments mixed").0, "producer: mixed, orders");
     assert_eq!(open("orders payments").0, "producer: orders, payments");
     assert_eq!(cluster.json("refunds orders payments")["settings"]["panel"], "producer");

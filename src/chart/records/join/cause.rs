@@ -50,8 +50,7 @@ pub(super) fn draw_producers(pen: &mut Pen, frame: &Frame) {
         let topic = frame.report.settings.topic(side.topic());
         let name = frame.report.topic_label(&topic.name, usize::MAX);
         // The narrow layout has no column titles to name the topics.
-        let title =
-            if frame.layout.arrangement == Arrangement::NarrowColumns { &name } else { labels.producer() };
+        let title = if frame.layout.arrangement == Arrangement::NarrowColumns { &name } else { labels.producer() };
         let computation = computation(&row.routes[side], topic, revealed_cause(frame), labels);
         ProducerCard { title, chip, record: &record, computation }.draw(pen, frame.layout.producers[side]);
     }
