@@ -94,7 +94,7 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
         pen.rect(plot.left, plot.baseline, plot.right - plot.left, 1.0, pen.theme.edge);
         draw_mean(pen, plot);
         if open_bar.is_none() {
-            draw_axis_title(pen, plot);
+            draw_axis_title(pen, plot, report);
         }
         if style == Style::Small {
             continue;
@@ -196,9 +196,10 @@ fn draw_ghosts(pen: &mut Pen, plot: &Plot, previous: &TopicLoad) {
 }
 
 /// Names a plot's topic. Without a y axis, a second line has the mean.
-fn draw_axis_title(pen: &mut Pen, plot: &Plot) {
+fn draw_axis_title(pen: &mut Pen, plot: &Plot, report: &Report) {
     let (color, labels, width) = (pen.theme.ink3, &pen.look.labels, plot.right - plot.left);
-    let title = fill_all(labels.partition_of(), &[("topic", &cut(&plot.topic.name, MAX_TOPIC_CHARS))]);
+    let name = |max_columns| report.topic_label(&plot.topic.name, max_columns);
+    let title = fill_all(labels.partition_of(), &[("topic", &name(MAX_TOPIC_CHARS))]);
     let (x, y) = (f64::midpoint(plot.left, plot.right), plot.baseline + AXIS_TITLE_OFFSET);
     match plot.style {
         Style::Axes => pen.text_centered((x, y), Font::LABEL, color, &title),
@@ -207,7 +208,9 @@ fn draw_axis_title(pen: &mut Pen, plot: &Plot) {
         }
         Style::Pair => {
             let mean = format!("{} {}", labels.fair(), number::percent_tenths(plot.mean(), labels));
-            for (y, long, short) in [(y, title, &plot.topic.name), (y + MEAN_LABEL_LINE_HEIGHT, mean.clone(), &mean)] {
+            for (y, long, short) in
+                [(y, title, &name(Font::LABEL.columns_in(width))), (y + MEAN_LABEL_LINE_HEIGHT, mean.clone(), &mean)]
+            {
                 let text = if !pen.is_narrow() && Font::LABEL.text_width(&long) <= width {
                     long
                 } else {

@@ -22,7 +22,13 @@ impl Pair {
     /// Runs one slice of its evaluation, as `Session.prepare` does; `undefined` if work remains.
     pub fn evaluate(&self, rows: u32, listed: u32) -> Option<View> {
         let report = report::attempt(&self.0, &[], rows as usize, listed as usize)?;
-        Some(View { scenario: Rc::clone(&self.0), report: Rc::new(report), before: None, hits: Vec::new() })
+        Some(View {
+            scenario: Rc::clone(&self.0),
+            report: Rc::new(report),
+            before: None,
+            hits: Vec::new(),
+            revealed: Vec::new(),
+        })
     }
 
     /// Whether `view.pair(topic)` would have the same results.

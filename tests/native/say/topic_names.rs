@@ -49,7 +49,7 @@ fn a_name_that_is_still_too_long_keeps_the_part_that_differs() {
 fn commands_and_exports_keep_whole_names() {
     let report = read("v1:a.name=prod.commerce.payments.v1&b.name=prod.commerce.shipments.v1");
     let voice = Voice::new(&report, &Words::of(Lang::En));
-    let fix = voice.verdict().fixes.into_iter().find(|fix| fix.id == "more-partitions").unwrap();
+    let fix = voice.verdict().fixes.into_iter().find(|fix| fix.id == "more-partitions-a").unwrap();
     assert!(fix.command.contains("commerce") && !fix.title.contains("commerce"), "{}", fix.title);
     assert!(voice.with_whole_names().sentence().plain().contains("prod.commerce.shipments.v1"));
 }

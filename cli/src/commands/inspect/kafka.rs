@@ -148,7 +148,7 @@ impl Survey<'_> {
 
     fn scenario(&self) -> Scenario {
         let mut topics: Vec<_> = self.topics.iter().collect();
-        // The page compares its first two topics.
+        // The first topic provides the keys.
         topics.sort_by_key(|topic| {
             self.worst_pair().is_some_and(|pair| pair.topics.iter().all(|one| one.offsets.name != topic.offsets.name))
         });
@@ -179,7 +179,14 @@ impl Survey<'_> {
         };
         let others = self.topics.iter().filter(|topic| !is_in(worst, topic));
         let topics: Vec<_> = pair.into_iter().chain(others).take(self.limit()).collect();
-        Some(survey::scenario(&topics, None, fields))
+        let mut scenario = survey::scenario(&topics, None, fields);
+        // Observed topics follow the first one by name.
+        let mut order: Vec<_> = scenario.topics().collect();
+        order.sort_by_key(|(_, topic)| pair.iter().all(|one| one.offsets.name != topic.name));
+        let order: Vec<_> = order.into_iter().map(|(id, _)| id).collect();
+        scenario.rearrange(&order);
+        scenario.choose(None, &mut Vec::new());
+        Some(scenario)
     }
 
     fn describe(&self, document: &mut Document, words: &Words) {
