@@ -95,7 +95,12 @@ test('on a phone, each fix leads to the next card that differs', { tag: '@full' 
   await open(page, FOUR, false);
   for (const topic of ['refunds', 'shipments']) {
     await expect(card(page, topic)).toBeChecked();
-    for (const part of [headline(page), page.locator('[data-chart="mapping"]'), card(page, topic), act(page, 'preview')])
+    for (const part of [
+      headline(page),
+      page.locator('[data-chart="mapping"]'),
+      card(page, topic),
+      act(page, 'preview'),
+    ])
       await expect(part).toBeInViewport({ ratio: 0.99 });
     await applyFix(page);
   }

@@ -59,7 +59,7 @@ test('a card names the cause, and gives no verdict that rests on an assumed valu
     ['t3=12', '6 vs 12 partitions', false],
     ['t3.client=kcat', 'murmur2 vs crc32', false],
     ['t3.salt=4', 'key or serializer differs', false],
-    ['t3.client=rest-proxy', 'not known to match', null],
+    ['t3.client=flink-fixed', 'not known to match', null],
     [`${own}&assumed=t3.client`, 'same settings (assumed)', null],
     [`${own}&t3=8&assumed=t3`, '6 vs 8 partitions (assumed)', null],
   ]) {
@@ -73,5 +73,10 @@ test('a pair has the numbers of its own link, and outlives an edit of another to
   const pair = session.evaluate('v1:t3=12', 48).pair('t3');
   assert.deepEqual(pair.evaluate(1e9, 48).report().alignment, reportOf('b=12').alignment);
   const isOf = (link) => pair.isOf(session.evaluate(link, 48), 't3');
-  assert.deepEqual(['v1:t3=12&b=9', 'v1:t3=13', 'v1:t3=12&a=7', 'v1:t3=12&rows=x'].map(isOf), [true, false, false, false]);
+  assert.deepEqual(['v1:t3=12&b=9', 'v1:t3=13', 'v1:t3=12&a=7', 'v1:t3=12&rows=x'].map(isOf), [
+    true,
+    false,
+    false,
+    false,
+  ]);
 });

@@ -1,5 +1,6 @@
 // In Mapping with three or more joined topics, a card for each topic that is compared with topic A. The selected card is topic B.
 
+import { hasFewKeys } from '../base/few-keys.js';
 import { ChartView } from '../figure/chart-view.js';
 import { selectTopic } from '../panels/topic-order.js';
 import { joinsManyTopics } from '../state/pairing.js';
@@ -16,7 +17,7 @@ import { Topic } from './topic.js';
 /** Cards that are further out of sight than this many pixels are not evaluated. */
 const NEAR = 400;
 
-/** A narrower chart has no room for the names of keys. */
+/** A narrower chart has no room for lines with the names of their keys. */
 const MIN_LABELLED_WIDTH = 360;
 
 /** Whether cards replace the panel's chart. @param {Now} now */
@@ -27,6 +28,10 @@ class Card {
   #context;
   #topic;
   #chart;
+  #label = '';
+  #keysHint = '';
+  #hasLines = false;
+  #isSmall = false;
   #members = el('select');
   #count = el('span');
   #class = el('label', { class: 'card-class' }, this.#count, this.#members);
@@ -61,21 +66,31 @@ class Card {
     return this.id === 'b';
   }
 
-  /** Only the selected card's chart is the scenario's, with its marks. @returns {import('../figure/chart-view.js').Stage} */
+  /** Whether keys and partitions can be selected in its chart. */
+  get #hasMarks() {
+    return this.isSelected && !this.#isSmall;
+  }
+
+  #labelChart() {
+    this.#chart.label(this.#hasMarks ? `${this.#label} ${this.#keysHint}` : this.#label, !this.#hasMarks);
+  }
+
+  /** Only the selected card's chart is the scenario's. @returns {import('../figure/chart-view.js').Stage} */
   #stage() {
     const { actions, charts } = this.#context;
-    let chart = 'mapping';
     return {
       height: (id, width) => charts.height(id, width),
       draw: (id, canvas, width, height, ratio, focus) => {
-        chart = width < MIN_LABELLED_WIDTH ? `${id}-small` : id;
+        this.#isSmall = this.#hasLines && width < MIN_LABELLED_WIDTH;
+        this.#labelChart();
+        const chart = this.#isSmall ? `${id}-small` : id;
         if (this.isSelected) charts.draw(chart, canvas, { width, height, ratio }, focus);
         else charts.drawPair(this, chart, canvas, { width, height, ratio });
       },
-      hit: (_, x, y) => (this.isSelected ? charts.hit(chart, x, y) : null),
-      step: (_, from, direction) => charts.step(chart, from, direction),
+      hit: (id, x, y) => (this.#hasMarks ? charts.hit(id, x, y) : null),
+      step: (id, from, direction) => charts.step(id, from, direction),
       hover: actions.hover,
-      pin: (pick) => this.isSelected && actions.pin(pick),
+      pin: (pick) => this.#hasMarks && actions.pin(pick),
     };
   }
 
@@ -89,13 +104,20 @@ class Card {
     this.radio.checked = this.isSelected;
     setAttribute(this.radio, 'aria-label', name);
     // The result is the text alternative of the others.
-    this.#chart.label(this.isSelected ? `${said.charts[0].label} ${words.text('chartLabel.keys')}` : '', !this.isSelected);
+    this.#label = this.isSelected ? said.charts[0].label : '';
+    this.#keysHint = words.text('chartLabel.keys');
+    this.#hasLines = hasFewKeys(report);
+    this.#labelChart();
     setAttribute(this.#chart.element, 'aria-hidden', this.isSelected ? null : 'true');
     setAttribute(this.#chart.canvas, 'data-chart', this.isSelected ? 'mapping' : 'mapping-pair');
     this.#class.hidden = members.length === 1;
+    if (this.#class.hidden) return;
     setText(this.#count, words.text('topics.card.class', { n: members.length }));
-    const sorted = members.toSorted((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
-    patch(this.#members, sorted.map(({ id, name }) => el('option', { value: id }, topicLabel(name))));
+    const sorted = [...members].sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
+    patch(
+      this.#members,
+      sorted.map(({ id, name }) => el('option', { value: id }, topicLabel(name))),
+    );
     this.#members.value = topic.id;
   }
 
@@ -172,7 +194,8 @@ export class TopicCards {
     if (selected !== this.#revealed) this.#reveal(selected);
     const { scrollLeft, clientWidth } = this.element;
     const isNear = (/** @type {Card} */ { element }) =>
-      element.offsetLeft + element.offsetWidth > scrollLeft - NEAR && element.offsetLeft < scrollLeft + clientWidth + NEAR;
+      element.offsetLeft + element.offsetWidth > scrollLeft - NEAR &&
+      element.offsetLeft < scrollLeft + clientWidth + NEAR;
     const near = cards.filter(isNear).sort((one, other) => Number(other.isSelected) - Number(one.isSelected));
     this.#context.charts.pairs.evaluate(near);
     for (const card of near) card.draw();

@@ -29,14 +29,14 @@ export class LoadBar {
   }
 
   /** @param {import('../element/now.js').Now} now */
-  update({ report, words, issue }) {
+  update({ report, words, issue, topicLabel }) {
     const { load, settings, keys } = report;
     this.#topic = load.of;
     this.topicRow.hidden = settings.topics === 1;
     this.keyRow.hidden = settings.columns.length < 2 || Boolean(keys.counted);
     this.element.hidden = this.keyRow.hidden && (this.topicRow.hidden || !load.candidates);
     setText(this.label, words.text('load.of'));
-    this.of.update(load.of, words.text('load.ofLabel'), (id) => settings[id === 'a' ? 'a' : 'b'].name);
+    this.of.update(load.of, words.text('load.ofLabel'), (id) => topicLabel(settings[id === 'a' ? 'a' : 'b'].name));
     setText(this.keyLabel, words.text('load.keyColumn'));
     showKeyColumn(this.key, load.of, report, words, issue);
   }

@@ -2,7 +2,17 @@
 
 import { valueOf } from '../base/fields.js';
 import { changed } from './change.js';
-import { EMPTY, PREFERENCES, STEP, fromLink, linkOf, rearranged, settled, withFields, withPreferencesOf } from './scenario.js';
+import {
+  EMPTY,
+  PREFERENCES,
+  STEP,
+  fromLink,
+  linkOf,
+  rearranged,
+  settled,
+  withFields,
+  withPreferencesOf,
+} from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
 /** @typedef {import('./change.js').Change} Change */

@@ -51,7 +51,7 @@ fn commands_and_exports_keep_whole_names() {
     let voice = Voice::new(&report, &Words::of(Lang::En));
     let fix = voice.verdict().fixes.into_iter().find(|fix| fix.id == "more-partitions-a").unwrap();
     assert!(fix.command.contains("commerce") && !fix.title.contains("commerce"), "{}", fix.title);
-    assert!(voice.with_whole_names().sentence().plain().contains("prod.commerce.shipments.v1"));
+    assert_eq!(voice.with_whole_names().verdict().fixes[0].title, "Increase prod.commerce.payments.v1 to 8 partitions");
 }
 
 #[test]
