@@ -215,6 +215,6 @@ fn plan_and_change_roll_out_an_increase_alike() {
     assert_eq!(changed.command.matches("--alter").count(), 3);
     assert!(changed.breaks.is_empty() && plan.first().not.ends_with(&change.first().not));
     mentions(&plan.first().not, &["compacted"]);
-    assert_eq!(change.first().title, "Increase market-updates, notifications, topic-3 to 12 partitions");
+    assert_eq!(change.first().title, "Increase market-updates, notifications and topic-3 to 12 partitions");
     mentions(&case("b=6&t3=16&change=12&panel=change").first().not, &["needs 16, because topic-3 cannot shrink"]);
 }
