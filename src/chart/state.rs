@@ -162,9 +162,11 @@ impl<'a> States<'a> {
         self.state(|selection| selection.has_pair(a, b, self.group_size))
     }
 
-    /// Whether the pin covers any key. Only then are the other marks dimmed.
+    /// Whether the pin covers any key. Only then are the other marks dimmed. Among many keys, a partition dims nothing: it would hide
+    /// the answer.
     pub fn has_pinned_keys(&self) -> bool {
-        !self.pin.keys.is_empty()
+        let is_among_many = matches!(self.pin.pick, Some(Pick::Partition { .. })) && !self.report.mapping.has_few_keys;
+        !self.pin.keys.is_empty() && !is_among_many
     }
 
     /// Whether any hovered, focused or pinned key satisfies the predicate.

@@ -23,6 +23,8 @@ choice! {
     pub(super) enum Swatch {
         /// The entry is about the whole chart.
         None = "",
+        /// The entry says what can be selected, which a phone has no room for.
+        Selectable = "selectable",
         SolidLine = "level flat",
         SolidLineWithDot = "level",
         DashedLine = "dashed",

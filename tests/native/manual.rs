@@ -98,7 +98,6 @@ const LIMITS: &[(&str, &str, &str)] = &[
     ("Nesting depth of JSON and YAML in it", "src/input/document.rs", "MAX_DEPTH"),
     ("Rows in tables and JSON lists, heaviest first", "src/report.rs", "MAX_ROWS"),
     ("Keys in the client comparison", "src/report/agreement.rs", "MAX_KEYS"),
-    ("Keys in the sidebar", "www/keys/list.js", "MANY"),
     ("Rows up to which closed panels are also computed", "src/report.rs", "MANY"),
     ("Rows for which salting all keys is compared", "src/report/plan/options.rs", "MAX_SALTED_ROWS"),
     ("Generated keys for which expected values are shown", "src/report/load/expected.rs", "MAX_KEYS"),

@@ -58,7 +58,7 @@ const NARROW_NUMBER_GAP: f64 = 8.0;
 const MIN_EDGE_GAP: f64 = 1.0;
 
 /// Lanes up to this height have no gap between them.
-const MAX_GAPLESS_HEIGHT: f64 = 2.0;
+const MAX_GAPLESS_HEIGHT: f64 = 8.0;
 
 // The lane height that each detail needs.
 /// For two partition numbers per block instead of one.

@@ -167,7 +167,10 @@ impl Plot {
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let plot = Plot::new(pen, report);
     draw_bitmap(pen, &plot, report, states);
-    draw_diagonal(pen, &plot);
+    // In a small chart, the outline would look like two more diagonals of tiles.
+    if !pen.is_small || report.mapping.has_few_keys {
+        draw_diagonal(pen, &plot);
+    }
     draw_dots(pen, &plot, report, states);
     if pen.is_small {
         draw_letters(pen, plot.area);

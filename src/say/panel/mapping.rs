@@ -202,12 +202,11 @@ pub(super) fn legend_with(voice: &Voice, [same, different]: [&str; 2]) -> Vec<Le
         }
         None if report.only_key_and_partition().is_some() => (false, false, None),
         None if report.is_single() => (false, false, Some("legend.partitions")),
-        None => {
-            (alignment.matching_keys() > 0, alignment.mismatched_keys() > 0, voice.followed.and(Some("bars.select")))
-        }
+        None => (alignment.matching_keys() > 0, alignment.mismatched_keys() > 0, None),
     };
     let legend =
         Legend::new(voice).entry_if(has_match, swatches[0], same).entry_if(has_mismatch, swatches[1], different);
+    let legend = legend.entry_if(voice.followed.is_some(), Swatch::Selectable, "bars.select");
     legend.entry_if(remark.is_some(), Swatch::None, remark.unwrap_or_default()).finish()
 }
 

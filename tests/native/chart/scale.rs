@@ -158,6 +158,38 @@ fn assert_bars_show_the_traffic(report: &Report, look: &Look, case: &str) {
     }
 }
 
+/// Each bar of Load is as tall as its share, on one scale for both topics.
+fn assert_load_shows_the_traffic(report: &Report, look: &Look, case: &str) {
+    /// The gap above a segment, and rounding.
+    const TOLERANCE: f64 = 2.5;
+    let (drawn, hits) = record(Chart::Load, report, look);
+    let colors = [Theme::LIGHT.line2, Theme::LIGHT.rest, Theme::LIGHT.off];
+    let parts: Vec<_> = colors.iter().flat_map(|color| rects(&drawn, color.bytes())).collect();
+    let mut bars = Vec::new();
+    for (topic, load) in
+        [("a", &report.load.a), ("b", &report.load.b)].into_iter().take(report.settings.topics as usize)
+    {
+        for bar in load.bars.iter().filter(|bar| bar.share > 0.0) {
+            let [x, y, width, height] =
+                hits.bounds(&Pick::Partition { topic, partition: bar.first, last: bar.last }).unwrap();
+            let is_inside = |[left, top, right, _]: &&[f64; 4]| {
+                (x..x + width).contains(&f64::midpoint(*left, *right)) && (y..y + height).contains(top)
+            };
+            let (top, bottom) = parts
+                .iter()
+                .filter(is_inside)
+                .fold((look.height, 0.0_f64), |(top, bottom), rect| (top.min(rect[1]), bottom.max(rect[3])));
+            // Thinner bars are rounded into their neighbours' columns.
+            bars.extend((width >= 3.0).then_some((bar.share, (bottom - top).max(0.0))));
+        }
+    }
+    let (peak, tallest) =
+        bars.iter().fold((0.0_f64, 0.0_f64), |(peak, tallest), bar| (peak.max(bar.0), tallest.max(bar.1)));
+    for (share, height) in bars {
+        assert!((height - tallest * share / peak).abs() <= TOLERANCE, "{case}: {height} px for {share} in Load");
+    }
+}
+
 fn assert_legible_and_exact(report: &Report, look: &Look, case: &str) {
     for chart in [Chart::Mapping, Chart::Matrix, Chart::Load] {
         if chart != Chart::Matrix || !report.is_single() {
@@ -165,6 +197,7 @@ fn assert_legible_and_exact(report: &Report, look: &Look, case: &str) {
             assert_labels_differ(chart, report, look, case);
         }
     }
+    assert_load_shows_the_traffic(report, look, case);
     if report.is_single() {
         return;
     }
