@@ -44,7 +44,7 @@ pub fn keys_on(scenario: &Scenario, topic: TopicId, partition: u32, ranks: Range
         let scenario = weighted.as_ref().map_or(&*scenario, |weighted| &weighted.scenario);
         let placements = Placements::new(scenario, budget)?;
         let partitions = TopicId::PAIR.map(|id| (id == topic).then_some(partition..=partition));
-        let ids = if TopicId::PAIR.contains(&topic) { in_partitions(&placements, partitions)? } else { Rc::default() };
+        let ids = if TopicId::PAIR.contains(&topic) { in_partitions(&placements, &partitions)? } else { Rc::default() };
         let null_key = placements.null_key_row.filter(|row| ids.last() == Some(&(*row as u32)));
         let with_key = &ids[..ids.len() - usize::from(null_key.is_some())];
         let weight_of = |row: usize| scenario.rows.weight(row).thousandths();
@@ -72,12 +72,12 @@ fn row(placements: &Placements, owners: &Owners, id: u32) -> KeyRow {
 }
 
 /// The [ranked](ranked) rows in some partitions. A null key is among them if the client sends it to a fixed partition.
-fn in_partitions(placements: &Placements, partitions: Partitions) -> Resumable<Rc<Vec<u32>>> {
+fn in_partitions(placements: &Placements, partitions: &Partitions) -> Resumable<Rc<Vec<u32>>> {
     static IN_PARTITIONS: Job<(Routing, Partitions), Vec<u32>> = Job::with_cache_size(2);
     let Placements { scenario, rows, hashed, budget, .. } = placements;
     IN_PARTITIONS.once((rows.cache(), (placements.routing(), partitions.clone())), budget, rows.len(), || {
         let mut is_listed = alloc::vec![true; rows.len()];
-        for ((topic, own), range) in [&scenario.a, &scenario.b].into_iter().zip(hashed).zip(&partitions) {
+        for ((topic, own), range) in [&scenario.a, &scenario.b].into_iter().zip(hashed).zip(partitions) {
             let Some((first, last)) = range.clone().map(RangeInclusive::into_inner) else { continue };
             let has_null_key = fixed_partition(topic.place(None)).is_some_and(|at| first <= at && at <= last);
             // Excludes the placeholder for a key without a fixed partition.

@@ -85,7 +85,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
             bars.draw_numbers(pen, side, &badges[side]);
         }
         bars.draw_note(pen);
-        bars.add_hit_regions(pen, &rows);
+        add_hit_regions(pen, &rows);
         bars.draw_tooltip(pen, &rows, source);
     }
     overlay::draw(pen, &bars.lanes, report, states, Occupied::default());
@@ -168,15 +168,6 @@ impl<'a> Bars<'a> {
         }
     }
 
-    /// Up and Down stay in a topic, and the reading order goes down topic A and then down topic B.
-    fn add_hit_regions(&self, pen: &mut Pen, rows: &[Vec<Row>; 2]) {
-        for side in Side::BOTH {
-            for (index, row) in (0..).zip(&rows[side]) {
-                pen.hits.add_rect(side.partition_pick(row.partition), row.area, Layer::Back, index);
-            }
-        }
-    }
-
     /// Describes the hovered partition, unless its lines already do.
     fn draw_tooltip(&self, pen: &mut Pen, rows: &[Vec<Row>; 2], followed: Source) {
         for side in Side::BOTH {
@@ -189,6 +180,15 @@ impl<'a> Bars<'a> {
             let value = follow::amount_label(pen, self.report, row.flow.total());
             let tooltip = Tooltip { name: &name, value: &value, color: pen.theme.ink2, has_focus_ring: false };
             pen.tooltip((pen.look.width / 2.0, row.area.center_y()), tooltip);
+        }
+    }
+}
+
+/// Up and Down stay in a topic, and the reading order goes down topic A and then down topic B.
+fn add_hit_regions(pen: &mut Pen, rows: &[Vec<Row>; 2]) {
+    for side in Side::BOTH {
+        for (index, row) in (0..).zip(&rows[side]) {
+            pen.hits.add_rect(side.partition_pick(row.partition), row.area, Layer::Back, index);
         }
     }
 }

@@ -183,13 +183,13 @@ impl Report {
         let Placements { rows, budget, null_key_row, .. } = *placements;
         match Pick::from_id(&query.selection) {
             Some(Pick::Partition { topic, partition, last }) => {
-                in_partitions(placements, TopicId::PAIR.map(|id| (id.id() == topic).then_some(partition..=last)))
+                in_partitions(placements, &TopicId::PAIR.map(|id| (id.id() == topic).then_some(partition..=last)))
             }
             Some(Pick::Pair { a, b }) => {
                 let size = self.alignment.group.max(1);
                 in_partitions(
                     placements,
-                    [a, b].map(|at| Some(at - at % size..=(at - at % size).saturating_add(size - 1))),
+                    &[a, b].map(|at| Some(at - at % size..=(at - at % size).saturating_add(size - 1))),
                 )
             }
             Some(Pick::Master { master }) => {
