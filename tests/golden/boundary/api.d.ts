@@ -22,6 +22,14 @@ export class Lines {
     slots(): Uint32Array;
 }
 
+export class Pair {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    evaluate(rows: number, listed: number): View | undefined;
+    isOf(view: View, topic: string): boolean;
+}
+
 export class Session {
     free(): void;
     [Symbol.dispose](): void;
@@ -44,7 +52,6 @@ export class View {
     companions(language: Language): Companion[];
     controlLabel(language: Language, field: string): string | undefined;
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
-    draft(line: string): KeyRow | undefined;
     draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): boolean;
     editsForRecords(topic: string, name: string): string[];
     encodedTable(topic?: number | null): Uint8Array | undefined;
@@ -52,17 +59,22 @@ export class View {
     forgetBefore(): void;
     formatFor(topic: string, client: string): string | undefined;
     hit(chart: string, x: number, y: number): string | undefined;
+    keyLabel(id: number): string | undefined;
+    keys(query: KeyQuery): KeyWindow;
     mark(language: Language, pick: string): string;
     markdown(language: Language, fix: string): string;
     means(pick: string): Uint32Array;
     omitDefaultComparison(): void;
+    pair(topic: string): Pair;
     pin(id?: number | null): string;
     preview(language: Language, after: View, fix: string): Sentence;
     railDetails(language: Language, controlled: string): string[];
     rearranged(order: Uint32Array | number[]): string;
     report(): Report;
+    reveal(ids: Uint32Array | number[]): void;
     risks(language: Language, fix: string): string[];
     rows(): Uint8Array;
+    sayInPage(language: Language): Said;
     say(language: Language): Said;
     see(topic: string, id: number, partition: string): string;
     select(lines: Uint8Array | number[]): Uint32Array;
@@ -71,6 +83,9 @@ export class View {
     setLoadScale(share: number): void;
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
     table(language: Language, id: string, from: number, to: number): SortableTable | undefined;
+    topicCard(language: Language): TopicCard;
+    topicLabel(language: Language, name: string): string;
+    topicPattern(): string | undefined;
     usualValues(language: Language, field: string): string[];
     valueName(language: Language, field: string, value: string): string;
 }
@@ -415,6 +430,8 @@ export interface DrawOptions {
     goalLabel?: string;
     draft?: string;
     typed?: number[];
+    traceless?: boolean;
+    captioned?: boolean;
 }
 
 export interface Event {
@@ -578,6 +595,16 @@ export interface KeyPart {
     text: string;
 }
 
+export interface KeyQuery {
+    text: string;
+    selection: string;
+    first: number[];
+    from: number;
+    to: number;
+    columns: number;
+    locate?: number;
+}
+
 export interface KeyRow {
     id: number;
     key: string | null;
@@ -597,6 +624,17 @@ export interface KeyRow {
 export interface KeySeen {
     id: number;
     partition: number;
+}
+
+export interface KeyWindow {
+    rows: ListedKey[];
+    length: number;
+    keys: number;
+    known: number | null;
+    located: number | null;
+    heaviest: number;
+    isWeighted: boolean;
+    draft: ListedKey | null;
 }
 
 export interface Keys {
@@ -634,6 +672,13 @@ export interface Light {
     id: string;
     on: boolean;
     needed: boolean;
+}
+
+export interface ListedKey {
+    row: KeyRow;
+    labels: (string | null)[];
+    slots: number[];
+    seen: (number | null)[];
 }
 
 export interface LoadReport {
@@ -1194,6 +1239,12 @@ export interface Telling {
 export interface TellingPlace {
     partition: number;
     clients: string[];
+}
+
+export interface TopicCard {
+    matching: string;
+    cause: string;
+    isCoPartitioned: boolean | null;
 }
 
 export interface TopicLoad {
