@@ -369,6 +369,9 @@ test("each chart is one tab stop, and its keys are as everywhere", { tag: "@full
       // Counts stand in one row.
       if (chart !== "by-count") expect(pictures.size, `${chart}: up or down`).toBeGreaterThan(1);
       await expect(canvas, "the focus stays").toBeFocused();
+      // An arrow key has already selected a partition.
+      await page.keyboard.press("Escape");
+      await settled(page);
       const before = await sentence(page).textContent();
       await page.keyboard.press("Enter");
       await expect(sentence(page), `${chart}: Enter`).not.toHaveText(before);

@@ -107,7 +107,7 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   test.slow();
   await open(page, "v1:origin=own&a=6&b=12&join=keyed");
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
-  await expect(sentence(page)).toContainText("of 100,000 keys have matching partitions", { timeout: 15_000 });
+  await expect(sentence(page)).toContainText("misses 50.1% of the traffic", { timeout: 15_000 });
   await expect(page.locator(".side .more").filter({ visible: true }).first()).toHaveText("99,000 more");
   await expect(page.getByRole("button", { name: "Share" })).toHaveAccessibleDescription(/The link does not include the keys/);
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#v1:origin=own&.*data=100000/);

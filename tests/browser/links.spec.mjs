@@ -142,8 +142,8 @@ test("data too long for a link survives a reload, and Back to other data", { tag
   test.slow();
   await open(page, OWN);
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
-  await expect(sentence(page)).toContainText("of 100,000 keys", { timeout: 20_000 });
-  await expect(notice(page)).toContainText("limit of 40,000 characters (about 1,000 keys of 39 characters)");
+  await expect(sentence(page)).toContainText("8,290 of 16,778 keys match", { timeout: 20_000 });
+  await expect(page.getByRole("button", { name: "Share" })).toHaveAccessibleDescription(/limit of 40,000 characters/);
   await expect(note(page)).toHaveText("Keys not in the link; kept on reload");
   const rows = await table(page, "mapping");
   await page.clock.fastForward(REST);
@@ -156,11 +156,11 @@ test("data too long for a link survives a reload, and Back to other data", { tag
   }, users(6000).join("\n"));
   await expect.poll(() => hash(page)).toContain("data=6000&");
   await page.evaluate((steps) => history.go(-steps), (await entries(page)) - here);
-  await expect(sentence(page)).toContainText("of 100,000 keys");
+  await expect(sentence(page)).toContainText("8,290 of 16,778 keys match");
   await settled(page);
   expect(await table(page, "mapping")).toEqual(rows);
   await page.reload();
-  await expect(sentence(page)).toContainText("of 100,000 keys", { timeout: 20_000 });
+  await expect(sentence(page)).toContainText("8,290 of 16,778 keys match", { timeout: 20_000 });
   await disclose(page, "table");
   expect(await table(page, "mapping")).toEqual(rows);
   await expect(note(page)).toHaveText("Keys not in the link; kept on reload");

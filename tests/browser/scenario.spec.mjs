@@ -142,9 +142,14 @@ test('a key typed into an imported table with named columns is added to it', { t
   await paste(page, 'customer,count\nada,5\nbo,3\ncy,2');
   await field(page, 'a').fill('12');
   expect((await exposed(page)).report.settings.columns).toEqual(['customer']);
-  await addKey(page, 'dee');
+  // Enter only looks a key up.
+  const add = async (line) => {
+    await addKey(page, line);
+    await page.getByRole('button', { name: /as a new key$/ }).click();
+  };
+  await add('dee');
   await expect(keys(page)).toHaveText(['ada', 'bo', 'cy', 'dee']);
-  await addKey(page, 'eve,4');
+  await add('eve,4');
   await expect(keys(page)).toHaveText(['ada', 'eve', 'bo', 'cy', 'dee']);
   await expect(page.locator('.keylist .weight')).toHaveText(['5', '4', '3', '2', '1']);
   expect((await exposed(page)).report.settings).toMatchObject({ columns: ['customer'], a: { partitions: 12 } });
