@@ -252,6 +252,13 @@ export class App {
     if (previous && subjectOf(previous) !== subjectOf(now)) this.#showTop(now);
   }
 
+  /** Only the selected mark has changed. @param {Now} now */
+  showSelection(now) {
+    this.#parts.now = now;
+    this.#answer.update(now);
+    this.#sidebar.keys.update(now);
+  }
+
   /** @param {Now} now */
   #showTop({ preview }) {
     const answer = this.#answer.element;

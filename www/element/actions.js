@@ -6,7 +6,7 @@ import { hasKeyList, keyOf } from '../base/pointer.js';
 import { loadWords, speaks } from '../base/words.js';
 import { weighed } from '../keys/weights.js';
 import { EMPTY, PREFERENCES, STEP } from '../state/scenario.js';
-import { DRAW, PAINT, WORK } from './loop.js';
+import { DRAW, PAINT, SELECT, WORK } from './loop.js';
 import { FIELDS } from './store.js';
 
 /** @typedef {import('../base/engine.js').Pick} Pick */
@@ -99,7 +99,7 @@ export function actionsOf(controller) {
     const id = report.change && report.keys.byRow ? null : keyOf(next);
     pointer.held = id === null ? next : null;
     if (view && (id !== null || hasField(report.link, ['pin']))) send({ type: 'append', text: view.pin(id) }, 'pin');
-    else loop.ask(PAINT, true);
+    else loop.ask(store.isPage ? SELECT : PAINT, true);
     if (next === pinned) return;
     const label = (next === pick && key !== null ? view?.keyLabel(key) : null) ?? null;
     room.tell('cp-pin', { pick: next, key: label, text: next === null ? '' : session.describe(next) });
@@ -127,7 +127,7 @@ export function actionsOf(controller) {
     deselect() {
       if (pointer.held !== null && pointer.held === pointer.selection) pin(null);
       pointer.selection = null;
-      loop.ask(PAINT, true);
+      loop.ask(SELECT, true);
     },
     /** Some rows of the key list. @param {import('../pkg/copartition.js').KeyQuery} query */
     keys: (query) => session.view?.keys(query) ?? null,

@@ -13,7 +13,7 @@ import { actionsOf } from './actions.js';
 import { Charts } from './charts.js';
 import { Evaluator } from './evaluator.js';
 import { retryButton, showFailure } from './failure.js';
-import { AGAIN, DRAW, Loop, PAINT, WORK } from './loop.js';
+import { AGAIN, DRAW, Loop, PAINT, SELECT, WORK } from './loop.js';
 import { nowOf } from './now.js';
 import { Room } from './room.js';
 import { SnippetChoice } from './snippet.js';
@@ -323,6 +323,7 @@ export class Controller {
     const { changed } = this.store;
     const hasManyKeys = (this.session.report?.keys.distinct ?? 0) > MANY_KEYS;
     const defersRest = what === WORK && changed.size > 0 && !changed.has('panel') && hasManyKeys;
+    if (what === SELECT) this.#paintSelection();
     if (what >= PAINT) this.#paint();
     if (what >= PAINT && !defersRest) this.view?.updateRest();
     this.#draw();
@@ -345,6 +346,11 @@ export class Controller {
     this.#revealKeys();
     const now = nowOf(this);
     if (now) this.view?.update(now);
+  }
+
+  #paintSelection() {
+    const now = nowOf(this);
+    if (now && this.view && 'showSelection' in this.view) this.view.showSelection(now);
   }
 
   async #paintRest() {

@@ -2,8 +2,9 @@
 
 /** What a turn has to do anew, each with all that stands before it. */
 export const DRAW = 1;
-export const PAINT = 2;
-export const WORK = 3;
+export const SELECT = 2;
+export const PAINT = 3;
+export const WORK = 4;
 /** Answers that a turn is not done yet, and is taken once more after other tasks have run. */
 export const AGAIN = Symbol('again');
 

@@ -1,14 +1,14 @@
 // The one input: a key to find or add, a paste, or a file.
 
 import { hasField } from '../base/fields.js';
-import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { el, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 import { acceptInFields } from './any-field.js';
 import { acceptAnywhere } from './anywhere.js';
 import { ImportStatus } from './import-status.js';
 import { FEW, totalOf } from './listing.js';
 import { columnsOf } from './places.js';
-import { placeCells } from './row.js';
+import { PlaceCells, placeTexts } from './row.js';
 import { isKeys, listedKeys, needsClassifying } from './typed.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -33,6 +33,7 @@ export class Entry {
   #hint = el('span');
   /** On a phone, the keyboard covers the chart. */
   #partitions = el('span', { class: 'draft-places', 'aria-hidden': 'true' });
+  #places = new PlaceCells(this.#partitions);
   #choose;
   #split;
   /** @type {Now | null} */
@@ -158,8 +159,7 @@ export class Entry {
   #announceUnknown(key, draft) {
     const now = this.#now;
     if (!now) return;
-    const cells = draft && this.search.isKey ? placeCells(draft, columnsOf(now), now) : [];
-    const places = cells.flatMap(({ textContent }) => textContent || []).join(', ');
+    const places = draft && this.search.isKey ? placeTexts(draft, columnsOf(now), now).join(', ') : '';
     const { words } = now;
     this.#actions.announce(
       `${words.text('list.unknown', { key })} ${places && words.text('list.wouldGo', { places })}`,
@@ -257,7 +257,7 @@ export class Entry {
     this.hasDraft = draft !== null;
     setText(this.#hint, words.text(this.#hintId(listing, now), { n: total }));
     const key = known !== null && text ? listing.rows(0, 1)[0] : draft;
-    patch(this.#partitions, key ? placeCells(key, columnsOf(now), now) : []);
+    this.#places.update(key ?? null, columnsOf(now), now);
     const n = this.#listed.length;
     this.#split.hidden = n === 0;
     setText(this.#split, words.text('page.split', { n }));

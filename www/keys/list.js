@@ -10,7 +10,7 @@ import { isTable } from './entry.js';
 import { Listbox } from './listbox.js';
 import { FEW, listingOf } from './listing.js';
 import { columnsOf } from './places.js';
-import { nameCell, placeCells } from './row.js';
+import { NameCell, PlaceCells } from './row.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('./listing.js').Listing} Listing */
@@ -57,7 +57,9 @@ export class KeyList {
   /** The number of characters that a key has room for. */
   #labelWidth = 24;
   #heads = el('p', { class: 'listhead', 'aria-hidden': 'true' }, el('span'));
-  #draft = el('p', { class: 'draft-key', 'aria-hidden': 'true', hidden: true });
+  #draftName = new NameCell();
+  #draft = el('p', { class: 'draft-key', 'aria-hidden': 'true', hidden: true }, this.#draftName.element);
+  #draftPlaces = new PlaceCells(this.#draft);
   #empty = el('p', { class: 'hint' });
   #header;
   #chip;
@@ -188,6 +190,7 @@ export class KeyList {
   #showRows(listing, now, isSplit) {
     const { text, selection, total, typed, length, heaviest, draft } = listing;
     const columns = columnsOf(now);
+    const hasBars = total <= FEW || canWeigh(now.report);
     /** @param {number} start @param {number} end @returns {import('./listbox.js').Source} */
     const part = (start, end) => ({
       subject: [text, selection, total, start].join('\n'),
@@ -199,13 +202,17 @@ export class KeyList {
       },
       text,
       heaviest,
+      hasBars,
       canWeigh: canWeigh(now.report),
       columns,
       now,
     });
     this.#showHeads(listing, now, columns);
+    setAttribute(this.#view, 'data-no-bars', !hasBars);
+    setAttribute(this.#view, 'data-split', isSplit);
     this.#draft.hidden = !draft;
-    patch(this.#draft, draft ? [nameCell(draft, now), ...placeCells(draft, columns, now)] : []);
+    if (draft) this.#draftName.update(draft, now);
+    this.#draftPlaces.update(draft, columns, now);
     this.#list.update(part(0, isSplit ? typed : length));
     if (isSplit) this.#showExample(part(typed, length), total - typed);
     else this.#example.element.remove();
@@ -214,7 +221,7 @@ export class KeyList {
 
   /** @param {Listing} listing @param {Now} now @param {import('./places.js').Columns} columns */
   #showHeads(listing, now, { heads, caption }) {
-    const [{ isWeighted, length, total, selection, isFiltered, draft }, { report, words }] = [listing, now];
+    const [{ isWeighted, length, selection, isFiltered, draft }, { words }] = [listing, now];
     const texts = [words.text('keys.key'), caption ?? (isWeighted ? words.text('keys.weight') : ''), ...heads];
     patch(
       this.#heads,
@@ -222,7 +229,6 @@ export class KeyList {
     );
     setAttribute(this.#view, 'data-one-place', heads.length === 1);
     setAttribute(this.#view, 'data-no-weights', !isWeighted || Boolean(caption));
-    setAttribute(this.#view, 'data-no-bars', total > FEW && !canWeigh(report));
     this.#sizeColumns(listing, now);
     setText(this.#empty, words.text(selection ? 'list.noneSelected' : 'keys.empty'));
     this.#heads.hidden = length === 0 && !draft;

@@ -2,9 +2,9 @@
 
 import { draggable } from '../figure/scrub.js';
 import { freshId } from '../ui/controls.js';
-import { el, patch, setAttribute } from '../ui/dom.js';
+import { el, setAttribute } from '../ui/dom.js';
 import { alike } from './alike.js';
-import { nameCell, placeCells, weightCells, wholeName } from './row.js';
+import { Row } from './row.js';
 import { Scroll } from './scroll.js';
 import { stepped } from './weights.js';
 
@@ -18,6 +18,7 @@ import { stepped } from './weights.js';
  * @property {(id: number) => number} indexOf negative if the list lacks that key
  * @property {string} text what was searched for
  * @property {number} heaviest the weight of a full bar
+ * @property {boolean} hasBars
  * @property {boolean} canWeigh
  * @property {import('./places.js').Columns} columns
  * @property {Now} now
@@ -43,6 +44,8 @@ export class Listbox {
   /** The rendered rows, and the index of the first. @type {ListedKey[]} */
   #rows = [];
   #first = 0;
+  /** One for each rendered row, and spare ones. @type {Row[]} */
+  #items = [];
   /** The row that has the keyboard focus. @type {{index: number, id: number, weight: number} | null} */
   #active = null;
   /** @type {[marked: Set<number>, pinned: number | null]} */
@@ -103,8 +106,9 @@ export class Listbox {
       if (scroll.height < scroll.content) end = setTimeout(() => this.#scrollTo(scroll.position), SCROLL_END);
     };
     list.addEventListener('scroll', scrolled, { signal, passive: true });
-    const resized = new ResizeObserver(([{ contentRect }]) => {
+    const resized = new ResizeObserver(([{ contentRect, borderBoxSize }]) => {
       if (contentRect.height === 0) return;
+      list.style.setProperty('--width', `${borderBoxSize[0].inlineSize}px`);
       scroll.viewport = contentRect.height;
       this.#room = Math.max(this.#room, scroll.viewport);
       this.#rowHeight = list.querySelector('li')?.offsetHeight || this.#rowHeight;
@@ -208,7 +212,7 @@ export class Listbox {
   }
 
   /** @param {Source} source */
-  #fill({ length, text, heaviest, columns, now }) {
+  #fill(source) {
     const [list, rows] = [this.element, this.#rows];
     const named = rows.map(({ row }) => row).filter(({ key, keyB }) => key !== null || keyB !== null);
     const lookalikes = alike(
@@ -217,14 +221,12 @@ export class Listbox {
     );
     while (list.children.length > rows.length) list.lastElementChild?.remove();
     for (const [at, key] of rows.entries()) {
-      const item = list.children[at] ?? list.appendChild(el('li', { role: 'option' }));
-      const cells = [...weightCells(key, heaviest, now), ...placeCells(key, columns, now)];
-      setAttribute(item, 'id', `${list.id}-${this.#first + at}`);
-      setAttribute(item, 'aria-posinset', this.#first + at + 1);
-      setAttribute(item, 'aria-setsize', length);
-      setAttribute(item, 'aria-label', wholeName(key, cells));
-      setAttribute(item, 'data-id', key.row.id);
-      patch(item, [nameCell(key, now, text, lookalikes.get(key.row.id)), ...cells]);
+      const item = (this.#items[at] ??= new Row());
+      item.update(key, source, lookalikes.get(key.row.id));
+      setAttribute(item.element, 'id', `${list.id}-${this.#first + at}`);
+      setAttribute(item.element, 'aria-posinset', this.#first + at + 1);
+      setAttribute(item.element, 'aria-setsize', source.length);
+      if (!item.element.parentNode) list.append(item.element);
     }
     this.#showMarks();
   }

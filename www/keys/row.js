@@ -1,6 +1,6 @@
-// The cells of one key in the list: its name, its weight, and where it goes.
+// The cells of one key in the list: its name, its weight, and where it goes. They are kept, and only their text changes.
 
-import { el, sign } from '../ui/dom.js';
+import { el, setAttribute, setSign, setText } from '../ui/dom.js';
 import { keyNode } from '../ui/said.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -10,54 +10,113 @@ import { keyNode } from '../ui/said.js';
 /** As the engine compares them: only ASCII letters have a case. @param {string} text */
 const folded = (text) => text.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 
-/** A key's label, with the text that was searched for marked. @param {string} key @param {string} label @param {string} text */
-function labelNode(key, label, text) {
-  const node = keyNode(label);
-  if (label !== key) node.title = key;
-  const start = text ? folded(label).indexOf(folded(text)) : -1;
-  const end = start + text.length;
-  if (start >= 0)
-    node.replaceChildren(label.slice(0, start), el('mark', {}, label.slice(start, end)), label.slice(end));
-  return node;
+/** A key's label, in which the text that was searched for is marked. */
+class Label {
+  #parts = [new Text(), new Text(), new Text()];
+  element = el('bdi', { class: 'key' }, this.#parts[0], el('mark', {}, this.#parts[1]), this.#parts[2]);
+
+  /** @param {string} key @param {string} label @param {string} text */
+  update(key, label, text) {
+    const found = text ? folded(label).indexOf(folded(text)) : -1;
+    const [start, end] = found < 0 ? [label.length, label.length] : [found, found + text.length];
+    const parts = [label.slice(0, start), label.slice(start, end), label.slice(end)];
+    for (const [at, part] of this.#parts.entries()) setText(part, parts[at]);
+    setAttribute(this.element, 'title', label === key ? null : key);
+    return this.element;
+  }
 }
 
-/**
- * @param {ListedKey} key @param {Now} now @param {string} [text] what was searched for
- * @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same
- */
-export function nameCell({ row, labels }, { report, words }, text = '', bytes) {
-  const none = words.text(report.keys.counted ? 'table.otherKeys' : 'keys.none');
-  const [a, b] = [row.key, row.keyB].map((key, side) =>
-    key === null ? el('em', { class: 'nokey' }, none) : labelNode(key, labels[side] ?? key, text),
-  );
-  const name = row.keyB === null ? a : el('span', { class: 'twokeys' }, a, ' · ', b);
-  return el('span', { class: 'name' }, name, ...(bytes ? [' ', el('small', { title: bytes.all }, bytes.part)] : []));
+export class NameCell {
+  #labels = [new Label(), new Label()];
+  element = el('span', { class: 'name' });
+  /** The name as it is read aloud, without shortening. */
+  whole = '';
+
+  /**
+   * @param {ListedKey} key @param {Now} now @param {string} [text] what was searched for
+   * @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same
+   */
+  update({ row, labels }, { report, words }, text = '', bytes) {
+    const none = words.text(report.keys.counted ? 'table.otherKeys' : 'keys.none');
+    /** @param {string | null} key @param {number} side */
+    const label = (key, side) => {
+      if (key === null) return el('em', { class: 'nokey' }, none);
+      return key === '' ? keyNode(key) : this.#labels[side].update(key, labels[side] ?? key, text);
+    };
+    this.whole = [row.key === '' ? '""' : (row.key ?? none), row.keyB, bytes?.part].filter(Boolean).join(' ');
+    const first = label(row.key, 0);
+    const name = row.keyB === null ? first : el('span', { class: 'twokeys' }, first, ' · ', label(row.keyB, 1));
+    const parts = bytes ? [name, ' ', el('small', { title: bytes.all }, bytes.part)] : [name];
+    if (this.element.firstChild !== name || this.element.childNodes.length !== parts.length || bytes)
+      this.element.replaceChildren(...parts);
+    this.element.classList.toggle('with-bytes', Boolean(bytes));
+  }
 }
 
-/** A row as it is read aloud, if its key is shortened. @param {ListedKey} key @param {HTMLElement[]} cells those after the name */
-export function wholeName({ row, labels }, cells) {
-  const keys = [row.key, row.keyB];
-  if (keys.every((key, side) => key === (labels[side] ?? null))) return null;
-  return [...keys, ...cells.map(({ textContent }) => textContent)].filter(Boolean).join(' ');
+/** The key's partition, consumer or slot on each side, and whether they match. */
+export class PlaceCells {
+  #places = [el('b'), el('b')];
+  #icon = el('span', { class: 'icon' });
+  #parent;
+
+  /** @param {HTMLElement} parent the element that they are the last children of */
+  constructor(parent) {
+    this.#parent = parent;
+  }
+
+  /** @param {ListedKey | null} key @param {Columns} columns @param {Now} now */
+  update(key, columns, now) {
+    const { places, sign } = placesOf(key, columns, now);
+    const cells = [this.#places[0], this.#icon, this.#places[1]];
+    const shown = [0, 1, cells.length][places.length];
+    for (const [at, cell] of cells.entries()) {
+      if (at >= shown) cell.remove();
+      else if (!cell.parentNode) this.#parent.append(cell);
+    }
+    for (const [side, { text, isUncertain }] of places.entries()) {
+      setText(this.#places[side], text);
+      setAttribute(this.#places[side], 'data-uncertain', isUncertain);
+    }
+    setSign(this.#icon, sign);
+  }
 }
 
-/** @param {ListedKey} key @param {number} heaviest @param {Now} now */
-export function weightCells({ row: { weight } }, heaviest, { words }) {
-  const bar = el('span', { class: 'bar' });
-  bar.style.setProperty('--share', String(weight / (heaviest || 1)));
-  return [bar, el('span', { class: 'weight' }, words.number(weight))];
-}
-
-/** The key's partition, consumer or slot on each side, and whether they match. @param {ListedKey} key @param {Columns} columns @param {Now} now */
-export function placeCells(key, columns, { words }) {
+/** @param {ListedKey | null} key @param {Columns} columns @param {Now} now */
+function placesOf(key, columns, { words }) {
+  if (!key) return { places: [], sign: '', answer: '' };
   const { at, matches } = columns.of(key);
-  const [a, b] = columns.heads.map((_, side) => {
+  const places = columns.heads.map((_, side) => {
     const instead = columns.instead?.(key.row, side);
-    return el('b', { 'data-uncertain': Boolean(instead) }, instead || String(at[side] ?? '–'));
+    return { text: instead || String(at[side] ?? '–'), isUncertain: Boolean(instead) };
   });
-  if (!b) return [a];
-  const isJudged = columns.isJudged && ![a.textContent, b.textContent].includes('?');
+  if (places.length === 1 || !columns.isJudged || places.some(({ text }) => text === '?'))
+    return { places, sign: '', answer: '' };
   const outcome = matches === null ? 0 : matches ? 1 : 2;
-  const icon = el('span', { class: 'icon' }, isJudged ? sign(['random', 'on', 'off'][outcome]) : '');
-  return [a, icon, b, el('span', { class: 'hidden' }, isJudged ? words.text(columns.answers[outcome]) : '')];
+  return { places, sign: ['random', 'on', 'off'][outcome], answer: words.text(columns.answers[outcome]) };
+}
+
+/** Where a key goes, as it is read aloud. @param {ListedKey} key @param {Columns} columns @param {Now} now */
+export function placeTexts(key, columns, now) {
+  const { places, answer } = placesOf(key, columns, now);
+  return [...places.map(({ text }) => text), answer].filter(Boolean);
+}
+
+export class Row {
+  #name = new NameCell();
+  #bar = el('span', { class: 'bar' });
+  #weight = el('span', { class: 'weight' });
+  element = el('li', { role: 'option' }, this.#name.element, this.#bar, this.#weight);
+  #places = new PlaceCells(this.element);
+
+  /** @param {ListedKey} key @param {import('./listbox.js').Source} source @param {{all: string, part: string}} [bytes] */
+  update(key, { text, heaviest, hasBars, columns, now }, bytes) {
+    const [{ row }, weight] = [key, now.words.number(key.row.weight)];
+    this.#name.update(key, now, text, bytes);
+    if (hasBars) this.#bar.style.setProperty('--share', String(row.weight / (heaviest || 1)));
+    setText(this.#weight, weight);
+    this.#places.update(key, columns, now);
+    const name = this.#name.whole;
+    setAttribute(this.element, 'aria-label', [name, weight, ...placeTexts(key, columns, now)].join(' '));
+    setAttribute(this.element, 'data-id', row.id);
+  }
 }
