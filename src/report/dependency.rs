@@ -15,7 +15,7 @@ use crate::{
 pub(crate) enum Need {
     /// For the numbers of a lookup or a what-if. The answer stands, and names the value.
     Detail,
-    /// For a fix. The answer stands and names the value, but no fix that depends on it is offered.
+    /// For a fix. The answer stands and names the value, but no fix that another value could make harmful is offered.
     Fix,
     /// For the verdict. The answer is undecided, and gives the result for the assumed value.
     Verdict,

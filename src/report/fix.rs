@@ -157,6 +157,8 @@ pub struct Fix {
     /// - `script`: a script may build further keys without the hash tag
     /// - `not-atomic`: the operation is no longer atomic
     ///
+    /// `other-topics` means that a fix of the join leaves out a topic other than A and B, which is still not co-partitioned with them.
+    ///
     /// `not-measured` means that the scenario is too large to compute [`outcome`](Self::outcome).
     pub risks: Vec<&'static str>,
     /// Whether it can be undone; `false` if it adds partitions to an existing topic.

@@ -50,6 +50,26 @@ pub(super) fn conditions(voice: &Voice) -> Vec<Dependency> {
     conditions
 }
 
+/// The assumed values that the numbers of a fix or its preview rest on.
+pub(super) fn of_numbers(voice: &Voice) -> Vec<Dependency> {
+    let report = voice.report;
+    let mut conditions = assumed::dependencies(voice);
+    conditions.retain(|&Dependency { setting, need }| {
+        let places_keys = matches!(setting, Setting::Client(_) | Setting::Schema(_))
+            && (!report.has_no_records() || voice.panel == Panel::Change);
+        report.is_unset(setting) && (need >= Need::Verdict || places_keys)
+    });
+    conditions
+}
+
+/// A sentence under these conditions, if there are any.
+pub(super) fn assuming(voice: &Voice, conditions: &[Dependency], sentence: Text) -> Text {
+    if conditions.is_empty() || sentence.is_empty() {
+        return sentence;
+    }
+    under(voice, condition(voice, conditions), &sentence)
+}
+
 /// Whether the headline states a result, and not that the input is too little for one.
 fn has_result(voice: &Voice) -> bool {
     let answer = panel::computed_answer(voice.report, voice.panel);
@@ -89,7 +109,7 @@ fn condition(voice: &Voice, conditions: &[Dependency]) -> Text {
 }
 
 /// What to say instead of the panel's explanation, which could read as an all-clear; `None` keeps that.
-fn explanation(voice: &Voice, conditions: &[Dependency]) -> Option<Text> {
+pub(super) fn explanation(voice: &Voice, conditions: &[Dependency]) -> Option<Text> {
     let report = voice.report;
     let compares_topics = matches!(voice.panel, Panel::Mapping | Panel::Alignment);
     let Some(decisive) = conditions.iter().find(|one| one.need >= Need::Verdict) else {

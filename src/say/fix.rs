@@ -14,6 +14,7 @@ use crate::{
 
 mod caveats;
 mod placeholders;
+mod scope;
 
 use placeholders::{new_key_columns, new_setting, resized_topics};
 
@@ -73,7 +74,7 @@ pub(super) fn describe(voice: &Voice, fix: &Fix) -> SaidFix {
     worst_first.order_by_key(|caveat| caveat.priority);
     SaidFix {
         id: stable_id(voice, fix),
-        title: message(title(voice, fix)),
+        title: scope::with_topics(voice, fix, message(title(voice, fix))),
         is_line: code_to_copy.is_some(),
         command: code_to_copy.or_else(|| instructions(voice, fix).map(message)).unwrap_or_default(),
         not: benefit_and_caveats.plain(),
@@ -123,6 +124,7 @@ fn title(voice: &Voice, fix: &Fix) -> &'static str {
         FixKind::BothClients => "fix.both-clients",
         // "Serialize the keys of {topic} as {format}"
         FixKind::KeyFormat => "fix.format",
+        FixKind::KeyColumn if !fix.command.is_empty() => "fix.column.ksql",
         // "Key {topic} by {key}"
         FixKind::KeyColumn => "fix.column",
         // "Key both topics by {key}"

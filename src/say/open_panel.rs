@@ -19,8 +19,7 @@ use super::{
         self, chart_area_text, cluster_output, diagnoses_cluster_output, displayed_text, drawn_text, headline_text,
         regular_text,
     },
-    preview::Preview,
-    question, said, sample,
+    preview, question, said, sample,
     table::{Table, TableBuilder},
 };
 use crate::{
@@ -133,6 +132,8 @@ impl Voice<'_> {
 
     /// A headline that says what a fix would change, by comparing this report with `after`.
     ///
+    /// It covers every topic, names the problems that would remain, and is conditional if its numbers rest on an assumed value.
+    ///
     /// `fix` is a [fix id](super::SaidFix::id) from [`verdict`](Self::verdict). `after` is the report of the same scenario with the fix's
     /// [settings](super::SaidFix::set) applied.
     ///
@@ -141,19 +142,13 @@ impl Voice<'_> {
     ///
     /// let [before, after] = ["v1:", "v1:a=8"].map(|link| report(&link::read(link, None).0, Vec::new()));
     /// let preview = Voice::new(&before, &Words::of(Lang::En)).preview(&after, "more-partitions-a");
-    /// assert_eq!(preview.lead.plain(), "With this fix, every key would match, compared with 10% now.");
+    /// assert_eq!(preview.lead.plain(), "With this fix, all 10 keys would match.");
     /// ```
     pub fn preview(&self, after: &Report, fix: &str) -> Sentence {
-        if !after.missing.is_empty() || after.answer == Answer::UNCONFIRMED {
-            // The fix removes the known cause. Its effect would be computed from placeholders.
-            let after = Voice { is_conditional: self.is_conditional, ..Voice::new(after, &self.words) };
-            return Sentence::new(self.message("preview.undecided"), after.sentence().lead);
-        }
         let edits = find_fix(self, fix).map(|fix| fix.set).unwrap_or_default();
         // "With salting, …" or "With this fix, …"
         let fix_name = self.plain_message(if edits.iter().any(adds_salt) { "preview.salt" } else { "preview.fix" });
-        let preview = Preview { voice: self, after, fix_name };
-        (regular_text(self).preview)(&preview).unwrap_or_else(|| preview.fallback())
+        preview::headline(self, after, fix_name)
     }
 
     /// The caption above the chart of the [open panel](crate::scenario::Panel), which is normally the panel's headline.
@@ -400,8 +395,7 @@ fn fixes_or_next_step(voice: &Voice) -> (Vec<SaidFix>, Purpose) {
         let others = fixes.into_iter().filter(|fix| fix.id == panel::redis::MEASURE_STEP);
         return (others.chain(step).collect(), Purpose::Confirm);
     }
-    let tries_count =
-        |plan: &PlanReport| plan.selected.is_some_and(|selected| selected.count != plan.recommended.count);
+    let tries_count = |plan: &PlanReport| report::panel::plan::tried_count(plan).is_some();
     let only_measures = fixes.iter().any(|fix| [panel::redis::MEASURE_STEP, "offsets"].contains(&&*fix.id));
     let purpose = if only_measures || answer.severity() == Tone::Undecided || diagnoses_cluster_output(voice) {
         Purpose::NextStep

@@ -39,24 +39,39 @@ pub(super) fn caveat(voice: &Voice, pair: impl FnOnce(&Voice) -> Sentence) -> Te
 /// `None` if the pair's headline is the whole answer: with two topics, or if no topic stands out, as when the consumers are the problem.
 fn lead(voice: &Voice) -> Option<Text> {
     let Report { topics, settings, verdict, .. } = voice.report;
-    let outliers: Vec<_> = voice.report.outliers().collect();
     // The report lists the topics only if there are three or more.
-    if topics.is_empty() || (outliers.is_empty() && verdict.kind() != VerdictKind::Aligned) {
+    let are_all_aligned = !topics.is_empty() && verdict.kind() == VerdictKind::Aligned;
+    // "All {n} topics are co-partitioned."
+    outliers(voice).or_else(|| are_all_aligned.then(|| voice.count_if_any("topics.all", settings.topics)))
+}
+
+/// Which topics are not co-partitioned; `None` if there are no outliers.
+pub(super) fn outliers(voice: &Voice) -> Option<Text> {
+    // "No two of the {n} topics are co-partitioned.", or "{names} are not co-partitioned with the other {n} topics."
+    name_outliers(voice, ["topics.none", "topics.outlier"])
+}
+
+/// Like [`outliers`], with these messages for topics that all differ, and for some that differ from the rest.
+pub(super) fn name_outliers(voice: &Voice, [all_differ, some_differ]: [&str; 2]) -> Option<Text> {
+    let outliers: Vec<_> = voice.report.outliers().collect();
+    if outliers.is_empty() {
         return None;
     }
-    let in_largest_set = (topics.len() - outliers.len()) as u32;
-    let lead = if outliers.is_empty() {
-        // "All {n} topics are co-partitioned."
-        voice.count_if_any("topics.all", settings.topics)
-    } else if in_largest_set == 1 {
-        // "No two of the {n} topics are co-partitioned."
-        voice.count_if_any("topics.none", settings.topics)
+    let in_largest_set = (voice.report.topics.len() - outliers.len()) as u32;
+    Some(if in_largest_set == 1 {
+        voice.count_if_any(all_differ, voice.report.settings.topics)
     } else {
-        // "{names} are not co-partitioned with the other {n} topics."
         let values = values![names = list(voice, &outliers), n = in_largest_set];
-        voice.plural_message("topics.outlier", &values, outliers.len() as u32)
-    };
-    Some(lead)
+        voice.plural_message(some_differ, &values, outliers.len() as u32)
+    })
+}
+
+/// How the first outlier differs from the largest set; `None` if there is none.
+pub(super) fn first_difference(voice: &Voice) -> Option<Text> {
+    let (outlier, reference) = (voice.report.outliers().next()?, voice.report.topics.first()?);
+    // A difference that rests on an assumed value is not named.
+    let known = differences(voice, outlier, reference).into_iter().next();
+    known.or_else(|| Some(voice.message("own.join.fails")))
 }
 
 /// How the first outlier differs, and then the result for the pair.

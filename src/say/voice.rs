@@ -73,7 +73,7 @@ impl<'a> Voice<'a> {
 
     /// Answers for assumed values, with a conditional headline and the usual charts, instead of asking for them.
     ///
-    /// The [verdict](Self::verdict) stays undecided, and has no fix that rests on an assumed value.
+    /// The [verdict](Self::verdict) stays undecided, and has no fix that a wrong assumption could make harmful.
     ///
     /// ```
     /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, link}};

@@ -6,6 +6,7 @@ mod conditional;
 mod message_ids;
 mod messages;
 pub mod preview;
+mod promises;
 mod tables;
 mod topic_names;
 mod voice;

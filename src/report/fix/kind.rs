@@ -176,6 +176,8 @@ choice! {
         NotAtomic = "not-atomic",
         /// The scenario is too large to measure the fix, so its side effects are unknown.
         NotMeasured = "not-measured",
+        /// A topic other than A and B is not co-partitioned with them, before or after the fix.
+        OtherTopics = "other-topics",
     }
 }
 

@@ -103,6 +103,11 @@ pub(super) fn check_settings(scenario: &Scenario, fix: &mut Fix) -> bool {
         if !fix.breaks.is_empty() {
             fix.rank += BREAKING_PENALTY;
         }
+        if matches!(target, Target::Key | Target::Count | Target::Partitioner | Target::Consumers)
+            && leaves_out_topics(&fixed, fix)
+        {
+            fix.add_risks([Risk::OtherTopics]);
+        }
         // If a change to either topic breaks something, the topic in the smaller class should change.
         if (1..fix.breaks.len()).contains(&fewest_peers(scenario)) {
             fix.rank += BREAKING_PENALTY;
@@ -176,6 +181,13 @@ fn broken_topics(scenario: &Scenario, fixed: &Scenario) -> Vec<String> {
         }
     }
     names
+}
+
+/// Whether a further topic, besides those that the fix breaks, differs from the one that it adapts to.
+fn leaves_out_topics(fixed: &Scenario, fix: &Fix) -> bool {
+    let reference = fixed.pair_topic(fix.topic().unwrap_or(TopicId::A).other());
+    let mut others = fixed.others.iter().map(|other| &other.topic);
+    others.any(|other| !fix.breaks.contains(&other.name) && !differences(fixed, reference, other).is_empty())
 }
 
 /// The work that measuring one fix may take in a full report. One unit is the cost of routing one row of keys.

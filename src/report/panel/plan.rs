@@ -154,10 +154,27 @@ fn needs_partition_count(report: &Report, topic: TopicId) -> bool {
     }
 }
 
-/// The fixes for the partition count that the user selected, or else for the one worth proposing, and for the plan's options.
+/// The fix that carries out the headline, and after it the plan's options.
 fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
     let Some(plan) = &report.plan else { return Ok(Vec::new()) };
-    verified_fixes(verifier, report, plan.selected.or(count_worth_proposing(plan)), &plan.options)
+    let outcome = tried_count(plan).or(count_worth_proposing(plan));
+    // A headline that sizes the group leaves no room for another size.
+    let sized_group = outcome.map(|outcome| outcome.consumers).filter(|size| *size != report.consumers.members);
+    let mut options = plan.options.clone();
+    options.retain(|option| sized_group.is_none_or(|size| size == option.consumers));
+    let mut fixes = verified_fixes(verifier, report, outcome, &options)?;
+    for fix in &mut fixes {
+        let is_headline = matches!(fix.kind(), FixKind::CreateTopic | FixKind::Rollout);
+        fix.rank = if is_headline { 0 } else { fix.rank + 1 };
+    }
+    fixes.order_by_key(|fix| fix.rank);
+    Ok(fixes)
+}
+
+/// The partition count that the user selected, unless the topic has it already or it is the recommended one.
+pub(crate) fn tried_count(plan: &PlanReport) -> Option<Outcome> {
+    let known = [plan.current, count_worth_proposing(plan)];
+    plan.selected.filter(|selected| known.iter().flatten().all(|outcome| outcome.count != selected.count))
 }
 
 /// The first fix of the join, if it also gives the planned topic the recommended partition count.
@@ -172,15 +189,9 @@ pub(crate) fn join_fix(report: &Report) -> Option<&Fix> {
     reaches_plan.then_some(first)
 }
 
-/// The plan's best partition count, unless it is known to overload a consumer.
-///
-/// If the consumers' capacity is unknown, "enough" means only that no consumer is hot. The best count is then proposed even if it is not
-/// enough.
+/// The recommended partition count; `None` if no count is enough.
 pub(super) fn count_worth_proposing(plan: &PlanReport) -> Option<Outcome> {
-    let best_count = plan.recommended;
-    let is_best_count_enough = plan.has_recommendation();
-    let is_capacity_known = plan.capacity_share.is_some();
-    (is_best_count_enough || !is_capacity_known).then_some(best_count)
+    plan.has_recommendation().then_some(plan.recommended)
 }
 
 /// The verified fixes that apply `outcome`, and each of `options` that gives enough capacity, the least disruptive first.
@@ -231,7 +242,7 @@ fn discard_measurements(fix: &mut Fix) {
     fix.worsens.retain(|id| *id == Regression::KeysDiffer.id());
 }
 
-/// How much a fix disrupts a running system. The value is the fix's [rank](Fix::rank).
+/// How much a fix disrupts a running system. The value orders the fixes, as their [rank](Fix::rank).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Disruption {
     /// It creates the topic or only adds consumers, so running producers are unaffected.

@@ -2,13 +2,13 @@
 
 use alloc::vec::Vec;
 
-use super::placeholders::target_topic;
+use super::{placeholders::target_topic, scope};
 use crate::{
     report::{
         Fix,
         fix::{Metrics, Regression, Requirement, Risk, Target},
     },
-    say::{Text, Voice, words::Value},
+    say::{Text, Voice, conditional, words::Value},
     scenario::TopicId,
 };
 
@@ -53,7 +53,10 @@ const LOWEST_PRIORITY: usize = WORST.len();
 pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec<Caveat> {
     let declared = fix.requirements().map(Declared::Requirement).chain(fix.risk_kinds().map(Declared::Risk));
     let declared = declared.map(|kind| Caveat {
-        text: voice.message_with(message(kind), values),
+        text: match kind {
+            Declared::Risk(Risk::OtherTopics) => scope::left_out(voice, fix),
+            _ => voice.message_with(message(kind), values),
+        },
         priority: WORST.iter().position(|worst| *worst == kind).unwrap_or(LOWEST_PRIORITY),
     });
     let mut effects: Vec<_> = fix.regressions().map(|kind| regression(voice, fix, kind)).collect();
@@ -75,7 +78,8 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec
 pub(super) fn benefit(voice: &Voice, fix: &Fix) -> Text {
     if fix.target() == Target::Load {
         // "The busiest partition of {topic} drops from {before} to {after}."
-        busiest_partition(voice, fix, "fix.load", target_topic(fix))
+        let benefit = busiest_partition(voice, fix, "fix.load", target_topic(fix));
+        conditional::assuming(voice, &conditional::of_numbers(voice), benefit)
     } else {
         Text::default()
     }
@@ -165,6 +169,7 @@ const fn message(kind: Declared) -> &'static str {
             Risk::Script => "fix.risk.script",
             Risk::NotAtomic => "fix.risk.not-atomic",
             Risk::NotMeasured => "fix.risk.not-measured",
+            Risk::OtherTopics => "fix.risk.other-topics",
         },
     }
 }

@@ -30,7 +30,7 @@ pub(super) struct AnyTopic<'a> {
 }
 
 /// Every placeholder with its value for this fix. All messages of a fix get the same list, and each uses only a few entries.
-pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 13] {
+pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 14] {
     let Voice { report, words, .. } = voice;
     let other_topic = report.settings.topic(target_topic(fix).other());
     let client_id = affected_client(voice, fix);
@@ -40,6 +40,7 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 13] {
     values![
         // "Increase {topic} to {n} partitions", "Salt every {key} into {n} buckets"
         topic = changed_topics(voice, fix),
+        pair = super::scope::pair(voice),
         n = new_partition_or_bucket_count(voice, fix),
         key = new_key_name(voice, fix),
         // "The join needs {n}, because {other} cannot shrink.", "Works only together with the fix for {other}."
@@ -147,7 +148,7 @@ pub(super) fn resized_topics<'a>(voice: &Voice<'a>, fix: &Fix) -> Vec<AnyTopic<'
 fn changed_topics(voice: &Voice, fix: &Fix) -> String {
     match resized_topics(voice, fix).len() {
         0 | 1 => voice.topic_name(voice.report.settings.topic(target_topic(fix))),
-        2 if TopicId::PAIR.iter().all(|topic| resizes(fix, topic.id())) => voice.plain_message("fix.bothTopics"),
+        2 if TopicId::PAIR.iter().all(|topic| resizes(fix, topic.id())) => super::scope::pair(voice),
         _ => {
             let resized: Vec<_> = voice.report.topics.iter().filter(|topic| resizes(fix, topic.id)).collect();
             topics::list(voice, &resized)

@@ -12,14 +12,14 @@ use super::{PanelText, partial_sample};
 use crate::{
     report::{Report, TopicLoad, kind::Skew},
     say::{
-        LegendEntry, SaidFix, SaidMeasure, Sentence, Text, Voice, assumed,
+        LegendEntry, SaidFix, SaidMeasure, Sentence, Text, Voice,
         chart::{self, ChartKind},
         empty_key, fix,
         legend::{Legend, Swatch},
         preview::{Preview, Unit},
         voice::Topic,
     },
-    scenario::{Setting, TopicId},
+    scenario::TopicId,
 };
 
 mod candidates;
@@ -200,7 +200,5 @@ fn preview(preview: &Preview) -> Option<Sentence> {
     let ratio = preview.measure(Unit::Ratio, |report| report.load.topic(topic).max_over_mean);
     share.after?;
     let lead = preview.detail_with("preview.load", share, &values![fix = &*preview.fix_name]);
-    // Another key is offered for any client, but these numbers are those of the assumed one.
-    let assumption = preview.voice.report.is_unset(Setting::Client(topic)).then(|| assumed::caveat(preview.voice));
-    Some(Sentence::new(lead, Text::join([preview.detail("preview.ratio", ratio), assumption.unwrap_or_default()])))
+    Some(Sentence::new(lead, preview.detail("preview.ratio", ratio)))
 }

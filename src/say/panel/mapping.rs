@@ -9,7 +9,7 @@ use super::{PanelText, consumers, load, missing};
 use crate::{
     report::{
         Report,
-        kind::VerdictKind,
+        kind::{CheckKind, VerdictKind},
         panel::mapping::{MappingAnswer, answer, mismatched_traffic},
         possible::{Pairs, Possible},
     },
@@ -223,13 +223,25 @@ pub(super) fn preview(preview: &Preview) -> Option<Sentence> {
         return None;
     }
     let matching = preview.measure(Unit::Share, |report| report.alignment.matching_key_share());
-    let missed = preview.measure(Unit::Share, mismatched_traffic);
-    let lead = preview.detail(if matching.after? < 1.0 { "preview.matches" } else { "preview.matches.all" }, matching);
-    let after = preview.voice.about(preview.after);
-    let rest = match preview.after.verdict.kind() {
-        VerdictKind::Aligned => pair::join_caveat(&after).unwrap_or_else(|| after.message("preview.joins")),
-        kind if missed.after == Some(0.0) => explain(&after, kind),
-        _ => preview.detail("preview.missed", missed),
+    if matching.after? < 1.0 {
+        return Some(Sentence::new(preview.detail("preview.matches", matching), Text::default()));
+    }
+    if preview.after.verdict.kind() != VerdictKind::Aligned {
+        // Matching partitions would read as an all-clear.
+        return None;
+    }
+    let (voice, after) = (preview.voice, preview.applied());
+    let lead = if preview.after.has_three_or_more_topics() {
+        voice.count_if_any("preview.topics.all", preview.after.settings.topics)
+    } else {
+        voice.count_if_any("preview.matches.all", preview.after.alignment.compared_keys())
     };
+    // With different key bytes, a join misses more than the traffic in different partitions.
+    let has_same_keys = before.verdict.failed().all(|check| check != CheckKind::Key);
+    let missed = preview.measure(Unit::Share, mismatched_traffic).before.filter(|share| *share > 0.0 && has_same_keys);
+    let rest = pair::join_caveat(&after).unwrap_or_else(|| match missed {
+        Some(share) => voice.message_with("preview.without", &values![share = voice.percent(share)]),
+        None => voice.message("preview.joins"),
+    });
     Some(Sentence::new(lead, rest))
 }

@@ -298,13 +298,13 @@ fn a_new_topic_is_sized_for_four_fifths_of_the_capacity() {
 }
 
 #[test]
-fn more_consumers_come_before_more_partitions() {
+fn the_fix_of_the_headline_comes_before_more_consumers() {
     let report = reported(
         "panel=plan&workload=uniform&keys=2000&events=20000&plan.keys=stable&a=6&members=4&rate=1000&capacity=380",
     );
     let verdict = voice(&report).verdict();
     let titles: Vec<_> = verdict.ranked().into_iter().map(|fix| &fix.title).collect();
-    assert!(titles[0] == "Run 6 consumers" && titles[1].starts_with("Increase"), "{titles:?}");
+    assert!(titles[0].starts_with("Increase") && titles[1] == "Run 6 consumers", "{titles:?}");
 }
 
 #[test]

@@ -15,7 +15,8 @@ use crate::{
         panel::plan::{edits, join_fix},
         plan::{EPSILON, Follower, PlanOption, PlanReport},
     },
-    say::{SaidFix, Text, fix},
+    say::{SaidFix, Text, assumed, fix},
+    scenario::Setting,
 };
 
 /// The title, instructions and risks of one of the plan's fixes.
@@ -78,7 +79,35 @@ fn describe_option(messages: &PlanMessages, fix: &Fix, option: &PlanOption) -> S
         (fix.adds_partitions(), "plan.cost.grows"),      // "Adding partitions moves keys."
     ]));
     let description = with_risks(fix::describe(messages.voice, fix), risks);
-    SaidFix { id: unique_id(fix, option), title: title.plain(), ..with_instructions(description, &instructions) }
+    let changes_keys = !matches!(option.kind(), OptionKind::MoreConsumers | OptionKind::DedicatedPartition);
+    let changed: Vec<_> =
+        joined_topics.iter().filter(|topic| changes_keys || topic.partitions != option.count).collect();
+    let resizes = messages.plan.current.is_none_or(|current| current.count != option.count)
+        || joined_topics.iter().any(|topic| topic.partitions != option.count);
+    let consumers = (option.kind() != OptionKind::MoreConsumers).then_some(option.consumers);
+    let title = with_counts(messages, title, resizes.then_some(option.count), consumers);
+    let title = with_joined(messages, title, &changed).plain();
+    SaidFix { id: unique_id(fix, option), title, ..with_instructions(description, &instructions) }
+}
+
+/// Adds the counts that a title does not name yet: the partition count if it is given, and the group size if it changes.
+fn with_counts(messages: &PlanMessages, title: Text, partitions: Option<u32>, consumers: Option<u32>) -> Text {
+    let voice = messages.voice;
+    let consumers = consumers.filter(|size| *size != voice.report.consumers.members);
+    let counts = [partitions.map(|n| partitions_phrase(voice, n)), consumers.map(|n| consumers_phrase(voice, n))];
+    let counts: Vec<_> = counts.iter().flatten().map(Text::plain).collect();
+    if counts.is_empty() {
+        return title;
+    }
+    voice.message_with("plan.fix.with", &values![title = title, counts = assumed::list(voice, counts)])
+}
+
+/// Adds the joined topics that change too to a title.
+fn with_joined(messages: &PlanMessages, title: Text, changed: &[&Follower]) -> Text {
+    let voice = messages.voice;
+    let Some(first) = changed.first() else { return title };
+    let values = values![title = title, topic = voice.shorten(&first.name), n = changed.len() as u32];
+    voice.message_with(if changed.len() == 1 { "plan.fix.alsoIn" } else { "plan.fix.alsoInAll" }, &values)
 }
 
 /// Options of one kind share a fix id, so this appends the key columns, separated by newlines as in the scenario's `key` setting.
@@ -94,8 +123,10 @@ fn with_instructions(fix: SaidFix, instructions: &Text) -> SaidFix {
 /// The fix that sets a partition count: the one that the user selected, or else the recommended one.
 fn describe_partition_count(messages: &PlanMessages, fix: &Fix) -> SaidFix {
     let PlanMessages { voice, plan, .. } = messages;
+    // Only the recommendation can have another group size.
+    let sizes_group = fix.value(Setting::Consumers.id()).is_some();
     let target = match plan.selected {
-        Some(selected) if Some(selected.count) == fix.partitions => selected,
+        Some(selected) if Some(selected.count) == fix.partitions && !sizes_group => selected,
         _ => plan.recommended,
     };
     let resized_joined_topics = joined_topics_resized_by(fix, plan);
@@ -133,11 +164,10 @@ fn describe_partition_count(messages: &PlanMessages, fix: &Fix) -> SaidFix {
         .filter(|(applies, _)| *applies)
         .map(|(_, id)| messages.say_with(id, &values))
         .collect();
-    SaidFix {
-        id: "plan".into(),
-        title: messages.say_with(title, &values).plain(),
-        ..with_risks(fix::describe(voice, fix), risks)
-    }
+    let title = with_counts(messages, messages.say_with(title, &values), None, Some(target.consumers));
+    let unnamed = if current_count == Some(target.count) { &[][..] } else { &resized_joined_topics };
+    let title = with_joined(messages, title, unnamed).plain();
+    SaidFix { id: "plan".into(), title, ..with_risks(fix::describe(voice, fix), risks) }
 }
 
 /// Of the topics that are joined with the planned one, and so need the same partition count, those whose count the fix changes.

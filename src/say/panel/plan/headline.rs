@@ -4,11 +4,14 @@
 //! capacity or, if the capacity is unknown, the share at which a consumer counts as hot. Keys are *stable* if the same ones recur, like
 //! tenants. [`PlanMessages`] fills in the numbers.
 
-use super::{PlanMessages, group_size_and_stability, messages::Conditional, needs_more_consumers};
+use super::{
+    PlanMessages, consumers_phrase, group_size_and_stability, messages::Conditional, needs_more_consumers,
+    partitions_phrase,
+};
 use crate::{
     report::{
         kind::{PlanAction, PlanReason},
-        panel::plan::{PlanAnswer, answer, is_tight},
+        panel::plan::{PlanAnswer, answer, is_tight, tried_count},
         plan::PlanReport,
     },
     say::{Sentence, Text, Voice, empty_key, headline},
@@ -26,9 +29,27 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         PlanAction::IncreaseCount => recommendation(&messages, "plan.lead.increase-count"),
         PlanAction::CreateTopic => recommendation(&messages, "plan.lead.create-topic"),
     };
+    let sentence = Sentence { rest: reason_for_fix(&messages).unwrap_or(sentence.rest), ..sentence };
     let editable_settings = group_size_and_stability(voice);
     // `counts` is the part of a headline that has the editable settings.
     Sentence { counts: editable_settings, ..sentence }
+}
+
+/// The explanation if the first fix is not what the headline recommends: a count that the user tries out, or what keeping a count takes.
+fn reason_for_fix(messages: &PlanMessages) -> Option<Text> {
+    let PlanMessages { voice, plan, .. } = *messages;
+    if let Some(tried) = tried_count(plan) {
+        let values = values![partitions = partitions_phrase(voice, tried.count), share = voice.percent(tried.share)];
+        return Some(messages.say_with("plan.tried", &values));
+    }
+    if plan.action_kind() != PlanAction::KeepCount || needs_more_consumers(messages) {
+        return None;
+    }
+    if plan.followers.iter().any(|topic| topic.partitions != plan.recommended.count) {
+        return Some(messages.say("plan.keep.joined"));
+    }
+    let option = plan.options.iter().find(|option| option.enough)?;
+    Some(messages.say_with("plan.keep.consumers", &values![consumers = consumers_phrase(voice, option.consumers)]))
 }
 
 /// Explains why no count is enough: a hot key, too few consumers, or else heavy keys that collide on one consumer.
