@@ -226,9 +226,13 @@ pub(super) fn preview(preview: &Preview) -> Option<Sentence> {
     if matching.after? < 1.0 {
         return Some(Sentence::new(preview.detail("preview.matches", matching), Text::default()));
     }
-    if preview.after.verdict.kind() != VerdictKind::Aligned {
+    match preview.after.verdict.kind() {
+        VerdictKind::Aligned => {}
+        VerdictKind::AlignedByLuck => {
+            return Some(Sentence::new(preview.voice.message("preview.byLuck"), Text::default()));
+        }
         // Matching partitions would read as an all-clear.
-        return None;
+        _ => return None,
     }
     let (voice, after) = (preview.voice, preview.applied());
     let lead = if preview.after.has_three_or_more_topics() {

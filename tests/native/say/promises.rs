@@ -73,8 +73,8 @@ enum Claim {
 }
 
 fn claim(preview: &Sentence) -> Claim {
-    const PROBLEMS: [&str; 5] =
-        ["A problem would remain", "another step", "lag would grow", "never drain", "could miss records"];
+    const PROBLEMS: [&str; 4] =
+        ["A problem would remain", "another step", "lag would grow", "never drain"];
     if PROBLEMS.iter().any(|phrase| preview.plain().contains(phrase)) { Claim::Problem } else { Claim::Solved }
 }
 
