@@ -60,6 +60,7 @@ fn introduction(voice: &Voice) -> Option<&'static str> {
     let report = voice.report;
     match voice.panel {
         _ if !panel::computed_answer(report, voice.panel).is_problem() => None,
+        _ if panel::answering(report, voice.panel) == Panel::Producer => Some("preview.sample"),
         // Change goes on to another what-if.
         Panel::Change | Panel::Lag => None,
         Panel::Redis if report.redis.command.first_rejected().is_some() => None,

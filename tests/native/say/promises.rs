@@ -73,8 +73,7 @@ enum Claim {
 }
 
 fn claim(preview: &Sentence) -> Claim {
-    const PROBLEMS: [&str; 4] =
-        ["A problem would remain", "another step", "lag would grow", "never drain"];
+    const PROBLEMS: [&str; 4] = ["A problem would remain", "another step", "lag would grow", "never drain"];
     if PROBLEMS.iter().any(|phrase| preview.plain().contains(phrase)) { Claim::Problem } else { Claim::Solved }
 }
 
