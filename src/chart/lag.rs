@@ -93,17 +93,22 @@ fn max(values: &[f64]) -> f64 {
     values.iter().copied().fold(0.0, f64::max)
 }
 
+/// The peak of the report's model, or that of its counterpart's if it is higher.
+fn shared_peak(report: &Report, peak: impl Fn(&LagReport) -> f64) -> f64 {
+    report.shared_peak(|report| report.plan.as_ref().and_then(|plan| plan.lag.as_ref()).map_or(0.0, &peak))
+}
+
 /// Returns `None`, and leaves the chart blank, if the report has no model or the chart is too small.
 pub(super) fn compose_timeline(pen: &mut Pen, report: &Report, time: f64) -> Option<()> {
     let (model, time) = model_at(report, time)?;
     let (theme, labels) = (pen.theme, &pen.look.labels);
     let total_lags = &model.by_second;
-    let peak = max(total_lags);
+    let peak = shared_peak(report, |model| max(&model.by_second));
     let all: Vec<Point> = total_lags.iter().enumerate().map(|(second, total)| (second as f64, *total)).collect();
     let &(duration, _) = all.last()?;
     let current_lag = interpolate(time, &|second| total_lags[second]);
     let played = [&all[..=time as usize], &[(time, current_lag)]].concat();
-    let ever_lags = peak > 0.0;
+    let ever_lags = max(total_lags) > 0.0;
     let color = if ever_lags { theme.off } else { theme.on };
     let series = vec![
         Series::Line { points: all, stroke: 1.0, color: theme.edge },
@@ -140,7 +145,7 @@ pub(super) fn compose_flow(pen: &mut Pen, report: &Report, time: f64) -> Option<
     // Some of them may not exist until a later phase.
     let partition_count = phase.rates.len();
     let columns = charted_partitions.iter().filter(|partition| (**partition as usize) < partition_count).count() as f64;
-    let peak = lags_by_second.iter().map(|lags| max(lags)).fold(MIN_Y_MAX, f64::max);
+    let peak = shared_peak(report, |model| model.frames.iter().map(|lags| max(lags)).fold(MIN_Y_MAX, f64::max));
     let y =
         Axis { from: 0.0, to: peak * FLOW_HEADROOM, min_tick_step: Some(1.0), label: &|value| si_label(value, labels) };
     // The x axis has no ticks, because the columns are not in partition order. Their numbers are drawn below.

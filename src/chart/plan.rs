@@ -65,7 +65,9 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
     // A consumer that could handle more than all of the traffic needs no line.
     let capacity = plan.capacity_share.filter(|share| *share <= 1.0);
     let row_max = |row: &PlanRow| busiest_consumer(row).max(busiest_partition(row)).max(random_keys_high(row));
-    let max_share = rows.iter().map(row_max).fold(capacity.unwrap_or(0.0), f64::max);
+    let max_share = report.shared_peak(|report| {
+        report.plan.iter().flat_map(|plan| &plan.by_count).map(row_max).fold(capacity.unwrap_or(0.0), f64::max)
+    });
     let (from, to) = (f64::from(rows.first()?.count) - 0.5, f64::from(rows.last()?.count) + 0.5);
     let x = Axis { from, to, min_tick_step: Some(1.0), label: &|count| (count as u32).to_string() };
     let y = Axis {

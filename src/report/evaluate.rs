@@ -189,6 +189,9 @@ fn shared_sections(
         missing: Vec::new(),
         unconfirmed: Vec::new(),
         origins: Origins::default(),
+        assumed_rates: Vec::new(),
+        #[cfg(feature = "chart")]
+        counterpart: None,
         answer: Answer::default(),
         panel_fixes: Vec::new(),
         // Panels fill in these four. `agreement` is the Trace panel's comparison of partitioners.

@@ -10,11 +10,12 @@ test("a fix is previewed and applied by keyboard, undone, and what is left to lo
   const fix = page.locator(".fix");
   await expect(fix).toContainText("Repartition market-updates to 8");
   await act(page, "preview").press("Enter");
-  await expect(act(page, "apply")).toBeFocused();
+  await expect(act(page, "back")).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(act(page, "preview")).toBeFocused();
   await page.keyboard.press("Enter");
-  await expect(act(page, "apply")).toBeFocused();
+  await expect(act(page, "back")).toBeFocused();
+  await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Enter");
   await expect(lead(page)).toHaveText("All 10 keys have matching partitions.");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
@@ -28,17 +29,14 @@ test("a fix is previewed and applied by keyboard, undone, and what is left to lo
   await expect(lead(page)).toHaveText("Only 1 of 10 keys has matching partitions.");
 });
 
-test("a preview shows the chart with the fix beside the current one, and changes the report only when it is applied", async ({ page }) => {
+test("a preview changes the report only when it is applied", async ({ page }) => {
   await open(page, "v1:b=6&members=4&assignor=roundrobin&panel=consumers", false);
   const together = () => page.evaluate(() => document.querySelector("co-partition").report.consumers.keysTogether);
   await act(page, "preview").click();
   await expect(lead(page)).toContainText("would");
-  await expect(page.locator(".charts h3:visible")).toHaveText(["Now", "With the fix"]);
-  await expect(page.locator("canvas:visible")).toHaveCount(2);
   expect(await together()).toBe(0);
   await act(page, "apply").click();
   await expect(lead(page)).toHaveText("All 10 keys have the same consumer in both topics.");
-  await expect(page.locator("canvas:visible")).toHaveCount(1);
   expect(await together()).toBe(10);
 });
 

@@ -41,7 +41,7 @@ test("another client sends the keys elsewhere, and its own setting fixes that", 
   await closeMenu(page);
   await act(page, "preview").click();
   await expect(fix(page)).toHaveText('"partitioner": "murmur2_random"');
-  await expect(page.locator(".fix .risks")).toContainText("Change every producer of the topic.");
+  await expect(page.locator(".fix")).toContainText("Change every producer of the topic.");
   await act(page, "apply").click();
   await expect(verdict(page)).toHaveAttribute("data-verdict", "aligned");
   await expect(light(page, "partitioner")).toHaveAttribute("data-on", "true");
@@ -63,12 +63,11 @@ test("every failed check is listed and has its fix, and the kind of join decides
   for (const id of ["key", "count", "partitioner"]) await expect(light(page, id)).toHaveAttribute("data-on", "false");
   await expect(light(page, "key")).toContainText("text and JSON string");
   await act(page, "preview").click();
-  const others = page.locator(".fix .others");
-  await expect(others.locator("summary")).toHaveText("Other fixes (5)");
-  await others.locator("summary").click();
+  const others = page.locator(".fix .other-fixes");
+  await expect(others.getByRole("heading")).toHaveText("Other fixes (5)");
   await others.getByRole("button", { name: "Serialize the keys of notifications" }).click();
   await expect(page.locator(".fix .how")).toContainText("a key serializer that writes text, UTF-8");
-  await expect(page.locator(".fix .risks")).toContainText("Still different: partition count, partitioner.");
+  await expect(page.locator(".fix")).toContainText("Still different: partition count, partitioner.");
   await panel(page, "consumers");
   // A GlobalKTable is looked up by the bytes of a key, and by nothing else.
   await select(page, "join").selectOption("global");

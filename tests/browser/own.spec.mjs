@@ -40,7 +40,8 @@ function faults() {
   const top = scrollY;
   scrollTo(0, document.documentElement.scrollHeight);
   for (const part of all('.screenful > *, .view canvas'))
-    if (fix && box(part).bottom > box(fix).top + 1) found.push(`covered by the fix: ${nameOf(part)}`);
+    if (fix && box(part).right > box(fix).left + 1 && box(part).bottom > box(fix).top + 1)
+      found.push(`covered by the fix: ${nameOf(part)}`);
   scrollTo(0, top);
   if (topics && box(topics).bottom > innerHeight) found.push('the topics are out of sight');
   if (root.querySelector('[data-preview]') && box(root.querySelector('.says')).top < 0)

@@ -55,3 +55,24 @@ test('a change applies from the current second, and Play pauses off screen', asy
   await page.clock.runFor(2000);
   expect(await time.inputValue()).toBe(paused);
 });
+
+test('Lag opens on a chart of assumed rates, which confirming does not change', async ({ page }) => {
+  await open(page, 'v1:panel=lag', false);
+  await settled(page);
+  const [rate, capacity] = [/^Rate/, /^Capacity/].map((name) => page.getByRole('textbox', { name }));
+  const picture = () => page.locator('.main-chart canvas').evaluate((canvas) => canvas.toDataURL());
+  const link = () => page.locator('co-partition').evaluate((element) => element.link);
+  await expect(sentence(page)).toContainText('Assuming 1,000 records/s and 500 per consumer,');
+  await expect(rate).toHaveAccessibleDescription(/Assumed/);
+  await expect(act(page, 'preview')).toHaveCount(0);
+  expect(await link()).toBe('v1:panel=lag');
+  const assumed = await picture();
+
+  await rate.press('Enter');
+  await expect(sentence(page)).toContainText('Assuming 500 records/s per consumer,');
+  await capacity.press('Enter');
+  await expect(sentence(page)).not.toContainText('Assuming');
+  await settled(page);
+  expect(await link()).toBe('v1:rate=1000&capacity=500&panel=lag');
+  expect(await picture()).toBe(assumed);
+});

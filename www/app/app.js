@@ -1,5 +1,6 @@
 // The full page, for `controls="all"`: toolbar, input, sidebar, and one view with its answer, topic bar, charts and footer.
 
+import { drawnIn } from '../base/drawn.js';
 import { isBlank } from '../base/origin.js';
 import { Parts } from '../figure/parts.js';
 import { showContent } from '../figure/tables.js';
@@ -11,18 +12,19 @@ import { el, setAttribute, setText } from '../ui/dom.js';
 import { Answer } from './answer.js';
 import { Candidates } from './candidates.js';
 import { Companions } from './companions.js';
-import { Comparison } from './comparison.js';
 import { Controls } from './controls.js';
 import { Details } from './details.js';
 import { FirstScreen } from './first-screen.js';
 import { Footer } from './footer.js';
+import { PreviewBar } from './preview-bar.js';
+import { PreviewFix } from './preview-fix.js';
 import { RedisCommand } from './redis-command.js';
 import { Sidebar } from './sidebar.js';
 import { Start } from './start.js';
 import { Tabs } from './tabs.js';
 import { Toolbar } from './toolbar.js';
 import { TopicBar } from './topic-bar.js';
-import { TopicCards } from './topic-cards.js';
+import { TopicCards, showsCards } from './topic-cards.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../base/engine.js').Pick} Pick */
@@ -43,11 +45,12 @@ export class App {
   #topics;
   #cards;
   #controls;
-  #comparison;
+  #previewBar;
   #candidates;
   #companions;
   #details;
   #footer;
+  #previewFix;
   #firstScreen;
   /** Made when the Redis panel is first shown. @type {{command: RedisCommand, zoom: Zoom} | null} */
   #redisParts = null;
@@ -82,7 +85,7 @@ export class App {
     this.#topics = new TopicBar(context, edit);
     this.#cards = new TopicCards(context, edit, () => this.#topics.focus());
     this.#controls = new Controls(context, parts.plan, command);
-    this.#comparison = new Comparison(context);
+    this.#previewBar = new PreviewBar(context);
     this.#candidates = new Candidates(context);
     this.#companions = new Companions(context, openPanel);
     this.#details = new Details(context, parts.legend.element, () => this.#refresh(), openPanel);
@@ -92,6 +95,7 @@ export class App {
       saveTable: (id) => parts.share.saveTable(id),
       compareClients: () => this.#details.compareClients(),
     });
+    this.#previewFix = new PreviewFix(context, (fix) => this.#footer.choose(fix));
     this.#firstScreen = new FirstScreen(
       { frame: this.element, charts: this.#charts, controls: this.#controls, companions: this.#companions.element },
       signal,
@@ -104,11 +108,11 @@ export class App {
   #layOutView() {
     const { plan, records, legend, tables, instead, help, notice } = this.#parts;
     const { panes, row } = this.#details;
-    const main = el('div', { class: 'main-chart' }, this.#comparison.after, instead);
+    const main = el('div', { class: 'main-chart' }, instead);
     main.append(records.counts, plan.playback, records.playback, records.controls);
     const cards = [this.#candidates.element, this.#cards.element];
-    this.#charts.append(this.#comparison.element, main, ...cards, this.#companions.element, help);
-    this.#settings.append(this.#topics.element, this.#controls.element);
+    this.#charts.append(main, ...cards, this.#companions.element, help);
+    this.#settings.append(this.#previewBar.element, this.#topics.element, this.#controls.element);
     legend.list.after(this.#draftLegend);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
@@ -222,7 +226,7 @@ export class App {
     const parts = this.#parts;
     const { report, words, preview } = now;
     const previous = parts.now;
-    const drawn = preview ? { ...now, report: preview.report, said: preview.said } : now;
+    const drawn = drawnIn(now);
     if (!isBlank(report)) this.#start.isLeft = false;
     const isStart = isBlank(report) && !this.#start.isLeft && !this.#sidebar.keys.isEditing;
     parts.update(now, drawn);
@@ -234,29 +238,42 @@ export class App {
     this.#start.update(words);
     this.#tabs.update(now);
     this.#answer.update(now);
-    this.#topics.update(drawn);
+    this.#topics.update(now);
     this.#controls.update(now);
     this.#details.update(now);
-    this.#comparison.update(now);
+    this.#previewBar.update(now, showsCards(drawn));
     this.#candidates.update(now);
-    this.#cards.update(drawn);
-    const hasRoom = [this.#comparison, this.#candidates, this.#cards].every(({ element }) => element.hidden);
+    this.#cards.update(now);
+    const hasRoom = [this.#previewBar, this.#candidates, this.#cards].every(({ element }) => element.hidden);
     this.#companions.update(now, hasRoom);
     const more = this.#details.open === 'more' ? this.#below : null;
     const first = this.#cards.element.hidden ? parts.plan.playback : null;
     parts.area.update(drawn, (index) => (index === 0 ? first : more));
     parts.instead.inert = preview !== null;
-    this.#footer.update(now);
-    parts.fix = this.#footer.shown;
+    this.#showFix(now);
     if (report.observed || this.#observed) this.#showObserved();
     if (previous && subjectOf(previous) !== subjectOf(now)) this.#showTop(now);
+  }
+
+  /** Shows the footer, or the previewed fix in its place. The focus moves with it. @param {Now} now */
+  #showFix(now) {
+    const [shown, other] = now.preview ? [this.#previewFix, this.#footer] : [this.#footer, this.#previewFix];
+    const previous = this.#previewFix.shown;
+    const hadFocus = [other, this.#previewFix, this.#previewBar].some(({ element }) =>
+      element.matches(':focus-within'),
+    );
+    if (other.element.parentNode) other.element.replaceWith(shown.element);
+    this.#footer.update(now);
+    this.#previewFix.update(now);
+    this.#parts.fix = shown.shown;
+    if (hadFocus && previous?.id !== this.#previewFix.shown?.id) shown.focus();
   }
 
   /** Only the selected mark has changed. @param {Now} now */
   showSelection(now) {
     this.#parts.now = now;
     this.#answer.update(now);
-    this.#sidebar.keys.update(now);
+    this.#sidebar.keys.update(drawnIn(now));
   }
 
   /** @param {Now} now */
@@ -266,7 +283,7 @@ export class App {
     // The keyboard focus stays in sight.
     if (this.#footer.element.querySelector(':focus-visible')) return;
     this.#view.scrollTop = this.#stage.scrollTop = 0;
-    if (preview) answer.scrollIntoView({ block: 'nearest' });
+    if (preview) this.#stage.scrollIntoView({ block: 'nearest' });
   }
 
   #showObserved() {
@@ -323,8 +340,7 @@ export class App {
     if (!now) return;
     this.#parts.now = now;
     // Other keys to partition by may be known only now.
-    this.#footer.update(now);
-    this.#parts.fix = this.#footer.shown;
+    this.#showFix(now);
     this.updateRest();
   }
 
@@ -332,7 +348,6 @@ export class App {
     this.#showDraft();
     this.#answer.fit();
     this.#firstScreen.fit();
-    this.#comparison.draw();
     this.#parts.area.draw();
     this.#candidates.draw();
     this.#cards.draw();
@@ -343,7 +358,7 @@ export class App {
   #showDraft() {
     const { now } = this.#parts;
     if (!now) return;
-    this.#sidebar.keys.followInput(now);
+    this.#sidebar.keys.followInput(drawnIn(now));
     setText(this.#draftLegend, now.words.text('page.legend.draft'));
     const isDrawn = !this.#companions.element.hidden || !this.#cards.element.hidden;
     this.#draftLegend.hidden = !isDrawn || !this.#entry.hasDraft;
@@ -357,6 +372,6 @@ export class App {
     const ids = new Set(keys);
     this.#marks = [report, pick, ids, pinned];
     this.#parts.tables.mark(report, pick, ids, pinned);
-    this.#sidebar.keys.mark(ids, pick, report.settings.pin);
+    this.#sidebar.keys.mark(ids, pick, this.#parts.now?.preview ? null : report.settings.pin);
   }
 }

@@ -1,14 +1,13 @@
-// The one footer of a view: its fix or next step, and in a preview the fix's command and risks, with Apply and Back.
+// The one footer of a view: its fix or next step.
 
-import { countOf } from '../base/counts.js';
+import { countOf, topicById } from '../base/counts.js';
 import { awaited } from '../base/origin.js';
 import { partLabel } from '../panels/key-parts.js';
-import { commandNode } from '../ui/command.js';
-import { copyInto } from '../ui/controls.js';
-import { el, patch, setAttribute, sign } from '../ui/dom.js';
+import { el, patch, setAttribute } from '../ui/dom.js';
+import { button, copyCommand, instructions, ranked, riskList } from './fix-parts.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-/** @typedef {Now['said']['verdict']['fixes'][number]} Fix */
+/** @typedef {import('./fix-parts.js').Fix} Fix */
 /**
  * @typedef {object} Page What the footer asks of the page.
  * @property {() => void} refocus takes the focus if its button has gone
@@ -17,28 +16,14 @@ import { el, patch, setAttribute, sign } from '../ui/dom.js';
  * @property {(id: string) => void} saveTable
  */
 
-/** @param {string} act @param {string} text @param {Record<string, string>} [attributes] */
-const button = (act, text, attributes = {}) =>
-  el('button', { type: 'button', class: 'plain', 'data-act': act, ...attributes }, text);
-
-/** @param {Now} now */
-const ranked = ({ said }) => [...said.verdict.fixes].sort((one, other) => one.rank - other.rank);
-
 /** The assumed counts that the answer waits for. @param {Now} now */
 const awaitedCounts = ({ report }) => awaited(report).filter((field) => /^(a|b|t\d+|members|masters)$/.test(field));
 
-/** A command with its Copy button, or the instructions if there is no command. @param {Fix} fix @param {Now} now */
-function instructions({ command, isLine }, { words }) {
-  if (!isLine) return el('p', { class: 'how' }, command);
-  const copy = button('copy', words.text('fix.copyButton'), { 'aria-label': words.text('fix.copy') });
-  return el('div', { class: 'line' }, commandNode(command), copy);
-}
-
-/** @param {Fix} fix @param {Now} now */
-function riskList(fix, { risks }) {
-  const items = risks(fix.id).map((risk) => el('li', {}, sign('hot'), el('span', {}, risk)));
-  return el('ul', { class: 'risks' }, ...items);
-}
+/** The assumed clients that the answer waits for, each with its link field. @param {Now} now */
+const awaitedClients = ({ report }) =>
+  awaited(report)
+    .filter((field) => field.endsWith('.client'))
+    .map((field) => ({ field, client: topicById(report, field.split('.')[0]).client }));
 
 /** @param {Fix} shown @param {Now} now */
 function otherFixes(shown, now) {
@@ -65,6 +50,17 @@ function settleButton(now) {
   return length > 0 ? [button('confirm', now.words.text('page.confirm', {}, length))] : [];
 }
 
+/** The same beside Preview, where no advice asks for the clients. @param {Now} now */
+function settleLink(now) {
+  const clients = [...new Set(awaitedClients(now).map(({ client }) => now.offers.title(client)))];
+  const text = now.words.text(clients.length > 1 ? 'page.confirmClients' : 'page.confirmClient', {
+    client: clients[0],
+  });
+  const [settle = clients.length > 0 && button('confirm-clients', text)] = settleButton(now);
+  if (settle) settle.className = 'link under';
+  return settle ? [settle] : [];
+}
+
 /** A fix, or a command that collects input. @param {Fix} fix @param {Now} now @param {boolean} isExpanded */
 function offer(fix, now, isExpanded) {
   const {
@@ -75,7 +71,7 @@ function offer(fix, now, isExpanded) {
   const text = { heading: verdict.heading, title: fix.title, isBrief: !isExpanded };
   const [main, ...further] = risks(fix.id);
   if (fix.set.length > 0) {
-    const head = line({ ...text, remark: main }, [button('preview', words.text('page.preview'))]);
+    const head = line({ ...text, remark: main }, [...settleLink(now), button('preview', words.text('page.preview'))]);
     return isExpanded ? [head, instructions(fix, now)] : [head];
   }
   const [expanded, settle] = [{ 'aria-expanded': String(isExpanded) }, settleButton(now)];
@@ -87,7 +83,7 @@ function offer(fix, now, isExpanded) {
   // The line has one button. If that settles the answer, the title shows the command.
   const title = settle.length > 0 ? button('risks', fix.title, { ...expanded, class: 'link under' }) : fix.title;
   const head = line({ ...text, title, remark: verdict.advice ?? '' }, settle.length > 0 ? settle : [show]);
-  const notes = further.length > 0 ? riskList(fix, now) : el('p', { class: 'how' }, main ?? '');
+  const notes = further.length > 0 ? riskList(risks(fix.id)) : el('p', { class: 'how' }, main ?? '');
   return isExpanded ? [head, instructions(fix, now), notes, ...otherFixes(fix, now)] : [head];
 }
 
@@ -143,19 +139,6 @@ function tagStep({ report: { redis, observed }, said, words }) {
   return [line(text, better.length > 0 ? better : [button('save-names', words.text('page.saveNames'))])];
 }
 
-/** @param {Fix} fix @param {Now} now */
-function decision(fix, now) {
-  const { words, risks } = now;
-  const what = el('div', {}, el('h2', { class: 'title' }, fix.title), instructions(fix, now), ...otherFixes(fix, now));
-  const warnings = risks(fix.id).length > 0 ? [el('h2', {}, words.text('page.risks')), riskList(fix, now)] : [];
-  const buttons = [
-    button('apply', words.text('page.apply'), { class: 'plain primary' }),
-    button('back', words.text('page.back')),
-  ];
-  const choice = el('div', { class: 'choose' }, el('p', {}, words.text('page.preview.scope')), ...buttons);
-  return [el('div', { class: 'decision' }, what, el('div', {}, ...warnings), choice)];
-}
-
 export class Footer {
   #context;
   #page;
@@ -190,12 +173,8 @@ export class Footer {
     if (!pressed || !now) return;
     const fix = ranked(now).find(({ id }) => id === pressed.value) ?? this.shown;
     switch (pressed.dataset.act) {
-      case 'apply':
-        return actions.apply();
-      case 'back':
-        return actions.closePreview();
       case 'copy':
-        return void this.#copy(pressed, now);
+        return void copyCommand(pressed, this.shown, now);
       case 'panel':
         return this.#page.openPanel(pressed.value);
       case 'compare-clients':
@@ -204,56 +183,53 @@ export class Footer {
         return this.#page.saveTable('redis-renames');
       case 'confirm':
         return awaitedCounts(now).forEach((field) => actions.edit(field, String(countOf(field, now, choices).value)));
+      case 'confirm-clients':
+        return awaitedClients(now).forEach(({ field, client }) => actions.edit(field, client));
       case 'risks':
         this.#isExpanded = pressed.ariaExpanded !== 'true';
         return this.update(now);
       case 'preview':
       case 'other':
-        if (fix?.set.length) return actions.preview(fix);
-        [this.#chosen, this.#isExpanded] = [fix?.id ?? '', true];
-        return now.preview ? actions.closePreview() : this.update(now);
+        if (fix) this.choose(fix);
     }
   }
 
-  /** @param {HTMLElement} pressed @param {Now} now */
-  async #copy(pressed, { words }) {
-    const code = this.element.querySelector('code');
-    // If the host page forbids copying, the command is selected instead.
-    if (!(await copyInto(pressed, words, () => this.shown?.command ?? '')) && code)
-      getSelection()?.selectAllChildren(code);
+  /** Previews a fix, or shows its command if it cannot be previewed. @param {Fix} fix */
+  choose(fix) {
+    const [now, { actions }] = [this.#now, this.#context];
+    if (fix.set.length > 0) return actions.preview(fix);
+    [this.#chosen, this.#isExpanded] = [fix.id, true];
+    if (now?.preview) actions.closePreview();
+    else if (now) this.update(now);
   }
 
   /** @param {Now} now */
   update(now) {
-    const { said, preview } = now;
-    const isOtherPreview = preview?.fix !== this.#now?.preview?.fix;
     const hadFocus = this.element.matches(':focus-within');
     const fixes = ranked((this.#now = now));
-    this.shown = fixes.find(({ id }) => id === (preview?.fix ?? this.#chosen)) ?? fixes[0] ?? null;
+    this.shown = fixes.find(({ id }) => id === this.#chosen) ?? fixes[0] ?? null;
     const content = this.#content(now);
     this.element.hidden = content.length === 0;
-    setAttribute(this.element, 'aria-label', this.shown ? said.verdict.heading : now.words.text('page.nextStep'));
+    setAttribute(this.element, 'aria-label', this.shown ? now.said.verdict.heading : now.words.text('page.nextStep'));
     patch(this.element, content);
-    if (hadFocus && (isOtherPreview || !this.element.matches(':focus-within'))) this.#restoreFocus(now);
+    if (hadFocus && !this.element.matches(':focus-within')) this.focus();
   }
 
   /** @param {Now} now */
   #content(now) {
     const fix = this.shown;
-    if (!fix) return now.preview ? [] : (tagStep(now) ?? nextStep(now));
-    if (now.preview) return decision(fix, now);
+    if (!fix) return tagStep(now) ?? nextStep(now);
     // The command is the point of a diagnosis, and of a view without a chart.
     const isExpanded = this.#isExpanded ?? (now.said.charts.length === 0 || Boolean(now.report.observed?.shown));
     return offer(fix, now, this.#isPrinted || (isExpanded && fix.set.length === 0));
   }
 
-  /** @param {Now} now */
-  #restoreFocus({ preview }) {
+  focus() {
     /** @type {HTMLElement | null} */
-    const first = this.element.querySelector('[data-act="apply"], header button');
+    const first = this.element.querySelector('[data-act="preview"]') ?? this.element.querySelector('header button');
     if (!first) return this.#page.refocus();
     first.focus();
     // The chart gets its new height after this update, and may push the footer out of view.
-    if (!preview) requestAnimationFrame(() => this.element.scrollIntoView({ block: 'nearest' }));
+    requestAnimationFrame(() => this.element.scrollIntoView({ block: 'nearest' }));
   }
 }

@@ -1,5 +1,6 @@
 // The keys and pasted output. On a narrow screen, a button beside the input opens them as a sheet.
 
+import { drawnIn } from '../base/drawn.js';
 import { showsSlots } from '../base/settings.js';
 import { KeyList } from '../keys/list.js';
 import { el, patch, setAttribute, sign } from '../ui/dom.js';
@@ -91,7 +92,7 @@ export class Sidebar {
   /** @param {Now} now */
   update(now) {
     const isRedis = showsSlots(now.report);
-    this.keys.update(now);
+    this.keys.update(drawnIn(now));
     if (isRedis && !this.#redis) this.#footer.before((this.#redis = this.#makeRedis()).element);
     if (this.#redis) this.#redis.element.hidden = !isRedis;
     this.#join.element.hidden = isRedis;

@@ -39,12 +39,11 @@ export class TopicBar {
     this.#topics[0]?.menu.button.focus();
   }
 
-  /** @param {Now} now in a preview, with the preview's report */
+  /** @param {Now} now */
   update(now) {
     const { report, words, preview } = now;
-    this.element.hidden = showsSlots(report);
+    this.element.hidden = showsSlots(report) || preview !== null;
     if (this.element.hidden) return;
-    this.element.inert = preview !== null;
     setAttribute(this.element, 'aria-label', words.text('page.topics'));
     const hasCards = showsCards(now);
     this.#resize(hasCards ? ['a'] : topicsOf(report).map(({ id }) => id));

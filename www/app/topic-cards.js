@@ -1,5 +1,6 @@
 // In Mapping with three or more joined topics, a card for each topic that is compared with topic A. The selected card is topic B.
 
+import { drawnIn } from '../base/drawn.js';
 import { hasFewKeys } from '../base/few-keys.js';
 import { ChartView } from '../figure/chart-view.js';
 import { selectTopic } from '../panels/topic-order.js';
@@ -7,6 +8,7 @@ import { joinsManyTopics } from '../state/pairing.js';
 import { freshId } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { slotsOf } from './card-slots.js';
+import { topicText } from './preview-bar.js';
 import { Topic } from './topic.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -32,6 +34,10 @@ class Card {
   #keysHint = '';
   #hasLines = false;
   #isSmall = false;
+  #isPreview = false;
+  #controls;
+  /** What a preview shows instead of the controls. */
+  #text = el('div');
   #members = el('select');
   #count = el('span');
   #class = el('label', { class: 'card-class' }, this.#count, this.#members);
@@ -46,15 +52,18 @@ class Card {
     this.#topic = new Topic(id, context, edit, refocus, 'card');
     this.#chart = new ChartView('mapping', this.#stage(), signal);
     this.radio = el('input', { type: 'radio', name: group, 'aria-describedby': this.#result.id });
+    this.#controls = el('div', { class: 'topic-bar' }, this.#topic.element, this.#topic.count.issue.element);
     this.element = el(
       'div',
       { class: 'topic-card' },
-      el('div', { class: 'topic-bar' }, this.#topic.element, this.#topic.count.issue.element),
+      this.#controls,
+      this.#text,
       this.#class,
       this.#chart.element,
       el('label', { class: 'card-foot' }, this.radio, this.#result),
     );
-    const select = (/** @type {string} */ topic) => topic !== 'b' && selectTopic(actions, topic, 'b');
+    const select = (/** @type {string} */ topic) =>
+      topic !== 'b' && !this.#isPreview && selectTopic(actions, topic, 'b');
     const selectByClick = (/** @type {Event} */ { target }) =>
       /** @type {Element} */ (target).closest('.stepper, .menu-anchor, label') || select(this.id);
     this.element.addEventListener('click', selectByClick, { signal });
@@ -68,7 +77,7 @@ class Card {
 
   /** Whether keys and partitions can be selected in its chart. */
   get #hasMarks() {
-    return this.isSelected && !this.#isSmall;
+    return this.isSelected && !this.#isSmall && !this.#isPreview;
   }
 
   #labelChart() {
@@ -96,9 +105,12 @@ class Card {
 
   /** @param {Slot} slot @param {Now} now */
   update({ topic, members }, now) {
-    const { report, said, words, topicLabel } = now;
+    const { report, said, words, topicLabel } = drawnIn(now);
     this.id = topic.id;
     this.#drawn = null;
+    this.#isPreview = this.#controls.hidden = this.radio.disabled = this.#members.disabled = now.preview !== null;
+    this.#text.hidden = !this.#isPreview;
+    patch(this.#text, this.#isPreview ? [topicText(topic.id, now)] : []);
     this.#topic.update(now, topic.id);
     const name = words.text('topics.card.select', { a: topicLabel(report.settings.a.name), b: topicLabel(topic.name) });
     this.radio.checked = this.isSelected;
@@ -155,15 +167,16 @@ export class TopicCards {
     context.signal.addEventListener('abort', () => this.#keep([]));
   }
 
-  /** @param {Now} now in a preview, with the preview's report */
+  /** @param {Now} now */
   update(now) {
-    const { report, words, preview, topicLabel } = now;
+    const { report, words, preview, topicLabel } = drawnIn(now);
     const isEditing = preview !== null || this.element.matches(':hover, :focus-within');
-    this.element.hidden = !showsCards(now);
+    this.element.hidden = !showsCards(drawnIn(now));
     this.#keep(this.element.hidden ? [] : slotsOf(report, this.#slots, isEditing));
     if (this.element.hidden) return;
     setAttribute(this.element, 'aria-label', words.text('topics.cards', { topic: topicLabel(report.settings.a.name) }));
-    this.element.inert = preview !== null;
+    // In a preview, no card has a control that would let the keyboard scroll to it.
+    setAttribute(this.element, 'tabindex', preview && 0);
     for (const slot of this.#slots) (this.#cards.get(slot.key) ?? this.#add(slot)).update(slot, now);
   }
 

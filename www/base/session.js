@@ -38,6 +38,12 @@ export class Session {
   #link = null;
   /** the scenario with a fix applied @type {View | null} */
   #preview = null;
+  /** The scenario without the fix, if the preview is at another step of a replay. @type {View | null} */
+  #unfixed = null;
+  /** Whether a preview shows the scenario without its fix. */
+  showsBefore = false;
+  /** Whether Lag is modelled with assumed rates where the scenario has none. */
+  assumesRates = false;
   /** how often the engine had been started anew when this began */
   #starts = 0;
   /** @type {import('./engine.js').Session | null} */
@@ -67,7 +73,7 @@ export class Session {
     this.#starts = startsOf(engine);
     this.before.lost();
     this.#view = null;
-    this.#preview = null;
+    this.#preview = this.#unfixed = null;
     this.#session = null;
     this.#handed = null;
   }
@@ -86,7 +92,7 @@ export class Session {
 
   /** What a mark means, in words. @param {import('./engine.js').Pick} pick */
   describe(pick) {
-    return this.view?.mark(this.speech.language, pick) ?? '';
+    return this.drawn?.mark(this.speech.language, pick) ?? '';
   }
 
   /** Whether the engine was started anew, for this element or another: what this one had of it is gone. */
@@ -113,6 +119,7 @@ export class Session {
   #hand(data) {
     this.#renew();
     this.#session ??= new (/** @type {Engine} */ (this.engine)).Session();
+    this.#session.assumesRates = this.assumesRates;
     if (this.#handed !== data) {
       this.#session.give(data.rows);
       this.#hasRows = false;
@@ -178,11 +185,17 @@ export class Session {
     return report;
   }
 
-  /** Evaluates a preview next to the scenario; an empty link ends it. @param {string} link */
-  setPreview(link) {
-    this.preview?.free();
-    this.#preview = link === '' ? null : this.#session?.evaluate(this.#short(link), FIRST_ROWS) ?? null;
-    if (this.#preview) this.#view?.anchorPreview(this.#preview);
+  /** Evaluates a preview next to the scenario; an empty link ends it. @param {string} link @param {string} [unfixed] what Before shows, if not the scenario */
+  setPreview(link, unfixed = '') {
+    if (!this.isLost) for (const view of [this.#preview, this.#unfixed]) view?.free();
+    [this.#preview, this.#unfixed] = [link, unfixed].map((one) => (one === '' ? null : this.viewOf(one)));
+    if (this.#preview) (this.#unfixed ?? this.#view)?.anchorPreview(this.#preview);
+  }
+
+  /** What the charts and the key list show: the scenario, or a side of its preview. */
+  get drawn() {
+    if (!this.preview) return this.view;
+    return this.showsBefore ? (this.#unfixed ?? this.#view) : this.#preview;
   }
 
   /** Evaluates another scenario over the same keys. The caller frees it. @param {string} link */
@@ -241,8 +254,7 @@ export class Session {
     this.before.release();
     this.#view?.free();
     this.#view = null;
-    this.#preview?.free();
-    this.#preview = null;
+    this.setPreview('');
     this.#session?.free();
     this.#session = null;
     this.#handed = null;

@@ -130,14 +130,14 @@ export function actionsOf(controller) {
       loop.ask(SELECT, true);
     },
     /** Some rows of the key list. @param {import('../pkg/copartition.js').KeyQuery} query */
-    keys: (query) => session.view?.keys(query) ?? null,
+    keys: (query) => session.drawn?.keys(query) ?? null,
     /** Tells screen readers. @param {string} text @returns {void} */
     announce: (text) => controller.view?.announcer.say(text),
     /** Points at a mark, or at none. @param {Pick | null} pick */
     hover(pick) {
       if (pick === pointer.hovered || host.static) return;
       pointer.hovered = pick;
-      session.view?.reveal(pointer.keysIn(session.report));
+      session.drawn?.reveal(pointer.keysIn(session.report));
       if (pick) controller.view?.announcer.say(session.describe(pick));
       loop.ask(DRAW);
     },
@@ -162,8 +162,15 @@ export function actionsOf(controller) {
     /** @param {{id: string, set: Field[]}} fix */
     preview({ id, set }) {
       const records = session.report?.records;
+      session.showsBefore = false;
+      pointer.release();
       // A fix is previewed at the same step of a replay.
       send({ type: 'preview', fix: id, fields: records?.steps ? [...set, [STEP, String(records.step)]] : set });
+    },
+    /** Selects the side of the preview that is drawn. @param {boolean} isBefore */
+    showBefore(isBefore) {
+      session.showsBefore = isBefore;
+      loop.ask(PAINT);
     },
     /** Goes to a step of the replay, or of its preview. @param {number} step @param {boolean} [isAutomatic] no change by the user, so no `cp-change` */
     seek: (step, isAutomatic) => send({ type: 'seek', step }, ...(store.preview || isAutomatic ? [] : [STEP])),
@@ -191,7 +198,7 @@ export function actionsOf(controller) {
     report: () => session.report,
     text: () => store.text(session.view),
     /** @param {number} id a key's */
-    bytes: (id) => pinnedBytes(session.view?.pin(id) ?? ''),
+    bytes: (id) => pinnedBytes(session.drawn?.pin(id) ?? ''),
     /** Words the file reader's summary. @param {string} reading */
     read: (reading) => (session.isLost ? null : session.speech.language.reading(reading)),
     /** The partition that a client gives the heaviest key. @param {'a' | 'b'} side @param {string} client */

@@ -38,11 +38,11 @@ export class Charts {
     return chart === 'load' && session.preview && session.report ? `load-${session.report.load.of}` : chart;
   }
 
-  /** The preview's view while there is one. It is evaluated again if another element has restarted the engine. */
+  /** The view that is drawn. It is evaluated again if another element has restarted the engine. */
   get #view() {
     const { session, loop } = this.#context;
     if (session.isLost) loop.ask(WORK);
-    return session.preview ?? session.view;
+    return session.drawn;
   }
 
   /** In pixels. @param {string} chart @param {number} width */
@@ -72,7 +72,7 @@ export class Charts {
   /** @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {Pick | null} focus */
   draw(chart, canvas, size, focus) {
     const { host, session, room, loop, pointer } = this.#context;
-    const view = session.preview ?? session.view;
+    const view = session.drawn;
     // Far from the screen it is drawn later. A static figure asks for its engine again when its width changes.
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
     const { gone, isKept } = session.before;
@@ -86,16 +86,10 @@ export class Charts {
       hover: pointer.hovered ?? undefined,
       focus: (canvas.matches(':focus-visible') && focus) || undefined,
       // Once the marks have arrived, their earlier positions go.
-      gone: showsOneState && gone >= 1 ? -1 : gone,
+      gone: session.preview || (showsOneState && gone >= 1) ? -1 : gone,
       traceless: showsOneState,
     });
     canvas.toggleAttribute('data-before', hasEarlier);
-  }
-
-  /** Draws the current scenario next to a preview. @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size */
-  drawCurrent(chart, canvas, size) {
-    const { session, room } = this.#context;
-    session.view?.draw(this.#name(chart), canvas, { ...size, ...this.#look, forced: room.forcedColours, gone: -1 });
   }
 
   /** Draws the pair of a card that is not selected. @param {object} card @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size */
@@ -137,7 +131,9 @@ export class Charts {
   /** The key that is being typed, and those that were typed into an example.   */
   get #userKeys() {
     const { session, store, evaluator } = this.#context;
-    if (session.preview || !this.#hasCompanions) return {};
+    // A fix can change the keys, and so the id of the pinned one.
+    if (session.preview) return { pin: undefined };
+    if (!this.#hasCompanions) return {};
     const typed = store.scenario.example ? evaluator.typed : [];
     // The newest is pinned for its headline. It is already bold, so it need not dim the others.
     const isNewestPinned = this.#look.pin === `key:${typed[0]}`;

@@ -339,7 +339,7 @@ export class Controller {
 
   /** The hovered or pinned key may be too light for the report to list. */
   #revealKeys() {
-    this.session.view?.reveal(this.pointer.keysIn(this.session.report));
+    this.session.drawn?.reveal(this.pointer.keysIn(this.session.report));
   }
 
   #paint() {
@@ -370,8 +370,8 @@ export class Controller {
   }
 
   #mark() {
-    const { report, view } = this.session;
-    const pinned = this.pointer.pinnedIn(report);
+    const { report, drawn: view, preview } = this.session;
+    const pinned = preview ? null : this.pointer.pinnedIn(report);
     const pick = this.pointer.hovered ?? pinned;
     if (report) this.view?.mark(shownIn(report), pick, pick === null ? [] : (view?.means(pick) ?? []), pinned);
   }

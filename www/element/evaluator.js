@@ -5,6 +5,7 @@ import { bytesOf, topicOf } from '../base/fields.js';
 import { hasFewKeys } from '../base/few-keys.js';
 import { ALL_ROWS, FIRST_ROWS } from '../base/session.js';
 import { betterOrder } from '../state/pairing.js';
+import { STEP } from '../state/scenario.js';
 import { AGAIN } from './loop.js';
 import { Working } from './working.js';
 
@@ -45,6 +46,7 @@ export class Evaluator {
     const [store, session] = [this.#store, this.#session];
     const { preview } = store;
     this.#isStopped = false;
+    session.assumesRates = store.isPage;
     if (!preview || !this.#isCurrent) {
       if (!this.#prepare(store.asked(), FIRST_ROWS, stop)) return AGAIN;
       const { detect } = store.scenario;
@@ -54,7 +56,8 @@ export class Evaluator {
     }
     const link = preview ? store.asked(preview.fields) : '';
     if (preview && !this.#prepare(link, FIRST_ROWS, stop)) return AGAIN;
-    session.setPreview(link);
+    const step = preview?.fields.filter(([field]) => field === STEP) ?? [];
+    session.setPreview(link, step.length > 0 ? store.asked(step) : '');
     this.#isReplaced = false;
     return undefined;
   }

@@ -7,11 +7,19 @@ import { ALL_ROWS } from '../base/session.js';
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {import('../base/engine.js').Said} Said */
 /**
+ * @typedef {object} Preview
+ * @property {string} fix its id
+ * @property {Report} report with the fix applied
+ * @property {Said['sentence']} sentence
+ * @property {boolean} isBefore whether the side without the fix is selected
+ * @property {{report: Report, said: Said}} drawn the selected side
+ */
+/**
  * @typedef {object} Now
  * @property {import('../state/state.js').State} state
  * @property {Report} report
  * @property {Said} said
- * @property {{report: Report, said: Said, sentence: Said['sentence'], fix: string} | null} preview the scenario with a fix applied
+ * @property {Preview | null} preview
  * @property {(id: string) => import('../base/engine.js').Table | undefined} table
  * @property {(pick: Pick) => string} describe what a mark means
  * @property {(fix: string) => string[]} risks the main one first
@@ -50,21 +58,17 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
   const { panel, topics } = report.settings;
   const { drafts, issue } = store.scenario;
   const said = store.isPage ? view.sayInPage(language) : view.say(language);
-  const [after, fix] = [session.preview, store.preview?.fix];
   const { kind, level, fields, options } = formIn(host);
   const captioned = kind === 'captioned';
   return {
     state: store.state,
     report,
     said,
-    preview:
-      after && fix !== undefined
-        ? { report: after.report(), said: after.say(language), sentence: view.preview(language, after, fix), fix }
-        : null,
+    preview: store.preview && previewOf(session, store.preview.fix),
     table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS)),
     describe: (pick) => session.describe(pick),
     risks: (id) => session.view?.risks(session.speech.language, id) ?? [],
-    companions: () => (session.preview ?? session.view)?.companions(session.speech.language) ?? [],
+    companions: () => session.view?.companions(session.speech.language) ?? [],
     topicLabel: (name) => session.view?.topicLabel(session.speech.language, name) ?? name,
     topicPattern: () => session.view?.topicPattern(),
     typed: evaluator.typed,
@@ -93,6 +97,19 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     still: host.static,
     touched: store.untouched !== null,
     full: host.full && `${host.full.split('#')[0]}#${report.link}`,
+  };
+}
+
+/** @param {import('../base/session.js').Session} session @param {string} fix @returns {Preview | null} */
+function previewOf({ view, preview, drawn, showsBefore, speech: { language } }, fix) {
+  if (!view || !preview || !drawn) return null;
+  const report = preview.report();
+  return {
+    fix,
+    report,
+    sentence: view.preview(language, preview, fix),
+    isBefore: showsBefore,
+    drawn: { report: showsBefore ? drawn.report() : report, said: drawn.say(language) },
   };
 }
 

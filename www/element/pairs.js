@@ -40,7 +40,7 @@ export class Pairs {
 
   /** Works on these cards in order, and asks for another frame if work remains. @param {{id: string}[]} cards */
   evaluate(cards) {
-    const source = this.#session.preview ?? this.#session.view;
+    const source = this.#session.drawn;
     if (!source) return;
     const entries = cards.map((card) => this.#entry(card, source));
     const end = performance.now() + SLICE;
@@ -73,7 +73,7 @@ export class Pairs {
   /** Its text; `null` until the view is up to date. @param {object} card */
   text(card) {
     const entry = this.#live.get(card);
-    const isCurrent = entry?.isCurrent && entry.source === (this.#session.preview ?? this.#session.view);
+    const isCurrent = entry?.isCurrent && entry.source === this.#session.drawn;
     return (isCurrent && entry.view?.topicCard(this.#session.speech.language)) || null;
   }
 

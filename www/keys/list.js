@@ -24,12 +24,12 @@ const KEY_CHARACTER = 7.25;
 const WEIGHT_DIGIT = 7;
 const PLACE_DIGIT = 8.5;
 
-/** @param {Now['report']} report */
-function canWeigh(report) {
+/** @param {Now} now */
+function canWeigh({ report, preview }) {
   const { keys, settings } = report;
   const isDerived = settings.workload !== '' || settings.a.salt + settings.b.salt > 0 || isTable(report);
   const isCommand = settings.panel === 'redis' && settings.literalKeys && settings.exampleKeys;
-  return !isDerived && !isCommand && keys.distinct <= MAX_WEIGHABLE;
+  return !preview && !isDerived && !isCommand && keys.distinct <= MAX_WEIGHABLE;
 }
 
 /** @param {HTMLElement} action */
@@ -61,6 +61,8 @@ export class KeyList {
   #draft = el('p', { class: 'draft-key', 'aria-hidden': 'true', hidden: true }, this.#draftName.element);
   #draftPlaces = new PlaceCells(this.#draft);
   #empty = el('p', { class: 'hint' });
+  /** The side of a preview that is listed. */
+  #side = el('span', { class: 'listed-side' });
   #header;
   #chip;
   #list;
@@ -87,6 +89,7 @@ export class KeyList {
     this.#chip = button('selection-chip', 'clear-selection', () => this.#clearSelection(), signal);
     this.#header = header(this.#edit);
     this.#header.element.prepend(this.#chip);
+    this.#header.element.append(this.#side);
     this.#list = new Listbox(context);
     const only = button('link under', 'adopt', keepTyped, signal);
     const [head, list] = [header(only), new Listbox(context)];
@@ -169,7 +172,7 @@ export class KeyList {
 
   /** @param {Listing} listing @param {Now} now @param {boolean} isSplit */
   #showHeader(listing, now, isSplit) {
-    const [{ state, report, words }, { selection }] = [now, listing];
+    const [{ state, report, words, preview }, { selection }] = [now, listing];
     const whose = state.scenario.example && !isSplit ? 'page.exampleKeys' : 'page.ownKeys';
     const title = words.text(
       report.redis.tagging?.renamed ? 'page.renamedKeys' : report.keys.byRow ? 'keys.title@rows' : whose,
@@ -183,14 +186,16 @@ export class KeyList {
     setAttribute(this.#chip, 'aria-label', words.text('list.clear', { selection }));
     setAttribute(this.element, 'aria-label', title);
     setText(this.#edit, words.text(this.isEditing ? 'page.done' : 'page.edit'));
-    this.#edit.hidden = !this.#chip.hidden && listing.length > 0;
+    this.#side.hidden = !preview || this.isEditing;
+    setText(this.#side, words.text(preview?.isBefore ? 'page.preview.keysBefore' : 'page.preview.keysAfter'));
+    this.#edit.hidden = !this.#side.hidden || (!this.#chip.hidden && listing.length > 0);
   }
 
   /** @param {Listing} listing @param {Now} now @param {boolean} isSplit */
   #showRows(listing, now, isSplit) {
     const { text, selection, total, typed, length, heaviest, draft } = listing;
     const columns = columnsOf(now);
-    const hasBars = total <= FEW || canWeigh(now.report);
+    const hasBars = total <= FEW || canWeigh(now);
     /** @param {number} start @param {number} end @returns {import('./listbox.js').Source} */
     const part = (start, end) => ({
       subject: [text, selection, total, start].join('\n'),
@@ -203,7 +208,7 @@ export class KeyList {
       text,
       heaviest,
       hasBars,
-      canWeigh: canWeigh(now.report),
+      canWeigh: canWeigh(now),
       columns,
       now,
     });

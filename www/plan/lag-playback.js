@@ -35,7 +35,7 @@ export class LagPlayback {
   }
 
   get #lag() {
-    return (this.#now?.preview ?? this.#now)?.report.plan?.lag;
+    return (this.#now?.preview?.drawn ?? this.#now)?.report.plan?.lag;
   }
 
   get #end() {

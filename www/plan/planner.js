@@ -10,6 +10,8 @@ import { LagPlayback } from './lag-playback.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
+const RATES = /** @type {const} */ (['rate', 'capacity']);
+
 /** A control with a visible label. The control carries its own accessible name. @param {...Node} controls */
 function labelled(...controls) {
   const label = el('span', { 'aria-hidden': 'true' });
@@ -40,6 +42,8 @@ function resultTable({ id, caption, columns, rows }) {
 export class Planner {
   #choices;
   #hasSteps = false;
+  /** Where the rates are in Lag, if Plan has them behind a button. @type {HTMLElement | null} */
+  #ratesRow = null;
 
   /**
    * @param {import('./host.js').PlanHost} host
@@ -78,7 +82,16 @@ export class Planner {
     const rows = Object.values(this.rows).map(({ element }) => element);
     const [count, consumers, ...others] = rows;
     const parts = fold ? [count, consumers, fold(others)] : rows;
-    controls.replaceChildren(el('div', { class: 'groupbar' }, ...parts, ...issues.map(({ element }) => element)));
+    if (fold) this.#ratesRow = el('div', { class: 'groupbar rates' });
+    const bar = el('div', { class: 'groupbar' }, ...parts);
+    controls.replaceChildren(bar, this.#ratesRow ?? '');
+    (fold ? controls : bar).append(...issues.map(({ element }) => element));
+    for (const field of RATES) {
+      const { input } = this[field];
+      const confirm = (/** @type {KeyboardEvent} */ { key }) =>
+        key === 'Enter' && input.value === '' && 'assumed' in input.dataset && edit(field, input.placeholder);
+      input.addEventListener('keydown', confirm, { signal });
+    }
 
     this.results = results;
     this.player = new LagPlayback(playback.parentElement ?? playback, edit, redraw, signal);
@@ -103,6 +116,16 @@ export class Planner {
     const tables = ids.flatMap((id) => table(id) ?? []).filter(({ rows }) => rows.length > 0);
     const assumptions = blocks(said.notes.find(({ id }) => id === 'plan')?.body ?? []);
     patch(this.results, [...tables.map(resultTable), el('div', { class: 'assumptions' }, ...assumptions)]);
+  }
+
+  /** @param {boolean} isLag */
+  #placeRates(isLag) {
+    const [row, rates] = [this.#ratesRow, RATES.map((field) => this.rows[field].element)];
+    if (!row) return;
+    row.hidden = !isLag;
+    if (isLag === row.hasChildNodes()) return;
+    if (isLag) row.append(...rates);
+    else this.rows.topic.element.after(...rates);
   }
 
   /** @param {Now} now @param {NonNullable<Now['report']['plan']>} plan @param {(field: string) => string} issue */
@@ -141,10 +164,17 @@ export class Planner {
       rows[side].show(settings.columns.length > 1 ? word('key') : '', isLag && side === plan.of);
       this.keyed[side].update(report, words, draft, issue);
     }
-    for (const field of /** @type {const} */ (['rate', 'capacity'])) {
-      this[field].update({ ...state(field), value: String(plan[field] ?? ''), label: rows[field].show(word(field)) });
-      setAttribute(this[field].input, 'inputmode', 'decimal');
-      setAttribute(this[field].input, 'placeholder', isLag ? null : word('optional'));
+    this.#placeRates(isLag);
+    for (const field of RATES) {
+      const [{ input }, value] = [this[field], String(plan[field] ?? '')];
+      const isAssumed = report.assumedRates?.includes(field) ?? false;
+      this[field].update({ ...state(field), value: isAssumed ? '' : value, label: rows[field].show(word(field)) });
+      setAttribute(input, 'inputmode', 'decimal');
+      // As a placeholder, an assumed value is not in the way of typing.
+      setAttribute(input, 'placeholder', isAssumed ? value : isLag ? null : word('optional'));
+      setAttribute(input, 'data-assumed', isAssumed);
+      if (isAssumed) setAttribute(input, 'title', words.text('plan.assumedRate'));
+      setAttribute(input, 'aria-description', isAssumed ? `${value}. ${input.title}` : null);
     }
     setText(this.play, words.text('plan.play'));
     this.play.hidden = isLag || controls !== 'all' || plan.capacityShare === null;

@@ -178,10 +178,8 @@ impl<'a> Table<'a> {
                 .map_or_else(|| number::count(row.partitions, labels), |share| number::percent_tenths(share, labels));
             pen.text_right((right, self.center_y(index)), Font::STRONG, theme.ink, &text);
         }
-        if let Some(busiest) = busiest
-            && has_room_for_bars(pen, report)
-        {
-            self.draw_bars(pen, report, busiest);
+        if busiest.is_some() && has_room_for_bars(pen, report) {
+            self.draw_bars(pen, report, report.shared_peak(|report| report.consumers.busiest_share.unwrap_or(0.0)));
         }
     }
 

@@ -102,9 +102,11 @@ impl<'a> Bars<'a> {
         }
         let widest_number = Font::STRONG.text_width(&(lanes.lane_count() - 1).to_string());
         let number_width = if pen.is_small { 0.0 } else { widest_number.ceil() + 2.0 * NUMBER_PADDING };
-        let (flows, measure) = (&report.mapping.flows, report.settings.measure());
-        let partitions = Side::BOTH.into_iter().flat_map(|side| flows.partitions(side.topic()));
-        let peak = partitions.map(|flow| flows.share(flow.total(), measure)).fold(0.0, f64::max);
+        let peak = report.shared_peak(|report| {
+            let (flows, measure) = (&report.mapping.flows, report.settings.measure());
+            let partitions = Side::BOTH.into_iter().flat_map(|side| flows.partitions(side.topic()));
+            partitions.map(|flow| flows.share(flow.total(), measure)).fold(0.0, f64::max)
+        });
         let room = (gutter - number_width - RAIL_GAP - 2.0 * PART_GAP).max(0.0);
         let scale = if peak > 0.0 { room / peak } else { 0.0 };
         Self { report, partitions_per_row: per_row(&lanes), lanes, number_width, scale }

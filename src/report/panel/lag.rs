@@ -44,7 +44,7 @@ fn modeled_partition_count(&PlanReport { selected, current, recommended, .. }: &
 pub(crate) enum LagAnswer {
     /// There is no plan to model. The Plan panel's answer says why.
     NotEvaluated(PlanAnswer),
-    /// The record rate or the capacity is unknown, or the group is a share group.
+    /// The record rate or the capacity is unknown or only assumed, or the group is a share group.
     NoModel,
     Grows,
     /// The lag neither grows nor drains.
@@ -67,6 +67,12 @@ impl From<LagAnswer> for Answer {
 }
 
 pub(crate) fn answer(report: &Report) -> LagAnswer {
+    let is_assumed = report.plan.is_some() && !report.assumed_rates.is_empty();
+    if is_assumed { LagAnswer::NoModel } else { modeled_answer(report) }
+}
+
+/// The answer if the assumed rates are right.
+pub(crate) fn modeled_answer(report: &Report) -> LagAnswer {
     let Some(plan_report) = &report.plan else { return LagAnswer::NotEvaluated(plan::answer(report)) };
     let Some(lag) = &plan_report.lag else { return LagAnswer::NoModel };
     if lag.growth > 0.0 {

@@ -13,12 +13,13 @@ use crate::{
     report::{
         Answer, Report,
         kind::PlanReason,
-        panel::lag::{LagAnswer, answer},
+        panel::lag::{LagAnswer, answer, modeled_answer},
         plan::LagReport,
     },
     say::{
         LegendEntry, Note, SaidChart, SaidColumn, Sentence, Text, Voice,
         chart::{self, ChartKind},
+        conditional::under,
         fields,
         headline::no_keys,
         legend::Swatch,
@@ -56,13 +57,15 @@ fn simulation(report: &Report) -> Option<&LagReport> {
 /// Whether there is nothing to chart or list.
 fn is_blank(voice: &Voice) -> bool {
     let no_simulation = Answer::from(LagAnswer::NoModel);
-    [Answer::NO_KEYS, Answer::NEEDS_KEYS, no_simulation].contains(&voice.report.answer)
+    let Report { answer, .. } = voice.report;
+    [Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(answer)
+        || (*answer == no_simulation && simulation(voice.report).is_none())
 }
 
 /// Whether the lag grows, stays or drains, and what the busiest consumer receives.
 fn headline(voice: &Voice) -> Sentence {
     let Some(messages) = PlanMessages::new(voice) else { return no_keys(voice) };
-    let lag_answer = answer(voice.report);
+    let lag_answer = modeled_answer(voice.report);
     let lead = match lag_answer {
         LagAnswer::NotEvaluated(_) => return no_keys(voice),
         LagAnswer::NoModel => return why_not_simulated(&messages),
@@ -78,11 +81,17 @@ fn headline(voice: &Voice) -> Sentence {
     } else {
         "plan.lag.busiest"
     };
-    messages.sentence(lead, explanation)
+    let condition = match voice.report.assumed_rates[..] {
+        [] => return messages.sentence(lead, explanation),
+        ["rate"] => "plan.lag.ifRate",
+        [_] => "plan.lag.ifCapacity",
+        _ => "plan.lag.ifRates",
+    };
+    Sentence::new(under(voice, messages.say(condition), &messages.say(lead)), messages.say(explanation))
 }
 
 fn caveat(voice: &Voice) -> Text {
-    let has_old_backlog = matches!(answer(voice.report), LagAnswer::Drains | LagAnswer::Stays);
+    let has_old_backlog = matches!(modeled_answer(voice.report), LagAnswer::Drains | LagAnswer::Stays);
     let messages = simulation(voice.report).and_then(|_| PlanMessages::new(voice));
     messages.map(|messages| messages.caveat(&[(has_old_backlog, "plan.lag.old")])).unwrap_or_default()
 }
@@ -100,6 +109,7 @@ fn why_not_simulated(messages: &PlanMessages) -> Sentence {
 fn advice(voice: &Voice) -> Option<String> {
     let messages = PlanMessages::new(voice)?;
     match answer(voice.report) {
+        LagAnswer::NoModel if simulation(voice.report).is_some() => Some(messages.say("plan.advice.rates").plain()),
         // In place of advice, what a simulation would assume: "This is a model: the rate is constant, …"
         LagAnswer::NoModel => Some(messages.say("plan.model").plain()),
         LagAnswer::Grows | LagAnswer::Stays => {

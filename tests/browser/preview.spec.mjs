@@ -1,0 +1,111 @@
+// The preview of a fix: one screen, with a switch between Before and After.
+
+import { axe, expect, go, open, sentence, settled, test } from './support.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: typeof name === 'string' });
+const chart = (page) => page.locator('.charts canvas:visible').first();
+const picture = (page) => chart(page).evaluate((canvas) => canvas.toDataURL());
+const link = (page) => page.locator('co-partition').evaluate((element) => element.link);
+
+async function press(page, name) {
+  await button(page, name).click();
+  await settled(page);
+}
+
+const MANY = 'workload=zipf&keys=5000&events=50000';
+const LINKS = [
+  'v1:',
+  'v1:panel=alignment',
+  'v1:panel=load',
+  'v1:b=6&members=4&assignor=roundrobin&panel=consumers',
+  'v1:panel=plan&members=8',
+  'growing-lag',
+  'v1:panel=records',
+  'crossslot',
+  'v1:topics=3&a=12&b=12&b.client=librdkafka&t3=8',
+  `v1:a=48&b=36&${MANY}`,
+  `v1:topics=1&a=48&${MANY}&panel=load`,
+];
+
+async function expectOneScreen(page, name) {
+  const fix = page.locator('.fix');
+  const parts = {
+    chart: chart(page),
+    name: fix.getByRole('heading', { level: 2 }),
+    risk: fix.getByRole('listitem').first(),
+    command: fix.getByRole('group', { name: 'Command or steps' }),
+    apply: button(page, 'Apply'),
+    back: button(page, 'Back'),
+  };
+  for (const [part, locator] of Object.entries(parts))
+    await expect.soft(locator, `${name}: ${part}`).toBeInViewport({ ratio: 0.99, timeout: 2000 });
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await expect(page.getByRole('spinbutton')).toHaveCount(0);
+}
+
+for (const viewport of [
+  { width: 390, height: 664 },
+  { width: 1280, height: 720 },
+])
+  test.describe(`at ${viewport.width} × ${viewport.height}`, () => {
+    test.use({ viewport });
+
+    test('a preview needs no scrolling, and a double click on Preview applies nothing', async ({ page }) => {
+      await open(page, '', false);
+      const [before, box] = [await link(page), await button(page, 'Preview').boundingBox()];
+      const point = [box.x + box.width / 2, box.y + box.height / 2];
+      await page.mouse.click(...point);
+      await settled(page);
+      await expectOneScreen(page, 'the example');
+      await page.mouse.down({ clickCount: 2 });
+      await page.mouse.up({ clickCount: 2 });
+      await expect(button(page, 'Preview')).toBeVisible();
+      expect(await link(page)).toBe(before);
+    });
+
+    test('the preview of every panel is one screen', { tag: '@full' }, async ({ page }) => {
+      test.slow();
+      await open(page, '', false);
+      for (const one of LINKS) {
+        await go(page, one);
+        await press(page, 'Preview');
+        await expectOneScreen(page, one);
+        await press(page, /^Before/);
+        await expectOneScreen(page, `${one}, before`);
+      }
+    });
+  });
+
+test('Before and After switch the chart, the counts and the key list', async ({ page }) => {
+  await open(page, '', false);
+  const [places, counts] = [page.getByRole('option', { name: /^BBRI/ }), page.locator('.preview-bar')];
+  const today = await places.getAttribute('aria-label');
+  await press(page, 'Preview');
+  await expect(button(page, 'After 10 of 10')).toHaveAttribute('aria-pressed', 'true');
+  await expect(counts).toContainText('8 partitions instead of 6');
+  await expect(places).toHaveAccessibleName(/6 6 same partition$/);
+  const after = await picture(page);
+
+  await press(page, 'Before 1 of 10');
+  await expect(counts).toContainText('market-updates 6 partitions');
+  await expect(places).toHaveAccessibleName(today);
+  expect(await picture(page)).not.toBe(after);
+  await press(page, 'Apply');
+  await expect(sentence(page)).toContainText('All 10 keys have matching partitions.');
+});
+
+test('a phone folds the further risks and fixes, which pass axe', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '', false);
+  await press(page, 'Preview');
+  const risks = page.locator('.fix').getByRole('listitem');
+  await expect(risks).toHaveCount(1);
+  await press(page, /more risk/);
+  await expect(risks.last()).toBeInViewport();
+  expect(await risks.count()).toBeGreaterThan(1);
+  await press(page, /^Other fixes/);
+  await axe(page);
+  await press(page, /^Recreate/);
+  await expect(page.locator('.fix').getByRole('heading', { level: 2 })).toContainText('Recreate');
+  await expect(button(page, 'Back')).toBeFocused();
+});

@@ -1,0 +1,32 @@
+// What the footer and the preview both show of a fix.
+
+import { commandNode } from '../ui/command.js';
+import { copyInto } from '../ui/controls.js';
+import { el, sign } from '../ui/dom.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {Now['said']['verdict']['fixes'][number]} Fix */
+
+/** @param {string} act @param {string} text @param {Record<string, string>} [attributes] */
+export const button = (act, text, attributes = {}) =>
+  el('button', { type: 'button', class: 'plain', 'data-act': act, ...attributes }, text);
+
+/** @param {Now} now */
+export const ranked = ({ said }) => [...said.verdict.fixes].sort((one, other) => one.rank - other.rank);
+
+/** A command with its Copy button, or the instructions if there is no command. @param {Fix} fix @param {Now} now */
+export function instructions({ command, isLine }, { words }) {
+  if (!isLine) return el('p', { class: 'how' }, command);
+  const copy = button('copy', words.text('fix.copyButton'), { 'aria-label': words.text('fix.copy') });
+  return el('div', { class: 'line' }, commandNode(command), copy);
+}
+
+/** @param {string[]} risks */
+export const riskList = (risks) =>
+  el('ul', { class: 'risks' }, ...risks.map((risk) => el('li', {}, sign('hot'), el('span', {}, risk))));
+
+/** Copies a command, or selects it if the host page forbids copying. @param {HTMLElement} pressed @param {Fix | null} fix @param {Now} now */
+export async function copyCommand(pressed, fix, { words }) {
+  const code = pressed.parentElement?.querySelector('code');
+  if (!(await copyInto(pressed, words, () => fix?.command ?? '')) && code) getSelection()?.selectAllChildren(code);
+}
