@@ -12,7 +12,7 @@ async function press(page, name) {
   await settled(page);
 }
 
-const MANY = 'workload=zipf&keys=5000&events=50000';
+const MANY = 'workload=uniform&keys=5000&events=50000';
 const LINKS = [
   'v1:',
   'v1:panel=alignment',
@@ -24,7 +24,7 @@ const LINKS = [
   'crossslot',
   'v1:topics=3&a=12&b=12&b.client=librdkafka&t3=8',
   `v1:a=48&b=36&${MANY}`,
-  `v1:topics=1&a=48&${MANY}&panel=load`,
+  'v1:topics=1&a=48&workload=orders&keys=5000&events=50000&panel=load',
 ];
 
 async function expectOneScreen(page, name) {

@@ -67,7 +67,7 @@ export class Controls {
       if (this.#now) this.update(this.#now);
       return menu.element;
     };
-    this.element = el('div', { class: 'controls' }, this.#views.element, plan.controls);
+    this.element = el('div', { class: 'controls' }, this.#views.element, plan.controls, plan.rates);
   }
 
   /** Moves the controls that the first screen can do without to `further`, or back. @param {boolean} isSplit */
@@ -75,7 +75,14 @@ export class Controls {
     const { load, redis } = this.#made;
     if (load && isSplit !== (load.element.parentNode === this.further)) {
       if (isSplit) this.further.append(load.element);
-      else this.#plan.controls.after(load.element);
+      else this.#plan.rates.after(load.element);
+    }
+    // Of Lag's controls, only the rates precede the chart.
+    const { controls, rates } = this.#plan;
+    const follows = isSplit && this.#now?.report.settings.panel === 'lag';
+    if (follows !== (controls.parentNode === this.further)) {
+      if (follows) this.further.append(controls);
+      else rates.before(controls);
     }
     if (redis instanceof RedisBar) redis.split(isSplit ? this.further : null);
   }
@@ -98,7 +105,7 @@ export class Controls {
     this.#views.update(panel, words.text('plan.views'), (id) => words.text(`plan.view.${id}`));
     this.#rates?.update(now, words.text('page.rates'));
     if (this.#make[shown] && !this.#made[shown])
-      this.#plan.controls.after((this.#made[shown] = this.#make[shown]()).element);
+      this.#plan.rates.after((this.#made[shown] = this.#make[shown]()).element);
     for (const [id, bar] of Object.entries(this.#made)) {
       bar.element.hidden = id !== shown;
       if (bar instanceof RedisBar) bar.further.hidden = id !== shown;

@@ -185,6 +185,7 @@ export class Controller {
     for (const shown of [this.view, this.#lesson]) shown?.element.remove();
     this.view = this.#lesson = null;
     this.#kind = '';
+    this.host.removeAttribute('data-previewing');
     this.room.empty();
   }
 
@@ -345,6 +346,7 @@ export class Controller {
   #paint() {
     this.#revealKeys();
     const now = nowOf(this);
+    if (this.actions.isPage()) this.host.toggleAttribute('data-previewing', Boolean(now?.preview));
     if (now) this.view?.update(now);
   }
 

@@ -14,6 +14,8 @@ export class PlanHost {
   /** Puts rarely used controls behind a button, where there is one row only. @type {((controls: HTMLElement[]) => HTMLElement) | null} */
   fold = null;
   controls = el('div', { class: 'planner' });
+  /** Lag's two rates, if the other controls are folded. */
+  rates = el('div', { class: 'planner rates', hidden: true });
   playback = el('div', { class: 'planner' });
   results = el('div', { class: 'planner' });
 
@@ -45,6 +47,7 @@ export class PlanHost {
   update(now, issue) {
     const { report, words } = now;
     this.controls.hidden = this.playback.hidden = this.results.hidden = !report.plan;
+    if (!report.plan) this.rates.hidden = true;
     this.#render = () => this.#planner?.update(now, issue);
     this.#render();
     if (!report.plan || this.#planner || this.isLoading) return;

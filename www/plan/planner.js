@@ -42,6 +42,7 @@ function resultTable({ id, caption, columns, rows }) {
 export class Planner {
   #choices;
   #hasSteps = false;
+  #bar;
   /** Where the rates are in Lag, if Plan has them behind a button. @type {HTMLElement | null} */
   #ratesRow = null;
 
@@ -51,7 +52,7 @@ export class Planner {
    * @param {() => void} redraw
    * @param {AbortSignal} signal
    */
-  constructor({ edit, controls, playback, results, fold }, choices, redraw, signal) {
+  constructor({ edit, controls, rates, playback, results, fold }, choices, redraw, signal) {
     this.#choices = choices;
     /** A new size starts a new group, without the joins and leaves of the old one. @type {typeof edit} */
     const resize = (field, text) => {
@@ -82,10 +83,9 @@ export class Planner {
     const rows = Object.values(this.rows).map(({ element }) => element);
     const [count, consumers, ...others] = rows;
     const parts = fold ? [count, consumers, fold(others)] : rows;
-    if (fold) this.#ratesRow = el('div', { class: 'groupbar rates' });
-    const bar = el('div', { class: 'groupbar' }, ...parts);
-    controls.replaceChildren(bar, this.#ratesRow ?? '');
-    (fold ? controls : bar).append(...issues.map(({ element }) => element));
+    this.#bar = el('div', { class: 'groupbar' }, ...parts, ...issues.map(({ element }) => element));
+    controls.replaceChildren(this.#bar);
+    if (fold) this.#ratesRow = rates;
     for (const field of RATES) {
       const { input } = this[field];
       const confirm = (/** @type {KeyboardEvent} */ { key }) =>
@@ -121,11 +121,14 @@ export class Planner {
   /** @param {boolean} isLag */
   #placeRates(isLag) {
     const [row, rates] = [this.#ratesRow, RATES.map((field) => this.rows[field].element)];
+    const issues = RATES.map((field) => this[field].issue.element);
     if (!row) return;
     row.hidden = !isLag;
     if (isLag === row.hasChildNodes()) return;
-    if (isLag) row.append(...rates);
-    else this.rows.topic.element.after(...rates);
+    if (isLag) return row.replaceChildren(el('div', { class: 'groupbar' }, ...rates, ...issues));
+    this.rows.topic.element.after(...rates);
+    this.#bar.append(...issues);
+    row.replaceChildren();
   }
 
   /** @param {Now} now @param {NonNullable<Now['report']['plan']>} plan @param {(field: string) => string} issue */

@@ -1,3 +1,17 @@
+export class Classified {
+    free(): void;
+    [Symbol.dispose](): void;
+    clients(): string[];
+    extracted(): string | undefined;
+    hasSecret(): boolean;
+    static headBytes(): number;
+    kind(): string;
+    static maxBytes(): number;
+    needsRest(): boolean;
+    constructor(bytes: Uint8Array | number[]);
+    value(): string;
+}
+
 export class Language {
     free(): void;
     [Symbol.dispose](): void;
@@ -30,6 +44,24 @@ export class Pair {
     isOf(view: View, topic: string): boolean;
 }
 
+export class Reader {
+    free(): void;
+    [Symbol.dispose](): void;
+    begin(columns: Uint32Array | number[], weight: number | null | undefined, size: number): void;
+    feed(chunk: Uint8Array | number[]): void;
+    finish(): string;
+    constructor(head: Uint8Array | number[], form: string, header?: boolean | null);
+    reading(): string;
+    review(): string;
+    rows(): number;
+    see(key: number, partition: number, offset?: number | null, time?: number | null): void;
+    seed(seed: bigint): void;
+    seen(): Uint8Array | undefined;
+    shape(): string;
+    static sniff(head: Uint8Array | number[], settings: string): Reader | undefined;
+    table(): Uint8Array;
+}
+
 export class Session {
     free(): void;
     [Symbol.dispose](): void;
@@ -39,6 +71,7 @@ export class Session {
     constructor();
     prepare(link: string, rows: number, listed: number): boolean;
     whole(link: string): View;
+    assumesRates: boolean;
 }
 
 export class View {
@@ -97,6 +130,8 @@ export function chartHeight(chart: string, width: number): number;
 export function choices(): Choices;
 
 export function commonClients(): string[];
+
+export function headLength(): number;
 
 export function qrCode(text: string): Uint8Array;
 
@@ -983,6 +1018,7 @@ export interface Report {
     redis: RedisReport;
     evidence: Evidence;
     observed?: Diagnosis;
+    assumedRates?: string[];
 }
 
 export interface Resize {
