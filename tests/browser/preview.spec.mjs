@@ -98,14 +98,21 @@ test('a phone folds the further risks and fixes, which pass axe', { tag: '@full'
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, '', false);
   await press(page, 'Preview');
+  await press(page, /^Other fixes/);
+  await axe(page);
+  await press(page, /^Increase/);
+  await expect(page.locator('.fix').getByRole('heading', { level: 2 })).toContainText('Increase');
+  await expect(button(page, 'Back')).toBeFocused();
   const risks = page.locator('.fix').getByRole('listitem');
   await expect(risks).toHaveCount(1);
   await press(page, /more risk/);
-  await expect(risks.last()).toBeInViewport();
-  expect(await risks.count()).toBeGreaterThan(1);
-  await press(page, /^Other fixes/);
-  await axe(page);
-  await press(page, /^Recreate/);
-  await expect(page.locator('.fix').getByRole('heading', { level: 2 })).toContainText('Recreate');
-  await expect(button(page, 'Back')).toBeFocused();
+  await expect(risks.nth(1)).toBeInViewport();
+});
+
+test('the footer offers a what-if while the client is assumed, and confirms the client', async ({ page }) => {
+  await open(page, 'v1:origin=own&topics=1&a=6&rows=a,60;b,9;c,8;d,7;e,6&panel=load&assumed=a.client', false);
+  await expect(button(page, 'Preview')).toBeVisible();
+  await press(page, 'Confirm Java');
+  await expect(page.locator('.topic-producer')).not.toHaveAttribute('data-assumed');
+  await expect(button(page, 'Preview')).toBeFocused();
 });

@@ -3,7 +3,7 @@
 import { asAssumed } from '../base/origin.js';
 import { Count } from '../panels/count.js';
 import { KeyedBy } from '../panels/keyed-by.js';
-import { Choice, NumberField, Select, TextField } from '../ui/controls.js';
+import { Choice, NumberField, Select, TextField, freshId } from '../ui/controls.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
 import { blocks, nodes } from '../ui/said.js';
 import { LagPlayback } from './lag-playback.js';
@@ -43,6 +43,8 @@ export class Planner {
   #choices;
   #hasSteps = false;
   #bar;
+  /** What tells screen readers that a rate is assumed. */
+  #hints = { rate: el('span', { id: freshId(), hidden: true }), capacity: el('span', { id: freshId(), hidden: true }) };
   /** Where the rates are in Lag, if Plan has them behind a button. @type {HTMLElement | null} */
   #ratesRow = null;
 
@@ -87,7 +89,9 @@ export class Planner {
     controls.replaceChildren(this.#bar);
     if (fold) this.#ratesRow = rates;
     for (const field of RATES) {
-      const { input } = this[field];
+      const [{ input, issue }, hint] = [this[field], this.#hints[field]];
+      input.after(hint);
+      setAttribute(input, 'aria-describedby', `${issue.element.id} ${hint.id}`);
       const confirm = (/** @type {KeyboardEvent} */ { key }) =>
         key === 'Enter' && input.value === '' && 'assumed' in input.dataset && edit(field, input.placeholder);
       input.addEventListener('keydown', confirm, { signal });
@@ -177,7 +181,7 @@ export class Planner {
       setAttribute(input, 'placeholder', isAssumed ? value : isLag ? null : word('optional'));
       setAttribute(input, 'data-assumed', isAssumed);
       if (isAssumed) setAttribute(input, 'title', words.text('plan.assumedRate'));
-      setAttribute(input, 'aria-description', isAssumed ? `${value}. ${input.title}` : null);
+      setText(this.#hints[field], isAssumed ? input.title : '');
     }
     setText(this.play, words.text('plan.play'));
     this.play.hidden = isLag || controls !== 'all' || plan.capacityShare === null;
