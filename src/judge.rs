@@ -6,6 +6,7 @@
 pub mod balance;
 pub mod encoding;
 pub mod join;
+pub mod keys;
 pub mod sample;
 pub mod spread;
 pub mod stats;

@@ -13,7 +13,7 @@ pub const TOO_FEW: f64 = 0.25;
 /// Chance explains a count up to this many standard deviations above the mean.
 pub const DEVIATIONS: f64 = 4.0;
 /// So few keys or records are mostly chance, as a mean or as an excess over it.
-const FEW: f64 = 10.0;
+pub(super) const FEW: f64 = 10.0;
 /// A few weighted keys never divide evenly, so only this skew overloads a master.
 const FEW_KEYS_LIMIT: f64 = 2.0;
 
@@ -51,8 +51,8 @@ pub enum Loads {
     Weights { skew: f64 },
     /// All keys or records, counted.
     Counts { skew: f64, mean: f64 },
-    /// Some keys that stand for many more.
-    Sample { skew: f64, mean: f64 },
+    /// Some records that stand for many more. `dispersion` is the variance that chance gives a count, divided by its mean.
+    Sample { skew: f64, mean: f64, dispersion: f64 },
 }
 
 impl From<Stats> for Loads {
@@ -69,12 +69,28 @@ pub enum Balance {
     Undecided,
 }
 
+pub(super) fn is_beyond_chance(skew: f64, mean: f64) -> bool {
+    (skew - 1.0) * mean >= (DEVIATIONS * libm::sqrt(mean)).max(FEW)
+}
+
+/// The excess that chance explains. The second term is the Cornish-Fisher correction for the long upper tail of small counts.
+fn sampling_error(mean: f64, dispersion: f64) -> f64 {
+    DEVIATIONS * libm::sqrt(mean * dispersion) + (DEVIATIONS * DEVIATIONS - 1.0) / 6.0 * dispersion
+}
+
+/// Whether a sample with this mean count shows whether a partition is hot, however its keys repeat.
+pub fn is_large_sample(mean: f64) -> bool {
+    (HOT - 1.0) * mean >= sampling_error(mean, FEW)
+}
+
 pub fn balance(loads: Loads, subject: Subject) -> Balance {
     let (Loads::Weights { skew } | Loads::Counts { skew, .. } | Loads::Sample { skew, .. }) = loads;
     let is_over = skew >= subject.limit();
-    let is_beyond_chance = |skew: f64, mean: f64| (skew - 1.0) * mean >= (DEVIATIONS * libm::sqrt(mean)).max(FEW);
     let is_decided = match (loads, subject) {
-        (Loads::Counts { mean, .. } | Loads::Sample { mean, .. }, _) if is_over => is_beyond_chance(skew, mean),
+        (Loads::Counts { mean, .. }, _) if is_over => is_beyond_chance(skew, mean),
+        (Loads::Sample { mean, dispersion, .. }, _) if is_over => {
+            is_beyond_chance(skew, mean) && (skew - 1.0) * mean >= sampling_error(mean, dispersion)
+        }
         (Loads::Counts { mean, .. }, _) => mean >= FEW,
         // It must be large enough to have shown a hot partition.
         (Loads::Sample { mean, .. }, _) => is_beyond_chance(subject.limit(), mean),

@@ -24,7 +24,7 @@ use crate::report::kind::{PlanAction, PlanReason};
 use crate::{
     cache::{Budget, Job, Resumable},
     partitioner::PartitionCount,
-    scenario::{Change, Keyed, Scenario, Setting, Topic, TopicId},
+    scenario::{Change, Keyed, Scenario, Topic, TopicId},
 };
 
 mod band;
@@ -304,27 +304,6 @@ fn action(choice: &Choice, current_count: Option<u32>) -> PlanAction {
         Some(current) if current == choice.count => PlanAction::KeepCount,
         Some(_) => PlanAction::IncreaseCount,
     }
-}
-
-/// The highest partition count that the Load panel waits for a plan to try. The time grows with its square.
-const MAX_SWEEP_FOR_LOAD: u32 = 1_200;
-
-/// The salt that the plan for a topic proposes, or else the first that it lists. The Load panel proposes the same one.
-///
-/// `None` if the plan needs no salt or would take too long, or the user has not given the group size.
-pub(super) fn proposed_salt(scenario: &Scenario, id: TopicId, budget: &Budget) -> Resumable<Option<Keyed>> {
-    if scenario.assumed.contains(&Setting::Consumers) {
-        return Ok(None);
-    }
-    let scenario = &with_doubled_topic(scenario, id);
-    let parameters = Parameters::of(scenario);
-    if parameters.last_swept_count > MAX_SWEEP_FOR_LOAD {
-        return Ok(None);
-    }
-    let sweep = run_sweep(scenario, parameters, budget)?;
-    let search = search_options(scenario, &sweep, Goal::of(scenario), budget)?;
-    let salts = search.found.iter().filter(|option| option.is_salt());
-    Ok(salts.min_by_key(|option| !option.enough).map(PlanOption::keyed))
 }
 
 /// The load of a topic with twice its partition count, for the Load panel.

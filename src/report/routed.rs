@@ -3,7 +3,7 @@
 //! `Placements` covers only topics A and B as configured. This module serves further topics, and candidates for another key or salt. A
 //! *salt* spreads a key over several *buckets* by appending `-0`, `-1` and so on.
 
-use alloc::rc::Rc;
+use alloc::{rc::Rc, vec::Vec};
 use core::ops::Range;
 
 use super::placed::fixed_partition;
@@ -11,7 +11,7 @@ use crate::{
     cache::{Budget, Job, Resumable},
     partitioner::{PartitionCount, Placement},
     scenario::{
-        Table, Topic,
+        Table, Topic, Weight,
         hashed::{Hashed, Hashing},
         keyed,
     },
@@ -31,6 +31,54 @@ pub(super) struct Routed {
     null_key_weight: u64,
     /// The rows that the job has yet to add.
     remaining_rows: Range<usize>,
+}
+
+/// A topic's traffic without the keys that a salt splits, for trying many numbers of buckets.
+pub(super) struct SaltTrial<'a> {
+    topic: &'a Topic,
+    /// The unsalted keys, and the rows of those to split.
+    table: Rc<Table>,
+    salted_rows: Vec<usize>,
+    rest: Routed,
+}
+
+impl<'a> SaltTrial<'a> {
+    /// The topic's key says which keys to split, and has no buckets.
+    pub fn new(data: &Rc<Table>, topic: &'a Topic, budget: &Budget) -> Resumable<Self> {
+        let table = data.unsalted(&topic.keyed, budget)?;
+        table.sort(budget)?;
+        let hashed = table.hashed(topic, 0, budget)?;
+        let mut rest = Rc::unwrap_or_clone(Routed::sum_unsalted(&table, &hashed, topic.partitions, budget)?);
+        let salted_rows: Vec<_> = if topic.keyed.hot_only {
+            keyed::hot_rows(&table, topic.partitions).collect()
+        } else {
+            (0..table.len()).filter(|row| hashed.has_key(*row)).collect()
+        };
+        for &row in &salted_rows {
+            let weight = table.weight(row).thousandths();
+            rest.update(hashed.placement(row, topic.partitions), |total| total.saturating_sub(weight));
+        }
+        Ok(Self { topic, table, salted_rows, rest })
+    }
+
+    pub fn salted_keys(&self) -> usize {
+        self.salted_rows.len()
+    }
+
+    /// The skew with this many buckets, which is 1 without any fixed partition; `None` if the key format rejects a bucket.
+    pub fn skew(&self, buckets: u32) -> Option<f64> {
+        let (mut traffic, mut is_rejected) = (self.rest.clone(), false);
+        let serializer = self.topic.serializer();
+        let mut add = |key: &[u8], weight: Weight| {
+            let placement = serializer.bytes(key).ok().map(|bytes| self.topic.place(Some(&bytes)));
+            is_rejected |= placement.is_none();
+            traffic.update(placement, |total| total.saturating_add(weight.thousandths()));
+        };
+        for &row in &self.salted_rows {
+            keyed::each_bucket(self.table.cell(row, 0)?, self.table.weight(row), buckets, &mut add);
+        }
+        (!is_rejected).then(|| traffic.with_null_keys(self.topic).max_over_mean().unwrap_or(1.0))
+    }
 }
 
 impl Routed {

@@ -1,10 +1,10 @@
 //! What a captioned figure shows: one chart, a legend if the chart needs one, and a line with the result.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    LegendEntry, SaidChart, Text, Voice,
+    LegendEntry, SaidChart, Text, Voice, key_names,
     legend::{Legend, Swatch},
     panel::chart_area_text,
 };
@@ -68,8 +68,11 @@ fn units_legend(voice: &Voice) -> Vec<LegendEntry> {
     let Some(units) = &load.units else { return Vec::new() };
     let unit = if units.may_be_percentages { "caption.unit.percent" } else { "caption.unit.record" };
     let legend = Legend::new(voice).entry(Swatch::FaintSquareA, unit);
-    let Some(marked) = &units.marked else { return legend.finish() };
+    let marked: Vec<_> = units.marked.iter().map(String::as_str).collect();
+    if marked.is_empty() {
+        return legend.finish();
+    }
     let swatch = if load.a.has_hot_key() { Swatch::HotBar } else { Swatch::SquareA };
-    let text = voice.message_with("caption.unit.marked", &values![key = voice.words.short_key(Some(marked))]);
+    let text = voice.message_with("caption.unit.marked", &values![key = key_names::brief(voice, &marked)]);
     legend.push(swatch, text.plain()).finish()
 }

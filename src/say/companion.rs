@@ -99,6 +99,7 @@ fn load(voice: &Voice) -> Text {
         LoadAnswer::NoKeys => voice.message("companion.noLoad"),
         LoadAnswer::Spread => voice.message("companion.notFixed"),
         LoadAnswer::PartialSample | LoadAnswer::OnePartitionSample => voice.message("companion.partial"),
+        LoadAnswer::SmallSample if !load.is_unique => voice.message("companion.smallSample"),
         LoadAnswer::SmallSample => {
             let most = voice.topics().flat_map(|topic| &topic.load.rows).map(|row| row.keys).max();
             voice.count_if_any("companion.most", most.unwrap_or(0))

@@ -14,6 +14,7 @@ use crate::{
 
 mod caveats;
 mod placeholders;
+pub(super) mod salt;
 mod scope;
 
 use placeholders::{new_key_columns, new_setting, resized_topics};

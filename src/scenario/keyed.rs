@@ -11,6 +11,7 @@ use alloc::{
 use super::{Issue, Scenario, Table, Topic, TopicId, Weight, issue};
 use crate::{
     cache::{Budget, Job, Resumable},
+    judge::keys::exceeds_mean,
     partitioner::PartitionCount,
 };
 
@@ -39,15 +40,23 @@ impl Keyed {
         Self { columns: self.columns.clone(), ..Self::default() }
     }
 
-    /// Whether the data has few enough rows for this salt.
+    pub(crate) const fn salts_only_hot_keys(&self) -> bool {
+        self.hot_only && self.salt > 1
+    }
+
+    /// Whether the data has few enough rows for this salt. There are fewer hot keys than partitions.
     pub(crate) fn fits(&self, data: &Table) -> bool {
-        self.salt < 2 || data.len() * self.salt as usize <= MAX_ROWS
+        self.salt < 2 || self.hot_only || data.len() * self.salt as usize <= MAX_ROWS
     }
 }
 
-/// Whether a key has more than an even partition share of the total weight.
-pub(crate) fn is_hot(weight: Weight, total: u64, partitions: PartitionCount) -> bool {
-    weight.thousandths().saturating_mul(partitions.get().into()) > total
+/// The rows of a table of keys that a salt of hot keys splits, heaviest first.
+pub(crate) fn hot_rows(keys: &Table, partitions: PartitionCount) -> impl Iterator<Item = usize> {
+    let total =
+        keys.rows().filter_map(|(key, weight)| key.and(Some(weight.thousandths()))).fold(0, u64::saturating_add);
+    let rows = keys.by_weight().iter().map(|row| *row as usize);
+    rows.take_while(move |row| exceeds_mean(keys.weight(*row).thousandths(), total, partitions.get()))
+        .filter(|row| keys.cell(*row, 0).is_some())
 }
 
 /// The maximum number of buckets that salting splits a key into, in [`Keyed::salt`].
@@ -138,7 +147,7 @@ impl Scenario {
 
     /// Rebuilds [`rows`](Self::rows) from [`data`](Self::data) and the topics' key columns and salts. Call it after changing any of those.
     ///
-    /// Unknown key columns are removed, with an issue unless the data has only one column. Salts that would give more than a million rows
+    /// Unknown key columns are removed, with an issue unless the data has only one column. Salts that would give more than a million salted keys
     /// are removed, with an issue. If `before` has the same data and keys, its rows are reused.
     #[doc(alias = "rekey")]
     pub fn choose(&mut self, before: Option<&Self>, issues: &mut Vec<Issue>) {
@@ -165,10 +174,7 @@ impl Scenario {
             self.rows = self.literal_rows(before);
             return;
         }
-        let [salt_a, salt_b] = [&self.a, &self.b].map(|topic| topic.keyed.salt);
-        let same_salt = self.keyed_alike() || salt_a == salt_b;
-        let combinations = if same_salt { salt_a.max(1) } else { salt_a.max(1) * salt_b.max(1) };
-        if self.data.len() * combinations as usize > MAX_ROWS && combinations > 1 {
+        if self.salted_rows() > MAX_ROWS {
             for (field, keyed) in [("a.salt", &mut self.a.keyed), ("b.salt", &mut self.b.keyed)] {
                 if keyed.salt > 1 && !(self.single && field == "b.salt") {
                     issue::record(issues, field, "too-many-rows", "", "");
@@ -195,6 +201,22 @@ impl Scenario {
         }
         let [a, b] = [&self.a, &self.b].map(|topic| side(&self.data, &topic.keyed, topic.partitions));
         self.rows = Rc::new(rows(&self.data, &a, (!alike).then_some(&b)));
+    }
+
+    /// About how many rows the salts of topics A and B make. Keys that are not salted do not count.
+    fn salted_rows(&self) -> usize {
+        let rows_with = |keys: usize, [a, b]: [u32; 2]| {
+            let combinations = if a == b { a.max(1) } else { a.max(1) * b.max(1) };
+            if combinations > 1 { keys.saturating_mul(combinations as usize) } else { 0 }
+        };
+        let (salts, rows) = ([&self.a.keyed, &self.b.keyed], self.data.len());
+        // If the topics have different key columns, a hot key can be in every row.
+        if self.columns_of(&self.a) != self.columns_of(&self.b) {
+            return rows_with(rows, salts.map(|keyed| keyed.salt));
+        }
+        let max_hot_keys = rows.min(self.a.partitions.max(self.b.partitions).get() as usize);
+        let of_all_keys = rows_with(rows, salts.map(|keyed| if keyed.hot_only { 0 } else { keyed.salt }));
+        of_all_keys.max(rows_with(max_hot_keys, salts.map(|keyed| keyed.salt)))
     }
 }
 
@@ -239,9 +261,7 @@ fn side(data: &Table, keyed: &Keyed, partitions: PartitionCount) -> Side {
                 plain = Budget::unlimited(|budget| data.rekeyed(&keyed.unsalted(), partitions, budget));
                 &*plain
             };
-            let all: u64 = keys.rows().filter_map(|(key, weight)| key.and(Some(weight.thousandths()))).sum();
-            let is_hot = |row: &&u32| is_hot(keys.weight(**row as usize), all, partitions);
-            let hot = keys.by_weight().iter().take_while(is_hot).filter_map(|row| keys.cell(*row as usize, 0));
+            let hot = hot_rows(keys, partitions).filter_map(|row| keys.cell(row, 0));
             side.hot = Some(hot.map(<[u8]>::to_vec).collect());
         }
         side.salt = keyed.salt;

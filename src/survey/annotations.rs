@@ -61,6 +61,20 @@ impl Annotations {
 }
 
 impl Topic {
+    /// The sentence that names the hot keys with their share of the traffic, if [`hot_key`](Self::hot_key) has one.
+    pub fn describe_hot_keys(&self, words: &Words) -> Option<String> {
+        let (heaviest, all) = (self.hot_key()?, self.load.sampled_hot_keys());
+        if all.len() < 2 {
+            return Some(words.with(
+                "cli.inspect.hotKey",
+                &[("key", &heaviest.key), ("share", &words.share(heaviest.share))],
+                1,
+            ));
+        }
+        let keys: Vec<_> = all.iter().map(|hot| format!("{} ({})", hot.key, words.share(Some(hot.share)))).collect();
+        Some(words.with("cli.inspect.hotKeys", &[("keys", &keys.join(", "))], 1))
+    }
+
     /// The time of the newest sampled record in UTC, to the minute.
     pub fn last_write(&self) -> Option<String> {
         self.sample.log.last_write.map(|time| minute(time as f64))

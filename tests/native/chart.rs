@@ -267,7 +267,8 @@ fn a_hot_keys_bar_is_as_long_for_any_partition_count() {
             let moves = path.split('"').next().expect("a path").split('m').skip(1);
             moves.filter_map(|to| to.split([' ', '-']).next()?.parse::<u32>().ok()).sum::<u32>()
         };
-        assert!(length(3) > 0 && (4..=12).all(|count| length(count) == length(3)), "at {width} px");
+        // With more partitions, other regions are hot too.
+        assert!(length(3) > 0 && (4..=6).all(|count| length(count) == length(3)), "at {width} px");
     }
 }
 
@@ -816,7 +817,7 @@ fn load_marks_no_partition_as_hot_in_a_small_sample() {
 }
 
 #[test]
-fn load_colours_only_the_hot_key() {
+fn load_colours_only_the_hot_keys() {
     let coloured = |text: &str, keys| {
         let report = Told(keys).report(text);
         let drawn = svg(Chart::LoadA, &report, &Told("").look(Chart::LoadA, WIDE)).to_lowercase();
@@ -826,7 +827,7 @@ fn load_colours_only_the_hot_key() {
         (report.load.a.verdict, bars)
     };
     assert_eq!(coloured(HOT_REGION, ""), (Some("hot-key"), 1));
-    assert_eq!(coloured("v1:a=300", "keys=1000"), (Some("hot-key"), 1));
+    assert_eq!(coloured("v1:topics=1&a=12&rows=a,40;b,10;c,8;d,8;e,8;f,8;g,8;h,5;i,5", ""), (Some("hot-key"), 2));
     assert_eq!(coloured("v1:a=2", "keys=1000"), (Some("even"), 0));
 }
 

@@ -6,6 +6,7 @@ mod client_pairs;
 mod consumers;
 mod evidence;
 mod fix;
+mod hot_keys;
 mod inferred;
 mod load;
 mod plan;

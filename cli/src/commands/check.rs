@@ -160,11 +160,28 @@ pub fn check_skew(limit: f64, scenario: &Scenario, report: &Report, words: &Word
     };
     let (topic, skew) = worst.ok_or_else(|| words.text("cli.maxSkew.unknown"))?;
     let topic = if topic.is_empty() { words.text("observed.unnamed.topic") } else { topic };
-    Ok(skew_failure(id, &topic, skew, limit, words))
+    let explain = |failure| {
+        if id == "cli.maxSkew" && is_small_sample(scenario) {
+            format!("{failure} {}", words.text("cli.maxSkew.chance"))
+        } else {
+            failure
+        }
+    };
+    Ok(skew_failure(id, &topic, skew, limit, words).map(explain))
+}
+
+/// Whether Load's answer is that the keys are too few to judge.
+fn is_small_sample(scenario: &Scenario) -> bool {
+    let mut load = scenario.clone();
+    load.view.panel = Panel::Load;
+    report_listing(&load, Vec::new(), 0).answer.id == "small-sample"
 }
 
 /// The message `id` if `skew` exceeds the limit.
 pub fn skew_failure(id: &str, topic: &str, skew: f64, limit: f64, words: &Words) -> Option<String> {
-    let values = [("topic", topic), ("ratio", &words.ratio(Some(skew))), ("limit", &limit.to_string())];
+    let [rounded, rounded_limit] = [skew, limit].map(|ratio| words.ratio(Some(ratio)));
+    // Rounding must not hide the excess.
+    let ratio = if rounded == rounded_limit { ((skew * 1e4).ceil() / 1e4).to_string() } else { rounded };
+    let values = [("topic", topic), ("ratio", &ratio), ("limit", &limit.to_string())];
     (skew > limit + 1e-12).then(|| words.with(id, &values, 1))
 }

@@ -1,5 +1,5 @@
 //! The stacked bars of the Load chart. From the bottom, a partition's bar has a segment for each heavy key, a remainder for all
-//! other keys, and a dashed outline for records that the producer assigns at random. Only a hot key or partition and the buckets of
+//! other keys, and a dashed outline for records that the producer assigns at random. Only hot keys, a hot partition and the buckets of
 //! the heaviest salted key are coloured. Keys that were typed into an example are in ink.
 //!
 //! With few keys, the remainder is striped and a selection dims all other keys. With many, the bars are plain and a selection is outlined.
@@ -149,13 +149,14 @@ impl Bars<'_> {
         self.has_hot_partition && self.plot.hot_bar == Some(index)
     }
 
-    /// Draws the hot key or partition again, over its neighbours.
+    /// Draws the hot keys or partition again, over their neighbours.
     fn widen_hot_part(&self, pen: &mut Pen) {
         let plot = self.plot;
         let hot_partition = plot.hot_bar.filter(|_| self.has_hot_partition);
         let whole_bar = hot_partition.map(|index| plot.bar_rect(index, plot.y(plot.bars[index].share), plot.baseline));
-        let Some(rect) = plot.hot_segment().or(whole_bar) else { return };
-        pen.fill_rect(Rect { x: rect.x - 1.0, width: MIN_DISTINCT_WIDTH, ..rect }, pen.theme.off);
+        for rect in plot.hot_keys.iter().filter_map(|hot| plot.hot_segment(hot)).chain(whole_bar) {
+            pen.fill_rect(Rect { x: rect.x - 1.0, width: MIN_DISTINCT_WIDTH, ..rect }, pen.theme.off);
+        }
     }
 
     /// Pale colours would not show in a thin bar, and forced-colours mode has none.
@@ -179,7 +180,7 @@ impl Bars<'_> {
         };
         let (background, text_color) = if state == State::Dim {
             (self.dim_color(pen, index), theme.ink2)
-        } else if self.plot.hot_key == Some(piece.id) {
+        } else if self.plot.hot_key(piece.id).is_some() {
             (theme.off, theme.text_on_off)
         } else if is_ink {
             (theme.ink, theme.surface)

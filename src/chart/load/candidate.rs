@@ -49,8 +49,17 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States,
     if let Some((index, bar)) = busiest.and_then(|index| Some((index, load.bars.get(index)?))) {
         let rect = bar_rect(index, bar.share + bar.random);
         if is_hot {
+            let fill = |pen: &mut Pen, rect: Rect| {
+                pen.fill_rect(Rect { width: rect.width.max(MIN_HOT_WIDTH), ..rect }, theme.off)
+            };
+            let mut hot_shares = alloc::vec![0.0; load.bars.len()];
+            for hot in &load.hot_keys {
+                let index = load.bar_index(hot.partition);
+                hot_shares[index] += hot.share;
+                fill(pen, bar_rect(index, hot_shares[index]));
+            }
             let hot = bar_rect(index, load.busiest_key_share.filter(|_| load.has_hot_key()).unwrap_or(bar.share));
-            pen.fill_rect(Rect { width: hot.width.max(MIN_HOT_WIDTH), ..hot }, theme.off);
+            fill(pen, hot);
             draw_hot_key(pen, report, load, hot);
         }
         let text = number::percent(load.busiest_share.unwrap_or(0.0), labels);

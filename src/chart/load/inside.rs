@@ -204,7 +204,7 @@ impl Strip<'_> {
     fn draw_key(&self, pen: &mut Pen, part: &Part, area: Rect, names: &mut Vec<String>) {
         let (theme, pick) = (pen.theme, Pick::Key { id: part.id });
         let marked = self.marked.filter(|key| key.id == part.id);
-        let (background, color) = if self.plot.hot_key == Some(part.id) {
+        let (background, color) = if self.plot.hot_key(part.id).is_some() {
             (theme.off, theme.text_on_off)
         } else if marked.is_some() || self.states.is_selected(&pick) || self.states.is_typed(part.id) {
             (theme.ink, theme.surface)

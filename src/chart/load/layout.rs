@@ -12,7 +12,7 @@ use crate::{
     },
     report::{
         Report, TopicLoad, TopicSettings,
-        load::{Bar, Piece},
+        load::{Bar, HotKey, Piece},
     },
 };
 
@@ -136,8 +136,7 @@ pub(super) struct Plot<'a> {
     pub has_numbers: bool,
     /// The index of the bar that is marked as hot.
     pub hot_bar: Option<usize>,
-    /// The id of the key that makes that bar hot.
-    pub hot_key: Option<u32>,
+    pub hot_keys: &'a [HotKey],
     pub left: f64,
     pub right: f64,
     pub top: f64,
@@ -173,7 +172,6 @@ pub(super) fn plots<'a>(
             report.colors_hot_key(id) || report.colors_hot_partition(id)
         };
         let hot_bar = load.busiest.filter(|_| is_hot).map(|busiest| load.bar_index(busiest));
-        let hot_key = load.busiest_key_id.filter(|_| report.colors_hot_key(id));
         let has_numbers = style != Style::Small || !can_share_numbers(report) || sides.last() == Some(&side);
         let (left, right, top, baseline) = (area.x, area.right(), area.y, area.bottom());
         Plot {
@@ -188,7 +186,7 @@ pub(super) fn plots<'a>(
             has_many_keys: !report.mapping.has_few_keys,
             has_numbers,
             hot_bar,
-            hot_key,
+            hot_keys: report.colored_keys(id),
             left,
             right,
             top,
@@ -277,7 +275,7 @@ impl Plot<'_> {
         Rect::new(fast_round(self.center_x(bar_index) - self.bar_width / 2.0), top, self.bar_width, bottom - top)
     }
 
-    /// The keys of a bar that get their own segment, heaviest first. With thin bars or many keys, only the hot key and the topic's five
+    /// The keys of a bar that get their own segment, heaviest first. With thin bars or many keys, only the hot keys and the topic's five
     /// heaviest do.
     pub fn segments<'b>(&self, bar: &'b Bar) -> &'b [Piece] {
         let shows_light_keys = self.is_countable || !(self.has_thin_bars() || self.has_many_keys);
@@ -286,16 +284,20 @@ impl Plot<'_> {
             let bottom = self.y(stacked);
             stacked += piece.share;
             bottom - self.y(stacked) >= MIN_SEGMENT_HEIGHT
-                && (shows_light_keys || piece.hue.is_some() || self.hot_key == Some(piece.id))
+                && (shows_light_keys || piece.hue.is_some() || self.hot_key(piece.id).is_some())
         };
         &bar.pieces[..bar.pieces.iter().take_while(fits).count()]
     }
 
-    /// The hot key's part of its bar, even if that is too low to be one of the [`segments`](Self::segments).
-    pub fn hot_segment(&self) -> Option<Rect> {
-        let index = self.hot_bar?;
+    pub fn hot_key(&self, id: u32) -> Option<&HotKey> {
+        self.hot_keys.iter().find(|hot| hot.id == id)
+    }
+
+    /// A hot key's part of its bar, even if that is too low to be one of the [`segments`](Self::segments).
+    pub fn hot_segment(&self, hot: &HotKey) -> Option<Rect> {
+        let index = self.load.bar_index(hot.partition);
         let pieces = &self.bars.get(index)?.pieces;
-        let position = pieces.iter().position(|piece| self.hot_key == Some(piece.id))?;
+        let position = pieces.iter().position(|piece| piece.id == hot.id)?;
         let below: f64 = pieces[..position].iter().map(|piece| piece.share).sum();
         Some(self.bar_rect(index, self.y(below + pieces[position].share), self.y(below)))
     }

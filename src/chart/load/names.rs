@@ -2,12 +2,12 @@
 //!
 //! Lengths are in CSS pixels.
 
-use alloc::string::String;
+use alloc::{string::String, vec::Vec};
 
 use super::layout::Plot;
 use crate::{
     chart::{geometry::Rect, key_labels, number, pen::Pen, scene::Font, theme::Rgb},
-    report::Report,
+    report::{Report, load::HotKey},
     text::shorten::columns,
 };
 
@@ -31,6 +31,10 @@ const GAP: f64 = 6.0;
 const TOTAL_CLEARANCE: f64 = 24.0;
 /// How far such a percentage can be from the middle of its bar.
 const TOTAL_REACH: f64 = 40.0;
+/// The name of any but the first hot key is left out if it would be further above its bar than this.
+const MAX_LIFT: f64 = 44.0;
+const LINE_HEIGHT: f64 = 15.0;
+const MAX_NAMES_BESIDE: usize = 8;
 
 /// Names a key inside its segment, and returns whether there was room.
 pub(super) fn draw_inside(pen: &mut Pen, plot: &Plot, report: &Report, segment: Rect, id: u32, color: Rgb) -> bool {
@@ -51,8 +55,7 @@ fn label_inside(plot: &Plot, report: &Report, segment: Rect, id: u32) -> Option<
         return None;
     }
     let y = label_y(segment, plot.mean_y())?;
-    if plot.hot_key == Some(id) {
-        let key = plot.load.busiest_key.as_deref()?;
+    if let Some(HotKey { key, .. }) = plot.hot_key(id) {
         let text = key_labels::fit(report, key, room.max(MIN_HOT_COLUMNS));
         return (columns(&text) <= room).then_some((text, y));
     }
@@ -77,38 +80,61 @@ fn label_y(segment: Rect, mean_y: f64) -> Option<f64> {
     }
 }
 
-/// Names the hot key beside its bar, unless its segment has the name. It is level with that segment, or as much higher as the
-/// neighbouring bars require.
+/// Names the hot keys beside their bars, unless their segments have the names.
 pub(super) fn draw_beside(pen: &mut Pen, plot: &Plot, report: &Report) {
-    let (Some(id), Some(index), Some(key)) = (plot.hot_key, plot.hot_bar, &plot.load.busiest_key) else { return };
-    let Some(segment) = plot.hot_segment() else { return };
-    let has_segment = plot.segments(&plot.bars[index]).iter().any(|piece| piece.id == id);
-    if has_segment && label_inside(plot, report, segment, id).is_some() {
-        return;
+    let mut taken: Vec<Rect> = Vec::new();
+    for (rank, hot) in plot.hot_keys.iter().enumerate().take(MAX_NAMES_BESIDE) {
+        let (Some(segment), bar) = (plot.hot_segment(hot), &plot.bars[plot.load.bar_index(hot.partition)]) else {
+            continue;
+        };
+        let has_segment = plot.segments(bar).iter().any(|piece| piece.id == hot.id);
+        if has_segment && label_inside(plot, report, segment, hot.id).is_some() {
+            continue;
+        }
+        let is_clear = |(text, rect): &(String, Rect)| {
+            let is_readable = *text == hot.key || columns(text) >= MIN_COLUMNS;
+            let is_near = rect.center_y() >= (plot.bar_top(bar) - MAX_LIFT).max(plot.top - TOTAL_CLEARANCE);
+            rank == 0 || (is_readable && is_near && !taken.iter().any(|other| overlap(*other, *rect)))
+        };
+        let Some((text, rect)) = places_beside(pen, plot, report, hot, segment).into_iter().find(is_clear) else {
+            continue;
+        };
+        pen.text_left((rect.x, rect.center_y()), Font::STRONG_KEY, pen.theme.off, &text);
+        taken.push(rect);
     }
-    let full_width = Font::KEY.text_width(&key_labels::fit(report, key, MAX_HOT_COLUMNS));
+}
+
+fn overlap(one: Rect, other: Rect) -> bool {
+    one.x < other.right() + GAP && other.x < one.right() + GAP && one.y < other.bottom() && other.y < one.bottom()
+}
+
+/// A hot key's name on each side of its bar, the side with more room first. It is level with the key's segment, or as much higher as
+/// the neighbouring bars require.
+fn places_beside(pen: &Pen, plot: &Plot, report: &Report, hot: &HotKey, segment: Rect) -> [(String, Rect); 2] {
+    let index = plot.load.bar_index(hot.partition);
+    let full_width = Font::KEY.text_width(&key_labels::fit(report, &hot.key, MAX_HOT_COLUMNS));
     let (room_left, room_right) = (segment.x - plot.left, plot.right - segment.right());
     let total_width = Font::LARGE.text_width(&number::percent(plot.load.bars[index].share, &pen.look.labels));
-    let is_right = room_right >= room_left.min(full_width + GAP + total_width);
-    let (room, near_edge, direction) =
-        if is_right { (room_right, segment.right(), 1.0) } else { (room_left, segment.x, -1.0) };
+    let prefers_right = room_right >= room_left.min(full_width + GAP + total_width);
+    [prefers_right, !prefers_right].map(|is_right| {
+        let (room, near_edge, direction) =
+            if is_right { (room_right, segment.right(), 1.0) } else { (room_left, segment.x, -1.0) };
+        let reach = if plot.hot_bar == Some(index) { -TOTAL_REACH } else { -total_width / 2.0 }
+            ..=full_width + GAP + total_width + TOTAL_REACH;
+        let is_below_name =
+            |other: &usize| *other != index && reach.contains(&((plot.center_x(*other) - near_edge) * direction));
+        let tops = (0..plot.bars.len()).filter(is_below_name).map(|other| plot.bar_top(&plot.bars[other]));
+        let level = (segment.y + segment.height.min(LABEL_BOX_HEIGHT) / 2.0).min(plot.mean_y() - MEAN_CLEARANCE);
+        let y = tops.map(|top| top - TOTAL_CLEARANCE).fold(level, f64::min);
 
-    let reach = -TOTAL_REACH..=full_width + GAP + total_width + TOTAL_REACH;
-    let is_below_name =
-        |other: usize| other != index && reach.contains(&((plot.center_x(other) - near_edge) * direction));
-    let tops = (0..plot.bars.len()).filter(|other| is_below_name(*other)).map(|other| plot.bar_top(&plot.bars[other]));
-    let level = (segment.y + segment.height.min(LABEL_BOX_HEIGHT) / 2.0).min(plot.mean_y() - MEAN_CLEARANCE);
-    let y = tops.map(|top| top - TOTAL_CLEARANCE).fold(level, f64::min);
-
-    // Above its bar, the name must also clear the bar's own percentage, which is shifted inwards at the ends of the plot.
-    let is_above_bar = y - Font::KEY.size() / 2.0 < plot.bar_top(&plot.bars[index]);
-    let overhang = ((total_width - segment.width) / 2.0).max(total_width - segment.width - room_left.min(room_right));
-    let indent = GAP + if is_above_bar { overhang.max(0.0) } else { 0.0 };
-    let text = key_labels::fit(report, key, Font::KEY.columns_in(room - indent).min(MAX_HOT_COLUMNS));
-    let (x, color) = (near_edge + direction * indent, pen.theme.off);
-    if is_right {
-        pen.text_left((x, y), Font::STRONG_KEY, color, &text);
-    } else {
-        pen.text_right((x, y), Font::STRONG_KEY, color, &text);
-    }
+        // Above its bar, the name must also clear the bar's own percentage, which is shifted inwards at the ends of the plot.
+        let is_above_bar = y - Font::KEY.size() / 2.0 < plot.bar_top(&plot.bars[index]);
+        let overhang =
+            ((total_width - segment.width) / 2.0).max(total_width - segment.width - room_left.min(room_right));
+        let indent = GAP + if is_above_bar { overhang.max(0.0) } else { 0.0 };
+        let text = key_labels::fit(report, &hot.key, Font::KEY.columns_in(room - indent).min(MAX_HOT_COLUMNS));
+        let width = Font::STRONG_KEY.text_width(&text);
+        let x = if is_right { near_edge + indent } else { near_edge - indent - width };
+        (text, Rect::new(x, y - LINE_HEIGHT / 2.0, width, LINE_HEIGHT))
+    })
 }

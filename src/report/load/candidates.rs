@@ -48,7 +48,7 @@ pub(in crate::report) fn report(scenario: &Scenario, id: TopicId, budget: &Budge
             is_key,
             distinct: distinct as u32,
             is_unique: load.is_unique,
-            is_hot: load.skew().filter(|_| !load.is_too_small_to_judge()).map(|skew| skew != Skew::Even),
+            is_hot: load.skew().filter(|_| !load.is_small_sample).map(|skew| skew != Skew::Even),
             load,
         });
     }

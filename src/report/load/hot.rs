@@ -1,5 +1,6 @@
 //! Where the Load chart is shown, and what it and its legend mark as hot. That follows the Load panel's answer, whichever panel is open and whatever is assumed.
 
+use super::HotKey;
 use crate::{
     report::{
         Report,
@@ -21,7 +22,18 @@ impl Report {
             && self.load.topic(topic).skew().is_some_and(|skew| skew != Skew::Even)
     }
 
-    /// Whether the heaviest key of a topic's busiest partition is coloured.
+    /// The keys that a topic's charts colour and name.
+    pub(crate) fn colored_keys(&self, topic: TopicId) -> &[HotKey] {
+        if self.is_skewed(topic) { &self.load.topic(topic).hot_keys } else { &[] }
+    }
+
+    /// The hot keys of topic A, if it is a sample of records that shows the topic's load.
+    pub(crate) fn sampled_hot_keys(&self) -> &[HotKey] {
+        let shows_load = self.evidence.a.as_ref().is_some_and(|sample| sample.coverage.weighting.shows_load());
+        if shows_load { &self.load.a.hot_keys } else { &[] }
+    }
+
+    /// Whether a topic's hot keys are coloured.
     pub(crate) fn colors_hot_key(&self, topic: TopicId) -> bool {
         self.is_skewed(topic) && self.load.topic(topic).has_hot_key()
     }

@@ -6,14 +6,18 @@
 use alloc::vec::Vec;
 
 use super::{
-    HeavyKey, NoKey, PartitionRow, TopicLoad, bars,
+    HeavyKey, HotKey, NoKey, PartitionRow, TopicLoad, bars,
     expected::{self, Expected},
     traffic::Traffic,
     verdict,
 };
 use crate::{
+    judge::{
+        balance::{Balance, Loads, Subject, balance, is_large_sample, is_uneven},
+        keys::{are_equally_busy, exceeds_mean, sample_dispersion, stands_out},
+    },
     order::{OrderBy, descending},
-    report::{HUES, Placed, label, share, weight},
+    report::{HUES, Placed, kind::Skew, label, share, weight},
     skew,
 };
 
@@ -46,8 +50,12 @@ pub(super) fn report(traffic: &Traffic, max_rows: Option<usize>) -> TopicLoad {
     // The coefficient of variation that hashing this many equally weighted keys gives on average.
     let deviation_by_chance = has_keys.then(|| skew::root(f64::from(partition_count - 1) / f64::from(key_count)));
     let is_unique = every_key_occurs_once(traffic);
-    // A key that occurs once is not hot, however few keys there are.
-    let key_over_mean = if is_unique { 0.0 } else { busiest_key_share.unwrap_or(0.0) / fair_share };
+    let is_small_sample = is_small_sample(traffic, is_unique, busiest_key.as_ref());
+    let heaviest_weight = traffic.heaviest_first().next().map_or(0, |key| key.weight);
+    let is_level = !has_only_record_counts && are_equally_busy(heaviest_weight, traffic.non_null_weight, key_count);
+    let can_be_hot = !(is_unique || is_small_sample || is_level);
+    let key_over_mean = busiest_key_share.filter(|_| can_be_hot).unwrap_or(0.0) / fair_share;
+    let verdict = max_over_mean.map(|ratio| verdict(ratio, key_over_mean, deviation_by_chance.unwrap_or(0.0)));
     TopicLoad {
         more: partition_count - rows.len() as u32,
         rows,
@@ -57,12 +65,13 @@ pub(super) fn report(traffic: &Traffic, max_rows: Option<usize>) -> TopicLoad {
         busiest_share,
         busiest_key: busiest_key.map(|key| label(traffic.key_bytes(&key))),
         busiest_key_share,
-        busiest_key_id: busiest_key.map(|key| key.id),
+        hot_keys: if verdict == Some(Skew::HotKey.id()) { hot_keys(traffic) } else { Vec::new() },
+        is_small_sample,
         idle: load.idle(),
         gini: load.gini(),
         deviation: load.deviation(),
         deviation_by_chance,
-        verdict: max_over_mean.map(|ratio| verdict(ratio, key_over_mean, deviation_by_chance.unwrap_or(0.0))),
+        verdict,
         is_unique,
         // Only the keys that have their own colour in the charts are listed.
         heaviest: traffic
@@ -82,6 +91,43 @@ pub(super) fn report(traffic: &Traffic, max_rows: Option<usize>) -> TopicLoad {
         // This field alone stays in thousandths.
         total: fixed_weight,
     }
+}
+
+/// `busiest_key` is the heaviest key of the busiest partition.
+fn is_small_sample(traffic: &Traffic, is_unique: bool, busiest_key: Option<&Placed>) -> bool {
+    let Traffic { scenario, ref load, key_count, non_null_weight, .. } = *traffic;
+    let partitions = traffic.topic.partitions.get();
+    let (skew, mean) = (load.max_over_mean().unwrap_or(1.0), weight(load.weight()) / f64::from(partitions));
+    let has_clear_cause = busiest_key.is_some_and(|key| {
+        exceeds_mean(key.weight, non_null_weight, partitions) && stands_out(key.weight, non_null_weight, key_count)
+    });
+    if partitions == 1 || is_large_sample(mean) || (has_clear_cause && is_uneven(skew, Subject::Partitions)) {
+        return false;
+    }
+    let are_all_keys = scenario.plan.stable_keys || scenario.drawn.is_some() || traffic.has_only_record_counts;
+    let dispersion = match (is_unique, are_all_keys) {
+        (true, _) => Some(1.0),
+        (false, true) => None,
+        (false, false) => sample_dispersion(traffic.heaviest_first().map(|key| key.weight)),
+    };
+    let loads = dispersion.map(|dispersion| Loads::Sample { skew, mean, dispersion });
+    loads.is_some_and(|loads| balance(loads, Subject::Partitions) == Balance::Undecided)
+}
+
+fn hot_keys(traffic: &Traffic) -> Vec<HotKey> {
+    // A salt does not know which keys a key format rejects.
+    let total = if traffic.has_skipped_keys && !traffic.has_only_record_counts {
+        traffic.heaviest_first().map(|key| key.weight).fold(0, u64::saturating_add)
+    } else {
+        traffic.non_null_weight
+    };
+    let keys =
+        traffic.heaviest_first().take_while(|key| exceeds_mean(key.weight, total, traffic.topic.partitions.get()));
+    keys.filter_map(|key| {
+        let (partition, share) = (traffic.partition(&key)?, share(key.weight, traffic.load.weight())?);
+        Some(HotKey { id: key.id, key: label(traffic.key_bytes(&key)), partition, share })
+    })
+    .collect()
 }
 
 /// Every key occurs once if both the mean key and the heaviest key weigh one record.

@@ -2,7 +2,7 @@
 
 use alloc::{collections::BTreeMap, string::String, vec, vec::Vec};
 
-use super::{HOT, Skew, TopicLoad, Traffic};
+use super::{HOT, TopicLoad, Traffic};
 use crate::{
     report::label,
     scenario::{Panel, keyed::BETWEEN},
@@ -19,15 +19,15 @@ pub(crate) struct Units {
     pub mean: f64,
     /// Whether the weights add up to 100, so that a unit may be 1% and not a record.
     pub may_be_percentages: bool,
-    /// The hot key, or else the value of another column that would be one.
-    pub marked: Option<String>,
+    /// The hot keys, or else the value of another column that would be one.
+    pub marked: Vec<String>,
     pub partitions: Vec<PartitionUnits>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct PartitionUnits {
     pub records: u32,
-    /// How many of them have the marked value.
+    /// How many of them have a marked value.
     pub marked: u32,
     /// The keys, heaviest first.
     pub keys: Vec<String>,
@@ -64,22 +64,29 @@ pub(super) fn count(traffic: &Traffic, load: &TopicLoad) -> Option<Units> {
         sums.into_iter().map(|(value, sum)| (sum, value)).max().map(|(sum, value)| (sum, value, columns))
     };
     let mean = f64::from(total) / f64::from(count);
-    let marked = if load.skew() == Some(Skew::HotKey) {
-        let key = traffic.heaviest_first().find(|row| traffic.partition(row) == load.busiest)?;
-        Some((traffic.key_bytes(&key).to_vec(), key_columns.clone()))
-    } else {
+    let (marked, marked_columns) = if load.hot_keys.is_empty() {
         let heaviest = (0..data.columns().len()).filter_map(|column| commonest(vec![column])).max();
-        heaviest.filter(|(sum, ..)| *sum as f64 >= HOT * mean).map(|(_, value, columns)| (value, columns))
+        let hot = heaviest.filter(|(sum, ..)| *sum as f64 >= HOT * mean);
+        hot.map(|(_, value, columns)| (vec![value], columns)).unwrap_or_default()
+    } else {
+        let hot = traffic.heaviest_first().take(load.hot_keys.len());
+        (hot.map(|key| traffic.key_bytes(&key).to_vec()).collect(), key_columns.clone())
     };
     for row in 0..data.len() {
         let weight = data.weight(row).thousandths();
         let records = weight.is_multiple_of(RECORD).then_some((weight / RECORD) as u32)?;
         let partition = &mut partitions[*partition_of.get(&value(row, &key_columns)?[..])?];
         partition.records += records;
-        if marked.as_ref().is_some_and(|(marked, columns)| value(row, columns).as_ref() == Some(marked)) {
+        if value(row, &marked_columns).is_some_and(|value| marked.contains(&value)) {
             partition.marked += records;
         }
     }
     let may_be_percentages = total == 100 && !load.is_unique && scenario.drawn.is_none();
-    Some(Units { total, mean, may_be_percentages, marked: marked.map(|(value, _)| label(&value)), partitions })
+    Some(Units {
+        total,
+        mean,
+        may_be_percentages,
+        marked: marked.iter().map(|value| label(value)).collect(),
+        partitions,
+    })
 }

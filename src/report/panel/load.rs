@@ -15,7 +15,10 @@ use crate::report::kind::{Skew, UsedBy};
 use crate::{
     cache::Budget,
     hash::HashFn,
-    judge::topic::Fault,
+    judge::{
+        balance::{Subject, is_uneven},
+        topic::Fault,
+    },
     partitioner::{Rule, catalog::resolve},
     report::{
         MANY, Placements, TopicLoad,
@@ -24,7 +27,7 @@ use crate::{
         load::{self, ChoiceRow},
         plan,
     },
-    scenario::{Join, MAX_PARTITIONS, Setting, TopicId},
+    scenario::{Join, MAX_PARTITIONS, TopicId},
 };
 
 /// The most partitions that a fix adds in search of a more even load.
@@ -61,18 +64,7 @@ fn dependencies(report: &Report) -> Vec<Dependency> {
     let is_due_to_keys = matches!(answer(report), LoadAnswer::Measured(Skew::HotKey | Skew::TooFewKeys));
     let need = if is_due_to_keys { Need::Fix } else { Need::Verdict };
     let charted = dependency::topics(report, |topic| TopicId::PAIR.contains(&topic));
-    let mut all =
-        [dependency::counts(&dependency::compared_topics(report)), dependency::routing(report, &charted, need)]
-            .concat();
-    // A salt is sized for the group.
-    if report.panel_fixes.iter().any(|fix| fix.kind() == FixKind::Salt) {
-        all.push(Need::Detail.of(if report.is_unset(Setting::Consumers) {
-            Setting::Consumers
-        } else {
-            Setting::Assignor
-        }));
-    }
-    all
+    [dependency::counts(&dependency::compared_topics(report)), dependency::routing(report, &charted, need)].concat()
 }
 
 /// Evaluates other keys, salts and a better partition count. A preview of a large table has only the candidate key columns.
@@ -89,13 +81,11 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
         return Ok(when_report_is_built(move |report| report.load.candidates = candidates));
     }
     let mut choices = load::choices::report(scenario, budget)?;
-    // The fix may take a salt from the plan, which is then listed too.
-    if let Some(id) = current.hotter_topic()
-        && current.topic(id).skew() != Some(Skew::Even)
-        && let Some(best) = best_key(scenario, &choices, id, current.topic(id), budget)?
-        && !choices.contains(&best)
-    {
-        choices.push(best);
+    // The salts that the fixes propose are listed too.
+    if let Some(id) = current.hotter_topic() {
+        let mut salts = smallest_salts(scenario, id, current.topic(id), budget)?;
+        salts.retain(|salt| !choices.contains(salt));
+        choices.extend(salts);
     }
     // Shown beside the choices of key, for comparison.
     let load_with_more_partitions = plan::count_choice(scenario, TopicId::named(current.of), budget)?;
@@ -160,7 +150,7 @@ pub(crate) fn answer(report: &Report) -> LoadAnswer {
     // The keys are only a sample unless the user declared them stable, or they are a generated workload with a known distribution.
     let is_generated = !report.settings.workload.is_empty();
     let is_sample = !report.settings.stable_keys && !is_generated;
-    if is_sample && hotter.is_some_and(TopicLoad::is_too_small_to_judge) {
+    if is_sample && hotter.is_some_and(|load| load.is_small_sample) {
         return LoadAnswer::SmallSample;
     }
     match hotter.and_then(TopicLoad::skew) {
@@ -206,13 +196,15 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
     {
         fixes.push(increase(&[id], count));
     }
-    let mut choices = report.load.choices.clone();
-    if TopicId::PAIR.into_iter().take(scenario.topic_count()).any(|topic| report.is_unset(Setting::Client(topic))) {
-        choices.retain(|choice| helps_with_any_hash(report, choice, id));
+    if allows_slow_work {
+        let choices = &report.load.choices;
+        let mut salts = smallest_salts(scenario, id, load, verifier.budget)?;
+        salts.retain(|salt| choices.contains(salt));
+        let is_worth_proposing =
+            |key: &&ChoiceRow| is_even(key) || salts.iter().all(|salt| worst_skew(key) <= worst_skew(salt));
+        let keys = best_columns(choices, load).filter(is_worth_proposing).into_iter().chain(&salts);
+        fixes.extend(keys.map(|choice| rekey(scenario, choice, id, load)));
     }
-    fixes.extend(
-        best_key(scenario, &choices, id, load, verifier.budget)?.map(|choice| rekey(scenario, &choice, id, load)),
-    );
     // Another partition count is suggested only if co-partitioning does not already call for an increase.
     if co_partitioning_increase.is_none()
         && allows_slow_work
@@ -247,19 +239,8 @@ fn is_salted(choice: &ChoiceRow) -> bool {
     choice.salt > 0
 }
 
-/// Whether other key columns relieve a hot key by more than the luck of one hash function.
-///
-/// No hash takes the busiest partition below the hot key's share. Clients do differ on the empty key.
-fn helps_with_any_hash(report: &Report, choice: &ChoiceRow, id: TopicId) -> bool {
-    let (load, skew) = (report.load.topic(id), id.select(choice.a, choice.b));
-    let has_hot_key = load.skew() == Some(Skew::HotKey) && report.topic_with_hot_empty_key().is_none();
-    let is_even = skew.ratio.is_some_and(|ratio| ratio < load::HOT) && choice.keys >= MIN_KEYS_BEYOND_CHANCE;
-    // Otherwise another hash may put two heavy keys together.
-    let collisions = if is_even { 1.0 } else { 2.0 };
-    has_hot_key
-        && !is_salted(choice)
-        && choice.keys > load.keys
-        && is_clearly_lower(skew.busiest.map(|share| share * collisions), load.busiest_key_share)
+fn is_even(choice: &ChoiceRow) -> bool {
+    !is_uneven(worst_skew(choice), Subject::Partitions)
 }
 
 /// Whether a key of several columns has no more values than one of them alone, so that their skews differ only by chance.
@@ -268,37 +249,32 @@ fn has_redundant_column(choice: &ChoiceRow, choices: &[ChoiceRow]) -> bool {
     choice.key.len() > 1 && choices.iter().any(|other| is_part(other) && !is_salted(other) && other.keys == choice.keys)
 }
 
-/// The key or salt with the least skew, if that is clearly less than now. If the plan has a salt too, the plan's is taken.
-fn best_key(
-    scenario: &Scenario,
-    choices: &[ChoiceRow],
-    id: TopicId,
-    load: &TopicLoad,
-    budget: &Budget,
-) -> Resumable<Option<ChoiceRow>> {
+/// The other key columns with the least skew, if that is clearly less than now.
+fn best_columns<'a>(choices: &'a [ChoiceRow], load: &TopicLoad) -> Option<&'a ChoiceRow> {
     let is_candidate = |choice: &&ChoiceRow| {
-        let is_unused = choice.used_by() == UsedBy::Neither;
-        // A salt spreads the records of one key, so it cannot help if every key has a single record.
-        let is_useless_salt = is_salted(choice) && load.is_unique;
         let skew = worst_skew(choice);
         let is_skew_known = skew > 0.0;
-        is_unused
-            && !is_useless_salt
+        choice.used_by() == UsedBy::Neither
+            && !is_salted(choice)
             && !has_redundant_column(choice, choices)
             && is_skew_known
             && is_clearly_lower(Some(skew), load.max_over_mean)
     };
-    let best = choices.iter().filter(is_candidate).min_by(|one, other| worst_skew(one).total_cmp(&worst_skew(other)));
-    if best.is_some_and(is_salted)
-        && let Some(salt) = plan::proposed_salt(scenario, id, budget)?
-    {
-        let planned = load::choices::row(scenario, &salt, UsedBy::Neither, budget)?;
-        return Ok(is_candidate(&&planned).then_some(planned));
-    }
-    Ok(best.cloned())
+    choices.iter().filter(is_candidate).min_by(|one, other| worst_skew(one).total_cmp(&worst_skew(other)))
 }
 
-/// The fix that gives topics A and B this key and salt.
+/// The [smallest salts](load::salt::smallest) for a topic with this load.
+fn smallest_salts(scenario: &Scenario, id: TopicId, load: &TopicLoad, budget: &Budget) -> Resumable<Vec<ChoiceRow>> {
+    // A salt spreads the records of one key, so it cannot help if every key has a single record.
+    let can_help = !load.is_unique && !load.is_small_sample && scenario.data.counted().is_none();
+    let Some(skew) = load.max_over_mean.filter(|skew| can_help && is_uneven(*skew, Subject::Partitions)) else {
+        return Ok(Vec::new());
+    };
+    let salts = load::salt::smallest(scenario, id, skew, budget)?;
+    salts.iter().map(|keyed| load::choices::row(scenario, keyed, UsedBy::Neither, budget)).collect()
+}
+
+/// The fix that gives topics A and B this key, or that salts those of them that have it.
 fn rekey(scenario: &Scenario, best: &ChoiceRow, id: TopicId, load: &TopicLoad) -> Fix {
     let kind = if is_salted(best) { FixKind::Salt } else { FixKind::OtherKey };
     let mut fix = Fix::new(kind, Target::Load).for_topic(id);
@@ -307,7 +283,8 @@ fn rekey(scenario: &Scenario, best: &ChoiceRow, id: TopicId, load: &TopicLoad) -
     } else {
         fix.add_risks([Risk::KeyOrder]);
     }
-    for topic in TopicId::PAIR.into_iter().take(scenario.topic_count()) {
+    let is_changed = |topic: &TopicId| !is_salted(best) || load::salt::has_same_key(scenario, id, *topic);
+    for topic in TopicId::PAIR.into_iter().take(scenario.topic_count()).filter(is_changed) {
         fix.edits.push(edit::key_columns(topic, &best.key));
         fix.edits.push(edit::salt_buckets(topic, best.salt));
         fix.edits.push(edit::salt_scope(topic, best.salted));

@@ -75,10 +75,6 @@ impl PlanOption {
     pub(crate) fn is_salt(&self) -> bool {
         matches!(self.kind(), OptionKind::SaltHotKeys | OptionKind::SaltAllKeys)
     }
-
-    pub(super) fn keyed(&self) -> Keyed {
-        Keyed { columns: self.key.clone(), salt: self.salt, hot_only: self.kind() == OptionKind::SaltHotKeys }
-    }
 }
 
 /// An option that has yet to be evaluated.

@@ -12,13 +12,10 @@ use core::ops::Range;
 
 use crate::{
     cache::{Budget, Resumable},
+    judge::keys::exceeds_mean,
     partitioner::{PartitionCount, Placement},
     report::residues,
-    scenario::{
-        self, Table, Topic, Weight,
-        hashed::Hashed,
-        keyed::{self, is_hot},
-    },
+    scenario::{self, Table, Topic, Weight, hashed::Hashed, keyed},
 };
 
 /// Number of heaviest keys that are tracked individually. It covers all hot keys, since there are fewer of them than partitions.
@@ -370,7 +367,10 @@ impl Traffic {
         if hot_key_buckets < 2 {
             return 0;
         }
-        self.ranked.rows().take_while(|(_, weight)| is_hot(*weight, self.totals.non_null, count)).count()
+        self.ranked
+            .rows()
+            .take_while(|(_, weight)| exceeds_mean(weight.thousandths(), self.totals.non_null, count.get()))
+            .count()
     }
 
     /// The placement and weight of each salt bucket of the key with this rank. A bucket that the key format rejects has no placement.

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{placeholders::target_topic, scope};
+use super::{placeholders::target_topic, salt, scope};
 use crate::{
     report::{
         Fix,
@@ -60,6 +60,7 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec
         priority: WORST.iter().position(|worst| *worst == kind).unwrap_or(LOWEST_PRIORITY),
     });
     let mut effects: Vec<_> = fix.regressions().map(|kind| regression(voice, fix, kind)).collect();
+    effects.push(salt::remaining_problem(voice, fix));
     let Fix { breaks: broken_topics, leaves: still_failing_checks, .. } = fix;
     if !broken_topics.is_empty() {
         // "It breaks co-partitioning with {topics}: make the same change there."
@@ -113,10 +114,16 @@ fn regression(voice: &Voice, fix: &Fix, kind: Regression) -> Text {
 
 /// A message with the share of the `{topic}`'s busiest partition `{before}` and `{after}` the fix; empty if the fix was not simulated.
 fn busiest_partition(voice: &Voice, fix: &Fix, message: &str, topic: TopicId) -> Text {
-    let Some(outcome) = fix.outcome else { return Text::default() };
-    let share = |metrics: Metrics| voice.percent(metrics.busiest[topic.index()]);
+    let shares = match fix.outcome {
+        Some(outcome) => Some([outcome.before, outcome.after].map(|metrics| metrics.busiest[topic.index()])),
+        // The load with another key or a salt is known at any size.
+        None => salt::skew_after(voice, fix).map(|skew| [voice.report.load.topic(topic).busiest_share, skew.busiest]),
+    };
+    let Some([before, after]) = shares.map(|shares| shares.map(|share| voice.percent(share))) else {
+        return Text::default();
+    };
     let name = voice.topic_name(voice.report.settings.topic(topic));
-    voice.message_with(message, &values![before = share(outcome.before), after = share(outcome.after), topic = name])
+    voice.message_with(message, &values![before = before, after = after, topic = name])
 }
 
 /// The id of the message in `messages/fixes.en.json` that states a precondition or risk.

@@ -5,7 +5,7 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::FixKind;
+use super::{FixKind, salt};
 use crate::{
     key::Format,
     partitioner::catalog::is_kafka,
@@ -30,7 +30,7 @@ pub(super) struct AnyTopic<'a> {
 }
 
 /// Every placeholder with its value for this fix. All messages of a fix get the same list, and each uses only a few entries.
-pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 14] {
+pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 17] {
     let Voice { report, words, .. } = voice;
     let other_topic = report.settings.topic(target_topic(fix).other());
     let client_id = affected_client(voice, fix);
@@ -38,11 +38,15 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 14] {
     let client_name = names::client(client_id, words);
     let partitioner_name = names::partitioner(client_id);
     values![
-        // "Increase {topic} to {n} partitions", "Salt every {key} into {n} buckets"
+        // "Increase {topic} to {n} partitions", "Salt every {key} into …"
         topic = changed_topics(voice, fix),
         pair = super::scope::pair(voice),
-        n = new_partition_or_bucket_count(voice, fix),
+        n = fix.partitions.map(|count| words.count(count)).unwrap_or_default(),
         key = new_key_name(voice, fix),
+        // "Salt {keys} into {buckets} buckets", "… append a bucket number to {keyList} …"
+        keys = salt::keys(voice, fix),
+        buckets = new_setting(fix, "salt"),
+        keyList = salt::list(voice, fix),
         // "The join needs {n}, because {other} cannot shrink.", "Works only together with the fix for {other}."
         other = voice.shorten(topic_that_forces_count(voice, fix).unwrap_or(&other_topic.name)),
         // "This is the default of {client}", "Set the producer of {topic} to {partitioner}"
@@ -61,14 +65,6 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 14] {
         // "It breaks co-partitioning with {topics}"
         topics = broken_topics(fix),
     ]
-}
-
-/// The partition count that the fix sets, or else its number of salt buckets.
-fn new_partition_or_bucket_count(voice: &Voice, fix: &Fix) -> String {
-    match fix.partitions {
-        Some(count) => voice.words.count(count),
-        None => new_setting(fix, "salt").into(),
-    }
 }
 
 /// The key columns that the fix sets, as in "region + user", or the word "key" if it names none.

@@ -17,6 +17,7 @@ use crate::{
     say::{
         Block, LegendEntry, Note, SaidChart, SaidFix, SaidNext, Sentence, Text, Voice,
         chart::ChartKind,
+        key_names,
         legend::{Legend, Swatch},
     },
     scenario::Panel,
@@ -102,13 +103,25 @@ fn fixes(voice: &Voice) -> Vec<SaidFix> {
         let messages = steps::messages(step, diagnosis.group_type);
         let command = command(step, &finding, diagnosis);
         let is_command = command.is_some();
-        let title = template.fill(messages.title).plain();
-        let body = command.unwrap_or_else(|| template.fill_optional(messages.instructions).plain());
-        let note = template.fill_optional(messages.note).plain();
+        let [title, body, note] = salt_of_several_keys(voice, step, &finding).unwrap_or_else(|| {
+            let body = command.unwrap_or_else(|| template.fill_optional(messages.instructions).plain());
+            [template.fill(messages.title).plain(), body, template.fill_optional(messages.note).plain()]
+        });
         let fix = SaidFix::step(format!("observed-{}", step.id()), title, body, note);
         SaidFix { is_line: is_command, rank, ..fix }
     };
     (0..).zip(&finding.steps).map(describe_step).collect()
+}
+
+/// The title, instructions and note of the salt step, if a sample of the whole topic shows more hot keys than the finding's.
+fn salt_of_several_keys(voice: &Voice, step: &Step, finding: &Finding) -> Option<[String; 3]> {
+    let keys: Vec<_> = voice.report.sampled_hot_keys().iter().map(|hot| hot.key.as_str()).collect();
+    let is_sampled_topic = voice.report.is_single() || finding.topic.as_ref() == Some(&voice.report.settings.a.name);
+    (matches!(step, Step::Salt) && keys.len() > 1 && is_sampled_topic).then(|| {
+        let values = values![keys = key_names::brief(voice, &keys), keyList = key_names::complete(voice, &keys)];
+        let ids = ["observed.step.salt-keys", "observed.step.salt-keys.how", "observed.step.salt-keys.note"];
+        ids.map(|id| voice.message_with(id, &values).plain())
+    })
 }
 
 /// Links to the problems in other panels; none if this panel has next steps, which the user should take first.

@@ -126,7 +126,7 @@ pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
 fn is_pin_inked(report: &Report) -> bool {
     let Some(row) = report.keys.rows.iter().find(|row| Some(row.id) == report.settings.pin) else { return false };
     TopicId::PAIR.into_iter().any(|topic| {
-        let is_hot = report.colors_hot_key(topic) && report.load.topic(topic).busiest_key_id == Some(row.id);
+        let is_hot = report.colored_keys(topic).iter().any(|hot| hot.id == row.id);
         topic.select(row.a, row.b).is_some() && !is_hot
     })
 }

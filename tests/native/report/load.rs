@@ -177,6 +177,7 @@ fn what_else_there_is_to_key_by() {
             name("region", 4, "hot", ""),
             name("region", 16, "hot", ""),
             name("region", 4, "all", ""),
+            name("region", 13, "hot", ""),
         ]
     );
     // Each row is what the topic has once it is keyed so.

@@ -16,19 +16,12 @@ fn salt(said: &Said) -> Vec<&[String; 2]> {
 }
 
 #[test]
-fn load_and_plan_propose_the_same_salt() {
-    for settings in ["", "members=4", "rate=1000&capacity=400"] {
-        let [load, plan] =
-            ["load", "plan"].map(|panel| say(&format!("rows=acme,9000;bolt,200;cask,300&{settings}&panel={panel}")));
-        assert!(!salt(&load).is_empty());
-        assert_eq!(salt(&load), salt(&plan), "{settings}");
+fn load_and_plan_name_the_keys_that_they_salt() {
+    for panel in ["load", "plan"] {
+        let said = say(&format!("columns=1&rows=acme,9000;bolt,200;cask,300&panel={panel}"));
+        let fix = said.verdict.fixes.iter().find(|fix| fix.title.starts_with("Salt")).expect("a salt");
+        assert!(fix.title.starts_with("Salt acme into") && fix.command.contains("acme"), "{fix:?}");
     }
-}
-
-#[test]
-fn a_column_number_is_not_used_as_a_noun() {
-    let said = say("columns=1&rows=acme,9000;bolt,200;cask,300&panel=load");
-    assert!(said.verdict.fixes[0].title.starts_with("Salt each hot key into"));
 }
 
 #[test]

@@ -168,11 +168,9 @@ pub fn lagging_consumers(
     sentences.collect()
 }
 
-/// A topic's hot key with its share of the traffic, its warnings and its notes; `None` if it has none of them.
+/// A topic's hot keys with their shares of the traffic, its warnings and its notes; `None` if it has none of them.
 pub fn keys(topic: &Topic, words: &Words) -> Option<String> {
-    let hot = topic
-        .hot_key()
-        .map(|hot| words.with("cli.inspect.hotKey", &[("key", &hot.key), ("share", &words.share(hot.share))], 1));
+    let hot = topic.describe_hot_keys(words);
     let sentences: Vec<_> = hot.into_iter().chain(topic.warnings(words)).chain(topic.notes(words)).collect();
     (!sentences.is_empty()).then(|| format!("{}: {}", topic.offsets.name, sentences.join(" ")))
 }

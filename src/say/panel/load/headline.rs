@@ -14,7 +14,7 @@ use crate::{
         kind::Skew,
         panel::load::{LoadAnswer, answer},
     },
-    say::{Sentence, Text, Voice, empty_key, headline, sample, voice::Topic},
+    say::{Sentence, Text, Voice, empty_key, headline, key_names, sample, voice::Topic},
     scenario::TopicId,
 };
 
@@ -26,6 +26,9 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         _ if voice.report.keys.distinct == 0 => headline::no_keys(voice),
         // There are keys here, so `NoKeys` means that none has both traffic and a known partition.
         LoadAnswer::NoKeys | LoadAnswer::Spread => no_fixed_load(voice),
+        LoadAnswer::SmallSample if !hotter.load.is_unique => {
+            inconclusive_sample(voice, hotter.load, "say.load.small-sample", "say.load.small-sample.repeats")
+        }
         LoadAnswer::SmallSample if has_record_ids(voice, hotter.load) => {
             inconclusive_sample(voice, hotter.load, "say.load.unique", "say.load.unique.rest")
         }
@@ -57,7 +60,10 @@ pub(super) fn caveat(voice: &Voice) -> Text {
         LoadAnswer::NoKeys => return Text::default(),
         _ if voice.report.keys.distinct == 0 => return Text::default(),
         LoadAnswer::Spread => Text::default(),
-        LoadAnswer::SmallSample => voice.message("say.load.small-sample.caveat"),
+        LoadAnswer::SmallSample if voice.topics().all(|topic| topic.load.is_unique) => {
+            voice.message("say.load.small-sample.caveat")
+        }
+        LoadAnswer::SmallSample => voice.message("say.load.small-sample.more"),
         LoadAnswer::OnePartitionSample => voice.message("say.load.one-partition-sample.caveat"),
         LoadAnswer::Measured(_) => remarks_on_spread_topics(voice),
     };
@@ -121,20 +127,22 @@ fn inconclusive_sample(voice: &Voice, load: &TopicLoad, lead_id: &str, rest_id: 
     Sentence::new(voice.message_with(lead_id, &values), voice.message_with(rest_id, &values))
 }
 
-/// The verdict, with the share of the hot key or else of the busiest partition.
+/// The verdict, with the share of the hot keys or else of the busiest partition.
 fn lead(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text {
     let has_one_partition = settings.partitions == 1;
     // For example, "Hot key: {key} has {share} of the traffic" or "Uneven load: partition {n} has {share} of the traffic".
     let (of_all_traffic, of_keyed_traffic) = match skew {
         _ if has_one_partition => ("say.load.onlyPartition", "say.load.onlyPartition.keyed"),
         Skew::Even => ("say.load.isEven", "say.load.isEven.keyed"),
+        Skew::HotKey if load.hot_keys.len() > 1 => ("say.load.hotKeys", "say.load.hotKeys.keyed"),
         Skew::HotKey => ("say.load.hotKey", "say.load.hotKey.keyed"),
         Skew::HotPartition | Skew::TooFewKeys => ("say.load.uneven", "say.load.uneven.keyed"),
     };
     // Shares exclude spread records, so if there are any, the message says "of the keyed traffic".
     let id = if load.spread_weight() > 0.0 { of_keyed_traffic } else { of_all_traffic };
-    let share = if skew == Skew::HotKey && !has_one_partition { load.busiest_key_share } else { load.busiest_share };
-    let key = voice.words.short_key(load.busiest_key.as_deref());
+    let hot_share = load.hot_keys.iter().map(|hot| hot.share).reduce(|sum, share| sum + share);
+    let share = hot_share.filter(|_| !has_one_partition).or(load.busiest_share);
+    let key = key_names::brief(voice, &load.hot_key_names());
     voice.message_with(id, &values![n = busiest_number(load), key = key, share = voice.percent(share)])
 }
 
@@ -158,6 +166,8 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
     // All but one of these messages give the busiest partition's ratio to the mean. The comments quote what they add.
     let id = match skew {
         Skew::Even => "say.load.even",
+        // "Each has more than a partition's average load. …"
+        Skew::HotKey if load.hot_keys.len() > 1 => "say.load.hot-keys",
         // In place of the ratio: "Other keys bring partition {partition} of {topic} to {busiest} …"
         Skew::HotKey if other_keys_add_load => "say.load.hot-key.shared",
         // "… adding partitions cannot split a key."

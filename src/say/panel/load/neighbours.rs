@@ -12,9 +12,9 @@ pub(in crate::say) fn with_neighbours(voice: &Voice, sentence: Sentence) -> Sent
     let report = voice.report;
     headline::with_pin(voice, sentence, |row| {
         let neighbours = report.load.neighbours_of_pin.filter(|_| report.maps_as_load())?;
-        let load = &report.load.a;
+        let hot_keys = report.colored_keys(TopicId::A);
         let is_with_hot_key =
-            report.colors_hot_key(TopicId::A) && row.a == load.busiest && Some(row.id) != load.busiest_key_id;
+            hot_keys.iter().all(|hot| hot.id != row.id) && hot_keys.iter().any(|hot| Some(hot.partition) == row.a);
         let others = neighbours.checked_sub(is_with_hot_key.into())?;
         let id = match (is_with_hot_key, others) {
             (true, 0) => "say.neighbours.onlyHot",

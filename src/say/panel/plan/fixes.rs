@@ -54,7 +54,16 @@ pub(super) fn option_text(messages: &PlanMessages, option: &PlanOption) -> Optio
         OptionKind::DedicatedPartition => ["plan.option.dedicated", "plan.how.dedicated", "plan.cost.dedicated"],
         OptionKind::MoreConsumers => ["plan.option.consumers", "plan.how.consumers", "plan.cost.consumers"],
     };
+    let voice = messages.voice;
+    let own_edits = edits(voice.report, messages.plan, option);
+    // Only an option that is offered as a fix has its keys listed.
+    let [keys, key_list] = match voice.report.panel_fixes.iter().find(|fix| fix.edits == own_edits) {
+        Some(fix) => [fix::salt::keys(voice, fix), fix::salt::list(voice, fix)],
+        None => [voice.message("plan.option.hotKeys"), Text::default()],
+    };
     let values = values![
+        keys = keys,
+        keyList = key_list,
         // The columns that form the key, and the number of salt buckets.
         column = option.key.join(" + "),
         salt = option.salt,

@@ -1,0 +1,41 @@
+//! What the weights of a topic's keys show: which keys are hot, and whether they are a sample. Weights are in thousandths.
+
+use super::balance::{FEW, UNEVEN, is_beyond_chance};
+
+/// The weight of one record.
+const RECORD: u64 = 1_000;
+/// Fewer keys are a list that was typed with its weights.
+const MIN_SAMPLED_KEYS: u32 = 15;
+/// If at least one key in this many occurs once, many others did not occur at all.
+const SINGLE_ONE_IN: u32 = 10;
+
+/// Whether a key has more than a partition's mean load. Once the verdict is "hot key", all such keys are the hot keys.
+pub fn exceeds_mean(weight: u64, total: u64, partitions: u32) -> bool {
+    weight.saturating_mul(partitions.into()) > total
+}
+
+/// Whether there are several keys, and the heaviest has little more than their mean.
+pub fn are_equally_busy(heaviest: u64, total: u64, keys: u32) -> bool {
+    keys > 1 && (heaviest as f64) * f64::from(keys) < UNEVEN * total as f64
+}
+
+/// Whether a key in a sample occurs more often than chance explains.
+pub fn stands_out(weight: u64, total: u64, keys: u32) -> bool {
+    let mean = total as f64 / f64::from(keys.max(1));
+    is_beyond_chance(weight as f64 / mean, mean / RECORD as f64)
+}
+
+/// The variance of a partition's records in a sample, divided by their mean; `None` if these weights are not a sample's counts.
+///
+/// It is 1 if every key occurs once. The few records of a rare key arrive together, which raises it.
+pub fn sample_dispersion(weights: impl Iterator<Item = u64>) -> Option<f64> {
+    let (mut keys, mut singles, mut records, mut variance) = (0, 0, 0.0, 0.0);
+    for weight in weights {
+        let count = weight.is_multiple_of(RECORD).then_some(weight / RECORD)? as f64;
+        keys += 1;
+        singles += u32::from(weight == RECORD);
+        records += count;
+        variance += if count < FEW { count * count } else { count };
+    }
+    (keys >= MIN_SAMPLED_KEYS && singles >= keys.div_ceil(SINGLE_ONE_IN)).then(|| variance / records)
+}
