@@ -110,6 +110,15 @@ fn checks_set_the_exit_status() {
 }
 
 #[test]
+fn a_skew_that_fails_by_chance_says_so() {
+    let sample: Vec<_> = (0..100).map(|record| format!("user-{}\n", record % 97)).collect();
+    let check = |keys: &str| super::run("load - -p 12 --client java --max-skew 1.1", Some(keys.as_bytes()));
+    let (chance, hot) = (check(&sample.concat()), check(&(sample.concat() + &"whale\n".repeat(60))));
+    assert_eq!([chance.status, hot.status], [1, 1]);
+    assert!(chance.said.contains("chance explains") && !hot.said.contains("chance"), "{}{}", chance.said, hot.said);
+}
+
+#[test]
 fn load_draws_a_bar_for_each_partition() {
     // Java puts BBCA in partition 0 of 6, and UNVR in partition 3.
     let text = out("load -p 6 --client java", Some(b"BBCA,30\nUNVR,10\n"));

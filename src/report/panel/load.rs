@@ -200,8 +200,10 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
         let choices = &report.load.choices;
         let mut salts = smallest_salts(scenario, id, load, verifier.budget)?;
         salts.retain(|salt| choices.contains(salt));
-        let is_worth_proposing =
-            |key: &&ChoiceRow| is_even(key) || salts.iter().all(|salt| worst_skew(key) <= worst_skew(salt));
+        let is_worth_proposing = |key: &&ChoiceRow| {
+            let splits_busiest_key = is_clearly_lower(id.select(key.a, key.b).busiest, load.busiest_key_share);
+            splits_busiest_key || is_even(key) || salts.iter().all(|salt| worst_skew(key) <= worst_skew(salt))
+        };
         let keys = best_columns(choices, load).filter(is_worth_proposing).into_iter().chain(&salts);
         fixes.extend(keys.map(|choice| rekey(scenario, choice, id, load)));
     }

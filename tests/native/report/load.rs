@@ -287,15 +287,14 @@ fn orders(fields: &str) -> Report {
 }
 
 #[test]
-fn another_column_is_offered_for_a_hot_key_before_the_client_is_known() {
+fn another_column_or_a_salt_is_offered_for_a_hot_key_before_the_client_is_known() {
     let words = Words::of(Lang::En);
     for client in ["", "&a.client=java", "&a.client=librdkafka-consistent-random"] {
         let said = Voice::new(&orders(&format!("a.key=region{client}")), &words).all();
         assert!(said.verdict.ranked()[0].set.contains(&["a.key", "order"].map(String::from)), "{client}");
     }
-    // A salt's buckets depend on the hash.
     let regions = read(&format!("v1:origin=own&topics=1&a=12&assumed=a.client,members&panel=load&{REGIONS}"));
-    assert!(Voice::new(&regions, &words).all().verdict.ranked().iter().all(|fix| fix.set.is_empty()));
+    assert!(Voice::new(&regions, &words).all().verdict.ranked().iter().any(|fix| fix.title.starts_with("Salt")));
 }
 
 #[test]

@@ -110,6 +110,14 @@ fn the_overview_lists_problems_first() {
 }
 
 #[test]
+fn every_hot_key_is_named_and_salted() {
+    let keys = [with_hot("acme"), with_hot("acme"), vec![b"globex".to_vec(); 700]].concat();
+    let out = Cluster::new().topic("tenants", 6, JAVA, &keys).inspect("tenants", 0).out;
+    let out = out.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert_has(&out, &["acme (", "globex (", "Salt the keys acme and globex"]);
+}
+
+#[test]
 fn a_group_has_its_lag_and_nothing_is_committed_or_created() {
     let cluster = Cluster::healthy();
     let consumer = |group| cluster.config(&format!("group.id={group}")).create::<BaseConsumer>().unwrap();
