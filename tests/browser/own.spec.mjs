@@ -39,12 +39,16 @@ function faults() {
   // A phone's footer is sticky, so it must leave everything free at the end of the page.
   const top = scrollY;
   scrollTo(0, document.documentElement.scrollHeight);
+  // In a preview, the view scrolls instead.
+  const isPreview = root.querySelector('[data-preview]') !== null;
+  if (isPreview) view.scrollTop = view.scrollHeight;
   for (const part of all('.screenful > *, .view canvas'))
     if (fix && box(part).right > box(fix).left + 1 && box(part).bottom > box(fix).top + 1)
       found.push(`covered by the fix: ${nameOf(part)}`);
   scrollTo(0, top);
+  if (isPreview) view.scrollTop = 0;
   if (topics && box(topics).bottom > innerHeight) found.push('the topics are out of sight');
-  if (root.querySelector('[data-preview]') && box(root.querySelector('.says')).top < 0)
+  if (isPreview && box(root.querySelector('.says')).top < 0)
     found.push('the headline is out of sight');
   return found;
 }
