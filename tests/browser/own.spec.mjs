@@ -48,8 +48,7 @@ function faults() {
   scrollTo(0, top);
   if (isPreview) view.scrollTop = 0;
   if (topics && box(topics).bottom > innerHeight) found.push('the topics are out of sight');
-  if (isPreview && box(root.querySelector('.says')).top < 0)
-    found.push('the headline is out of sight');
+  if (isPreview && box(root.querySelector('.says')).top < 0) found.push('the headline is out of sight');
   return found;
 }
 
