@@ -10,13 +10,13 @@ pub(super) const MAX_NAMED: usize = 3;
 
 /// "a", "a and b", "a, b and c" or "a, b and 5 more". Long keys keep the part that tells them apart.
 pub(super) fn brief(voice: &Voice, keys: &[&str]) -> Text {
-    let named = if keys.len() > MAX_NAMED { &keys[..MAX_NAMED - 1] } else { keys };
+    let first = if keys.len() > MAX_NAMED { &keys[..MAX_NAMED - 1] } else { keys };
     let shorten = |key: &&str| match keys {
         [_] => voice.words.short_key(Some(key)),
         _ => Text::key(&distinct::shorten(key, keys.iter().copied(), voice.words.key_width())),
     };
-    let names: Vec<_> = named.iter().map(shorten).collect();
-    match keys.len() - named.len() {
+    let names: Vec<_> = first.iter().map(shorten).collect();
+    match keys.len() - first.len() {
         0 => enumerate(voice, names),
         more => Text::join([separate(names), voice.count_if_any("topics.more", more as u32)]),
     }

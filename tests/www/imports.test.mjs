@@ -62,7 +62,7 @@ const SRC = {
   replay: CORE,
   judge: CORE,
   observed: [...CORE, 'judge'],
-  scenario: [...CORE, 'observed'],
+  scenario: [...CORE, 'judge', 'observed'],
   report: [...CORE, 'judge', 'observed', 'scenario'],
   builder: [...CORE, 'scenario', 'report'],
   data: [...CORE, 'scenario', 'report'],

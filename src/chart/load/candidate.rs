@@ -50,7 +50,7 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States,
         let rect = bar_rect(index, bar.share + bar.random);
         if is_hot {
             let fill = |pen: &mut Pen, rect: Rect| {
-                pen.fill_rect(Rect { width: rect.width.max(MIN_HOT_WIDTH), ..rect }, theme.off)
+                pen.fill_rect(Rect { width: rect.width.max(MIN_HOT_WIDTH), ..rect }, theme.off);
             };
             let mut hot_shares = alloc::vec![0.0; load.bars.len()];
             for hot in &load.hot_keys {

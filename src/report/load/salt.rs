@@ -103,9 +103,9 @@ pub(in crate::report) fn salted_keys(
         if !scenario.topics().any(|(id, _)| sets_salt(id)) {
             continue;
         }
-        let Some(fixed) = link::edited(scenario, &fix.edits) else { continue };
+        let Some(after) = link::edited(scenario, &fix.edits) else { continue };
         let mut topics = Vec::new();
-        for (_, topic) in fixed.topics().filter(|(id, topic)| sets_salt(*id) && topic.keyed.salts_only_hot_keys()) {
+        for (_, topic) in after.topics().filter(|(id, topic)| sets_salt(*id) && topic.keyed.salts_only_hot_keys()) {
             let table = scenario.data.unsalted(&topic.keyed, budget)?;
             table.sort(budget)?;
             let keys = hot_rows(&table, topic.partitions).filter_map(|row| table.cell(row, 0)).map(label);

@@ -13,7 +13,7 @@ use crate::say::preview::open;
 
 type Keys = Vec<(String, u32)>;
 
-/// SplitMix64, so that every run has the same cases.
+/// `SplitMix64`, so that every run has the same cases.
 struct Random(u64);
 
 impl Random {
