@@ -278,7 +278,7 @@ test("both topics are drawn, and a way to spread the load is taken from its line
   await expect(page.locator(".ways [data-certain] .number")).toHaveAttribute("title", /^33/);
   const best = await shares.first().textContent();
   await page.locator(".ways button").first().click();
-  await expect(page).toHaveURL(/a\.salt=4.*b\.salt=4/);
+  await expect(page).toHaveURL(/a\.salt=5.*b\.salt=5/);
   await expect(page.locator(".ways [data-certain] .number")).toHaveText(best);
 });
 
