@@ -32,7 +32,11 @@ export function showIn(input, shown) {
  * @param {AbortSignal} signal
  */
 export function settleOnBlur(input, signal) {
-  input.addEventListener('input', () => typed.add(input), { signal });
+  input.addEventListener('input', () => {
+    typed.add(input);
+    // Until the report for this text arrives, the last one is out of date.
+    delete input.dataset.shown;
+  }, { signal });
   input.addEventListener('blur', () => {
     typed.delete(input);
     if (input.dataset.shown !== undefined && input.value !== input.dataset.shown) input.value = input.dataset.shown;
@@ -126,20 +130,25 @@ export class NumberField {
       if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
         event.preventDefault();
         this.#by(event.key === 'ArrowUp' ? 1 : -1);
-      } else if (event.key === 'Enter' && this.stepper.hasAttribute('data-assumed')) this.#by(0);
+      } else if (event.key === 'Enter' && this.stepper.hasAttribute('data-assumed')) this.#confirm();
     }, { signal });
     this.#hold(this.minus, -1, signal);
     this.#hold(this.plus, 1, signal);
   }
 
-  /** @param {number} change */
+  /** Makes an assumed value given. Text in the field holds, even if the report is behind or has rejected it. */
+  #confirm() {
+    if (this.input.value === '') this.#by(0);
+    else this.#edit(this.#field, this.input.value);
+  }
+
+  /** Steps from the number in the field, since the report may be behind it. @param {number} change */
   #by(change) {
-    const next = Math.min(Math.max(this.#value + change, 1), this.#most);
-    // Two presses within a frame are two steps.
-    this.#value = next;
+    const from = /^ *\d+ *$/.test(this.input.value) ? Number(this.input.value) : this.#value;
+    const next = Math.min(Math.max(from + change, 1), this.#most);
     this.#edit(this.#field, String(next));
     // The field follows even while it has the focus: the press says what it should hold.
-    this.input.value = String(next);
+    this.input.value = this.input.dataset.shown = String(next);
   }
 
   /**
