@@ -143,6 +143,60 @@ test('after New, keys get 6 vs 8 partitions, but weights and tool output get no 
   assert.deepEqual([after(lines('maple,5\n', '')).topics, after(offsets).topics], [1, 1]);
 });
 
+test('weighted keys keep what the user set in an example, and a second topic only if it was used', () => {
+  const weights = lines('globex,40\nacme,10\n', '');
+  const two = new Page().do(edit('b', '18'), edit('a.client', 'librdkafka')).do(weights).report;
+  assert.deepEqual([two.settings.topics, two.settings.b.partitions, two.keys.distinct], [2, 18, 2]);
+  assert.match(two.settings.a.client, /^librdkafka/);
+  assert.deepEqual(two.settings.assumed, ['a', 'b.client', 'members', 'masters']);
+
+  const one = new Page().do(edit('a', '12'), edit('a.salt', '4'), edit('members', '5')).do(weights).report;
+  assert.deepEqual([one.settings.topics, one.settings.a.partitions, one.settings.a.salt], [1, 12, 4]);
+  assert.deepEqual([one.consumers.members, one.settings.assumed], [5, ['a.client', 'masters']]);
+
+  const added = new Page().do({ type: 'append', text: 'topics=3&t3=6' }).do(weights).report;
+  assert.equal(added.settings.topics, 3);
+});
+
+test('a count that the user set stays given when its topic moves', () => {
+  const page = new Page().do(edit('b', '18')).do({ type: 'rearrange', link: 'v1:a=18&b=6', order: [1, 0] });
+  const { a, assumed } = page.do({ type: 'adopt' }).report.settings;
+  assert.deepEqual([a.partitions, assumed.includes('a'), assumed.includes('b')], [18, false, true]);
+});
+
+test('the second topic of New gives way to weights and to Load, unless it was used', () => {
+  const renewed = (...edits) => new Page().do({ type: 'new' }).do(edit('a', '4'), ...edits);
+  const plain = { ...lines(FIVE, ''), isPlain: true };
+  for (const steps of [[lines('globex,40\nacme,10\n', '')], [plain, edit('panel', 'load')]]) {
+    const after = (page) => steps.reduce((next, step) => next.do(step), page);
+    const { report, said } = after(renewed());
+    assert.deepEqual([report.settings.topics, report.settings.a.partitions, report.issues], [1, 4, []]);
+    assert.doesNotMatch(JSON.stringify(said.sentence) + report.link, /topic-2|b\.client/);
+    for (const use of ['b=8', 'b.client=java', 'b.name=payments', 'b.salt=4', 'join=keyed'])
+      assert.equal(after(renewed(edit(...use.split('=')))).report.settings.topics, 2, use);
+  }
+  const page = renewed().do(plain);
+  assert.equal(page.report.settings.topics, 2);
+  page.do(edit('panel', 'load')).do({ type: 'append', text: 'topics=2&b.name=topic-2&join=none' });
+  assert.equal(page.do(edit('panel', 'mapping')).do(edit('panel', 'load')).report.settings.topics, 2);
+});
+
+test('a typed list can be split only while it is among the keys', () => {
+  const replacements = [{ type: 'type', keys: 'x\ny' }, lines('x\ny\n'), edit('rows', 'x;y'), ...sample.slice(0, 1)];
+  for (const replace of replacements) {
+    const page = new Page().do({ type: 'new' }).type('a, b');
+    assert.deepEqual(page.state.scenario.typed, ['a, b']);
+    assert.deepEqual(page.do(replace).state.scenario.typed, [], replace.type);
+  }
+});
+
+test('new keys never run into a last line that lacks its end', () => {
+  const edited = () => new Page().do({ type: 'new' }).type('a, b').do({ type: 'type', keys: 'a, b\nx\ny' });
+  const { text } = edited();
+  assert.equal(edited().do({ type: 'split', lines: ['a', 'b'], keys: text }).text, 'x\ny\na\nb\n');
+  assert.equal(edited().do(lines('p\nq\n', text)).text, 'a, b\nx\ny\np\nq\n');
+});
+
 test('the typed keys follow edits of the list', () => {
   const page = new Page().type('maple').type('birch');
   page.do({ type: 'type', keys: page.text.replace('maple\n', '').replace('birch', 'birch,7') }).do({ type: 'adopt' });
@@ -247,7 +301,9 @@ test('after random actions the report depends only on the link, and Undo restore
       page.do(...actions);
       assert.ok(page.report.linkComplete, where);
       assert.deepEqual({ ...page.report, issues: [] }, evaluate(page.report.link).report, where);
-      if (before[1] && actions[0].type.startsWith('paste-')) {
+      // Keys keep what the user has set. Records and tool output bring their own topics.
+      const keepsEdits = actions[0].type === 'paste-lines' && before[1]?.edited.some((field) => field !== 'panel');
+      if (before[1] && actions[0].type.startsWith('paste-') && !keepsEdits) {
         const fromDefault = new Page(`v1:panel=${before[0].settings.panel}`).do(...actions);
         assert.equal(page.report.link, fromDefault.report.link, where);
       }

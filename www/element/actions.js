@@ -193,6 +193,7 @@ export function actionsOf(controller) {
     /** Whether the element is the whole page, so that a paste or drop anywhere is meant for it. */
     isPage: () => host.matches('body > main > :only-child'),
     isExample: () => Boolean(store.scenario.example),
+    canRedo: () => store.state.future.length > 0,
     hasPanelAttribute: () => host.hasAttribute('panel'),
     current: () => evaluator.current(),
     report: () => session.report,

@@ -10,6 +10,7 @@ import { FEW, totalOf } from './listing.js';
 import { columnsOf } from './places.js';
 import { PlaceCells, placeTexts } from './row.js';
 import { isKeys, listedKeys, needsClassifying } from './typed.js';
+import { acceptUndo } from './undo.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
@@ -105,6 +106,7 @@ export class Entry {
     const receive = (/** @type {File | string} */ source) => importer.receive(source);
     acceptAnywhere(frame, actions.isPage(), receive, signal);
     acceptInFields(frame, (text) => importer.detect(text), receive, signal);
+    acceptUndo(this.input, frame, actions, signal);
   }
 
   /** Whether a typed key can join the keys: a generated table or an example without keys has no place for it. @param {Now['report']} report */
@@ -182,7 +184,8 @@ export class Entry {
   /** The keys of a list that is being typed, or was just added as one key. */
   get #listed() {
     if (!this.#now || isTable(this.#now.report)) return [];
-    return listedKeys(this.input.value || (this.#now.state.scenario.typed[0] ?? ''));
+    const [newest = ''] = this.#now.report.settings.workload ? [] : this.#now.state.scenario.typed;
+    return listedKeys(this.input.value || newest);
   }
 
   #splitList() {

@@ -1,7 +1,7 @@
 // Reads every paste, drop and file, and keeps the source so that it can be read again with other options.
 
 import { fieldsOf, valueOf } from '../base/fields.js';
-import { isBlank } from '../base/origin.js';
+import { isAssumed } from '../base/origin.js';
 import { selectTopic, topicsOf } from '../panels/topic-order.js';
 import { countCandidates } from './candidates.js';
 import { placeOf } from './columns.js';
@@ -360,8 +360,9 @@ export class Importer {
   #suitsLoad({ extra, table }, { proposal }) {
     const report = this.#actions.report();
     if (report?.settings.panel !== 'mapping') return false;
-    const isFirst =
-      this.#actions.isExample() || (report.keys.distinct === 0 && (report.settings.topics === 1 || isBlank(report)));
+    const { topics, join } = report.settings;
+    const isSingle = topics === 1 || (topics === 2 && join === 'none' && isAssumed(report, 'b'));
+    const isFirst = this.#actions.isExample() || (report.keys.distinct === 0 && isSingle);
     return isFirst && (typeof proposal.weight === 'number' || Boolean(extra?.length || table?.candidates.length));
   }
 

@@ -1,7 +1,7 @@
 // What each of the user's actions does to a scenario.
 
-import { linkField, listOf, topicIds, topicOf, valueOf } from '../base/fields.js';
-import { BLANK, NEW, started, withTopics, withoutTopics } from './own.js';
+import { hasField, linkField, listOf, topicIds, topicOf, valueOf } from '../base/fields.js';
+import { BLANK, renewed, started, withTopics, withUsedTopics, withoutSpareTopic, withoutTopics } from './own.js';
 import * as scenarios from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
@@ -49,6 +49,12 @@ const pinsTypedKey = (scenario) =>
   Boolean(scenario.example && scenario.typed[0]) &&
   valueOf(scenarios.linkOf(scenario), 'pin') === keyOf(scenario.typed[0]);
 
+/** Remembers that the user has set a field of an example. @param {Scenario} scenario @param {string} field @returns {Scenario} */
+function marked(scenario, field) {
+  const { example } = scenario;
+  return { ...scenario, example: example && { ...example, edited: [...new Set([...example.edited, field])] } };
+}
+
 /** Another story or key starts a replay anew, and any other setting keeps its place. @param {Scenario} scenario @param {Extract<Change, {type: 'edit'}>} change */
 function edit(scenario, { field, text, place }) {
   if (field === 'story' || field === 'pin') return scenarios.edited(rewound(scenario), field, text);
@@ -59,30 +65,34 @@ function edit(scenario, { field, text, place }) {
       [field, text],
     ]);
   const held = place && !NAVIGATION.includes(field) ? scenarios.withLinkText(scenario, place) : scenario;
-  const { example } = scenario;
-  const edited = example && { ...example, edited: [...new Set([...example.edited, field])] };
-  return { ...scenarios.edited(held, field, text), example: edited };
+  // Load's headline is about the busiest topic, which must not be one that the user never asked for.
+  const opensLoad = field === 'panel' && text === 'load';
+  return marked(scenarios.edited(opensLoad ? withoutSpareTopic(held) : held, field, text), field);
 }
 
 /** The same for fields in link syntax. @param {Scenario} scenario @param {Extract<Change, {type: 'append'}>} change */
 function append(scenario, { text, place }) {
   const held = place ? scenarios.withLinkText(scenario, place) : scenario;
   const startsAnew = ['story', 'pin'].some((field) => valueOf(text, field) !== '');
-  return scenarios.withLinkText(startsAnew ? rewound(scenario) : held, text);
+  const next = scenarios.withLinkText(startsAnew ? rewound(scenario) : held, text);
+  return hasField(text, ['topics']) ? marked(next, 'topics') : next;
 }
+
+/** Appends lines to a text, whose last line may lack its end. @param {string} text @param {string} lines */
+const followedBy = (text, lines) => (text === '' || text.endsWith('\n') ? text : `${text}\n`) + lines;
 
 /** A typed key joins an example, where it is pinned. @param {Scenario} scenario @param {string} line @param {string} keys */
 function add(scenario, line, keys) {
   const next = {
-    ...scenarios.withKeys(scenario, `${keys.replace(/[^\n]$/, '$&\n')}${line}\n`),
+    ...scenarios.withKeys(scenario, followedBy(keys, `${line}\n`)),
     typed: [line, ...scenario.typed],
   };
   return scenario.example ? scenarios.withLinkText(rewound(next), linkField('pin', keyOf(line))) : next;
 }
 
-/** Keeps the lines that were typed into an example in step with an edit of all keys. @param {Scenario} scenario @returns {Scenario} */
+/** Keeps the lines that were typed one by one in step with a change of all keys. @param {Scenario} scenario @returns {Scenario} */
 function withEditedLines(scenario) {
-  if (!scenario.example || scenario.typed.length === 0) return scenario;
+  if (scenario.typed.length === 0) return scenario;
   const lines = new TextDecoder()
     .decode(scenarios.typedKeys(scenario) ?? undefined)
     .split('\n')
@@ -101,21 +111,24 @@ function split(scenario, { lines, keys }) {
     .split('\n')
     .filter((line) => line !== list)
     .join('\n');
-  return lines.reduce((next, line, index) => add(next, line, others + textOf(lines.slice(0, index))), {
+  return lines.reduce((next, line, index) => add(next, line, followedBy(others, textOf(lines.slice(0, index)))), {
     ...scenario,
     typed,
   });
 }
 
-/** The scenario that imported keys go into. @param {Scenario} scenario @param {{isPlain?: boolean}} change */
-const importing = (scenario, { isPlain }) => (isPlain ? withTopics(scenario) : withoutTopics(scenario));
+/** The scenario that imported keys go into. @param {Scenario} scenario @param {{isPlain?: boolean, hasRecords?: boolean, counted?: string}} change */
+function importing(scenario, { isPlain, hasRecords, counted }) {
+  if (isPlain) return withTopics(scenario);
+  return hasRecords || counted ? withoutTopics(scenario) : withUsedTopics(scenario);
+}
 
 /** Of an example's keys, only the typed ones stay. @param {Scenario} scenario @param {Omit<Extract<Change, {type: 'paste-lines'}>, 'type'>} change */
 function pasteLines(scenario, change) {
   const [next, { example, typed }] = [importing(scenario, change), scenario];
   if (change.keys === null) return replaceKeys(next, change.lines);
   const keys = example ? textOf([...typed].reverse()) : change.keys;
-  return { ...scenarios.withKeys(next, keys + change.lines), typed };
+  return { ...scenarios.withKeys(next, followedBy(keys, change.lines)), typed };
 }
 
 /** @param {Scenario} scenario @param {Extract<Change, {type: 'paste-table'}>} change */
@@ -142,7 +155,7 @@ function pasteTable(scenario, { table, key, format, hasRecords, counted }) {
 }
 
 /** @param {Scenario} scenario @param {Change} change @returns {Scenario} */
-export function changed(scenario, change) {
+function applied(scenario, change) {
   switch (change.type) {
     case 'edit':
       return edit(scenario, change);
@@ -155,7 +168,7 @@ export function changed(scenario, change) {
     case 'open':
       return scenarios.withPreferencesOf(scenarios.fromLink(change.link), scenario);
     case 'new':
-      return started(NEW, scenario);
+      return renewed(scenario);
     case 'ask':
       return scenarios.withFields(started(BLANK, scenario), change.fields);
     case 'adopt':
@@ -165,9 +178,9 @@ export function changed(scenario, change) {
     case 'add':
       return add(scenario, change.line, change.keys);
     case 'weigh':
-      return withEditedLines(scenarios.withKeys(scenario, change.keys));
+      return scenarios.withKeys(scenario, change.keys);
     case 'type':
-      return withEditedLines(replaceKeys(scenario, change.keys));
+      return replaceKeys(scenario, change.keys);
     case 'paste-lines':
       return pasteLines(scenario, change);
     case 'paste-table':
@@ -180,4 +193,13 @@ export function changed(scenario, change) {
       return records && (side === 'a' || side === 'b') ? { ...next, detect: { side, name } } : next;
     }
   }
+}
+
+/** The changes that keep `typed` right themselves. A workload only sets the keys aside. */
+const KEEPS_TYPED = ['add', 'split', 'adopt', 'workload'];
+
+/** @param {Scenario} scenario @param {Change} change @returns {Scenario} */
+export function changed(scenario, change) {
+  const next = applied(scenario, change);
+  return next.data === scenario.data || KEEPS_TYPED.includes(change.type) ? next : withEditedLines(next);
 }

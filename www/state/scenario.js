@@ -7,6 +7,7 @@ import {
   hasField,
   linkField,
   listOf,
+  topicIndex,
   topicOf,
   valueOf,
   withoutFields,
@@ -44,6 +45,7 @@ import { settledPairing } from './pairing.js';
  * @property {string[]} typed the lines that the user added one by one, newest first
  * @property {Uint8Array | null} aside the keys that a generated workload replaced
  * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
+ * @property {boolean} hasSpareTopic whether topic B came from *New*, and not from the user
  * @property {{side: 'a' | 'b', name: string} | null} detect the settings still to be taken from new records
  * @property {import('./pairing.js').Pairing} pairing
  * @property {import('../base/link.js').Found['issue']} issue what was wrong with the link's compressed form
@@ -69,6 +71,7 @@ export const fromLink = (link, beside = null) => ({
   typed: [],
   aside: null,
   example: undefined,
+  hasSpareTopic: false,
   detect: null,
   pairing: hasField(link, ['pair']) ? 'chosen' : 'open',
   issue: null,
@@ -165,8 +168,16 @@ export function withWorkload(scenario, workload, keys) {
   return { ...next, data: { rows: isOn ? null : scenario.aside }, aside: isOn ? (scenario.data.rows ?? keys) : null };
 }
 
+/** A field's name once the topics are in a new order; none if its topic is removed. @param {string} field @param {number[]} order */
+function renamed(field, order) {
+  const topic = topicOf(field);
+  if (topic === '') return [field];
+  const index = order.indexOf(topicIndex(topic));
+  return index < 0 ? [] : [(['a', 'b'][index] ?? `t${index + 1}`) + field.slice(topic.length)];
+}
+
 /**
- * Takes a link whose topics are in a new order; their records follow them.
+ * Takes a link whose topics are in a new order; their records, and the memory of what the user has set, follow them.
  * @param {Scenario} scenario @param {string} link @param {number[]} order the old position of each topic
  * @returns {Scenario}
  */
@@ -174,9 +185,12 @@ export function rearranged(scenario, link, order) {
   const [seenA, seenB, rows, ...others] = partsOf(scenario.data.rows);
   const records = [seenA, seenB, ...others];
   const [a, b = null, ...rest] = order.map((index) => records[index] ?? null);
+  const { example } = scenario;
   return {
     ...scenario,
     link,
+    example: example && { ...example, edited: example.edited.flatMap((field) => renamed(field, order)) },
+    hasSpareTopic: false,
     data: records.some(Boolean) ? { rows: together([a, b, rows, ...rest]) } : scenario.data,
     drafts: scenario.drafts.filter(([field]) => topicOf(field) === ''),
   };
