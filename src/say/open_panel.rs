@@ -320,6 +320,7 @@ impl Voice<'_> {
             facts::caveats(self),
             cluster_output::caveats(self),
             sample::caveats(self),
+            if self.report.load.has_patterns { self.message("assumed.patterns") } else { Text::default() },
             assumed::caveat(self),
         ])
     }

@@ -55,7 +55,7 @@ impl Table {
         let start = Hashed { by: by.clone(), ways, dividends, digests, others, refused };
         let resume =
             |all: &mut Hashed| budget.scan(&mut (all.ways.len()..self.len()), 1, |rows| all.extend(self, rows));
-        HASH.run((self.cache(), by), budget, || Ok(start), resume)
+        HASH.run((self.cache_of_keys(), by), budget, || Ok(start), resume)
     }
 }
 

@@ -53,6 +53,9 @@ pub struct Issue {
 /// | `key-not-a-boolean`, `key-not-a-uuid`, `key-not-hex`, `key-not-base64` | the named key format rejected a key, which was skipped |
 /// | `no-column` | the data has no such key column |
 /// | `too-many-rows` | salting was turned off, because it would give more than a million keys |
+/// | `not-a-range`, `too-many-keys` | an entry of `patterns` is malformed, or would pass ten million keys, and was skipped |
+/// | `not-a-share`, `shares-over-100` | a share is not from 0 to 100%, and was skipped; the shares exceed 100%, and were scaled down |
+/// | `needs-key-list` | patterns and shares were ignored, because the data is not one column of keys |
 /// | `counted` | the data has [counts by partition](super::Table::counted) instead of keys, so the topic's settings cannot change |
 /// | `not-a-partition` | an observed record's partition is not a number from 0 to 9,999 |
 /// | `not-shards`, `shards-apart` | no open Kinesis shards were found, or their hash ranges have a gap or an overlap |
@@ -116,6 +119,11 @@ pub const CODES: &[&str] = &[
     "observed-damaged",
     "observed-too-long",
     AMBIGUOUS_CLIENT,
+    "not-a-range",
+    "too-many-keys",
+    "not-a-share",
+    "shares-over-100",
+    "needs-key-list",
 ];
 
 pub(super) const AMBIGUOUS_CLIENT: &str = "ambiguous-client";

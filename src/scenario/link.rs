@@ -21,6 +21,8 @@
 //! | `members` | number of consumers in the group, 1 to 1,000 | 3 |
 //! | `assignor` | [assignor id](crate::assignor::Assignor::id), such as `roundrobin`; `share` for a share group | `range` |
 //! | `rows` | keys, as `key` or `key,weight`, separated by `;`; the weight is the key's traffic, 1 if omitted | ten stock symbols |
+//! | `patterns` | texts that each stand for many keys, such as `order-<1..500>` or `<uuid>`, separated by `;`, each with an optional `,percent` | none |
+//! | `shares` | keys with their share of the traffic, as `key,percent`, separated by `;` | none |
 //! | `change` | a new partition count to compare with the current one | twice the current count |
 //! | `masters` | number of Redis masters | 3 |
 //! | `panel` | the [question](super::Panel) to answer, such as `alignment`, `load` or `consumers` | `mapping` |
@@ -47,13 +49,17 @@ use alloc::{
 };
 
 use super::{Given, Issue, Scenario, Seen, Setting, Table, issue, layout, preset, rows};
-use crate::percent::{decode_text, encode};
+use crate::{
+    cache::{Budget, Cache, Resumable},
+    percent::{decode_text, encode},
+};
 use field::read_field;
 use table::{check_columns, read_rows, write_rows};
 use value::number;
 use write::{write_command, write_layout};
 
 mod builder;
+pub(super) mod description;
 mod draw;
 mod edit;
 mod field;
@@ -134,6 +140,17 @@ pub fn read_all(
     other_records: &[Option<Rc<Seen>>],
     before: Option<&Scenario>,
 ) -> (Scenario, Vec<Issue>) {
+    Budget::unlimited(|budget| read_in_slices(link, given, other_records, before, (&Cache::default(), budget)))
+}
+
+/// [`read_all`] within a budget for generating the keys of patterns, which the cache keeps.
+pub(crate) fn read_in_slices(
+    link: &str,
+    given: &Given,
+    other_records: &[Option<Rc<Seen>>],
+    before: Option<&Scenario>,
+    work: (&Cache, &Budget),
+) -> Resumable<(Scenario, Vec<Issue>)> {
     let mut issues = Vec::new();
     let mut link = link.trim();
     while let Some(after) = link.strip_prefix('#') {
@@ -151,9 +168,9 @@ pub fn read_all(
         }
         _ => link,
     };
-    let (scenario, of_fields) = read_fields(split(fields), given, other_records, before);
+    let (scenario, of_fields) = try_read_fields(split(fields), given, other_records, before, work)?;
     issues.extend(of_fields);
-    (scenario, issues)
+    Ok((scenario, issues))
 }
 
 /// The names and encoded values of fields that are separated by `&`.
@@ -168,7 +185,21 @@ pub(crate) fn read_fields<'a>(
     other_records: &[Option<Rc<Seen>>],
     before: Option<&Scenario>,
 ) -> (Scenario, Vec<Issue>) {
+    let fields: Vec<_> = fields.collect();
+    Budget::unlimited(|budget| {
+        try_read_fields(fields.iter().copied(), given, other_records, before, (&Cache::default(), budget))
+    })
+}
+
+fn try_read_fields<'a>(
+    fields: impl Iterator<Item = (&'a str, &'a str)>,
+    given: &Given,
+    other_records: &[Option<Rc<Seen>>],
+    before: Option<&Scenario>,
+    work: (&Cache, &Budget),
+) -> Resumable<(Scenario, Vec<Issue>)> {
     let (mut scenario, mut issues) = (Scenario::default(), Vec::new());
+    let (mut patterns, mut shares) = ("", "");
     let (mut absent, mut steps, mut step) = (None, "", None);
     let (mut columns, mut rows, mut draw) = ("", None, Draw::default());
     let mut topics = topics::Parser::default();
@@ -176,6 +207,8 @@ pub(crate) fn read_fields<'a>(
     for (field, value) in fields {
         match field {
             "rows" => rows = Some(value),
+            "patterns" => patterns = value,
+            "shares" => shares = value,
             "columns" => columns = value,
             "data" => absent = Some(value),
             "workload" | "events" | "seed" | "zipf" | "keys" => draw.read(field, value, &mut issues),
@@ -207,7 +240,8 @@ pub(crate) fn read_fields<'a>(
         consumers.step = number("step", step, (0, all), all, &mut issues) as usize;
     }
     check_columns("columns", columns, &mut issues);
-    if scenario.is_own {
+    let description = description::read(patterns, shares, &mut issues);
+    if scenario.is_own || !description.patterns.is_empty() {
         scenario.data = Rc::new(Table::new([""]));
     }
     if let Some((table, found)) = &given.rows {
@@ -228,9 +262,12 @@ pub(crate) fn read_fields<'a>(
         scenario.explicit.clear();
     }
     // Rows that read as those before are the same ones, with all that is kept with them.
-    if let Some(before) = before.filter(|before| given.rows.is_none() && before.data == scenario.data) {
-        scenario.data = Rc::clone(&before.data);
+    if let Some(same) =
+        before.map(Scenario::literal_data).filter(|data| given.rows.is_none() && **data == scenario.data)
+    {
+        scenario.data = Rc::clone(same);
     }
+    scenario.describe(description, work, &mut issues)?;
     scenario.choose(before, &mut issues);
     for (field, (_, fits)) in [("redis.command", write_command(&scenario)), ("redis.layout", write_layout(&scenario))] {
         if !fits {
@@ -242,7 +279,7 @@ pub(crate) fn read_fields<'a>(
     } else if scenario.redis.masters < 3 && scenario.observed.is_empty() {
         issue::record(&mut issues, "masters", "two-masters", &scenario.redis.masters.to_string(), "");
     }
-    (scenario, issues)
+    Ok((scenario, issues))
 }
 
 /// Formats the link field `pin=KEY`, which selects a key to highlight and trace: see [`View::pin`](super::View::pin). `None` or an empty

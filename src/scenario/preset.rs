@@ -20,10 +20,12 @@ pub(crate) fn has_example_keys(link: &str) -> bool {
         let rows = fields.find_map(|field| field.strip_prefix("rows=").or(field.starts_with("data=").then_some("")))?;
         Some(rows.split(';').filter_map(|row| row.split(',').next()))
     }
-    keys(link).is_none_or(|own| {
-        own.clone().eq(super::SYMBOLS.map(|(key, _)| key))
-            || ALL.iter().filter_map(|preset| keys(preset.link)).any(|keys| keys.eq(own.clone()))
-    })
+    let has_patterns = link.trim_start_matches("v1:").split('&').any(|field| field.starts_with("patterns="));
+    !has_patterns
+        && keys(link).is_none_or(|own| {
+            own.clone().eq(super::SYMBOLS.map(|(key, _)| key))
+                || ALL.iter().filter_map(|preset| keys(preset.link)).any(|keys| keys.eq(own.clone()))
+        })
 }
 
 /// Five regions of a shop with 70 per cent of the traffic in one of them.

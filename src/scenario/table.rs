@@ -2,6 +2,7 @@
 
 use alloc::{
     borrow::Cow,
+    rc::Rc,
     string::{String, ToString},
     vec,
     vec::Vec,
@@ -47,6 +48,8 @@ struct Derived {
     cache: Cache,
     /// Outside the cache, because [`Table::by_weight`] lends it.
     by_weight: OnceCell<Vec<u32>>,
+    /// A table with the same cells, whose cache has their hashes.
+    same_keys: Option<Rc<Table>>,
 }
 
 impl Clone for Derived {
@@ -102,6 +105,24 @@ impl Table {
     /// A copy with other candidate key columns.
     pub(super) fn with_others(&self, others: Others) -> Self {
         Self { others, ..self.clone() }
+    }
+
+    /// A copy with a new weight for each row, whose keys are not hashed again.
+    pub(super) fn reweighted(self: &Rc<Self>, weights: Vec<Weight>) -> Self {
+        let derived = Derived { same_keys: Some(Rc::clone(self)), ..Derived::default() };
+        Self { cells: self.cells.clone(), ends: self.ends.clone(), weights, derived, ..Self::of(self.columns.clone()) }
+    }
+
+    /// The cache for results that do not depend on the weights.
+    pub(super) fn cache_of_keys(&self) -> &Cache {
+        self.derived.same_keys.as_deref().unwrap_or(self).cache()
+    }
+
+    /// Makes room for this many more rows of one column, and their bytes.
+    pub(super) fn reserve(&mut self, rows: usize, bytes: usize) {
+        self.cells.reserve_exact(bytes);
+        self.ends.reserve_exact(rows);
+        self.weights.reserve_exact(rows);
     }
 
     pub(crate) fn has_null(&self) -> bool {

@@ -21,12 +21,12 @@ pub struct TagOptions {
 impl super::Scenario {
     /// The hash tags to try on literal Redis keys.
     pub const fn tagging(&self) -> TagOptions {
-        self.trace.tagging
+        self.later().tagging
     }
 
     /// Changes the hash tags to try on literal Redis keys.
     pub const fn tagging_mut(&mut self) -> &mut TagOptions {
-        &mut self.trace.tagging
+        &mut self.later_mut().tagging
     }
 }
 

@@ -13,8 +13,7 @@ pub struct TraceOptions {
     pub view: TraceView,
     /// A second key, whose states are compared bit by bit; `None` for the traced key with one letter changed.
     pub compare: Option<Vec<u8>>,
-    /// Stored here because callers build a `Scenario`, so it cannot gain a field.
-    pub(super) tagging: super::tagging::TagOptions,
+    pub(super) later: super::later::Later,
 }
 
 choice! {

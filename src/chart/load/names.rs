@@ -3,10 +3,12 @@
 //! Lengths are in CSS pixels.
 
 use alloc::{string::String, vec::Vec};
+use core::ops::RangeInclusive;
 
 use super::layout::Plot;
 use crate::{
     chart::{geometry::Rect, key_labels, number, pen::Pen, scene::Font, theme::Rgb},
+    order::OrderBy,
     report::{Report, load::HotKey},
     text::shorten::columns,
 };
@@ -119,13 +121,23 @@ fn places_beside(pen: &Pen, plot: &Plot, report: &Report, hot: &HotKey, segment:
     [prefers_right, !prefers_right].map(|is_right| {
         let (room, near_edge, direction) =
             if is_right { (room_right, segment.right(), 1.0) } else { (room_left, segment.x, -1.0) };
-        let reach = if plot.hot_bar == Some(index) { -TOTAL_REACH } else { -total_width / 2.0 }
-            ..=full_width + GAP + total_width + TOTAL_REACH;
-        let is_below_name =
-            |other: &usize| *other != index && reach.contains(&((plot.center_x(*other) - near_edge) * direction));
-        let tops = (0..plot.bars.len()).filter(is_below_name).map(|other| plot.bar_top(&plot.bars[other]));
         let level = (segment.y + segment.height.min(LABEL_BOX_HEIGHT) / 2.0).min(plot.mean_y() - MEAN_CLEARANCE);
-        let y = tops.map(|top| top - TOTAL_CLEARANCE).fold(level, f64::min);
+        let tops_within = |reach: RangeInclusive<f64>| {
+            let is_near =
+                |other: &usize| *other != index && reach.contains(&((plot.center_x(*other) - near_edge) * direction));
+            (0..plot.bars.len()).filter(is_near).map(|other| plot.bar_top(&plot.bars[other])).collect::<Vec<_>>()
+        };
+        let length = full_width + GAP + (total_width - segment.width).max(0.0) / 2.0;
+        let below = tops_within(0.0..=length + plot.bar_width / 2.0);
+        let mut y = below.into_iter().map(|top| top - TOTAL_CLEARANCE).fold(level, f64::min);
+        // A bar that is only nearby matters if its percentage is level with the name.
+        let mut nearby = tops_within(-TOTAL_REACH..=length + total_width + TOTAL_REACH);
+        nearby.order_by(|one, other| other.total_cmp(one));
+        for top in nearby {
+            if (top - TOTAL_CLEARANCE..top + LINE_HEIGHT / 2.0).contains(&y) {
+                y = top - TOTAL_CLEARANCE;
+            }
+        }
 
         // Above its bar, the name must also clear the bar's own percentage, which is shifted inwards at the ends of the plot.
         let is_above_bar = y - Font::KEY.size() / 2.0 < plot.bar_top(&plot.bars[index]);

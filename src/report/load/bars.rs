@@ -8,7 +8,7 @@ use super::{Bar, MAX_BARS, Piece, traffic::Traffic};
 use crate::report::{share, weight};
 
 /// Number of keys per bar that get their own segment.
-const MAX_SEGMENTS: usize = 16;
+pub(super) const MAX_SEGMENTS: usize = 16;
 
 #[cfg(any(feature = "say", feature = "chart"))]
 impl super::TopicLoad {
@@ -32,7 +32,8 @@ impl crate::report::Report {
         let are_whole = partitions.chain(load.heaviest.iter().map(|key| key.weight)).all(|weight| weight % 1.0 == 0.0);
         let total = weight(load.total).round() as u64;
         let may_be_percentages = total == 100 && !load.is_unique;
-        let is_counted = self.settings.is_own && are_whole && !may_be_percentages;
+        let is_described = self.load.has_patterns || self.load.has_shares;
+        let is_counted = self.settings.is_own && !is_described && are_whole && !may_be_percentages;
         (is_counted && total > 0).then_some(total)
     }
 }

@@ -104,7 +104,10 @@ fn is_small_sample(traffic: &Traffic, is_unique: bool, busiest_key: Option<&Plac
     if partitions == 1 || is_large_sample(mean) || (has_clear_cause && is_uneven(skew, Subject::Partitions)) {
         return false;
     }
-    let are_all_keys = scenario.plan.stable_keys || scenario.drawn.is_some() || traffic.has_only_record_counts;
+    let are_all_keys = scenario.plan.stable_keys
+        || scenario.drawn.is_some()
+        || scenario.described().is_some()
+        || traffic.has_only_record_counts;
     let dispersion = match (is_unique, are_all_keys) {
         (true, _) => Some(1.0),
         (false, true) => None,
@@ -130,9 +133,10 @@ fn hot_keys(traffic: &Traffic) -> Vec<HotKey> {
     .collect()
 }
 
-/// Every key occurs once if both the mean key and the heaviest key weigh one record.
+/// Every key occurs once if both the mean key and the heaviest key weigh one record. A pattern's keys are equally busy instead.
 fn every_key_occurs_once(traffic: &Traffic) -> bool {
     !traffic.has_only_record_counts
+        && traffic.scenario.described().is_none()
         && traffic.load.weight() == u64::from(traffic.key_count) * ONE_RECORD
         && traffic.heaviest_first().next().is_some_and(|heaviest| heaviest.weight == ONE_RECORD)
 }

@@ -39,7 +39,10 @@ pub(super) fn count(traffic: &Traffic, load: &TopicLoad) -> Option<Units> {
     let (data, count) = (&scenario.data, topic.partitions.get());
     let total = u32::try_from(load.total / RECORD).ok()?;
     let is_small = (1..=MAX_RECORDS).contains(&total) && data.len() <= MAX_RECORDS as usize && count <= MAX_PARTITIONS;
-    let has_plain_keys = topic.keyed.salt < 2 && traffic.null_keys.weight == 0 && data.counted().is_none();
+    let has_plain_keys = topic.keyed.salt < 2
+        && traffic.null_keys.weight == 0
+        && data.counted().is_none()
+        && scenario.described().is_none();
     if !(scenario.view.panel == Panel::Load && scenario.single && is_small && has_plain_keys) {
         return None;
     }

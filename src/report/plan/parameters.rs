@@ -23,6 +23,8 @@ pub(super) struct Parameters {
     pub last_swept_count: u32,
     /// The smallest count that can be recommended: neither the topic nor those joined with it can shrink.
     pub min_allowed_count: u32,
+    /// Whether the weights can be numbers of records, which those of patterns and shares are not.
+    pub has_record_counts: bool,
 }
 
 impl Parameters {
@@ -48,6 +50,7 @@ impl Parameters {
             first_swept_count: current_or_initial_count.min(group.size),
             last_swept_count,
             min_allowed_count,
+            has_record_counts: scenario.described().is_none(),
         }
     }
 

@@ -179,7 +179,8 @@ impl Sweep {
 
     /// Every key occurs once if both the heaviest key and the mean key weigh one record.
     pub fn every_key_occurs_once(&self) -> bool {
-        self.heaviest().weight == ONE_RECORD
+        self.parameters.has_record_counts
+            && self.heaviest().weight == ONE_RECORD
             && self.load_at_last_count.fixed_weight == ONE_RECORD * self.traffic.fixed_key_count() as u64
     }
 

@@ -8,6 +8,7 @@ use alloc::{
 use super::{
     LAYOUT, MAX_ROWS, MAX_TEXT, PATTERN, PLAIN, VERSION,
     builder::Fields,
+    description,
     draw::{Draw, zipf_text},
     field::slots_text,
     observed,
@@ -60,23 +61,27 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     out.put("origin", "own", !scenario.is_own);
     let mut complete = topics::write(&mut out, scenario, most);
     observed::write(&mut out, scenario);
-    // Observations come without the example keys.
-    let has_default_rows = if scenario.observed.is_empty() {
-        !scenario.is_own && scenario.data == standard.data
+    let data = scenario.literal_data();
+    let [patterns, shares] = scenario.described().map(|one| description::write(&one.description)).unwrap_or_default();
+    // Observations and patterns come without the example keys.
+    let has_default_rows = if scenario.observed.is_empty() && patterns.is_empty() {
+        !scenario.is_own && *data == standard.data
     } else {
-        scenario.data.is_empty()
+        data.is_empty()
     };
     if scenario.drawn.is_none() && !has_default_rows {
-        let rows = may_fit(&scenario.data, most).then(|| write_rows(&scenario.data, most));
+        let rows = may_fit(data, most).then(|| write_rows(data, most));
         let rows = rows.filter(|rows| rows.len() <= most);
         complete &= rows.is_some();
         if let Some(rows) = rows {
-            out.text("columns", &write_names(scenario.data.columns()), "");
+            out.text("columns", &write_names(data.columns()), "");
             out.put("rows", &rows, false);
         } else {
-            out.put("data", &scenario.data.len().to_string(), false);
+            out.put("data", &data.len().to_string(), false);
         }
     }
+    out.text("patterns", &patterns, "");
+    out.text("shares", &shares, "");
     let (draw, usual_draw) = (Draw::of(scenario), Draw::default());
     out.text("workload", draw.workload, "");
     out.number("events", draw.events, usual_draw.events);

@@ -1,0 +1,231 @@
+//! Patterns and shares, which describe keys on top of the literal ones. They become an ordinary table, so no panel knows about them.
+//!
+//! A row without a share keeps its weight, and a pattern's key has the weight 1. A share becomes the weight that gives it that part of
+//! the total.
+
+use alloc::{collections::BTreeMap, rc::Rc, vec::Vec};
+use core::ops::Range;
+
+use super::{Issue, Scenario, Table, Weight, issue, pattern::Pattern};
+use crate::cache::{Budget, Cache, Job, Resumable};
+
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(crate) mod edit;
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(crate) mod line;
+
+/// All the traffic, as a percentage.
+pub(super) const WHOLE: Weight = Weight::whole(100);
+/// The most patterns, and the most keys with a share.
+pub(super) const MAX_ENTRIES: usize = 64;
+
+/// The patterns and the literal keys that have a share, each with its percentage.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Description {
+    pub patterns: Vec<(Pattern, Option<Weight>)>,
+    pub shares: Vec<(Vec<u8>, Weight)>,
+}
+
+/// A description with the tables that it starts from and gives.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Described {
+    pub description: Description,
+    pub literal: Rc<Table>,
+    pub expansion: Rc<Expansion>,
+    weighted: Rc<Table>,
+}
+
+/// The distinct keys of a description, before its shares apply: the literal ones, those that only have a share, and each pattern's.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Expansion {
+    pub keys: Rc<Table>,
+    /// The row of each key that has a share.
+    pub shared_rows: Vec<usize>,
+    /// The rows of each pattern that has been started.
+    pub pattern_rows: Vec<Range<usize>>,
+    /// For each pattern, the ascending indexes of its keys that are literal too.
+    literal_indexes: Vec<Vec<u64>>,
+    /// The indexes of the last started pattern that remain.
+    remaining: Range<usize>,
+}
+
+impl Expansion {
+    fn start(literal: &Table, Description { patterns, shares }: &Description) -> Self {
+        let mut keys = Table::of(literal.columns().into());
+        let mut rows: BTreeMap<&[u8], Option<usize>> = shares.iter().map(|(key, _)| (&key[..], None)).collect();
+        for (row, (key, weight)) in literal.rows().enumerate() {
+            if let Some(found) = key.and_then(|key| rows.get_mut(key)) {
+                *found = Some(row);
+            }
+            keys.push([key], weight);
+        }
+        let mut row_of = |key: &[u8]| {
+            rows[key].unwrap_or_else(|| {
+                keys.push([Some(key)], Weight::ONE);
+                keys.len() - 1
+            })
+        };
+        let shared_rows = shares.iter().map(|(key, _)| row_of(key)).collect();
+        let indexes_in = |(pattern, _): &(Pattern, _)| {
+            let mut indexes: Vec<_> = keys.rows().filter_map(|(key, _)| pattern.index_of(key?)).collect();
+            indexes.sort_unstable();
+            indexes
+        };
+        let literal_indexes = patterns.iter().map(indexes_in).collect();
+        let sum = |size: fn(&Pattern) -> u64| patterns.iter().map(|(pattern, _)| size(pattern)).sum::<u64>() as usize;
+        keys.reserve(sum(Pattern::count), sum(Pattern::bytes));
+        Self { keys: Rc::new(keys), shared_rows, pattern_rows: Vec::new(), literal_indexes, remaining: 0..0 }
+    }
+
+    fn resume(&mut self, patterns: &[(Pattern, Option<Weight>)], budget: &Budget) -> Resumable<()> {
+        const COST_PER_KEY: usize = 2;
+        // The table is not shared until the job is done.
+        let keys = Rc::make_mut(&mut self.keys);
+        let mut key = Vec::new();
+        loop {
+            if self.remaining.is_empty() {
+                let Some((next, _)) = patterns.get(self.pattern_rows.len()) else { return Ok(()) };
+                self.remaining = 0..next.count() as usize;
+                self.pattern_rows.push(keys.len()..keys.len());
+            }
+            let current = self.pattern_rows.len() - 1;
+            let (pattern, earlier) = (&patterns[current].0, &patterns[..current]);
+            let can_repeat = pattern.placeholders() > 1;
+            budget.scan(&mut self.remaining, COST_PER_KEY * (1 + current + usize::from(can_repeat)), |indexes| {
+                for index in indexes.map(|index| index as u64) {
+                    pattern.write(index, &mut key);
+                    let is_known = self.literal_indexes[current].binary_search(&index).is_ok()
+                        || (can_repeat && pattern.index_of(&key) != Some(index))
+                        || earlier.iter().any(|(other, _)| other.index_of(&key).is_some());
+                    if !is_known {
+                        keys.push([Some(&key[..])], Weight::ONE);
+                    }
+                }
+                self.pattern_rows[current].end = keys.len();
+            })?;
+        }
+    }
+}
+
+/// How the traffic is divided between some rows that have a share, and the rest.
+pub(crate) struct Division {
+    /// Rows, and their part of the traffic from 0 to 1.
+    pub portions: Vec<(Range<usize>, f64)>,
+    pub rest_share: f64,
+    /// The total weight of the other rows, in thousandths.
+    pub rest_weight: u64,
+}
+
+impl Division {
+    /// Without other rows, or above 100%, the percentages are scaled to make up the whole.
+    pub fn new(keys: &Table, mut percentages: Vec<(Range<usize>, Weight)>) -> Self {
+        percentages.retain(|(rows, _)| !rows.is_empty());
+        let weight_of =
+            |rows: Range<usize>| rows.map(|row| keys.weight(row).thousandths()).fold(0, u64::saturating_add);
+        let shared_weight: u64 = percentages.iter().map(|(rows, _)| weight_of(rows.clone())).sum();
+        let rest_weight = weight_of(0..keys.len()).saturating_sub(shared_weight);
+        let given: u64 = percentages.iter().map(|(_, percent)| percent.thousandths()).sum();
+        let whole = if rest_weight > 0 { given.max(WHOLE.thousandths()) } else { given.max(1) };
+        let share = |thousandths: u64| thousandths as f64 / whole as f64;
+        Self {
+            portions: percentages.into_iter().map(|(rows, percent)| (rows, share(percent.thousandths()))).collect(),
+            rest_share: if rest_weight > 0 { share(whole - given) } else { 0.0 },
+            rest_weight,
+        }
+    }
+
+    /// The rest keeps its weights, times a power of ten if a key with a share would otherwise weigh less than 1.
+    fn weights(&self, keys: &Table) -> Vec<Weight> {
+        let has_rest = self.rest_share > 0.0;
+        let total = if has_rest { self.rest_weight as f64 / self.rest_share } else { WHOLE.thousandths() as f64 };
+        let each = |(rows, share): &(Range<usize>, f64)| total * share / rows.len() as f64;
+        let lightest = self.portions.iter().map(each).filter(|weight| *weight > 0.0).fold(f64::MAX, f64::min);
+        let mut scale = 1_u64;
+        while lightest * (scale as f64) < Weight::ONE.thousandths() as f64 && scale < u64::MAX / 10 {
+            scale *= 10;
+        }
+        let capped = |thousandths| Weight::from_thousandths(thousandths).min(Weight::MAX_SUM);
+        let of_rest =
+            |(_, weight): (_, Weight)| capped(weight.thousandths().saturating_mul(scale) * u64::from(has_rest));
+        let mut weights: Vec<_> = keys.rows().map(of_rest).collect();
+        for portion in &self.portions {
+            weights[portion.0.clone()].fill(capped(libm::round(each(portion) * scale as f64) as u64));
+        }
+        weights
+    }
+}
+
+impl Description {
+    pub fn is_empty(&self) -> bool {
+        self.patterns.is_empty() && self.shares.is_empty()
+    }
+
+    pub fn has_shares(&self) -> bool {
+        !self.shares.is_empty() || self.patterns.iter().any(|(_, percent)| percent.is_some())
+    }
+
+    fn percentages(&self, expansion: &Expansion) -> Vec<(Range<usize>, Weight)> {
+        let of_keys =
+            expansion.shared_rows.iter().zip(&self.shares).map(|(row, (_, percent))| (*row..row + 1, *percent));
+        let patterns = expansion.pattern_rows.iter().zip(&self.patterns);
+        of_keys.chain(patterns.filter_map(|(rows, (_, percent))| Some((rows.clone(), (*percent)?)))).collect()
+    }
+
+    fn apply(self, literal: Rc<Table>, cache: &Cache, budget: &Budget) -> Resumable<Described> {
+        type Keys = (Rc<Table>, Vec<Pattern>, Vec<Vec<u8>>);
+        static EXPAND: Job<Keys, Expansion> = Job::with_cache_size(1);
+        static WEIGH: Job<(Rc<Table>, Vec<(Range<usize>, Weight)>), Table> = Job::with_cache_size(1);
+        let patterns = self.patterns.iter().map(|(pattern, _)| pattern.clone()).collect();
+        let keys = (Rc::clone(&literal), patterns, self.shares.iter().map(|(key, _)| key.clone()).collect());
+        let start = || Ok(Expansion::start(&literal, &self));
+        let expansion =
+            EXPAND.run((cache, keys), budget, start, |expansion| expansion.resume(&self.patterns, budget))?;
+        let (keys, percentages) = (&expansion.keys, self.percentages(&expansion));
+        let weighted = if percentages.is_empty() {
+            Rc::clone(keys)
+        } else {
+            let weigh = || Ok(keys.reweighted(Division::new(keys, percentages.clone()).weights(keys)));
+            WEIGH.once((cache, (Rc::clone(keys), percentages.clone())), budget, keys.len(), weigh)?
+        };
+        Ok(Described { description: self, literal, expansion, weighted })
+    }
+}
+
+impl Scenario {
+    /// Replaces the data with the keys that a description gives on top of it. `cache` keeps them for the next scenario.
+    pub(super) fn describe(
+        &mut self,
+        description: Description,
+        (cache, budget): (&Cache, &Budget),
+        issues: &mut Vec<Issue>,
+    ) -> Resumable<()> {
+        if description.is_empty() {
+            return Ok(());
+        }
+        self.choose_candidate();
+        if self.takes_description() {
+            let described = description.apply(Rc::clone(&self.data), cache, budget)?;
+            self.data = Rc::clone(&described.weighted);
+            self.later_mut().described = Some(Rc::new(described));
+        } else {
+            let field = if description.patterns.is_empty() { "shares" } else { "patterns" };
+            issue::record(issues, field, "needs-key-list", "", "");
+        }
+        Ok(())
+    }
+
+    /// Whether the data is a list of keys.
+    pub(crate) fn takes_description(&self) -> bool {
+        self.data.columns().len() == 1 && self.data.counted().is_none() && self.drawn.is_none()
+    }
+
+    /// `None` also once a caller has replaced the data.
+    pub(crate) fn described(&self) -> Option<&Described> {
+        self.later().described.as_deref().filter(|described| Rc::ptr_eq(&described.weighted, &self.data))
+    }
+
+    /// The data without patterns and shares.
+    pub(crate) fn literal_data(&self) -> &Rc<Table> {
+        self.described().map_or(&self.data, |described| &described.literal)
+    }
+}

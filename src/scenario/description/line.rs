@@ -1,0 +1,87 @@
+//! A line that is typed into the page: a key or a pattern, with an optional share.
+
+use alloc::{
+    format,
+    string::{String, ToString},
+    vec::Vec,
+};
+
+use crate::scenario::{
+    Weight,
+    link::description::read_percent,
+    pattern::{MAX_DIGITS, Pattern, USUAL_COUNT, UUID_LENGTH},
+    rows,
+};
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum Name {
+    /// `None` is the null key.
+    Key(Option<Vec<u8>>),
+    Pattern(Pattern),
+}
+
+pub(crate) struct Line<'a> {
+    pub name: Name,
+    /// The line without its share.
+    pub text: &'a str,
+    pub percent: Option<Weight>,
+}
+
+impl<'a> Line<'a> {
+    /// The error is an issue code.
+    pub fn parse(line: &'a str) -> Result<Self, &'static str> {
+        let is_number = |text: &str| {
+            text.bytes().any(|byte| byte.is_ascii_digit())
+                && text.bytes().all(|byte| b"0123456789.-+ %".contains(&byte))
+        };
+        let tail = line.rsplit_once([',', '\t']).filter(|(_, tail)| is_number(tail));
+        let (text, percent) = match tail.filter(|(_, tail)| tail.trim_end().ends_with('%')) {
+            Some((text, percent)) => (text, Some(read_percent(percent).ok_or("not-a-share")?)),
+            None => (line, None),
+        };
+        let is_quoted = text.starts_with('"');
+        let name = match if is_quoted { None } else { Pattern::parse(text.trim())? } {
+            // A pattern has no weight.
+            Some(_) if tail.is_some() && percent.is_none() => return Err("not-a-share"),
+            Some(pattern) => Name::Pattern(pattern),
+            None if percent.is_some() && text.is_empty() => return Err("not-a-share"),
+            None if percent.is_some() && !is_quoted => Name::Key(Some(text.into())),
+            None => Name::Key(rows::read(text.as_bytes()).0.cell(0, 0).map(Vec::from)),
+        };
+        Ok(Self { name, text, percent })
+    }
+}
+
+/// A pattern for many keys like this one: its UUID or last number varies, or else it gets a number.
+pub(crate) fn pattern_like(key: &[u8]) -> Option<Pattern> {
+    let key = str::from_utf8(key).ok().filter(|key| !key.is_empty() && matches!(Pattern::parse(key), Ok(None)))?;
+    let is_uuid = |bytes: &[u8]| {
+        (0..)
+            .zip(bytes)
+            .all(|(at, byte)| if matches!(at, 8 | 13 | 18 | 23) { *byte == b'-' } else { byte.is_ascii_hexdigit() })
+    };
+    let text = if let Some(start) = key.as_bytes().windows(UUID_LENGTH).rposition(is_uuid) {
+        format!("{}<uuid>{}", &key[..start], &key[start + UUID_LENGTH..])
+    } else {
+        let end = key.trim_end_matches(|character: char| !character.is_ascii_digit()).len();
+        let start = key[..end].trim_end_matches(|character: char| character.is_ascii_digit()).len();
+        match range_like(&key[start..end]) {
+            Some(range) => format!("{}<{range}>{}", &key[..start], &key[end..]),
+            None => format!("{key}-<1..{USUAL_COUNT}>"),
+        }
+    };
+    Pattern::parse(&text).ok().flatten()
+}
+
+/// A range that includes this number, and keeps its leading zeros.
+fn range_like(digits: &str) -> Option<String> {
+    let number: u64 = digits.parse().ok().filter(|_| digits.len() < MAX_DIGITS)?;
+    let first = if number > USUAL_COUNT { number } else { number.min(1) };
+    let last = first + USUAL_COUNT - 1;
+    let width = digits.len();
+    Some(if width > 1 && digits.starts_with('0') {
+        format!("{first:0width$}..{}", last.min(10_u64.pow(width as u32) - 1))
+    } else {
+        [first, last].map(|end| end.to_string()).join("..")
+    })
+}

@@ -1,0 +1,223 @@
+//! The page's rows of typed keys, patterns and shares.
+
+use alloc::{
+    rc::Rc,
+    string::{String, ToString},
+    vec::Vec,
+};
+
+use serde::{Deserialize, Serialize};
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::{JsError, wasm_bindgen};
+
+use super::{Language, View};
+use crate::{
+    report::label,
+    scenario::{
+        TopicId, Weight,
+        description::{
+            edit::{Entries, Entry},
+            line::{Line, Name, pattern_like},
+        },
+    },
+};
+
+/// What a typed line is.
+#[derive(Default, Serialize, Tsify)]
+#[tsify(missing_as_null)]
+pub struct ParsedLine {
+    #[tsify(type = "'key' | 'pattern' | 'invalid'")]
+    kind: &'static str,
+    /// The line without its share.
+    name: String,
+    /// In percent.
+    share: Option<f64>,
+    /// A pattern for many keys like this one.
+    like: Option<String>,
+    /// Why it is invalid.
+    issue: String,
+}
+
+/// A literal key or a pattern.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+#[serde(rename_all = "camelCase")]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts for the page")]
+pub struct DescribedRow {
+    /// Empty for the null key too.
+    name: String,
+    is_pattern: bool,
+    /// The number of keys that it stands for.
+    count: u32,
+    can_count: bool,
+    /// A literal key's id, unless a salt splits it.
+    id: Option<u32>,
+    /// Its part of the traffic, from 0 to 1.
+    share: f64,
+    /// Whether the user gave the share.
+    is_given: bool,
+    is_hot: bool,
+}
+
+/// The literal keys, then the patterns.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+#[serde(rename_all = "camelCase")]
+pub struct DescribedRows {
+    rows: Vec<DescribedRow>,
+    /// Whether every literal key has a row, rather than only those with a share.
+    is_whole: bool,
+    /// A pattern like the last literal key.
+    suggestion: Option<String>,
+}
+
+/// A change to the rows.
+#[derive(Deserialize, Tsify)]
+pub struct RowEdit {
+    #[tsify(type = "'add' | 'rename' | 'remove' | 'share' | 'count'")]
+    kind: String,
+    /// The index of the row.
+    #[tsify(optional)]
+    row: Option<usize>,
+    /// A typed line.
+    #[tsify(optional)]
+    text: Option<String>,
+    /// A percentage or a count.
+    #[serde(default)]
+    #[tsify(optional, type = "number | null")]
+    value: Option<f64>,
+}
+
+/// What carries out a [`RowEdit`].
+#[derive(Default, Serialize, Tsify)]
+#[tsify(missing_as_null)]
+pub struct EditedRows {
+    /// The link fields to append.
+    fields: String,
+    /// The literal keys as typed lines, if they change.
+    #[serde(serialize_with = "as_bytes")]
+    #[tsify(type = "Uint8Array | null")]
+    keys: Option<Vec<u8>>,
+    /// Why the edit is refused; empty if it is not.
+    issue: String,
+}
+
+#[expect(clippy::ref_option, reason = "serde passes the field by reference")]
+fn as_bytes<S: serde::Serializer>(bytes: &Option<Vec<u8>>, serializer: S) -> Result<S::Ok, S::Error> {
+    match bytes {
+        Some(bytes) => serializer.serialize_bytes(bytes),
+        None => serializer.serialize_none(),
+    }
+}
+
+fn percentage(value: f64) -> Result<Weight, &'static str> {
+    (0.0..=100.0)
+        .contains(&value)
+        .then(|| Weight::from_thousandths((value * 1000.0).round() as u64))
+        .ok_or("not-a-share")
+}
+
+#[wasm_bindgen]
+impl Language {
+    /// Tells a key from a pattern, and takes off its share.
+    #[wasm_bindgen(js_name = parseLine)]
+    pub fn parse_line(&self, line: &str) -> Result<Ts<ParsedLine>, JsError> {
+        let parsed = match Line::parse(line) {
+            Ok(Line { name, text, percent }) => {
+                let (kind, like) = match name {
+                    Name::Key(key) => ("key", key.and_then(|key| pattern_like(&key)).map(|like| like.to_string())),
+                    Name::Pattern(_) => ("pattern", None),
+                };
+                let share = percent.map(|percent| percent.thousandths() as f64 / 1000.0);
+                ParsedLine { kind, name: text.into(), share, like, issue: String::new() }
+            }
+            Err(code) => ParsedLine {
+                kind: "invalid",
+                name: line.into(),
+                issue: self.refusal(code, line),
+                ..ParsedLine::default()
+            },
+        };
+        parsed.into_ts().map_err(JsError::from)
+    }
+
+    fn refusal(&self, code: &str, given: &str) -> String {
+        let id = match code {
+            "already-listed" => "rows.alreadyListed",
+            "too-many-rows-described" => "rows.tooMany",
+            _ => &["issue.", code].concat(),
+        };
+        self.0.with(id, &[("given", given)], 1)
+    }
+}
+
+#[wasm_bindgen]
+impl View {
+    /// The rows that the user can edit.
+    #[wasm_bindgen(js_name = describedRows)]
+    pub fn described_rows(&self) -> Result<Ts<DescribedRows>, JsError> {
+        let entries = Entries::of(&self.scenario);
+        let has_ids = Rc::ptr_eq(&self.scenario.rows, &self.scenario.data);
+        let describe = |(entry, share): (&Entry, f64)| {
+            let (name, pattern) = match &entry.name {
+                Name::Key(key) => (label(key.as_deref().unwrap_or_default()), None),
+                Name::Pattern(pattern) => (pattern.to_string(), Some(pattern)),
+            };
+            let id = (has_ids && pattern.is_none()).then_some(entry.rows.start as u32);
+            let mut hot_keys = TopicId::PAIR.into_iter().flat_map(|topic| self.report.colored_keys(topic));
+            DescribedRow {
+                name,
+                is_pattern: pattern.is_some(),
+                count: pattern.map_or(1, |pattern| pattern.count() as u32),
+                can_count: pattern.is_some_and(crate::scenario::pattern::Pattern::can_count),
+                id,
+                share,
+                is_given: entry.percent.is_some(),
+                is_hot: hot_keys.any(|hot| Some(hot.id) == id),
+            }
+        };
+        let like = |entry: &Entry| if let Name::Key(Some(key)) = &entry.name { pattern_like(key) } else { None };
+        let suggestion = entries.list.iter().rev().find_map(like).map(|pattern| pattern.to_string());
+        let rows = entries.list.iter().zip(entries.shares()).map(describe).collect();
+        DescribedRows { rows, is_whole: entries.is_whole, suggestion }.into_ts().map_err(JsError::from)
+    }
+
+    /// The link fields and keys that carry out an edit. This view stays as it is.
+    #[wasm_bindgen(js_name = editRows)]
+    pub fn edit_rows(&self, language: &Language, edit: &Ts<RowEdit>) -> Result<Ts<EditedRows>, JsError> {
+        let edit = edit.to_rust()?;
+        let given = edit.text.clone().or(edit.value.map(|value| value.to_string())).unwrap_or_default();
+        let edited = match self.edited(&edit) {
+            Ok((fields, keys)) => EditedRows { fields, keys, issue: String::new() },
+            Err(code) => EditedRows { issue: language.refusal(code, &given), ..EditedRows::default() },
+        };
+        edited.into_ts().map_err(JsError::from)
+    }
+
+    fn edited(&self, RowEdit { kind, row, text, value }: &RowEdit) -> Result<(String, Option<Vec<u8>>), &'static str> {
+        if !self.scenario.takes_description() {
+            return Err("needs-key-list");
+        }
+        let mut entries = Entries::of(&self.scenario);
+        let line = || Line::parse(text.as_deref().unwrap_or_default());
+        match (kind.as_str(), row.filter(|row| *row < entries.list.len())) {
+            ("add", _) => entries.add(line()?),
+            ("rename", Some(row)) => entries.rename(row, line()?)?,
+            ("remove", Some(row)) => drop(entries.list.remove(row)),
+            ("share", Some(row)) => entries.set_share(row, value.map(percentage).transpose()?),
+            ("count", Some(row)) => entries.set_count(row, value.unwrap_or(1.0) as u64),
+            // The row has gone in the meantime.
+            _ => {}
+        }
+        entries.finish()
+    }
+
+    /// Gives a row a share in Load's bars only, and returns whether that is possible.
+    #[wasm_bindgen(js_name = dragShare)]
+    pub fn drag_share(&mut self, row: usize, percent: f64) -> bool {
+        let mut entries = Entries::of(&self.scenario);
+        let Some(percent) = percentage(percent).ok().filter(|_| row < entries.list.len()) else { return false };
+        entries.set_share(row, Some(percent));
+        Rc::make_mut(&mut self.report).reweigh_load(&self.scenario, &entries)
+    }
+}
