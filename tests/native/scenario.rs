@@ -6,6 +6,7 @@
 mod client;
 mod counted;
 mod own;
+mod patterns;
 mod properties;
 mod topics;
 

@@ -99,8 +99,8 @@ const FIVE = 'k1\nk2\nk3\nk4\nk5\n';
 
 test('pasted keys inherit nothing from an example, not even an applied fix', () => {
   const page = new Page(presetLink('hot-region')).preview().do({ type: 'apply' });
-  // Four regions, and the 21 buckets of the hot one.
-  assert.equal(page.report.keys.distinct, 25);
+  // Four regions, and the 14 buckets of the hot one.
+  assert.equal(page.report.keys.distinct, 18);
   page.do(lines(FIVE, page.text));
   assert.equal(page.report.link, new Page('v1:panel=load').do(lines(FIVE)).report.link);
   assert.deepEqual([page.report.keys.distinct, page.report.missing, page.state.scenario.example], [5, ['a'], null]);

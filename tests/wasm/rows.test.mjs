@@ -1,0 +1,116 @@
+// The engine's side of the page's rows: typed lines, edits, and the drag of a share.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { Session } from '../engine.mjs';
+import { english } from './said.mjs';
+
+const OWN = 'v1:origin=own&topics=1&a=12&a.client=java&panel=load';
+
+/** The view after these edits, each carried out as the page does. */
+function edited(fields, ...edits) {
+  const session = new Session();
+  let view = session.evaluate(`${OWN}&${fields}`, 48);
+  for (const edit of edits) {
+    const { fields, keys, issue } = view.editRows(english, edit);
+    assert.equal(issue, '');
+    if (keys) session.give(keys);
+    view = session.evaluate(`${view.report().link}&${fields}`, 48);
+  }
+  return view;
+}
+
+const add = (text) => ({ kind: 'add', text });
+const rowsOf = (view) =>
+  view
+    .describedRows()
+    .rows.map(({ name, share, isGiven }) => `${name} ${Math.round(share * 100)}${isGiven ? '!' : ''}`);
+
+test('a typed line is a key, a pattern or invalid', () => {
+  for (const [line, kind, name, share] of [
+    ['globex,40%', 'key', 'globex', 40],
+    ['a,b, 2.5 %', 'key', 'a,b', 2.5],
+    ['globex,40', 'key', 'globex,40', null],
+    ['100%', 'key', '100%', null],
+    ['<b>{1..5}', 'key', '<b>{1..5}', null],
+    ['"x-<1..5>"', 'key', '"x-<1..5>"', null],
+    ['x-<1..2,000,000>', 'pattern', 'x-<1..2,000,000>', null],
+    ['<uuid>,10%', 'pattern', '<uuid>', 10],
+  ]) {
+    const parsed = english.parseLine(line);
+    assert.deepEqual([parsed.kind, parsed.name, parsed.share], [kind, name, share], line);
+  }
+  for (const line of [
+    'x<5..1>',
+    'x<1..',
+    'x<a..z>',
+    'x<1-5>',
+    '<1..10000001>',
+    '<uuid:0>',
+    'a,140%',
+    ',5%',
+    '<1..5>,3',
+  ])
+    assert.ok(english.parseLine(line).issue.includes(line), line);
+});
+
+test('an ordinary key suggests a pattern that includes its kind', () => {
+  const like = (key) => english.parseLine(key).like;
+  assert.deepEqual(
+    ['order-1001', 'u007:cart', 'alice', '5551234567', 'k:3f2504e0-4f89-41d3-9a0c-0305e82c3301'].map(like),
+    ['order-<1..100000>', 'u<001..999>:cart', 'alice-<1..100000>', '<5551234567..5551334566>', 'k:<uuid>'],
+  );
+});
+
+test('rows without a share divide the rest, and keep their order', () => {
+  const view = edited('', add('tenant-<1..500>'), add('globex,40%'), add('acme,10%'));
+  assert.deepEqual(rowsOf(view), ['globex 40!', 'acme 10!', 'tenant-<1..500> 50']);
+  assert.deepEqual(
+    view.describedRows().rows.map(({ isHot }) => isHot),
+    [true, true, false],
+  );
+  const share = (row, value) => ({ kind: 'share', row, value });
+  const link = view.report().link.slice('v1:'.length);
+  assert.deepEqual(rowsOf(edited(link, share(1, 80))), ['globex 20!', 'acme 80!', 'tenant-<1..500> 0']);
+  assert.deepEqual(rowsOf(edited(link, share(0, null))), ['globex 0', 'acme 10!', 'tenant-<1..500> 90']);
+  assert.deepEqual(rowsOf(edited('shares=a,30;b,10;c,60', share(2, 20))), ['a 60!', 'b 20!', 'c 20!']);
+});
+
+test('a pattern absorbs the plain keys that it includes, and its count can change', () => {
+  const view = edited('rows=order-7;order-9,5;other', add('order-<1..100>'), { kind: 'count', row: 2, value: 2000 });
+  assert.deepEqual(
+    view.describedRows().rows.map(({ name }) => name),
+    ['order-9', 'other', 'order-<1..2000>'],
+  );
+  assert.equal(view.report().keys.distinct, 2001);
+  assert.match(view.editRows(english, { kind: 'count', row: 2, value: 2e7 }).issue, /ten million/);
+});
+
+test('a renamed row keeps its share, and a removed one loses it', () => {
+  const fields = 'rows=a;b;c&shares=b,50';
+  assert.deepEqual(rowsOf(edited(fields, { kind: 'rename', row: 1, text: 'x' })), ['a 25', 'x 50!', 'c 25']);
+  assert.deepEqual(rowsOf(edited(fields, { kind: 'remove', row: 1 })), ['a 50', 'c 50']);
+  assert.match(edited(fields).editRows(english, { kind: 'rename', row: 1, text: 'c' }).issue, /already/);
+});
+
+test('a drag gives the load that its release gives', () => {
+  const fields = 'rows=globex;acme,3&patterns=t-<1..5000>;u-<1..70>,20&shares=globex,10';
+  for (const [row, value] of [0, 1, 2, 3].flatMap((row) => [5, 90].map((value) => [row, value]))) {
+    const dragged = edited(fields);
+    assert.ok(dragged.dragShare(row, value));
+    const [during, after] = [dragged, edited(fields, { kind: 'share', row, value })].map(
+      (view) => view.report().load.a,
+    );
+    assert.deepEqual([during.busiest, during.verdict], [after.busiest, after.verdict], `${row} ${value}`);
+    for (const [at, { share }] of after.rows.entries()) assert.ok(Math.abs(during.rows[at].share - share) < 1e-3);
+  }
+});
+
+test('a large pattern is generated in slices', () => {
+  const session = new Session();
+  let slices = 1;
+  while (!session.prepare(`${OWN}&patterns=<uuid:200000>`, 20_000, 48)) slices += 1;
+  assert.ok(slices > 20, `${slices}`);
+  assert.equal(session.evaluate(`${OWN}&patterns=<uuid:200000>`, 48).report().keys.distinct, 200_000);
+});
