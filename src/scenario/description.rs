@@ -120,10 +120,10 @@ impl Division {
     /// Without other rows, or above 100%, the percentages are scaled to make up the whole.
     pub fn new(keys: &Table, mut percentages: Vec<(Range<usize>, Weight)>) -> Self {
         percentages.retain(|(rows, _)| !rows.is_empty());
-        let weight_of =
-            |rows: Range<usize>| rows.map(|row| keys.weight(row).thousandths()).fold(0, u64::saturating_add);
-        let shared_weight: u64 = percentages.iter().map(|(rows, _)| weight_of(rows.clone())).sum();
-        let rest_weight = weight_of(0..keys.len()).saturating_sub(shared_weight);
+        // A pattern's rows all have the same weight.
+        let weight_of = |rows: &Range<usize>| keys.weight(rows.start).thousandths() * rows.len() as u64;
+        let shared_weight = percentages.iter().map(|(rows, _)| weight_of(rows)).fold(0, u64::saturating_add);
+        let rest_weight = keys.total_weights()[0].saturating_sub(shared_weight);
         let given: u64 = percentages.iter().map(|(_, percent)| percent.thousandths()).sum();
         let whole = if rest_weight > 0 { given.max(WHOLE.thousandths()) } else { given.max(1) };
         let share = |thousandths: u64| thousandths as f64 / whole as f64;
@@ -145,9 +145,8 @@ impl Division {
             scale *= 10;
         }
         let capped = |thousandths| Weight::from_thousandths(thousandths).min(Weight::MAX_SUM);
-        let of_rest =
-            |(_, weight): (_, Weight)| capped(weight.thousandths().saturating_mul(scale) * u64::from(has_rest));
-        let mut weights: Vec<_> = keys.rows().map(of_rest).collect();
+        let of_rest = |row| capped(keys.weight(row).thousandths().saturating_mul(scale) * u64::from(has_rest));
+        let mut weights: Vec<_> = (0..keys.len()).map(of_rest).collect();
         for portion in &self.portions {
             weights[portion.0.clone()].fill(capped(libm::round(each(portion) * scale as f64) as u64));
         }

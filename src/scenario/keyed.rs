@@ -52,8 +52,7 @@ impl Keyed {
 
 /// The rows of a table of keys that a salt of hot keys splits, heaviest first.
 pub(crate) fn hot_rows(keys: &Table, partitions: PartitionCount) -> impl Iterator<Item = usize> {
-    let total =
-        keys.rows().filter_map(|(key, weight)| key.and(Some(weight.thousandths()))).fold(0, u64::saturating_add);
+    let [_, total] = keys.total_weights();
     let rows = keys.by_weight().iter().map(|row| *row as usize);
     rows.take_while(move |row| exceeds_mean(keys.weight(*row).thousandths(), total, partitions.get()))
         .filter(|row| keys.cell(*row, 0).is_some())

@@ -185,8 +185,12 @@ impl Pattern {
         key.clear();
         let mut stride = self.count();
         for part in &self.parts {
-            stride /= part.count();
-            part.write(index / stride % part.count(), key);
+            if let Part::Text(text) = part {
+                key.extend_from_slice(text.as_bytes());
+            } else {
+                stride /= part.count();
+                part.write(index / stride % part.count(), key);
+            }
         }
     }
 

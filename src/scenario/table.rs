@@ -48,6 +48,7 @@ struct Derived {
     cache: Cache,
     /// Outside the cache, because [`Table::by_weight`] lends it.
     by_weight: OnceCell<Vec<u32>>,
+    totals: OnceCell<[u64; 2]>,
     /// A table with the same cells, whose cache has their hashes.
     same_keys: Option<Rc<Table>>,
 }
@@ -123,6 +124,17 @@ impl Table {
         self.cells.reserve_exact(bytes);
         self.ends.reserve_exact(rows);
         self.weights.reserve_exact(rows);
+    }
+
+    /// The total weight of all rows, and of those whose first cell is not null, in thousandths.
+    pub(crate) fn total_weights(&self) -> [u64; 2] {
+        *self.derived.totals.get_or_init(|| {
+            let firsts = self.ends.iter().step_by(self.columns.len().max(1));
+            self.weights.iter().zip(firsts).fold([0, 0], |[all, keyed]: [u64; 2], (weight, end)| {
+                let weight = weight.thousandths();
+                [all.saturating_add(weight), keyed.saturating_add(if end & NULL == 0 { weight } else { 0 })]
+            })
+        })
     }
 
     pub(crate) fn has_null(&self) -> bool {
