@@ -3,8 +3,6 @@
 use alloc::{string::String, vec::Vec};
 use core::fmt::{self, Display};
 
-use crate::hash::hex_digit;
-
 /// The most keys that a scenario's patterns stand for.
 pub(crate) const MAX_KEYS: u64 = 10_000_000;
 /// The most bytes that they have together.
@@ -109,12 +107,14 @@ impl Part {
 }
 
 fn write_number(mut number: u64, width: usize, out: &mut Vec<u8>) {
-    let start = out.len();
-    while number > 0 || out.len() - start < width.max(1) {
-        out.push(b'0' + (number % 10) as u8);
+    let mut digits = [b'0'; u64::MAX.ilog10() as usize + 1];
+    let mut start = digits.len();
+    while number > 0 {
+        start -= 1;
+        digits[start] += (number % 10) as u8;
         number /= 10;
     }
-    out[start..].reverse();
+    out.extend_from_slice(&digits[start.min(digits.len() - width.max(1))..]);
 }
 
 /// A version 4 UUID that depends only on its index. Links rely on these values, so they never change.
@@ -128,12 +128,13 @@ fn write_uuid(index: u32, out: &mut Vec<u8>) {
     let first = u64::from(index.wrapping_add(1).wrapping_mul(SPREAD[0]));
     let high = (first << 32) | (mix(first) & 0xFFFF_0FFF) | 0x4000;
     let low = (mix(!first) >> 2) | (1 << 63);
-    for (place, byte) in high.to_be_bytes().into_iter().chain(low.to_be_bytes()).enumerate() {
-        if matches!(place, 4 | 6 | 8 | 10) {
-            out.push(b'-');
-        }
-        out.extend([hex_digit(byte >> 4), hex_digit(byte)]);
+    let mut text = *b"xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+    let mut bits = (u128::from(high) << 64) | u128::from(low);
+    for digit in text.iter_mut().rev().filter(|digit| **digit == b'x') {
+        *digit = b"0123456789abcdef"[bits as usize % 16];
+        bits >>= 4;
     }
+    out.extend_from_slice(&text);
 }
 
 impl Pattern {
