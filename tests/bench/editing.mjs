@@ -1,6 +1,6 @@
 // The time from an edit in the page to its painted charts.
 // Runs alone after `cargo xtask dist`: node tests/bench/editing.mjs
-// With the argument `list`, it times only the key list.
+// With the argument `list`, it times only the key list, and with `patterns` only a pattern and a share.
 
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
@@ -145,16 +145,78 @@ const lists = async (page, origin) => [
   await timeLists(page, origin, 1_000_000),
 ];
 
-/** Edits of 1,000 and 100,000 keys, and toggles and lists of 100,000 and a million. */
-export async function editing(browser, isListOnly = false) {
+/** Runs in the page. Milliseconds from Enter on a pattern until its keys are charted, and the longest frame until the page is at rest. */
+async function timePattern([pattern, count]) {
+  const element = document.querySelector('co-partition');
+  const input = element.shadowRoot.querySelector('.add');
+  input.value = pattern;
+  input.dispatchEvent(new Event('input'));
+  await element.settled;
+  const frames = [];
+  const tick = () => frames.push(performance.now()) && requestAnimationFrame(tick);
+  const rendered = new Promise((resolve) => element.addEventListener('cp-change', resolve, { once: true }));
+  tick();
+  input.form.requestSubmit();
+  await rendered;
+  void element.offsetHeight;
+  for (const canvas of element.shadowRoot.querySelectorAll('canvas'))
+    if (canvas.offsetParent) canvas.getContext('2d').getImageData(0, 0, 1, 1);
+  const taken = performance.now() - frames[0];
+  if (element.report.keys.distinct !== count) throw new Error('the keys were not generated');
+  await element.settled;
+  return [taken, Math.max(...frames.slice(1).map((time, index) => time - frames[index]))];
+}
+
+/** Runs in the page. Milliseconds from a move of the first row's slider until Load's bars are rasterized. */
+async function timeDrag(percent) {
+  const element = document.querySelector('co-partition');
+  const [slider, canvas] = ['.described [type="range"]', '.main-chart canvas'].map((selector) =>
+    element.shadowRoot.querySelector(selector),
+  );
+  await element.settled;
+  await new Promise((resolve) => setTimeout(resolve));
+  const before = canvas.toDataURL();
+  const started = performance.now();
+  slider.value = percent;
+  slider.dispatchEvent(new Event('input', { bubbles: true }));
+  // The bars are painted in a microtask.
+  await undefined;
+  void element.offsetHeight;
+  canvas.getContext('2d').getImageData(0, 0, 1, 1);
+  const taken = performance.now() - started;
+  if (canvas.toDataURL() === before) throw new Error('the bars did not follow');
+  return taken;
+}
+
+/** A pattern of a million keys in five fresh pages, and then one drag of a share beside it. */
+async function patterns(page, origin) {
+  const [runs, drags] = [[], []];
+  for (let round = 0; round < 5; round++) {
+    await page.goto('about:blank');
+    await page.goto(origin);
+    await page.locator('.add').waitFor();
+    runs.push(await page.evaluate(timePattern, ['order-<1..1000000>', 1_000_000]));
+  }
+  await page.locator('.add').fill('globex,10%');
+  await page.keyboard.press('Enter');
+  await page.getByRole('slider', { name: 'Share of globex' }).waitFor();
+  for (let round = 0; round < ROUNDS; round++) drags.push(await page.evaluate(timeDrag, 20 + round));
+  const frame = Math.max(...runs.map(([, longest]) => longest));
+  return { chart: { ...summary(runs.map(([taken]) => taken)), frame }, drag: summary(drags) };
+}
+
+/** Edits of 1,000 and 100,000 keys, and toggles and lists of 100,000 and a million, and a pattern. */
+export async function editing(browser, only = '') {
   const server = await serve({});
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   try {
-    if (isListOnly) return { lists: await lists(page, server.origin) };
+    if (only === 'list') return { lists: await lists(page, server.origin) };
+    if (only === 'patterns') return { patterns: await patterns(page, server.origin) };
     const kinds = ['keystroke', 'add', 'count'];
     return {
       edits: [await timeEdits(page, server.origin, 1000, kinds), await timeEdits(page, server.origin, 100_000, kinds)],
       lists: await lists(page, server.origin),
+      patterns: await patterns(page, server.origin),
       toggles: [await timeToggles(page, server.origin, 100_000), await timeToggles(page, server.origin, 1_000_000)],
     };
   } finally {
@@ -168,5 +230,5 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
     args: ['--disable-gpu'],
   });
-  console.dir(await editing(browser, process.argv[2] === 'list').finally(() => browser.close()), { depth: 3 });
+  console.dir(await editing(browser, process.argv[2]).finally(() => browser.close()), { depth: 3 });
 }

@@ -118,6 +118,13 @@ const editRows = Object.entries({ keystroke: 'a keystroke', add: 'adding the key
 const listRows = Object.entries({ filter: 'a keystroke that filters the list', select: 'selecting a partition' })
   .map(([kind, label]) => [label, ...editing.lists.map((run) => `${number(run[kind].median)} (${number(run[kind].max)})`)]);
 
+const { chart: charted, drag: dragged } = editing.patterns;
+const patternRows = [
+  ['from Enter to the chart, over five fresh pages', `${number(charted.median)} (${number(charted.max)})`, '500'],
+  ['the longest frame meanwhile', number(charted.frame), ''],
+  ["repainting Load's bars while a share is dragged", `${number(dragged.median)} (${number(dragged.max)})`, '50'],
+];
+
 const updates = changes.map(([name, { evaluate, whole, memory }]) => [name, number(evaluate), number(whole), mebibytes(memory)]);
 const [, million] = changes.find(([, { rows }]) => rows === 1_000_000);
 const [, tenMillion] = changes.find(([, { rows }]) => rows === 10_000_000);
@@ -172,6 +179,10 @@ ${table(['edit', '1,000 keys', '100,000 keys'], editRows)}
 The same for the key list, with weighted keys on 48 vs 64 partitions. The budget is 16 ms for 100,000 keys and 100 ms for a million.
 
 ${table(['action', '100,000 keys', '1,000,000 keys'], listRows)}
+
+A pattern of a million keys, typed on the landing page:
+
+${table(['action', 'ms', 'budget, ms'], patternRows)}
 
 The first toggle of hash tags, over five fresh pages, takes ${number(editing.toggles[0].median)} (${number(editing.toggles[0].max)}) ms with 100,000 untagged Redis keys and ${number(editing.toggles[1].median)} ms with a million, where the longest frame is ${number(editing.toggles[1].frame)} ms.
 

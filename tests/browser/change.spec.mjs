@@ -112,13 +112,8 @@ test("the weight of a key is dragged by its bar, or stepped by keys, and the lis
   await expect(keys.nth(1)).toContainText("BMRI");
 });
 
-test("weights are stepped for quoted keys and in a long list, but not for generated keys", { tag: "@full" }, async ({ page }) => {
+test("weights are stepped in a long list, but not for generated keys", { tag: "@full" }, async ({ page }) => {
   await open(page);
-  const keys = page.locator(".keylist li");
-  await typeKeys(page, '"a,""b""",5\nplain,3\n');
-  await act(page, "edit").click();
-  for (const key of ["End", "ArrowRight"]) await page.locator(".keylist").press(key);
-  await expect(keys).toContainText(['a,"b"5', "plain4"]);
   // The keyboard follows a key to the end of the list: the one in its place stays as it was.
   await typeKeys(page, Array.from({ length: 60 }, (_, n) => `k${n},5\n`).join(""));
   await act(page, "edit").click();

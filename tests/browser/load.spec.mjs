@@ -60,13 +60,14 @@ test("a draw is set by its seed, and what cannot be drawn is said beside it", as
   await page.locator('select[data-field="workload"]').selectOption("");
   await act(page, "edit").click();
   await expect(page.locator(".keylist li")).toHaveCount(10);
-  // What was typed makes room for a draw, and is there again after it.
+  // Without a workload, its controls are gone. What was typed makes room for one, and is there again after it.
   await field(page, "add").fill("ZZZZ,50");
   await page.keyboard.press("Enter");
   await expect(page.locator(".keylist li").first()).toContainText("ZZZZ");
   await act(page, "edit").click();
+  await expect(page.locator(".drawbox")).toBeHidden();
   const box = page.locator('textarea[data-field="rows"]');
-  await page.locator('select[data-field="workload"]').selectOption("uniform");
+  await page.locator("co-partition").evaluate((element) => element.edit("workload", "uniform"));
   await expect(box).toHaveValue(/key-\d/);
   await page.locator('select[data-field="workload"]').selectOption("");
   await expect(box).toHaveValue(/ZZZZ,50/);

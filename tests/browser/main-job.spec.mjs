@@ -60,7 +60,7 @@ for (const [width, height] of [
     await sheet(page);
     await act(page, 'adopt').click();
     await shows('Assuming 6 vs 8 partitions and Java, only 1 of 5 keys matches.', 'random');
-    await expect(names(page)).toHaveText(KEYS.toReversed());
+    await expect(names(page)).toHaveText(KEYS);
     await expect(page.locator('.topic-bar [data-assumed]')).toHaveCount(4);
     await expect(act(page, 'preview')).toHaveCount(0);
     await axe(page);
@@ -128,7 +128,7 @@ test('the focus stays in the input after New, and a list offers to become keys',
   for (const text of ['001', '1002', 'maple, birch, cedar']) await add(page, text);
   await expect(field(page, 'a')).toHaveValue('6');
   await page.getByRole('button', { name: 'Split into 3 keys' }).click();
-  await expect(names(page)).toHaveText(['cedar', 'birch', 'maple', '1002', '1001']);
+  await expect(names(page)).toHaveText(['1001', '1002', 'maple', 'birch', 'cedar']);
   await expect(field(page, 'add')).toBeFocused();
 });
 

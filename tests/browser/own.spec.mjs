@@ -109,8 +109,8 @@ test('the key list names whole keys, and shows assumed partitions, but no equal 
 }) => {
   await open(page, OWN['unknown clients'], false);
   const row = page.locator('.keylist li').first();
-  await expect(row).toHaveAccessibleName(new RegExp(UUIDS.join('|')));
-  await expect(row.locator('.weight')).toBeHidden();
+  await expect(row.getByRole('button').first()).toHaveAccessibleName(new RegExp(UUIDS.join('|')));
+  await expect(row.getByRole('textbox')).toBeHidden();
   await expect(row.locator('b')).toHaveText([/\d/, /\d/]);
   await go(page, OWN['a keyless client']);
   await expect(row.locator('b')).toHaveText([/\d/, 'any']);

@@ -92,6 +92,7 @@ export class App {
     this.#footer = new Footer(context, {
       refocus: () => this.#tabs.focus(),
       openPanel,
+      addMany: (pattern) => this.#entry.addMany(pattern),
       saveTable: (id) => parts.share.saveTable(id),
       compareClients: () => this.#details.compareClients(),
     });

@@ -2,16 +2,19 @@
 
 import { countOf, topicById } from '../base/counts.js';
 import { awaited } from '../base/origin.js';
+import { patternNode } from '../keys/offer.js';
 import { partLabel } from '../panels/key-parts.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { button, copyCommand, instructions, ranked, riskList } from './fix-parts.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('./fix-parts.js').Fix} Fix */
 /**
  * @typedef {object} Page What the footer asks of the page.
  * @property {() => void} refocus takes the focus if its button has gone
  * @property {(panel: string) => void} openPanel
+ * @property {(pattern: string) => void} addMany
  * @property {() => void} compareClients
  * @property {(id: string) => void} saveTable
  */
@@ -34,7 +37,7 @@ function otherFixes(shown, now) {
 }
 
 /**
- * @param {{heading: string, title: string | Node, remark?: string, isBrief?: boolean}} text
+ * @param {{heading: string, title: string | Node, remark?: string | Node, isBrief?: boolean}} text
  * `isBrief` cuts it to one line on a phone, and is for text that a button shows in full.
  * @param {HTMLElement[]} buttons
  */
@@ -101,6 +104,29 @@ function nextStep(now) {
   );
   const title = verdict.next.map(({ text }) => text).join(' ');
   return open.length > 0 ? [line({ heading: words.text('page.also'), title, isBrief: true }, open)] : [];
+}
+
+/** The rows of the user's own short list in Load, unless one has a share. @param {Now} now @param {Actions} actions */
+function rowsWithoutShares({ state, report }, actions) {
+  const own = report.settings.panel === 'load' && !state.scenario.example ? actions.describedRows() : null;
+  return own?.isWhole && !own.rows.some(({ isGiven }) => isGiven) ? own : null;
+}
+
+/** Offers a pattern in place of a few typed keys; `null` if there is none. @param {Now} now @param {Actions} actions */
+function manyKeysStep(now, actions) {
+  const [own, { words }] = [rowsWithoutShares(now, actions), now];
+  if (!own?.suggestion || own.rows.some(({ isPattern }) => isPattern)) return null;
+  const remark = patternNode(own.suggestion);
+  const text = { heading: words.text('page.nextStep'), title: words.text('page.manyKeys.try'), remark, isBrief: true };
+  return [line(text, [button('add-many', words.text('page.manyKeys.add'), { value: own.suggestion })])];
+}
+
+/** Says how to give one of a pattern's keys its share. @param {Now} now @param {Actions} actions */
+function busyKeyStep(now, actions) {
+  const [key, { words }] = [now.report.keys.rows[0]?.key, now];
+  if (!key || !rowsWithoutShares(now, actions)?.rows.some(({ isPattern }) => isPattern)) return [];
+  const remark = el('bdi', { class: 'key' }, `${key},10%`);
+  return [line({ heading: words.text('page.nextStep'), title: words.text('page.busyKey'), remark }, [])];
 }
 
 /** The next step of the hash-tag what-if: the shared id as a tag, or the new names; `null` if there is none. @param {Now} now */
@@ -177,6 +203,8 @@ export class Footer {
         return void copyCommand(pressed, this.shown, now);
       case 'panel':
         return this.#page.openPanel(pressed.value);
+      case 'add-many':
+        return this.#page.addMany(pressed.value);
       case 'compare-clients':
         return this.#page.compareClients();
       case 'save-names':
@@ -218,7 +246,11 @@ export class Footer {
   /** @param {Now} now */
   #content(now) {
     const fix = this.shown;
-    if (!fix) return tagStep(now) ?? nextStep(now);
+    if (!fix) {
+      const { actions } = this.#context;
+      const step = tagStep(now) ?? manyKeysStep(now, actions) ?? nextStep(now);
+      return step.length > 0 ? step : busyKeyStep(now, actions);
+    }
     // The command is the point of a diagnosis, and of a view without a chart.
     const isExpanded = this.#isExpanded ?? (now.said.charts.length === 0 || Boolean(now.report.observed?.shown));
     return offer(fix, now, this.#isPrinted || (isExpanded && fix.set.length === 0));

@@ -57,7 +57,7 @@ export class Sidebar {
       entry.showListing(listing, now);
       patch(this.#drawer, [drawerLabel(listing, now), sign('down')]);
     };
-    this.keys = new KeyList(context, entry, { keepTyped, onListed });
+    this.keys = new KeyList(context, entry, { keepTyped, reveal: () => this.#open(true), onListed });
     this.#join = new JoinControls(context, edit);
     this.#makeRedis = () => new RedisRows(context, command());
     this.#drawer = button('drawer', 'sheet', () => this.#open(this.#drawer.ariaExpanded !== 'true'), signal);

@@ -155,6 +155,18 @@ export function actionsOf(controller) {
     /** @param {number} id a key's @param {number} weight */
     weigh: (id, weight) =>
       send({ type: 'weigh', keys: weighed(session.view?.rows() ?? new Uint8Array(), id, weight) }, 'rows'),
+    /** Whether a typed line is a key or a pattern, and its share. @param {string} line */
+    parseLine: (line) => (session.isLost ? null : session.speech.language.parseLine(line)),
+    describedRows: () => session.drawn?.describedRows() ?? null,
+    /** What an edit of those rows would change. @param {import('../pkg/copartition.js').RowEdit} edit */
+    rowEdit: (edit) => evaluator.current().view.editRows(session.speech.language, edit),
+    /** Repaints Load's bars with another share, without a new report. @param {number} row @param {number} percent */
+    dragShare(row, percent) {
+      if (!evaluator.current().view.dragShare(row, percent)) return;
+      session.before.settle();
+      loop.ask(DRAW, true);
+    },
+    isSlow: () => session.cost > SLOW,
     /** Records the partition in which a key was seen. @param {'a' | 'b'} side @param {number} id @param {string} partition */
     saw(side, id, partition) {
       if (session.view) send({ type: 'append', text: session.view.see(side, id, partition) }, 'seen');
@@ -194,6 +206,8 @@ export function actionsOf(controller) {
     isPage: () => host.matches('body > main > :only-child'),
     isExample: () => Boolean(store.scenario.example),
     canRedo: () => store.state.future.length > 0,
+    /** Whether the user has selected a tab of the example. */
+    hasChosenPanel: () => Boolean(store.scenario.example?.edited.includes('panel')),
     hasPanelAttribute: () => host.hasAttribute('panel'),
     current: () => evaluator.current(),
     report: () => session.report,

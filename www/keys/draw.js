@@ -39,6 +39,8 @@ export class DrawBox {
    */
   update(report, words, draft, issue) {
     const { workload, events, seed, zipf, uniformKeys } = report.settings;
+    // It stays while it has the focus, so that switching the workload off can be taken back.
+    this.element.hidden = workload === '' && !this.element.matches(':focus-within');
     setText(this.summary, workload === '' ? words.text('draw.title') : words.text('draw.now', { kind: words.text(`workload.${workload}`), n: events, seed: String(seed) }));
     this.kind.offer(words.lang, () => [{ title: '', options: ['', ...this.#kinds].map((id) => ({ id, text: words.text(id === '' ? 'draw.none' : `workload.${id}`) })) }]);
     this.kind.update({ value: workload, label: words.text('draw.kind'), issue: issue('workload') });

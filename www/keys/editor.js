@@ -123,7 +123,8 @@ export class KeyEditor {
     this.#source = source;
     if (this.#isTyped) return void (this.#isTyped = false);
     // Writing out millions of keys takes seconds, so their number is checked first.
-    const text = (keys.rows.length + keys.more) * MIN_LINE > MAX_TEXT ? null : this.#actions.text();
+    const isLong = (keys.rows.length + keys.more) * MIN_LINE > MAX_TEXT && !this.#actions.describedRows()?.isWhole;
+    const text = isLong ? null : this.#actions.text();
     this.text.hidden = text === null || text.length > MAX_TEXT;
     this.text.value = this.text.hidden ? '' : (text ?? '');
     this.#accepted = new Set(this.text.value.split('\n'));

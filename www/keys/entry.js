@@ -1,12 +1,15 @@
 // The one input: a key to find or add, a paste, or a file.
 
 import { hasField } from '../base/fields.js';
+import { IssueText } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 import { acceptInFields } from './any-field.js';
 import { acceptAnywhere } from './anywhere.js';
+import { addRow, isDescribed } from './describe.js';
 import { ImportStatus } from './import-status.js';
 import { FEW, totalOf } from './listing.js';
+import { Offer } from './offer.js';
 import { columnsOf } from './places.js';
 import { PlaceCells, placeTexts } from './row.js';
 import { isKeys, listedKeys, needsClassifying } from './typed.js';
@@ -37,6 +40,12 @@ export class Entry {
   #places = new PlaceCells(this.#partitions);
   #choose;
   #split;
+  #offer;
+  #issue = new IssueText();
+  /** What the list last found. @type {import('./listing.js').Listing | null} */
+  #listing = null;
+  /** The pattern whose count takes the focus once it is listed. */
+  awaitedPattern = '';
   /** @type {Now | null} */
   #now = null;
   #isStart = false;
@@ -61,15 +70,23 @@ export class Entry {
     const { importer, summary } = (this.status = new ImportStatus(actions, signal));
     this.#choose = button('link', 'file', () => this.chooseFile(), signal);
     this.#split = button('plain', 'split', () => this.#splitList(), signal);
+    const type = (/** @type {string} */ text) => {
+      this.input.value = text;
+      this.input.focus();
+      this.#draft();
+    };
+    this.#offer = new Offer({ accept: (pattern) => this.addMany(pattern), type }, signal);
+    setAttribute(this.input, 'aria-describedby', this.#issue.element.id);
     const form = el(
       'form',
       { class: 'addform' },
       this.input,
       this.#partitions,
       el('p', {}, this.#hint, this.#choose),
+      ...this.#offer.elements,
       this.#file,
     );
-    this.element = el('div', { class: 'entry' }, form, this.#split, summary);
+    this.element = el('div', { class: 'entry' }, form, this.#issue.element, this.#split, summary);
 
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
@@ -113,9 +130,16 @@ export class Entry {
   #canJoin = (report, line = this.input.value) =>
     !isCompleteKey(line, report) && !isTable(report) && !report.keys.counted && report.keys.distinct > 0;
 
+  /** The text as a pattern or a key with its share, perhaps malformed; `null` for any other text. */
+  get #description() {
+    const line = this.input.value === '' ? null : this.#actions.parseLine(this.input.value);
+    return line && (line.kind !== 'key' || typeof line.share === 'number') ? line : null;
+  }
+
   /** @returns {import('./listing.js').Search} */
   get search() {
-    const [text, report] = [this.input.value, this.#actions.report()];
+    const [description, report] = [this.#description, this.#actions.report()];
+    const text = description ? (description.kind === 'key' ? description.name : '') : this.input.value;
     if (!report) return { text, isKey: false, isLookup: false };
     const { current } = this.status.importer;
     const isFile = isTable(report) || Boolean(current?.name && current.table?.rowsRead);
@@ -133,10 +157,49 @@ export class Entry {
   #draft() {
     const { text, isKey } = this.search;
     this.#actions.draft(isKey ? text : '');
+    this.#showIssue('');
+    // The list follows only if the searched text has changed.
+    if (this.#listing?.search === text && this.#now) this.showListing(this.#listing, this.#now);
+  }
+
+  /** @param {string} issue why the text was not added */
+  #showIssue(issue) {
+    this.#issue.update(issue);
+    setAttribute(this.input, 'aria-invalid', issue ? 'true' : null);
+    if (issue) this.#actions.announce(issue);
+  }
+
+  /** Adds a pattern or a key with its share, and clears the typed text; `false` if it is refused. @param {string} line @param {string} typed */
+  #describe(line, typed) {
+    const { report } = this.#actions.current();
+    const parsed = this.#actions.parseLine(line);
+    const further = isCompleteKey(line, report) ? ['redis.keys=literal'] : [];
+    const issue = parsed?.kind === 'invalid' ? parsed.issue : addRow(this.#actions, line, further);
+    if (!issue && this.input.value === typed) this.#clear();
+    this.#showIssue(issue);
+    return !issue;
+  }
+
+  /** Adds a suggested pattern, whose count the user types next. @param {string} pattern */
+  addMany(pattern) {
+    const isOffered = pattern === this.#like;
+    // The button goes away.
+    this.input.focus();
+    if (this.#describe(pattern, isOffered ? this.input.value : '')) this.awaitedPattern = pattern;
+  }
+
+  /** A pattern like the key that is being typed; empty if there is none to offer. */
+  get #like() {
+    const [text, report] = [this.input.value, this.#actions.report()];
+    if (text === '' || !report || this.#description || needsClassifying(text) || this.#listed.length > 0) return '';
+    const takesPatterns = !isTable(report) && !report.keys.counted && report.settings.workload === '';
+    const isSearch = this.search.isLookup || (totalOf(report) > FEW && Boolean(this.#listing?.length));
+    return (takesPatterns || this.#actions.isExample()) && !isSearch ? (this.#actions.parseLine(text)?.like ?? '') : '';
   }
 
   /** Pins a known key. An unknown one is added, or only looked up if the keys are a file's. @param {string} text */
   #enter(text) {
+    if (this.#description) return void this.#submit(text, () => this.#describe(text, text));
     const { report } = this.#actions.current();
     const found = this.#actions.keys({ text, selection: '', first: [], from: 0, to: 0, columns: text.length });
     const known = found?.known ?? null;
@@ -183,7 +246,7 @@ export class Entry {
 
   /** The keys of a list that is being typed, or was just added as one key. */
   get #listed() {
-    if (!this.#now || isTable(this.#now.report)) return [];
+    if (!this.#now || isTable(this.#now.report) || this.#description) return [];
     const [newest = ''] = this.#now.report.settings.workload ? [] : this.#now.state.scenario.typed;
     return listedKeys(this.input.value || newest);
   }
@@ -247,6 +310,10 @@ export class Entry {
   #hintId({ known, draft, total }, { state, report }) {
     const { text, isLookup } = this.search;
     if (this.#isStart) return 'page.hint.start';
+    const kind = this.#description?.kind;
+    if (kind === 'invalid') return 'page.hint.own';
+    if (kind) return kind === 'key' ? 'page.hint.share' : 'page.hint.pattern';
+    if (text === '' && isDescribed(report)) return 'page.hint.busy';
     if (known !== null) return known === report.settings.pin ? 'page.hint.pinned' : 'page.hint.pin';
     if (text === '' && (isLookup || (total > FEW && !state.scenario.example))) return 'page.hint.search';
     if (isLookup) return 'page.hint.unknown';
@@ -257,7 +324,12 @@ export class Entry {
   /** Says what the list has found for the text. @param {import('./listing.js').Listing} listing @param {Now} now */
   showListing(listing, now) {
     const [{ draft, known, text, total }, { words }] = [listing, now];
-    this.hasDraft = draft !== null;
+    [this.#listing, this.hasDraft] = [listing, draft !== null];
+    const [like, { example, typed }] = [this.#like, now.state.scenario];
+    const hasHelp = example ? typed.length > 0 : !this.#isStart && !this.search.isLookup && !now.report.observed;
+    this.#offer.update(like, hasHelp, words);
+    // Tab goes from the input to the offer.
+    this.#choose.hidden = like !== '';
     setText(this.#hint, words.text(this.#hintId(listing, now), { n: total }));
     const key = known !== null && text ? listing.rows(0, 1)[0] : draft;
     this.#places.update(key ?? null, columnsOf(now), now);

@@ -5,6 +5,8 @@ import { showsSlots } from '../base/settings.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 import { keyNode } from '../ui/said.js';
+import { isDescribed } from './describe.js';
+import { DescribedList } from './described.js';
 import { KeyEditor } from './editor.js';
 import { isTable } from './entry.js';
 import { Listbox } from './listbox.js';
@@ -14,6 +16,7 @@ import { NameCell, PlaceCells } from './row.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('./listing.js').Listing} Listing */
+/** @typedef {import('../pkg/copartition.js').DescribedRows} OwnRows */
 
 /** Beyond this many keys, a weight cannot be dragged: each step writes all of them again. */
 const MAX_WEIGHABLE = 10_000;
@@ -23,13 +26,15 @@ const MAX_UNSCROLLED = 12;
 const KEY_CHARACTER = 7.25;
 const WEIGHT_DIGIT = 7;
 const PLACE_DIGIT = 8.5;
+/** The number of a key's characters that a share takes the place of. */
+const SHARE_CHARACTERS = 8;
 
-/** @param {Now} now */
+/** Whether the bars of an example or a long list can be dragged. @param {Now} now */
 function canWeigh({ report, preview }) {
   const { keys, settings } = report;
   const isDerived = settings.workload !== '' || settings.a.salt + settings.b.salt > 0 || isTable(report);
   const isCommand = settings.panel === 'redis' && settings.literalKeys && settings.exampleKeys;
-  return !preview && !isDerived && !isCommand && keys.distinct <= MAX_WEIGHABLE;
+  return !preview && !isDerived && !isCommand && !isDescribed(report) && keys.distinct <= MAX_WEIGHABLE;
 }
 
 /** @param {HTMLElement} action */
@@ -66,6 +71,8 @@ export class KeyList {
   #header;
   #chip;
   #list;
+  #described;
+  #reveal;
   /** The example's keys have a list of their own once the user has typed some. */
   #example;
   #edit;
@@ -76,13 +83,15 @@ export class KeyList {
   /**
    * @param {import('../element/controller.js').Context} context
    * @param {import('./entry.js').Entry} entry
-   * @param {{keepTyped: () => void, onListed: (listing: Listing, now: Now) => void}} callbacks `keepTyped` removes the example's keys
+   * @param {{keepTyped: () => void, reveal: () => void, onListed: (listing: Listing, now: Now) => void}} callbacks
+   * `keepTyped` removes the example's keys, and `reveal` opens the sheet that has the list on a phone
    */
-  constructor(context, entry, { keepTyped, onListed }) {
+  constructor(context, entry, { keepTyped, reveal, onListed }) {
     const { actions, signal } = context;
     this.#actions = actions;
     this.#entry = entry;
     this.#onListed = onListed;
+    this.#reveal = reveal;
     this.#makeEditor = () => new KeyEditor(context, entry.status.importer);
     this.#edit = button('link', 'edit', () => this.#showEditor(!this.isEditing), signal);
     this.#add = button('link add-key', 'add-key', () => entry.addTyped(), signal);
@@ -91,6 +100,7 @@ export class KeyList {
     this.#header.element.prepend(this.#chip);
     this.#header.element.append(this.#side);
     this.#list = new Listbox(context);
+    this.#described = new DescribedList(context, () => this.#edit.focus());
     const only = button('link under', 'adopt', keepTyped, signal);
     const [head, list] = [header(only), new Listbox(context)];
     this.#example = { only, head, list, element: el('div', { class: 'example-keys' }, head.element, list.element) };
@@ -104,7 +114,8 @@ export class KeyList {
     const enterList = (/** @type {KeyboardEvent} */ event) => {
       if (event.key !== 'ArrowDown' || event.isComposing) return;
       event.preventDefault();
-      this.#list.focus();
+      if (this.#described.element.parentNode) this.#described.focus(0);
+      else this.#list.focus();
     };
     this.#entry.input.addEventListener('keydown', enterList, { signal });
     const escape = (/** @type {KeyboardEvent} */ { key }) => key === 'Escape' && this.#clearSelection();
@@ -122,7 +133,7 @@ export class KeyList {
 
   #clearSelection() {
     // The chip goes away.
-    (this.#list.element.hidden ? this.#edit : this.#list.element).focus();
+    (this.#list.element.hidden || this.#ownRows(this.#now)?.isWhole ? this.#edit : this.#list.element).focus();
     this.#actions.deselect();
   }
 
@@ -149,6 +160,7 @@ export class KeyList {
 
   /** @param {Now} now */
   update(now) {
+    if (this.#entry.awaitedPattern) this.closeEditor();
     this.#now = now;
     const [search, selection, last] = [this.#entry.search, now.selection ?? '', this.#filters];
     const isSelectionNewer = search.text === last.text && (selection !== last.selection || last.isSelectionNewer);
@@ -157,11 +169,34 @@ export class KeyList {
     if (!listing) return null;
     const isSplit = Boolean(now.state.scenario.example) && listing.typed > 0 && !this.isEditing;
     this.#showHeader(listing, now, isSplit);
-    setAttribute(this.element, 'data-long', listing.length > MAX_UNSCROLLED && !this.isEditing);
+    const own = listing.isFiltered || this.isEditing ? null : this.#ownRows(now);
+    setAttribute(this.element, 'data-long', listing.length > MAX_UNSCROLLED && !this.isEditing && !own);
     if (this.isEditing) this.#editor?.update(now);
-    else this.#showRows(listing, now, isSplit);
+    else this.#showRows(listing, now, isSplit, own);
     this.#onListed(listing, now);
     return listing;
+  }
+
+  /** The rows that can be edited in place; `null` if there are none. @param {Now | null} now */
+  #ownRows(now) {
+    const own = now && !now.state.scenario.example && !now.preview ? this.#actions.describedRows() : null;
+    return own?.rows.length ? own : null;
+  }
+
+  /** Returns whether they show their shares. @param {OwnRows} own @param {Listing} listing @param {Now} now @param {import('./places.js').Columns} columns */
+  #showOwnRows({ rows, isWhole }, listing, now, columns) {
+    const hasSliders = now.report.settings.panel === 'load';
+    const hasShares = hasSliders || listing.isWeighted || rows.some(({ isGiven }) => isGiven);
+    const isFixed = isWhole && rows.length === 1;
+    if (!this.#described.element.parentNode) this.#list.element.before(this.#described.element);
+    const width = this.#labelWidth - (hasShares ? SHARE_CHARACTERS : 0);
+    this.#described.update(rows, { columns, hasShares, hasSliders, isFixed, now }, width);
+    if (rows.some(({ name }) => name === this.#entry.awaitedPattern)) {
+      this.#reveal();
+      this.#described.focusCount(this.#entry.awaitedPattern);
+      this.#entry.awaitedPattern = '';
+    }
+    return hasShares;
   }
 
   /** The number of keys that a filter leaves. @param {Listing} listing @param {Now} now */
@@ -191,11 +226,11 @@ export class KeyList {
     this.#edit.hidden = !this.#side.hidden || (!this.#chip.hidden && listing.length > 0);
   }
 
-  /** @param {Listing} listing @param {Now} now @param {boolean} isSplit */
-  #showRows(listing, now, isSplit) {
+  /** @param {Listing} listing @param {Now} now @param {boolean} isSplit @param {OwnRows | null} own */
+  #showRows(listing, now, isSplit, own) {
     const { text, selection, total, typed, length, heaviest, draft } = listing;
     const columns = columnsOf(now);
-    const hasBars = total <= FEW || canWeigh(now);
+    const hasBars = !own && (total <= FEW || canWeigh(now));
     /** @param {number} start @param {number} end @returns {import('./listbox.js').Source} */
     const part = (start, end) => ({
       subject: [text, selection, total, start].join('\n'),
@@ -208,32 +243,36 @@ export class KeyList {
       text,
       heaviest,
       hasBars,
-      canWeigh: canWeigh(now),
+      canWeigh: canWeigh(now) && hasBars,
       columns,
       now,
     });
-    this.#showHeads(listing, now, columns);
+    if (!own) this.#described.element.remove();
+    const hasShares = own !== null && this.#showOwnRows(own, listing, now, columns);
+    const measure = own ? hasShares && 'page.rows.share' : listing.isWeighted && 'keys.weight';
+    this.#showHeads(listing, now, columns, measure ? now.words.text(measure) : '');
+    setAttribute(this.#view, 'data-described', own !== null);
     setAttribute(this.#view, 'data-no-bars', !hasBars);
     setAttribute(this.#view, 'data-split', isSplit);
     this.#draft.hidden = !draft;
     if (draft) this.#draftName.update(draft, now);
     this.#draftPlaces.update(draft, columns, now);
-    this.#list.update(part(0, isSplit ? typed : length));
+    this.#list.update(part(0, own?.isWhole ? 0 : isSplit ? typed : length));
     if (isSplit) this.#showExample(part(typed, length), total - typed);
     else this.#example.element.remove();
     this.#showAdd(listing, now);
   }
 
-  /** @param {Listing} listing @param {Now} now @param {import('./places.js').Columns} columns */
-  #showHeads(listing, now, { heads, caption }) {
-    const [{ isWeighted, length, selection, isFiltered, draft }, { words }] = [listing, now];
-    const texts = [words.text('keys.key'), caption ?? (isWeighted ? words.text('keys.weight') : ''), ...heads];
+  /** @param {Listing} listing @param {Now} now @param {import('./places.js').Columns} columns @param {string} measure the heading of the weights or shares */
+  #showHeads(listing, now, { heads, caption }, measure) {
+    const [{ length, selection, isFiltered, draft }, { words }] = [listing, now];
+    const texts = [words.text('keys.key'), caption ?? measure, ...heads];
     patch(
       this.#heads,
       texts.map((text) => el('span', {}, text)),
     );
     setAttribute(this.#view, 'data-one-place', heads.length === 1);
-    setAttribute(this.#view, 'data-no-weights', !isWeighted || Boolean(caption));
+    setAttribute(this.#view, 'data-no-weights', measure === '' || Boolean(caption));
     this.#sizeColumns(listing, now);
     setText(this.#empty, words.text(selection ? 'list.noneSelected' : 'keys.empty'));
     this.#heads.hidden = length === 0 && !draft;
@@ -272,6 +311,6 @@ export class KeyList {
   mark(ids, pick, pinned) {
     // Every listed key belongs to the selection.
     const marked = this.#chip.hidden || pick !== this.#now?.selection ? ids : new Set();
-    for (const list of [this.#list, this.#example.list]) list.mark(marked, pinned);
+    for (const list of [this.#list, this.#example.list, this.#described]) list.mark(marked, pinned);
   }
 }

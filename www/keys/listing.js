@@ -29,7 +29,10 @@ export function totalOf(report) {
  * @param {number} columns the width of a label
  */
 export function listingOf(actions, now, search, isSelectionNewer, columns) {
-  const { report, typed } = now;
+  const { report, preview, state } = now;
+  // The user's own rows keep their order in a preview, which lists them without their controls.
+  const own = preview && !state.scenario.example ? actions.describedRows() : null;
+  const typed = own?.isWhole ? own.rows.flatMap(({ id }) => id ?? []) : now.typed;
   // In Change, keys have other ids than rows with a key for each topic.
   const first = report.change && report.keys.byRow ? [] : typed;
   const none = { text: '', selection: '', first, columns, from: 0, to: 0 };
@@ -42,6 +45,8 @@ export function listingOf(actions, now, search, isSelectionNewer, columns) {
   const query = { ...none, text, selection: !text && name ? (now.selection ?? '') : '' };
   const totals = (query.text === search.text && !query.selection ? found : actions.keys(query)) ?? found;
   return {
+    /** What is in the input, and the part of it that filters the list. */
+    search: search.text,
     text,
     /** The name of the selection, if its keys are listed. */
     selection: query.selection && name,

@@ -14,10 +14,11 @@ import * as scenarios from './scenario.js';
  *   | {type: 'open', link: string}
  *   | {type: 'new'}
  *   | {type: 'ask', fields: Field[]}
- *   | {type: 'adopt'}
+ *   | {type: 'adopt', isForLoad?: boolean}
  *   | {type: 'add', line: string, keys: string}
  *   | {type: 'split', lines: string[], keys: string}
  *   | {type: 'weigh', keys: Uint8Array}
+ *   | {type: 'describe', text: string, keys: Uint8Array | null, continues: boolean, isForLoad: boolean}
  *   | {type: 'type', keys: Uint8Array | string}
  *   | {type: 'paste-lines', lines: string, keys: string | null, isPlain?: boolean}
  *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean, counted?: string, isPlain?: boolean}
@@ -26,6 +27,8 @@ import * as scenarios from './scenario.js';
  * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
  * `split` replaces the newest typed line. `isPlain` means Kafka keys without weights, columns or partitions.
  * In `add`, `split` and `paste-lines`, `keys` is the current keys as text; `null` replaces them.
+ * `describe` sets patterns and shares, and the literal keys if they change; it `continues` the latest undo step during a drag.
+ * `isForLoad` drops a second topic that the user never set up, and `describe` then opens Load if one topic is left.
  * `counted` is the link in the header of a table of record counts.
  */
 
@@ -117,6 +120,17 @@ function split(scenario, { lines, keys }) {
   });
 }
 
+/** @param {Scenario} scenario @param {Extract<Change, {type: 'describe'}>} change */
+function describe(scenario, { text, keys, isForLoad }) {
+  // Without its last pattern, a link that has no rows would fall back to the example's keys.
+  const link = scenarios.linkOf(scenario);
+  const hasOnlyPatterns = hasField(link, ['patterns']) && !hasField(link, ['rows']) && !scenario.data.rows;
+  const next = keys || hasOnlyPatterns ? scenarios.withKeys(scenario, keys ?? '') : scenario;
+  const described = { ...scenarios.withLinkText(isForLoad ? withoutSpareTopic(next) : next, text), typed: [] };
+  const opensLoad = isForLoad && valueOf(scenarios.linkOf(described), 'topics') === '1';
+  return opensLoad ? scenarios.withFields(described, [['panel', 'load']]) : described;
+}
+
 /** The scenario that imported keys go into. @param {Scenario} scenario @param {{isPlain?: boolean, hasRecords?: boolean, counted?: string}} change */
 function importing(scenario, { isPlain, hasRecords, counted }) {
   if (isPlain) return withTopics(scenario);
@@ -126,7 +140,7 @@ function importing(scenario, { isPlain, hasRecords, counted }) {
 /** Of an example's keys, only the typed ones stay. @param {Scenario} scenario @param {Omit<Extract<Change, {type: 'paste-lines'}>, 'type'>} change */
 function pasteLines(scenario, change) {
   const [next, { example, typed }] = [importing(scenario, change), scenario];
-  if (change.keys === null) return replaceKeys(next, change.lines);
+  if (change.keys === null) return replaceKeys(scenarios.withoutDescription(next), change.lines);
   const keys = example ? textOf([...typed].reverse()) : change.keys;
   return { ...scenarios.withKeys(next, followedBy(keys, change.lines)), typed };
 }
@@ -172,19 +186,21 @@ function applied(scenario, change) {
     case 'ask':
       return scenarios.withFields(started(BLANK, scenario), change.fields);
     case 'adopt':
-      return pasteLines(scenario, { lines: '', keys: '', isPlain: true });
+      return pasteLines(scenario, { lines: '', keys: '', isPlain: !change.isForLoad });
     case 'split':
       return split(scenario, change);
     case 'add':
       return add(scenario, change.line, change.keys);
     case 'weigh':
       return scenarios.withKeys(scenario, change.keys);
+    case 'describe':
+      return describe(scenario, change);
     case 'type':
       return replaceKeys(scenario, change.keys);
     case 'paste-lines':
       return pasteLines(scenario, change);
     case 'paste-table':
-      return pasteTable(importing(scenario, change), change);
+      return pasteTable(scenarios.withoutDescription(importing(scenario, change)), change);
     case 'paste-output':
       return { ...scenarios.withLinkText(withoutTopics(scenario), change.text), pairing: 'open' };
     case 'records': {

@@ -149,6 +149,16 @@ export function withoutRecords(scenario) {
   };
 }
 
+/** The link fields that describe keys on top of the literal ones. */
+const DESCRIPTION = ['patterns', 'shares'];
+
+/** Drops the patterns and shares, when all keys are being replaced. @param {Scenario} scenario @returns {Scenario} */
+export const withoutDescription = (scenario) => ({
+  ...scenario,
+  link: withoutFields(scenario.link, DESCRIPTION),
+  drafts: scenario.drafts.filter(([field]) => !DESCRIPTION.includes(field)),
+});
+
 /** Gives a topic its records, or takes them away. @param {Scenario} scenario @param {string} topic @param {Uint8Array | null} records @returns {Scenario} */
 export function withRecords(scenario, topic, records) {
   const parts = partsOf(scenario.data.rows);
@@ -163,7 +173,7 @@ export function withRecords(scenario, topic, records) {
  */
 export function withWorkload(scenario, workload, keys) {
   const isOn = workload !== '';
-  const next = withFields(scenario, [['workload', workload]]);
+  const next = withFields(isOn ? withoutDescription(scenario) : scenario, [['workload', workload]]);
   if (isOn === (valueOf(linkOf(scenario), 'workload') !== '')) return next;
   return { ...next, data: { rows: isOn ? null : scenario.aside }, aside: isOn ? (scenario.data.rows ?? keys) : null };
 }

@@ -82,6 +82,8 @@ function change(state, change) {
   const scenario = changed(active(state), change);
   if (state.overlay?.kind === 'lesson') return { ...state, overlay: { kind: 'lesson', scenario } };
   if (change.type === 'edit' && PREFERENCES.includes(change.field)) return { ...state, scenario, overlay: null };
+  if (change.type === 'describe' && change.continues && state.step)
+    return commit({ ...state, step: { ...state.step, isOpen: true } }, scenario, '', change.at ?? 0);
   const isTyping = change.type === 'type' || change.type === 'weigh';
   const field = isTyping ? 'rows' : change.type === 'edit' && change.field !== 'panel' ? change.field : '';
   return commit(state, scenario, field, change.at ?? 0);

@@ -121,6 +121,7 @@ const SIGNS = {
   down: [['path', { d: 'M3 6l5 5 5-5', class: 'line' }]],
   undo: [['path', { d: 'M6 2.500L2.500 6 6 9.500M3 6h6.500a4 4 0 0 1 0 8H7', class: 'line' }]],
   cross: [['path', { d: 'M4 4l8 8M12 4l-8 8', class: 'line' }]],
+  pencil: [['path', { d: 'M2.500 13.500l.7-3.200 7.800-7.800 2.500 2.500-7.800 7.800z', class: 'line' }]],
   burger: [['path', { d: 'M2 4h12M2 8h12M2 12h12', class: 'line' }]],
   lock: [['path', { d: 'M3 7h10v7H3zM5 7V5a3 3 0 0 1 6 0v2', class: 'line' }]],
   left: [['path', { d: 'M10 3l-5 5 5 5', class: 'line' }]],

@@ -1,0 +1,75 @@
+// Adds and edits the rows that describe keys. The engine decides what each edit does to the link.
+
+import { hasField } from '../base/fields.js';
+
+/** @typedef {import('../element/actions.js').Actions} Actions */
+/** @typedef {import('../base/engine.js').Report} Report */
+/** @typedef {import('../pkg/copartition.js').RowEdit} RowEdit */
+
+/** Whether a scenario has patterns or shares. @param {Report} report */
+export const isDescribed = ({ link }) => hasField(link, ['patterns', 'shares']);
+
+/** Whether a first pattern or share asks about the load: no other question has been chosen. @param {Actions} actions @param {Report} report */
+function asksForLoad(actions, report) {
+  const { panel } = report.settings;
+  const isOpen = panel === 'mapping' && !actions.hasChosenPanel() && !actions.hasPanelAttribute();
+  return (isOpen || panel === 'load') && !isDescribed(report);
+}
+
+/**
+ * Makes an edit, and returns why it was refused, or nothing.
+ * @param {Actions} actions @param {RowEdit} edit
+ * @param {{further?: string[], continues?: boolean, isForLoad?: boolean}} [options] `further` is link fields to set with it; see `Change` for the others
+ */
+export function editRow(actions, edit, { further = [], continues = false, isForLoad = false } = {}) {
+  const { fields, keys, issue } = actions.rowEdit(edit);
+  if (issue) return issue;
+  const text = [fields, ...further].filter(Boolean).join('&');
+  actions.send({ type: 'describe', text, keys, continues, isForLoad }, 'rows');
+  return '';
+}
+
+/**
+ * Adds a pattern, or a key with its share. An example gives way to the user's own scenario.
+ * @param {Actions} actions @param {string} line @param {string[]} [further] link fields to set with it
+ */
+export function addRow(actions, line, further = []) {
+  const continues = actions.isExample();
+  const isForLoad = asksForLoad(actions, actions.current().report);
+  if (continues) actions.send({ type: 'adopt', isForLoad }, 'rows');
+  return editRow(actions, { kind: 'add', text: line }, { further, continues, isForLoad });
+}
+
+/** A change of one row's share, from the press to the release. It is one undo step. */
+export class ShareDrag {
+  #actions;
+  #limit;
+  #isSent = false;
+  #isPending = false;
+
+  /** @param {Actions} actions @param {number} row @param {number} percent at the start @param {number} limit the percent from which other shares shrink */
+  constructor(actions, row, percent, limit) {
+    this.#actions = actions;
+    this.#limit = limit;
+    this.row = row;
+    this.percent = percent;
+  }
+
+  /** @param {number} percent */
+  move(percent) {
+    [this.percent, this.#isPending] = [percent, true];
+    // Shares that have shrunk would not grow again on the way back.
+    if (this.#actions.isSlow() || percent >= this.#limit) this.#actions.dragShare(this.row, percent);
+    else this.release();
+  }
+
+  /** Returns why the share was refused, or nothing. */
+  release() {
+    if (!this.#isPending) return '';
+    const edit = /** @type {const} */ ({ kind: 'share', row: this.row, value: this.percent });
+    const issue = editRow(this.#actions, edit, { continues: this.#isSent });
+    this.#isSent ||= !issue;
+    this.#isPending = issue !== '';
+    return issue;
+  }
+}

@@ -1,0 +1,149 @@
+// One row of the user's own list: a key or a pattern, with its share, its count and where it goes.
+
+import { IssueText } from '../ui/controls.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
+import { keyNode } from '../ui/said.js';
+import { patternNode } from './offer.js';
+import { NameCell, PlaceCells, placeTexts } from './row.js';
+
+/** @typedef {import('../element/now.js').Now} Now */
+/** @typedef {import('../pkg/copartition.js').DescribedRow} Described */
+/**
+ * @typedef {object} Layout What all rows have in common.
+ * @property {import('./places.js').Columns} columns
+ * @property {boolean} hasShares
+ * @property {boolean} hasSliders
+ * @property {boolean} isFixed whether the only row has all of the traffic
+ * @property {Now} now
+ */
+
+/** @param {string} part @param {string} [inputmode] */
+const field = (part, inputmode) =>
+  el('input', {
+    type: 'text',
+    'data-part': part,
+    inputmode: inputmode ?? null,
+    autocomplete: 'off',
+    autocapitalize: 'off',
+    spellcheck: 'false',
+  });
+
+/** @param {string} part @param {...Node} content */
+const partButton = (part, ...content) => el('button', { type: 'button', 'data-part': part }, ...content);
+
+/** A row's name as it is typed: a key is quoted if it could be read as something else. @param {Described} row */
+const lineOf = ({ name, isPattern }) =>
+  !isPattern && /[",<\t]|^ | $/.test(name) ? `"${name.replaceAll('"', '""')}"` : name;
+
+/** Shows a value, unless the field has text that was typed and not yet accepted. @param {HTMLInputElement} input @param {string} value */
+function show(input, value) {
+  input.dataset.shown = value;
+  if (!input.hasAttribute('data-typed') && input.value !== value) input.value = value;
+}
+
+export class DescribedRow {
+  #key = new NameCell();
+  #text = el('span', { class: 'name' });
+  #pencil = partButton('edit', sign('pencil'));
+  #remove = partButton('remove', sign('cross'));
+  #slider = el('input', { type: 'range', 'data-part': 'slider', min: 0, max: 100, tabindex: -1 });
+  #each = el('span');
+  #where = el('span', { class: 'where', 'aria-hidden': 'true' });
+  #places = new PlaceCells(this.#where);
+  #many;
+  name = partButton('name');
+  newName = field('rename');
+  share = field('share', 'decimal');
+  count = field('count', 'numeric');
+  issue = new IssueText();
+
+  constructor() {
+    this.#many = el('span', { class: 'many' }, this.count, this.#each);
+    const named = el('span', { class: 'named' }, this.name, this.#pencil);
+    const parts = [named, this.newName, this.share, this.#where, this.#slider, this.#many, this.#remove];
+    this.element = el('li', {}, ...parts, this.issue.element);
+    for (const input of [this.newName, this.share, this.count])
+      setAttribute(input, 'aria-describedby', this.issue.element.id);
+    this.showRename(false);
+  }
+
+  /** @param {boolean} isRenaming */
+  showRename(isRenaming) {
+    this.newName.hidden = !isRenaming;
+    setAttribute(this.element, 'data-renaming', isRenaming);
+  }
+
+  /** Only one row's controls are tab stops. @param {boolean} isCurrent */
+  setCurrent(isCurrent) {
+    for (const control of [this.name, this.#pencil, this.share, this.count, this.#remove])
+      setAttribute(control, 'tabindex', isCurrent ? null : -1);
+  }
+
+  /** Drops what was typed and not accepted. */
+  reset() {
+    for (const input of [this.newName, this.share, this.count]) {
+      input.removeAttribute('data-typed');
+      show(input, input.dataset.shown ?? '');
+    }
+    this.issue.update('');
+  }
+
+  /** @param {number} share from 0 to 1 @param {boolean} isGiven @param {Now['words']} words */
+  showShare(share, isGiven, words) {
+    const text = isGiven ? words.label('percent', { n: share * 100 }) : words.share(share, 1);
+    show(this.share, isGiven ? text : '');
+    setAttribute(this.share, 'placeholder', text);
+    this.#slider.value = String(share * 100);
+    this.#slider.style.setProperty('--share', String(share));
+    setAttribute(this.#slider, 'aria-valuetext', text);
+  }
+
+  /**
+   * @param {Described} row @param {import('../pkg/copartition.js').ListedKey | undefined} key @param {Layout} layout
+   * @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same
+   */
+  update(row, key, { columns, hasShares, hasSliders, isFixed, now }, bytes) {
+    const { words } = now;
+    if (key) this.#key.update(key, now, '', bytes);
+    else patch(this.#text, [row.isPattern ? patternNode(row.name) : keyNode(row.name)]);
+    const [label, name] = key ? [this.#key.element, this.#key.whole] : [this.#text, row.name];
+    if (this.name.firstChild !== label) this.name.replaceChildren(label);
+    this.#places.update(key ?? null, columns, now);
+    show(this.newName, lineOf(row));
+    this.showShare(row.share, row.isGiven, words);
+    this.share.hidden = !hasShares;
+    this.share.disabled = isFixed && !row.isGiven;
+    this.#slider.hidden = !hasSliders || isFixed;
+    this.#showCount(row, words);
+    setAttribute(this.name, 'aria-label', [name, ...(key ? placeTexts(key, columns, now) : [])].join(' '));
+    setAttribute(this.element, 'data-id', row.id);
+    setAttribute(this.element, 'data-pattern', row.isPattern);
+    setAttribute(this.element, 'data-hot', row.isHot);
+    this.#showLabels(name, words);
+  }
+
+  /** @param {Described} row @param {Now['words']} words */
+  #showCount({ isPattern, canCount, count, share }, words) {
+    this.#many.hidden = !isPattern;
+    this.count.disabled = !canCount;
+    show(this.count, words.number(count));
+    const each = share / count;
+    // A smaller share would not be legible.
+    const id = each >= 0.0005 ? 'page.row.each' : 'page.row.equal';
+    setText(this.#each, words.text(id, { share: words.share(each, 1) }));
+  }
+
+  /** @param {string} name @param {Now['words']} words */
+  #showLabels(name, words) {
+    /** @type {[HTMLElement, string][]} */
+    const labels = [
+      [this.#pencil, 'page.row.rename'],
+      [this.newName, 'page.row.rename'],
+      [this.share, 'page.row.share'],
+      [this.#slider, 'page.row.share'],
+      [this.count, 'page.row.count'],
+      [this.#remove, 'page.row.remove'],
+    ];
+    for (const [control, id] of labels) setAttribute(control, 'aria-label', words.text(id, { name }));
+  }
+}
