@@ -137,7 +137,7 @@ impl Builder {
 
     /// The scenario without the keys, and with its topics in the order in which they were set.
     pub fn settings(&self) -> Scenario {
-        link::read_fields(self.fields().chain([("pair", "")]), &Given::default(), &[], None).0
+        self.read_without_keys(&[("pair", "")])
     }
 
     /// The scenario, and an issue for each value that was corrected or skipped.
@@ -160,6 +160,12 @@ impl Builder {
 
     fn fields(&self) -> impl Iterator<Item = (&str, &str)> {
         self.output.iter().chain(&self.settings).map(|field| (&*field.name, &*field.value))
+    }
+
+    /// Reads the fields and then `later`, without generating the keys of patterns.
+    fn read_without_keys(&self, later: &[(&str, &str)]) -> Scenario {
+        let fields = self.fields().chain([("patterns", ""), ("shares", "")]).chain(later.iter().copied());
+        link::read_fields(fields, &Given::default(), &[], None).0
     }
 
     /// The link in the header of a table of record counts, if that is the input.

@@ -25,6 +25,7 @@ Examples:
   copartition key user-42 -p 12 --client java
   copartition join orders:6:java payments:8:sarama --keys ids.csv
   copartition load tenants.csv -p 12 --client librdkafka
+  copartition load -p 12 --client java --pattern 'order-<1..2000000>'
   copartition consumers orders:4 payments:4 -n 8
   copartition resize 12 18 --keys ids.csv
   copartition redis MGET cart:1 user:1

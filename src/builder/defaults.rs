@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use super::Builder;
 use crate::{
     report::Origin,
-    scenario::{Given, Issue, Join, Panel, Scenario, Setting, TopicId, link},
+    scenario::{Issue, Join, Panel, Scenario, Setting, TopicId, link},
 };
 
 /// Fields that only choose a view. With nothing else, they ask for the example.
@@ -65,7 +65,7 @@ impl Builder {
 
     /// The settings that the fields mark as assumed. They follow their topics when `pair` reorders them.
     pub(super) fn assumed(&self) -> Vec<Setting> {
-        link::read_fields(self.fields(), &Given::default(), &[], None).0.assumed
+        self.read_without_keys(&[]).assumed
     }
 
     /// Whether a field was added only to complete the example, such as one topic's partition count for the other.

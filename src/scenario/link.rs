@@ -85,8 +85,6 @@ pub(super) const VERSION: &str = "v1:";
 pub const MAX_ROWS: usize = 40_000;
 /// The maximum length of a link's Redis commands, and of its cluster topology, in characters. Longer ones are omitted from the link.
 pub const MAX_TEXT: usize = 8_000;
-/// The maximum length of a topic's key pattern, in bytes; it may contain a schema.
-const MAX_KEY_PATTERN: usize = 2_000;
 /// Stands before the number of places in which records were seen, where those are too many for the link and come beside it.
 const BESIDE: char = '*';
 

@@ -5,6 +5,7 @@
 
 mod client;
 mod counted;
+mod fields;
 mod own;
 mod patterns;
 mod properties;

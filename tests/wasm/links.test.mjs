@@ -171,6 +171,8 @@ test("a link gives away what was typed, unless a preset says the same", () => {
     ["v1:a=9&rows=jakarta,70;medan,7", []],
     ["v1:rows=jakarta,70", ["keys"]],
     ["v1:rows=", []],
+    ["v1:patterns=tenant-<1..500>", ["keys"]],
+    ["v1:shares=globex,40", ["keys"]],
     ["rows=secret", ["keys"]],
     ["v1:b.name=rows=", []],
     ["v1:redis.command=MGET%20x", []],

@@ -195,7 +195,7 @@ export class Footer {
 
   /** @param {HTMLButtonElement | null} pressed */
   #click(pressed) {
-    const [now, { actions, choices }] = [this.#now, this.#context];
+    const [now, { actions }] = [this.#now, this.#context];
     if (!pressed || !now) return;
     const fix = ranked(now).find(({ id }) => id === pressed.value) ?? this.shown;
     switch (pressed.dataset.act) {
@@ -210,7 +210,7 @@ export class Footer {
       case 'save-names':
         return this.#page.saveTable('redis-renames');
       case 'confirm':
-        return awaitedCounts(now).forEach((field) => actions.edit(field, String(countOf(field, now, choices).value)));
+        return awaitedCounts(now).forEach((field) => actions.edit(field, String(countOf(field, now).value)));
       case 'confirm-clients':
         return awaitedClients(now).forEach(({ field, client }) => actions.edit(field, client));
       case 'risks':

@@ -22,7 +22,7 @@ export class RedisBar {
   further = el('div', { class: 'redis-bar' });
 
   /** @param {import('../element/controller.js').Context} context @param {import('./redis-command.js').RedisCommand} command */
-  constructor({ actions, choices, signal }, command) {
+  constructor({ actions, signal }, command) {
     const toggle = () => {
       const { report } = actions.current();
       const { field, isOn } = tagSwitch(report);
@@ -40,7 +40,7 @@ export class RedisBar {
     this.#switch.role = 'switch';
     this.#parts = new KeyParts(actions.edit, signal);
     this.#tags = el('div', { class: 'tagging' }, this.#switch, this.#groupBy, this.#parts.element);
-    this.#count = new Count('masters', choices, actions.edit, signal);
+    this.#count = new Count('masters', actions.edit, signal);
     this.#masters = el('div', { class: 'masters' }, this.#count.stepper);
     this.#try = button('link under', 'try-command', openCommand, signal);
     this.element = el(

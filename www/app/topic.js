@@ -51,9 +51,9 @@ export class Topic {
 
   /** @param {string} id @param {Context} context @param {Edit} edit @param {() => void} refocus @param {string} [place] for the layout */
   constructor(id, context, edit, refocus, place = id) {
-    const { choices, signal } = context;
+    const { signal } = context;
     this.#id = id;
-    this.count = new Count(id, choices, (_, text) => edit(this.#id, text), signal);
+    this.count = new Count(id, (_, text) => edit(this.#id, text), signal);
     this.#makeMenu = (/** @type {string} */ id) => {
       const menu = new Menu(`topic-${id}`, '', (menu) => topicSettings(id, context, { edit, menu, refocus }), signal);
       menu.popover.classList.add('topic-menu');

@@ -7,9 +7,6 @@
 const TRAVEL = 250;
 const TRACE = 1500;
 
-/** Changing only these fields moves no mark in a chart. */
-export const STILL = ['panel', 'pin', 'yours', 'trace.view', 'trace.compare', 'by', 'slots', 'records.step', 'lang', 'theme', 'a.name', 'b.name', 'topics'];
-
 export class Before {
   #ended;
   /** where marks come from for a moment @type {View | null} */

@@ -1,15 +1,9 @@
 // The form that an element's attributes ask for: the full page, a figure, or a compact figure with or without a caption, and which controls it has.
 
-/** The link fields whose value is one key. */
-export const KEY_FIELDS = ['pin', 'yours', 'trace.compare'];
+import { CONTROLS } from './field-table.js';
+
 /** The link fields that `controls` can list; figure/fields.js builds their controls. */
-export const CONTROL_FIELDS = /** @type {const} */ ([
-  ...['a', 'b', 'members', 'masters', 'change', 'backlog'],
-  ...['tags', 'redis.tags', 'redis.part', 'story', 'lookup', 'rollout', 'by', 'join', 'assignor', 'rate', 'capacity'],
-  ...KEY_FIELDS,
-  ...['a.client', 'a.format', 'a.key', 'a.salt', 'a.null'],
-  ...['b.client', 'b.format', 'b.key', 'b.salt', 'b.null'],
-]);
+export const CONTROL_FIELDS = Object.keys(CONTROLS);
 const LEVELS = ['all', 'basic', 'none'];
 
 /**
@@ -27,7 +21,7 @@ export function formOf({ controls, isCompact, hasCaption, isStatic }) {
   const listed = isLevel || isStatic ? [] : (controls?.match(/[^\s,]+/g) ?? []).map((item) => item.split('='));
   const names = [...new Set(listed.map(([name]) => name))];
   const options = Object.fromEntries(listed.flatMap(([name, values]) => (values ? [[name, values.split('|')]] : [])));
-  const isField = (/** @type {string} */ name) => /** @type {readonly string[]} */ (CONTROL_FIELDS).includes(name);
+  const isField = (/** @type {string} */ name) => CONTROL_FIELDS.includes(name);
   const fields = names.filter(isField);
   const usual = isCompact || fields.length > 0 ? 'none' : 'basic';
   const level = isStatic ? 'none' : isLevel && controls ? controls : usual;

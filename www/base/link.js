@@ -1,6 +1,7 @@
 // The outer form of a link: its text as it reads while that is short, the same text compressed while it is long. What both
 // mean, and what holds for ever, is in docs/links.md; the text itself is parsed and written by the engine alone.
 
+import { USER_DATA } from './field-table.js';
 import { fieldNames, splitLink } from './fields.js';
 
 /**
@@ -82,11 +83,8 @@ function cut(text) {
   return text.slice(0, Math.max(field, rows, 0));
 }
 
-/** Fields that tell others what a person typed, in the order in which they are named; words begin with `gives.`. */
-const TELLING = { rows: 'keys', yours: 'keys', 'trace.compare': 'keys', 'redis.command': 'commands', pin: 'pin', 'redis.layout': 'addresses', observed: 'observed' };
-
 /**
- * What a link gives away to whoever has it; what a preset says is nobody's. Whatever is said of that is asked for here.
+ * What a link gives away to whoever has it; what a preset says is nobody's. Each kind has a message `gives.KIND`.
  * @param {string} text a link's
  * @param {readonly {link: string}[]} presets
  */
@@ -94,7 +92,8 @@ export function givenAway(text, presets) {
   const known = new Set(presets.flatMap(({ link }) => splitLink(link)));
   const own = splitLink(text).filter((field) => !known.has(field) && !field.endsWith('='));
   const has = (/** @type {string} */ name) => own.some((field) => field.startsWith(`${name}=`));
-  const kinds = Object.entries(TELLING)
+  const kinds = Object.entries(USER_DATA)
+    .filter(([, what]) => what !== 'samples')
     // A pinned key tells more than the other keys only where these are not in the link, which then has their number.
     .filter(([name]) => has(name) && (name !== 'pin' || has('data')))
     .map(([, what]) => what);

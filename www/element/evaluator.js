@@ -1,6 +1,6 @@
 // Brings the engine's report up to date with the state, in slices that keep the page responsive.
 
-import { STILL } from '../base/before.js';
+import { STILL } from '../base/field-table.js';
 import { bytesOf, topicOf } from '../base/fields.js';
 import { hasFewKeys } from '../base/few-keys.js';
 import { ALL_ROWS, FIRST_ROWS } from '../base/session.js';

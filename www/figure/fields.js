@@ -1,6 +1,7 @@
 // A row with one control for each link field that the `controls` attribute lists.
 
 import { COUNTS, countOf } from '../base/counts.js';
+import { CONTROLS } from '../base/field-table.js';
 import { effectiveFields } from '../base/form.js';
 import { settingOf } from '../base/settings.js';
 import { ClientSelect } from '../panels/client-select.js';
@@ -13,8 +14,6 @@ import { Segments } from './segments.js';
 /** @typedef {import('../element/controller.js').Context} Context */
 /** @typedef {import('../ui/controls.js').Edit} Edit */
 /** `update` returns the control's caption. @typedef {{element: HTMLElement, update: (now: Now) => string}} Control */
-
-const SELECTS = /^(join|assignor|[ab]\.(format|key))$/;
 
 /**
  * A field's usual control.
@@ -32,7 +31,7 @@ function controlOf(field, context, edit, usual) {
   if (COUNTS.includes(field)) {
     const count = new NumberField(field, edit, signal);
     const update = (/** @type {Now} */ now) => {
-      const described = countOf(field, now, choices);
+      const described = countOf(field, now);
       count.update({ ...described, ...state(now) });
       return described.caption;
     };
@@ -42,7 +41,7 @@ function controlOf(field, context, edit, usual) {
     const select = new ClientSelect(field === 'a.client' ? 'a' : 'b', context);
     return { element: select.element, update: (now) => (select.show(now), select.element.ariaLabel ?? '') };
   }
-  const Kind = SELECTS.test(field) ? Select : TextField;
+  const Kind = CONTROLS[field].kind === 'menu' ? Select : TextField;
   const control =
     usual.length > 0 && Kind !== Select ? new Choice(field, usual, edit, signal) : new Kind(field, edit, signal);
   const update = (/** @type {Now} */ now) => {
@@ -80,7 +79,7 @@ function segmentsOf(field, values, { choices, signal }, edit) {
   const segments = new Segments(field, values, edit, signal);
   const update = (/** @type {Now} */ now) => {
     const { caption, value } = settingOf(field, now, choices);
-    segments.update(value, COUNTS.includes(field) ? countOf(field, now, choices).label : caption, (id) =>
+    segments.update(value, COUNTS.includes(field) ? countOf(field, now).label : caption, (id) =>
       now.labels.value(field, id),
     );
     return caption;

@@ -58,8 +58,8 @@ export class Sentence {
   /** A count in the text; `null` leaves another value as it is.  @param {string} field @param {Now} now */
   #count(field, now) {
     if (!COUNTS.includes(field)) return null;
-    const { choices, signal } = this.#context;
-    const { value, most, label } = countOf(field, now, choices);
+    const { signal } = this.#context;
+    const { value, most, label } = countOf(field, now);
     const scrub = this.#scrubs.get(field) ?? new Scrub(field, this.#edit, signal);
     this.#scrubs.set(field, scrub);
     return scrub.update(value, most, label, now.words);

@@ -1,9 +1,13 @@
 // Classifies text that is pasted or dropped into a text field, so that tool output and unrecognised text do not stay there.
 
+import { USER_DATA } from '../base/field-table.js';
 import { isKeys, needsClassifying } from './typed.js';
 
 /** The fields whose text goes into the link as it is. The others validate theirs. */
-const FREE_TEXT = ['add', 'rows', 'pin', 'yours', 'trace.compare', 'redis.command'];
+const FREE_TEXT = [
+  'add',
+  ...Object.keys(USER_DATA).filter((field) => ['keys', 'pin', 'commands'].includes(USER_DATA[field])),
+];
 
 /** Whether the text is what the field asks for. @param {string} field @param {string} text @param {import('./read.js').Detected} found */
 function belongsIn(field, text, { kind, value, extracted, hasSecret }) {

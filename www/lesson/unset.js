@@ -53,8 +53,6 @@ export function completed(step, scenarios, evaluate) {
 export const unsetText = (fields, now, choices) =>
   fields
     .map((field) =>
-      CONTROL_FIELDS.some((name) => name === field)
-        ? settingsText([field], now, choices)
-        : placeholder(now.report, field),
+      CONTROL_FIELDS.includes(field) ? settingsText([field], now, choices) : placeholder(now.report, field),
     )
     .join('; ');

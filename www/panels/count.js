@@ -6,21 +6,16 @@ import { setAttribute } from '../ui/dom.js';
 
 export class Count extends NumberField {
   #field;
-  #choices;
 
-  /**
-   * @param {string} field @param {import('../base/engine.js').Choices} choices
-   * @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal
-   */
-  constructor(field, choices, edit, signal) {
+  /** @param {string} field @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal */
+  constructor(field, edit, signal) {
     super(field, edit, signal);
     this.#field = field;
-    this.#choices = choices;
   }
 
   /** @param {Pick<import('../element/now.js').Now, 'report' | 'words' | 'draft' | 'issue'>} now @param {string} [field] */
   show(now, field = this.#field) {
-    const count = countOf(field, now, this.#choices);
+    const count = countOf(field, now);
     this.update({ ...count, draft: now.draft(field), issue: now.issue(field) });
     // The large steppers of the full page show it below the number.
     const unit = field === 'masters' ? 'page.unit.masters' : /^(a|b|t\d+)$/.test(field) && 'page.unit.partitions';

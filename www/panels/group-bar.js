@@ -25,7 +25,7 @@ export class GroupBar {
     this.#most = { members: catalog.maxMembers, steps: catalog.maxSteps };
     this.membersLabel = el('span', { 'aria-hidden': 'true' });
     // Another size is another group: it starts anew, without what happened to this one.
-    this.members = new Count('members', catalog, (field, text) => {
+    this.members = new Count('members', (field, text) => {
       if (this.#steps.length > 0) edit('steps', '');
       edit(field, text);
     }, signal);

@@ -134,7 +134,7 @@ export class RedisCard {
     this.parts = new KeyParts(edit, signal);
     this.tagsRow = el('div', { class: 'row' }, this.tagsLabel, this.tags.element);
     this.mastersLabel = el('span', { 'aria-hidden': 'true' });
-    this.masters = new Count('masters', catalog, edit, signal);
+    this.masters = new Count('masters', edit, signal);
     this.pasted = el('b', { hidden: true });
     this.layout = new LayoutBox(edit, signal);
     this.more = new MorePatterns(catalog.maxMorePatterns, edit, signal);

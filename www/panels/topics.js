@@ -25,7 +25,7 @@ class TopicCard {
   /** @param {'a' | 'b'} id @param {Context} context @param {import('../ui/controls.js').Edit} edit */
   constructor(id, context, edit) {
     this.#id = id;
-    const count = (this.count = new Count(id, context.choices, edit, context.signal));
+    const count = (this.count = new Count(id, edit, context.signal));
     const { name, client, format, rare } = (this.fields = new TopicFields(id, context, edit));
     name.input.classList.add('name');
     this.fields.issues.push(count.issue.element);

@@ -65,7 +65,7 @@ export class Planner {
     this.topic = new Choice('plan.topic', ['existing', 'new'], edit, signal);
     this.keys = new Choice('plan.keys', ['stable', 'changing'], edit, signal);
     this.count = new NumberField('change', edit, signal);
-    this.consumers = new Count('members', choices, resize, signal);
+    this.consumers = new Count('members', resize, signal);
     this.assignor = new Select('assignor', edit, signal);
     this.rate = new TextField('rate', edit, signal);
     this.capacity = new TextField('capacity', edit, signal);

@@ -11,14 +11,12 @@ import { el, setAttribute, setText } from '../ui/dom.js';
 const FIELDS = { join: ['a', 'members', 'b'], resize: ['a', 'b', 'change', 'backlog', 'members'] };
 
 export class Counts {
-  #choices;
   #row = el('div');
   #fields;
   element = el('div', { class: 'replay-counts' }, this.#row);
 
   /** @param {import('../element/controller.js').Context} context @param {import('../ui/controls.js').Edit} edit */
-  constructor({ choices, signal }, edit) {
-    this.#choices = choices;
+  constructor({ signal }, edit) {
     this.#fields = FIELDS.resize.map((id) => {
       const [field, caption] = [new NumberField(id, edit, signal), el('span', { 'aria-hidden': 'true' })];
       return { id, field, caption, element: el('div', { 'data-count': id }, caption, field.stepper) };
@@ -48,7 +46,7 @@ export class Counts {
     const unit = now.words.label('partitions', {});
     const counted = story === 'join' ? ['a', 'b'] : ['change'];
     for (const { id, field, caption, element } of this.#fields) {
-      const { caption: text, ...described } = countOf(id, now, this.#choices);
+      const { caption: text, ...described } = countOf(id, now);
       element.hidden = !ids.includes(id);
       setText(caption, text);
       setAttribute(element, 'data-unit', counted.includes(id) && unit);

@@ -39,7 +39,7 @@ function oneControl(now, choices, onChange) {
   const labelOf = (/** @type {string} */ field) => {
     if (field === 'none') return words.text('embed.none');
     if (field === 'yours') return words.text('embed.yours');
-    return COUNTS.includes(field) ? countOf(field, now, choices).label : settingOf(field, now, choices).caption;
+    return COUNTS.includes(field) ? countOf(field, now).label : settingOf(field, now, choices).caption;
   };
   const group = el(
     'div',

@@ -57,6 +57,51 @@ fn setting(text: &str) -> Result<(String, String), &'static str> {
     Ok((field.into(), value.into()))
 }
 
+/// `KEY=PERCENT%`.
+#[derive(Clone)]
+pub struct Share {
+    /// A literal key, or one of the patterns.
+    pub name: String,
+    /// A decimal number from 0 to 100.
+    pub percent: String,
+}
+
+/// The number in a text such as `40%` or `0.5%`.
+fn percent(text: &str) -> Option<&str> {
+    let number = text.trim().strip_suffix('%')?;
+    number.split('.').all(|digits| digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(number)
+}
+
+fn share(text: &str) -> Result<Share, &'static str> {
+    let parts = text.rsplit_once('=').filter(|(name, _)| !name.is_empty());
+    let (name, value) = parts.ok_or("expected KEY=PERCENT%, such as globex=40%")?;
+    let is_in_range = |number: &&str| number.parse::<f64>().is_ok_and(|number| number <= 100.0);
+    let percent = percent(value).filter(is_in_range).ok_or("expected a share from 0% to 100%, such as globex=40%")?;
+    Ok(Share { name: name.into(), percent: percent.into() })
+}
+
+fn pattern(text: &str) -> Result<String, &'static str> {
+    if text.is_empty() {
+        return Err("expected a pattern, such as 'tenant-<1..500>'");
+    }
+    // The page reads this as a share, so it must not silently become part of the keys.
+    if text.rsplit_once(',').is_some_and(|(_, end)| percent(end).is_some()) {
+        return Err("a pattern's share is a separate flag: --share 'PATTERN=PERCENT%'");
+    }
+    Ok(text.into())
+}
+
+/// Keys that are described rather than listed.
+#[derive(Args)]
+pub struct Described {
+    /// Generate keys, such as 'tenant-<1..500>', 'sku-<001..500>' or '<uuid:2000>'; can be repeated
+    #[arg(long = "pattern", value_name = "PATTERN", value_parser = pattern)]
+    pub patterns: Vec<String>,
+    /// A key's or a pattern's share of the traffic, such as globex=40%. The other keys divide the rest; can be repeated
+    #[arg(long = "share", value_name = "KEY=PERCENT%", value_parser = share)]
+    pub shares: Vec<Share>,
+}
+
 /// The flags of all five commands.
 #[derive(Args)]
 pub struct Common {
@@ -98,6 +143,8 @@ pub struct Join {
     pub topics: Vec<Topic>,
     #[command(flatten)]
     pub files: KeyFiles,
+    #[command(flatten)]
+    pub described: Described,
     /// Exit with status 1 unless all topics have the same key bytes, partition count and partitioner
     #[arg(long, value_name = "CHECK")]
     pub expect: Option<Expected>,
@@ -114,9 +161,11 @@ pub struct Join {
 Examples:
   copartition load tenants.csv -p 12 --client librdkafka
   copartition load tenants.csv -p 12 --client librdkafka --on 7
+  copartition load -p 12 --client java --pattern 'tenant-<1..500>' \\
+    --share globex=40%
   copartition load orders.csv -p 12 --client java --key region --max-skew 1.5")]
 pub struct Load {
-    /// A file of keys, records or offsets [default: stdin]
+    /// A file of keys, records or offsets [default: stdin, unless --pattern is given]
     #[arg(value_name = "FILE", conflicts_with = "keys")]
     pub file: Vec<OsString>,
     /// Partition count of the topic, unless the file shows it
@@ -128,6 +177,8 @@ pub struct Load {
     /// The same as FILE
     #[arg(long, value_name = "FILE", hide_short_help = true)]
     pub keys: Vec<OsString>,
+    #[command(flatten)]
+    pub described: Described,
     /// Exit with status 1 if the busiest partition exceeds this multiple of the mean
     #[arg(long, value_name = "RATIO", value_parser = ratio)]
     pub max_skew: Option<f64>,
@@ -168,7 +219,8 @@ pub struct Consumers {
 #[command(after_help = "\
 Examples:
   copartition resize 12 18
-  copartition resize orders:12:sarama 24 --keys ids.csv")]
+  copartition resize orders:12:sarama 24 --keys ids.csv
+  copartition resize 12 18 --pattern 'order-<1..100000>'")]
 pub struct Resize {
     /// The current partition count, or the topic as NAME:COUNT[:CLIENT]
     #[arg(value_parser = topic_or_count)]
@@ -182,6 +234,8 @@ pub struct Resize {
     #[command(flatten)]
     pub files: KeyFiles,
     #[command(flatten)]
+    pub described: Described,
+    #[command(flatten)]
     pub common: Common,
 }
 
@@ -190,7 +244,8 @@ pub struct Resize {
 #[command(after_help = "\
 Examples:
   copartition redis MGET cart:1 user:1
-  copartition redis --keys scan.txt --tag auto")]
+  copartition redis --keys scan.txt --tag auto
+  copartition redis --pattern 'cart:<1..5000>' --masters 6")]
 pub struct Redis {
     /// A command with its arguments. Put -- before it if an argument starts with a hyphen
     #[arg(allow_negative_numbers = true)]
@@ -198,6 +253,8 @@ pub struct Redis {
     /// A file of keys, or the output of redis-cli (- for stdin); can be repeated
     #[arg(long, value_name = "FILE")]
     pub keys: Vec<OsString>,
+    #[command(flatten)]
+    pub described: Described,
     /// Try a hash tag around this part of each key: auto (the shared id), last, or a position from 1; none removes the tags
     #[arg(long, value_name = "PART")]
     pub tag: Option<String>,

@@ -53,6 +53,9 @@ fn refuse(scenario: &Scenario, request: &Request) -> Result {
     let stop = |id: &str, field: &str, client: &str| {
         Err(request.words.with(&format!("cli.filter.{id}"), &[("field", field), ("client", client)], 1).into())
     };
+    if let Some(field) = ["patterns", "shares"].into_iter().find(|field| request.sets(field)) {
+        return stop("drawn", field, "");
+    }
     if scenario.drawn.is_some() {
         return stop("drawn", "workload", "");
     }

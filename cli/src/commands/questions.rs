@@ -13,12 +13,14 @@ use super::open;
 use super::partition_keys::PartitionKeys;
 use crate::Result;
 use crate::args::questions::{self as args, Common, On, Topic};
+use crate::input::described;
 use crate::input::request::{Argument, Request};
 use crate::input::source::Source;
 use crate::output::{hints, terminal};
 
 pub fn join(args: &args::Join) -> Result<ExitCode> {
     let mut request = request(Panel::Mapping, &args.files.keys, &args.common)?;
+    described::add(&mut request, &args.described)?;
     set_topics(&mut request, &args.topics)?;
     request.set("join", Join::Keyed.id());
     respond(request, &args.common, Checks { expect: args.expect, max_skew: None }, args.on.as_ref())
@@ -26,6 +28,7 @@ pub fn join(args: &args::Join) -> Result<ExitCode> {
 
 pub fn load(args: &args::Load) -> Result<ExitCode> {
     let mut request = request(Panel::Load, &[&args.file[..], &args.keys].concat(), &args.common)?;
+    described::add(&mut request, &args.described)?;
     require_input(&mut request, "cli.needs.file")?;
     request.declare(Argument::Flag("--partitions"), "a", args.partitions);
     set_client(&mut request, Argument::Flag("--client"), TopicId::A, args.client.as_deref());
@@ -45,6 +48,7 @@ pub fn consumers(args: &args::Consumers) -> Result<ExitCode> {
 
 pub fn resize(args: &args::Resize) -> Result<ExitCode> {
     let mut request = request(Panel::Change, &args.files.keys, &args.common)?;
+    described::add(&mut request, &args.described)?;
     if args.from.client.is_some() && args.client.is_some() {
         return Err(request.words.text("cli.clientTwice").into());
     }
@@ -58,6 +62,7 @@ pub fn resize(args: &args::Resize) -> Result<ExitCode> {
 
 pub fn redis(args: &args::Redis) -> Result<ExitCode> {
     let mut request = request(Panel::Redis, &args.keys, &args.common)?;
+    described::add(&mut request, &args.described)?;
     if args.command.is_empty() {
         require_input(&mut request, "cli.needs.command")?;
     } else if let [file] = &args.command[..]
@@ -103,10 +108,13 @@ fn request(panel: Panel, files: &[OsString], common: &Common) -> Result<Request>
     Ok(request)
 }
 
-/// Falls back to a redirected stdin, and without one fails with this message.
+/// Without a file or a pattern, falls back to a redirected stdin. Fails with this message if there are no keys at all.
 fn require_input(request: &mut Request, message: &str) -> Result {
-    if request.sources.is_empty() {
-        request.sources.push(Source::redirected().ok_or_else(|| request.words.text(message))?);
+    if request.sources.is_empty() && !request.sets("patterns") {
+        request.sources.extend(Source::redirected());
+        if request.sources.is_empty() && !request.sets("shares") {
+            return Err(request.words.text(message).into());
+        }
     }
     Ok(())
 }

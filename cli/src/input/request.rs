@@ -15,7 +15,7 @@ use copartition::scenario::preset::ALL as PRESETS;
 use copartition::scenario::{Issue, Lang, Setting, TopicId, link};
 
 use super::link::{link_fields, link_in};
-use super::nearest::{FIELDS, choices, clients_of_language, nearest, plain, with_names};
+use super::nearest::{choices, clients_of_language, fields, nearest, plain, with_names};
 use super::source::Source;
 use crate::output::terminal;
 use crate::{Result, args};
@@ -190,24 +190,33 @@ impl Request {
             .split_once('.')
             .filter(|(topic, _)| TopicId::from_id(topic).is_some())
             .map_or(&**field, |(_, name)| name);
+        // What the field accepts, by the kind of mistake or else by the field.
+        let hints = [format!("cli.hint.{code}"), format!("cli.hint.{setting}")];
+        let hint = hints.iter().find(|id| *code != "counted" && self.words.has(id));
         let (message, names) = match *code {
-            "unknown-field" => (say("cli.unknownField"), nearest(given, plain(FIELDS.iter().copied()))),
+            "unknown-field" => (say("cli.unknownField"), nearest(given, fields(given))),
             "no-column" => (say("cli.noColumn"), nearest(given, plain(columns.iter().filter(|name| !name.is_empty())))),
             "not-a-choice" => match clients_of_language(given).filter(|_| setting == "client") {
                 Some(clients) => (say("cli.language"), clients),
-                None => (say("cli.notPossible"), nearest(given, choices(field))),
+                None => {
+                    let mut names = nearest(given, choices(field));
+                    if names.is_empty() && hint.is_none() {
+                        names.extend(choices(field).into_iter().map(|(name, _)| name));
+                    }
+                    (say("cli.notPossible"), names)
+                }
             },
             "ambiguous-client" => return Err(say("issue.ambiguous-client").into()),
             "counted" | "too-many-topics" | "not-a-pair" | "not-a-rate" | "observed-too-long" | "observed-damaged" => {
                 (say(&format!("issue.{code}")), Vec::new())
             }
+            "shares-over-100" => (say("cli.sharesOver100"), Vec::new()),
+            "needs-key-list" => (say("cli.needsKeyList"), Vec::new()),
             "rows-not-in-link" | "seen-not-in-link" => (say("cli.noKeys"), Vec::new()),
             _ => (say("cli.notPossible"), Vec::new()),
         };
         let mut message = with_names(&self.words, message, &names);
-        // What the field accepts, by the kind of mistake or else by the field.
-        let hints = [format!("cli.hint.{code}"), format!("cli.hint.{setting}")];
-        if let Some(hint) = hints.iter().find(|id| *code != "counted" && self.words.has(id)) {
+        if let Some(hint) = hint {
             message = format!("{message} {}", say(hint));
         }
         Err(message.into())

@@ -2,6 +2,7 @@
 
 mod cluster_output;
 mod commands;
+mod described;
 #[cfg(unix)]
 mod docs;
 mod filter;
@@ -177,6 +178,12 @@ fn what_is_not_known_is_an_error_with_the_nearest_names() {
         ("--client kafka-node", "Choose one of: kafka-node-first, kafka-node-cyclic, kafka-node-keyed."),
         ("v1:b.cleint=java", "Unknown field “b.cleint”. Try one of: b.client"),
         ("panel=maping", "Did you mean mapping?"),
+        ("plan.keys=literal", "Try one of: changing, stable."),
+        ("redis.keys=stable", "Try one of: literal, patterns."),
+        ("rollout=later", "Try one of: now, drain, new-topic."),
+        ("redis.server=zzzz", "Try one of: redis-7.0, redis-7.4,"),
+        ("redis.part=zzzz", "Expected id, last, tag"),
+        ("t4.cleint=java", "Try one of: t4.client"),
         ("a=0", "Invalid value “0” for a. The minimum is 1."),
         ("--a 0", "expected a whole number from 1 to 10000"),
         ("--client zzzz", "Invalid value “zzzz” for --client."),
@@ -247,7 +254,7 @@ fn markdown_takes_no_key_for_markup() {
 fn completions_and_the_manual_page_name_every_option() {
     let manual = out("manual", None);
     let bash = out("completions bash", None);
-    for option in ["--expect", "--b-client", "--markdown", "--rest", "--schema"] {
+    for option in ["--expect", "--b-client", "--markdown", "--rest", "--schema", "--pattern", "--share"] {
         assert!(manual.replace("\\-", "-").contains(option) && bash.contains(option), "{option}");
     }
 }

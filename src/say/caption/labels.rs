@@ -5,7 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use crate::{
     report::TopicSettings,
     say::{Voice, names, panel::chart_area_text},
-    scenario::TopicId,
+    scenario::{Field, TopicId, fields::ControlKind},
 };
 
 /// Topic A or B and the rest of a field, as in `b.client`.
@@ -17,30 +17,9 @@ fn of_topic(field: &str) -> Option<(TopicId, &str)> {
 impl Voice<'_> {
     /// The label of a figure's only control; `None` for a field that is not a choice.
     pub(crate) fn control_label(&self, field: &str) -> Option<String> {
-        let (topic, setting) = of_topic(field).unwrap_or((TopicId::A, field));
-        let id = match setting {
-            "" => "figure.count",
-            "client" => "figure.client",
-            "key" => "figure.key",
-            "format" => "topic.formatOf",
-            "salt" => "topic.saltOf",
-            "null" => "topic.nullOf",
-            "members" => "records.field.members",
-            "change" => "records.field.change",
-            "backlog" => "records.field.backlog",
-            "masters" => "redis.masters",
-            "tags" | "redis.tags" => "redis.tags",
-            "redis.part" => "page.groupBy",
-            "story" => "records.story",
-            "lookup" => "records.lookup",
-            "rollout" => "records.rollout",
-            "by" => "measure.label",
-            "join" => "topic.join",
-            "assignor" => "consumers.assignor",
-            "rate" => "plan.field.rate",
-            "capacity" => "plan.field.capacity",
-            _ => return None,
-        };
+        let control = Field::control(field).filter(|control| control.kind != ControlKind::Key)?;
+        let topic = of_topic(field).map_or(TopicId::A, |(topic, _)| topic);
+        let id = control.sole_label.unwrap_or(control.label);
         let mut label = self.words.with(id, &[("topic", &self.report.settings.topic(topic).name)], 1);
         // The other labels can start with a topic's name.
         if let Some(first) = label.get_mut(..1).filter(|_| of_topic(field).is_none()) {
@@ -51,7 +30,9 @@ impl Voice<'_> {
 
     /// The short name of one of a field's values.
     pub(crate) fn value_name(&self, field: &str, value: &str) -> String {
-        let named = |group: &str| self.words.text(&format!("{group}.{value}"));
+        if let Some(group) = Field::control(field).and_then(|control| control.value_names) {
+            return self.words.text(&format!("{group}.{value}"));
+        }
         let mut parts = self.report.redis.tagging.iter().flat_map(|tagging| &tagging.parts);
         match of_topic(field).map_or(field, |(_, setting)| setting) {
             "client" if value.contains('/') && !names::chosen(value).is_empty() => names::chosen(value),
@@ -59,31 +40,20 @@ impl Voice<'_> {
             "key" => value.replace('+', " + "),
             "assignor" => names::assignor_short(value),
             "redis.part" => parts.find(|part| part.id == value).map_or(value, |part| &part.text).into(),
-            "tags" | "redis.tags" => named("redis"),
-            "by" => named("measure"),
-            group @ ("format" | "join") => named(group),
-            group @ ("story" | "lookup" | "rollout") => named(&format!("records.{group}")),
             _ => value.into(),
         }
     }
 
     /// The values that a field has without a list; empty if it has many.
     pub(crate) fn usual_values(&self, field: &str) -> Vec<String> {
-        let values: &[&str] = match field {
-            "a.key" | "b.key" => {
-                let columns = self.report.settings.columns.iter().zip(1..);
-                return columns
-                    .map(|(name, number)| if name.is_empty() { format!("{number}") } else { name.clone() })
-                    .collect();
-            }
-            "tags" | "redis.tags" => &["off", "on"],
-            "story" => &["join", "resize"],
-            "lookup" => &["consumer", "partition", "global"],
-            "rollout" => &["now", "drain", "new-topic"],
-            "by" => &["traffic", "keys"],
-            _ => &[],
-        };
-        values.iter().copied().map(String::from).collect()
+        if let Some((_, "key")) = of_topic(field) {
+            let columns = self.report.settings.columns.iter().zip(1..);
+            return columns
+                .map(|(name, number)| if name.is_empty() { format!("{number}") } else { name.clone() })
+                .collect();
+        }
+        let has_segments = Field::control(field).is_some_and(|control| control.kind == ControlKind::Segments);
+        Field::named(field).filter(|_| has_segments).into_iter().flat_map(Field::ids).map(String::from).collect()
     }
 
     /// For each rail of the Mapping chart, the setting in which the topics differ, or else the controlled one. `None` without two rails.

@@ -16,15 +16,13 @@ use crate::{
         Consumers, Issue, Join, Lang, MAX_MASTERS, MAX_MORE_PATTERNS, MAX_PARTITIONS, MIN_SLOTS, Measure, PLACEHOLDER,
         Panel, Redis, Scenario, Theme,
         consumers::{MAX_MEMBERS, SHARE_GROUP},
+        fields::MAX_REDIS_PATTERN,
         issue, layout, partitions, plan,
         replay::{MAX_BACKLOG, Rollout, Store, Story},
         tagging::{Part, TagOptions},
         trace::TraceView,
     },
 };
-
-/// How long a pattern may be, in bytes.
-const MAX_PATTERN: usize = 200;
 
 /// What an issue calls a setting that is chosen automatically while no link sets it, as the theme is.
 const AUTOMATIC: &str = "auto";
@@ -80,8 +78,8 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         }
         "redis.keys" => flag(field, text, ["patterns", "literal"], literal_keys.get_or_insert_default(), issues),
         "redis.tags" | "redis.part" => tagging(field, text, scenario.tagging_mut(), issues),
-        "redis.a" => pattern(field, text, &mut redis.pattern_a, MAX_PATTERN, issues),
-        "redis.b" => pattern(field, text, &mut redis.pattern_b, MAX_PATTERN, issues),
+        "redis.a" => pattern(field, text, &mut redis.pattern_a, MAX_REDIS_PATTERN, issues),
+        "redis.b" => pattern(field, text, &mut redis.pattern_b, MAX_REDIS_PATTERN, issues),
         "redis.more" => more_patterns(field, text, redis, issues),
         "slots" => slots(field, text, &mut view.slots, issues),
         "redis.command" => redis.command = Some(bytes),
@@ -158,7 +156,7 @@ fn more_patterns(field: &str, text: &str, redis: &mut Redis, issues: &mut Vec<Is
             issue::record(issues, field, "too-many", text, &MAX_MORE_PATTERNS.to_string());
             return;
         }
-        if text.contains(PLACEHOLDER) && text.len() <= MAX_PATTERN {
+        if text.contains(PLACEHOLDER) && text.len() <= MAX_REDIS_PATTERN {
             redis.more_patterns.push(text.to_string());
         } else {
             issue::record(issues, field, "not-a-pattern", text, "");

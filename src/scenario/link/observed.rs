@@ -23,15 +23,12 @@ use crate::{
     },
     scenario::{
         Client, Issue, Join, MAX_TOPICS, Panel, Scenario, Setting, Table, Topic, TopicId, consumers::MAX_MEMBERS,
-        is_topic_name, issue, partitions,
+        fields::MAX_INTERVAL, is_topic_name, issue, partitions,
     },
 };
 
 /// The most characters of observations. A compressed link unpacks to a million at most.
 const MAX_LENGTH: usize = 850_000;
-
-/// The most seconds between two snapshots: 30 days.
-const MAX_INTERVAL: u32 = 2_592_000;
 
 /// The numbers of Redis masters that a scenario takes from the output. A cluster needs at least three.
 const MASTER_COUNTS: core::ops::RangeInclusive<usize> = 3..=1000;

@@ -3,7 +3,7 @@
 use alloc::{format, rc::Rc, string::ToString, vec::Vec};
 
 use super::{
-    BESIDE, MAX_KEY_PATTERN, PATTERN, PLAIN,
+    BESIDE, PATTERN, PLAIN,
     builder::Fields,
     decode_text, encode,
     table::{check_columns, read_names, read_rows, write_names, write_rows},
@@ -13,7 +13,7 @@ use crate::{
     key::Format,
     scenario::{
         Issue, Join, MAX_NULL_SHARE, MAX_PARTITIONS, MAX_SCHEMA, MAX_TOPICS, Scenario, Seen, Setting, Shards, Topic,
-        TopicId, is_topic_name, issue, keyed::MAX_SALT, partitions,
+        TopicId, fields::MAX_KEY_PATTERN, is_topic_name, issue, keyed::MAX_SALT, partitions,
     },
 };
 
