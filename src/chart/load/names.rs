@@ -9,7 +9,10 @@ use super::layout::Plot;
 use crate::{
     chart::{geometry::Rect, key_labels, number, pen::Pen, scene::Font, theme::Rgb},
     order::OrderBy,
-    report::{Report, load::HotKey},
+    report::{
+        Report,
+        load::{Bar, HotKey},
+    },
     text::shorten::columns,
 };
 
@@ -35,6 +38,8 @@ const TOTAL_CLEARANCE: f64 = 24.0;
 const TOTAL_REACH: f64 = 40.0;
 /// The name of any but the first hot key is left out if it would be further above its bar than this.
 const MAX_LIFT: f64 = 44.0;
+/// Nearer to another bar, it would seem to belong to that one.
+const MIN_DISTANCE_TO_OTHERS: f64 = 24.0;
 const LINE_HEIGHT: f64 = 15.0;
 const MAX_NAMES_BESIDE: usize = 8;
 
@@ -96,7 +101,12 @@ pub(super) fn draw_beside(pen: &mut Pen, plot: &Plot, report: &Report) {
         let is_clear = |(text, rect): &(String, Rect)| {
             let is_readable = *text == hot.key || columns(text) >= MIN_COLUMNS;
             let is_near = rect.center_y() >= (plot.bar_top(bar) - MAX_LIFT).max(plot.top - TOTAL_CLEARANCE);
-            rank == 0 || (is_readable && is_near && !taken.iter().any(|other| overlap(*other, *rect)))
+            let competes = |(index, other): (usize, &Bar)| {
+                let distance = (plot.center_x(index) - rect.center_x()).abs() - rect.width / 2.0;
+                other.first != bar.first && plot.bar_top(other) < rect.bottom() && distance < MIN_DISTANCE_TO_OTHERS
+            };
+            let is_unambiguous = !plot.bars.iter().enumerate().any(competes);
+            rank == 0 || (is_readable && is_near && is_unambiguous && !taken.iter().any(|other| overlap(*other, *rect)))
         };
         let Some((text, rect)) = places_beside(pen, plot, report, hot, segment).into_iter().find(is_clear) else {
             continue;
