@@ -127,18 +127,13 @@ fn inconclusive_sample(voice: &Voice, load: &TopicLoad, lead_id: &str, rest_id: 
     Sentence::new(voice.message_with(lead_id, &values), voice.message_with(rest_id, &values))
 }
 
-/// Whether the keys come from patterns, and none has a share.
-fn are_keys_equal(voice: &Voice) -> bool {
-    voice.report.load.has_patterns && !voice.report.load.has_shares
-}
-
 /// The verdict, with the share of the hot keys or else of the busiest partition.
 fn lead(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text {
     let has_one_partition = settings.partitions == 1;
     // For example, "Hot key: {key} has {share} of the traffic" or "Uneven load: partition {n} has {share} of the traffic".
     let (of_all_traffic, of_keyed_traffic) = match skew {
         _ if has_one_partition => ("say.load.onlyPartition", "say.load.onlyPartition.keyed"),
-        Skew::Even if are_keys_equal(voice) => ("say.load.isEven.pattern", "say.load.isEven.keyed"),
+        Skew::Even if voice.report.load.has_only_patterns() => ("say.load.isEven.pattern", "say.load.isEven.keyed"),
         Skew::Even => ("say.load.isEven", "say.load.isEven.keyed"),
         Skew::HotKey if load.hot_keys.len() > 1 => ("say.load.hotKeys", "say.load.hotKeys.keyed"),
         Skew::HotKey => ("say.load.hotKey", "say.load.hotKey.keyed"),
@@ -171,7 +166,7 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
     let keys_on_busiest = busiest_row(load).map_or(0, |row| row.keys);
     // All but one of these messages give the busiest partition's ratio to the mean. The comments quote what they add.
     let id = match skew {
-        Skew::Even if are_keys_equal(voice) => "say.load.even.pattern",
+        Skew::Even if voice.report.load.has_only_patterns() => "say.load.even.pattern",
         Skew::Even => "say.load.even",
         // "Each has more than a partition's average load. …"
         Skew::HotKey if load.hot_keys.len() > 1 => "say.load.hot-keys",

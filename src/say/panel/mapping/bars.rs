@@ -15,7 +15,8 @@ use crate::{
 
 /// Whether the bars show traffic that differs from the number of keys.
 fn shows_traffic(voice: &Voice) -> bool {
-    voice.report.settings.measure() == Measure::Traffic && !voice.report.load.a.is_unique
+    let load = &voice.report.load;
+    voice.report.settings.measure() == Measure::Traffic && !load.a.is_unique && !load.has_only_patterns()
 }
 
 /// Whether the mismatched part of the bars is exactly the traffic that a join misses. With different key bytes, it would miss more.
