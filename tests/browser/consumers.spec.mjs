@@ -157,7 +157,7 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await expect(page.locator('.view [data-field="joined"]')).toBeHidden();
   await disclose(page, "checks");
   await expect(page.locator(".lights li")).toHaveText([/all consumers active\?/, /even load\?/]);
-  await expect(page.locator(".keylist")).not.toContainText("different consumers");
+  await expect(page.locator(".keyview")).not.toContainText("different consumers");
   // The strip has the same numbers for every assignor, and the fix is measured.
   await disclose(page, "more");
   const cell = (id, size) => page.locator(`table[data-table="consumers-strip"] [data-assignor="${id}"] [data-col="${size}"]`);

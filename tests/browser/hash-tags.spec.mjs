@@ -85,6 +85,6 @@ test("a bare id joins the example's pairs, and a complete key is hashed as typed
   await add('MAPL');
   await expect(sentence(page)).toContainText('market:MAPL');
   await add('shop:eu:cart:17');
-  await expect(page.locator('.keylist li').first()).toHaveText(/^shop:eu:cart:17.*6284$/);
-  await expect(page.locator('.keylist .name')).toHaveText(['shop:eu:cart:17', 'MAPL']);
+  await expect(page.locator('.keylist li').last()).toHaveText(/^shop:eu:cart:17.*6284$/);
+  await expect(page.locator('.keylist .name')).toHaveText(['MAPL', 'shop:eu:cart:17']);
 });

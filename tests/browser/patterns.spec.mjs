@@ -63,6 +63,7 @@ test('"one of 500 tenants has 40%: what helps?" takes at most eight actions', as
   await user.click(input(page));
   await user.type('tenant-7,40%\n');
   await expect(headline(page)).toContainText('tenant-7 is a hot key, with 40%');
+  await user.click(button(page, 'Confirm count'));
   await expect(page.locator('.fix')).toContainText(/salt/i);
   expect((await report(page)).keys.distinct).toBe(500);
   await user.click(button(page, 'Preview'));

@@ -5,7 +5,7 @@ import { act, axe, closeMenu, expect, field, menu, open, panel, sentence, settle
 test('a file leads to a recommendation, and a selected count has its command', async ({ page }) => {
   await open(page, '', false);
   await page.locator('input[type="file"]').first().setInputFiles('tests/fixtures/workloads/tenants.csv');
-  await expect(page.locator('.keylist')).toContainText('tenant-01');
+  await expect(page.locator('.keyview')).toContainText('tenant-01');
   await field(page, 'a').fill('6');
   await panel(page, 'plan');
   await field(page, 'members').fill('8');

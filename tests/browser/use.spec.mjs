@@ -53,7 +53,7 @@ test("a key is added, several when several lines are pasted, and a table when it
   await paste(add, "ADRO\t5\nBRIS\t6\n");
   const keys = page.locator(".keylist li .name");
   // Of the example, only the typed key stays.
-  await expect(keys).toHaveText(["BBNI", "BRIS", "ADRO"]);
+  await expect(keys).toHaveText(["BBNI", "ADRO", "BRIS"]);
   await field(page, "a").fill("6");
   // Weighted keys open on Load.
   await expect(page.getByRole("tab", { name: "Load" })).toHaveAttribute("aria-selected", "true");

@@ -125,6 +125,7 @@ export class DescribedRow {
   /** @param {Described} row @param {Now['words']} words */
   #showCount({ isPattern, canCount, count, share }, words) {
     this.#many.hidden = !isPattern;
+    if (!isPattern) return setText(this.#each, '');
     this.count.disabled = !canCount;
     show(this.count, words.number(count));
     const each = share / count;
