@@ -107,6 +107,9 @@ impl Expansion {
     }
 }
 
+/// Rows that have a share together, with its percentage.
+type Percentages = Vec<(Range<usize>, Weight)>;
+
 /// How the traffic is divided between some rows that have a share, and the rest.
 pub(crate) struct Division {
     /// Rows, and their part of the traffic from 0 to 1.
@@ -118,7 +121,7 @@ pub(crate) struct Division {
 
 impl Division {
     /// Without other rows, or above 100%, the percentages are scaled to make up the whole.
-    pub fn new(keys: &Table, mut percentages: Vec<(Range<usize>, Weight)>) -> Self {
+    pub fn new(keys: &Table, mut percentages: Percentages) -> Self {
         percentages.retain(|(rows, _)| !rows.is_empty());
         // A pattern's rows all have the same weight.
         let weight_of = |rows: &Range<usize>| keys.weight(rows.start).thousandths() * rows.len() as u64;
@@ -163,7 +166,7 @@ impl Description {
         !self.shares.is_empty() || self.patterns.iter().any(|(_, percent)| percent.is_some())
     }
 
-    fn percentages(&self, expansion: &Expansion) -> Vec<(Range<usize>, Weight)> {
+    fn percentages(&self, expansion: &Expansion) -> Percentages {
         let of_keys =
             expansion.shared_rows.iter().zip(&self.shares).map(|(row, (_, percent))| (*row..row + 1, *percent));
         let patterns = expansion.pattern_rows.iter().zip(&self.patterns);
@@ -173,7 +176,7 @@ impl Description {
     fn apply(self, literal: Rc<Table>, cache: &Cache, budget: &Budget) -> Resumable<Described> {
         type Keys = (Rc<Table>, Vec<Pattern>, Vec<Vec<u8>>);
         static EXPAND: Job<Keys, Expansion> = Job::with_cache_size(1);
-        static WEIGH: Job<(Rc<Table>, Vec<(Range<usize>, Weight)>), Table> = Job::with_cache_size(1);
+        static WEIGH: Job<(Rc<Table>, Percentages), Table> = Job::with_cache_size(1);
         let patterns = self.patterns.iter().map(|(pattern, _)| pattern.clone()).collect();
         let keys = (Rc::clone(&literal), patterns, self.shares.iter().map(|(key, _)| key.clone()).collect());
         let start = || Ok(Expansion::start(&literal, &self));

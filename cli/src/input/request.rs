@@ -196,16 +196,17 @@ impl Request {
         let (message, names) = match *code {
             "unknown-field" => (say("cli.unknownField"), nearest(given, fields(given))),
             "no-column" => (say("cli.noColumn"), nearest(given, plain(columns.iter().filter(|name| !name.is_empty())))),
-            "not-a-choice" => match clients_of_language(given).filter(|_| setting == "client") {
-                Some(clients) => (say("cli.language"), clients),
-                None => {
+            "not-a-choice" => {
+                if let Some(clients) = clients_of_language(given).filter(|_| setting == "client") {
+                    (say("cli.language"), clients)
+                } else {
                     let mut names = nearest(given, choices(field));
                     if names.is_empty() && hint.is_none() {
                         names.extend(choices(field).into_iter().map(|(name, _)| name));
                     }
                     (say("cli.notPossible"), names)
                 }
-            },
+            }
             "ambiguous-client" => return Err(say("issue.ambiguous-client").into()),
             "counted" | "too-many-topics" | "not-a-pair" | "not-a-rate" | "observed-too-long" | "observed-damaged" => {
                 (say(&format!("issue.{code}")), Vec::new())
