@@ -124,12 +124,12 @@ impl Language {
     pub fn parse_line(&self, line: &str) -> Result<Ts<ParsedLine>, JsError> {
         let parsed = match Line::parse(line) {
             Ok(Line { name, text, percent }) => {
-                let (kind, like) = match name {
+                let (kind, pattern) = match name {
                     Name::Key(key) => ("key", key.and_then(|key| pattern_like(&key)).map(|like| like.to_string())),
                     Name::Pattern(_) => ("pattern", None),
                 };
                 let share = percent.map(|percent| percent.thousandths() as f64 / 1000.0);
-                ParsedLine { kind, name: text.into(), share, like, issue: String::new() }
+                ParsedLine { kind, name: text.into(), share, like: pattern, issue: String::new() }
             }
             Err(code) => ParsedLine {
                 kind: "invalid",

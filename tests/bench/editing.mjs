@@ -170,7 +170,7 @@ async function timePattern([pattern, count]) {
 /** Runs in the page. Milliseconds from a move of the first row's slider until Load's bars are rasterized. */
 async function timeDrag(percent) {
   const element = document.querySelector('co-partition');
-  const [slider, canvas] = ['.described [type="range"]', '.main-chart canvas'].map((selector) =>
+  const [slider, canvas] = ['.described [type="range"]', '.main-chart .chart:not([hidden]) canvas'].map((selector) =>
     element.shadowRoot.querySelector(selector),
   );
   await element.settled;

@@ -8,6 +8,7 @@ export class Language {
     hash(client: string): string;
     libraries(client: string): string[];
     constructor(lang: string, json: string);
+    parseLine(line: string): ParsedLine;
     partitioners(): SaidGroup[];
     reading(reading: string): SaidReading;
     snippet(link: string, controls: string, full: string): string;
@@ -53,7 +54,10 @@ export class View {
     companions(language: Language): Companion[];
     controlLabel(language: Language, field: string): string | undefined;
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
+    describedRows(): DescribedRows;
+    dragShare(row: number, percent: number): boolean;
     draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): boolean;
+    editRows(language: Language, edit: RowEdit): EditedRows;
     editsForRecords(topic: string, name: string): string[];
     encodedTable(topic?: number | null): Uint8Array | undefined;
     figure(language: Language, picture: string): string;
@@ -389,6 +393,23 @@ export interface CurveRow {
     together: number | null;
 }
 
+export interface DescribedRow {
+    name: string;
+    isPattern: boolean;
+    count: number;
+    canCount: boolean;
+    id: number | null;
+    share: number;
+    isGiven: boolean;
+    isHot: boolean;
+}
+
+export interface DescribedRows {
+    rows: DescribedRow[];
+    isWhole: boolean;
+    suggestion: string | null;
+}
+
 export interface Diagnosis {
     sources: [string, string][];
     groups: string[];
@@ -433,6 +454,12 @@ export interface DrawOptions {
     typed?: number[];
     traceless?: boolean;
     captioned?: boolean;
+}
+
+export interface EditedRows {
+    fields: string;
+    keys: Uint8Array | null;
+    issue: string;
 }
 
 export interface Event {
@@ -830,6 +857,14 @@ export interface Outcome {
     keys: number;
 }
 
+export interface ParsedLine {
+    kind: 'key' | 'pattern' | 'invalid';
+    name: string;
+    share: number | null;
+    like: string | null;
+    issue: string;
+}
+
 export interface PartitionOffset {
     partition: number;
     offset: number;
@@ -998,6 +1033,13 @@ export interface Resize {
     drainSeconds: number | null;
     catchUpSeconds: number | null;
     isOverloaded: boolean;
+}
+
+export interface RowEdit {
+    kind: 'add' | 'rename' | 'remove' | 'share' | 'count';
+    row?: number;
+    text?: string;
+    value?: number | null;
 }
 
 export interface Said {
