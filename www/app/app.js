@@ -254,6 +254,9 @@ export class App {
     this.#showFix(now);
     if (report.observed || this.#observed) this.#showObserved();
     if (previous && subjectOf(previous) !== subjectOf(now)) this.#showTop(now);
+    // On a phone, the preview has scrolled the toolbar out of sight.
+    if (previous?.preview && !preview && this.#context.actions.isPage())
+      this.#toolbar.element.scrollIntoView({ block: 'nearest' });
   }
 
   /** Shows the footer, or the previewed fix in its place. The focus moves with it. @param {Now} now */

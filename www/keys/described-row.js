@@ -129,8 +129,8 @@ export class DescribedRow {
     this.count.disabled = !canCount;
     show(this.count, words.number(count));
     const each = share / count;
-    // A smaller share would not be legible.
-    const id = each >= 0.0005 ? 'page.row.each' : 'page.row.equal';
+    // One decimal would misstate a smaller share.
+    const id = each >= 0.00095 ? 'page.row.each' : 'page.row.equal';
     setText(this.#each, words.text(id, { share: words.share(each, 1) }));
   }
 

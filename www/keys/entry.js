@@ -303,7 +303,11 @@ export class Entry {
     if (!this.#now) return;
     const { report, words } = this.#now;
     const find = this.#isNarrow ? 'page.input.short' : 'page.input.find';
-    setAttribute(this.input, 'placeholder', words.text(totalOf(report) > FEW ? find : 'page.input'));
+    const usual = totalOf(report) > FEW ? find : 'page.input';
+    // A phone has no room for the hints below the input.
+    const hint = totalOf(report) === 0 ? 'page.input.pattern' : isDescribed(report) ? 'page.hint.busy' : usual;
+    const showsHint = report.settings.panel === 'load' && this.#isNarrow && !this.#isStart;
+    setAttribute(this.input, 'placeholder', words.text(showsHint ? hint : usual));
   }
 
   /** What Enter does. @param {import('./listing.js').Listing} listing @param {Now} now */

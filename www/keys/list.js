@@ -28,6 +28,8 @@ const WEIGHT_DIGIT = 7;
 const PLACE_DIGIT = 8.5;
 /** The number of a key's characters that a share takes the place of. */
 const SHARE_CHARACTERS = 8;
+/** A row always has room for so many. */
+const MIN_CHARACTERS = 12;
 
 /** Whether the bars of an example or a long list can be dragged. @param {Now} now */
 function canWeigh({ report, preview }) {
@@ -189,7 +191,7 @@ export class KeyList {
     const hasShares = hasSliders || listing.isWeighted || rows.some(({ isGiven }) => isGiven);
     const isFixed = isWhole && rows.length === 1;
     if (!this.#described.element.parentNode) this.#list.element.before(this.#described.element);
-    const width = this.#labelWidth - (hasShares ? SHARE_CHARACTERS : 0);
+    const width = Math.max(this.#labelWidth - (hasShares ? SHARE_CHARACTERS : 0), MIN_CHARACTERS);
     this.#described.update(rows, { columns, hasShares, hasSliders, isFixed, now }, width);
     if (rows.some(({ name }) => name === this.#entry.awaitedPattern)) {
       this.#reveal();
