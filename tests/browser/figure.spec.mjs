@@ -94,7 +94,9 @@ test("every odd case says in its figure what it says in the page", { tag: "@full
   test.setTimeout(300_000);
   await open(page);
   const { panels } = choices();
-  const links = ODD.flatMap((link) => panels.map((panel) => `${link}&panel=${panel}&lang=en`));
+  // Only the page assumes Lag's rates.
+  const rates = (panel) => (panel === "lag" ? "&rate=1000&capacity=500" : "");
+  const links = ODD.flatMap((link) => panels.map((panel) => `${link}&panel=${panel}${rates(panel)}&lang=en`));
   const files = figures(...links, "--picture", "none");
   for (const [place, link] of links.entries()) {
     await go(page, link);
