@@ -125,7 +125,7 @@ impl Field {
     }
 
     /// The control of the field with this name. Only topics A and B have controls.
-    #[cfg(feature = "say")]
+    #[cfg(feature = "svg")]
     pub(crate) fn control(name: &str) -> Option<Control> {
         let topic = TopicId::from_id(name.split('.').next()?);
         Self::named(name)?.control.filter(|_| topic.is_none_or(|topic| TopicId::PAIR.contains(&topic)))

@@ -72,13 +72,15 @@ for (const [what, links] of [
           fold: view.getBoundingClientRect().bottom,
         };
       }, CONTROLS);
-      expect.soft(rows, `rows of controls: ${link}`).toBeLessThanOrEqual(1);
+      // Lag's rates have a further row, of 32 px.
+      const rates = name === "lag" ? 1 : 0;
+      expect.soft(rows, `rows of controls: ${link}`).toBeLessThanOrEqual(1 + rates);
       // These two show a diagram in HTML.
       expect.soft(charts.length, link).toBe(["trace", "producer"].includes(name) ? 0 : 1);
       // Above a view's own controls or a diagnosis, the topic bar takes its 58 px from the chart.
       const least = name === "records" ? 320 : (rows > 0 && name !== "redis") || link.includes("observed=") ? 340 - 58 : 340;
       for (const { height, bottom } of charts) {
-        expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(least);
+        expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(least - 32 * rates);
         expect.soft(bottom, `bottom: ${link}`).toBeLessThanOrEqual(fold);
       }
       expect.soft(await page.evaluate(() => document.documentElement.scrollHeight), link).toBe(720);

@@ -159,6 +159,8 @@ export const collisions = (page, part) =>
             if (style.position === 'sticky') layer ??= around;
             // The steppers of a replay replace the column titles of its chart.
             if (around.matches('[data-covers]')) layer ??= around;
+            // On a phone, the offer of a pattern is a dropdown over the tabs.
+            if (around.matches('.offer') && style.position === 'absolute') layer ??= around;
             for (const [from, to, slack, overflow] of [
               ['left', 'right', 1.5, style.overflowX],
               ['top', 'bottom', 2.5, style.overflowY],
