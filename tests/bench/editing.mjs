@@ -1,7 +1,10 @@
 // The time from an edit in the page to its painted charts.
 // Runs alone after `cargo xtask dist`: node tests/bench/editing.mjs
-// With the argument `list`, it times only the key list, and with `patterns` only a pattern and a share.
+// With the argument `list`, it times only the key list, with `patterns` only a pattern and a share, and with `tags` only hash tags.
 
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import { serve } from './server.mjs';
@@ -71,43 +74,82 @@ async function timeListing([kind, round]) {
   return taken;
 }
 
-/** Opens a file with this many keys in a fresh page. */
-async function openKeys(page, url, count, keyOf) {
+/** Opens a file with this many keys in a fresh page. `prepare` runs in the page just before that. */
+async function openKeys(page, url, count, keyOf, prepare = () => {}) {
   await page.goto('about:blank');
   await page.goto(url);
   const buffer = Buffer.from(Array.from({ length: count }, (_, n) => `${keyOf(n)}\n`).join(''));
-  await page.locator('.entry input[type="file"]').setInputFiles({ name: 'keys.txt', mimeType: 'text/plain', buffer });
-  await page.waitForFunction((count) => document.querySelector('co-partition').report.keys.distinct === count, count);
+  // From a path, since Playwright would decode a buffer on the page's main thread.
+  const folder = await mkdtemp(join(tmpdir(), 'copartition-'));
+  try {
+    const [path, input] = [join(folder, 'keys.txt'), page.locator('.entry input[type="file"]')];
+    await writeFile(path, buffer);
+    await input.waitFor({ state: 'attached' });
+    await page.evaluate(prepare);
+    await input.setInputFiles(path);
+    await page.waitForFunction(
+      (count) => document.querySelector('co-partition').report?.keys.distinct === count,
+      count,
+    );
+  } finally {
+    await rm(folder, { recursive: true });
+  }
 }
 
 const summary = (times) => ({ median: median(times), max: Math.max(...times) });
 
-/** The first toggle of hash tags in five fresh pages, since a later one is cached, and the longest frame during any. */
-async function timeToggles(page, origin, count) {
-  const [times, frames] = [[], []];
-  for (let round = 0; round < 5; round++) {
-    await openKeys(
-      page,
-      `${origin}/#v1:panel=redis`,
-      count,
-      (n) => `shop:eu:${['cart', 'user', 'orders'][n % 3]}:${Math.floor(n / 3)}`,
-    );
-    await page.evaluate(async () => {
-      await document.querySelector('co-partition').settled;
-      window.frameTimes = [];
-      const tick = () => window.frameTimes.push(performance.now()) && requestAnimationFrame(tick);
-      tick();
-    });
-    times.push(await page.evaluate(timeEdit, ['toggle', round]));
-    frames.push(
-      ...(await page.evaluate(async () => {
-        await document.querySelector('co-partition').settled;
-        return window.frameTimes.slice(1).map((time, index) => time - window.frameTimes[index]);
-      })),
-    );
-  }
-  return { ...summary(times), frame: Math.max(...frames) };
+/** Redis key families: three of a user, three of an order, two with tags, and two that share no id. */
+const FAMILIES = [
+  ...['cart', 'prefs', 'inbox'].map((name) => (n) => `org:${100 + (n % 40)}:user:${1_000_000 + n}:${name}`),
+  (n) => `order:${5_000_000 + n}`,
+  (n) => `order:${5_000_000 + n}:items`,
+  (n) => `invoice:${5_000_000 + n}`,
+  ...['left', 'reset'].map((name) => (n) => `limit:{10.${n >> 16}.${(n >> 8) & 255}.${n & 255}}:${name}`),
+  (n) => `sess:${(Math.imul(n + 1, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0')}4f0c9a1e`,
+  (n) => `page:${9_000_000 + n}:html`,
+];
+const familyKey = (n) => FAMILIES[n % FAMILIES.length](Math.floor(n / FAMILIES.length));
+
+/** Runs in the page. Records the time of every frame, once the page is at rest. */
+async function recordFrames() {
+  await document.querySelector('co-partition').settled;
+  window.frameTimes = [];
+  const tick = () => window.frameTimes.push(performance.now()) && requestAnimationFrame(tick);
+  tick();
 }
+
+/** Runs in the page. The longest frame since the last call, up to the first frame at rest. */
+async function longestFrame() {
+  await document.querySelector('co-partition').settled;
+  await new Promise((resolve) => requestAnimationFrame(resolve));
+  const times = window.frameTimes;
+  window.frameTimes = times.slice(-1);
+  return Math.max(...times.slice(1).map((time, index) => time - times[index]));
+}
+
+/**
+ * The first toggle of hash tags in five fresh pages, since a later one is cached.
+ * Also the longest frame while the file opens on the Redis tab, and during the toggle.
+ */
+async function timeToggles(page, origin, count) {
+  const [times, opening, toggling] = [[], [], []];
+  const listed = () => page.locator('.keys').textContent();
+  for (let round = 0; round < 5; round++) {
+    await openKeys(page, `${origin}/#v1:panel=redis`, count, familyKey, recordFrames);
+    opening.push(await page.evaluate(longestFrame));
+    const before = await listed();
+    times.push(await page.evaluate(timeEdit, ['toggle', round]));
+    toggling.push(await page.evaluate(longestFrame));
+    if ((await listed()) === before) throw new Error('no key was renamed');
+  }
+  return { ...summary(times), openingFrame: Math.max(...opening), frame: Math.max(...toggling) };
+}
+
+/** Hash tags on 100,000 keys and a million. */
+const toggles = async (page, origin) => [
+  await timeToggles(page, origin, 100_000),
+  await timeToggles(page, origin, 1_000_000),
+];
 
 /** The median and the maximum of each kind of edit, with this many keys. */
 async function timeEdits(page, origin, count, kinds) {
@@ -212,12 +254,13 @@ export async function editing(browser, only = '') {
   try {
     if (only === 'list') return { lists: await lists(page, server.origin) };
     if (only === 'patterns') return { patterns: await patterns(page, server.origin) };
+    if (only === 'tags') return { toggles: await toggles(page, server.origin) };
     const kinds = ['keystroke', 'add', 'count'];
     return {
       edits: [await timeEdits(page, server.origin, 1000, kinds), await timeEdits(page, server.origin, 100_000, kinds)],
       lists: await lists(page, server.origin),
       patterns: await patterns(page, server.origin),
-      toggles: [await timeToggles(page, server.origin, 100_000), await timeToggles(page, server.origin, 1_000_000)],
+      toggles: await toggles(page, server.origin),
     };
   } finally {
     await page.close();

@@ -125,6 +125,12 @@ const patternRows = [
   ["repainting Load's bars while a share is dragged", `${number(dragged.median)} (${number(dragged.max)})`, '50'],
 ];
 
+const toggleRows = [
+  ['the first toggle', ...editing.toggles.map((run) => `${number(run.median)} (${number(run.max)})`)],
+  ['the longest frame during the toggle', ...editing.toggles.map((run) => number(run.frame))],
+  ['the longest frame while the file opens', ...editing.toggles.map((run) => number(run.openingFrame))],
+];
+
 const updates = changes.map(([name, { evaluate, whole, memory }]) => [name, number(evaluate), number(whole), mebibytes(memory)]);
 const [, million] = changes.find(([, { rows }]) => rows === 1_000_000);
 const [, tenMillion] = changes.find(([, { rows }]) => rows === 10_000_000);
@@ -184,7 +190,9 @@ A pattern of a million keys, typed on the landing page:
 
 ${table(['action', 'ms', 'budget, ms'], patternRows)}
 
-The first toggle of hash tags, over five fresh pages, takes ${number(editing.toggles[0].median)} (${number(editing.toggles[0].max)}) ms with 100,000 untagged Redis keys and ${number(editing.toggles[1].median)} ms with a million, where the longest frame is ${number(editing.toggles[1].frame)} ms.
+Hash tags on a file of Redis keys in ten families, over five fresh pages. The budget for the first toggle is 150 ms with 100,000 keys.
+
+${table(['action', '100,000 keys', '1,000,000 keys'], toggleRows)}
 
 ## Updates
 
