@@ -31,7 +31,7 @@ pub(crate) fn builds_strings(words: &[Vec<u8>]) -> bool {
     Eval::of(words).is_some_and(|eval| ["..", "format", "concat"].iter().any(|sign| eval.script.contains(sign)))
 }
 
-/// The same `EVAL` with every item of `KEYS` that is only used as a field, member or value moved to the end of `ARGV`.
+/// The same `EVAL` with every item of `KEYS` that is only used as a field, member, value or number moved to the end of `ARGV`.
 ///
 /// `None` if there is no such item, or if the script uses either table other than with a literal index.
 pub(crate) fn with_values_in_argv(words: &[Vec<u8>]) -> Option<Vec<Vec<u8>>> {
@@ -39,10 +39,21 @@ pub(crate) fn with_values_in_argv(words: &[Vec<u8>]) -> Option<Vec<Vec<u8>>> {
     let uses = indexed(eval.script, "KEYS", eval.keys.len())?;
     indexed(eval.script, "ARGV", eval.arguments.len())?;
     let operands = eval.operands();
+    let count_uses = |expression: &str| {
+        let as_argument = operands.iter().filter(|one| one.is_value && one.expression == expression).count();
+        let (computed, others): (Vec<_>, Vec<_>) =
+            occurrences(eval.script, expression).partition(|(before, after)| is_computed(before, after));
+        (as_argument + computed.len(), computed.len() + others.len())
+    };
     let (values, keys): (Vec<usize>, Vec<usize>) = (1..=eval.keys.len()).partition(|index| {
         let item = format!("KEYS[{index}]");
-        let as_value = operands.iter().filter(|one| one.is_value && one.expression == item).count();
-        as_value > 0 && as_value == uses.iter().filter(|(used, _)| used == index).count()
+        let (mut as_value, mut all) = count_uses(&item);
+        for (alias_as_value, alias_all) in occurrences(eval.script, &item).filter_map(alias).map(count_uses) {
+            // The assignment has both names, and uses neither.
+            as_value += alias_as_value;
+            all = (all + alias_all).saturating_sub(2);
+        }
+        as_value > 0 && as_value == all
     });
     if values.is_empty() {
         return None;
@@ -59,6 +70,30 @@ pub(crate) fn with_values_in_argv(words: &[Vec<u8>]) -> Option<Vec<Vec<u8>>> {
     let mut moved = Vec::from([words[0].clone(), script.into(), keys.len().to_string().into()]);
     moved.extend(keys.iter().map(item).chain(eval.arguments).chain(values.iter().map(item)).cloned());
     Some(moved)
+}
+
+const fn is_in_name(sign: char) -> bool {
+    sign.is_ascii_alphanumeric() || sign == '_'
+}
+
+/// The text before and after each occurrence of a variable or an item of a table.
+fn occurrences<'a>(script: &'a str, name: &'a str) -> impl Iterator<Item = (&'a str, &'a str)> {
+    let around = script.match_indices(name).map(move |(at, _)| (&script[..at], &script[at + name.len()..]));
+    let is_longer_name = move |after: &str| name.ends_with(is_in_name) && after.starts_with(is_in_name);
+    around.filter(move |(before, after)| !before.ends_with(is_in_name) && !is_longer_name(after))
+}
+
+/// Whether what is between these texts is converted to a number, compared or calculated with.
+fn is_computed(before: &str, after: &str) -> bool {
+    const OPERATORS: [&str; 10] = ["==", "~=", "<=", ">=", "<", ">", "+", "*", "/", "%"];
+    let (before, after) = (before.trim_end(), after.trim_start());
+    before.ends_with("tonumber(") || OPERATORS.iter().any(|sign| before.ends_with(sign) || after.starts_with(sign))
+}
+
+/// The variable of `local name = …`, if these texts surround all that is assigned.
+fn alias<'a>((before, after): (&'a str, &str)) -> Option<&'a str> {
+    let (keyword, name) = before.trim_end().strip_suffix('=')?.trim_end().rsplit_once(|sign| !is_in_name(sign))?;
+    (keyword.trim_end().ends_with("local") && !name.is_empty() && !after.trim_start().starts_with("..")).then_some(name)
 }
 
 /// Each use of a table as its index and the text up to the next use; `None` unless all indexes are literals from 1 to `length`.

@@ -19,12 +19,13 @@ use crate::{
     judge::balance::{Balance, Loads, Subject, balance},
     key,
     redis::{Slot, cluster::Cluster, hashed_range, slot},
-    scenario::{Redis, Scenario, tagging::Rename},
+    scenario::{Redis, Scenario},
 };
 
 mod command;
 mod counter;
 mod difference;
+mod families;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(super) mod list;
 mod load;
@@ -34,10 +35,12 @@ mod tags;
 
 pub use command::{CommandReport, CommandRow, MAX_COMMANDS, MAX_WORDS, Word};
 pub use difference::DifferenceRow;
+#[cfg(feature = "say")]
+pub(crate) use families::Reason as FamilyReason;
 pub use load::{MasterRow, SlotRow, TagRow};
 use slots::{SlotTable, SlotsByStrategy, Tagging};
-use tagging::WhatIf;
-pub use tagging::{GroupMember, KeyGroup, KeyPart, TaggingReport};
+pub use tagging::{FamilyChoice, FamilyPart, FamilyRow, GroupMember, KeyGroup, KeyPart, TaggingReport};
+use tagging::{Rename, WhatIf};
 pub use tags::HotTag;
 
 /// The slots, masters and load of the Redis keys, and the replies to commands. It is [`Report::redis`](super::Report::redis).
@@ -181,7 +184,7 @@ pub(super) fn report(
     // For literal keys, these settings have a single pattern that adds nothing.
     let redis = &*scenario.effective_redis();
     let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
-    let rename = what_if.as_ref().map_or(Rename::Keep, |what_if| what_if.rename);
+    let rename = what_if.as_ref().map_or(&Rename::Keep, |what_if| &what_if.rename);
     let as_given = match placements.filter(|_| what_if.is_none()) {
         Some(placements) => SlotsByStrategy::of(redis, placements.rows, budget)?,
         None => Rc::default(),
@@ -228,7 +231,7 @@ pub(super) fn report(
         tags: by_strategy.strategies(&current.load, &cluster, &owners, placements),
         slots_used: current.load.slots_used(),
         hot_tags: by_strategy.hot_tags(&current.load, &owners),
-        command: if rename == Rename::Keep {
+        command: if *rename == Rename::Keep {
             command_report(redis, &cluster, &owners, command_example)
         } else {
             renamed_command_report(redis, &cluster, &owners, rename)
@@ -236,7 +239,7 @@ pub(super) fn report(
         tagging: what_if
             .as_ref()
             .zip(placements)
-            .map(|(what_if, placements)| Box::new(what_if.report(scenario, placements.pinned_row))),
+            .map(|(what_if, placements)| Box::new(what_if.report(scenario, &owners, placements.pinned_row))),
     })
 }
 
@@ -332,8 +335,8 @@ fn default_example_key<'a>(
 }
 
 /// The replies to the user's commands if their keys had the new names. The text stays as it was typed.
-fn renamed_command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, rename: Rename) -> CommandReport {
-    let command = redis.command.as_ref().map(|text| tagging::rename_in_commands(text, redis.server, rename));
+fn renamed_command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, rename: &Rename) -> CommandReport {
+    let command = redis.command.as_ref().map(|text| rename.in_commands(text, redis.server));
     let renamed = command::report(&Redis { command, ..redis.clone() }, cluster, owners, None);
     // A fix would rewrite the typed text, which has other names.
     CommandReport { text: command::report(redis, cluster, owners, None).text, fixes: Vec::new(), ..renamed }
@@ -355,7 +358,7 @@ impl RedisReport {
     pub(super) fn list(&mut self, scenario: &Scenario, keys: &[Placed]) {
         let redis = &*scenario.effective_redis();
         let owners = Owners(redis.cluster().owners());
-        let rename = self.tagging.as_ref().map_or(Rename::Keep, |tagging| tagging.rename);
+        let rename = self.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
         for key in keys {
             if self.more > 0 && self.rows.iter().all(|row| row.id != key.id) {
                 self.rows.push(input_key_row(redis, &owners, key, rename));
@@ -415,7 +418,7 @@ impl Owners {
 }
 
 /// The report's row for the Redis keys that are built from one input key.
-fn input_key_row(redis: &Redis, owners: &Owners, key: &Placed, rename: Rename) -> RedisRow {
+fn input_key_row(redis: &Redis, owners: &Owners, key: &Placed, rename: &Rename) -> RedisRow {
     let tagging = Tagging::current(redis);
     let current = RelatedKeys::new(redis, key, tagging);
     let toggled = RelatedKeys::new(redis, key, tagging.toggled());

@@ -40,6 +40,7 @@ pub struct Issue {
 /// | `too-many`, `too-many-topics` | a list, or the number of topics, exceeds its limit |
 /// | `not-a-pair` | `pair` does not name two different topics |
 /// | `no-placeholder`, `too-long`, `not-a-pattern` | a key template lacks `<key>`, or is too long; the last is either, in `redis.more` |
+/// | `not-a-family` | an entry of `redis.families` has a stray brace or is too long, and was skipped |
 /// | `not-a-step` | a consumer join, leave or restart is malformed or impossible, and was skipped |
 /// | `damaged-link` | a row in the link has an invalid weight or the wrong number of columns |
 /// | `rows-not-in-link`, `seen-not-in-link` | the keys or observed records did not fit in the link, and were not passed with it |
@@ -124,6 +125,7 @@ pub const CODES: &[&str] = &[
     "not-a-share",
     "shares-over-100",
     "needs-key-list",
+    "not-a-family",
 ];
 
 pub(super) const AMBIGUOUS_CLIENT: &str = "ambiguous-client";

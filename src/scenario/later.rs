@@ -1,6 +1,6 @@
 //! The settings that were added after callers began to build a [`Scenario`], which therefore cannot gain a field.
 
-use alloc::rc::Rc;
+use alloc::{rc::Rc, string::String, vec::Vec};
 
 use super::{Scenario, description::Described, tagging::TagOptions};
 
@@ -8,6 +8,7 @@ use super::{Scenario, description::Described, tagging::TagOptions};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Later {
     pub tagging: TagOptions,
+    pub family_choices: Vec<String>,
     pub described: Option<Rc<Described>>,
 }
 

@@ -3,6 +3,7 @@
 use alloc::{borrow::Cow, format, string::String, vec::Vec};
 use core::ops::Range;
 
+use super::fields::MAX_FAMILY_CHOICE;
 use crate::redis::{
     hashed_range,
     tag::{is_id, segments},
@@ -14,7 +15,7 @@ use crate::redis::{
 pub struct TagOptions {
     /// `None` leaves the keys as they are.
     pub(crate) is_on: Option<bool>,
-    /// `None` selects the shared id.
+    /// `None` selects a part for each family of keys.
     pub(crate) part: Option<Part>,
 }
 
@@ -28,6 +29,21 @@ impl super::Scenario {
     pub const fn tagging_mut(&mut self) -> &mut TagOptions {
         &mut self.later_mut().tagging
     }
+
+    /// The link field `redis.families`: templates of key families, with the tag that the user chose in braces.
+    pub(crate) fn family_choices(&self) -> &[String] {
+        &self.later().family_choices
+    }
+
+    pub(super) const fn family_choices_mut(&mut self) -> &mut Vec<String> {
+        &mut self.later_mut().family_choices
+    }
+}
+
+/// Whether the text can be an entry of `redis.families`: it has no braces except those of one hash tag.
+pub(crate) fn is_family_choice(text: &str) -> bool {
+    let has_stray_sign = BareKey::new(text.as_bytes()).name.iter().any(|byte| b"{};".contains(byte));
+    !has_stray_sign && (1..=MAX_FAMILY_CHOICE).contains(&text.len()) && text == text.trim()
 }
 
 /// A rule that finds the same part in keys of different shapes. Positions count from 1.
@@ -69,7 +85,8 @@ impl Part {
 /// A key without the braces of its hash tag.
 pub(crate) struct BareKey<'a> {
     pub name: Cow<'a, [u8]>,
-    tag: Option<Range<usize>>,
+    /// Where its hash tag is in `name`.
+    pub tag: Option<Range<usize>>,
 }
 
 impl<'a> BareKey<'a> {
@@ -105,27 +122,5 @@ impl<'a> BareKey<'a> {
         tagged.insert(end, b'}');
         tagged.insert(start, b'{');
         tagged
-    }
-}
-
-/// What happens to each key's name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Rename {
-    Keep,
-    /// Puts this part in braces, instead of any other. A key without it stays as it is.
-    Tag(Part),
-    Untag,
-}
-
-impl Rename {
-    pub fn apply(self, key: &[u8]) -> Cow<'_, [u8]> {
-        match self {
-            Self::Keep => key.into(),
-            Self::Untag => BareKey::new(key).name,
-            Self::Tag(part) => {
-                let bare = BareKey::new(key);
-                bare.find(part).map_or(key.into(), |range| bare.with_tag(range).into())
-            }
-        }
     }
 }

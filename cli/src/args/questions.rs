@@ -255,9 +255,12 @@ pub struct Redis {
     pub keys: Vec<OsString>,
     #[command(flatten)]
     pub described: Described,
-    /// Try a hash tag around this part of each key: auto (the shared id), last, or a position from 1; none removes the tags
+    /// Try a hash tag around this part of each key: auto (a part for each key family), last, or a position from 1; none removes the tags
     #[arg(long, value_name = "PART")]
     pub tag: Option<String>,
+    /// Choose a key family's tag, as in 'org:{<id>}:user:<id>:cart'; without braces it gets none. Implies --tag auto
+    #[arg(long = "family", value_name = "TEMPLATE")]
+    pub families: Vec<String>,
     /// Number of masters in the cluster
     #[arg(long, value_name = "N", value_parser = count(MAX_MASTERS.into()))]
     pub masters: Option<u32>,

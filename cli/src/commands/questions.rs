@@ -74,7 +74,12 @@ pub fn redis(args: &args::Redis) -> Result<ExitCode> {
         request.set("redis.redact", "");
     }
     request.declare(Argument::Flag("--masters"), "masters", args.masters);
-    if let Some(tag) = args.tag.as_deref() {
+    let families = Some(args.families.join(";")).filter(|families| !families.is_empty());
+    if let Some(tag) = args.tag.as_deref().filter(|tag| *tag != "auto" && families.is_some()) {
+        return Err(request.words.with("cli.familyAndPart", &[("given", tag)], 1).into());
+    }
+    if let Some(tag) = args.tag.as_deref().or_else(|| families.as_ref().map(|_| "auto")) {
+        request.declare(Argument::Flag("--family"), "redis.families", families);
         request.set("redis.tags", if tag == "none" { "off" } else { "on" });
         let part = Some(tag).filter(|tag| !["auto", "none"].contains(tag));
         request.declare(Argument::Flag("--tag"), "redis.part", part);

@@ -29,11 +29,27 @@ impl Layout<'_> {
         for table in overviews(&voice, verdict.id) {
             document.table(&table);
         }
+        self.key_families(document, &voice, words);
         document.checks(&verdict.lights);
         self.main_table(document, words);
         self.further_tables(document, &voice);
         plan_details(document, &voice);
         fixes(document, &verdict);
+    }
+
+    /// The tag of each family of Redis keys, if tags are on.
+    fn key_families(&self, document: &mut Document, voice: &Voice, words: &Words) {
+        if !self.report.redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on) {
+            return;
+        }
+        let table = |id| voice.table(id).filter(|table| !table.rows.is_empty());
+        if let Some(families) = table("redis-families") {
+            document.table(&families);
+        }
+        if let Some(choices) = table("redis-choices") {
+            document.table(&choices);
+            document.hint(&words.text("cli.hint.family"));
+        }
     }
 
     fn main_table(&self, document: &mut Document, words: &Words) {

@@ -71,6 +71,10 @@ pub(crate) enum RedisAnswer {
     GroupsSpanSlots,
     /// The keys of each group are in one slot, or would be with tags.
     GroupsShareSlot,
+    /// They would be with tags, but a family's part is a guess, or is still open.
+    GuessedGroups,
+    /// The only tags that would help hold too many keys to add without asking.
+    AsksForPart,
 }
 
 impl From<RedisAnswer> for Answer {
@@ -87,6 +91,8 @@ impl From<RedisAnswer> for Answer {
             RedisAnswer::NeedsKeys => Self::NEEDS_KEYS,
             RedisAnswer::NoKeys => Self::NO_KEYS,
             RedisAnswer::PatternsShareSlot | RedisAnswer::GroupsShareSlot => Self::good("one-slot"),
+            RedisAnswer::GuessedGroups => Self::undecided("one-slot"),
+            RedisAnswer::AsksForPart => Self::undecided("placed"),
             RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Uneven) => {
                 Self::problem("uneven-masters")
             }
@@ -237,7 +243,7 @@ fn balance(redis: &RedisReport) -> Balance {
     let tag = redis.hot_tags.first().filter(|tag| tag.keys > 1);
     let tag_skew = tag.and_then(|tag| tag.share).unwrap_or(0.0) / fair_share(redis);
     // A part other than the id, such as a region, has few values however many keys there are.
-    let tries_other_part = redis.what_if().is_some_and(|tagging| tagging.is_on && tagging.part != tagging.preselected);
+    let tries_other_part = redis.what_if().is_some_and(|tagging| tagging.is_on && tagging.is_other_part);
     let is_on_busiest = tag.and_then(|tag| tag.master) == redis.overloaded_master().map(|(master, _)| master);
     match redis.balance() {
         _ if tries_other_part && tag_skew >= judge::HOT => Balance::HotTag,
@@ -268,10 +274,14 @@ pub(crate) fn busiest_share(redis: &RedisReport) -> Option<f64> {
 fn literal_keys(redis: &RedisReport) -> RedisAnswer {
     let judged =
         redis.tagging.as_ref().filter(|tagging| tagging.groups > 0 && (tagging.is_picked || tagging.renamed > 0));
+    let asks = redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on && tagging.question().is_some());
     match (balance(redis), judged) {
-        (Balance::TooFewKeys | Balance::Even, Some(tagging)) if tagging.split > 0 => RedisAnswer::GroupsSpanSlots,
-        (Balance::TooFewKeys | Balance::Even, Some(_)) => RedisAnswer::GroupsShareSlot,
-        (balance, _) => RedisAnswer::LiteralKeys(balance),
+        (balance @ (Balance::Uneven | Balance::HotTag), _) => RedisAnswer::LiteralKeys(balance),
+        (_, Some(tagging)) if tagging.split > 0 => RedisAnswer::GroupsSpanSlots,
+        (_, Some(tagging)) if asks || tagging.guess().is_some() => RedisAnswer::GuessedGroups,
+        (_, Some(_)) => RedisAnswer::GroupsShareSlot,
+        (_, None) if asks => RedisAnswer::AsksForPart,
+        (balance, None) => RedisAnswer::LiteralKeys(balance),
     }
 }
 

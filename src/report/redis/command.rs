@@ -49,7 +49,7 @@ pub struct CommandReport {
     pub pipeline_error: String,
     /// The commands rewritten with hash tags that put their keys in one slot.
     ///
-    /// `None` if that is unnecessary or unsafe; see [`by_entity`](crate::redis::tag::by_entity).
+    /// `None` if that is unnecessary or unsafe, as when the keys do not share their last id.
     #[doc(alias = "fixed")]
     pub mended: Option<String>,
     /// The keys of the first rejected command or transaction, or else of the first that has keys; empty if none has.

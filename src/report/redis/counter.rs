@@ -6,7 +6,7 @@ use core::{iter::successors, ops::Range};
 use crate::hash::murmur2;
 
 /// A hash table with chaining. The number of keys is known beforehand, so it never rehashes.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Counter {
     /// The newest group of each bucket.
     buckets: Vec<Option<u32>>,
@@ -15,6 +15,7 @@ pub(super) struct Counter {
     pub groups: Vec<Group>,
 }
 
+#[derive(Clone)]
 pub(super) struct Group {
     name: Range<usize>,
     /// The previous group of the same bucket.
@@ -31,11 +32,9 @@ impl Counter {
 
     /// Counts a key, and returns the index of its group.
     pub fn add(&mut self, name: &[u8], weight: u64) -> u32 {
-        let bucket = murmur2(name) as usize % self.buckets.len();
+        let bucket = self.bucket(name);
         let newest = self.buckets[bucket];
-        let known =
-            successors(newest, |index| self.groups[*index as usize].next).find(|index| self.name(*index) == name);
-        let index = known.unwrap_or_else(|| {
+        let index = self.find_in(bucket, name).unwrap_or_else(|| {
             let start = self.names.len();
             self.names.extend_from_slice(name);
             self.groups.push(Group { name: start..self.names.len(), next: newest, keys: 0, weight: 0 });
@@ -45,6 +44,19 @@ impl Counter {
         group.keys += 1;
         group.weight = group.weight.saturating_add(weight);
         index
+    }
+
+    pub fn find(&self, name: &[u8]) -> Option<u32> {
+        self.find_in(self.bucket(name), name)
+    }
+
+    fn bucket(&self, name: &[u8]) -> usize {
+        murmur2(name) as usize % self.buckets.len()
+    }
+
+    fn find_in(&self, bucket: usize, name: &[u8]) -> Option<u32> {
+        successors(self.buckets[bucket], |index| self.groups[*index as usize].next)
+            .find(|index| self.name(*index) == name)
     }
 
     pub fn name(&self, index: u32) -> &[u8] {

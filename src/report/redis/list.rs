@@ -3,7 +3,7 @@
 use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
 
 use super::{
-    KeySettings, Owners, Placements, RedisReport, TOPIC_B_PATTERN,
+    KeySettings, Owners, Placements, RedisReport, Rename, TOPIC_B_PATTERN,
     slots::{SlotsByStrategy, Tagging},
 };
 use crate::{
@@ -11,10 +11,7 @@ use crate::{
     key,
     redis::{Slot, cluster::Cluster, slot},
     report::{label, placed::key_column_b},
-    scenario::{
-        Redis, Scenario,
-        tagging::{BareKey, Rename},
-    },
+    scenario::{Redis, Scenario},
 };
 
 /// How input keys become Redis keys.
@@ -25,7 +22,7 @@ pub(in crate::report) struct RedisKeys<'a> {
 
 impl<'a> RedisKeys<'a> {
     pub fn new(scenario: &'a Scenario, report: &RedisReport) -> Self {
-        let rename = report.tagging.as_ref().map_or(Rename::Keep, |tagging| tagging.rename);
+        let rename = report.tagging.as_ref().map_or(Rename::Keep, |tagging| tagging.rename.clone());
         Self { redis: scenario.effective_redis(), rename }
     }
 
@@ -43,11 +40,9 @@ impl<'a> RedisKeys<'a> {
         self.redis.patterns().enumerate().map(slot_for).collect()
     }
 
-    /// The slot of a key under its new name. Only the new tag is hashed, so the name is not built.
+    /// The slot of a key under its new name.
     fn slot(&self, key: &[u8]) -> Slot {
-        let Rename::Tag(part) = self.rename else { return slot(&self.rename.apply(key)) };
-        let bare = BareKey::new(key);
-        slot(bare.find(part).map_or(key, |tag| &bare.name[tag]))
+        slot(&self.rename.apply(key))
     }
 
     /// The rows with a Redis key on a master. `rank` lists them, given whether each row is one.
@@ -60,7 +55,7 @@ impl<'a> RedisKeys<'a> {
         static ON_MASTER: Job<(KeySettings, Rename, Cluster, u16), Vec<u32>> = Job::with_cache_size(2);
         let Placements { rows, budget, .. } = *placements;
         let cluster = self.redis.cluster();
-        let cache_key = (KeySettings::of(&self.redis), self.rename, cluster.clone(), master);
+        let cache_key = (KeySettings::of(&self.redis), self.rename.clone(), cluster.clone(), master);
         ON_MASTER.once((rows.cache(), cache_key), budget, rows.len(), || {
             let owners = Owners(cluster.owners());
             let is_owned = |slot: &Slot| owners.of(*slot) == Some(master);

@@ -1,28 +1,38 @@
 //! The hash-tag what-if for complete Redis keys: which keys share a part, and where they would be with that part in braces.
 
-use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
+use alloc::{rc::Rc, string::String, sync::Arc, vec::Vec};
 
 use serde::Serialize;
 
-use super::slots::SlotsByStrategy;
+use super::{
+    Owners,
+    families::{Plan, Profile, key_at},
+    slots::SlotsByStrategy,
+};
 use crate::{
-    cache::{Budget, Resumable},
-    key,
-    redis::{lookup, server::Server, slot, tag::segments, typed},
+    cache::{Budget, Job, Resumable},
+    redis::{slot, tag::segments},
     report::label,
     scenario::{
         Scenario, Table,
-        tagging::{BareKey, Part, Rename},
+        tagging::{BareKey, Part},
     },
 };
 
+mod family_rows;
 mod groups;
-mod parts;
+mod key_parts;
+mod rename;
 
+use family_rows::Listing;
+pub use family_rows::{FamilyChoice, FamilyPart, FamilyRow};
 use groups::{Groups, Renamed, Spread};
-use parts::Candidates;
+pub(crate) use rename::Rename;
+use rename::Selector;
 
-/// Literal keys, grouped by one of their parts. A *group* is two or more keys in which that part is equal.
+/// Literal keys, grouped by the part that is or would be their hash tag. A *group* is two or more keys in which that part is equal.
+///
+/// Each [family](FamilyRow) of keys has its own part, unless the link field `redis.part` selects one for all keys.
 ///
 /// If keys are [`renamed`](Self::renamed), the rest of the [`RedisReport`](super::RedisReport) is about their new names.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -30,13 +40,13 @@ use parts::Candidates;
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TaggingReport {
-    /// Whether the part is in braces: as `redis.tags` says, or else if it is the keys' own hash tag.
+    /// Whether the part is in braces: as `redis.tags` says, or else if most keys have a tag and no other is suggested.
     pub is_on: bool,
     /// The part, as a value of the link field `redis.part`.
     pub part: String,
-    /// The part that applies without that field.
+    /// The part that the largest tagged family has in braces without that field.
     pub preselected: String,
-    /// The parts of the pinned key, or else of the first key that has the part.
+    /// The parts of the pinned key, or else of a key of that family.
     pub parts: Vec<KeyPart>,
     /// The number of keys that would get another name.
     pub renamed: u32,
@@ -50,11 +60,36 @@ pub struct TaggingReport {
     pub split: u32,
     /// The 12 heaviest groups, heaviest first.
     pub rows: Vec<KeyGroup>,
-    /// Whether the user has picked the part. Otherwise the grouping is a guess.
+    /// Up to 24 rows of linked families: first those that get a tag or ask for a choice, each kind by size. Empty with `redis.part`.
+    pub families: Vec<FamilyRow>,
+    /// The number of further rows.
+    pub more_families: u32,
+    /// Whether the user has picked a part. Otherwise the grouping is a guess.
     #[serde(skip)]
     pub(crate) is_picked: bool,
+    /// Whether the user has picked a part that may have few values, such as a region.
+    #[serde(skip)]
+    pub(crate) is_other_part: bool,
+    /// The number of keys whose existing tag would change or go.
+    #[serde(skip)]
+    pub(crate) retagged: u32,
+    /// The entries of `redis.families` that match no key.
+    #[serde(skip)]
+    pub(crate) unmatched: Vec<String>,
     #[serde(skip)]
     pub(crate) rename: Rename,
+}
+
+impl TaggingReport {
+    /// The first row that is tagged on a guess.
+    pub(crate) fn guess(&self) -> Option<&FamilyRow> {
+        self.families.iter().find(|row| row.is_guess())
+    }
+
+    /// The first row that is not tagged until the user chooses.
+    pub(crate) fn question(&self) -> Option<&FamilyRow> {
+        self.families.iter().find(|row| row.asks())
+    }
 }
 
 /// A part of a key that can go in braces.
@@ -103,16 +138,13 @@ pub struct GroupMember {
     pub slot_today: u16,
 }
 
-fn key_at(rows: &Table, row: usize) -> Option<Cow<'_, [u8]>> {
-    rows.cell(row, 0).map(key::text)
-}
-
 /// The finished jobs of the what-if.
 pub(super) struct WhatIf {
-    candidates: Rc<Candidates>,
+    plan: Arc<Plan>,
+    /// `None` if the user selects one part for all keys.
+    listing: Option<Rc<Listing>>,
     groups: Rc<Groups>,
     renamed: Rc<Renamed>,
-    part: Part,
     is_on: bool,
     pub rename: Rename,
 }
@@ -120,22 +152,31 @@ pub(super) struct WhatIf {
 impl WhatIf {
     /// `None` unless the Redis panel is open on literal keys.
     pub fn of(scenario: &Scenario, budget: &Budget) -> Resumable<Option<Self>> {
-        let rows = &*scenario.rows;
+        static PLAN: Job<Vec<String>, Arc<Plan>> = Job::with_cache_size(2);
+        let (rows, options) = (&*scenario.rows, scenario.tagging());
         if !scenario.lists_literal_keys() || rows.is_empty() {
             return Ok(None);
         }
-        let candidates = Candidates::of(rows, budget)?;
-        let part = scenario.tagging().part.unwrap_or_else(|| candidates.preselected());
-        let are_tagged = [part, candidates.preselected()].contains(&Part::Tag);
-        let is_on = scenario.tagging().is_on.unwrap_or(are_tagged);
+        let choices = if options.part.is_some() { &[] } else { scenario.family_choices() };
+        let compute = || Ok(Arc::new(Plan::new(Profile::of(rows, budget)?, choices)));
+        let plan = Arc::clone(&*PLAN.once((rows.cache(), choices.into()), budget, 0, compute)?);
+        let are_tagged = match options.part {
+            Some(part) => part == Part::Tag || plan.is_mostly_tagged(),
+            None => plan.is_mostly_tagged() && !plan.adds_tags(),
+        };
+        let is_on = options.is_on.unwrap_or(are_tagged);
+        let selector = options.part.map_or_else(|| Selector::Families(Arc::clone(&plan)), Selector::Part);
         let rename = match (is_on, are_tagged) {
-            (true, _) if part != Part::Tag => Rename::Tag(part),
+            (true, _) if options.part.map_or(plan.adds_tags(), |part| part != Part::Tag) => {
+                Rename::Tag(selector.clone())
+            }
             (false, true) => Rename::Untag,
             _ => Rename::Keep,
         };
-        let groups = Groups::of(rows, part, budget)?;
-        let renamed = Renamed::of(rows, &groups, (part, rename), budget)?;
-        Ok(Some(Self { candidates, groups, renamed, part, is_on, rename }))
+        let listing = options.part.is_none().then(|| Listing::of(rows, &plan, budget)).transpose()?;
+        let groups = Groups::of(rows, &selector, listing.as_deref(), budget)?;
+        let renamed = Renamed::of(rows, &groups, (&selector, &rename), budget)?;
+        Ok(Some(Self { plan, listing, groups, renamed, is_on, rename }))
     }
 
     /// The slots of the keys under their new names.
@@ -143,29 +184,40 @@ impl WhatIf {
         &self.renamed.slots
     }
 
-    pub fn report(&self, scenario: &Scenario, pinned: Option<u32>) -> TaggingReport {
-        let (rows, Self { groups, renamed, .. }) = (&*scenario.rows, self);
-        let sample =
-            pinned.and_then(|row| key_at(rows, row as usize)).or_else(|| self.candidates.example(rows, self.part));
-        let group = |(&index, members): (&u32, &Vec<u32>)| KeyGroup {
-            name: label(groups.counter.name(index)),
+    pub fn report(&self, scenario: &Scenario, owners: &Owners, pinned: Option<u32>) -> TaggingReport {
+        let (rows, Self { plan, listing, groups, renamed, .. }) = (&*scenario.rows, self);
+        let preselected = key_parts::suggested(plan);
+        let picked = scenario.tagging().part;
+        let part = picked.unwrap_or(preselected);
+        let pinned = pinned.and_then(|row| key_at(rows, row as usize));
+        let group = |index: u32| KeyGroup {
+            name: label(groups.name(index)),
             keys: groups.counter.groups[index as usize].keys,
             slot: if let Spread::OneSlot(slot) = renamed.spreads[index as usize] { Some(slot.get()) } else { None },
-            members: self.members(rows, members),
+            members: self.members(rows, &groups.members[&index]),
         };
         TaggingReport {
             is_on: self.is_on,
-            part: self.part.id(),
-            preselected: self.candidates.preselected().id(),
-            parts: sample.map(|key| self.candidates.split(&key, self.part)).unwrap_or_default(),
+            part: part.id(),
+            preselected: preselected.id(),
+            parts: pinned
+                .as_deref()
+                .or(plan.example())
+                .map(|key| key_parts::split(key, [part, preselected]))
+                .unwrap_or_default(),
             renamed: renamed.changed,
             without_part: groups.without_part,
             collisions: renamed.collisions,
             groups: groups.shared,
             split: renamed.split,
-            rows: groups.listed.iter().zip(&renamed.members).map(group).collect(),
-            is_picked: scenario.tagging().part.is_some(),
-            rename: self.rename,
+            rows: groups.listed.iter().copied().map(group).collect(),
+            families: listing.as_ref().map(|listing| listing.report(rows, groups, owners, &group)).unwrap_or_default(),
+            more_families: listing.as_ref().map_or(0, |listing| listing.more),
+            is_picked: picked.is_some() || plan.has_choice(),
+            is_other_part: part != preselected || plan.has_choice(),
+            retagged: renamed.retagged,
+            unmatched: plan.unmatched.clone(),
+            rename: self.rename.clone(),
         }
     }
 
@@ -190,24 +242,4 @@ impl WhatIf {
         }
         members
     }
-}
-
-/// Commands with their keys renamed, on the same lines. A line that cannot be parsed stays as it is.
-pub(super) fn rename_in_commands(text: &[u8], server: Server, rename: Rename) -> Vec<u8> {
-    let (mut renamed, mut line_number) = (Vec::new(), 1);
-    for line in lookup::commands(text) {
-        let number = line.number.max(line_number + u32::from(!renamed.is_empty()));
-        renamed.extend((line_number..number).map(|_| b'\n'));
-        line_number = number;
-        let Some(words) = line.words else {
-            renamed.extend(text.split(|byte| *byte == b'\n').nth(line.number as usize - 1).unwrap_or_default());
-            continue;
-        };
-        let keys = lookup::positions(server, &words);
-        for (position, word) in (0..).zip(&words) {
-            typed::quote(&if keys.contains(&position) { rename.apply(word) } else { word.into() }, &mut renamed);
-            renamed.push(b' ');
-        }
-    }
-    renamed
 }

@@ -27,6 +27,7 @@ use crate::{
 
 mod checks;
 mod commands;
+mod families;
 mod groups;
 mod headline;
 mod notes;
@@ -35,7 +36,7 @@ mod tables;
 /// The functions that produce this panel's text. [`PanelText`] says when each is called.
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
-    caveat: |voice| Text::join([headline::caveat(voice), groups::caveat(voice)]),
+    caveat: |voice| Text::join([headline::caveat(voice), groups::caveat(voice), families::caveat(voice)]),
     fixes,
     checks: checks::all,
     advice,
@@ -47,6 +48,8 @@ pub(super) const TEXT: PanelText = PanelText {
         ("redis", tables::pattern_keys),
         ("redis-keys", tables::literal_keys),
         ("redis-renames", tables::renames),
+        ("redis-families", families::table),
+        ("redis-choices", families::choices),
         ("masters", tables::masters),
         ("redis-slots", tables::slots),
         ("redis-tags", tables::tag_options),
@@ -90,6 +93,8 @@ fn advice(voice: &Voice) -> Option<String> {
         | RedisAnswer::CommandsSkipped
         | RedisAnswer::PatternsShareSlot
         | RedisAnswer::GroupsShareSlot
+        | RedisAnswer::GuessedGroups
+        | RedisAnswer::AsksForPart
         | RedisAnswer::LiteralKeys(Balance::TooFewKeys | Balance::Even) => return None,
         // "Pass every key in KEYS"
         RedisAnswer::UndeclaredKey => "fix.undeclared",

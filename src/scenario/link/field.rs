@@ -16,10 +16,11 @@ use crate::{
         Consumers, Issue, Join, Lang, MAX_MASTERS, MAX_MORE_PATTERNS, MAX_PARTITIONS, MIN_SLOTS, Measure, PLACEHOLDER,
         Panel, Redis, Scenario, Theme,
         consumers::{MAX_MEMBERS, SHARE_GROUP},
+        fields::MAX_FAMILY_CHOICES,
         fields::MAX_REDIS_PATTERN,
         issue, layout, partitions, plan,
         replay::{MAX_BACKLOG, Rollout, Store, Story},
-        tagging::{Part, TagOptions},
+        tagging::{Part, TagOptions, is_family_choice},
         trace::TraceView,
     },
 };
@@ -78,6 +79,7 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         }
         "redis.keys" => flag(field, text, ["patterns", "literal"], literal_keys.get_or_insert_default(), issues),
         "redis.tags" | "redis.part" => tagging(field, text, scenario.tagging_mut(), issues),
+        "redis.families" => *scenario.family_choices_mut() = family_choices(field, text, issues),
         "redis.a" => pattern(field, text, &mut redis.pattern_a, MAX_REDIS_PATTERN, issues),
         "redis.b" => pattern(field, text, &mut redis.pattern_b, MAX_REDIS_PATTERN, issues),
         "redis.more" => more_patterns(field, text, redis, issues),
@@ -162,6 +164,23 @@ fn more_patterns(field: &str, text: &str, redis: &mut Redis, issues: &mut Vec<Is
             issue::record(issues, field, "not-a-pattern", text, "");
         }
     }
+}
+
+/// Templates joined by `;`. Invalid ones are skipped.
+fn family_choices(field: &str, text: &str, issues: &mut Vec<Issue>) -> Vec<String> {
+    let mut choices = Vec::new();
+    for text in text.split(';').map(str::trim).filter(|text| !text.is_empty()) {
+        if choices.len() == MAX_FAMILY_CHOICES {
+            issue::record(issues, field, "too-many", text, &MAX_FAMILY_CHOICES.to_string());
+            break;
+        }
+        if is_family_choice(text) {
+            choices.push(text.into());
+        } else {
+            issue::record(issues, field, "not-a-family", text, "");
+        }
+    }
+    choices
 }
 
 /// Reads `redis.tags` or `redis.part`. An empty value restores the default.

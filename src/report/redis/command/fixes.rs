@@ -12,10 +12,13 @@ use crate::{
         redact, script,
         server::Server,
         slot,
-        tag::{around_key, by_entity},
+        tag::{around_id, around_key},
         typed,
     },
-    report::fix::{Fix, FixKind, Requirement, Risk, Target},
+    report::{
+        fix::{Fix, FixKind, Requirement, Risk, Target},
+        redis::families,
+    },
 };
 
 /// A command's name and arguments.
@@ -116,7 +119,7 @@ struct TaggedKeys {
 fn tag_keys(batch: &[Parsed]) -> Option<TaggedKeys> {
     let keys = keys(batch);
     // The tag is the id that all keys have: `user:1:name user:1:cart` becomes `{user:1}:name {user:1}:cart`.
-    let tagged_by_entity = by_entity(&keys);
+    let tagged_by_entity = families::common_id(&keys).and_then(|id| around_id(&keys, &id));
     if tagged_by_entity.is_none() && is_combinable(batch) {
         // The keys may be unrelated, and the command can be sent once per key instead. For `MGET user user:1`, the tag `{user}` would
         // put every user into one slot.

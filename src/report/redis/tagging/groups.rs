@@ -1,71 +1,109 @@
-//! Groups complete Redis keys by a part, renames them, and finds the groups that span slots.
+//! Groups complete Redis keys by their selected part, renames them, and finds the groups that span slots.
 
-use alloc::{rc::Rc, vec, vec::Vec};
-use core::ops::Range;
+use alloc::{collections::BTreeMap, rc::Rc, vec, vec::Vec};
+use core::{cmp::Reverse, ops::Range};
 
-use super::key_at;
+use super::{Listing, Rename, Selector};
 use crate::{
     cache::{Budget, Job, Resumable},
     redis::Slot,
-    report::redis::{counter::Counter, slots::SlotsByStrategy},
-    scenario::{
-        Table,
-        tagging::{BareKey, Part, Rename},
+    report::redis::{
+        counter::Counter,
+        families::{COST_PER_KEY, Tag, key_at},
+        slots::SlotsByStrategy,
     },
+    scenario::{Table, tagging::BareKey},
 };
 
-/// Splitting or renaming a key takes about as long as hashing this many.
+/// Renaming a key takes about as long as hashing this many.
 const COST_PER_ROW: usize = 3;
 const LISTED_GROUPS: usize = 12;
 const LISTED_MEMBERS: usize = 48;
 
 /// The keys by the value of a part. It does not depend on the switch, so a toggle reuses it.
+#[derive(Default)]
 pub(super) struct Groups {
     remaining: Range<usize>,
+    /// A group's name is its [`Tag::kind`], then the part's value.
     pub counter: Counter,
     /// Each row's group, and where the part is in its key. Finding that is most of the work of a rename.
     of_row: Vec<Option<(u32, Range<usize>)>>,
+    /// For each group, its largest family.
+    families: Vec<u16>,
     pub without_part: u32,
     has_tags: bool,
     /// The number of groups with several keys.
     pub shared: u32,
     /// The heaviest of those.
     pub listed: Vec<u32>,
+    /// For each row of the [`Listing`], its number of groups and the heaviest.
+    pub by_listed_row: Vec<(u32, Option<u32>)>,
+    /// The first rows of each group in either list.
+    pub members: BTreeMap<u32, Vec<u32>>,
 }
 
 impl Groups {
-    pub fn of(rows: &Table, part: Part, budget: &Budget) -> Resumable<Rc<Self>> {
-        static GROUPS: Job<Part, Groups> = Job::with_cache_size(1);
-        let start = || {
-            let (remaining, counter) = (0..rows.len(), Counter::for_keys(rows.len()));
-            Ok(Self {
-                remaining,
-                counter,
-                of_row: Vec::new(),
-                without_part: 0,
-                has_tags: false,
-                shared: 0,
-                listed: Vec::new(),
-            })
-        };
-        GROUPS.run((rows.cache(), part), budget, start, |groups| {
-            budget.scan(&mut groups.remaining, COST_PER_ROW, |range| {
+    pub fn of(rows: &Table, selector: &Selector, listing: Option<&Listing>, budget: &Budget) -> Resumable<Rc<Self>> {
+        static GROUPS: Job<Selector, Groups> = Job::with_cache_size(1);
+        let start = || Ok(Self { remaining: 0..rows.len(), counter: Counter::for_keys(rows.len()), ..Self::default() });
+        GROUPS.run((rows.cache(), selector.clone()), budget, start, |groups| {
+            budget.scan(&mut groups.remaining.clone(), COST_PER_KEY, |range| {
+                groups.remaining.start = range.end;
                 for row in range {
-                    groups.of_row.push(key_at(rows, row).and_then(|key| {
-                        let bare = BareKey::new(&key);
-                        let range = bare.find(part);
-                        groups.has_tags |= bare.name.len() < key.len();
-                        groups.without_part += u32::from(range.is_none());
-                        range.map(|range| {
-                            (groups.counter.add(&bare.name[range.clone()], rows.weight(row).thousandths()), range)
-                        })
-                    }));
+                    let found = groups.add(rows, row, selector);
+                    groups.of_row.push(found);
                 }
             })?;
-            groups.shared = groups.counter.shared();
-            groups.listed = groups.counter.heaviest(LISTED_GROUPS, 2);
+            groups.list(listing);
             Ok(())
         })
+    }
+
+    /// The value of the part that a group's keys share.
+    pub fn name(&self, group: u32) -> &[u8] {
+        &self.counter.name(group)[size_of::<u16>()..]
+    }
+
+    fn add(&mut self, rows: &Table, row: usize, selector: &Selector) -> Option<(u32, Range<usize>)> {
+        let key = key_at(rows, row)?;
+        let (bare, tag) = (BareKey::new(&key), selector.find(&key));
+        self.has_tags |= bare.tag.is_some();
+        self.without_part += u32::from(tag.is_none());
+        let Tag { range, kind, family } = tag?;
+        let name = [&kind.to_le_bytes(), &bare.name[range.clone()]].concat();
+        let group = self.counter.add(&name, rows.weight(row).thousandths());
+        self.families.resize(self.counter.groups.len(), family);
+        self.families[group as usize] = self.families[group as usize].min(family);
+        Some((group, range))
+    }
+
+    fn list(&mut self, listing: Option<&Listing>) {
+        self.shared = self.counter.shared();
+        self.listed = self.counter.heaviest(LISTED_GROUPS, 2);
+        let rows = listing.map_or(&[][..], |listing| &listing.rows);
+        let families =
+            rows.iter().enumerate().flat_map(|(index, row)| row.families.iter().map(move |family| (*family, index)));
+        let row_of: BTreeMap<_, _> = families.collect();
+        let mut by_row = vec![(0, None); rows.len()];
+        let rank = |group: u32| (Reverse(self.counter.groups[group as usize].weight), self.name(group));
+        for (group, family) in
+            (0..).zip(&self.families).filter(|(group, _)| self.counter.groups[*group as usize].keys > 1)
+        {
+            let Some((count, heaviest)) = row_of.get(family).map(|row| &mut by_row[*row]) else { continue };
+            *count += 1;
+            if heaviest.is_none_or(|heaviest| rank(group) < rank(heaviest)) {
+                *heaviest = Some(group);
+            }
+        }
+        let wanted = self.listed.iter().copied().chain(by_row.iter().filter_map(|(_, heaviest)| *heaviest));
+        self.members = wanted.map(|group| (group, Vec::new())).collect();
+        self.by_listed_row = by_row;
+        for (row, found) in (0..).zip(&self.of_row) {
+            let members = found.as_ref().and_then(|(group, _)| self.members.get_mut(group));
+            if let Some(members) = members.filter(|members| members.len() < LISTED_MEMBERS) {
+                members.push(row);
+            }
+        }
     }
 }
 
@@ -81,34 +119,39 @@ pub(super) struct Renamed {
     rows_done: usize,
     pub slots: SlotsByStrategy,
     pub changed: u32,
+    /// The number of changed keys that had a tag.
+    pub retagged: u32,
     /// Finds equal new names. Only keys that had a tag can collide.
     names: Option<Counter>,
     pub collisions: u32,
     /// For each group.
     pub spreads: Vec<Spread>,
     pub split: u32,
-    /// The first rows of each listed group.
-    pub members: Vec<Vec<u32>>,
 }
 
 impl Renamed {
-    pub fn of(rows: &Table, groups: &Groups, (part, rename): (Part, Rename), budget: &Budget) -> Resumable<Rc<Self>> {
+    pub fn of(
+        rows: &Table,
+        groups: &Groups,
+        (selector, rename): (&Selector, &Rename),
+        budget: &Budget,
+    ) -> Resumable<Rc<Self>> {
         // One for each position of the switch.
-        static RENAMED: Job<(Part, Rename), Renamed> = Job::with_cache_size(2);
-        let renames = rename != Rename::Keep;
+        static RENAMED: Job<(Selector, Rename), Renamed> = Job::with_cache_size(2);
+        let renames = *rename != Rename::Keep;
         let start = || {
             Ok(Self {
                 rows_done: 0,
                 slots: SlotsByStrategy::literal(rows),
                 changed: 0,
+                retagged: 0,
                 names: (renames && groups.has_tags).then(|| Counter::for_keys(rows.len())),
                 collisions: 0,
                 spreads: vec![Spread::Empty; groups.counter.groups.len()],
                 split: 0,
-                members: vec![Vec::new(); groups.listed.len()],
             })
         };
-        RENAMED.run((rows.cache(), (part, rename)), budget, start, |renamed| {
+        RENAMED.run((rows.cache(), (selector.clone(), rename.clone())), budget, start, |renamed| {
             budget.scan(&mut (renamed.rows_done..rows.len()), COST_PER_ROW, |range| {
                 renamed.rows_done = range.end;
                 range.for_each(|row| renamed.add(rows, row, groups, rename));
@@ -120,17 +163,24 @@ impl Renamed {
     }
 
     /// Counts a row under its new name, and returns its slot; `None` for the null key.
-    fn place(&mut self, rows: &Table, row: usize, groups: &Groups, rename: Rename) -> Option<Slot> {
-        let new_tag = groups.of_row[row].as_ref().filter(|_| matches!(rename, Rename::Tag(_)));
-        // Among untagged keys, every new name differs from all others, so only its tag matters.
-        if let Some((group, _)) = new_tag.filter(|_| !groups.has_tags) {
-            self.changed += 1;
-            return Some(self.slots.add_tagged(rows, row, groups.counter.name(*group)));
-        }
+    fn place(&mut self, rows: &Table, row: usize, groups: &Groups, rename: &Rename) -> Option<Slot> {
         let key = key_at(rows, row)?;
-        let name =
-            new_tag.map_or_else(|| rename.apply(&key), |(_, range)| BareKey::new(&key).with_tag(range.clone()).into());
-        self.changed += u32::from(name != key);
+        let name = match (rename, &groups.of_row[row]) {
+            (Rename::Tag(selector), Some((group, range))) if selector.adds(range.len(), &key) => {
+                // Among untagged keys, every new name differs from all others, so only its tag matters.
+                if !groups.has_tags {
+                    self.changed += 1;
+                    return Some(self.slots.add_tagged(rows, row, groups.name(*group)));
+                }
+                BareKey::new(&key).with_tag(range.clone()).into()
+            }
+            (Rename::Untag, _) => BareKey::new(&key).name,
+            _ => (&*key).into(),
+        };
+        if name != key {
+            self.changed += 1;
+            self.retagged += u32::from(name.len() <= key.len());
+        }
         if let Some(names) = &mut self.names {
             let index = names.add(&name, 0);
             self.collisions += u32::from(names.groups[index as usize].keys > 1);
@@ -138,7 +188,7 @@ impl Renamed {
         Some(self.slots.add_literal(rows, row, &name))
     }
 
-    fn add(&mut self, rows: &Table, row: usize, groups: &Groups, rename: Rename) {
+    fn add(&mut self, rows: &Table, row: usize, groups: &Groups, rename: &Rename) {
         let Some(slot) = self.place(rows, row, groups, rename) else { return };
         let Some((group, _)) = groups.of_row[row] else { return };
         let spread = &mut self.spreads[group as usize];
@@ -149,11 +199,6 @@ impl Renamed {
                 self.split += 1;
             }
             _ => {}
-        }
-        if let Some(rank) = groups.listed.iter().position(|listed| *listed == group)
-            && self.members[rank].len() < LISTED_MEMBERS
-        {
-            self.members[rank].push(row as u32);
         }
     }
 }

@@ -48,7 +48,7 @@ pub(super) fn hot_tag(voice: &Voice) -> Option<Sentence> {
     Some(Sentence::new(voice.message_with(lead, &values), voice.message_with("groups.hot.rest", &values)))
 }
 
-/// The keys that the grouping leaves out, and new names that are not unique.
+/// The keys that the grouping leaves out, tags that would change, and new names that are not unique.
 pub(super) fn caveat(voice: &Voice) -> Text {
     let redis = &voice.report.redis;
     let Some(tagging) = redis.tagging.as_deref() else { return Text::default() };
@@ -56,11 +56,12 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     if redis.input_keys() < 2 || (redis.command.is_typed() && !is_asked) {
         return Text::default();
     }
-    let unshared = if is_asked || tagging.is_on { "groups.none.part" } else { "groups.none" };
-    let without_part = if is_asked || tagging.groups > 0 { tagging.without_part } else { 0 };
+    let is_one_part = tagging.families.is_empty();
+    let unshared = if is_one_part { "groups.none.part" } else { "groups.none" };
     Text::join([
         voice.count_if_any("groups.collisions", tagging.collisions),
-        if tagging.groups == 0 { voice.message(unshared) } else { Text::default() },
-        voice.count_if_any("groups.withoutPart", without_part),
+        voice.count_if_any("groups.retagged", tagging.retagged),
+        if tagging.groups == 0 && tagging.question().is_none() { voice.message(unshared) } else { Text::default() },
+        voice.count_if_any("groups.withoutPart", if is_one_part { tagging.without_part } else { 0 }),
     ])
 }

@@ -7,7 +7,7 @@ use alloc::string::ToString;
 
 use super::{
     commands::{self, error_code, reply_values, summarize_reply},
-    groups, has_even_key_counts,
+    families, groups, has_even_key_counts,
 };
 use crate::{
     redis::answer::Reason,
@@ -29,6 +29,7 @@ const MAX_LOOKUPS: usize = 3;
 pub(super) fn sentence(voice: &Voice) -> Sentence {
     let about_groups = match answer(voice.report) {
         RedisAnswer::GroupsSpanSlots | RedisAnswer::GroupsShareSlot => groups::headline(voice),
+        RedisAnswer::GuessedGroups | RedisAnswer::AsksForPart => families::headline(voice),
         RedisAnswer::LiteralKeys(Balance::TooFewKeys) if voice.report.redis.slots_used > 1 => groups::headline(voice),
         RedisAnswer::LiteralKeys(Balance::HotTag) => groups::hot_tag(voice),
         _ => None,
@@ -49,6 +50,7 @@ fn result(voice: &Voice) -> Sentence {
     let redis = &voice.report.redis;
     match answer(voice.report) {
         RedisAnswer::GroupsSpanSlots | RedisAnswer::GroupsShareSlot => groups::headline(voice).unwrap_or_default(),
+        RedisAnswer::GuessedGroups | RedisAnswer::AsksForPart => families::headline(voice).unwrap_or_default(),
         RedisAnswer::NoKeys | RedisAnswer::NeedsKeys => headline::no_keys(voice),
         RedisAnswer::CommandsAccepted => all_accepted(voice, &redis.command.rows),
         RedisAnswer::CommandsSkipped => Sentence::new(
@@ -264,7 +266,7 @@ fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
 }
 
 /// What a master's share is a share of.
-fn unit(voice: &Voice) -> Text {
+pub(super) fn unit(voice: &Voice) -> Text {
     voice.message(if voice.report.redis.is_weighted() { "literal.traffic" } else { "literal.keys" })
 }
 

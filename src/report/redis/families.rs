@@ -1,0 +1,69 @@
+//! Guesses which part of complete Redis keys should be their hash tag.
+//!
+//! 1. A key is split into [`parts`]. Without its ids, it is a [*shape*](shapes), such as `queue:mail:<id>`.
+//! 2. A word that varies like an id is a [*name*](names). Shapes that differ only in names are a *family*: `queue:<name>:<id>`.
+//! 3. The ids and names of a family are its *variables*. Variables with the same values are one [*entity*](entities).
+//! 4. A few [`rules`] suggest a variable for each family. The [`plan`] adds the user's [choices](choice).
+//!
+//! No step depends on the order of the keys, and each can pause.
+
+use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
+
+use crate::{
+    cache::Budget,
+    key,
+    scenario::{Table, Weight},
+};
+
+mod choice;
+mod entities;
+mod formats;
+mod names;
+mod parts;
+mod plan;
+mod rules;
+mod shapes;
+
+pub(crate) use entities::Profile;
+pub(crate) use plan::{Plan, Reason, Row, Tag};
+
+/// Stands for an id in a shape or template. Neither placeholder occurs in UTF-8.
+const ID: u8 = 0xff;
+/// Stands for a name in a template.
+const NAME: u8 = 0xfe;
+/// A list or a group of this many keys is small: it was probably typed, and cannot overload a slot.
+const FEW_KEYS: u32 = 12;
+/// Splitting a key and looking it up takes about as long as hashing this many.
+pub(super) const COST_PER_KEY: usize = 8;
+
+const fn is_placeholder(byte: u8) -> bool {
+    byte >= NAME
+}
+
+pub(super) fn key_at(rows: &Table, row: usize) -> Option<Cow<'_, [u8]>> {
+    rows.cell(row, 0).map(key::text)
+}
+
+/// The id that is suggested as the tag of all these keys; `None` if they may belong to several entities.
+pub(super) fn common_id(keys: &[&[u8]]) -> Option<Vec<u8>> {
+    let mut table = Table::new([""]);
+    for key in keys.iter().collect::<BTreeSet<_>>() {
+        table.push([Some(*key)], Weight::ONE);
+    }
+    let plan = Plan::new(Budget::unlimited(|budget| Profile::of(&table, budget)), &[]);
+    let mut ids = keys.iter().map(|key| plan.tagged_id(key));
+    let first = ids.next()??;
+    ids.all(|id| id.as_ref() == Some(&first)).then_some(first)
+}
+
+/// The text with a placeholder instead of each range. The ranges ascend.
+fn with_placeholders(text: &[u8], holes: impl Iterator<Item = (core::ops::Range<usize>, u8)>) -> Vec<u8> {
+    let (mut template, mut end) = (Vec::with_capacity(text.len() + 1), 0);
+    for (hole, placeholder) in holes {
+        template.extend_from_slice(&text[end..hole.start]);
+        template.push(placeholder);
+        end = hole.end;
+    }
+    template.extend_from_slice(&text[end..]);
+    template
+}

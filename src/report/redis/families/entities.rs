@@ -1,0 +1,211 @@
+//! The profile of a key list: its largest families, and the entities that their variables stand for.
+
+use alloc::{collections::BTreeMap, sync::Arc, vec, vec::Vec};
+use core::{cmp::Reverse, ops::Range};
+
+use super::{
+    COST_PER_KEY, NAME, is_placeholder, key_at,
+    names::{Names, Templates},
+    parts::{self, PartSet},
+    shapes::{Shapes, Split, text_and_tag},
+    with_placeholders,
+};
+use crate::{
+    cache::{Budget, Job, Resumable},
+    report::redis::counter::Counter,
+    scenario::Table,
+};
+
+mod links;
+
+use links::{Links, Stem};
+
+/// The keys of further, smaller families are left alone.
+const MAX_FAMILIES: usize = 1_000;
+
+#[derive(Clone, Default)]
+pub(crate) struct Profile {
+    shapes: Arc<Counter>,
+    /// For each shape, its index in `families` and the parts that are names.
+    of_shape: Vec<Option<(u16, PartSet)>>,
+    /// Largest first.
+    pub(super) families: Vec<Family>,
+    pub(super) entities: Vec<Entity>,
+    pub(super) keys: u32,
+    pub(super) skipped_families: u32,
+}
+
+#[derive(Clone)]
+pub(super) struct Family {
+    pub template: Vec<u8>,
+    pub has_tags: bool,
+    pub keys: u32,
+    /// The smallest key.
+    pub example: Vec<u8>,
+    pub variables: Vec<Variable>,
+    /// Whether one of its keys is a tag, or the name of a tagged key without braces. A new tag could part or overwrite them.
+    pub is_taken: bool,
+}
+
+#[derive(Clone)]
+pub(super) struct Variable {
+    /// The position of its placeholder in the template.
+    pub at: usize,
+    /// Its part of the template, such as `account_<id>`.
+    pub part: Range<usize>,
+    pub is_name: bool,
+    pub is_time: bool,
+    /// An index into [`Profile::entities`]. Until the links are known, it is that of its [`Stem`].
+    pub entity: usize,
+}
+
+/// What linked variables stand for, such as users.
+#[derive(Clone, Default)]
+pub(super) struct Entity {
+    pub values: u32,
+    /// The number of values that several keys have.
+    pub shared: u32,
+    /// The number of keys of the most common value.
+    pub largest: u32,
+    /// Whether it joins differently named variables whose values count from 1, which may be equal by chance.
+    pub joins_counters: bool,
+}
+
+/// A key and its family.
+pub(super) struct Located<'a> {
+    pub split: Split<'a>,
+    pub family: usize,
+    names: PartSet,
+}
+
+impl Located<'_> {
+    /// Where the family's variables are in the key without braces.
+    pub fn holes(&self) -> impl Iterator<Item = Range<usize>> {
+        let parts = self.split.parts.iter().enumerate();
+        parts.filter_map(
+            |(position, part)| if self.names >> position & 1 == 1 { Some(part.range.clone()) } else { part.id.clone() },
+        )
+    }
+
+    /// Converts a range of the family's template to one of the key without braces.
+    pub fn range(&self, family: &Family, range: &Range<usize>) -> Range<usize> {
+        let offset = |at: usize| {
+            let before = family.variables.iter().zip(self.holes()).take_while(|(variable, _)| variable.at < at);
+            at + before.map(|(_, hole)| hole.len() - 1).sum::<usize>()
+        };
+        offset(range.start)..offset(range.end)
+    }
+}
+
+impl Family {
+    /// The word directly before a variable, such as `user` in `user:<id>`; empty if there is none.
+    pub fn noun(&self, variable: &Variable) -> &[u8] {
+        let before = &self.template[..variable.at];
+        let end =
+            before.iter().rposition(|byte| !byte.is_ascii_punctuation() && *byte != b' ').map_or(0, |last| last + 1);
+        let is_letter = |byte: &&u8| byte.is_ascii_alphanumeric() || !byte.is_ascii() && !is_placeholder(**byte);
+        &before[end - before[..end].iter().rev().take_while(is_letter).count()..end]
+    }
+}
+
+impl Profile {
+    pub fn of(rows: &Table, budget: &Budget) -> Resumable<Arc<Self>> {
+        static PROFILE: Job<(), (Arc<Profile>, Range<usize>, Links)> = Job::with_cache_size(1);
+        let shapes = Shapes::of(rows, budget)?;
+        let names = Names::of(rows, &shapes, budget)?;
+        let start = || {
+            let (profile, stems) = Self::new(&shapes, &names.templates);
+            Ok((Arc::new(profile), 0..rows.len(), Links::new(stems, rows.len())))
+        };
+        let done = PROFILE.run((rows.cache(), ()), budget, start, |(profile, remaining, links)| {
+            let profile = Arc::make_mut(profile);
+            budget.scan(remaining, COST_PER_KEY, |range| {
+                range.filter_map(|row| key_at(rows, row)).for_each(|key| profile.add(&key, &shapes, links));
+            })?;
+            let (entities, of_stem) = links.finish(budget)?;
+            profile.entities = entities;
+            for variable in profile.families.iter_mut().flat_map(|family| &mut family.variables) {
+                (variable.entity, variable.is_time) = of_stem[variable.entity];
+            }
+            Ok(())
+        })?;
+        Ok(Arc::clone(&done.0))
+    }
+
+    fn new(shapes: &Shapes, templates: &Templates) -> (Self, Vec<Stem>) {
+        let counter = &templates.counter;
+        let rank = |template: &u32| (Reverse(counter.groups[*template as usize].weight), counter.name(*template));
+        let mut largest: Vec<u32> = (0..counter.groups.len() as u32).collect();
+        if largest.len() > MAX_FAMILIES {
+            largest.select_nth_unstable_by_key(MAX_FAMILIES, rank);
+            largest.truncate(MAX_FAMILIES);
+        }
+        largest.sort_unstable_by_key(rank);
+        let (mut families, mut stems, mut stem_ids) = (Vec::new(), Vec::new(), BTreeMap::new());
+        let mut of_template = vec![None; counter.groups.len()];
+        for (index, template) in (0..).zip(largest) {
+            of_template[template as usize] = Some(index);
+            let (text, has_tags) = text_and_tag(counter.name(template));
+            let keys = counter.groups[template as usize].weight as u32;
+            let mut family = Family {
+                template: text.into(),
+                has_tags,
+                keys,
+                example: Vec::new(),
+                variables: Vec::new(),
+                is_taken: false,
+            };
+            for (position, part) in parts::split(text).into_iter().enumerate() {
+                let Some(at) = part.range.clone().find(|at| is_placeholder(text[*at])) else { continue };
+                let entity = *stem_ids.entry(&text[..=at]).or_insert(stems.len());
+                let is_time = templates.times[template as usize] >> position & 1 == 1;
+                let variable = Variable { at, part: part.range, is_name: text[at] == NAME, is_time, entity };
+                if entity == stems.len() {
+                    stems.push(Stem::new(family.noun(&variable)));
+                }
+                stems[entity].add_family(keys, is_time);
+                family.variables.push(variable);
+            }
+            families.push(family);
+        }
+        let of_shape =
+            templates.of_shape.iter().map(|(template, names)| Some((of_template[*template as usize]?, *names)));
+        let profile = Self {
+            shapes: Arc::clone(&shapes.counter),
+            of_shape: of_shape.collect(),
+            skipped_families: (counter.groups.len() - families.len()) as u32,
+            families,
+            entities: Vec::new(),
+            keys: shapes.keys,
+        };
+        (profile, stems)
+    }
+
+    fn add(&mut self, key: &[u8], shapes: &Shapes, links: &mut Links) {
+        let Some(located) = self.locate(key) else { return };
+        let family = &mut self.families[located.family];
+        if family.example.is_empty() || key < &*family.example {
+            family.example = key.into();
+        }
+        family.is_taken |= shapes.taken.as_ref().is_some_and(|taken| taken.find(key).is_some());
+        for (variable, hole) in family.variables.iter().zip(located.holes()) {
+            links.add(variable.entity, &located.split.bare.name[hole]);
+        }
+    }
+
+    /// Finds the family of a key. A key that is not in the list, as in a command, may have one name that no listed key has.
+    pub(super) fn locate<'a>(&self, key: &'a [u8]) -> Option<Located<'a>> {
+        let split = Split::new(key);
+        let (family, names) = match self.shapes.find(&split.shape) {
+            Some(shape) => self.of_shape[shape as usize].map(|(family, names)| (family.into(), names))?,
+            None => {
+                parts::split(text_and_tag(&split.shape).0).into_iter().enumerate().find_map(|(position, part)| {
+                    let named = with_placeholders(&split.shape, [(part.range, NAME)].into_iter());
+                    let is_family = |family: &Family| (&*family.template, family.has_tags) == text_and_tag(&named);
+                    Some((self.families.iter().position(is_family)?, 1 << position))
+                })?
+            }
+        };
+        Some(Located { split, family, names })
+    }
+}

@@ -1,0 +1,257 @@
+//! Finds the words that vary like ids, such as a queue's name, and merges the shapes that differ only in those.
+//!
+//! A part's *context* is the rest of its shape. `mail` and `video` are names if they share two contexts, as in `queue:…:wait` and
+//! `queue:…:active`.
+
+use alloc::{collections::BTreeSet, rc::Rc, vec::Vec};
+use core::{cmp::Reverse, ops::Range};
+
+use super::{
+    COST_PER_KEY, FEW_KEYS, NAME,
+    parts::{self, PartSet},
+    shapes::{Shapes, text_and_tag},
+    with_placeholders,
+};
+use crate::{
+    cache::{Budget, Job, Resumable},
+    report::redis::counter::Counter,
+    scenario::Table,
+};
+
+/// This many words in one context are names: an entity rarely has as many fields.
+const MANY_WORDS: u64 = 20;
+/// This many words are names if a time follows each, and are a queue's lists if they are beside its numbered jobs.
+const SEVERAL_WORDS: u64 = 4;
+
+/// The shapes by family.
+#[derive(Default)]
+pub(super) struct Templates {
+    /// Each group's weight is its number of keys.
+    pub counter: Counter,
+    /// For each template, the parts that could be a time in all its keys.
+    pub times: Vec<PartSet>,
+    /// For each shape, its template and the parts that are names.
+    pub of_shape: Vec<(u32, PartSet)>,
+}
+
+/// A part of a shape.
+#[derive(Clone, Copy)]
+struct Site {
+    context: u32,
+    word: u32,
+    /// A hash of the shape up to the end of this part.
+    prefix: u64,
+    kind: Kind,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Kind {
+    Id,
+    Time,
+    /// The first word names the type of a key, and a word after an id its field.
+    Fixed,
+    /// A word that usually names the type of the id after it.
+    BeforeId,
+    Free,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Context {
+    /// The number of its words that other contexts have too.
+    recurring: u64,
+    is_name: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Names {
+    passes_done: usize,
+    remaining: Range<usize>,
+    search: Search,
+    pub templates: Templates,
+}
+
+#[derive(Default)]
+struct Search {
+    sites: Vec<Site>,
+    of_shape: Vec<Range<usize>>,
+    /// Each group's weight is its number of distinct words.
+    context_ids: Counter,
+    contexts: Vec<Context>,
+    /// Each group's weight is the number of contexts in which the word varies.
+    words: Counter,
+    name_prefixes: BTreeSet<u64>,
+}
+
+/// FNV-1a with 64 bits, so that millions of contexts do not collide.
+fn hash(texts: &[&[u8]]) -> u64 {
+    let add = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
+    texts.iter().copied().flatten().fold(0xcbf2_9ce4_8422_2325, add)
+}
+
+impl Names {
+    pub fn of(rows: &Table, shapes: &Shapes, budget: &Budget) -> Resumable<Rc<Self>> {
+        const PASSES: [fn(&mut Search, &Shapes, usize); 5] =
+            [Search::add, Search::count_uses, Search::count_recurring, Search::choose, Search::mark_prefixes];
+        static NAMES: Job<(), Names> = Job::with_cache_size(1);
+        let count = shapes.times.len();
+        let start = || {
+            let [context_ids, words, counter] = [2 * count, count, count].map(Counter::for_keys);
+            let search = Search { context_ids, words, ..Search::default() };
+            Ok(Self {
+                passes_done: 0,
+                remaining: 0..count,
+                search,
+                templates: Templates { counter, ..Templates::default() },
+            })
+        };
+        NAMES.run((rows.cache(), ()), budget, start, |Self { passes_done, remaining, search, templates }| {
+            for pass in &PASSES[*passes_done..] {
+                budget.scan(remaining, COST_PER_KEY, |range| range.for_each(|shape| pass(search, shapes, shape)))?;
+                (*passes_done, *remaining) = (*passes_done + 1, 0..count);
+            }
+            budget
+                .scan(remaining, COST_PER_KEY, |range| range.for_each(|shape| templates.add(search, shapes, shape)))?;
+            *search = Search::default();
+            Ok(())
+        })
+    }
+}
+
+impl Search {
+    fn sites(&self, shape: usize) -> &[Site] {
+        &self.sites[self.of_shape[shape].clone()]
+    }
+
+    fn words_in(&self, site: &Site) -> u64 {
+        self.context_ids.groups[site.context as usize].weight
+    }
+
+    fn recurs(&self, site: &Site) -> bool {
+        self.words.groups[site.word as usize].weight >= 2
+    }
+
+    fn add(&mut self, shapes: &Shapes, shape: usize) {
+        let whole = shapes.counter.name(shape as u32);
+        let text = text_and_tag(whole).0;
+        let parts = parts::split(text);
+        let is_time = |position: usize| shapes.times[shape] >> position & 1 == 1;
+        // A leading number that does not vary is a version or a database, as in `:1:user:alice`.
+        let has_version =
+            shapes.counter.groups[shape].keys == 1 && parts.first().is_some_and(|part| part.range.len() == 1);
+        let is_id = |position: usize| {
+            parts.get(position).is_some_and(|part| part.id.is_some())
+                && !is_time(position)
+                && !(position == 0 && has_version)
+        };
+        let start = self.sites.len();
+        for (position, part) in parts.iter().enumerate() {
+            let Range { start, end } = part.range;
+            let kind = match part.id {
+                Some(_) if is_time(position) => Kind::Time,
+                _ if is_id(position) => Kind::Id,
+                _ if position == 0 || (0..position).any(is_id) => Kind::Fixed,
+                _ if is_id(position + 1) => Kind::BeforeId,
+                _ => Kind::Free,
+            };
+            let has_word = part.id.as_ref() != Some(&part.range);
+            let context = hash(&[&whole[..start], &[NAME], &whole[end..]]).to_le_bytes();
+            self.sites.push(Site {
+                context: self.context_ids.add(&context, has_word.into()),
+                word: self.words.add(&text[start..end], 0),
+                prefix: hash(&[&text[..end]]),
+                kind,
+            });
+        }
+        self.contexts.resize(self.context_ids.groups.len(), Context::default());
+        self.of_shape.push(start..self.sites.len());
+    }
+
+    fn count_uses(&mut self, shapes: &Shapes, shape: usize) {
+        // A total beside its series, as in `stat:failed` and `stat:failed:<time>`, is no evidence.
+        if shapes.times[shape] != 0 {
+            return;
+        }
+        for site in &self.sites[self.of_shape[shape].clone()] {
+            let varies = site.kind == Kind::Free && (self.words_in(site) > 1 || shapes.keys <= FEW_KEYS);
+            self.words.groups[site.word as usize].weight += u64::from(varies);
+        }
+    }
+
+    fn count_recurring(&mut self, _: &Shapes, shape: usize) {
+        for site in &self.sites[self.of_shape[shape].clone()] {
+            let recurs = self.recurs(site);
+            self.contexts[site.context as usize].recurring += u64::from(recurs);
+        }
+    }
+
+    /// Marks the contexts in which this shape has a name.
+    fn choose(&mut self, shapes: &Shapes, shape: usize) {
+        let sites = self.sites(shape);
+        let recurring = |site: &Site| self.contexts[site.context as usize].recurring;
+        let is_series = shapes.times[shape] != 0 && sites.iter().all(|site| site.kind != Kind::Id);
+        let min_recurring = if shapes.keys <= FEW_KEYS { 1 } else { 2 };
+        let first = sites.iter().filter(|site| matches!(site.kind, Kind::Free | Kind::BeforeId)).find(|site| {
+            self.words_in(site) > 1 && self.recurs(site) && recurring(site) >= min_recurring
+                || is_series && self.words_in(site) >= SEVERAL_WORDS
+        });
+        // However many types of id there are, they are not names.
+        let has_type = sites.get(1).is_some_and(|site| site.kind == Kind::Id);
+        let many = sites.iter().skip(has_type.into()).min_by_key(|site| Reverse(self.words_in(site)));
+        let many = many.filter(|site| self.words_in(site) >= MANY_WORDS);
+        // In `cache:cart:alice` and `cache:user:alice`, for many users, the first word to vary is a type.
+        let first = first.filter(|first| {
+            many.is_none_or(|many| {
+                2 * recurring(many) < self.words_in(many) || self.words_in(first) >= self.words_in(many)
+            })
+        });
+        let single = if first.is_none() { self.single_name(shapes, shape) } else { None };
+        let contexts = [first, many].map(|site| site.map(|site| site.context));
+        self.name_prefixes.extend(single);
+        for context in contexts.into_iter().flatten() {
+            self.contexts[context as usize].is_name = true;
+        }
+    }
+
+    /// The prefix that ends in the name of the only group of its kind, which does not vary.
+    fn single_name(&self, shapes: &Shapes, shape: usize) -> Option<u64> {
+        let sites = self.sites(shape);
+        if shapes.keys <= FEW_KEYS && sites.iter().all(|site| matches!(site.kind, Kind::Fixed | Kind::Free)) {
+            let shared = sites.iter().skip(1).take_while(|site| self.words_in(site) == 1);
+            return shared.filter(|site| self.recurs(site)).last().map(|site| site.prefix);
+        }
+        let [.., owner, last] = sites else { return None };
+        let is_name = match (owner.kind, last.kind) {
+            // `queue:mail:7` beside `queue:mail:wait` and other lists.
+            (Kind::BeforeId, Kind::Id) => (SEVERAL_WORDS..MANY_WORDS).contains(&self.words_in(last)),
+            // `queue:mail` beside `queue:mail:delayed` and `queue:mail:reserved`.
+            (Kind::Free, Kind::Free) if (2..MANY_WORDS).contains(&self.words_in(last)) => {
+                let (text, has_tag) = text_and_tag(shapes.counter.name(shape as u32));
+                let end = parts::split(text)[sites.len() - 2].range.end;
+                shapes.counter.find(&[&text[..end], &[has_tag.into()]].concat()).is_some()
+            }
+            _ => false,
+        };
+        is_name.then_some(owner.prefix)
+    }
+
+    /// A word that is a name in one shape is a name in all shapes that start alike.
+    fn mark_prefixes(&mut self, _: &Shapes, shape: usize) {
+        let sites = self.sites[self.of_shape[shape].clone()].iter();
+        let names = sites.filter(|site| site.kind != Kind::Time && self.contexts[site.context as usize].is_name);
+        self.name_prefixes.extend(names.map(|site| site.prefix));
+    }
+}
+
+impl Templates {
+    fn add(&mut self, search: &Search, shapes: &Shapes, shape: usize) {
+        let is_name = |site: &Site| search.name_prefixes.contains(&site.prefix);
+        let names = search.sites(shape).iter().rev().fold(0, |names, site| names << 1 | PartSet::from(is_name(site)));
+        let whole = shapes.counter.name(shape as u32);
+        let parts = parts::split(text_and_tag(whole).0).into_iter().enumerate();
+        let holes = parts.filter(|(position, _)| names >> position & 1 == 1).map(|(_, part)| (part.range, NAME));
+        let template = self.counter.add(&with_placeholders(whole, holes), shapes.counter.groups[shape].keys.into());
+        self.times.resize(self.counter.groups.len(), PartSet::MAX);
+        self.times[template as usize] &= shapes.times[shape] & !names;
+        self.of_shape.push((template, names));
+    }
+}

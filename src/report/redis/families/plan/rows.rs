@@ -1,0 +1,192 @@
+//! Lists a plan for the user: linked families as one row, with the choices that would change it.
+
+use alloc::{collections::BTreeMap, string::String, sync::Arc, vec::Vec};
+use core::{cmp::Reverse, ops::Range};
+
+use super::{Affixes, Plan, Reason, Subject, contains};
+use crate::{
+    report::redis::families::{
+        choice::{self, Choice},
+        entities::{Family, Variable},
+        parts,
+        rules::Rules,
+    },
+    scenario::{fields::MAX_FAMILY_CHOICES, tagging::is_family_choice},
+};
+
+/// Families that have the same entity and reason.
+pub(crate) struct Row {
+    pub reason: Reason,
+    /// Largest first.
+    pub families: Vec<u16>,
+    pub keys: u32,
+    pub alternatives: Vec<Alternative>,
+}
+
+/// One of the parts between which the keys cannot decide.
+pub(crate) struct Alternative {
+    /// The word before the part, or else its value in `example`.
+    pub name: Vec<u8>,
+    pub template: String,
+    pub example: Vec<u8>,
+    pub groups: u32,
+    /// The number of keys of the largest group.
+    pub largest: u32,
+    pub is_chosen: bool,
+    /// The user's choices after selecting it.
+    pub choices: Vec<String>,
+}
+
+/// A part of a key that the user can click.
+pub(crate) struct Button {
+    /// In the key without braces.
+    pub range: Range<usize>,
+    pub is_tagged: bool,
+    pub is_variable: bool,
+    /// The user's choices after a click.
+    pub choices: Option<Vec<String>>,
+}
+
+impl Plan {
+    /// The rows that add a tag or ask, then those that are left alone. Each kind is sorted by size.
+    pub fn rows(&self) -> Vec<Row> {
+        let (mut rows, mut known) = (Vec::new(), BTreeMap::new());
+        for ((index, family), decision) in (0..).zip(&self.profile.families).zip(&self.decisions) {
+            let last_entity = family.variables.last().map(|variable| Subject::Entity(variable.entity));
+            let tagged_entity =
+                Affixes::existing(&self.profile, family).map(|(variable, _)| Subject::Entity(variable.entity));
+            let subject = match decision.reason {
+                Reason::NoId => None,
+                Reason::HasTags => tagged_entity.or(decision.subject),
+                _ => decision.subject.or(last_entity),
+            };
+            let position = *known.entry((decision.reason, subject)).or_insert(rows.len());
+            if position == rows.len() {
+                rows.push(Row { reason: decision.reason, families: Vec::new(), keys: 0, alternatives: Vec::new() });
+            }
+            rows[position].families.push(index);
+            rows[position].keys += family.keys;
+        }
+        rows.sort_by_key(|row| (!row.reason.adds_tag() && row.reason != Reason::TooBroad, Reverse(row.keys)));
+        let rules = Rules::new(&self.profile);
+        for row in &mut rows {
+            row.alternatives =
+                row.families.iter().find_map(|family| self.alternatives(&rules, row, *family)).unwrap_or_default();
+        }
+        rows
+    }
+
+    /// The number of families that are too small to have been profiled.
+    pub fn skipped_families(&self) -> u32 {
+        self.profile.skipped_families
+    }
+
+    /// The same keys with other choices.
+    pub fn with_choices(&self, choices: &[String]) -> Self {
+        Self::new(Arc::clone(&self.profile), choices)
+    }
+
+    fn family(&self, index: u16) -> &Family {
+        &self.profile.families[usize::from(index)]
+    }
+
+    pub fn smallest_key(&self, family: u16) -> &[u8] {
+        &self.family(family).example
+    }
+
+    /// A family's template, with the tag that it gets or has in braces.
+    pub fn template(&self, index: u16) -> String {
+        let (family, decision) = (self.family(index), &self.decisions[usize::from(index)]);
+        let existing = || {
+            let key = self.profile.locate(&family.example)?;
+            let tag = key.split.bare.tag.clone()?;
+            let mut inside = (0..family.template.len()).filter(|at| contains(&tag, &key.range(family, &(*at..at + 1))));
+            let start = inside.next()?;
+            Some(start..inside.next_back().unwrap_or(start) + 1)
+        };
+        choice::write(family, decision.tag.clone().filter(|_| decision.reason.adds_tag()).or_else(existing).as_ref())
+    }
+
+    /// What tells a family from another of its row, such as `prefs`.
+    pub fn difference(&self, index: u16, from: u16) -> String {
+        let words = |index| {
+            let template = choice::write(self.family(index), None);
+            let words = template.split(|sign: char| sign.is_ascii_punctuation() && !"<>".contains(sign));
+            words.filter(|word| !word.is_empty()).map(String::from).collect::<Vec<_>>()
+        };
+        let (mut own, others) = (words(index), words(from));
+        own.retain(|word| !others.contains(word));
+        if own.is_empty() { choice::write(self.family(index), None) } else { own.join(":") }
+    }
+
+    fn alternatives(&self, rules: &Rules, row: &Row, index: u16) -> Option<Vec<Alternative>> {
+        let (family, decision) = (self.family(index), &self.decisions[usize::from(index)]);
+        let (reason, Some(suggested)) = rules.suggest(family) else { return None };
+        let mut variables = rules.rivals(family, suggested);
+        let is_open = match row.reason {
+            Reason::TooBroad => true,
+            Reason::HasTags => {
+                reason.adds_tag() && Affixes::existing(&self.profile, family).is_none() && rules.is_too_broad(row.keys)
+            }
+            reason => reason.adds_tag() && !variables.is_empty(),
+        };
+        variables.insert(0, suggested);
+        let key = self.profile.locate(&family.example).filter(|_| is_open)?;
+        let alternative = |variable: &Variable| {
+            let (tag, entity) = (self.tag_around(family, variable), &self.profile.entities[variable.entity]);
+            let range = key.range(family, &tag);
+            let noun = Some(family.noun(variable)).filter(|noun| !noun.is_empty());
+            Some(Alternative {
+                name: noun.unwrap_or(&key.split.bare.name[range.clone()]).into(),
+                template: choice::write(family, Some(&tag)),
+                example: key.split.bare.with_tag(range),
+                groups: entity.shared,
+                largest: entity.largest,
+                is_chosen: row.reason.adds_tag() && decision.subject == Some(Subject::Entity(variable.entity)),
+                choices: self.choosing(row, Vec::from([choice::write(family, Some(&tag))]))?,
+            })
+        };
+        variables.into_iter().map(alternative).collect()
+    }
+
+    fn tag_around(&self, family: &Family, variable: &Variable) -> Range<usize> {
+        self.affixes[variable.entity].around(family, variable).unwrap_or(variable.at..variable.at + 1)
+    }
+
+    /// The user's choices with new ones instead of those about this row; `None` if a link cannot hold them.
+    fn choosing(&self, row: &Row, added: Vec<String>) -> Option<Vec<String>> {
+        let is_about_row = |text: &&String| {
+            let choice = Choice::parse(text);
+            row.families.iter().any(|family| choice.wish(self.family(*family)).is_some())
+        };
+        let choices: Vec<_> = self.choices.iter().filter(|text| !is_about_row(text)).cloned().chain(added).collect();
+        (choices.len() <= MAX_FAMILY_CHOICES && choices.iter().all(|text| is_family_choice(text))).then_some(choices)
+    }
+
+    /// The family of one of a row's keys, and its parts. A click tags a part, or leaves the row alone if that part is tagged.
+    pub fn buttons(&self, row: &Row, key: &[u8]) -> Option<(u16, Vec<Button>)> {
+        let key = self.profile.locate(key)?;
+        let family = &self.profile.families[key.family];
+        let current = self.tag_of(&key).map(|tag| tag.range);
+        let button = |part: parts::Part| {
+            let variable = family.variables.iter().find(|variable| variable.part == part.range);
+            let tag = variable.map_or(part.range, |variable| self.tag_around(family, variable));
+            // A tag that is wider than its part has a button for each part.
+            let shown = variable
+                .map_or(tag.clone(), |variable| tag.start.max(variable.part.start)..tag.end.min(variable.part.end));
+            let range = key.range(family, &shown);
+            let is_tagged =
+                current.as_ref().is_some_and(|current| current.start < range.end && range.start < current.end);
+            let added = match (is_tagged, row.reason.adds_tag()) {
+                (true, true) => {
+                    Some(row.families.iter().map(|family| choice::write(self.family(*family), None)).collect())
+                }
+                (true, false) => None,
+                (false, _) => Some(Vec::from([choice::write(family, Some(&tag))])),
+            };
+            let is_variable = variable.is_some_and(|variable| !variable.is_time);
+            Button { range, is_tagged, is_variable, choices: added.and_then(|added| self.choosing(row, added)) }
+        };
+        Some((key.family as u16, parts::split(&family.template).into_iter().map(button).collect()))
+    }
+}

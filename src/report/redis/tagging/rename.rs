@@ -1,0 +1,71 @@
+//! Which part of each key is its group, and what happens to its name.
+
+use alloc::{borrow::Cow, sync::Arc, vec::Vec};
+
+use crate::{
+    redis::{lookup, server::Server, typed},
+    report::redis::families::{Plan, Tag},
+    scenario::tagging::{BareKey, Part},
+};
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Selector {
+    /// The same part of every key, as the user asked.
+    Part(Part),
+    Families(Arc<Plan>),
+}
+
+impl Selector {
+    pub(super) fn find(&self, key: &[u8]) -> Option<Tag> {
+        match self {
+            Self::Part(part) => BareKey::new(key).find(*part).map(|range| Tag { range, kind: 0, family: 0 }),
+            Self::Families(plan) => plan.find(key),
+        }
+    }
+
+    /// Whether a tag of this length is added to a key. Braces around a whole key do not move it, so they are not suggested.
+    pub(super) const fn adds(&self, tag_length: usize, key: &[u8]) -> bool {
+        matches!(self, Self::Part(_)) || tag_length < key.len()
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Rename {
+    Keep,
+    /// Puts the selected part in braces, instead of any other. A key without it stays as it is.
+    Tag(Selector),
+    Untag,
+}
+
+impl Rename {
+    pub fn apply<'a>(&self, key: &'a [u8]) -> Cow<'a, [u8]> {
+        match self {
+            Self::Keep => key.into(),
+            Self::Untag => BareKey::new(key).name,
+            Self::Tag(selector) => {
+                let tag = selector.find(key).filter(|tag| selector.adds(tag.range.len(), key));
+                tag.map_or(key.into(), |tag| BareKey::new(key).with_tag(tag.range).into())
+            }
+        }
+    }
+
+    /// Commands with their keys renamed, on the same lines. A line that cannot be parsed stays as it is.
+    pub(in crate::report::redis) fn in_commands(&self, text: &[u8], server: Server) -> Vec<u8> {
+        let (mut renamed, mut line_number) = (Vec::new(), 1);
+        for line in lookup::commands(text) {
+            let number = line.number.max(line_number + u32::from(!renamed.is_empty()));
+            renamed.extend((line_number..number).map(|_| b'\n'));
+            line_number = number;
+            let Some(words) = line.words else {
+                renamed.extend(text.split(|byte| *byte == b'\n').nth(line.number as usize - 1).unwrap_or_default());
+                continue;
+            };
+            let keys = lookup::positions(server, &words);
+            for (position, word) in (0..).zip(&words) {
+                typed::quote(&if keys.contains(&position) { self.apply(word) } else { word.into() }, &mut renamed);
+                renamed.push(b' ');
+            }
+        }
+        renamed
+    }
+}

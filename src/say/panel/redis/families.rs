@@ -1,0 +1,137 @@
+//! The text about key families: what is uncertain about their tags, and why some get none.
+
+use alloc::{format, string::String};
+
+use super::{groups, headline::unit};
+use crate::{
+    report::{
+        label,
+        panel::redis::{RedisAnswer, answer},
+        redis::{FamilyReason, FamilyRow},
+    },
+    say::{
+        Sentence, Text, Voice,
+        table::{Row, Table, TableBuilder},
+    },
+};
+
+/// The text of the part that a row's example has, or is asked to have, in braces.
+fn part(voice: &Voice, row: &FamilyRow) -> Text {
+    let tagged = row.group.as_ref().map(|group| &*group.name);
+    let asked = row.choices.first().and_then(|choice| Some(choice.example.split_once('{')?.1.split_once('}')?.0));
+    voice.words.short_key(tagged.or(asked))
+}
+
+/// The headline if tags are on and a family's part is uncertain.
+pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
+    let tagging = voice.report.redis.tagging.as_deref()?;
+    if answer(voice.report) == RedisAnswer::AsksForPart {
+        let row = tagging.question()?;
+        let lead = voice.message_with("families.asks", &values![part = part(voice, row)]);
+        return Some(Sentence::new(lead, why_it_asks(voice, row)));
+    }
+    let sentence = groups::headline(voice)?;
+    let Some(row) = tagging.guess() else { return Some(sentence) };
+    let [a, b, ..] = &row.choices[..] else {
+        let id = match row.reason {
+            FamilyReason::Single => "families.guess.single",
+            FamilyReason::Counters => "families.guess.counters",
+            _ => "families.guess.name",
+        };
+        return Some(Sentence::new(
+            sentence.lead,
+            voice.message_with(id, &values![part = part(voice, row), family = template(row)]),
+        ));
+    };
+    let kept: u32 = tagging.families.iter().filter(|row| row.is_alone()).map(|row| row.groups).sum();
+    let joined = tagging.groups - kept;
+    let values = values![
+        m = joined,
+        a = voice.words.short_key(Some(&a.name)),
+        b = voice.words.short_key(Some(&b.name)),
+        shareA = voice.percent(a.busiest_master),
+        shareB = voice.percent(b.busiest_master),
+        of = unit(voice)
+    ];
+    Some(Sentence::new(
+        voice.plural_message("families.rivals", &values, joined),
+        voice.message_with("families.rivals.rest", &values),
+    ))
+}
+
+fn template(row: &FamilyRow) -> Text {
+    Text::key(&label(row.template.as_bytes()))
+}
+
+fn why_it_asks(voice: &Voice, row: &FamilyRow) -> Text {
+    let largest = row.choices.first().map_or(row.keys, |choice| choice.largest);
+    voice.message_with(
+        "families.asks.rest",
+        &values![family = template(row), n = largest, m = voice.report.redis.input_keys()],
+    )
+}
+
+/// An open question beside tagged families, and the user's choices that have no effect.
+pub(super) fn caveat(voice: &Voice) -> Text {
+    let Some(tagging) = voice.report.redis.tagging.as_deref() else { return Text::default() };
+    let question = tagging.question().filter(|_| tagging.is_on && answer(voice.report) != RedisAnswer::AsksForPart);
+    let unmatched = tagging.unmatched.iter();
+    let unmatched = unmatched
+        .map(|text| voice.message_with("families.unmatched", &values![family = Text::key(&label(text.as_bytes()))]));
+    Text::join(question.map(|row| why_it_asks(voice, row)).into_iter().chain(unmatched))
+}
+
+/// What a row's tag gives, or why it gets none.
+fn note(voice: &Voice, row: &FamilyRow) -> Text {
+    let id = match row.reason {
+        FamilyReason::Shared | FamilyReason::Chosen => "families.note.tagged",
+        FamilyReason::Name => "families.note.name",
+        FamilyReason::Single => "families.note.single",
+        FamilyReason::Counters => "families.note.counters",
+        FamilyReason::TooBroad => "families.note.tooBroad",
+        FamilyReason::HasTags => "families.note.hasTags",
+        FamilyReason::Taken => "families.note.taken",
+        FamilyReason::OtherTag => "families.note.otherTag",
+        FamilyReason::Excluded => "families.note.excluded",
+        FamilyReason::Unshared => "families.note.unshared",
+        FamilyReason::Time => "families.note.time",
+        FamilyReason::NoId => "families.note.noId",
+    };
+    let size = values![keys = voice.plural_message("families.keys", &values![n = row.keys], row.keys), n = row.groups];
+    let size = voice.plural_message("families.size", &size, row.groups);
+    voice.message_with(id, &values![size = size, part = part(voice, row)])
+}
+
+/// Each row of linked families.
+pub(super) fn table(table: &TableBuilder) -> Table {
+    let voice = table.voice;
+    let tagging = voice.report.redis.tagging.as_deref();
+    let columns = [
+        table.text_column("family", "table.family"),
+        table.number_column("keys", "table.keys"),
+        table.text_column("note", "table.familyNote"),
+    ];
+    let rows = tagging.iter().flat_map(|tagging| &tagging.families).map(|row| {
+        let mut family = template(row);
+        family.extend(if row.others.is_empty() { String::new() } else { format!(" + {}", row.others.join(", ")) });
+        Row::new([family.into(), table.count(row.keys), note(voice, row).into()])
+    });
+    table.build_truncated("table.redis-families", columns, rows, tagging.map_or(0, |tagging| tagging.more_families))
+}
+
+/// The parts between which the keys cannot decide, with the template that selects each.
+pub(super) fn choices(table: &TableBuilder) -> Table {
+    let voice = table.voice;
+    let columns = [
+        table.text_column("family", "table.family"),
+        table.text_column("example", "table.familyExample"),
+        table.number_column("groups", "table.familyGroups"),
+        table.number_column("busiest-master", "table.busiestMaster"),
+    ];
+    let families = voice.report.redis.tagging.iter().flat_map(|tagging| &tagging.families);
+    let rows = families.flat_map(|row| &row.choices).map(|choice| {
+        let [template, example] = [&choice.template, &choice.example].map(|text| Text::key(&label(text.as_bytes())));
+        Row::new([template.into(), example.into(), table.count(choice.groups), table.percent(choice.busiest_master)])
+    });
+    table.build("table.redis-choices", columns, rows)
+}
