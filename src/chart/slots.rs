@@ -15,6 +15,7 @@ mod layout;
 mod load;
 mod masters;
 pub(super) mod pairs;
+mod prefixes;
 mod rows;
 
 /// Draws the chart from back to front.
@@ -29,7 +30,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     masters::draw(pen, &plot, report, states);
     for row in &plot.rows {
         match row.content {
-            Content::Key(key) => keys::draw_slots(pen, &plot.axis, row.rect, key, states.key(key.id)),
+            Content::Key(key) => keys::draw_slots(pen, &plot.axis, row.rect, key, report, states.key(key.id)),
             Content::Group(group) => groups::draw(pen, &plot.axis, row, group, report, states),
             Content::Pinned(key) => groups::draw_pinned(pen, &plot.axis, row, key, states),
             Content::HotTag(tag) => groups::draw_hot_tag(pen, &plot.axis, row.rect, tag),

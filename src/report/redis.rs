@@ -29,6 +29,8 @@ mod families;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(super) mod list;
 mod load;
+#[cfg(feature = "say")]
+mod prefixes;
 mod slots;
 mod tagging;
 mod tags;

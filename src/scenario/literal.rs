@@ -34,10 +34,7 @@ impl Scenario {
 
     /// The rows of a panel with literal keys. Without keys of the user's own, they are the keys of the user's commands.
     pub(super) fn literal_rows(&self, before: Option<&Self>) -> Rc<Table> {
-        if let Some(commands) = self.redis.command.as_ref().filter(|_| {
-            self.data == Self::default().data || (self.data.is_empty() && (self.is_own || !self.observed.is_empty()))
-        }) {
-            let keys = self.keys_of(commands);
+        if let Some(keys) = self.command_rows() {
             return before
                 .filter(|before| *before.rows == keys)
                 .map_or_else(|| keys.into(), |before| Rc::clone(&before.rows));
@@ -50,6 +47,14 @@ impl Scenario {
             Some(before) => Rc::clone(&before.rows),
             None => Budget::unlimited(|budget| self.data.unsalted(&self.a.keyed, budget)),
         }
+    }
+
+    /// The keys of the user's commands, if there are no others to list.
+    pub(crate) fn command_rows(&self) -> Option<Table> {
+        let commands = self.redis.command.as_ref().filter(|_| self.lists_literal_keys())?;
+        let lacks_keys =
+            self.data == Self::default().data || (self.data.is_empty() && (self.is_own || !self.observed.is_empty()));
+        lacks_keys.then(|| self.keys_of(commands))
     }
 
     fn keys_of(&self, commands: &[u8]) -> Table {

@@ -79,8 +79,11 @@ test("the link holds what was set, and gives it back", { tag: "@full" }, async (
   await page.keyboard.press("Escape");
   await typeKeys(page, "a,1\n\"b,c\",2\n,3\n");
   await panel(page, "redis");
+  // `b,c` is no bare id, so the keys start as literal ones.
+  await (await menu(page, "cluster")).getByRole("button", { name: "pair patterns" }).click();
+  await page.keyboard.press("Escape");
   await page.getByRole("switch", { name: "Hash tags" }).click();
-  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a.name=prices&rows=a;b%2Cc,2;!null,3&tags=on&panel=redis");
+  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a.name=prices&rows=a;b%2Cc,2;!null,3&tags=on&redis.keys=patterns&panel=redis");
   await page.reload();
   await disclose(page, "table");
   expect(await column(page, "redis", "key")).toEqual(["b,c", "a"]);

@@ -3,6 +3,7 @@
 import { valueOf } from '../base/fields.js';
 import { signOfAnswer } from '../figure/answer-sign.js';
 import { signOf } from '../records/timeline.js';
+import { prefixesOf } from '../base/prefixes.js';
 import { settingsOf } from '../state/scenario.js';
 import { el, patch, setAttribute, setSign } from '../ui/dom.js';
 
@@ -50,10 +51,11 @@ function origin({ state, report, words, preview, topicPattern }, presets) {
   const name = preset && words.text('page.exampleNamed', { name: words.text(`presets.${preset.id}`) });
   const label = !name ? words.text('page.example') : isUnchanged ? name : words.text('page.changed', { name });
   const isAsked = isUnchanged && !preview && (valueOf(preset.link, 'panel') || 'mapping') === report.settings.panel;
+  const isWhatIf = report.redis.tagging?.renamed || (report.settings.tags && prefixesOf(report));
   const tags = [
     ...(preview ? [el('span', { class: 'tag solid' }, words.text('page.preview.tag'))] : []),
     el('span', { class: example ? 'tag' : 'tag own' }, example ? label : words.text('page.own')),
-    ...(report.redis.tagging?.renamed ? [el('span', { class: 'tag solid what-if' }, words.text('page.whatIf'))] : []),
+    ...(isWhatIf ? [el('span', { class: 'tag solid what-if' }, words.text('page.whatIf'))] : []),
   ];
   const pattern = report.settings.panel !== 'redis' && topicPattern();
   const named = pattern ? words.text('topics.named', { n: report.settings.topics, pattern }) : '';

@@ -6,6 +6,7 @@ import { patternNode } from '../keys/offer.js';
 import { partLabel } from '../panels/key-parts.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { button, copyCommand, instructions, ranked, riskList } from './fix-parts.js';
+import { prefixStep } from './redis-prefixes.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/actions.js').Actions} Actions */
@@ -245,7 +246,8 @@ export class Footer {
 
   /** @param {Now} now */
   #content(now) {
-    const fix = this.shown;
+    const [fix, assumed] = [this.shown, prefixStep(now)];
+    if (assumed) return [line(assumed.text, assumed.buttons)];
     if (!fix) {
       const { actions } = this.#context;
       const step = tagStep(now) ?? manyKeysStep(now, actions) ?? nextStep(now);

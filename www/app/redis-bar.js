@@ -5,6 +5,7 @@ import { Count } from '../panels/count.js';
 import { KeyParts } from '../panels/key-parts.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
+import { RedisPrefixes } from './redis-prefixes.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
@@ -13,6 +14,7 @@ export class RedisBar {
   #parts;
   #groupBy = el('span', { 'aria-hidden': 'true' });
   #tags;
+  #prefixes;
   #count;
   #masters;
   #command;
@@ -40,6 +42,8 @@ export class RedisBar {
     this.#switch.role = 'switch';
     this.#parts = new KeyParts(actions.edit, signal);
     this.#tags = el('div', { class: 'tagging' }, this.#switch, this.#groupBy, this.#parts.element);
+    this.#prefixes = new RedisPrefixes(actions.edit, signal);
+    this.#tags.append(this.#prefixes.element);
     this.#count = new Count('masters', actions.edit, signal);
     this.#masters = el('div', { class: 'masters' }, this.#count.stepper);
     this.#try = button('link under', 'try-command', openCommand, signal);
@@ -52,6 +56,7 @@ export class RedisBar {
       this.#try,
       this.#count.issue.element,
       command.issue,
+      ...this.#prefixes.issues,
     );
   }
 
@@ -72,6 +77,7 @@ export class RedisBar {
   /** @param {Now} now */
   update(now) {
     this.#showTags(now);
+    this.#prefixes.update(now);
     this.#showMasters(now);
     this.#showCommand(now);
   }
@@ -99,7 +105,8 @@ export class RedisBar {
   #showCommand(now) {
     const { tagging, command } = now.report.redis;
     const { element } = this.#command;
-    const isOpen = !tagging || command.text !== '' || this.#wantsCommand || element.matches(':focus-within');
+    const isAsked = this.#prefixes.element.hidden ? !tagging || command.text !== '' : !command.standard;
+    const isOpen = isAsked || this.#wantsCommand || element.matches(':focus-within');
     element.hidden = !isOpen;
     this.#try.hidden = isOpen;
     setText(this.#try, now.words.text('page.tryCommand'));

@@ -19,7 +19,7 @@ const PAUSE = 200;
 const TOO_SLOW_FOR_HINTS = 150;
 /** The actions that bring in the user's data, and all that start another scenario in place of an example. */
 const IMPORTS = ['paste-lines', 'paste-table', 'paste-output'];
-const STARTS = [...IMPORTS, 'new', 'ask', 'adopt', 'open'];
+const STARTS = [...IMPORTS, 'new', 'ask', 'adopt', 'keep-command', 'open'];
 
 /** @typedef {ReturnType<typeof actionsOf>} Actions */
 
@@ -155,6 +155,12 @@ export function actionsOf(controller) {
     /** @param {number} id a key's @param {number} weight */
     weigh: (id, weight) =>
       send({ type: 'weigh', keys: weighed(session.view?.rows() ?? new Uint8Array(), id, weight) }, 'rows'),
+    /** Before a key is added: keeps the keys of a Redis command, if they are the listed ones. Returns whether they are. */
+    keepCommandKeys() {
+      const keys = evaluator.current().view.commandRows();
+      if (keys?.length) send({ type: 'keep-command', keys }, 'rows');
+      return Boolean(keys?.length);
+    },
     /** Whether a typed line is a key or a pattern, and its share. @param {string} line */
     parseLine: (line) => (session.isLost ? null : session.speech.language.parseLine(line)),
     describedRows: () => session.drawn?.describedRows() ?? null,

@@ -37,7 +37,7 @@ export class Store {
 
   /** @param {import('../state/state.js').Action} action */
   dispatch(action) {
-    this.state = update(this.state, { at: performance.now(), ...action });
+    this.state = update(this.state, { at: performance.now(), isPage: this.isPage, ...action });
   }
 
   get scenario() {

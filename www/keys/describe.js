@@ -34,9 +34,9 @@ export function editRow(actions, edit, { further = [], continues = false, isForL
  * @param {Actions} actions @param {string} line @param {string[]} [further] link fields to set with it
  */
 export function addRow(actions, line, further = []) {
-  const continues = actions.isExample();
   const isForLoad = asksForLoad(actions, actions.current().report);
-  if (continues) actions.send({ type: 'adopt', isForLoad }, 'rows');
+  const continues = actions.keepCommandKeys() || actions.isExample();
+  if (actions.isExample()) actions.send({ type: 'adopt', isForLoad }, 'rows');
   return editRow(actions, { kind: 'add', text: line }, { further, continues, isForLoad });
 }
 

@@ -2,7 +2,7 @@
 
 import { IssueText } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
-import { keyNode } from '../ui/said.js';
+import { keyNode, redisKey } from '../ui/said.js';
 import { patternNode } from './offer.js';
 import { NameCell, PlaceCells, placeTexts } from './row.js';
 
@@ -14,6 +14,7 @@ import { NameCell, PlaceCells, placeTexts } from './row.js';
  * @property {boolean} hasShares
  * @property {boolean} hasSliders
  * @property {boolean} isFixed whether the only row has all of the traffic
+ * @property {boolean} hasPairs whether a row shows the Redis keys that prefixes make of its id
  * @property {Now} now
  */
 
@@ -44,6 +45,7 @@ function show(input, value) {
 export class DescribedRow {
   #key = new NameCell();
   #text = el('span', { class: 'name' });
+  #pair = el('span', { class: 'name pair' });
   #pencil = partButton('edit', sign('pencil'));
   #remove = partButton('remove', sign('cross'));
   #slider = el('input', { type: 'range', 'data-part': 'slider', min: 0, max: 100, tabindex: -1 });
@@ -102,11 +104,18 @@ export class DescribedRow {
    * @param {Described} row @param {import('../pkg/copartition.js').ListedKey | undefined} key @param {Layout} layout
    * @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same
    */
-  update(row, key, { columns, hasShares, hasSliders, isFixed, now }, bytes) {
+  update(row, key, { columns, hasShares, hasSliders, isFixed, hasPairs, now }, bytes) {
     const { words } = now;
     if (key) this.#key.update(key, now, '', bytes);
     else patch(this.#text, [row.isPattern ? patternNode(row.name) : keyNode(row.name)]);
-    const [label, name] = key ? [this.#key.element, this.#key.whole] : [this.#text, row.name];
+    const pair = hasPairs && key && now.report.redis.rows.find(({ id }) => id === row.id)?.keys;
+    if (pair)
+      patch(
+        this.#pair,
+        pair.map((one) => redisKey(one)),
+      );
+    const [label, name] = key ? [pair ? this.#pair : this.#key.element, this.#key.whole] : [this.#text, row.name];
+    const spoken = pair ? pair.map(({ before, hashed, after }) => before + hashed + after) : [name];
     if (this.name.firstChild !== label) this.name.replaceChildren(label);
     this.#places.update(key ?? null, columns, now);
     show(this.newName, lineOf(row));
@@ -115,7 +124,7 @@ export class DescribedRow {
     this.share.disabled = isFixed && !row.isGiven;
     this.#slider.hidden = !hasSliders || isFixed;
     this.#showCount(row, words);
-    setAttribute(this.name, 'aria-label', [name, ...(key ? placeTexts(key, columns, now) : [])].join(' '));
+    setAttribute(this.name, 'aria-label', [...spoken, ...(key ? placeTexts(key, columns, now) : [])].join(' '));
     setAttribute(this.element, 'data-id', row.id);
     setAttribute(this.element, 'data-pattern', row.isPattern);
     setAttribute(this.element, 'data-hot', row.isHot);

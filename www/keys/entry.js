@@ -1,6 +1,7 @@
 // The one input: a key to find or add, a paste, or a file.
 
 import { hasField } from '../base/fields.js';
+import { isBare, prefixesOf } from '../base/prefixes.js';
 import { IssueText } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
@@ -143,7 +144,9 @@ export class Entry {
     if (!report) return { text, isKey: false, isLookup: false };
     const { current } = this.status.importer;
     const isFile = isTable(report) || Boolean(current?.name && current.table?.rowsRead);
-    const replacesPatterns = isCompleteKey(text, report) && !report.settings.literalKeys;
+    const replacesPatterns = prefixesOf(report)
+      ? !isBare(text.replace(/[-_]$/, ''))
+      : isCompleteKey(text, report) && !report.settings.literalKeys;
     // The key of a table's row is only a part of it.
     const isRow = isTable(report) && text.includes(',');
     return {
@@ -270,8 +273,9 @@ export class Entry {
 
   /** @param {string} line */
   #add(line) {
-    const { send, current, isExample, text } = this.#actions;
+    const { send, current, isExample, text, keepCommandKeys } = this.#actions;
     const { report } = current();
+    keepCommandKeys();
     if (isExample() && !this.#canJoin(report, line)) {
       send({ type: 'adopt' }, 'rows');
       send({ type: 'add', line, keys: text() }, 'rows');

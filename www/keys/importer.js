@@ -171,6 +171,7 @@ export class Importer {
         return this.#apply(next, shape, table, signal);
       const lines = source.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n');
       const suitsLoad = this.#suitsLoad(next, shape);
+      if (into === 'list') this.#actions.keepCommandKeys();
       this.#actions.send(
         {
           type: 'paste-lines',

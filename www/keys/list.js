@@ -1,6 +1,7 @@
 // The keys in the sidebar: the one being typed, the typed ones, then the heaviest; and the switch to their text.
 
 import { shownIn } from '../base/pointer.js';
+import { prefixesOf } from '../base/prefixes.js';
 import { showsSlots } from '../base/settings.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
@@ -38,6 +39,9 @@ function canWeigh({ report, preview }) {
   const isCommand = settings.panel === 'redis' && settings.literalKeys && settings.exampleKeys;
   return !preview && !isDerived && !isCommand && !isDescribed(report) && keys.distinct <= MAX_WEIGHABLE;
 }
+
+/** Whether each row has both Redis keys of its id, on a line each. @param {{isWhole: boolean} | null} own @param {Now} now */
+const showsPairs = (own, { report }) => Boolean(own?.isWhole && prefixesOf(report));
 
 /** @param {HTMLElement} action */
 function header(action) {
@@ -192,7 +196,11 @@ export class KeyList {
     const isFixed = isWhole && rows.length === 1;
     if (!this.#described.element.parentNode) this.#list.element.before(this.#described.element);
     const width = Math.max(this.#labelWidth - (hasShares ? SHARE_CHARACTERS : 0), MIN_CHARACTERS);
-    this.#described.update(rows, { columns, hasShares, hasSliders, isFixed, now }, width);
+    this.#described.update(
+      rows,
+      { columns, hasShares, hasSliders, isFixed, hasPairs: showsPairs({ isWhole }, now), now },
+      width,
+    );
     if (rows.some(({ name }) => name === this.#entry.awaitedPattern)) {
       this.#reveal();
       this.#described.focusCount(this.#entry.awaitedPattern);
@@ -211,12 +219,21 @@ export class KeyList {
   #showHeader(listing, now, isSplit) {
     const [{ state, report, words, preview }, { selection }] = [now, listing];
     const whose = state.scenario.example && !isSplit ? 'page.exampleKeys' : 'page.ownKeys';
+    const [prefixes, n] = [prefixesOf(report), report.keys.distinct];
     const title = words.text(
-      report.redis.tagging?.renamed ? 'page.renamedKeys' : report.keys.byRow ? 'keys.title@rows' : whose,
+      prefixes
+        ? 'page.prefixes.keys'
+        : report.redis.tagging?.renamed
+          ? 'page.renamedKeys'
+          : report.keys.byRow
+            ? 'keys.title@rows'
+            : whose,
+      { n },
+      n,
     );
     const isFiltered = listing.isFiltered && !this.isEditing;
     if (isFiltered) this.#header.update(listing.text ? words.text('list.found') : title, this.#count(listing, now));
-    else this.#header.update(title, words.number(isSplit ? listing.typed : report.keys.distinct));
+    else this.#header.update(title, words.number(isSplit ? listing.typed : n * (prefixes?.length ?? 1)));
     this.#chip.hidden = !(isFiltered && selection);
     this.#header.title.classList.toggle('hidden', !this.#chip.hidden);
     patch(this.#chip, [el('span', { title: selection }, selection), sign('cross')]);
@@ -252,7 +269,9 @@ export class KeyList {
     if (!own) this.#described.element.remove();
     const hasShares = own !== null && this.#showOwnRows(own, listing, now, columns);
     const measure = own ? hasShares && 'page.rows.share' : listing.isWeighted && 'keys.weight';
-    this.#showHeads(listing, now, columns, measure ? now.words.text(measure) : '');
+    const heads = showsPairs(own, now) ? [now.words.text('keys.slot')] : columns.heads;
+    setAttribute(this.#view, 'data-prefixed', showsPairs(own, now));
+    this.#showHeads(listing, now, { ...columns, heads }, measure ? now.words.text(measure) : '');
     setAttribute(this.#view, 'data-described', own !== null);
     setAttribute(this.#view, 'data-no-bars', !hasBars);
     setAttribute(this.#view, 'data-split', isSplit);

@@ -1,6 +1,6 @@
 // What each of the user's actions does to a scenario.
 
-import { hasField, linkField, listOf, topicIds, topicOf, valueOf } from '../base/fields.js';
+import { hasField, linkField, listOf, pickFields, topicIds, topicOf, valueOf } from '../base/fields.js';
 import { BLANK, renewed, started, withTopics, withUsedTopics, withoutSpareTopic, withoutTopics } from './own.js';
 import * as scenarios from './scenario.js';
 
@@ -15,6 +15,7 @@ import * as scenarios from './scenario.js';
  *   | {type: 'new'}
  *   | {type: 'ask', fields: Field[]}
  *   | {type: 'adopt', isForLoad?: boolean}
+ *   | {type: 'keep-command', keys: Uint8Array}
  *   | {type: 'add', line: string, keys: string}
  *   | {type: 'split', lines: string[], keys: string}
  *   | {type: 'weigh', keys: Uint8Array}
@@ -25,6 +26,7 @@ import * as scenarios from './scenario.js';
  *   | {type: 'paste-output', text: string}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
  * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
+ * `keep-command` makes the listed keys of a Redis command the user's own.
  * `split` replaces the newest typed line. `isPlain` means Kafka keys without weights, columns or partitions.
  * In `add`, `split` and `paste-lines`, `keys` is the current keys as text; `null` replaces them.
  * `describe` sets patterns and shares, and the literal keys if they change; it `continues` the latest undo step during a drag.
@@ -32,8 +34,7 @@ import * as scenarios from './scenario.js';
  * `counted` is the link in the header of a table of record counts.
  */
 
-/** A typed line's key, without its weight. @param {string} line */
-const keyOf = (line) => line.replace(/[,\t] *[\d.]+ *$/, '').trim();
+const { keyOf } = scenarios;
 
 /** @param {Scenario} scenario @param {Uint8Array | string} keys */
 const replaceKeys = (scenario, keys) => scenarios.withKeys(scenarios.withoutRecords(scenario), keys);
@@ -131,6 +132,16 @@ function describe(scenario, { text, keys, isForLoad }) {
   return opensLoad ? scenarios.withFields(described, [['panel', 'load']]) : described;
 }
 
+/** An example gives way, but its Redis command stays with its settings. @param {Scenario} scenario @param {Uint8Array} keys */
+function keepCommand(scenario, keys) {
+  if (!scenario.example) return scenarios.withKeys(scenario, keys);
+  const isKept = (/** @type {string} */ field) => field.startsWith('redis.') && field !== 'redis.keys';
+  const own = withTopics(scenario);
+  const link = [own.link, ...pickFields(scenario.link, isKept)].join('&');
+  const drafts = scenario.drafts.filter(([field]) => isKept(field));
+  return scenarios.withKeys(scenarios.withFields({ ...own, link }, drafts), keys);
+}
+
 /** The scenario that imported keys go into. @param {Scenario} scenario @param {{isPlain?: boolean, hasRecords?: boolean, counted?: string}} change */
 function importing(scenario, { isPlain, hasRecords, counted }) {
   if (isPlain) return withTopics(scenario);
@@ -187,6 +198,8 @@ function applied(scenario, change) {
       return scenarios.withFields(started(BLANK, scenario), change.fields);
     case 'adopt':
       return pasteLines(scenario, { lines: '', keys: '', isPlain: !change.isForLoad });
+    case 'keep-command':
+      return keepCommand(scenario, change.keys);
     case 'split':
       return split(scenario, change);
     case 'add':

@@ -43,6 +43,7 @@ import { settledPairing } from './pairing.js';
  * @property {Field[]} drafts edits that the engine has not read yet, or has rejected or redacted
  * @property {Data} data
  * @property {string[]} typed the lines that the user added one by one, newest first
+ * @property {boolean} hasTypedKeys whether the keys were typed in the page, and came from no file or link
  * @property {Uint8Array | null} aside the keys that a generated workload replaced
  * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
  * @property {boolean} hasSpareTopic whether topic B came from *New*, and not from the user
@@ -69,6 +70,7 @@ export const fromLink = (link, beside = null) => ({
   drafts: beside?.texts ?? [],
   data: { rows: beside?.rows ?? null },
   typed: [],
+  hasTypedKeys: false,
   aside: null,
   example: undefined,
   hasSpareTopic: false,
@@ -205,6 +207,9 @@ export function rearranged(scenario, link, order) {
     drafts: scenario.drafts.filter(([field]) => topicOf(field) === ''),
   };
 }
+
+/** A typed line's key, without its weight. @param {string} line */
+export const keyOf = (line) => line.replace(/[,\t] *[\d.]+ *$/, '').trim();
 
 /** The keys as they were typed; `null` if they came from a link or a file. @param {Scenario} scenario */
 export function typedKeys({ data }) {

@@ -2,6 +2,7 @@
 
 import { valueOf } from '../base/fields.js';
 import { changed } from './change.js';
+import { withPrefixes } from './prefixes.js';
 import {
   EMPTY,
   PREFERENCES,
@@ -37,8 +38,9 @@ import {
  *   | {type: 'pair', link: string, order: number[]}
  *   | {type: 'seek', step: number}
  *   | {type: 'lesson', link: string}
- *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number}} Action
+ *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number, isPage?: boolean}} Action
  * `at` is the time in milliseconds. `restore` is a link from outside, and `revert` abandons a change that cannot be computed.
+ * `isPage` says that the element is the full page, which gives bare ids their prefixes.
  * `pair` is the page's own choice of two topics to compare, and no undo step.
  * `extend` adds candidate key columns to an imported table, wherever the history has it.
  */
@@ -77,10 +79,11 @@ function commit(state, scenario, field, at) {
   return { scenario, overlay: null, past, future: [], step: { field, at, isOpen: true } };
 }
 
-/** @param {State} state @param {Change & {at?: number}} change @returns {State} */
+/** @param {State} state @param {Change & {at?: number, isPage?: boolean}} change @returns {State} */
 function change(state, change) {
-  const scenario = changed(active(state), change);
-  if (state.overlay?.kind === 'lesson') return { ...state, overlay: { kind: 'lesson', scenario } };
+  const next = changed(active(state), change);
+  if (state.overlay?.kind === 'lesson') return { ...state, overlay: { kind: 'lesson', scenario: next } };
+  const scenario = change.isPage ? withPrefixes(state.scenario, next, change) : next;
   if (change.type === 'edit' && PREFERENCES.includes(change.field)) return { ...state, scenario, overlay: null };
   if (change.type === 'describe' && change.continues && state.step)
     return commit({ ...state, step: { ...state.step, isOpen: true } }, scenario, '', change.at ?? 0);

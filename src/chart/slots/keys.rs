@@ -5,7 +5,10 @@
 
 use alloc::{string::ToString, vec::Vec};
 
-use super::layout::{Axis, LABEL_X, Plot, SLOT_NUMBER_PADDING};
+use super::{
+    layout::{Axis, LABEL_X, Plot, SLOT_NUMBER_PADDING},
+    prefixes,
+};
 use crate::{
     chart::{
         geometry::{Point, Rect},
@@ -86,7 +89,10 @@ fn draw_icon(pen: &mut Pen, rect: Rect, row: &RedisRow, state: State) {
 }
 
 /// Marks a row's slots. If toggling hash tags would separate its keys, adds faint squares; if it would unite them, adds a ring.
-pub(super) fn draw_slots(pen: &mut Pen, axis: &Axis, rect: Rect, row: &RedisRow, state: State) {
+pub(super) fn draw_slots(pen: &mut Pen, axis: &Axis, rect: Rect, row: &RedisRow, report: &Report, state: State) {
+    if prefixes::draw(pen, axis, rect, row, report, state) {
+        return;
+    }
     let (theme, y) = (pen.theme, marker_y(rect));
     let [ink, match_color, mismatch_color] =
         if state == State::Dim { [theme.line2; 3] } else { [theme.ink, theme.on, theme.off] };

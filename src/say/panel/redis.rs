@@ -31,6 +31,7 @@ mod families;
 mod groups;
 mod headline;
 mod notes;
+mod prefixes;
 mod tables;
 
 /// The functions that produce this panel's text. [`PanelText`] says when each is called.

@@ -7,7 +7,7 @@ use alloc::string::ToString;
 
 use super::{
     commands::{self, error_code, reply_values, summarize_reply},
-    families, groups, has_even_key_counts,
+    families, groups, has_even_key_counts, prefixes,
 };
 use crate::{
     redis::answer::Reason,
@@ -32,6 +32,7 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         RedisAnswer::GuessedGroups | RedisAnswer::AsksForPart => families::headline(voice),
         RedisAnswer::LiteralKeys(Balance::TooFewKeys) if voice.report.redis.slots_used > 1 => groups::headline(voice),
         RedisAnswer::LiteralKeys(Balance::HotTag) => groups::hot_tag(voice),
+        RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsSpanSlots => prefixes::headline(voice),
         _ => None,
     };
     let sentence = about_groups.unwrap_or_else(|| {
@@ -325,6 +326,6 @@ fn slot_and_master(voice: &Voice, key: &RedisKey) -> Text {
 }
 
 /// A Redis key with its hashed part marked.
-fn marked_key(key: &RedisKey) -> Piece {
+pub(super) fn marked_key(key: &RedisKey) -> Piece {
     Piece::Redis { before: key.before.clone(), hashed: key.hashed.clone(), after: key.after.clone(), blamed: false }
 }

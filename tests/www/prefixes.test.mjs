@@ -1,0 +1,88 @@
+// Which keys are bare, and when the page gives them prefixes, against the real engine.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { isBare } from '../../www/base/prefixes.js';
+import { read } from '../../www/keys/read.js';
+import { Page } from './page.mjs';
+
+const edit = (field, text) => ({ type: 'edit', field, text });
+const REDIS = edit('panel', 'redis');
+const retype = (keys) => ({ type: 'type', keys });
+const fullPage = (link) => new Page(link, { isPage: true });
+const typed = (...keys) => keys.reduce((page, key) => page.type(key), fullPage().do({ type: 'new' }));
+const redisKeys = ({ report }) =>
+  report.redis.rows.flatMap(({ keys }) => keys.map(({ before, hashed, after }) => before + hashed + after));
+
+test('a word, a UUID and an id are bare, and a key with a namespace or a tag is complete', () => {
+  const uuid = '12de992a-aab4-4cd3-bed5-d205d68734d5';
+  const bare = ['alice', 'Zoë', '東京', '42', 'order-1001', 'user_7', 'ORD-2024-001', 'ann@example.com'];
+  const complete = ['user:1', 'user:1:cart', '{alice}', 'a}b', 'user/1', 'a|b', 'user.1', 'user_1_cart', 'a b', ''];
+  for (const key of [...bare, uuid, uuid.toUpperCase(), `order-${uuid}`]) assert.ok(isBare(key), key);
+  for (const key of [...complete, `${uuid}-cart`]) assert.ok(!isBare(key), key);
+});
+
+test('typed ids get prefixes once the Redis panel is open, and a link about Kafka has none', () => {
+  const page = typed('alice', 'bob,1');
+  assert.doesNotMatch(page.report.link, /redis/);
+  assert.deepEqual(redisKeys(page.do(REDIS)), ['user:alice', 'cart:alice', 'user:bob', 'cart:bob']);
+  assert.doesNotMatch(page.do({ type: 'undo' }).report.link, /redis/);
+});
+
+test('a complete key removes all prefixes in any panel, as one undo step', () => {
+  for (const panel of ['redis', 'mapping']) {
+    const page = typed('alice').do(REDIS).do(edit('panel', panel)).type('user:1:cart');
+    assert.deepEqual(redisKeys(page), ['alice', 'user:1:cart']);
+    assert.doesNotMatch(page.report.link, /redis\./);
+    assert.deepEqual(redisKeys(page.do({ type: 'undo' })), ['user:alice', 'cart:alice']);
+  }
+  assert.deepEqual(redisKeys(typed('{a}', 'bob').do(REDIS)), ['{a}', 'bob']);
+});
+
+test('a pattern counts as the keys that it describes', () => {
+  const described = (pattern) => typed().do({ type: 'describe', text: `patterns=${pattern}`, keys: null }, REDIS);
+  assert.equal(redisKeys(described('tenant-<1..2>'))[0], 'user:tenant-1');
+  assert.equal(redisKeys(described('tenant:<1..2>'))[0], 'tenant:1');
+});
+
+test('an edited prefix returns with the bare keys, also after a reload', () => {
+  const edited = typed('alice').do(REDIS).do(edit('redis.a', 'sess:<key>'));
+  for (const page of [fullPage(edited.report.link), edited]) {
+    assert.deepEqual(redisKeys(page.type('a:b')), ['alice', 'a:b']);
+    assert.deepEqual(redisKeys(page.do(retype('bob\n'))), ['sess:bob', 'cart:bob']);
+  }
+});
+
+test('keys stay as typed once the user has asked for that', () => {
+  const page = typed('alice').do(REDIS).do(edit('redis.keys', 'literal'));
+  page.type('a:b').do(retype('')).type('bob').do(edit('panel', 'load')).do(REDIS);
+  assert.deepEqual(redisKeys(page), ['bob']);
+});
+
+test('files, links and figures stay literal', async () => {
+  const { bytes } = await read(new Blob(['ann\nbob\n']), { columns: [0], weight: null }, Infinity, () => {});
+  const file = { type: 'paste-table', table: bytes, key: '', format: '', hasRecords: false, isPlain: true };
+  assert.deepEqual(redisKeys(typed('alice').do(REDIS).do(file).type('eve')), ['ann', 'bob', 'eve']);
+  assert.deepEqual(redisKeys(fullPage('v1:origin=own&rows=ann').do(REDIS).type('bob')), ['ann', 'bob']);
+  assert.deepEqual(redisKeys(new Page().do({ type: 'new' }, REDIS).type('ann')), ['ann']);
+});
+
+test("a link's own patterns take any id", () => {
+  const page = fullPage('v1:origin=own&panel=redis&rows=eu:1&redis.keys=patterns&redis.a=a:<key>&redis.b=b:<key>');
+  assert.deepEqual(redisKeys(page.type('eu:2')), ['a:eu:1', 'b:eu:1', 'a:eu:2', 'b:eu:2']);
+});
+
+test("a complete key that joined an example gets none of the example's patterns", () => {
+  const page = fullPage().type('alice').type('user:1:cart').do(REDIS);
+  assert.ok(redisKeys(page).includes('user:1:cart'));
+  assert.ok(redisKeys(page.do(retype('alice\n'))).includes('market:alice'));
+  assert.deepEqual(redisKeys(fullPage().type('alice').do({ type: 'adopt' }).do(REDIS)), ['user:alice', 'cart:alice']);
+});
+
+test('the headline compares the pairs with and without tags, and gives a single id its own slot', () => {
+  const page = typed('foo').do(REDIS);
+  assert.match(JSON.stringify(page.said.sentence), /Without tags, the two keys would be in different slots.*12182/);
+  page.type('bar').do(edit('tags', 'on'));
+  assert.match(JSON.stringify(page.said.sentence), /both keys of each id would share a slot.*2 of 2 pairs fail/);
+});

@@ -1,0 +1,28 @@
+// Bare ids, and the two prefixes that make Redis keys of them. A prefix is a key pattern that ends in the id.
+
+import { isAssumed } from './origin.js';
+
+export const PLACEHOLDER = '<key>';
+/** The key patterns that bare ids get, by link field. */
+export const ASSUMED_PATTERNS = { 'redis.a': `user:${PLACEHOLDER}`, 'redis.b': `cart:${PLACEHOLDER}` };
+
+const WORD = String.raw`[\p{L}\p{M}\p{N}]+`;
+const UUID = String.raw`[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}`;
+const EMAIL = String.raw`[\w.+-]+@[\w.-]+`;
+const BARE = new RegExp(String.raw`^(${WORD}([-_]${WORD})?([-_]\d+)*|(${WORD}[-_])?${UUID}|${EMAIL})$`, 'iu');
+
+/** Whether a key is only an id, such as `alice`, `order-1001` or a UUID, and no complete Redis key. @param {string} key */
+export const isBare = (key) => BARE.test(key);
+
+/** The user's two prefixes in the open Redis panel; `null` if it shows other keys. @param {import('./engine.js').Report} report */
+export function prefixesOf(report) {
+  const { panel, isOwn, literalKeys, patternA, patternB, morePatterns } = report.settings;
+  if (panel !== 'redis' || !isOwn || literalKeys || morePatterns !== '') return null;
+  const prefixes = Object.entries(ASSUMED_PATTERNS).map(([field, assumed], index) => {
+    const pattern = [patternA, patternB][index];
+    return { field, pattern, isAssumed: pattern === assumed };
+  });
+  return prefixes.every(({ field, pattern }) => pattern.endsWith(PLACEHOLDER) && !isAssumed(report, field))
+    ? prefixes
+    : null;
+}
