@@ -149,27 +149,40 @@ pub struct RedisKey {
 
 #[cfg(feature = "say")]
 impl super::Report {
-    /// The groups that the slot chart draws as rows. There are none for the few keys of a typed command, which must all share a slot.
-    pub(crate) fn charted_groups(&self) -> &[KeyGroup] {
+    /// The key families that the slot chart draws as rows. There are none for a single family or a short list, whose groups all fit.
+    pub(crate) fn charted_families(&self) -> &[FamilyRow] {
+        const MAX_ROWS: usize = 6;
+        let redis = &self.redis;
+        let Some(tagging) = redis.tagging.as_ref().filter(|_| redis.pairs > redis.drawn) else { return &[] };
+        let count = tagging.families.iter().take(MAX_ROWS).take_while(|family| !family.is_alone()).count();
+        if count > 1 { &tagging.families[..count] } else { &[] }
+    }
+
+    /// The groups that the slot chart draws: one of each charted family, or else the heaviest. There are none for the few keys of a
+    /// typed command, which must all share a slot.
+    pub(crate) fn charted_groups(&self) -> Vec<&KeyGroup> {
         let redis = &self.redis;
         let is_command = redis.command.is_typed() && redis.pairs == redis.drawn;
-        redis.tagging.as_ref().filter(|_| !is_command).map_or(&[], |tagging| &tagging.rows)
+        match self.charted_families() {
+            [] => redis.tagging.iter().filter(|_| !is_command).flat_map(|tagging| &tagging.rows).collect(),
+            families => families.iter().filter_map(|family| family.group.as_ref()).collect(),
+        }
     }
 
     /// The keys or pairs that have a row of their own in the slot chart. Beside groups, only those of a short list do.
     pub(crate) fn charted_keys(&self) -> impl Iterator<Item = &RedisRow> {
         let (redis, groups) = (&self.redis, self.charted_groups());
-        let has_key_rows = groups.is_empty() || redis.pairs == redis.drawn;
+        let has_key_rows = (groups.is_empty() && self.charted_families().is_empty()) || redis.pairs == redis.drawn;
         let limit = if has_key_rows { MAX_DRAWN - usize::from(self.ungrouped_hot_tag().is_some()) } else { 0 };
         let is_grouped = move |id| groups.iter().flat_map(|group| &group.members).any(|member| member.id == id);
         redis.rows.iter().take(limit).filter(move |key| !is_grouped(key.id))
     }
 
-    /// The hash tag that the answer calls hot, unless it is the first of [`Self::charted_groups`].
+    /// The hash tag that the answer calls hot, unless it is one of [`Self::charted_groups`].
     pub(crate) fn ungrouped_hot_tag(&self) -> Option<&HotTag> {
         use super::panel::redis::{Balance, RedisAnswer, answer};
         let tag = self.redis.hot_tags.first()?;
-        let is_group = self.charted_groups().first().is_some_and(|group| group.slot == Some(tag.slot));
+        let is_group = self.charted_groups().iter().any(|group| group.slot == Some(tag.slot));
         (!is_group && answer(self) == RedisAnswer::LiteralKeys(Balance::HotTag)).then_some(tag)
     }
 }
@@ -187,7 +200,7 @@ pub(super) fn report(
     let redis = &*scenario.effective_redis();
     let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
     let rename = what_if.as_ref().map_or(&Rename::Keep, |what_if| &what_if.rename);
-    let as_given = match placements.filter(|_| what_if.is_none()) {
+    let as_given = match placements.filter(|_| what_if.is_none() || *rename != Rename::Keep) {
         Some(placements) => SlotsByStrategy::of(redis, placements.rows, budget)?,
         None => Rc::default(),
     };
@@ -238,10 +251,14 @@ pub(super) fn report(
         } else {
             renamed_command_report(redis, &cluster, &owners, rename)
         },
-        tagging: what_if
-            .as_ref()
-            .zip(placements)
-            .map(|(what_if, placements)| Box::new(what_if.report(scenario, &owners, placements.pinned_row))),
+        tagging: what_if.as_ref().zip(placements).map(|(what_if, placements)| {
+            let mut tagging = what_if.report(scenario, &owners, placements.pinned_row);
+            if tagging.renamed > 0 {
+                let today = as_given.no_tag.load.master_rows(&cluster, &owners);
+                tagging.shares_today = today.iter().map(|master| master.share).collect();
+            }
+            Box::new(tagging)
+        }),
     })
 }
 

@@ -206,6 +206,7 @@ labels! {
     all_keys = "allKeys",
     all_traffic = "allTraffic",
     traffic_share = "trafficShare",
+    today = "today",
     slots_many = "slotsMany",
     inside = "inside",
     inside_range = "insideRange",

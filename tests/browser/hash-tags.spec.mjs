@@ -9,9 +9,11 @@ const KEYS = [17, 23, 42, 56, 90].flatMap((id) =>
 );
 const HOT = 'The tag {eu} would put 12 of 15 keys on one master.';
 const part = (scope, text) => scope.locator('.key-parts button', { hasText: text });
+const familyPart = (page, name) =>
+  page.getByRole('group', { name: /^Part to tag in/ }).getByRole('button', { name, exact: true });
 const firstKey = (page) => page.locator('.keylist .name').first();
 
-async function pasteKeys(page) {
+async function pasteKeys(page, keys = KEYS) {
   await open(page, 'crossslot', false);
   await field(page, 'add').evaluate((input, text) => {
     const clipboardData = new DataTransfer();
@@ -19,8 +21,8 @@ async function pasteKeys(page) {
     input.dispatchEvent(
       new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true, composed: true }),
     );
-  }, KEYS.join('\n'));
-  await expect(sentence(page)).toContainText('All 5 groups of keys are split across slots.');
+  }, keys.join('\n'));
+  await expect(firstKey(page)).toHaveText(keys[0]);
 }
 
 for (const width of [390, 1280])
@@ -32,16 +34,73 @@ for (const width of [390, 1280])
     await page.getByRole('switch').click();
     await expect(firstKey(page)).toHaveText('shop:eu:cart:{17}');
     await expect(verdict(page)).toHaveAttribute('data-verdict', 'one-slot');
-    await part(page, 'eu').press('Enter');
+    await familyPart(page, 'eu').press('Enter');
     await expect(sentence(page)).toContainText(HOT);
-    await expect(part(page, '{eu}')).toBeFocused();
+    await expect(familyPart(page, '{eu}')).toBeFocused();
     expect([await page.getByRole('switch').boundingBox(), await sideways(page)]).toEqual([place, 0]);
     await axe(page);
-    await page.getByRole('button', { name: 'Try {17}' }).click();
+    await page.getByRole('button', { name: 'Use suggested tags' }).click();
     const [download] = await Promise.all([page.waitForEvent('download'), act(page, 'save-names').click()]);
     expect(await readFile(await download.path(), 'utf8')).toContain('shop:us:user:90,shop:us:user:{90},');
     await page.getByRole('switch').click();
     await expect(firstKey(page)).toHaveText('shop:eu:cart:17');
+  });
+
+const MIXED = Array.from({ length: 20 }, (_, n) => [
+  ...['cart', 'prefs'].map((kind) => `user:${100 + n}:${kind}`),
+  ...['items', 'total', 'state'].map((kind) => `order:${88_000 + n}:${kind}`),
+  `sess:${5000 + n}`,
+]).flat();
+const chart = (page) => page.locator('canvas[data-chart="slots"]');
+
+for (const width of [390, 1280])
+  test(
+    `one family is untagged and tagged again, at ${width} px`,
+    { tag: width < 600 ? '@full' : [] },
+    async ({ page }) => {
+      await page.setViewportSize({ width, height: 844 });
+      await pasteKeys(page, MIXED);
+      const size = async () => (await chart(page).boundingBox()).height;
+      const before = await size();
+      await page.getByRole('switch').click();
+      await expect(firstKey(page)).toHaveText('user:{100}:cart');
+      expect([await size(), await sideways(page)]).toEqual([before, 0]);
+      await familyPart(page, '{100}').press('Enter');
+      await expect(firstKey(page)).toHaveText('user:100:cart');
+      await expect(familyPart(page, '100')).toBeFocused();
+      await page.keyboard.press('Enter');
+      await expect(firstKey(page)).toHaveText('user:{100}:cart');
+      await page.getByRole('button', { name: 'sess:<id> 20 keys' }).click();
+      await familyPart(page, '5000').click();
+      await expect(familyPart(page, '{5000}')).toHaveAttribute('aria-pressed', 'true');
+    },
+  );
+
+test('a link with one part for all keys leads back to the families', { tag: '@full' }, async ({ page }) => {
+  await open(page, `v1:origin=own&topics=1&panel=redis&redis.tags=on&redis.part=1&rows=cart:17;user:17`, false);
+  await expect(page.getByRole('heading', { name: 'Same part in all keys' })).toBeVisible();
+  await expect(firstKey(page)).toHaveText('{cart}:17');
+  await page.getByRole('button', { name: 'Choose by key family' }).click();
+  await expect(firstKey(page)).toHaveText('cart:{17}');
+  await expect(page.getByRole('heading', { name: 'Key families' })).toBeFocused();
+});
+
+for (const reducedMotion of ['no-preference', 'reduce'])
+  test(`keys slide on a toggle unless motion is reduced: ${reducedMotion}`, { tag: '@full' }, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion });
+    await pasteKeys(page, MIXED);
+    const pictures = await page.getByRole('switch').evaluate(async (control) => {
+      const canvas = control.getRootNode().querySelector('canvas[data-chart="slots"]');
+      const seen = new Set();
+      control.click();
+      for (let frame = 0; frame < 30; frame += 1) {
+        await new Promise(requestAnimationFrame);
+        seen.add(canvas.toDataURL());
+      }
+      return seen.size;
+    });
+    // The first frame may still have the old picture.
+    expect(pictures > 2).toBe(reducedMotion !== 'reduce');
   });
 
 test('the pasted keys do the same in embeds on another origin', async ({ page }) => {
@@ -68,7 +127,7 @@ test('a long tag keeps both braces', async ({ page }) => {
   const id = '12de992a-aab4-4cd3-bed5-d205d68734d5';
   await open(page, `v1:origin=own&topics=1&panel=redis&rows=cart:${id};user:${id}`, false);
   await page.getByRole('button', { name: 'Try {12de992a…}' }).click();
-  await expect(part(page, '{12de992a…}')).toHaveAttribute('title', id);
+  await expect(familyPart(page, '{12de992a…}')).toHaveAttribute('title', id);
 });
 
 test('an embed leaves out the controls that would change nothing', async ({ page }) => {

@@ -110,6 +110,8 @@ const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[
     ("slots-groups", Chart::Slots, PAGE, "v1:panel=redis&redis.keys=literal", "shop height=400 pin=key:2"),
     ("slots-groups-tagged", Chart::Slots, PHONE, TAGGED, "shop height=340 id dark"),
     ("slots-groups-low", Chart::Slots, PHONE, TAGGED, "shop height=170 forced pin=key:14"),
+    ("slots-groups-sliding", Chart::Slots, PAGE, TAGGED, "shop before=v1:panel=redis&redis.keys=literal gone=0.5"),
+    ("slots-families", Chart::Slots, WIDE, FAMILIES, ""),
     ("slots-hot-tag", Chart::Slots, PAGE, BY_REGION, "shop height=400"),
     ("slots-command", Chart::Slots, PHONE, "v1:panel=redis&redis.keys=literal&redis.command=MGET%20a:1%20b:1", ""),
 ];
@@ -120,6 +122,9 @@ const PHONE: f64 = 328.0;
 const REGIONS: &str = "v1:a=3&b=4&rows=jakarta,70;bandung,10;surabaya,8;medan,7;makassar,5";
 const TRAP: &str = "v1:b=6&members=4&assignor=roundrobin&panel=consumers";
 const TAGGED: &str = "v1:panel=redis&redis.keys=literal&redis.tags=on";
+const FAMILIES: &str = "v1:panel=redis&redis.keys=literal&redis.tags=on&rows=user:1:cart;user:1:prefs;user:2:cart;user:2:prefs;\
+    user:3:cart;user:3:prefs;order:71:items;order:71:total;order:71:state;order:72:items;order:72:total;order:72:state;\
+    order:73:items;order:73:total;order:73:state;sess:901;sess:902";
 const BY_REGION: &str = "v1:panel=redis&redis.keys=literal&redis.tags=on&redis.part=2";
 const DRAWN: &str = "v1:b.client=librdkafka-random";
 /// Two masters with two ranges each, a third with one slot, and slots that nobody owns.

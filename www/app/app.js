@@ -19,6 +19,7 @@ import { Footer } from './footer.js';
 import { PreviewBar } from './preview-bar.js';
 import { PreviewFix } from './preview-fix.js';
 import { RedisCommand } from './redis-command.js';
+import { RedisFamilies } from './redis-families.js';
 import { Sidebar } from './sidebar.js';
 import { Start } from './start.js';
 import { Tabs } from './tabs.js';
@@ -48,6 +49,7 @@ export class App {
   #previewBar;
   #candidates;
   #companions;
+  #families;
   #details;
   #footer;
   #previewFix;
@@ -59,6 +61,7 @@ export class App {
   #view = el('section', { class: 'view', part: 'figure', role: 'tabpanel', id: freshId() });
   #stage = el('div', { class: 'stage' });
   #charts = el('div', { class: 'charts', part: 'charts' });
+  #mainChart = el('div', { class: 'main-chart' });
   #below = el('div', { class: 'below' });
   #settings = el('div', { class: 'view-settings', part: 'controls' });
   #draftLegend = el('span', { class: 'drafted', hidden: true });
@@ -88,6 +91,8 @@ export class App {
     this.#previewBar = new PreviewBar(context);
     this.#candidates = new Candidates(context);
     this.#companions = new Companions(context, openPanel);
+    this.#families = new RedisFamilies(context);
+    parts.area.lanes = (canvas) => this.#families.lanes(canvas);
     this.#details = new Details(context, parts.legend.element, () => this.#refresh(), openPanel);
     this.#footer = new Footer(context, {
       refocus: () => this.#tabs.focus(),
@@ -98,7 +103,13 @@ export class App {
     });
     this.#previewFix = new PreviewFix(context, (fix) => this.#footer.choose(fix));
     this.#firstScreen = new FirstScreen(
-      { frame: this.element, charts: this.#charts, controls: this.#controls, companions: this.#companions.element },
+      {
+        frame: this.element,
+        charts: this.#charts,
+        controls: this.#controls,
+        companions: this.#companions.element,
+        placeFamilies: (further) => this.#families.place(this.#mainChart, this.#charts, further),
+      },
       signal,
     );
     this.#layOutView();
@@ -109,10 +120,9 @@ export class App {
   #layOutView() {
     const { plan, records, legend, tables, instead, help, notice } = this.#parts;
     const { panes, row } = this.#details;
-    const main = el('div', { class: 'main-chart' }, instead);
-    main.append(records.counts, plan.playback, records.playback, records.controls);
+    this.#mainChart.append(instead, records.counts, plan.playback, records.playback, records.controls);
     const cards = [this.#candidates.element, this.#cards.element];
-    this.#charts.append(main, ...cards, this.#companions.element, help);
+    this.#charts.append(this.#mainChart, ...cards, this.#companions.element, help);
     this.#settings.append(this.#previewBar.element, this.#topics.element, this.#controls.element);
     legend.list.after(this.#draftLegend);
     panes.more.append(this.#below, plan.results);
@@ -245,6 +255,7 @@ export class App {
     this.#previewBar.update(now, showsCards(drawn));
     this.#candidates.update(now);
     this.#cards.update(now);
+    this.#families.update(now);
     const hasRoom = [this.#previewBar, this.#candidates, this.#cards].every(({ element }) => element.hidden);
     this.#companions.update(now, hasRoom);
     const more = this.#details.open === 'more' ? this.#below : null;

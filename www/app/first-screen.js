@@ -10,20 +10,23 @@ export class FirstScreen {
   #charts;
   #controls;
   #companions;
+  #placeFamilies;
   /** Marks where the small charts are on a wide screen. */
   #home = new Comment();
   /** What follows the chart and its legend. It is moved here, so that the tab order matches the layout. */
   further = el('div', { class: 'further' });
 
   /**
-   * @param {{frame: HTMLElement, charts: HTMLElement, controls: import('./controls.js').Controls, companions: HTMLElement}} parts
+   * @param {{frame: HTMLElement, charts: HTMLElement, controls: import('./controls.js').Controls, companions: HTMLElement,
+   *   placeFamilies: (further: HTMLElement | null) => void}} parts
    * @param {AbortSignal} signal
    */
-  constructor({ frame, charts, controls, companions }, signal) {
+  constructor({ frame, charts, controls, companions, placeFamilies }, signal) {
     this.#frame = frame;
     this.#charts = charts;
     this.#controls = controls;
     this.#companions = companions;
+    this.#placeFamilies = placeFamilies;
     this.further.append(controls.further);
     addEventListener('resize', () => this.fit(), { signal });
   }
@@ -40,6 +43,7 @@ export class FirstScreen {
     const isPhone = this.#frame.clientWidth < PHONE_WIDTH;
     this.#controls.split(isPhone);
     this.#placeCompanions(isPhone);
+    this.#placeFamilies(isPhone ? this.further : null);
     this.#measure();
   }
 

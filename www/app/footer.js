@@ -1,6 +1,7 @@
 // The one footer of a view: its fix or next step.
 
 import { countOf, topicById } from '../base/counts.js';
+import { hasField } from '../base/fields.js';
 import { awaited } from '../base/origin.js';
 import { patternNode } from '../keys/offer.js';
 import { partLabel } from '../panels/key-parts.js';
@@ -11,6 +12,7 @@ import { prefixStep } from './redis-prefixes.js';
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('./fix-parts.js').Fix} Fix */
+/** @typedef {import('../pkg/copartition.js').TaggingReport} Tagging */
 /**
  * @typedef {object} Page What the footer asks of the page.
  * @property {() => void} refocus takes the focus if its button has gone
@@ -130,40 +132,36 @@ function busyKeyStep(now, actions) {
   return [line({ heading: words.text('page.nextStep'), title: words.text('page.busyKey'), remark }, [])];
 }
 
-/** The next step of the hash-tag what-if: the shared id as a tag, or the new names; `null` if there is none. @param {Now} now */
-function tagStep({ report: { redis, observed }, said, words }) {
-  const { tagging } = redis;
-  if (!tagging || observed?.shown) return null;
+/** A button that sets a link field. @param {string} act @param {string} text @param {string} field @param {string} value */
+const setButton = (act, text, field, value) => button(act, text, { 'data-set': JSON.stringify([[field, value]]) });
+
+/** Offers the switch, with an example of its tags; `null` if it would join no keys. @param {Tagging} tagging @param {Now} now */
+function tryTagsStep({ families, parts, part, split, isOn }, { words }) {
+  const suggested = families.flatMap((row) => (row.state === 'alone' ? [] : row.parts)).find((one) => one.isTagged);
+  const tag = families.length > 0 ? suggested : parts.find(({ id }) => id === part);
+  if (!tag || isOn || split === 0) return null;
+  const text = { heading: words.text('page.nextStep'), title: words.text('page.tagNext'), isBrief: true };
+  const label = words.text('page.tryTag', { tag: partLabel(tag.text, true) });
+  return [line(text, [setButton('try-tag', label, 'redis.tags', 'on')])];
+}
+
+/** The next step of the hash-tag what-if: the switch, or the new names; `null` if there is none. @param {Now} now */
+function tagStep(now) {
+  const { report, said, words } = now;
+  const { tagging, command, pairs } = report.redis;
+  if (!tagging || report.observed?.shown) return null;
   const isHot = said.verdict.id === 'hot-tag';
-  const tryPart = (/** @type {string} */ id) =>
-    tagging.parts
-      .filter((part) => part.id === id)
-      .map(({ text }) =>
-        button('try-tag', words.text('page.tryTag', { tag: partLabel(text, true) }), {
-          'data-set': JSON.stringify([
-            ['redis.part', id],
-            ['redis.tags', 'on'],
-          ]),
-        }),
-      );
-  if (tagging.renamed === 0) {
-    const helps = tagging.split > 0 && !isHot && redis.command.text === '';
-    return helps
-      ? [
-          line(
-            { heading: words.text('page.nextStep'), title: words.text('page.tagNext'), isBrief: true },
-            tryPart(tagging.part),
-          ),
-        ]
-      : null;
-  }
-  const better = isHot && tagging.part !== tagging.preselected ? tryPart(tagging.preselected) : [];
+  if (tagging.renamed === 0) return isHot || command.text !== '' ? null : tryTagsStep(tagging, now);
   const text = {
     heading: words.text('page.whatIf'),
-    title: words.text('page.renames', { n: tagging.renamed }, tagging.renamed),
+    title: words.text('page.renames', { n: tagging.renamed, m: pairs }, pairs),
     remark: words.text(isHot ? 'page.renames.hot' : 'page.renames.risk'),
   };
-  return [line(text, better.length > 0 ? better : [button('save-names', words.text('page.saveNames'))])];
+  const chosen = isHot && ['redis.part', 'redis.families'].find((field) => hasField(report.link, [field]));
+  const action = chosen
+    ? setButton('suggested-tags', words.text('page.suggestedTags'), chosen, '')
+    : button('save-names', words.text('page.saveNames'));
+  return [line(text, [action])];
 }
 
 export class Footer {

@@ -1,8 +1,7 @@
-// The controls of the Redis tab: the hash-tag switch with the part that goes in braces, the masters, and the command.
+// The controls of the Redis tab: the hash-tag switch, the masters, and the command.
 
 import { tagSwitch } from '../base/form.js';
 import { Count } from '../panels/count.js';
-import { KeyParts } from '../panels/key-parts.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 import { RedisPrefixes } from './redis-prefixes.js';
@@ -11,8 +10,6 @@ import { RedisPrefixes } from './redis-prefixes.js';
 
 export class RedisBar {
   #switch;
-  #parts;
-  #groupBy = el('span', { 'aria-hidden': 'true' });
   #tags;
   #prefixes;
   #count;
@@ -20,7 +17,7 @@ export class RedisBar {
   #command;
   #try;
   #wantsCommand = false;
-  /** On a phone: the parts of a key and the command. */
+  /** On a phone: the command. */
   further = el('div', { class: 'redis-bar' });
 
   /** @param {import('../element/controller.js').Context} context @param {import('./redis-command.js').RedisCommand} command */
@@ -40,10 +37,8 @@ export class RedisBar {
     this.#command = command;
     this.#switch = button('switch', 'tags', toggle, signal);
     this.#switch.role = 'switch';
-    this.#parts = new KeyParts(actions.edit, signal);
-    this.#tags = el('div', { class: 'tagging' }, this.#switch, this.#groupBy, this.#parts.element);
     this.#prefixes = new RedisPrefixes(actions.edit, signal);
-    this.#tags.append(this.#prefixes.element);
+    this.#tags = el('div', { class: 'tagging' }, this.#switch, this.#prefixes.element);
     this.#count = new Count('masters', actions.edit, signal);
     this.#masters = el('div', { class: 'masters' }, this.#count.stepper);
     this.#try = button('link under', 'try-command', openCommand, signal);
@@ -65,10 +60,9 @@ export class RedisBar {
     if (this.further.parentNode === holder) return;
     const command = [this.#command.element, this.#try, this.#command.issue];
     if (holder) {
-      this.further.append(this.#parts.element, ...command);
+      this.further.append(...command);
       holder.append(this.further);
     } else {
-      this.#tags.append(this.#parts.element);
       this.element.append(...command);
       this.further.remove();
     }
@@ -83,16 +77,11 @@ export class RedisBar {
   }
 
   /** @param {Now} now */
-  #showTags(now) {
-    const { report, words } = now;
+  #showTags({ report, words }) {
     const { isOn, hasEffect } = tagSwitch(report);
     this.#tags.hidden = !hasEffect;
     setAttribute(this.#switch, 'aria-checked', String(isOn));
     setText(this.#switch, words.text('page.tags'));
-    setText(this.#groupBy, words.text('page.groupBy'));
-    this.#groupBy.hidden = !report.redis.tagging;
-    this.#parts.update(now);
-    this.#parts.element.hidden ||= !hasEffect;
   }
 
   /** @param {Now} now */

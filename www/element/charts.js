@@ -54,6 +54,11 @@ export class Charts {
     return Math.min(height, SLOTS_HEADER + row * Math.max(report.redis.drawn, 1));
   }
 
+  /** The number of key families that have a row in the slot chart. */
+  get familyRows() {
+    return this.#context.session.view?.familyRows() ?? 0;
+  }
+
   /** The mark at a position. @param {string} chart @param {number} x @param {number} y */
   hit(chart, x, y) {
     return this.#view?.hit(this.#name(chart), x, y) ?? null;

@@ -9,6 +9,9 @@ import { STEP } from '../state/scenario.js';
 import { AGAIN } from './loop.js';
 import { Working } from './working.js';
 
+/** The fields that rename Redis keys, which then slide to their new slots. */
+const TAG_FIELDS = ['tags', 'redis.tags', 'redis.part', 'redis.families'];
+
 /** Whether the open chart animates a change: Load's bars and Mapping's lines do. @param {import('../base/engine.js').Report} report */
 function hasTravellingMarks(report) {
   const { panel, topics } = report.settings;
@@ -118,8 +121,11 @@ export class Evaluator {
     const store = this.#store;
     const [asked, { data, detect }] = [store.asked(), store.scenario];
     const moves = !this.#isReplaced && [...store.changed].some((field) => !STILL.includes(field));
+    const slides = moves && TAG_FIELDS.some((field) => store.changed.has(field));
+    // Each toggle has its own slide, however soon it follows another change.
+    if (slides) this.#session.before.settle();
     const motion = (/** @type {import('../base/engine.js').Report} */ report) =>
-      !moves ? null : hasTravellingMarks(report) ? 'travels' : 'moves';
+      !moves ? null : slides || hasTravellingMarks(report) ? 'travels' : 'moves';
     const report = this.#session.evaluate(asked, data, listed, motion, (view) => {
       this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
       if (store.isPage || store.lessonScale !== null) view.omitDefaultComparison();

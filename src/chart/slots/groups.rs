@@ -1,12 +1,17 @@
 //! The group rows of the Slots chart. A group in one slot is a disc with its number of keys, and a split group is a square for each
 //! key on a dashed line. In a what-if, outlines mark the slots that the keys have today. Lengths are in CSS pixels.
 
-use alloc::{format, string::ToString, vec::Vec};
+use alloc::{
+    format,
+    string::{String, ToString},
+    vec::Vec,
+};
 
 use super::{
     callouts::fit,
     layout::{Axis, LABEL_X},
     rows::Row,
+    slide::Slide,
 };
 use crate::{
     chart::{
@@ -37,27 +42,61 @@ const MAX_LABEL_COLUMNS: usize = 16;
 const CURVE_SEGMENTS: usize = 14;
 
 pub(super) fn draw(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, report: &Report, states: &States) {
-    let (theme, rect) = (pen.theme, row.rect);
+    draw_name(pen, row.rect.center_y(), &name(axis, group, report));
+    draw_result(pen, row.rect, &slots(pen, group), Sign::of(group));
+    draw_keys(pen, axis, row, group, states);
+}
+
+/// The icon in a row's right margin.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Sign {
+    OneSlot,
+    Split,
+    /// The keys may not belong together.
+    Unsure,
+}
+
+impl Sign {
+    pub fn of(group: &KeyGroup) -> Self {
+        if group.slot.is_some() { Self::OneSlot } else { Self::Split }
+    }
+}
+
+/// The group's label, in braces if it is a hash tag.
+pub(super) fn name(axis: &Axis, group: &KeyGroup, report: &Report) -> String {
+    let is_tagged = group.slot.is_some() && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on);
+    let names = report.charted_groups().into_iter().map(|group| &*group.name);
+    let name = distinct::shorten(&group.name, names, axis.label_columns().saturating_sub("{}".len()));
+    if is_tagged { format!("{{{name}}}") } else { name }
+}
+
+/// The group's slot, or its number of slots.
+pub(super) fn slots(pen: &Pen, group: &KeyGroup) -> String {
+    if let Some(slot) = group.slot {
+        return slot.to_string();
+    }
+    let count = by_slot(group).chunk_by(|one, other| one.slot == other.slot).count().max(2);
+    let bound = if group.members.len() < group.keys as usize { "+" } else { "" };
+    fill(pen.look.labels.slots_many(), &format!("{count}{bound}"))
+}
+
+fn by_slot(group: &KeyGroup) -> Vec<&GroupMember> {
     let mut members: Vec<_> = group.members.iter().collect();
     members.order_by_key(|member| member.slot);
-    let is_tagged = report.redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on);
-    let names = report.redis.tagging.iter().flat_map(|tagging| &tagging.rows).map(|group| &*group.name);
-    let name = distinct::shorten(&group.name, names, axis.label_columns().saturating_sub("{}".len()));
-    let name = if is_tagged { format!("{{{name}}}") } else { name };
-    let slots = group.slot.map_or_else(
-        || {
-            let count = members.chunk_by(|one, other| one.slot == other.slot).count().max(2);
-            let bound = if members.len() < group.keys as usize { "+" } else { "" };
-            fill(pen.look.labels.slots_many(), &format!("{count}{bound}"))
-        },
-        |slot| slot.to_string(),
-    );
-    draw_margins(pen, rect, &name, &slots, group.slot.is_some());
+    members
+}
+
+/// Draws what is between the margins.
+pub(super) fn draw_keys(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, states: &States) {
+    let (theme, rect, mut members) = (pen.theme, row.rect, by_slot(group));
     if let Some(slot) = group.slot {
         return draw_in_one_slot(pen, axis, row, group, slot, states);
     }
     let has_labels = rect.height >= MIN_HEIGHT_FOR_LABELS;
     let y = (rect.center_y() + if has_labels { GAP } else { 0.0 }).floor() - 0.5;
+    if let Some(slide) = Slide::of_group(pen, group) {
+        return slide.draw(pen, axis, y, 0.0);
+    }
     if let [first, .., last] = members[..] {
         let [left, right] = [first, last].map(|member| axis.clip(axis.x(member.slot)));
         pen.dashed_hline(left, right, y, 1.5, theme.off, SHORT_MISMATCH_DASH);
@@ -112,6 +151,9 @@ fn draw_in_one_slot(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, slo
             Layer::Back,
         );
     }
+    if let Some(slide) = Slide::of_group(pen, group) {
+        return slide.draw(pen, axis, target.1, lanes.height);
+    }
     if !axis.is_visible(slot) {
         return;
     }
@@ -128,7 +170,8 @@ fn draw_in_one_slot(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, slo
 }
 
 pub(super) fn draw_hot_tag(pen: &mut Pen, axis: &Axis, rect: Rect, tag: &HotTag) {
-    draw_margins(pen, rect, &cut(&tag.tag, axis.label_columns()), &tag.slot.to_string(), true);
+    draw_name(pen, rect.center_y(), &cut(&tag.tag, axis.label_columns()));
+    draw_result(pen, rect, &tag.slot.to_string(), Sign::OneSlot);
     if axis.is_visible(tag.slot) {
         draw_disc(pen, axis, rect, tag.slot, tag.keys);
     }
@@ -177,17 +220,21 @@ fn draw_today(pen: &mut Pen, center: Point) -> Rect {
     square
 }
 
-fn draw_margins(pen: &mut Pen, rect: Rect, name: &str, slots: &str, is_one_slot: bool) {
+pub(super) fn draw_name(pen: &mut Pen, y: f64, name: &str) {
+    pen.text_left((LABEL_X, y - 0.5), Font::STRONG_KEY, pen.theme.ink, name);
+}
+
+/// Draws the right margin, and the rule below the row.
+pub(super) fn draw_result(pen: &mut Pen, rect: Rect, slots: &str, sign: Sign) {
     let (theme, y, icon_x) = (pen.theme, rect.center_y() - 0.5, rect.right() - ICON_RADIUS - 2.0);
     pen.rect(0.0, rect.bottom() - 1.0, rect.width, 1.0, theme.line);
-    pen.text_left((LABEL_X, y), Font::STRONG_KEY, theme.ink, name);
     if !pen.is_narrow() {
         pen.text_right((icon_x - ICON_RADIUS - GAP, y), Font::LABEL, theme.ink2, slots);
     }
-    if is_one_slot {
-        pen.match_icon((icon_x, y), ICON_RADIUS);
-    } else {
-        pen.mismatch_icon((icon_x, y), ICON_RADIUS + 1.0);
+    match sign {
+        Sign::OneSlot => pen.match_icon((icon_x, y), ICON_RADIUS),
+        Sign::Split => pen.mismatch_icon((icon_x, y), ICON_RADIUS + 1.0),
+        Sign::Unsure => pen.random_icon((icon_x, y), theme.ink2),
     }
 }
 

@@ -8,6 +8,7 @@ use alloc::{string::ToString, vec::Vec};
 use super::{
     layout::{Axis, LABEL_X, Plot, SLOT_NUMBER_PADDING},
     prefixes,
+    slide::Slide,
 };
 use crate::{
     chart::{
@@ -90,10 +91,13 @@ fn draw_icon(pen: &mut Pen, rect: Rect, row: &RedisRow, state: State) {
 
 /// Marks a row's slots. If toggling hash tags would separate its keys, adds faint squares; if it would unite them, adds a ring.
 pub(super) fn draw_slots(pen: &mut Pen, axis: &Axis, rect: Rect, row: &RedisRow, report: &Report, state: State) {
+    let (theme, y) = (pen.theme, marker_y(rect));
+    if let Some(slide) = Slide::of_keys(pen, row) {
+        return slide.draw(pen, axis, y, 0.0);
+    }
     if prefixes::draw(pen, axis, rect, row, report, state) {
         return;
     }
-    let (theme, y) = (pen.theme, marker_y(rect));
     let [ink, match_color, mismatch_color] =
         if state == State::Dim { [theme.line2; 3] } else { [theme.ink, theme.on, theme.off] };
     let background = if state.is_highlighted() { theme.sunken } else { theme.surface };

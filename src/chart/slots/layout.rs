@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     chart::{
+        Extras,
         geometry::{Rect, clamp},
         key_labels,
         pen::Pen,
@@ -51,6 +52,18 @@ pub(super) struct Plot<'a> {
     pub rows: Vec<Row<'a>>,
     /// Whether the keys are written at their slots instead of in the margin.
     pub has_callouts: bool,
+    pub family_label: FamilyLabel,
+}
+
+/// What the left margin says about a family's row.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum FamilyLabel {
+    /// The family's template, and the name of the drawn group.
+    Full,
+    /// The page has the family above the row.
+    Group,
+    /// The page has the family in the margin.
+    None,
 }
 
 impl<'a> Plot<'a> {
@@ -76,7 +89,34 @@ impl<'a> Plot<'a> {
         let rows_top = bars_height + masters_height;
         let area = Rect::new(0.0, rows_top, width, (height - rows_top).floor());
         let contents = rows::select(report, candidates, (area.height / min_row) as usize, pen.look.pin);
-        Self { axis, bars_height, rows_top, rows: rows::stack(&contents, area, max_row), has_callouts }
+        let rows = rows::stack(&contents, area, max_row);
+        Self { axis, bars_height, rows_top, rows, has_callouts, family_label: FamilyLabel::Full }
+    }
+
+    /// The layout under the page's list of families; `None` without that list. One more row fits below the lanes.
+    pub fn in_lanes(pen: &Pen, report: &'a Report, extras: &Extras) -> Option<Self> {
+        let (&[_, bottom], [left, rows_top]) = (extras.lanes.last()?, extras.corner);
+        let families = report.charted_families();
+        let groups: Vec<_> = report.charted_groups().into_iter().map(Content::Group).collect();
+        // Rows without a group still need the right margin.
+        let mut axis = Axis::beside(pen, report, if groups.is_empty() { &[Content::More(0)] } else { &groups });
+        let family_label = if left > 0.0 { FamilyLabel::None } else { FamilyLabel::Group };
+        if family_label == FamilyLabel::None {
+            axis.left = left;
+        }
+        let pinned = rows::pinned_without_row(report, &groups, pen.look.pin).map(Content::Pinned);
+        let last = pinned.or_else(|| report.ungrouped_hot_tag().map(Content::HotTag));
+        let contents = families.iter().map(Content::Family).zip(extras.lanes.iter().copied());
+        let rows = (1..)
+            .zip(contents.chain(last.map(|content| (content, [bottom, pen.look.height]))))
+            .map(|(number, (content, [top, bottom]))| Row {
+                content,
+                rect: Rect::new(0.0, top, pen.look.width, bottom - top),
+                number,
+            })
+            .collect();
+        let bars_height = rows_top - masters::height(pen, &axis, report);
+        Some(Self { axis, bars_height, rows_top, rows, has_callouts: false, family_label })
     }
 
     /// The rows of single keys or pairs.
@@ -124,6 +164,7 @@ impl Axis {
             // A group has room for braces, so that the axis stays in place when hash tags are toggled.
             widest = widest.max(match row {
                 Content::Group(group) => columns(&group.name) + "{}".len(),
+                Content::Family(family) => columns(&family.template),
                 Content::HotTag(tag) => columns(&tag.tag),
                 Content::Key(_) | Content::Pinned(_) | Content::More(_) => key_columns,
             });

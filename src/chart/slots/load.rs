@@ -4,7 +4,10 @@
 
 use alloc::{format, string::String, vec, vec::Vec};
 
-use super::layout::{Axis, Span};
+use super::{
+    layout::{Axis, Span},
+    today,
+};
 use crate::{
     chart::{
         geometry::{Rect, clamp},
@@ -13,7 +16,7 @@ use crate::{
         scene::Font,
     },
     report::{
-        MasterRow, Report,
+        MasterRow, RedisReport, Report,
         panel::redis::{fair_share, hot_master},
     },
     text::{Labels, labels::fill},
@@ -27,31 +30,46 @@ const MIN_WIDTH_FOR_GAP: f64 = 12.0;
 
 /// Draws the bars from the top of the chart down to `height`.
 pub(super) fn draw(pen: &mut Pen, axis: &Axis, height: f64, report: &Report) {
-    let (theme, hot, is_weighted) = (pen.theme, hot_master(report), report.redis.is_weighted());
+    let (theme, hot) = (pen.theme, hot_master(report));
     let spans = axis.spans(report);
     let is_hot = |span: &Span| hot == Some(span.master.master);
+    let bar = |span: &Span| {
+        let bar = full_bar(span, span.master.share.unwrap_or(0.0), height);
+        let indent = if today::share(span, report).is_some() { (bar.width / 2.0).round() } else { 0.0 };
+        Rect { x: bar.x + indent, width: bar.width - indent, ..bar }
+    };
+    let today = |span: &Span| {
+        let share = today::share(span, report)?;
+        let whole = full_bar(span, share, height);
+        Some((Rect { width: bar(span).x - whole.x, ..whole }, share))
+    };
     for span in &spans {
-        let bar = bar(span, height);
-        pen.fill_rect(Rect { y: 0.0, height, ..bar }, theme.chrome);
+        pen.fill_rect(full_bar(span, 1.0, height), theme.chrome);
     }
     for span in &spans {
-        pen.fill_rect(bar(span, height), theme.line2);
+        pen.fill_rect(bar(span), theme.line2);
     }
-    for bar in spans.iter().filter(|span| is_hot(span)).map(|span| bar(span, height)) {
+    for (bar, _) in spans.iter().filter_map(today) {
+        pen.fill_rect(bar, theme.line);
+    }
+    for bar in spans.iter().filter(|span| is_hot(span)).map(bar) {
         pen.fill_rect(Rect { width: bar.width.max(MIN_HOT_WIDTH), ..bar }, theme.off);
     }
     draw_scale(pen, axis, height, report);
     for span in spans.iter().filter(|span| span.is_widest && span.master.share.is_some()) {
-        let (bar, texts) = (bar(span, height), texts(span.master, is_weighted, &pen.look.labels));
+        let (bar, texts) = (bar(span), texts(span.master, &report.redis, &pen.look.labels));
         draw_label(pen, bar, &texts, is_hot(span));
+        if let Some((bar, share)) = today(span) {
+            today::draw_label(pen, bar, share);
+        }
     }
     pen.rect(axis.left, height, axis.right - axis.left, 1.0, theme.ink);
 }
 
-/// Any load is at least a pixel high.
-fn bar(span: &Span, full_height: f64) -> Rect {
+/// A bar as wide as its span. Any load is at least a pixel high.
+fn full_bar(span: &Span, share: f64, full_height: f64) -> Rect {
     let gap = if span.width >= MIN_WIDTH_FOR_GAP { 2.0 } else { 0.0 };
-    let height = (full_height * span.master.share.unwrap_or(0.0)).ceil().min(full_height);
+    let height = (full_height * share).ceil().min(full_height);
     Rect::new(span.x + gap, full_height - height, span.width - 2.0 * gap, height)
 }
 
@@ -73,13 +91,15 @@ fn draw_scale(pen: &mut Pen, axis: &Axis, height: f64, report: &Report) {
 }
 
 /// A bar's possible labels, longest first.
-fn texts(master: &MasterRow, is_weighted: bool, labels: &Labels) -> Vec<String> {
+fn texts(master: &MasterRow, redis: &RedisReport, labels: &Labels) -> Vec<String> {
     let share = number::percent(master.share.unwrap_or(0.0), labels);
-    if is_weighted {
+    if redis.is_weighted() {
         return vec![fill(labels.traffic_share(), &share), share];
     }
     let keys = number::keys(master.keys, labels);
-    vec![format!("{keys} · {share}"), keys, share]
+    let both = format!("{keys} · {share}");
+    // Today's load is a share, so the new one must be too.
+    if redis.what_if().is_some() { vec![both, share] } else { vec![both, keys, share] }
 }
 
 /// Writes the first text that fits in a bar, or above a low one. A hot bar has its sign even if none fits.

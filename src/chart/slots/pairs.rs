@@ -8,6 +8,7 @@ use super::{
     callouts::fit,
     layout::{Axis, LAST_SLOT, bars_height},
     load, masters,
+    slide::Slide,
 };
 use crate::{
     chart::{
@@ -85,15 +86,20 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
             pen.text_right((slot_right, y), font, color, &key.slot.to_string());
         }
         let (a, b) = (slot_x(first.slot), slot_x(second.slot));
-        if row.together {
+        if let Some(slide) = Slide::of_keys(pen, row) {
+            slide.draw(pen, &axis, y, 0.0);
+        } else if row.together {
             pen.circle((a, y), ICON_RADIUS - 1.0, theme.on);
-            pen.match_icon((icon_x, y), ICON_RADIUS);
         } else {
             // Nearby slots are staggered, so that they do not look like one.
             let stagger = if (a - b).abs() <= MARKER_SIZE { LINE_HEIGHT / 2.0 - 1.0 } else { 0.0 };
             pen.dashed_hline(a.min(b), a.max(b), y, STROKE, theme.off, SHORT_MISMATCH_DASH);
             draw_marker(pen, (a, y - stagger), true);
             draw_marker(pen, (b, y + stagger), false);
+        }
+        if row.together {
+            pen.match_icon((icon_x, y), ICON_RADIUS);
+        } else {
             pen.mismatch_icon((icon_x, y), ICON_RADIUS);
         }
         if states.is_focused(&pick) {

@@ -7,7 +7,7 @@ use crate::{
     chart::{geometry::Rect, number, pen::Pen, scene::Font},
     report::{
         Pick, RedisRow, Report,
-        redis::{HotTag, KeyGroup, MAX_DRAWN},
+        redis::{FamilyRow, HotTag, KeyGroup, MAX_DRAWN},
     },
     text::labels::fill,
 };
@@ -23,8 +23,10 @@ pub(super) enum Content<'a> {
     /// A pinned key among groups, whose margins are too narrow for its name.
     Pinned(&'a RedisRow),
     Group(&'a KeyGroup),
+    /// A key family, drawn as its heaviest group.
+    Family(&'a FamilyRow),
     HotTag(&'a HotTag),
-    /// The number of keys or groups without a row.
+    /// The number of keys, groups or families without a row.
     More(u32),
 }
 
@@ -32,6 +34,8 @@ impl Content<'_> {
     fn keys(self) -> f64 {
         match self {
             Self::Group(group) => group.keys.into(),
+            // All families have the same height, with room for two lines of text.
+            Self::Family(_) => 2.0,
             _ => 1.0,
         }
     }
@@ -40,6 +44,7 @@ impl Content<'_> {
         match self {
             Self::Key(key) | Self::Pinned(key) => key.id == id,
             Self::Group(group) => group.members.iter().any(|member| member.id == id),
+            Self::Family(family) => family.group.as_ref().is_some_and(|group| Self::Group(group).has_key(id)),
             Self::HotTag(_) | Self::More(_) => false,
         }
     }
@@ -56,7 +61,10 @@ pub(super) struct Row<'a> {
 /// The rows that a chart of unlimited height would have.
 pub(super) fn candidates(report: &Report) -> Vec<Content<'_>> {
     let mut rows: Vec<_> = report.ungrouped_hot_tag().map(Content::HotTag).into_iter().collect();
-    rows.extend(report.charted_groups().iter().map(Content::Group));
+    match report.charted_families() {
+        [] => rows.extend(report.charted_groups().into_iter().map(Content::Group)),
+        families => rows.extend(families.iter().map(Content::Family)),
+    }
     rows.extend(report.charted_keys().map(Content::Key));
     rows.truncate(MAX_DRAWN);
     rows
@@ -73,22 +81,27 @@ pub(super) fn select<'a>(
     let (listed, overflows) = (rows.len(), rows.len() > capacity);
     let capacity = capacity.saturating_sub(overflows.into()).max(1);
     rows.truncate(capacity);
-    if let Some(Pick::Key { id }) = pin
-        && !rows.iter().any(|row| row.has_key(id))
-        && let Some(key) = redis.rows.iter().chain(&redis.spoken).find(|key| key.id == id)
-    {
+    if let Some(key) = pinned_without_row(report, &rows, pin) {
         rows.truncate(capacity - 1);
         rows.push(if report.charted_groups().is_empty() { Content::Key(key) } else { Content::Pinned(key) });
     }
     let shown = rows.iter().filter(|row| !matches!(row, Content::Pinned(_))).count();
     if overflows && listed > shown {
         let unlisted = match (&redis.tagging, report.charted_groups().len() as u32) {
+            _ if !report.charted_families().is_empty() => 0,
             (Some(tagging), groups @ 1..) => tagging.groups - groups,
             _ => redis.input_keys().saturating_sub(report.charted_keys().count() as u32),
         };
         rows.push(Content::More((listed - shown) as u32 + unlisted));
     }
     rows
+}
+
+/// The pinned key, unless one of `rows` shows it.
+pub(super) fn pinned_without_row<'a>(report: &'a Report, rows: &[Content], pin: Option<Pick>) -> Option<&'a RedisRow> {
+    let Some(Pick::Key { id }) = pin else { return None };
+    let key = report.redis.rows.iter().chain(&report.redis.spoken).find(|key| key.id == id);
+    key.filter(|_| !rows.iter().any(|row| row.has_key(id)))
 }
 
 /// Stacks the rows in `area`. A group with more keys is higher, if there is room.

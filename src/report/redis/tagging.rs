@@ -76,6 +76,9 @@ pub struct TaggingReport {
     /// The entries of `redis.families` that match no key.
     #[serde(skip)]
     pub(crate) unmatched: Vec<String>,
+    /// Each master's share of the load under the keys' present names; empty unless keys get other names.
+    #[serde(skip)]
+    pub(crate) shares_today: Vec<Option<f64>>,
     #[serde(skip)]
     pub(crate) rename: Rename,
 }
@@ -217,6 +220,7 @@ impl WhatIf {
             is_other_part: part != preselected || plan.has_choice(),
             retagged: renamed.retagged,
             unmatched: plan.unmatched.clone(),
+            shares_today: Vec::new(),
             rename: self.rename.clone(),
         }
     }

@@ -158,7 +158,7 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     if voice.report.settings.literal_keys { literal_keys_legend(voice) } else { patterns_legend(voice) }
 }
 
-/// The chart has one row per group of keys, or else per key.
+/// The chart has one row per key family or group of keys, or else per key.
 fn literal_keys_legend(voice: &Voice) -> Vec<LegendEntry> {
     let (report, redis) = (voice.report, &voice.report.redis);
     let (groups, key_rows) = (report.charted_groups(), report.charted_keys().count() as u32);
@@ -171,6 +171,7 @@ fn literal_keys_legend(voice: &Voice) -> Vec<LegendEntry> {
         .entry_if(has_split, Swatch::DashedLine, "legend.twoSlots")
         .entry_if(has_disc, Swatch::FilledRing, if has_moved { "legend.newSlot" } else { "legend.sharedSlot" });
     match &redis.tagging {
+        _ if !report.charted_families().is_empty() => legend.entry(Swatch::None, "legend.families"),
         Some(tagging) if !groups.is_empty() => legend.truncated("legend.groups", groups.len() as u32, tagging.groups),
         _ => legend.truncated("legend.heaviest", key_rows, redis.input_keys()),
     }
