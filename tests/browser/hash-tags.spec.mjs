@@ -117,7 +117,7 @@ test('the pasted keys do the same in embeds on another origin', async ({ page })
     }, `${site}/embed.html${flags}#${link}`);
     const figure = page.frameLocator(`iframe[src*="embed.html${flags}#"]`).locator('.frame');
     await figure.locator('button[data-value="on"]').click();
-    await expect(figure).toContainText('each of the 5 groups would be in one slot');
+    await expect(part(figure, '{17}')).toBeVisible();
     await part(figure, 'eu').click();
     await expect(figure).toContainText(HOT);
   }

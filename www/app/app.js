@@ -22,6 +22,7 @@ import { RedisCommand } from './redis-command.js';
 import { RedisFamilies } from './redis-families.js';
 import { Sidebar } from './sidebar.js';
 import { Start } from './start.js';
+import { SteadyChart } from './steady-chart.js';
 import { Tabs } from './tabs.js';
 import { Toolbar } from './toolbar.js';
 import { TopicBar } from './topic-bar.js';
@@ -54,6 +55,7 @@ export class App {
   #footer;
   #previewFix;
   #firstScreen;
+  #steadyChart;
   /** Made when the Redis panel is first shown. @type {{command: RedisCommand, zoom: Zoom} | null} */
   #redisParts = null;
   /** Loaded with the first cluster output. @type {Promise<import('./observed-bar.js').ObservedBar> | null} */
@@ -112,6 +114,7 @@ export class App {
       },
       signal,
     );
+    this.#steadyChart = new SteadyChart(this.#charts, signal);
     this.#layOutView();
     this.#layOutPage();
     this.#listen(signal);
@@ -240,6 +243,7 @@ export class App {
     const drawn = drawnIn(now);
     if (!isBlank(report)) this.#start.isLeft = false;
     const isStart = isBlank(report) && !this.#start.isLeft && !this.#sidebar.keys.isEditing;
+    this.#steadyChart.update(previous, now);
     parts.update(now, drawn);
     setAttribute(this.element, 'data-start', isStart);
     setAttribute(this.element, 'data-preview', preview !== null);
