@@ -5,6 +5,7 @@ mod candidates;
 mod client_pairs;
 mod consumers;
 mod evidence;
+mod families;
 mod fix;
 mod hot_keys;
 mod inferred;

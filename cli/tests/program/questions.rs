@@ -26,6 +26,14 @@ fn json(args: &str) -> Value {
 }
 
 #[test]
+fn family_selects_a_tag_or_leaves_a_family_alone() {
+    let keys = b"org:1:user:5:cart\norg:1:user:6:cart\norder:77\norder:77:items\n";
+    let csv = out("redis --keys - --family org:{<id>}:user:<id>:cart --family order:<id> --csv", Some(keys));
+    let names: Vec<_> = csv.lines().skip(1).filter_map(|line| line.split(',').nth(1)).collect();
+    assert_eq!(names, ["org:{1}:user:5:cart", "org:{1}:user:6:cart", "order:77", "order:77:items"]);
+}
+
+#[test]
 fn every_format_describes_the_same_own_scenario() {
     for (args, headline) in QUESTIONS {
         for format in ["", "--markdown", "--json", "--csv", "--lang id"] {
@@ -80,6 +88,8 @@ fn a_missing_or_invalid_value_is_an_error_that_names_its_argument() {
         ("redis", "--keys"),
         ("redis shop-keys.txt", "use --keys shop-keys.txt"),
         ("redis --keys shop-keys.txt --tag middle", "for --tag"),
+        ("redis --keys shop-keys.txt --family cart:{<id>", "at most one part in braces"),
+        ("redis --keys shop-keys.txt --family cart:<id> --tag last", "no effect with --tag last"),
         ("key k -p 24 --client go", "sarama"),
         ("key k -p 24 --client Python", "aiokafka"),
     ] {

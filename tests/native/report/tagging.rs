@@ -25,7 +25,7 @@ pub fn shop(ids: u32) -> String {
     (17..17 + ids).flat_map(keys).collect::<Vec<_>>().join(";")
 }
 
-fn tagging(report: &Report) -> &TaggingReport {
+pub fn tagging(report: &Report) -> &TaggingReport {
     report.redis.tagging.as_deref().unwrap()
 }
 
@@ -39,7 +39,7 @@ pub fn names(report: &Report) -> Vec<String> {
         .collect()
 }
 
-fn text(report: &Report) -> String {
+pub fn text(report: &Report) -> String {
     let voice = Voice::new(report, &Words::of(Lang::En)).conditional();
     format!("{} {}", voice.sentence().plain(), voice.assumptions().plain())
 }
@@ -63,7 +63,8 @@ fn the_shared_id_is_tagged_in_keys_of_any_shape() {
         assert_eq!((report.answer.id, tagging(&report).split), ("one-slot", 0), "{keys}");
         assert_eq!(names(&own(keys, "redis.tags=off")).join(";"), keys);
     }
-    assert!(text(&own("cart:17;user:17;config", "redis.tags=on")).contains("1 key lacks this part and is left alone."));
+    let by_position = own("cart:17;user:17;config", "redis.tags=on&redis.part=2");
+    assert!(text(&by_position).contains("1 key lacks this part and is left alone."));
 }
 
 #[test]

@@ -72,7 +72,9 @@ pub(super) fn number(text: &[u8]) -> Option<u64> {
 }
 
 /// Whether an id could be a time. Some numbers are by chance, so it is a time only if all values of its variable could be.
-pub(super) fn could_be_time(id: &[u8], follows_time: bool) -> bool {
+///
+/// `time_before` is the length of the times directly before it: a month, day or hour can follow a date, and minutes a longer time.
+pub(super) fn could_be_time(id: &[u8], time_before: usize) -> bool {
     // Besides digits, ISO 8601 has these letters, and Q names a quarter.
     if id.iter().any(|byte| byte.is_ascii_alphabetic() && !b"TWQZtwqz".contains(byte)) {
         return false;
@@ -82,7 +84,8 @@ pub(super) fn could_be_time(id: &[u8], follows_time: bool) -> bool {
     let is_year = |group: &[u8]| group.len() == 4 && matches!(number(group), Some(1990..=2039));
     let is_date =
         groups().count() > 1 && groups().any(is_year) && groups().filter(|group| group.len() > 2).count() == 1;
-    let is_clock = follows_time && first.len() <= 2 && number(first) < Some(60);
+    let limit = if time_before > "2026-01-31".len() { 60 } else { 32 };
+    let is_clock = time_before > 0 && first.len() <= 2 && number(first) < Some(limit);
     is_date || is_clock || is_time_number(first) && (first.len() > 4 || first == id)
 }
 

@@ -32,10 +32,11 @@ impl<'a> Split<'a> {
     }
 
     fn possible_times(&self) -> PartSet {
-        let (mut times, mut is_time) = (0, false);
+        let (mut times, mut length) = (0, 0);
         for (position, part) in self.parts.iter().enumerate() {
-            is_time = part.id.clone().is_some_and(|id| formats::could_be_time(&self.bare.name[id], is_time));
-            times |= PartSet::from(is_time) << position;
+            let time = part.id.clone().filter(|id| formats::could_be_time(&self.bare.name[id.clone()], length));
+            times |= PartSet::from(time.is_some()) << position;
+            length = time.map_or(0, |time| length + usize::from(length > 0) + time.len());
         }
         times
     }

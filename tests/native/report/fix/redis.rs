@@ -108,6 +108,12 @@ fn a_fix_runs_when_it_is_applied() {
     for (text, expected) in [
         ("WATCH stock:17\nMULTI\nDEL basket:17\nEXEC", "WATCH stock:{17}\nMULTI\nDEL basket:{17}"),
         ("MULTI\nDEL visit:903\nSADD visits:903 visit:903\nEXEC", "SADD visits:{903} visit:{903}"),
+        (
+            r#"EVAL "return redis.call('incr', KEYS[1]) > tonumber(KEYS[2])" 2 quota:7 250"#,
+            r#"tonumber(ARGV[1])" 1 quota:7 250"#,
+        ),
+        (r#"EVAL "local cap = KEYS[2] redis.call('expire', KEYS[1], cap)" 2 quota:7 250"#, "local cap = ARGV[1]"),
+        (r#"EVAL "local b = KEYS[2] redis.call('copy', KEYS[1], b)" 2 a:250 b:250"#, "2 a:{250} b:{250}"),
         (r#"EVAL "redis.call('incr', KEYS[1]..':seq')" 2 crate crate:items"#, "2 {crate} {crate}:items"),
         (
             r#"EVAL "redis.call('hset', KEYS[2], KEYS[1], ARGV[1])" 2 flour pantry 5"#,
