@@ -44,6 +44,7 @@ export const USER_DATA = {
   'rows': 'keys',
   'patterns': 'keys',
   'shares': 'keys',
+  'redis.families': 'keys',
   'redis.command': 'commands',
   'pin': 'pin',
   'redis.layout': 'addresses',
