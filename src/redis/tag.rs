@@ -74,11 +74,6 @@ pub fn by_entity(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
     if lists.any(|list| list != first) {
         return None;
     }
-    around_id(keys, id)
-}
-
-/// Rewrites keys to share a slot, using their longest common run of segments that ends with this id.
-pub(crate) fn around_id(keys: &[&[u8]], id: &[u8]) -> Option<Vec<Vec<u8>>> {
     tagged(keys, longest_shared(keys, &|run| run.ends_with(id))?)
 }
 

@@ -8,11 +8,12 @@
 //! No step depends on the order of the keys, and each can pause.
 
 use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
+use core::ops::Range;
 
 use crate::{
     cache::Budget,
     key,
-    scenario::{Table, Weight},
+    scenario::{Table, Weight, tagging::BareKey},
 };
 
 mod choice;
@@ -44,20 +45,34 @@ pub(super) fn key_at(rows: &Table, row: usize) -> Option<Cow<'_, [u8]>> {
     rows.cell(row, 0).map(key::text)
 }
 
-/// The id that is suggested as the tag of all these keys; `None` if they may belong to several entities.
-pub(super) fn common_id(keys: &[&[u8]]) -> Option<Vec<u8>> {
+/// Tags the keys of one command by their suggested id, and the words that precede it in all of them, as in `{user:1}:cart`.
+///
+/// `None` if they may belong to several entities.
+pub(super) fn tag_as_one_group(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
     let mut table = Table::new([""]);
     for key in keys.iter().collect::<BTreeSet<_>>() {
         table.push([Some(*key)], Weight::ONE);
     }
     let plan = Plan::new(Budget::unlimited(|budget| Profile::of(&table, budget)), &[]);
-    let mut ids = keys.iter().map(|key| plan.tagged_id(key));
-    let first = ids.next()??;
-    ids.all(|id| id.as_ref() == Some(&first)).then_some(first)
+    let ids: Vec<_> = keys.iter().map(|key| Some((*key, plan.tagged_id(key)?))).collect::<Option<_>>()?;
+    // A key's tag with this many more bytes before it, if a word starts there.
+    let widened = |(key, id): &(&[u8], Range<usize>), extra: usize| {
+        let start = id.start.checked_sub(extra)?;
+        let starts_word =
+            key[start].is_ascii_alphanumeric() && key[..start].last().is_none_or(u8::is_ascii_punctuation);
+        (extra == 0 || starts_word).then_some(start..id.end)
+    };
+    let first = ids.first()?;
+    let is_common = |extra: &usize| {
+        let text = |key: &(&[u8], Range<usize>)| widened(key, *extra).map(|tag| key.0[tag].to_vec());
+        text(first).is_some_and(|tag| ids.iter().all(|key| text(key).as_ref() == Some(&tag)))
+    };
+    let extra = (0..=first.1.start).rfind(is_common)?;
+    ids.iter().map(|key| Some(BareKey::new(key.0).with_tag(widened(key, extra)?))).collect()
 }
 
 /// The text with a placeholder instead of each range. The ranges ascend.
-fn with_placeholders(text: &[u8], holes: impl Iterator<Item = (core::ops::Range<usize>, u8)>) -> Vec<u8> {
+fn with_placeholders(text: &[u8], holes: impl Iterator<Item = (Range<usize>, u8)>) -> Vec<u8> {
     let (mut template, mut end) = (Vec::with_capacity(text.len() + 1), 0);
     for (hole, placeholder) in holes {
         template.extend_from_slice(&text[end..hole.start]);

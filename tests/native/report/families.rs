@@ -74,12 +74,13 @@ fn ids_in_common_formats_are_tagged_whole() {
 
 #[test]
 fn a_time_is_never_the_tag() {
-    let formats: [fn(u32) -> String; 8] = [
+    let formats: [fn(u32) -> String; 9] = [
         |n| format!("2026-11-{n:02}"),
         |n| format!("{n:02}-11-2026"),
         |n| format!("2026/11/{n:02}"),
         |n| format!("2026-11-01T{:02}:{:02}:00Z", n % 24, 2 * n),
         |n| format!("2026-W{n:02}"),
+        |n| format!("{:02}:{:02}", n % 24, 2 * n),
         |n| format!("202611{n:02}"),
         |n| (1_790_000_000 + 60 * n).to_string(),
         |n| (29_833_000 + n).to_string(),
@@ -90,6 +91,8 @@ fn a_time_is_never_the_tag() {
         assert_tags(&[expand("hits:*:[701] hits:*:[702] hits:*:[703] hits:*:[704]", times())], "");
         assert_tags(&[expand("views:[home]:* views:[docs]:* views:[blog]:* views:[shop]:*", times())], "");
     }
+    assert_tags(&[expand("hits:*:[701] hits:*:[702] hits:*:[703]", 497_203..497_230)], "");
+    assert_tags(&[expand("kwh:2026-11-01:[*] kwh:2026-11-02:[*]", 1..=40)], "");
     // Only some of these ids look like years.
     assert_tags(&[expand("user:[*]:cart user:[*]:name", 2000..2050)], "");
 }
@@ -110,7 +113,7 @@ fn tags_constants_and_unshared_ids_are_left_alone() {
     let report = assert_tags(
         &[
             users(),
-            expand("q:{*}:wait q:{*}:1 q:{*}:2", NAMES),
+            expand("q:{*}:wait q:{*}:meta q:{*}:1 q:{*}:2", &NAMES[..4]),
             expand("product:*", 1..=40),
             expand(":1:page.*", (1..20).map(|n| format!("{:x}", n * 0x0123_4567_89ab_u64))),
             expand("config:*", ["flags"]),
@@ -124,11 +127,17 @@ fn tags_constants_and_unshared_ids_are_left_alone() {
             ("user:{<id>}:cart", 120, "tagged"),
             ("product:<id>", 40, "alone"),
             (":<id>:page.<id>", 19, "alone"),
-            ("q:{<name>}:<id>", 15, "alone"),
+            ("q:{<name>}:<id>", 16, "alone"),
             ("config:flags", 1, "alone")
         ]
     );
     assert_eq!((report.answer.tone, &*tagging(&report).part), ("on", "id"));
+}
+
+#[test]
+fn numbers_that_overlap_by_chance_are_not_linked() {
+    assert_tags(&[expand("users::*", (1..400).step_by(2)), expand("orders::*", (1..400).step_by(3))], "");
+    assert_tags(&[expand("users::[*]", (1..400).step_by(2)), expand("carts::[*]", (1..400).step_by(6))], "");
 }
 
 #[test]

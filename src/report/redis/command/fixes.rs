@@ -6,15 +6,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{COMMAND_FIELD, Parsed, batches};
 use crate::{
-    redis::{
-        Slot,
-        client::Client,
-        redact, script,
-        server::Server,
-        slot,
-        tag::{around_id, around_key},
-        typed,
-    },
+    redis::{Slot, client::Client, redact, script, server::Server, slot, tag::around_key, typed},
     report::{
         fix::{Fix, FixKind, Requirement, Risk, Target},
         redis::families,
@@ -119,7 +111,7 @@ struct TaggedKeys {
 fn tag_keys(batch: &[Parsed]) -> Option<TaggedKeys> {
     let keys = keys(batch);
     // The tag is the id that all keys have: `user:1:name user:1:cart` becomes `{user:1}:name {user:1}:cart`.
-    let tagged_by_entity = families::common_id(&keys).and_then(|id| around_id(&keys, &id));
+    let tagged_by_entity = families::tag_as_one_group(&keys);
     if tagged_by_entity.is_none() && is_combinable(batch) {
         // The keys may be unrelated, and the command can be sent once per key instead. For `MGET user user:1`, the tag `{user}` would
         // put every user into one slot.

@@ -122,11 +122,8 @@ impl Profile {
             budget.scan(remaining, COST_PER_KEY, |range| {
                 range.filter_map(|row| key_at(rows, row)).for_each(|key| profile.add(&key, &shapes, links));
             })?;
-            let (entities, of_stem) = links.finish(budget)?;
-            profile.entities = entities;
-            for variable in profile.families.iter_mut().flat_map(|family| &mut family.variables) {
-                (variable.entity, variable.is_time) = of_stem[variable.entity];
-            }
+            profile.entities =
+                links.finish(profile.families.iter_mut().flat_map(|family| &mut family.variables), budget)?;
             Ok(())
         })?;
         Ok(Arc::clone(&done.0))
@@ -163,7 +160,7 @@ impl Profile {
                 if entity == stems.len() {
                     stems.push(Stem::new(family.noun(&variable)));
                 }
-                stems[entity].add_family(keys, is_time);
+                stems[entity].add_family(keys, is_time, text.iter().filter(|byte| is_placeholder(**byte)).count() == 1);
                 family.variables.push(variable);
             }
             families.push(family);

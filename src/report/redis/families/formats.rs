@@ -73,8 +73,9 @@ pub(super) fn number(text: &[u8]) -> Option<u64> {
 
 /// Whether an id could be a time. Some numbers are by chance, so it is a time only if all values of its variable could be.
 ///
-/// `time_before` is the length of the times directly before it: a month, day or hour can follow a date, and minutes a longer time.
-pub(super) fn could_be_time(id: &[u8], time_before: usize) -> bool {
+/// `time_before` is the length of the times directly before it, and `next` the part after it. A month, day or hour can follow a date, and
+/// minutes an hour.
+pub(super) fn could_be_time(id: &[u8], time_before: usize, next: &[u8]) -> bool {
     // Besides digits, ISO 8601 has these letters, and Q names a quarter.
     if id.iter().any(|byte| byte.is_ascii_alphabetic() && !b"TWQZtwqz".contains(byte)) {
         return false;
@@ -84,9 +85,20 @@ pub(super) fn could_be_time(id: &[u8], time_before: usize) -> bool {
     let is_year = |group: &[u8]| group.len() == 4 && matches!(number(group), Some(1990..=2039));
     let is_date =
         groups().count() > 1 && groups().any(is_year) && groups().filter(|group| group.len() > 2).count() == 1;
-    let limit = if time_before > "2026-01-31".len() { 60 } else { 32 };
-    let is_clock = time_before > 0 && first.len() <= 2 && number(first) < Some(limit);
+    let is_below = |digits: &[u8], limit: u64| digits.len() <= 2 && number(digits).is_some_and(|value| value < limit);
+    let is_clock = match time_before {
+        0 => id.len() == 2 && next.len() == 2 && is_below(id, 24) && is_below(next, 60),
+        4..=10 => is_below(first, 32),
+        _ => is_below(first, 60),
+    };
     is_date || is_clock || is_time_number(first) && (first.len() > 4 || first == id)
+}
+
+/// Whether numbers in this range could count windows of a usual length since 1970, as rate limiters do. Ids often start at a round number.
+pub(super) fn could_count_windows(min: u64, max: u64) -> bool {
+    const SECONDS: [u64; 7] = [10, 20, 30, 300, 600, 900, 3_600];
+    let is_recent = |count: u64, seconds: u64| (1_700_000_000..1_900_000_000).contains(&count.saturating_mul(seconds));
+    min % 1_000 > 1 && SECONDS.into_iter().any(|seconds| is_recent(min, seconds) && is_recent(max, seconds))
 }
 
 /// A year from 2020, a date without separators, or Unix time from 2014 in minutes, seconds, milliseconds or microseconds.

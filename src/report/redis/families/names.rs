@@ -7,7 +7,7 @@ use alloc::{collections::BTreeSet, rc::Rc, vec::Vec};
 use core::{cmp::Reverse, ops::Range};
 
 use super::{
-    COST_PER_KEY, FEW_KEYS, NAME,
+    COST_PER_KEY, FEW_KEYS, ID, NAME,
     parts::{self, PartSet},
     shapes::{Shapes, text_and_tag},
     with_placeholders,
@@ -237,7 +237,8 @@ impl Search {
     /// A word that is a name in one shape is a name in all shapes that start alike.
     fn mark_prefixes(&mut self, _: &Shapes, shape: usize) {
         let sites = self.sites[self.of_shape[shape].clone()].iter();
-        let names = sites.filter(|site| site.kind != Kind::Time && self.contexts[site.context as usize].is_name);
+        let is_only_time = |site: &Site| site.kind == Kind::Time && self.words.name(site.word) == [ID];
+        let names = sites.filter(|site| !is_only_time(site) && self.contexts[site.context as usize].is_name);
         self.name_prefixes.extend(names.map(|site| site.prefix));
     }
 }

@@ -249,15 +249,15 @@ impl Plan {
         self.tag_of(&self.profile.locate(key)?)
     }
 
-    /// The tag that a key gets, if that is its last id. A word may be a field, unless it is a symbol in capitals such as `BBCA`.
-    pub(super) fn tagged_id(&self, key: &[u8]) -> Option<Vec<u8>> {
-        let key = self.profile.locate(key)?;
+    /// Where a key gets its tag, if that is its last id. A word may be a field, unless it is a symbol in capitals such as `BBCA`.
+    pub(super) fn tagged_id(&self, key: &[u8]) -> Option<Range<usize>> {
+        let key = self.profile.locate(key).filter(|key| key.split.bare.tag.is_none())?;
         let (name, tag) = (&key.split.bare.name, self.tag_of(&key)?.range);
         let variables = self.profile.families[key.family].variables.iter().zip(key.holes());
         let (last, hole) = variables.filter(|(variable, _)| !variable.is_time).last()?;
         let is_symbol =
             name[hole.clone()].iter().all(u8::is_ascii_uppercase) && name.iter().any(u8::is_ascii_lowercase);
-        (contains(&tag, &hole) && (!last.is_name || is_symbol)).then(|| name[tag].into())
+        (contains(&tag, &hole) && (!last.is_name || is_symbol)).then_some(tag)
     }
 
     fn tag_of(&self, key: &Located) -> Option<Tag> {

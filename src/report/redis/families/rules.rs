@@ -118,8 +118,9 @@ impl<'a> Rules<'a> {
         let is_group = |(variable, id): &(&Variable, core::ops::Range<usize>)| {
             let (entity, usage) = (self.entity(variable), self.usage[variable.entity]);
             let digits = example.split.bare.name[id.clone()].iter().filter(|byte| byte.is_ascii_digit()).count();
-            // One digit is a version or an instance, as in `:1:` or `s3`, unless it is a number after a noun.
-            let is_id = digits != 1 || id.len() > 8 || id.len() == 1 && !family.noun(variable).is_empty();
+            // One digit is a version or an instance, as in `:1:`, `s3` or `eu-west-1`, unless it is a number after a noun.
+            let noun = family.noun(variable).len();
+            let is_id = digits != 1 || id.len() > 8 || id.len() == 1 && noun > 0 && variable.part.len() <= noun + 2;
             let max_keys = match usage {
                 Usage { is_beside_other_ids: false, .. } => MAX_KEYS_OF_ONE_ID,
                 Usage { families: 2.., is_beside_candidate: false, .. } => FEW_KEYS,

@@ -34,7 +34,11 @@ impl<'a> Split<'a> {
     fn possible_times(&self) -> PartSet {
         let (mut times, mut length) = (0, 0);
         for (position, part) in self.parts.iter().enumerate() {
-            let time = part.id.clone().filter(|id| formats::could_be_time(&self.bare.name[id.clone()], length));
+            let next = self.parts.get(position + 1).map_or(0..0, |next| next.range.clone());
+            let time = part
+                .id
+                .clone()
+                .filter(|id| formats::could_be_time(&self.bare.name[id.clone()], length, &self.bare.name[next]));
             times |= PartSet::from(time.is_some()) << position;
             length = time.map_or(0, |time| length + usize::from(length > 0) + time.len());
         }

@@ -27,6 +27,7 @@ fn only_a_shared_entity_id_becomes_a_tag() {
         ("user:7:name cart:7:name", Some("user:{7}:name cart:{7}:name")),
         ("market:BBCA notif:BBCA", Some("market:{BBCA} notif:{BBCA}")),
         ("cart:ann@example.org seen:ann@example.org", Some("cart:{ann@example.org} seen:{ann@example.org}")),
+        ("stats:1:2026-01-01 stats:1:2026-01-02", Some("{stats:1}:2026-01-01 {stats:1}:2026-01-02")),
         ("user:1:name user:2:name", None),
         ("user:ann:name user:bob:name", None),
         ("app:user:ann app:user:bob", None),

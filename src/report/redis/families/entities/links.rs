@@ -3,7 +3,10 @@
 use alloc::{vec, vec::Vec};
 use core::{cmp::Reverse, ops::Range};
 
-use super::{super::formats::number, Entity};
+use super::{
+    super::formats::{could_count_windows, number},
+    Entity, Variable,
+};
 use crate::{
     cache::{Budget, Resumable},
     report::redis::counter::Counter,
@@ -25,6 +28,9 @@ pub(super) struct Stem {
     /// Its bit in [`Links::stems_of_value`], or 0.
     bit: u64,
     values: u32,
+    values_with_digits: u32,
+    /// Whether it is the only variable of a family.
+    is_alone: bool,
     /// The smallest and the largest value; `None` unless all are numbers.
     bounds: Option<(u64, u64)>,
     /// The number of its values that each target has too.
@@ -35,13 +41,34 @@ impl Stem {
     pub fn new(noun: &[u8]) -> Self {
         let noun = noun.strip_suffix(b"s").unwrap_or(noun).to_ascii_lowercase();
         let bounds = Some((u64::MAX, 0));
-        Self { noun, families: 0, keys: 0, is_time: true, bit: 0, values: 0, bounds, overlaps: [0; TARGETS] }
+        Self {
+            noun,
+            families: 0,
+            keys: 0,
+            is_time: true,
+            bit: 0,
+            values: 0,
+            values_with_digits: 0,
+            is_alone: false,
+            bounds,
+            overlaps: [0; TARGETS],
+        }
     }
 
-    pub const fn add_family(&mut self, keys: u32, could_be_time: bool) {
+    pub const fn add_family(&mut self, keys: u32, could_be_time: bool, is_only_variable: bool) {
         self.families += 1;
         self.keys += keys;
         self.is_time &= could_be_time;
+        self.is_alone |= is_only_variable;
+    }
+
+    /// The number of keys that a value has in one family, on average.
+    const fn repeats(&self) -> u32 {
+        self.keys / self.families / self.values
+    }
+
+    fn counts_windows(&self) -> bool {
+        !self.is_alone && self.bounds.is_some_and(|(min, max)| could_count_windows(min, max)) && self.repeats() >= 3
     }
 
     fn counts_from_one(&self) -> bool {
@@ -54,16 +81,17 @@ impl Stem {
 
     /// Whether it stands for the same things as a stem that has `overlap` of its values, and at least as many.
     fn matches(&self, target: &Self, overlap: u32) -> bool {
-        if target.values < self.values || 4 * overlap < self.values {
+        if target.is_time || target.values < self.values || 4 * overlap < self.values {
             return false;
         }
-        if self.bounds.is_none() || self.has_noun_of(target) {
-            return true;
-        }
+        let Some((min, max)) = target.bounds.filter(|_| !self.has_noun_of(target)) else { return true };
         // Numbers are often equal by chance: products 1 to 60 are not users 1 to 80, nor is a version or a line number a user.
-        let is_other_counter = self.counts_from_one() && self.values >= MIN_COUNTER && 10 * overlap < 9 * target.values;
-        let is_category = self.keys / self.families > self.values && 4 * overlap < target.values;
-        !is_other_counter && !is_category
+        let is_long = self.values >= MIN_COUNTER;
+        let is_other_counter = self.counts_from_one() && is_long && 10 * overlap < 9 * target.values;
+        let is_category = self.repeats() > 1 && (4 * overlap < target.values || self.counts_from_one() && !is_long);
+        let by_chance = u64::from(self.values) * u64::from(target.values) / (max - min).saturating_add(1);
+        let is_chance = 3 * overlap < 2 * self.values && u64::from(overlap) < 2 * by_chance;
+        !is_other_counter && !is_category && !is_chance
     }
 }
 
@@ -118,12 +146,17 @@ impl Links {
             self.stems_of_value.resize(self.values.groups.len(), 0);
             self.stems_of_value[value as usize] |= stem.bit;
             stem.values += 1;
+            stem.values_with_digits += u32::from(text.iter().any(u8::is_ascii_digit));
             stem.bounds = stem.bounds.zip(number(text)).map(|((min, max), number)| (min.min(number), max.max(number)));
         }
     }
 
-    /// Returns the entities, and for each stem its entity and whether it is a time.
-    pub fn finish(&mut self, budget: &Budget) -> Resumable<(Vec<Entity>, Vec<(usize, bool)>)> {
+    /// Returns the entities, and completes the variables, whose `entity` is still their stem.
+    pub fn finish<'a>(
+        &mut self,
+        variables: impl Iterator<Item = &'a mut Variable>,
+        budget: &Budget,
+    ) -> Resumable<Vec<Entity>> {
         budget.scan(&mut self.uncompared, COST_PER_VALUE, |range| {
             for (stem, value) in range.map(|index| unpair(self.uses.name(index as u32))) {
                 let mut others = self.stems_of_value[value as usize] & !self.stems[stem].bit;
@@ -148,13 +181,22 @@ impl Links {
             }
         })?;
         let Self { stems, entity_of, entities, .. } = core::mem::take(self);
-        Ok((entities, entity_of.into_iter().zip(stems.iter().map(|stem| stem.is_time)).collect()))
+        for variable in variables {
+            let stem = &stems[variable.entity];
+            // Some random ids lack digits, and some names have them.
+            variable.is_name &= 2 * stem.values_with_digits <= stem.values;
+            (variable.entity, variable.is_time) = (entity_of[variable.entity], stem.is_time);
+        }
+        Ok(entities)
     }
 
     /// Joins each stem to the targets that it matches.
     fn link(&mut self) {
         self.entity_of = (0..self.stems.len()).collect();
         self.entities = vec![Entity::default(); self.stems.len()];
+        for stem in self.stems.iter_mut().filter(|stem| !stem.is_time) {
+            stem.is_time = stem.counts_windows();
+        }
         let mut counters = Vec::new();
         for (index, stem) in self.stems.iter().enumerate().filter(|(_, stem)| !stem.is_time) {
             let matches = || {

@@ -109,14 +109,15 @@ impl Plan {
 
     /// What tells a family from another of its row, such as `prefs`.
     pub fn difference(&self, index: u16, from: u16) -> String {
-        let words = |index| {
-            let template = choice::write(self.family(index), None);
-            let words = template.split(|sign: char| sign.is_ascii_punctuation() && !"<>".contains(sign));
-            words.filter(|word| !word.is_empty()).map(String::from).collect::<Vec<_>>()
-        };
-        let (mut own, others) = (words(index), words(from));
-        own.retain(|word| !others.contains(word));
-        if own.is_empty() { choice::write(self.family(index), None) } else { own.join(":") }
+        let [own, other] = [index, from].map(|index| choice::write(self.family(index), None));
+        let separates = |sign: char| sign.is_ascii_punctuation() && !"<>".contains(sign);
+        let has_other = |word: &&str| other.split(separates).any(|known| known == *word);
+        // From its first own word to its last, with the separators between them.
+        let [start, end] = [
+            own.split(separates).take_while(has_other).map(|word| word.len() + 1).sum(),
+            own.rsplit(separates).take_while(has_other).map(|word| word.len() + 1).sum(),
+        ];
+        own.get(start..own.len().saturating_sub(end)).unwrap_or(&own).into()
     }
 
     fn alternatives(&self, rules: &Rules, row: &Row, index: u16) -> Option<Vec<Alternative>> {
