@@ -721,7 +721,8 @@ fn only_a_hot_master_is_coloured_and_bars_say_keys_unless_weighted() {
     let [red, green, blue] = Theme::LIGHT.off.bytes();
     for (link, keys, label, hot_bar) in [
         (TAGGED, "shop", ">6 keys · 40%<", false),
-        (BY_REGION, "shop", ">12 keys · 80%<", true),
+        (BY_REGION, "shop", ">80%<", true),
+        (BY_REGION, "shop", ">today 27%<", true),
         ("v1:tags=on", "", "% of traffic<", false),
     ] {
         let drawn = svg(Chart::Slots, &Told(keys).report(link), &Told("").look(Chart::Slots, PAGE));
