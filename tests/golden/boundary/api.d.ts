@@ -50,6 +50,7 @@ export class View {
     anchorPreview(preview: View): void;
     bounds(chart: string, pick: string): Float64Array;
     caption(language: Language): SaidCaption;
+    commandRows(): Uint8Array | undefined;
     compactFigure(language: Language, picture: string): string;
     companions(language: Language): Companion[];
     controlLabel(language: Language, field: string): string | undefined;
@@ -60,6 +61,7 @@ export class View {
     editRows(language: Language, edit: RowEdit): EditedRows;
     editsForRecords(topic: string, name: string): string[];
     encodedTable(topic?: number | null): Uint8Array | undefined;
+    familyRows(): number;
     figure(language: Language, picture: string): string;
     forgetBefore(): void;
     formatFor(topic: string, client: string): string | undefined;
@@ -454,6 +456,8 @@ export interface DrawOptions {
     typed?: number[];
     traceless?: boolean;
     captioned?: boolean;
+    lanes?: [number, number][];
+    corner?: [number, number];
 }
 
 export interface EditedRows {
@@ -479,6 +483,34 @@ export interface Evidence {
     join: JoinSeen | null;
     verdict: Verdict | null;
     causes: Cause[];
+}
+
+export interface FamilyChoice {
+    name: string;
+    example: string;
+    groups: number;
+    busiestMaster: number | null;
+    isChosen: boolean;
+    value: string;
+}
+
+export interface FamilyPart {
+    separator: string;
+    text: string;
+    isTagged: boolean;
+    isVariable: boolean;
+    value: string | null;
+}
+
+export interface FamilyRow {
+    template: string;
+    keys: number;
+    groups: number;
+    state: string;
+    parts: FamilyPart[];
+    others: string[];
+    choices: FamilyChoice[];
+    group: KeyGroup | null;
 }
 
 export interface Finding {
@@ -1272,6 +1304,8 @@ export interface TaggingReport {
     groups: number;
     split: number;
     rows: KeyGroup[];
+    families: FamilyRow[];
+    moreFamilies: number;
 }
 
 export interface Telling {
