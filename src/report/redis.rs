@@ -200,7 +200,7 @@ pub(super) fn report(
     let redis = &*scenario.effective_redis();
     let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
     let rename = what_if.as_ref().map_or(&Rename::Keep, |what_if| &what_if.rename);
-    let as_given = match placements.filter(|_| what_if.is_none() || *rename != Rename::Keep) {
+    let as_given = match placements.filter(|_| what_if.is_none()) {
         Some(placements) => SlotsByStrategy::of(redis, placements.rows, budget)?,
         None => Rc::default(),
     };
@@ -254,7 +254,7 @@ pub(super) fn report(
         tagging: what_if.as_ref().zip(placements).map(|(what_if, placements)| {
             let mut tagging = what_if.report(scenario, &owners, placements.pinned_row);
             if tagging.renamed > 0 {
-                let today = as_given.no_tag.load.master_rows(&cluster, &owners);
+                let today = what_if.slots_today().no_tag.load.master_rows(&cluster, &owners);
                 tagging.shares_today = today.iter().map(|master| master.share).collect();
             }
             Box::new(tagging)

@@ -148,6 +148,7 @@ pub(super) struct WhatIf {
     listing: Option<Rc<Listing>>,
     groups: Rc<Groups>,
     renamed: Rc<Renamed>,
+    today: Rc<Renamed>,
     is_on: bool,
     pub rename: Rename,
 }
@@ -178,13 +179,19 @@ impl WhatIf {
         };
         let listing = options.part.is_none().then(|| Listing::of(rows, &plan, budget)).transpose()?;
         let groups = Groups::of(rows, &selector, listing.as_deref(), budget)?;
+        let today = Renamed::of(rows, &groups, (&selector, &Rename::Keep), budget)?;
         let renamed = Renamed::of(rows, &groups, (&selector, &rename), budget)?;
-        Ok(Some(Self { plan, listing, groups, renamed, is_on, rename }))
+        Ok(Some(Self { plan, listing, groups, renamed, today, is_on, rename }))
     }
 
     /// The slots of the keys under their new names.
     pub fn slots(&self) -> &SlotsByStrategy {
         &self.renamed.slots
+    }
+
+    /// The slots of the keys under the names that they have.
+    pub fn slots_today(&self) -> &SlotsByStrategy {
+        &self.today.slots
     }
 
     pub fn report(&self, scenario: &Scenario, owners: &Owners, pinned: Option<u32>) -> TaggingReport {

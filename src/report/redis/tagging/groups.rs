@@ -138,14 +138,16 @@ impl Renamed {
     ) -> Resumable<Rc<Self>> {
         // One for each position of the switch.
         static RENAMED: Job<(Selector, Rename), Renamed> = Job::with_cache_size(2);
-        let renames = *rename != Rename::Keep;
+        // The suggested tags avoid the names that are taken.
+        let is_suggested = matches!(rename, Rename::Tag(Selector::Families(plan)) if !plan.has_choice());
+        let can_collide = groups.has_tags && *rename != Rename::Keep && !is_suggested;
         let start = || {
             Ok(Self {
                 rows_done: 0,
                 slots: SlotsByStrategy::literal(rows),
                 changed: 0,
                 retagged: 0,
-                names: (renames && groups.has_tags).then(|| Counter::for_keys(rows.len())),
+                names: can_collide.then(|| Counter::for_keys(rows.len())),
                 collisions: 0,
                 spreads: vec![Spread::Empty; groups.counter.groups.len()],
                 split: 0,
@@ -167,8 +169,8 @@ impl Renamed {
         let key = key_at(rows, row)?;
         let name = match (rename, &groups.of_row[row]) {
             (Rename::Tag(selector), Some((group, range))) if selector.adds(range.len(), &key) => {
-                // Among untagged keys, every new name differs from all others, so only its tag matters.
-                if !groups.has_tags {
+                // If the new name differs from the old one and from all others, only its tag matters.
+                if self.names.is_none() && !key.contains(&b'{') {
                     self.changed += 1;
                     return Some(self.slots.add_tagged(rows, row, groups.name(*group)));
                 }
