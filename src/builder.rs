@@ -125,8 +125,9 @@ impl Builder {
 
     /// Whether a field, or another that determines it, was given or [inferred from records](Self::infer).
     pub fn is_set(&self, field: &str) -> bool {
-        self.set_fields()
-            .any(|set| set.trim_end_matches(".shards") == field || (field == "masters" && set == "redis.layout"))
+        self.set_fields().any(|set| {
+            set == field || set.strip_suffix(".shards") == Some(field) || (field == "masters" && set == "redis.layout")
+        })
     }
 
     /// A field that is set for a topic other than A.

@@ -12,13 +12,18 @@ pub mod figure;
 mod inspect;
 mod plan;
 pub mod questions;
+mod topic;
 
 pub use figure::{Order, Picture, Source};
 pub use inspect::Inspect;
 pub use plan::Plan;
+pub use topic::Topic;
 
 /// Printed for a key that has no fixed partition.
 pub const NULL: &str = r"\N";
+
+/// The number of table rows without `--rows`.
+const DEFAULT_ROWS: usize = 20;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -31,7 +36,7 @@ Examples:
   copartition redis MGET cart:1 user:1
   copartition redis --keys scan.txt --tag auto
 
-A topic is NAME:COUNT[:CLIENT]. For a command's flags: copartition COMMAND -h";
+A topic is NAME:COUNT[:CLIENT] or a count. For flags: copartition COMMAND -h";
 
 const WITHOUT_A_COMMAND: &str = "\
 Without a command:
@@ -178,6 +183,23 @@ pub struct Reading {
     pub strict: bool,
 }
 
+impl Reading {
+    /// The flags that were passed and describe a file.
+    pub fn flags(&self) -> impl Iterator<Item = &'static str> {
+        let flags = [
+            ("--form", self.form.is_some()),
+            ("--key", self.key.is_some()),
+            ("--weight", self.weight.is_some()),
+            ("--partition-column", self.partition_column.is_some()),
+            ("--header", self.header),
+            ("--no-header", self.no_header),
+            ("--base64", self.base64),
+            ("--no-base64", self.no_base64),
+        ];
+        flags.into_iter().filter_map(|(flag, is_passed)| is_passed.then_some(flag))
+    }
+}
+
 /// The format of an answer.
 #[derive(Group)]
 #[command(group = ArgGroup::new("output").multiple(false))]
@@ -191,9 +213,15 @@ pub struct Output {
     /// Print the answer as Markdown
     #[arg(long, group = "output", help_heading = "Output")]
     pub markdown: bool,
-    /// Maximum number of table rows in text and Markdown output
-    #[arg(long, value_name = "N", default_value_t = 20, help_heading = "Output")]
-    pub rows: usize,
+    /// Maximum number of table rows in text and Markdown output [default: 20]
+    #[arg(long, value_name = "N", help_heading = "Output")]
+    pub rows: Option<usize>,
+}
+
+impl Output {
+    pub fn row_limit(&self) -> usize {
+        self.rows.unwrap_or(DEFAULT_ROWS)
+    }
 }
 
 /// The form without a command.
@@ -241,9 +269,9 @@ pub struct Keys {
 
 #[derive(Group)]
 pub struct Key {
-    /// Partition count of the topic
-    #[arg(short, long, value_name = "N", value_parser = count(MAX_PARTITIONS))]
-    pub partitions: u32,
+    /// Partition count of the topic, or the topic as NAME:COUNT[:CLIENT]
+    #[arg(short, long, value_name = "N", value_parser = Topic::parse)]
+    pub partitions: Topic,
     /// Producer library, such as java (default), librdkafka or sarama
     #[arg(long, value_name = "ID")]
     pub client: Option<String>,
@@ -288,7 +316,7 @@ Examples:
 /// the key. Pass binary keys as hex digits, with a.format=hex b.format=hex.
 #[derive(Group)]
 #[command(after_help = FILTER)]
-#[command(mut_arg("words", |arg| arg.help("Files of keys (default: stdin), a link, a preset, or settings such as a.format=hex")))]
+#[command(mut_arg("words", |arg| arg.help("Files of keys (default: stdin), topics as NAME:COUNT[:CLIENT] or counts, a link, a preset, or settings such as a.format=hex")))]
 #[command(mut_arg("consumers", |arg| arg.hide(true)))]
 pub struct Filter {
     #[command(flatten)]

@@ -2,6 +2,8 @@
 
 pub mod answer;
 pub mod check;
+#[cfg(test)]
+mod field_tests;
 pub mod figure;
 #[cfg(feature = "inspect")]
 pub mod inspect;

@@ -1,5 +1,6 @@
 //! Turns the arguments and the files that they name into a scenario.
 
+pub mod arguments;
 mod classify;
 pub mod described;
 pub mod files;
@@ -10,3 +11,4 @@ mod packed;
 pub mod request;
 pub mod source;
 pub mod stream;
+pub mod unused;

@@ -6,13 +6,14 @@ use clap::{Args, ValueEnum};
 use copartition::scenario::preset::ALL as PRESETS;
 use copartition::scenario::{Lang, Panel, Theme};
 
-use crate::input::link::link_in;
+use crate::input::link::{link_fields, link_in};
 use crate::input::nearest::{nearest, plain};
+use crate::input::request::words;
 
 /// Render static figures for articles, which need no JavaScript
 ///
 /// Writes the chart to NAME.svg, and a <co-partition> element to NAME.html. The element shows the static figure until its script loads.
-/// LINK is what `Copy link` gives: the whole URL, or the part from v1: onwards.
+/// LINK is what `Copy link` gives: the whole URL, or the part from v1: or v1z: onwards.
 #[derive(Args, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "one per flag")]
 pub struct Order {
@@ -74,13 +75,14 @@ pub fn source(text: &str) -> Result<Source, String> {
     if let Some(preset) = PRESETS.iter().find(|preset| preset.id == text) {
         return Ok(Source::Preset(preset.id, preset.link));
     }
-    if let Some(link) = link_in(text).filter(|link| link.starts_with("v1:")) {
-        return Ok(Source::Link(link.to_owned()));
+    if let Some(link) = link_in(text) {
+        let fields = link_fields(link, &words(None)).map_err(|error| error.to_string())?;
+        return Ok(Source::Link(format!("v1:{fields}")));
     }
     let presets = nearest(text, plain(PRESETS.iter().map(|preset| preset.id)));
     let hint =
         presets.first().map_or_else(|| "see `copartition list presets`".into(), |id| format!("did you mean {id}?"));
-    Err(format!("expected a preset or a link that starts with v1: ({hint})"))
+    Err(format!("expected a preset or a link that starts with v1: or v1z: ({hint})"))
 }
 
 /// How the picture comes into the HTML.

@@ -12,7 +12,7 @@ Examples:
 
 /// Recommend a partition count for your keys
 ///
-/// --partitions is the current count; omit it for a new topic. Without keys, an even spread is assumed.
+/// Give the current topic as NAME:COUNT[:CLIENT], a count or --partitions; omit it for a new topic. Without keys, an even spread is assumed.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Plan {

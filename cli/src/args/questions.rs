@@ -6,37 +6,7 @@ use std::path::PathBuf;
 use clap::Args;
 use copartition::scenario::{Lang, MAX_MASTERS, MAX_PARTITIONS, consumers::MAX_MEMBERS};
 
-use super::{Expected, Output, Reading, count, lang, ratio};
-
-/// `NAME:COUNT[:CLIENT]`.
-#[derive(Clone)]
-pub struct Topic {
-    /// `None` if only a count was given.
-    pub name: Option<String>,
-    pub partitions: u32,
-    pub client: Option<String>,
-}
-
-fn topic(text: &str) -> Result<Topic, String> {
-    let (name, partitions, client) = match text.split(':').collect::<Vec<_>>()[..] {
-        [name, partitions] => (name, partitions, None),
-        [name, partitions, client] => (name, partitions, Some(client.into())),
-        _ => {
-            return Err(
-                "expected NAME:COUNT or NAME:COUNT:CLIENT, such as orders:12:java; a file goes after --keys".into()
-            );
-        }
-    };
-    let partitions = count(MAX_PARTITIONS)(partitions).map_err(|error| format!("{error} as COUNT in NAME:COUNT"))?;
-    Ok(Topic { name: Some(name.into()), partitions, client })
-}
-
-fn topic_or_count(text: &str) -> Result<Topic, String> {
-    if text.contains(':') {
-        return topic(text);
-    }
-    Ok(Topic { name: None, partitions: count(MAX_PARTITIONS)(text)?, client: None })
-}
+use super::{Expected, Output, Reading, Topic, count, lang, ratio};
 
 /// `[TOPIC:]PARTITION`.
 #[derive(Clone)]
@@ -52,9 +22,9 @@ fn on(text: &str) -> Result<On, &'static str> {
     Ok(On { topic, partition })
 }
 
-fn setting(text: &str) -> Result<(String, String), &'static str> {
-    let (field, value) = text.split_once('=').ok_or("expected FIELD=VALUE, such as a.format=long")?;
-    Ok((field.into(), value.into()))
+/// A field as a link has it. An ampersand is part of the value.
+fn setting(text: &str) -> Result<String, &'static str> {
+    text.contains('=').then(|| text.replace('&', "%26")).ok_or("expected FIELD=VALUE, such as a.format=long")
 }
 
 /// `KEY=PERCENT%`.
@@ -107,7 +77,7 @@ pub struct Described {
 pub struct Common {
     /// Any other setting of the page's links, such as a.format=long or redis.client=ioredis (see --help without a command); can be repeated
     #[arg(long, value_name = "FIELD=VALUE", value_parser = setting)]
-    pub set: Vec<(String, String)>,
+    pub set: Vec<String>,
     /// Output language, English or Indonesian [default: from the locale]
     #[arg(long, value_name = "en|id", value_parser = lang)]
     pub lang: Option<Lang>,
@@ -135,12 +105,16 @@ pub struct KeyFiles {
 #[command(after_help = "\
 Examples:
   copartition join orders:6 payments:8
+  copartition join 6 8 --client java
   copartition join orders:6:java payments:6:sarama --keys ids.csv
   copartition join orders:12:java payments:12:kcat --expect aligned")]
 pub struct Join {
-    /// Two or more topics, with their partition counts and producer libraries (see `copartition list clients`)
-    #[arg(value_name = "NAME:COUNT[:CLIENT]", num_args = 2.., required = true, value_parser = topic)]
+    /// Two or more topics, with their partition counts and producer libraries (see `copartition list clients`), or only their counts
+    #[arg(value_name = "NAME:COUNT[:CLIENT]", num_args = 2.., required = true, value_parser = Topic::parse)]
     pub topics: Vec<Topic>,
+    /// Producer library of the topics that name none, such as java, librdkafka or sarama
+    #[arg(long, value_name = "ID")]
+    pub client: Option<String>,
     #[command(flatten)]
     pub files: KeyFiles,
     #[command(flatten)]
@@ -160,14 +134,14 @@ pub struct Join {
 #[command(after_help = "\
 Examples:
   copartition load tenants.csv -p 12 --client librdkafka
-  copartition load tenants.csv -p 12 --client librdkafka --on 7
+  copartition load tenants.csv tenants:12:librdkafka --on 7
   copartition load -p 12 --client java --pattern 'tenant-<1..500>' \\
     --share globex=40%
   copartition load orders.csv -p 12 --client java --key region --max-skew 1.5")]
 pub struct Load {
-    /// A file of keys, records or offsets [default: stdin, unless --pattern is given]
-    #[arg(value_name = "FILE", conflicts_with = "keys")]
-    pub file: Vec<OsString>,
+    /// A file of keys, records or offsets [default: stdin, unless --pattern is given], and the topic as NAME:COUNT[:CLIENT] or a count
+    #[arg(value_name = "FILE|TOPIC")]
+    pub words: Vec<OsString>,
     /// Partition count of the topic, unless the file shows it
     #[arg(short, long, value_name = "N", value_parser = count(MAX_PARTITIONS))]
     pub partitions: Option<u32>,
@@ -196,9 +170,12 @@ Examples:
   copartition consumers orders:4 payments:4 -n 8
   copartition consumers orders:6 payments:6 -n 4 --assignor roundrobin --joined")]
 pub struct Consumers {
-    /// The topics that the group subscribes to
-    #[arg(value_name = "NAME:COUNT[:CLIENT]", required = true, value_parser = topic)]
+    /// The topics that the group subscribes to, or only their partition counts
+    #[arg(value_name = "NAME:COUNT[:CLIENT]", required = true, value_parser = Topic::parse)]
     pub topics: Vec<Topic>,
+    /// Producer library of the topics that name none, such as java, librdkafka or sarama
+    #[arg(long, value_name = "ID")]
+    pub client: Option<String>,
     /// Number of consumers in the group
     #[arg(short = 'n', long = "consumers", value_name = "N", value_parser = count(MAX_MEMBERS))]
     pub members: u32,
@@ -223,7 +200,7 @@ Examples:
   copartition resize 12 18 --pattern 'order-<1..100000>'")]
 pub struct Resize {
     /// The current partition count, or the topic as NAME:COUNT[:CLIENT]
-    #[arg(value_parser = topic_or_count)]
+    #[arg(value_parser = Topic::parse)]
     pub from: Topic,
     /// The new partition count
     #[arg(value_parser = count(MAX_PARTITIONS))]

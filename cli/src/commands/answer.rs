@@ -19,15 +19,22 @@ use crate::{Result, args, ignore_broken_pipe};
 
 /// The form without a command.
 pub fn run(args: &args::Answer) -> Result<ExitCode> {
-    respond(Request::of(&args.given.scenario)?, args)
+    respond(Request::of(&args.given.scenario)?, args, |_, _| Ok(()))
 }
 
-pub fn respond(request: Request, args: &args::Answer) -> Result<ExitCode> {
+/// `complete` sets the defaults that depend on the input, after that is read.
+pub fn respond(
+    mut request: Request,
+    args: &args::Answer,
+    complete: fn(&mut Request, &Files) -> Result,
+) -> Result<ExitCode> {
     if args.expect.is_some() && request.builder.settings().is_single() {
         return Err(request.words.text("cli.expectOneTopic").into());
     }
     let checks = Checks { expect: args.expect, max_skew: args.max_skew };
-    Answer::new(request, &args.given.reading, &args.output, checks)?.print(&args.output)
+    let files = Files::read(&mut request, &args.given.reading)?;
+    complete(&mut request, &files)?;
+    Answer::new(request, files, &args.given.reading, &args.output, checks)?.print(&args.output)
 }
 
 pub struct Answer {
@@ -45,13 +52,21 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// Reads the input and evaluates it. Warnings and notes go to stderr.
-    pub fn new(mut request: Request, reading: &args::Reading, output: &args::Output, checks: Checks) -> Result<Self> {
-        let files = Files::read(&mut request, reading)?;
+    /// Evaluates a request whose input is read. Warnings and notes go to stderr.
+    pub fn new(
+        mut request: Request,
+        files: Files,
+        reading: &args::Reading,
+        output: &args::Output,
+        checks: Checks,
+    ) -> Result<Self> {
+        if output.rows.is_some() && (output.json || output.csv) {
+            request.warn_unused("--rows", if output.json { "--json" } else { "--csv" });
+        }
         let defaults = if output.json || output.csv { request.defaults_for_programs() } else { Defaults::Assumed };
         let listed = if output.json { usize::MAX } else { MAX_ROWS };
         let (scenario, report) = files.report(&request, defaults, listed)?;
-        files.warn(&report, &request.words, reading.strict)?;
+        files.warn(&request, &scenario, &report, reading)?;
         hints::print_notes(&request, &scenario, &report, defaults);
         Ok(Self {
             request,
@@ -108,8 +123,8 @@ impl Answer {
         let layout = answer::Layout {
             report,
             // The table has a report of its own, with as many rows as were asked for.
-            listed: &report_listing(scenario, Vec::new(), output.rows),
-            rows: output.rows,
+            listed: &report_listing(scenario, Vec::new(), output.row_limit()),
+            rows: output.row_limit(),
             hints: &hints::for_answer(request, scenario, report),
             has_bars: request.is_question,
         };

@@ -14,12 +14,17 @@ use copartition::scenario::{Lang, Panel, Theme};
 
 use crate::Result;
 use crate::args::{Order, Source};
+use crate::input::request;
 use crate::output::terminal;
 use compose::{Asked, Figure, File};
 
 /// Writes the files, and names them.
 pub fn run(order: &Order) -> Result {
     fs::create_dir_all(&order.out)?;
+    if order.bare && !order.no_script && order.controls.is_some() {
+        let values = [("field", "--controls"), ("other", "--bare")];
+        terminal::warning(&request::words(order.lang).with("cli.unused.with", &values, 1));
+    }
     let mut names = BTreeMap::new();
     for source in &order.scenarios {
         let name = order.name(source);

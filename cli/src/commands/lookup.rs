@@ -3,10 +3,9 @@
 use copartition::key::Format;
 use copartition::redis;
 use copartition::say::Words;
-use copartition::scenario::TopicId;
 
 use super::partitions::{self, Side};
-use crate::input::request::{self, Argument, Request};
+use crate::input::request::{self, Request};
 use crate::input::source::Source;
 use crate::input::stream;
 use crate::output::terminal;
@@ -14,14 +13,9 @@ use crate::{Result, args};
 
 pub fn partition(args: &args::Key) -> Result {
     let mut request = Request::new(args.keys.lang);
-    request.set("topics", 1);
-    request.set("a", args.partitions);
-    request.declare(Argument::Flag("--client"), "a.client", args.client.as_ref());
-    request.declare(Argument::Flag("--format"), "a.format", args.format.as_ref());
-    request.declare(Argument::Flag("--schema"), "a.schema", args.schema);
-    if let Some(client) = &args.client {
-        request.set_stock_format(TopicId::A, client);
-    }
+    request.declare("--format", "a.format", args.format.as_ref());
+    request.declare("--schema", "a.schema", args.schema);
+    request.set_topics(std::slice::from_ref(&args.partitions), args.client.as_deref())?;
     let topic = partitions::scenario(&request)?.a;
     if topic.format == Format::Pattern {
         return Err(request.words.text("cli.needsPattern").into());
@@ -29,7 +23,7 @@ pub fn partition(args: &args::Key) -> Result {
     if topic.format.has_schema() && args.schema.is_none() {
         return Err(request.words.with("cli.needsSchema", &[("given", topic.format.id())], 1).into());
     }
-    if args.client.is_none() && args.keys.keys.is_empty() {
+    if !request.sets("a.client") && args.keys.keys.is_empty() {
         terminal::note(&request.words.text("cli.assumedClient"));
     }
     let mut side = Side::new(&topic, args::NULL, '\n');

@@ -32,7 +32,7 @@ pub fn run(order: &args::Open) -> Result {
     let page = page(order.page.as_deref(), &request.words)?;
     let files = Files::read(&mut request, &order.given.reading)?;
     let (mut scenario, report) = files.report(&request, Defaults::Assumed, 0)?;
-    files.warn(&report, &request.words, order.given.reading.strict)?;
+    files.warn(&request, &scenario, &report, &order.given.reading)?;
     scenario.view.lang = scenario.view.lang.or(order.given.scenario.lang);
     let page = fill(&page, &scenario, &request.words)?;
     if let Some(file) = &order.to {

@@ -76,7 +76,7 @@ impl PartitionKeys {
             return self.write_csv(words);
         }
         let total = self.report.keys.weight + self.report.keys.no_key_weight;
-        self.list(0, if output.json { MAX_ROWS } else { output.rows });
+        self.list(0, if output.json { MAX_ROWS } else { output.row_limit() });
         let keys = &self.report.keys;
         let weight = keys.weight + keys.no_key_weight;
         if output.json {

@@ -8,19 +8,20 @@ use copartition::key::{Format, KeyError};
 use copartition::partitioner::{PartitionCount, Partitioner, Placement, Rule};
 use copartition::report::label;
 use copartition::say::Words;
-use copartition::scenario::{Scenario, Shards, Topic, Written};
+use copartition::scenario::{Scenario, Setting, Shards, Topic, Written};
 use memchr::memchr;
 
 use crate::input::request::Request;
 use crate::input::source::Source;
-use crate::input::stream;
+use crate::input::{stream, unused};
 use crate::output::{refusal, terminal};
 use crate::{Result, args};
 
 /// Filters all input, then reports the keys that a serializer rejected.
 pub fn run(args: &args::Filter) -> Result {
-    let request = Request::of(&args.scenario)?;
+    let request = request(args)?;
     let scenario = scenario(&request)?;
+    note_assumptions(&request);
     let separator = |index| if args.rest || index + 1 < scenario.topic_count() { '\t' } else { '\n' };
     let mut sides: Vec<_> =
         scenario.topics().map(|(id, topic)| Side::new(topic, &args.null, separator(id.index()))).collect();
@@ -37,6 +38,33 @@ pub fn run(args: &args::Filter) -> Result {
     Ok(())
 }
 
+pub(super) fn request(args: &args::Filter) -> Result<Request> {
+    let mut request = Request::of_command(&args.scenario)?;
+    if args.scenario.consumers.is_some() {
+        request.warn_unused("--consumers", "copartition partitions");
+    }
+    Ok(request)
+}
+
+/// Names the partition counts and schema ids that the output depends on and that were not given.
+fn note_assumptions(request: &Request) {
+    let (settings, mut fields) = (request.builder.settings(), Vec::new());
+    for (id, topic) in settings.topics() {
+        // A link omits the counts that have their default value.
+        let is_in_link = request.builder.has_link() && !settings.assumed.contains(&Setting::Partitions(id));
+        if !request.sets(id.id()) && !is_in_link {
+            fields.push(format!("{}={}", id.id(), topic.partitions.get()));
+        }
+        let schema = Setting::Schema(id).field();
+        if topic.format.has_schema() && request.builder.value(&schema).is_none() {
+            fields.push(format!("{schema}={}", topic.schema));
+        }
+    }
+    if !fields.is_empty() {
+        terminal::note(&request.words.with("cli.filter.assumed", &[("flags", &fields.join(" "))], 1));
+    }
+}
+
 /// The scenario, provided that a key alone determines its partitions.
 pub fn scenario(request: &Request) -> Result<Scenario> {
     let (scenario, issues) = request.builder.finish(Defaults::Example);
@@ -45,6 +73,7 @@ pub fn scenario(request: &Request) -> Result<Scenario> {
         issues.into_iter().filter(|issue| issue.field != "rows" && !issue.field.ends_with(".key")).collect();
     request.refuse(&issues, &[])?;
     refuse(&scenario, request)?;
+    unused::warn(request, &scenario);
     Ok(scenario)
 }
 

@@ -4,64 +4,91 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 
+use copartition::report::Origin;
 use copartition::say::Voice;
-use copartition::scenario::{Join, Panel, Setting, TopicId};
+use copartition::scenario::{Join, Panel, TopicId};
 
 use super::answer::Answer;
 use super::check::Checks;
 use super::open;
 use super::partition_keys::PartitionKeys;
 use crate::Result;
-use crate::args::questions::{self as args, Common, On, Topic};
+use crate::args::Topic;
+use crate::args::questions::{self as args, Common, On};
+use crate::input::arguments::Argument;
 use crate::input::described;
-use crate::input::request::{Argument, Request};
+use crate::input::files::Files;
+use crate::input::request::Request;
 use crate::input::source::Source;
 use crate::output::{hints, terminal};
 
+/// Fields that supply something to answer about, in place of a file.
+const INPUT_FIELDS: [&str; 8] =
+    ["rows", "shares", "workload", "a.seen", "observed", "observed.add", "redis.command", "redis.layout"];
+
 pub fn join(args: &args::Join) -> Result<ExitCode> {
-    let mut request = request(Panel::Mapping, &args.files.keys, &args.common)?;
-    described::add(&mut request, &args.described)?;
-    set_topics(&mut request, &args.topics)?;
-    request.set("join", Join::Keyed.id());
-    respond(request, &args.common, Checks { expect: args.expect, max_skew: None }, args.on.as_ref())
+    respond(join_request(args)?, &args.common, Checks { expect: args.expect, max_skew: None }, args.on.as_ref())
 }
 
 pub fn load(args: &args::Load) -> Result<ExitCode> {
-    let mut request = request(Panel::Load, &[&args.file[..], &args.keys].concat(), &args.common)?;
-    described::add(&mut request, &args.described)?;
-    require_input(&mut request, "cli.needs.file")?;
-    request.declare(Argument::Flag("--partitions"), "a", args.partitions);
-    set_client(&mut request, Argument::Flag("--client"), TopicId::A, args.client.as_deref());
-    respond(request, &args.common, Checks { expect: None, max_skew: args.max_skew }, args.on.as_ref())
+    respond(load_request(args)?, &args.common, Checks { expect: None, max_skew: args.max_skew }, args.on.as_ref())
 }
 
 pub fn consumers(args: &args::Consumers) -> Result<ExitCode> {
-    let mut request = request(Panel::Consumers, &args.files.keys, &args.common)?;
-    set_topics(&mut request, &args.topics)?;
-    request.declare(Argument::Flag("--consumers"), "members", Some(args.members));
-    request.declare(Argument::Flag("--assignor"), "assignor", args.assignor.as_ref());
-    if args.joined {
-        request.set("join", Join::Keyed.id());
-    }
-    respond(request, &args.common, Checks::default(), None)
+    respond(consumers_request(args)?, &args.common, Checks::default(), None)
 }
 
 pub fn resize(args: &args::Resize) -> Result<ExitCode> {
-    let mut request = request(Panel::Change, &args.files.keys, &args.common)?;
-    described::add(&mut request, &args.described)?;
-    if args.from.client.is_some() && args.client.is_some() {
-        return Err(request.words.text("cli.clientTwice").into());
-    }
-    set_topics(&mut request, std::slice::from_ref(&args.from))?;
-    if args.from.client.is_none() {
-        set_client(&mut request, Argument::Flag("--client"), TopicId::A, args.client.as_deref());
-    }
-    request.set("change", args.to);
-    respond(request, &args.common, Checks::default(), None)
+    respond(resize_request(args)?, &args.common, Checks::default(), None)
 }
 
 pub fn redis(args: &args::Redis) -> Result<ExitCode> {
-    let mut request = request(Panel::Redis, &args.keys, &args.common)?;
+    respond(redis_request(args)?, &args.common, Checks { expect: None, max_skew: args.max_skew }, None)
+}
+
+pub(super) fn join_request(args: &args::Join) -> Result<Request> {
+    let mut request = request("join", Panel::Mapping, &args.files.keys, &args.common)?;
+    described::add(&mut request, &args.described)?;
+    request.set_topics(&args.topics, args.client.as_deref())?;
+    request.set_default("join", Join::Keyed.id());
+    Ok(request)
+}
+
+pub(super) fn load_request(args: &args::Load) -> Result<Request> {
+    let topics: Vec<_> = args.words.iter().filter_map(|word| Topic::unless_file(word)).collect();
+    let files = args.words.iter().filter(|word| Topic::unless_file(word).is_none()).chain(&args.keys);
+    let mut request = request("load", Panel::Load, files, &args.common)?;
+    described::add(&mut request, &args.described)?;
+    require_input(&mut request, "cli.needs.file")?;
+    request.declare("--partitions", "a", args.partitions);
+    // Without a topic, the input decides how many there are.
+    match (&topics[..], args.client.as_deref()) {
+        ([], Some(client)) => request.set_client(Argument::Flag("--client"), TopicId::A, client),
+        ([], None) => request.suggest(Argument::Flag("--client"), "a.client"),
+        (topics, client) => request.set_topics(topics, client)?,
+    }
+    Ok(request)
+}
+
+pub(super) fn consumers_request(args: &args::Consumers) -> Result<Request> {
+    let mut request = request("consumers", Panel::Consumers, &args.files.keys, &args.common)?;
+    request.set_topics(&args.topics, args.client.as_deref())?;
+    request.declare("--consumers", "members", Some(args.members));
+    request.declare("--assignor", "assignor", args.assignor.as_ref());
+    request.set_flag("--joined", "join", args.joined.then_some(Join::Keyed.id()));
+    Ok(request)
+}
+
+pub(super) fn resize_request(args: &args::Resize) -> Result<Request> {
+    let mut request = request("resize", Panel::Change, &args.files.keys, &args.common)?;
+    described::add(&mut request, &args.described)?;
+    request.set_topics(std::slice::from_ref(&args.from), args.client.as_deref())?;
+    request.set_argument(Argument::Positional("TO".into()), "change", args.to);
+    Ok(request)
+}
+
+pub(super) fn redis_request(args: &args::Redis) -> Result<Request> {
+    let mut request = request("redis", Panel::Redis, &args.keys, &args.common)?;
     described::add(&mut request, &args.described)?;
     if args.command.is_empty() {
         require_input(&mut request, "cli.needs.command")?;
@@ -70,21 +97,30 @@ pub fn redis(args: &args::Redis) -> Result<ExitCode> {
     {
         return Err(request.words.with("cli.isFile", &[("given", file)], 1).into());
     } else {
-        request.set("redis.command", command_line(&args.command));
-        request.set("redis.redact", "");
+        request.set_argument(Argument::Positional("COMMAND".into()), "redis.command", command_line(&args.command));
+        request.builder.set("redis.redact", "", Origin::Given);
     }
-    request.declare(Argument::Flag("--masters"), "masters", args.masters);
+    request.declare("--masters", "masters", args.masters);
     let families = Some(args.families.join(";")).filter(|families| !families.is_empty());
-    if let Some(tag) = args.tag.as_deref().filter(|tag| *tag != "auto" && families.is_some()) {
-        return Err(request.words.with("cli.familyAndPart", &[("given", tag)], 1).into());
+    match (args.tag.as_deref(), &families) {
+        (None, None) => {}
+        (None, Some(_)) => request.set_flag("--family", "redis.tags", Some("on")),
+        (Some("auto"), _) => {
+            request.set_flag("--tag", "redis.tags", Some("on"));
+            // A part in a field limits the choice that `auto` would make.
+            if request.builder.value("redis.part").is_some_and(|part| !part.is_empty()) {
+                request.warn_unused("--tag auto", "redis.part");
+            }
+        }
+        (Some(tag), Some(_)) => return Err(request.words.with("cli.familyAndPart", &[("given", tag)], 1).into()),
+        (Some("none"), None) => request.set_flag("--tag", "redis.tags", Some("off")),
+        (part, None) => {
+            request.set_flag("--tag", "redis.tags", Some("on"));
+            request.set_flag("--tag", "redis.part", part);
+        }
     }
-    if let Some(tag) = args.tag.as_deref().or_else(|| families.as_ref().map(|_| "auto")) {
-        request.declare(Argument::Flag("--family"), "redis.families", families);
-        request.set("redis.tags", if tag == "none" { "off" } else { "on" });
-        let part = Some(tag).filter(|tag| !["auto", "none"].contains(tag));
-        request.declare(Argument::Flag("--tag"), "redis.part", part);
-    }
-    respond(request, &args.common, Checks { expect: None, max_skew: args.max_skew }, None)
+    request.set_flag("--family", "redis.families", families);
+    Ok(request)
 }
 
 /// Joins the arguments of a Redis command as `redis-cli` would read them. A single argument is a whole command line.
@@ -100,13 +136,18 @@ fn command_line(arguments: &[String]) -> String {
     arguments.iter().map(quoted).collect::<Vec<_>>().join(" ")
 }
 
-fn request(panel: Panel, files: &[OsString], common: &Common) -> Result<Request> {
+/// A request with the user's fields and files, to which the command adds its arguments.
+fn request<'a>(
+    command: &str,
+    panel: Panel,
+    files: impl IntoIterator<Item = &'a OsString>,
+    common: &Common,
+) -> Result<Request> {
     let mut request = Request::new(common.lang);
     request.is_question = true;
-    for (field, value) in &common.set {
-        request.set(field, value);
-    }
-    request.set("panel", panel.id());
+    request.add_fields(&common.set.join("&"));
+    request.select_language(common.lang);
+    request.set_panel(command, panel.id());
     for file in files {
         request.add_source(file.clone().into())?;
     }
@@ -117,41 +158,21 @@ fn request(panel: Panel, files: &[OsString], common: &Common) -> Result<Request>
 fn require_input(request: &mut Request, message: &str) -> Result {
     if request.sources.is_empty() && !request.sets("patterns") {
         request.sources.extend(Source::redirected());
-        if request.sources.is_empty() && !request.sets("shares") {
+        if request.sources.is_empty() && !INPUT_FIELDS.iter().any(|field| request.sets(field)) {
             return Err(request.words.text(message).into());
         }
     }
     Ok(())
 }
 
-fn set_topics(request: &mut Request, topics: &[Topic]) -> Result {
-    request.set("topics", topics.len());
-    for (id, topic) in (0..).map_while(TopicId::new).zip(topics) {
-        let name = topic.name.as_deref().unwrap_or_default();
-        if topics[..id.index()].iter().any(|earlier| earlier.name == topic.name) {
-            return Err(request.words.with("cli.topicTwice", &[("given", name)], 1).into());
-        }
-        request.set(id.id(), topic.partitions);
-        request.declare(Argument::Flag("NAME"), &format!("{}.name", id.id()), topic.name.as_ref());
-        set_client(request, Argument::Client(format!("{name}:{}", topic.partitions)), id, topic.client.as_deref());
-    }
-    Ok(())
-}
-
-fn set_client(request: &mut Request, argument: Argument, topic: TopicId, client: Option<&str>) {
-    request.declare(argument, &Setting::Client(topic).field(), client);
-    if let Some(client) = client {
-        request.set_stock_format(topic, client);
-    }
-}
-
-fn respond(request: Request, common: &Common, checks: Checks, on: Option<&On>) -> Result<ExitCode> {
+fn respond(mut request: Request, common: &Common, checks: Checks, on: Option<&On>) -> Result<ExitCode> {
     let page = common.open.then(|| open::page(common.page.as_deref(), &request.words)).transpose()?;
     // It is not read unasked, since a script's own stdin may be a pipe that never ends.
     if request.sources.is_empty() && Source::redirected().is_some() {
         terminal::note(&request.words.text("cli.stdinIgnored"));
     }
-    let mut answer = Answer::new(request, &common.reading, &common.output, checks)?;
+    let files = Files::read(&mut request, &common.reading)?;
+    let mut answer = Answer::new(request, files, &common.reading, &common.output, checks)?;
     if let Some(message) = hints::missing(&answer.request, &answer.report) {
         return Err(message.into());
     }
@@ -162,7 +183,7 @@ fn respond(request: Request, common: &Common, checks: Checks, on: Option<&On>) -
     let status = answer.print(&common.output)?;
     if let Some(page) = page {
         let words = &answer.request.words;
-        answer.scenario.view.lang = common.lang;
+        answer.scenario.view.lang = common.lang.or(answer.scenario.view.lang);
         let file = open::save_privately(&open::fill(&page, &answer.scenario, words)?)?;
         terminal::info(&file.display().to_string());
         open::browse(&file, words)?;

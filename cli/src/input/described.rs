@@ -2,7 +2,8 @@
 
 use copartition::report::{Origin, label};
 
-use super::request::{Argument, Request};
+use super::arguments::Argument;
+use super::request::Request;
 use crate::Result;
 use crate::args::questions::{Described, Share};
 use crate::output::terminal;

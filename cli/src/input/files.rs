@@ -3,14 +3,14 @@
 use copartition::builder::{Defaults, Keys};
 use copartition::input::Rows;
 use copartition::report::{Origin, Report, report_listing};
-use copartition::say::{Voice, Words};
+use copartition::say::Voice;
 use copartition::scenario::{Panel, Scenario};
 
 use super::classify::{self, Class};
-use super::keys;
 use super::packed::Inside;
 use super::request::Request;
 use super::source::Source;
+use super::{keys, unused};
 use crate::output::terminal;
 use crate::{Result, args};
 
@@ -19,6 +19,8 @@ use crate::{Result, args};
 pub struct Files {
     /// The number of files of keys or records.
     count: usize,
+    /// Whether the first of them has partitions.
+    pub has_records: bool,
     has_cluster_output: bool,
     has_warnings: bool,
 }
@@ -46,7 +48,7 @@ impl Files {
             add().map_err(|error| source.about(error))?;
         }
         files.has_cluster_output = !outputs.is_empty();
-        let has_records = all_keys.first().is_some_and(|keys| keys.seen.is_some());
+        files.has_records = all_keys.first().is_some_and(|keys| keys.seen.is_some());
 
         let Request { builder, words, .. } = request;
         for fields in &outputs {
@@ -61,7 +63,7 @@ impl Files {
         }
         // Files of records without any setting ask who wrote them.
         let names_file = sources.iter().any(|source| *source != Source::Stdin);
-        if has_records && has_no_settings && names_file && !files.has_cluster_output {
+        if files.has_records && has_no_settings && names_file && !files.has_cluster_output {
             builder.set("panel", Panel::Producer.id(), Origin::Assumed);
         }
         if files.count > 1 {
@@ -126,9 +128,14 @@ impl Files {
         Ok((scenario, report))
     }
 
-    /// Prints the warnings about the input to stderr. With `is_strict`, any warning is an error.
-    pub fn warn(&self, report: &Report, words: &Words, is_strict: bool) -> Result {
-        let mut has_warnings = self.has_warnings;
+    /// Prints the warnings about the arguments and the input to stderr. With `--strict`, any warning is an error.
+    pub fn warn(&self, request: &Request, scenario: &Scenario, report: &Report, args: &args::Reading) -> Result {
+        let words = &request.words;
+        let mut has_warnings = unused::warn(request, scenario) || self.has_warnings;
+        for warning in unused::for_input(request, scenario, args, self.count) {
+            terminal::warning(&warning);
+            has_warnings = true;
+        }
         for issue in report.issues.iter().filter(|issue| issue.field.ends_with(".format")) {
             let values = [("given", &*issue.given), ("n", &words.count(issue.count))];
             let message = words.with(&format!("issue.{}", issue.code), &values, issue.count);
@@ -142,7 +149,7 @@ impl Files {
         if self.count > 0 && report.keys.distinct == 0 && report.keys.left_out > 0 {
             return Err(words.text("cli.allKeysRejected").into());
         }
-        if is_strict && has_warnings {
+        if args.strict && has_warnings {
             return Err(words.text("cli.strict").into());
         }
         Ok(())

@@ -1,52 +1,26 @@
 //! What the command line asks for. An invalid setting is an error, because a default in its place would give a wrong answer.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::env;
 use std::ffi::OsStr;
-use std::fmt::Display;
 use std::path::Path;
+use std::sync::OnceLock;
 
 use clap::CommandFactory;
 use copartition::builder::{Builder, Defaults};
-use copartition::partitioner::catalog::stock_format;
 use copartition::report::{Origin, label};
 use copartition::say::Words;
 use copartition::scenario::preset::ALL as PRESETS;
-use copartition::scenario::{Issue, Lang, Setting, TopicId, link};
+use copartition::scenario::{Issue, Lang, TopicId, link};
 
+use super::arguments::Argument;
 use super::link::{link_fields, link_in};
 use super::nearest::{choices, clients_of_language, fields, nearest, plain, with_names};
 use super::source::Source;
-use crate::output::terminal;
 use crate::{Result, args};
 
 /// Issues that change no setting.
 const NOTES: [&str; 4] = ["two-masters", "not-in-link", "slots-unowned", "slots-twice"];
-
-/// The argument that sets a field.
-#[derive(Clone)]
-pub enum Argument {
-    Flag(&'static str),
-    /// The last part of a topic, whose `NAME:COUNT` this is.
-    Client(String),
-}
-
-impl Argument {
-    /// The argument with this value, as it is typed.
-    pub fn with(&self, value: &str) -> String {
-        match self {
-            Self::Flag(flag) => format!("{flag} {value}"),
-            Self::Client(topic) => format!("{topic}:{value}"),
-        }
-    }
-
-    fn name(&self) -> String {
-        match self {
-            Self::Flag(flag) => (*flag).into(),
-            Self::Client(_) => self.with("CLIENT"),
-        }
-    }
-}
 
 pub struct Request {
     pub builder: Builder,
@@ -55,6 +29,12 @@ pub struct Request {
     pub sources: Vec<Source>,
     /// By field. Errors and hints name what the user types.
     pub arguments: BTreeMap<String, Argument>,
+    /// The fields that an argument has set.
+    pub(super) passed: BTreeSet<String>,
+    /// The names of the fields that were typed as such, outside a link.
+    pub(super) fields: Vec<String>,
+    /// About arguments and fields without effect. They are printed with the warnings about the input.
+    pub warnings: Vec<String>,
     /// Whether it comes from a command for one question, which never uses the example.
     pub is_question: bool,
     /// Columns to read besides those that the topics are keyed by.
@@ -66,9 +46,12 @@ impl Request {
     pub fn new(lang: Option<Lang>) -> Self {
         Self {
             builder: Builder::default(),
-            words: words(lang).for_terminal(),
+            words: terminal_words(lang.unwrap_or_else(locale_language)),
             sources: Vec::new(),
             arguments: BTreeMap::new(),
+            passed: BTreeSet::new(),
+            fields: Vec::new(),
+            warnings: Vec::new(),
             is_question: false,
             extra_columns: Vec::new(),
         }
@@ -76,40 +59,74 @@ impl Request {
 
     /// A request of files, links, presets and fields. Without a file, it reads a redirected stdin.
     pub fn of(args: &args::Scenario) -> Result<Self> {
-        let mut request = Self::new(args.lang);
+        Self::with_topics(args, |_| None)
+    }
+
+    /// The same for a command, whose words can also be topics.
+    pub fn of_command(args: &args::Scenario) -> Result<Self> {
+        Self::with_topics(args, |word| {
+            args::Topic::unless_file(word).filter(|_| link_in(&word.to_string_lossy()).is_none())
+        })
+    }
+
+    fn with_topics(args: &args::Scenario, topic: fn(&OsStr) -> Option<args::Topic>) -> Result<Self> {
+        let (mut request, mut topics) = (Self::new(args.lang), Vec::new());
         for word in &args.words {
-            match source(word) {
-                Some(source) => request.add_source(source)?,
-                None => request.add_word(&word.to_string_lossy())?,
+            match (topic(word), source(word)) {
+                (Some(topic), _) => topics.push(topic),
+                (_, Some(source)) => request.add_source(source)?,
+                _ => request.add_word(&word.to_string_lossy())?,
             }
         }
         if request.sources.is_empty() {
             request.sources.extend(Source::redirected());
         }
-        for (flag, field, count) in [("--partitions", "a", args.partitions), ("--a", "a", args.a), ("--b", "b", args.b)]
-        {
-            request.set_if_given(flag, field, count);
-        }
-        request.set_if_given("--client", "a.client", args.client.as_ref());
-        request.set_if_given("--a-client", "a.client", args.a_client.as_ref());
-        request.set_if_given("--b-client", "b.client", args.b_client.as_ref());
-        request.set_if_given("--consumers", "members", args.consumers);
-
-        let settings = request.builder.settings();
-        if let Some(lang) = settings.view.lang.filter(|_| args.lang.is_none()) {
-            request.words = Words::of(lang).for_terminal();
-        }
-        if args.partitions.is_some() || args.client.is_some() {
-            let topics = (request.sets("topics") && !settings.is_single()).then_some("topics");
+        request.select_language(args.lang);
+        request.set_flag("--partitions", "a", args.partitions);
+        request.set_flag("--a", "a", args.a);
+        request.set_flag("--b", "b", args.b);
+        request.set_flag("--a-client", "a.client", args.a_client.as_ref());
+        request.set_flag("--b-client", "b.client", args.b_client.as_ref());
+        request.set_flag("--consumers", "members", args.consumers);
+        if !topics.is_empty() {
+            request.set_topics(&topics, args.client.as_deref())?;
+        } else if args.partitions.is_some() || args.client.is_some() {
+            let topics = (request.sets("topics") && !request.builder.settings().is_single()).then_some("topics");
             if let Some(field) = request.builder.other_topic().or(topics) {
                 return Err(request.words.with("cli.oneTopic", &[("field", field)], 1).into());
             }
-            request.set("topics", 1);
-        }
-        if let Some(client) = &args.client {
-            request.set_stock_format(TopicId::A, client);
+            request.set_default("topics", 1);
+            if let Some(client) = &args.client {
+                request.set_client(Argument::Flag("--client"), TopicId::A, client);
+            }
         }
         Ok(request)
+    }
+
+    /// Adds the user's fields, which are written as in a link. They come before all arguments.
+    pub fn add_fields(&mut self, fields: &str) {
+        self.builder.add_fields(fields, Origin::Given);
+        self.fields.extend(fields.split('&').filter_map(|field| field.split('=').next()).map(String::from));
+    }
+
+    /// Answers in the language of the fields, unless `--lang` selects one.
+    pub fn select_language(&mut self, flag: Option<Lang>) {
+        match (self.builder.settings().view.lang, flag) {
+            (Some(lang), None) => self.words = terminal_words(lang),
+            (Some(lang), Some(flag)) if lang != flag && self.typed("lang").is_some() => {
+                self.warnings.push(self.words.with(
+                    "cli.unused.overridden",
+                    &[("field", "lang"), ("other", "--lang")],
+                    1,
+                ));
+            }
+            _ => {}
+        }
+    }
+
+    /// Warns that a flag has no effect together with another argument.
+    pub fn warn_unused(&mut self, flag: &str, other: &str) {
+        self.warnings.push(self.words.with("cli.unused.with", &[("field", flag), ("other", other)], 1));
     }
 
     pub fn add_source(&mut self, source: Source) -> Result {
@@ -128,7 +145,7 @@ impl Request {
         } else if let Some(link) = link_in(word) {
             self.builder.add_link(&link_fields(link, &self.words)?, Origin::Given);
         } else if text.split_once('=').is_some_and(|(field, _)| !field.contains('/')) {
-            self.builder.add_fields(text, Origin::Given);
+            self.add_fields(text);
         } else {
             let message = self.words.with("cli.noLink", &[("given", &label(text.as_bytes()))], 1);
             let command = args::Args::command();
@@ -138,33 +155,6 @@ impl Request {
             return Err(with_names(&self.words, message, &similar).into());
         }
         Ok(())
-    }
-
-    pub fn set(&mut self, field: &str, value: impl Display) {
-        self.builder.set(field, value, Origin::Given);
-    }
-
-    /// Declares the argument for a field, and sets its value if there is one.
-    pub fn declare(&mut self, argument: Argument, field: &str, value: Option<impl Display>) {
-        self.arguments.insert(field.into(), argument);
-        if let Some(value) = value {
-            self.set(field, value);
-        }
-    }
-
-    fn set_if_given(&mut self, flag: &'static str, field: &str, value: Option<impl Display>) {
-        if value.is_some() {
-            self.declare(Argument::Flag(flag), field, value);
-        }
-    }
-
-    /// Sets the key format of a client that serializes its own keys, unless one is set.
-    pub fn set_stock_format(&mut self, topic: TopicId, client: &str) {
-        let field = Setting::Format(topic).field();
-        if let Some(format) = stock_format(client).filter(|_| !self.sets(&field)) {
-            self.set(&field, format.id());
-            terminal::note(&self.words.text("cli.stockFormat"));
-        }
     }
 
     /// Whether the user set a field, or records did.
@@ -181,7 +171,10 @@ impl Request {
     pub fn refuse(&self, issues: &[Issue], columns: &[String]) -> Result {
         let Some(issue) = issues.iter().find(|issue| !NOTES.contains(&issue.code)) else { return Ok(()) };
         let Issue { field, code, given, kept, .. } = issue;
-        let typed = self.arguments.get(field).map_or_else(|| field.clone(), Argument::name);
+        // A field that an argument overrides can be the invalid one.
+        let is_of_field =
+            self.fields.contains(field) && self.passed.contains(field) && self.builder.value(field) != Some(given);
+        let typed = self.arguments.get(field).filter(|_| !is_of_field).map_or_else(|| field.clone(), Argument::name);
         let say = |id: &str| {
             let values = [("field", &*typed), ("given", &*label(given.as_bytes())), ("kept", kept)];
             self.words.with(id, &values, issue.count)
@@ -227,6 +220,12 @@ impl Request {
 /// The messages in the chosen language, or in that of the locale.
 pub fn words(lang: Option<Lang>) -> Words {
     Words::of(lang.unwrap_or_else(locale_language))
+}
+
+/// The messages without the page's wording. Parsing them takes most of the time of building a request, so it is done once.
+fn terminal_words(lang: Lang) -> Words {
+    static CACHE: [OnceLock<Words>; Lang::ALL.len()] = [const { OnceLock::new() }; Lang::ALL.len()];
+    CACHE[lang as usize].get_or_init(|| Words::of(lang).for_terminal()).clone()
 }
 
 fn locale_language() -> Lang {

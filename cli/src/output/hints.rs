@@ -7,7 +7,8 @@ use copartition::scenario::{Join, Panel, Scenario, Setting, TopicId};
 
 use super::panel::{self, Subject};
 use super::terminal;
-use crate::input::request::{Argument, Request};
+use crate::input::arguments::Argument;
+use crate::input::request::Request;
 
 /// The most arguments or names in one message.
 const MAX_ARGUMENTS: usize = 12;
@@ -30,17 +31,23 @@ pub fn for_answer(request: &Request, scenario: &Scenario, report: &Report) -> Ve
     let wanted = wanted(request, report, report.missing.iter().chain(&report.unconfirmed));
     hints.extend(wanted.map(|flags| words.with("cli.own.add", &[("flags", &flags)], 1)));
     let may_be_joined = !report.is_single() && scenario.join == Join::None && !request.sets("join");
-    let others = [
-        (report.panel() == Panel::Change && scenario.change.count.is_none(), "cli.own.change"),
-        (may_be_joined, if request.is_question { "cli.own.joined" } else { "cli.own.join" }),
-    ];
-    hints.extend(others.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| words.text(id)));
+    if report.panel() == Panel::Change && scenario.change.count.is_none() {
+        hints.push(words.text("cli.own.change"));
+    }
+    if may_be_joined {
+        let flags = match report.panel() {
+            _ if !request.is_question => "join=keyed",
+            Panel::Consumers => "--joined",
+            _ => "--set join=keyed",
+        };
+        hints.push(words.with("cli.own.join", &[("flags", flags)], 1));
+    }
     hints
 }
 
 /// For each setting that only another panel uses, the command that asks that panel's question.
 fn ignored_settings(request: &Request, scenario: &Scenario, report: &Report) -> Vec<String> {
-    if request.is_question || request.builder.has_link() || report.panel() != Panel::Mapping {
+    if request.builder.has_link() || report.panel() != Panel::Mapping {
         return Vec::new();
     }
     let count = |id, partitions: u32| {

@@ -147,7 +147,7 @@ fn what_no_key_alone_decides_is_refused_with_its_reason() {
 
 #[test]
 fn keys_that_a_format_cannot_take_have_no_partition_and_are_counted() {
-    let Output { stdout, stderr, status } = filter(&["a.format=long"], "7\nBBCA\nBBRI\n");
+    let Output { stdout, stderr, status } = filter(&["a=6", "b=8", "a.format=long"], "7\nBBCA\nBBRI\n");
     let (out, said) = (String::from_utf8(stdout).unwrap(), String::from_utf8(stderr).unwrap());
     assert!(status.success() && out.lines().count() == 3 && out.ends_with("\n\\N\t\\N\n\\N\t\\N\n"), "{out}");
     assert_eq!(said, "warning: a.format: Skipped 2 keys, starting with “BBCA”: not a valid number for this format.\n");

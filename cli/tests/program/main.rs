@@ -1,5 +1,6 @@
 //! The program as people run it: what it prints, and how it ends.
 
+mod arguments;
 mod cluster_output;
 mod commands;
 mod described;

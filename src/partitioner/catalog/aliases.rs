@@ -77,6 +77,8 @@ pub const ALIASES: &[Alias] = &[
     Alias { empty_key: Some(RANDOM), ..read("telegraf", "Telegraf", None, &[offer("sarama-hash", "")]) },
     read("filebeat", "Filebeat", Some(("partition.", "")), BEATS),
     read("dapr", "Dapr", None, &[offer("sarama-hash", "")]),
+    // `builders.go` passes `DefaultHasher`, which is `fnv.New32a`, to `sarama.NewCustomHashPartitioner`.
+    read("goka", "Goka", None, &[offer("sarama-hash", "")]),
     // A record without `--key` has an empty one.
     Alias { null_key: Some(Handling::Hashed), ..read("kaf", "kaf", Some(("--partitioner ", "")), KAF) },
     Alias { null_key: Some(Handling::Hashed), ..read("kafkactl", "kafkactl", None, &[offer("sarama-murmur2", "")]) },

@@ -1,0 +1,112 @@
+//! What the commands do with fields, topics and flags that overlap. `commands::field_tests` covers the whole table of fields.
+
+use crate::{command, finish, out, run};
+
+#[test]
+fn a_field_changes_the_check() {
+    for (args, status) in [
+        ("join 6 6 --client java --set t3=8", 1),
+        ("join 6 6 --client java --set t3=6 --set t3.client=java", 0),
+        ("join 12 3 --client java --set join=global", 0),
+        ("join 6 6:goka --client java", 1),
+        ("join 6 6:goka --client sarama", 0),
+    ] {
+        let ended = run(&format!("{args} --expect aligned --strict"), None);
+        assert_eq!(ended.status, status, "{args}: {}", ended.said);
+    }
+}
+
+#[test]
+fn every_spelling_of_a_topic_gives_the_same_answer() {
+    for spellings in [
+        &["load -p 12 --client kcat --csv", "load 12 --client kcat --csv", "load my-topic:12:kcat - --csv"][..],
+        &["plan -p 12 --client kcat --csv", "plan 12:kcat --csv", "plan my-topic:12 --client kcat --csv"],
+        &["key -p 12 --client kcat", "key -p orders:12:kcat", "partitions orders:12:kcat"],
+        &["partitions a=6 b=8 a.client=kcat b.client=kcat", "partitions 6 payments:8 --client kcat"],
+    ] {
+        let answers: Vec<_> = spellings.iter().map(|args| out(args, Some(b"user-42\nuser-43\n"))).collect();
+        assert!(answers.iter().all(|answer| *answer == answers[0]), "{spellings:?}: {answers:?}");
+    }
+}
+
+#[test]
+fn what_has_no_effect_is_named_and_fails_strict() {
+    for (args, keys, named) in [
+        ("join 6 8 --set a=12", None, "field a is ignored, because 6 "),
+        ("join 6 8 --key member-4471", None, "--key has no effect"),
+        ("join 6:java 8:java --client kcat", None, "--client has no effect"),
+        ("join 6 8 --json --rows 5", None, "--rows has no effect with --json"),
+        ("join 6 8 --lang en --set lang=id", None, "field lang is ignored"),
+        ("consumers 6 -n 2 --joined", None, "--joined has no effect"),
+        ("load 6:java -p 8", Some("x\n"), "--partitions has no effect with 6"),
+        ("load 6:java --set rows=y", Some("x\n"), "field rows is ignored"),
+        ("load 6:java --key id --set a.key=user", Some("id,user\n1,ann\n2,bob\n"), "--key has no effect with a.key"),
+        ("plan 6 plan.topic=new", None, "no effect with plan.topic=new"),
+        ("plan --compare-key user", None, "--compare-key has no effect"),
+        ("redis --tag auto --set redis.a=a:<key> --set redis.b=b:<key>", Some("x\n"), "--tag has no effect"),
+        ("redis GET x --masters 5 --set redis.layout=a:1@0-8191%0Ab:1@8192-16383", None, "--masters has no effect"),
+        ("a=6 --a 8", None, "field a is ignored, because --a "),
+    ] {
+        let ended = run(&format!("{args} --strict"), keys.map(str::as_bytes));
+        let is_named = ended.said.lines().any(|line| line.starts_with("warning: ") && line.contains(named));
+        assert!(is_named && ended.status == 2, "{args}: {}", ended.said);
+    }
+    assert!(run("key x -p 6 --schema 7", None).said.contains("--schema has no effect"));
+}
+
+#[test]
+fn an_equal_value_or_a_varied_link_gets_no_warning() {
+    for args in ["join 6:sarama 8 --set a=6 --set a.client=sarama-hash", "v1:a=6 --a 8", "plan v1:panel=load"] {
+        assert_eq!(run(&format!("{args} --strict"), None).said, "", "{args}");
+    }
+}
+
+#[test]
+fn records_and_cluster_output_plan_an_existing_topic() {
+    let keys = (0..300).map(|key| format!("user-{key}\n")).collect::<String>();
+    let partitions = out("key -p 24:java", Some(keys.as_bytes()));
+    let records = keys.lines().zip(partitions.lines()).map(|(key, at)| format!("{key},{at}\n")).collect::<String>();
+    let offsets = (0..24).map(|partition| format!("orders:{partition}:100\n")).collect::<String>();
+    for input in [format!("key,partition\n{records}"), offsets] {
+        let json = out("plan --consumers 4 --json", Some(input.as_bytes()));
+        assert_eq!(
+            serde_json::from_str::<serde_json::Value>(&json).unwrap()["plan"]["current"]["count"],
+            24,
+            "{input}"
+        );
+    }
+}
+
+#[test]
+fn an_invalid_field_is_not_blamed_on_the_argument_that_overrides_it() {
+    assert!(run("load -p 6 --set a=0", Some(b"x\n")).said.contains("“0” for a."));
+    assert!(run("load 6 --client jva --set a.client=java", Some(b"x\n")).said.contains("“jva” for --client."));
+}
+
+#[test]
+fn shard_ranges_survive_an_equal_count() {
+    let csv = |args: &str| out(&format!("{args}a.shards=0:0,1:f --csv"), Some(b"a\nb\nc\nd\ne\nf\n"));
+    let uneven = csv("load 2:kinesis --set ");
+    assert_eq!(uneven, csv("v1:topics=1&a.client=kinesis&panel=load&"));
+    // MD5 starts with 0 only for the key `a`.
+    assert!(uneven.contains("my-topic,0,1,") && uneven.contains("my-topic,1,5,"), "{uneven}");
+}
+
+#[test]
+fn the_filter_names_what_it_assumes() {
+    let said = |args| run(args, Some(b"x\n")).said;
+    assert!(said("partitions a=12 a.format=avro-string").contains("Assuming a.schema=1 b=8."));
+    assert!(said("partitions 6 8 b.client=debezium").contains("b.format=pattern"));
+    assert_eq!([said("partitions a=6 b=8"), said("partitions v1:")], ["", ""]);
+}
+
+#[test]
+fn a_figure_takes_a_compressed_link() {
+    let html = |link: &str| {
+        let folder = tempfile::tempdir().unwrap();
+        let ended = finish(command("figure --picture none --out").arg(folder.path()).arg(link), None);
+        assert_eq!(ended.status, 0, "{}", ended.said);
+        std::fs::read_to_string(folder.path().join("figure.html")).unwrap()
+    };
+    assert_eq!(html("v1z:eJwrM7QCAAIBAOI&b=12"), html("v1:&b=12"));
+}
