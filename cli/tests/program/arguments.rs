@@ -67,8 +67,8 @@ fn records_and_cluster_output_plan_an_existing_topic() {
     let partitions = out("key -p 24:java", Some(keys.as_bytes()));
     let records = keys.lines().zip(partitions.lines()).map(|(key, at)| format!("{key},{at}\n")).collect::<String>();
     let offsets = (0..24).map(|partition| format!("orders:{partition}:100\n")).collect::<String>();
-    for input in [format!("key,partition\n{records}"), offsets] {
-        let json = out("plan --consumers 4 --json", Some(input.as_bytes()));
+    for (input, fields) in [(format!("key,partition\n{records}"), ""), (offsets, "rows=x;y")] {
+        let json = out(&format!("plan {fields} --consumers 4 --json"), Some(input.as_bytes()));
         assert_eq!(
             serde_json::from_str::<serde_json::Value>(&json).unwrap()["plan"]["current"]["count"],
             24,
