@@ -9,6 +9,26 @@ const DEPOTS = ['leeds', 'hull', 'cardiff', 'bath', 'york', 'exeter', 'luton', '
 const CARRIERS = ['swiftly', 'norpost', 'boxfox', 'redline'];
 
 const account = (number) => `account-${String(number).padStart(7, '0')}`;
+/** A 32-bit number that looks random, and is the same for the same input. */
+const mixed = (number) => {
+  const product = Math.imul(number ^ (number >>> 16), 0x45d9f3b);
+  return Math.imul(product ^ (product >>> 16), 0x45d9f3b) >>> 0;
+};
+/** Such as `user-17124:651755362712`. Both numbers vary in length. */
+const compound = (number) => `user-${number}:${Math.floor((mixed(number + 1) / 2 ** 32) * 1e12)}`;
+const uuid = (number) =>
+  [1, 2, 3, 4]
+    .map((part) => mixed(4 * number + part).toString(16).padStart(8, '0'))
+    .join('')
+    .replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+/** Lines that are drawn evenly from 100,000 keys. */
+const drawn = (key) => {
+  const keys = [];
+  return (random) => {
+    const number = random(ACCOUNTS);
+    return (keys[number] ??= key(number));
+  };
+};
 const shipment = (random) => ({
   account: account(random(ACCOUNTS)),
   depot: DEPOTS[random(DEPOTS.length)],
@@ -19,7 +39,9 @@ const LINES = `read_csv('keys', auto_detect = false, header = false, delim = '\\
 
 /** DuckDB is told each schema, so it does not spend time on detecting it. */
 export const DUMPS = {
-  few: { label: 'lines, 100,000 keys', line: (random) => account(random(ACCOUNTS)), source: LINES },
+  few: { label: 'lines, 100,000 keys of 15 bytes', line: drawn(account), source: LINES },
+  compound: { label: 'lines, 100,000 keys like `user-17124:651755362712`', line: drawn(compound), source: LINES },
+  uuid: { label: 'lines, 100,000 UUIDs', line: drawn(uuid), source: LINES },
   many: { label: 'lines, 6.3 million keys', line: (_, index) => account(index), source: LINES },
   csv: {
     label: 'three-column CSV, 100,000 keys',

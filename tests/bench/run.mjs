@@ -77,8 +77,12 @@ try {
 }
 
 const summary = [
-  ['[Chart a 100 MB file](#files) of lines', files.few.ours.taken, 'duckdb-wasm', files.few.theirs.taken],
-  ['Chart a 100 MB CSV', files.csv.ours.taken, 'duckdb-wasm', files.csv.theirs.taken],
+  ...Object.entries({
+    few: '[Chart a 100 MB file](#files) of 15-byte keys',
+    compound: 'Chart 100 MB of compound keys',
+    uuid: 'Chart 100 MB of UUIDs',
+    csv: 'Chart a 100 MB CSV',
+  }).map(([name, task]) => [task, files[name].ours.taken, 'duckdb-wasm', files[name].theirs.taken]),
   ['[Inspect a topic](#inspect)', inspect.one.milliseconds, 'kcat', inspect.kcat.milliseconds],
   ['[Load the page](#page-load) on a phone', paints.phone.live, 'a bare page', paints.bare.live],
   ...[64, 1000].map((count) => [`[Redraw](#charts) ${number(count)} partitions`, bars[count].ours.flushed, named('chart.js'), bars[count].theirs.flushed]),
