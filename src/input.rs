@@ -131,6 +131,13 @@ pub fn classify(bytes: &[u8]) -> Input {
     if bytes.len() <= HEAD_BYTES && keys::is_long_list_of_ids(bytes) {
         return Input::Keys(Rows::default());
     }
+    // Only a hash tag can change what the start of a list of namespaced keys says.
+    if let Some((head, rest @ [_, ..])) = bytes.split_at_checked(HEAD_BYTES)
+        && memchr::memchr(b'{', rest).is_none()
+        && let input @ Input::Keys(Rows { extracted: None, is_redis: false, may_have_tags: true, .. }) = classify(head)
+    {
+        return input;
+    }
     let sample = Sample::of(bytes);
     let is_cut = bytes.len() > MAX_BYTES;
     let text = clean::decode(bytes.get(..MAX_BYTES).unwrap_or(bytes));

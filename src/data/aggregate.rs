@@ -9,7 +9,7 @@ use alloc::{string::String, vec::Vec};
 use super::{
     counter::BATCH,
     format::{
-        plain::{Fields, PlainKeys},
+        plain::{FieldKeys, Layout, ObjectKeys, PlainKeys},
         reader::{Reader, Sink},
     },
     model::{Choice, Code, Dialect, Form, Note, Shape, Sight, Style, diagnostic},
@@ -277,6 +277,38 @@ impl Picker {
         }
     }
 
+    /// Adds plain rows from this line on, and returns their length and their number.
+    fn add_plain<'a>(&mut self, line: u32, mut keys: impl PlainKeys<'a>) -> (usize, u32) {
+        let (mut batch, mut count) = (Vec::new(), 0);
+        loop {
+            let start = keys.consumed();
+            batch.clear();
+            batch.extend(keys.by_ref().take(BATCH));
+            if !batch.is_empty() {
+                self.add_batch(line.saturating_add(count), &batch, keys.consumed() - start);
+                count += batch.len() as u32;
+            }
+            if batch.len() < BATCH {
+                return (keys.consumed(), count);
+            }
+        }
+    }
+
+    fn add_batch(&mut self, line: u32, keys: &[&[u8]], max_bytes: usize) {
+        if self.table.add_keys(keys, max_bytes) {
+            self.table.rows_read = self.table.rows_read.saturating_add(keys.len() as u32);
+            return;
+        }
+        // Near a limit, the order of the rows decides which are rejected.
+        self.table.counter().prefetch(keys);
+        for (index, key) in (0..).zip(keys) {
+            match self.table.add_key(Some(key), Weight::ONE) {
+                Ok(()) => self.table.rows_read = self.table.rows_read.saturating_add(1),
+                Err(code) => self.note(line.saturating_add(index), code),
+            }
+        }
+    }
+
     /// Adds a row to the table; what is to be said about it, or why it is left out.
     fn add(&mut self, cells: &Cells) -> Result<[Option<Code>; 5], Code> {
         let (weight, weight_note) = match self.weight.map(|place| cells.get(place)) {
@@ -358,26 +390,15 @@ impl Sink for Picker {
         }
     }
 
-    fn plain_rows(&mut self, text: &[u8], fields: Fields) -> (usize, u32) {
+    fn plain_rows(&mut self, line: u32, text: &[u8], layout: Layout) -> (usize, u32) {
         let is_simple = self.weight.is_none() && self.observed.is_none() && self.key_decoder.is_none();
         let ([key_field], true) = (&self.columns[..], is_simple && self.labels.iter().all(String::is_empty)) else {
             return (0, 0);
         };
-        let mut keys = PlainKeys::new(text, fields, *key_field);
-        let (mut batch, mut consumed, mut count) = (Vec::new(), 0, 0);
-        loop {
-            batch.clear();
-            batch.extend(keys.by_ref().take(BATCH));
-            if batch.is_empty() || !self.table.add_keys(&batch, keys.consumed - consumed) {
-                break;
-            }
-            (consumed, count) = (keys.consumed, count + batch.len() as u32);
-            if batch.len() < BATCH {
-                break;
-            }
+        match layout {
+            Layout::Fields(fields) => self.add_plain(line, FieldKeys::new(text, fields, *key_field)),
+            Layout::Objects(key_name) => self.add_plain(line, ObjectKeys::new(text, key_name)),
         }
-        self.table.rows_read = self.table.rows_read.saturating_add(count);
-        (consumed, count)
     }
 
     fn pass(&mut self, line: u32) {

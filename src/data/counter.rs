@@ -1,13 +1,13 @@
 //! Counts distinct byte strings, in order of first occurrence. It serves every input format.
 //!
-//! In a large index, nearly every lookup misses the processor's cache. So keys are counted in batches: the slots of a whole batch are
-//! loaded first, and the processor overlaps those loads.
+//! In a large table, nearly every step of a lookup misses the processor's cache. So keys are counted in batches: each step is taken for a
+//! whole batch before the next, and the processor overlaps the loads.
 
 mod hash;
 mod index;
 
 use alloc::vec::Vec;
-use core::{mem::take, ops::Range};
+use core::{hint::black_box, mem::take, ops::Range};
 
 use crate::scenario::Weight;
 use hash::{Hasher, same};
@@ -67,6 +67,15 @@ impl<T: Copy> Entries<T> {
     }
 }
 
+/// The first row that has a key's hash, and the range of that row's key. Nearly always, the keys are the same.
+#[derive(Clone, Copy, Default)]
+struct Guess {
+    /// Out of range if no row has the hash.
+    row: usize,
+    start: usize,
+    end: usize,
+}
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counter<T> {
     distinct: Entries<T>,
@@ -120,20 +129,50 @@ impl<T: Tally + Default> Counter<T> {
     }
 
     fn count(&mut self, keys: &[&[u8]], values: &[T]) {
-        let hashes = &mut [0; BATCH][..keys.len()];
+        self.index.make_room(keys.len());
+        let (hashes, guesses) = self.guess(keys);
+        for (((key, value), hash), guess) in keys.iter().zip(values).zip(&hashes).zip(&guesses) {
+            match (self.distinct.bytes.get(guess.start..guess.end), self.distinct.values.get_mut(guess.row)) {
+                (Some(known), Some(sum)) if same(known, key) => sum.merge(*value),
+                _ => self.count_one(key, *value, *hash),
+            }
+        }
+    }
+
+    /// Hashes at most [`BATCH`] keys, and loads all that their lookups will read into the processor's cache.
+    fn guess(&self, keys: &[&[u8]]) -> ([u32; BATCH], [Guess; BATCH]) {
+        let (mut hashes, mut all) = ([0; BATCH], [Guess::default(); BATCH]);
         for (hash, key) in hashes.iter_mut().zip(keys) {
             *hash = self.hasher.key(key);
         }
-        self.index.make_room(keys.len());
-        self.index.prefetch(hashes);
-
-        let distinct = &mut self.distinct;
-        for ((key, value), hash) in keys.iter().zip(values).zip(&*hashes) {
-            match self.index.find_or_insert(*hash, distinct.values.len(), |row| same(distinct.key(row), key)) {
-                Some(row) => distinct.values[row].merge(*value),
-                None => distinct.push(key, *value),
-            }
+        self.index.prefetch(&hashes[..keys.len()]);
+        let guesses = &mut all[..keys.len()];
+        for (guess, hash) in guesses.iter_mut().zip(&hashes) {
+            guess.row = self.index.find(*hash, |_| true).unwrap_or(usize::MAX);
         }
+        for guess in &mut *guesses {
+            Range { start: guess.start, end: guess.end } = self.distinct.range(guess.row);
+        }
+        let Entries { bytes, values, .. } = &self.distinct;
+        let byte = |at: usize| bytes.get(at).copied().unwrap_or_default();
+        for &Guess { row, start, end } in &*guesses {
+            black_box((byte(start), byte(end.wrapping_sub(1)), values.get(row).copied().unwrap_or_default()));
+        }
+        (hashes, all)
+    }
+
+    #[inline]
+    fn count_one(&mut self, key: &[u8], value: T, hash: u32) {
+        let distinct = &mut self.distinct;
+        match self.index.find_or_insert(hash, distinct.values.len(), |row| same(distinct.key(row), key)) {
+            Some(row) => distinct.values[row].merge(value),
+            None => distinct.push(key, value),
+        }
+    }
+
+    /// Speeds up the next [`find`](Self::find) of each of at most [`BATCH`] keys.
+    pub fn prefetch(&self, keys: &[&[u8]]) {
+        self.guess(keys);
     }
 
     /// The row of a key.
@@ -169,6 +208,11 @@ impl<T: Tally + Default> Counter<T> {
         self.index = Index::default();
     }
 
+    /// Leaves a finished counter empty.
+    pub fn take_entries(&mut self) -> Entries<T> {
+        take(&mut self.distinct)
+    }
+
     /// Removes the last row of a finished counter.
     pub fn remove_last(&mut self) {
         self.distinct.truncate(self.distinct.values.len().saturating_sub(1));
@@ -177,11 +221,29 @@ impl<T: Tally + Default> Counter<T> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::vec::Vec;
+    use alloc::{collections::BTreeMap, vec::Vec};
 
     use proptest::{collection::vec, prelude::any, prop_assert_eq, proptest};
 
     use super::{BATCH, Counter, Weight};
+    use crate::rng::SplitMix64;
+
+    #[test]
+    fn keys_with_the_same_hash_stay_apart() {
+        let (mut counter, mut seen) = (Counter::<Weight>::default(), BTreeMap::new());
+        // Sequential numbers would not collide.
+        let mut rng = SplitMix64::new(1);
+        let [one, other] = loop {
+            let key = rng.next().to_le_bytes();
+            if let Some(earlier) = seen.insert(counter.hasher.key(&key), key) {
+                break [earlier, key];
+            }
+        };
+        counter.add_batch(&[&one], Weight::ONE);
+        counter.add_batch(&[&other, &one, &other], Weight::ONE);
+        counter.add_batch(&[&other], Weight::ONE);
+        assert!(counter.entries().iter().eq([(&one[..], Weight::whole(2)), (&other[..], Weight::whole(3))]));
+    }
 
     proptest! {
         #[test]

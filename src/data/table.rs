@@ -9,7 +9,11 @@ use super::{
     counter::{Counter, Entries, Tally},
     model::{Code, Note},
 };
-use crate::{hash::hex_digit, key::Format, scenario::Weight};
+use crate::{
+    hash::hex_digit,
+    key::Format,
+    scenario::{self, Weight},
+};
 
 /// The maximum size of [`Table::to_bytes`], in bytes: 256 MiB. Rows that would exceed it are rejected with [`Code::TableFull`].
 pub const TABLE_LIMIT: usize = 1 << 28;
@@ -168,11 +172,15 @@ impl Table {
 
     /// Adds a row, given as for [`Self::key`].
     pub(super) fn add(&mut self, bytes: &mut Vec<u8>, ends: &[u32], weight: Weight) -> Result<(), Code> {
+        self.add_key(self.key(bytes, ends), weight)
+    }
+
+    /// Adds the row with this [key](Self::key).
+    pub(super) fn add_key(&mut self, key: Option<&[u8]>, weight: Weight) -> Result<(), Code> {
         let total = self.total.plus(weight);
         if total > Weight::MAX_SUM {
             return Err(Code::WeightTooLarge);
         }
-        let key = self.key(bytes, ends);
         let has_room = |table: &Self| table.size() + table.row_overhead() + key.map_or(0, <[u8]>::len) <= TABLE_LIMIT;
         // A lookup also counts the waiting rows, after which the size is exact.
         if !has_room(self) && self.find(key).is_none() && !has_room(self) {
@@ -297,6 +305,26 @@ impl Table {
         let end = |column: usize| ends.get(column).map(|end| u32::from_le_bytes(*end));
         let start = end(column.wrapping_sub(1)).map_or(0, |end| end & !NULL);
         cells.get(start as usize..end(column).filter(|end| end & NULL == 0)? as usize)
+    }
+}
+
+impl From<Table> for scenario::Table {
+    /// Like [`from_bytes`](Self::from_bytes) of [`Table::to_bytes`], but the rows of a single column are moved rather than copied twice.
+    ///
+    /// ```
+    /// use copartition::{data::read, scenario::Table};
+    ///
+    /// let (table, _) = read(b"BBCA\nNULL\nBBRI\nBBCA\n");
+    /// assert_eq!(Table::from_bytes(&table.to_bytes()), Some(Table::from(table)));
+    /// ```
+    fn from(mut table: Table) -> Self {
+        let rows = (table.width == 1 && table.names.len() == 1).then(|| table.rows.take_entries());
+        let decoded = Self::from_bytes(&table.to_bytes()).unwrap_or_default();
+        let Some(Entries { bytes, mut ends, values }) = rows else { return decoded };
+        if let Some(end) = table.null_row.and_then(|row| ends.get_mut(row)) {
+            *end |= NULL;
+        }
+        decoded.with_rows(bytes, ends, values)
     }
 }
 

@@ -103,6 +103,12 @@ impl Table {
         Self { columns, ..Self::default() }
     }
 
+    /// The same columns with these rows, which are given as they are stored.
+    #[cfg(feature = "data")]
+    pub(crate) fn with_rows(self, cells: Vec<u8>, ends: Vec<u32>, weights: Vec<Weight>) -> Self {
+        Self { cells, ends, weights, derived: Derived::default(), ..self }
+    }
+
     /// A copy with other candidate key columns.
     pub(super) fn with_others(&self, others: Others) -> Self {
         Self { others, ..self.clone() }

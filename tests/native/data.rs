@@ -2,6 +2,7 @@
 
 mod files;
 mod formats;
+mod plain;
 mod tables;
 
 use std::{collections::BTreeMap, rc::Rc};

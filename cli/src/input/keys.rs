@@ -41,13 +41,14 @@ pub fn read(
     let secret = RandomState::new().build_hasher().finish();
     let mut gatherer = Gatherer::seeing(&shape, &choice, shape.sight().as_ref())
         .with_seed(secret)
+        .for_size(source.size())
         .decoding_longs(!request.sets("a.format"));
     let is_compared = is_first && request.builder.settings().view.panel == Panel::Load && choice.columns.len() == 1;
     let candidates = if is_compared { shape.candidates() } else { &[] };
     let key = candidates.iter().position(|column| choice.columns == [*column]);
     let others = candidates.iter().filter(|column| key.is_some() && choice.columns != [**column]);
     let alone = |column: &u32| Gatherer::new(&shape, &Choice { columns: vec![*column], weight: choice.weight });
-    let mut others: Vec<_> = others.map(|column| alone(column).with_seed(secret)).collect();
+    let mut others: Vec<_> = others.map(|column| alone(column).with_seed(secret).for_size(source.size())).collect();
     while !piece.is_empty() {
         for gatherer in others.iter_mut().chain([&mut gatherer]) {
             piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));
@@ -74,7 +75,7 @@ pub fn read(
 
     let names = names(&shape);
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
-    let rows = |table: data::Table| Table::from_bytes(&table.to_bytes()).unwrap_or_default();
+    let rows = Table::from;
     let format = table.key_format();
     let mut columns: Vec<_> = others.into_iter().map(|other| rows(other.finish())).collect();
     let table = match key {

@@ -55,6 +55,12 @@ impl Source {
         })
     }
 
+    /// The file's size in bytes; 0 if it is unknown.
+    pub fn size(&self) -> usize {
+        let Self::File(path) = self else { return 0 };
+        path.metadata().map_or(0, |metadata| metadata.len() as usize)
+    }
+
     /// A message about this input, with the file name in front.
     pub fn about(&self, message: impl fmt::Display) -> String {
         match self {

@@ -1,21 +1,17 @@
-//! The hash by which rows are told apart: one multiplication for each 8 bytes.
+//! The hash by which rows are told apart: three multiplications for each 16 bytes.
 //!
 //! Source: NH, from John Black and others, "UMAC: fast and secure message authentication", CRYPTO 1999: both halves of 8 bytes are added
 //! to secret numbers and multiplied with each other. Who does not know the seed finds no keys that collide, so none make the
 //! reading crawl. Only speed depends on it, never a result.
 #![expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
 
-use core::array;
-
 use crate::rng::SplitMix64;
-
-/// So many numbers of 32 bits are secret; beyond them the sum is multiplied, and they are used again.
-const SECRETS: usize = 16;
 
 /// What is secret about a hash.
 #[derive(Clone, Debug)]
 pub(super) struct Hasher {
-    pairs: [(u32, u32); SECRETS / 2],
+    /// For the two words of a key's last block, and for those of any other.
+    pairs: [[(u32, u32); 2]; 2],
     /// Odd, so that no product loses what went into it.
     factor: u64,
 }
@@ -29,10 +25,11 @@ impl Default for Hasher {
 impl Hasher {
     pub(super) fn new(seed: u64) -> Self {
         let mut rng = SplitMix64::new(seed);
-        let pairs = array::from_fn(|_| {
+        let mut pair = || {
             let secret = rng.next();
             (secret as u32, (secret >> 32) as u32)
-        });
+        };
+        let pairs = [[pair(), pair()], [pair(), pair()]];
         Self { pairs, factor: rng.next() | 1 }
     }
 
@@ -49,44 +46,56 @@ impl Hasher {
 
     #[inline(always)]
     fn sum(&self, bytes: &[u8]) -> u64 {
-        let product = |word: u64, (low, high): (u32, u32)| {
-            u64::from((word as u32).wrapping_add(low)) * u64::from(((word >> 32) as u32).wrapping_add(high))
-        };
-        let ([first, last], between) = words(bytes);
-        let mut sum = product(first, self.pairs[0]).wrapping_add(product(last, self.pairs[1]));
-        for (at, word) in between.iter().enumerate() {
-            let at = (at + 2) % self.pairs.len();
-            if at == 0 {
-                sum = self.stir(sum);
-            }
-            sum = sum.wrapping_add(product(u64::from_le_bytes(*word), self.pairs[at]));
+        let (blocks, last) = split(bytes);
+        let mut sum = products(last, self.pairs[0]);
+        for block in blocks {
+            sum = self.stir(sum).wrapping_add(products(words(block), self.pairs[1]));
         }
         sum
     }
 }
 
-/// The first and the last 8 bytes of a text, and those between them; some may be there twice. Up to 16 bytes need no loop.
 #[inline(always)]
-fn words(bytes: &[u8]) -> ([u64; 2], &[[u8; 8]]) {
-    if let (Some(first), Some(last)) = (bytes.first_chunk::<8>(), bytes.last_chunk()) {
-        let between = if bytes.len() > 16 { bytes[8..bytes.len() - 1].as_chunks().0 } else { &[] };
-        ([u64::from_le_bytes(*first), u64::from_le_bytes(*last)], between)
-    } else if let (Some(first), Some(last)) = (bytes.first_chunk::<4>(), bytes.last_chunk()) {
-        ([u32::from_le_bytes(*first).into(), u32::from_le_bytes(*last).into()], &[])
+fn products(words: [u64; 2], pairs: [(u32, u32); 2]) -> u64 {
+    let product = |word: u64, (low, high): (u32, u32)| {
+        u64::from((word as u32).wrapping_add(low)) * u64::from(((word >> 32) as u32).wrapping_add(high))
+    };
+    product(words[0], pairs[0]).wrapping_add(product(words[1], pairs[1]))
+}
+
+#[inline(always)]
+const fn words(block: &[u8; 16]) -> [u64; 2] {
+    let bits = u128::from_le_bytes(*block);
+    [bits as u64, (bits >> 64) as u64]
+}
+
+/// The blocks of a text, and its end as two words, which may overlap them. Up to 16 bytes have no blocks.
+#[inline(always)]
+fn split(bytes: &[u8]) -> (&[[u8; 16]], [u64; 2]) {
+    if let Some(last) = bytes.last_chunk() {
+        (bytes[..bytes.len() - 1].as_chunks().0, words(last))
+    } else if let (Some(first), Some(last)) = (bytes.first_chunk(), bytes.last_chunk()) {
+        (&[], [u64::from_le_bytes(*first), u64::from_le_bytes(*last)])
+    } else if let (Some(first), Some(last)) = (bytes.first_chunk(), bytes.last_chunk()) {
+        (&[], [u32::from_le_bytes(*first).into(), u32::from_le_bytes(*last).into()])
     } else {
-        ([bytes.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)), 0], &[])
+        (&[], [bytes.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)), 0])
     }
 }
 
-/// Whether two texts are the same, 8 bytes at a time: they are short, and a call for each would take longer.
+/// Whether two texts are the same, 16 bytes at a time: they are short, and a call for each would take longer.
 #[inline(always)]
 pub(super) fn same(one: &[u8], other: &[u8]) -> bool {
     if one.len() != other.len() {
         return false;
     }
-    let ((edges, between), (other_edges, other_between)) = (words(one), words(other));
-    (edges[0] ^ other_edges[0]) | (edges[1] ^ other_edges[1]) == 0
-        && between.iter().zip(other_between).all(|(one, other)| u64::from_le_bytes(*one) == u64::from_le_bytes(*other))
+    let differing = |one: [u64; 2], other: [u64; 2]| (one[0] ^ other[0]) | (one[1] ^ other[1]);
+    let ((blocks, last), (other_blocks, other_last)) = (split(one), split(other));
+    let mut bits = differing(last, other_last);
+    for (one, other) in blocks.iter().zip(other_blocks) {
+        bits |= differing(words(one), words(other));
+    }
+    bits == 0
 }
 
 #[cfg(test)]

@@ -125,6 +125,15 @@ pub(crate) fn field(text: &[u8], cells: &mut Cells) -> Result<(), Code> {
     push(value, cells)
 }
 
+/// Whether a text is one number, boolean or null.
+pub(super) fn is_scalar(text: &[u8]) -> bool {
+    let mut lexer = SliceLexer::new(text);
+    matches!(text, b"null" | b"true" | b"false")
+        || matches!(text, [b'0'..=b'9' | b'-', ..])
+            && lexer.num_ignore().validate().is_ok()
+            && lexer.as_slice().is_empty()
+}
+
 /// Adds the name in front of a field's value to this path.
 fn name(next: u8, lexer: &mut SliceLexer, path: &mut Vec<u8>) -> Result<(), Error> {
     if next != b'"' {

@@ -1,6 +1,11 @@
-//! Finds the keys of plain rows, which need no parser: lines and CSV rows without quotes or control characters, whose key is ASCII.
+//! Finds the keys of plain rows, which need no parser: lines and CSV rows without quotes, and JSON objects without nesting or escapes.
+//! They have no control characters, and their key is ASCII.
 //!
 //! Most rows of a large file are plain. Any other row ends the run, and takes the reader's general path.
+
+mod objects;
+
+pub(crate) use objects::ObjectKeys;
 
 use crate::{
     data::{
@@ -10,6 +15,20 @@ use crate::{
     scan::Found,
 };
 
+/// What plain rows look like in a format.
+#[derive(Clone, Copy)]
+pub(crate) enum Layout<'a> {
+    Fields(Fields),
+    /// One JSON object per line, with the key in the field of this name.
+    Objects(&'a str),
+}
+
+/// Iterates over the keys of the plain rows at the start of a text. It must not be resumed after `None`.
+pub(crate) trait PlainKeys<'a>: Iterator<Item = &'a [u8]> {
+    /// The length of the rows so far, with their line endings.
+    fn consumed(&self) -> usize;
+}
+
 /// How a row is split into fields.
 #[derive(Clone, Copy)]
 pub(crate) struct Fields {
@@ -18,17 +37,16 @@ pub(crate) struct Fields {
     pub count: usize,
 }
 
-/// Iterates over the keys of the plain rows at the start of a text. It must not be resumed after `None`.
-pub(crate) struct PlainKeys<'a> {
+/// The [`PlainKeys`] of lines and CSV rows.
+pub(crate) struct FieldKeys<'a> {
     text: &'a [u8],
     fields: Fields,
     key_field: usize,
     special_bytes: Found<'a, 3>,
-    /// The length of the rows so far, with their line endings.
-    pub consumed: usize,
+    consumed: usize,
 }
 
-impl<'a> PlainKeys<'a> {
+impl<'a> FieldKeys<'a> {
     pub fn new(text: &'a [u8], fields: Fields, key_field: usize) -> Self {
         const CONTROL_OR_NOT_ASCII: [u8; 2] = [0x7f, 0x1f];
         let (separator, quote) = fields.separator.map_or((b' ', b' '), |separator| (separator, b'"'));
@@ -37,7 +55,13 @@ impl<'a> PlainKeys<'a> {
     }
 }
 
-impl<'a> Iterator for PlainKeys<'a> {
+impl<'a> PlainKeys<'a> for FieldKeys<'a> {
+    fn consumed(&self) -> usize {
+        self.consumed
+    }
+}
+
+impl<'a> Iterator for FieldKeys<'a> {
     type Item = &'a [u8];
 
     #[inline]

@@ -16,7 +16,7 @@ use super::{
     kcat::{self, Parsed},
     named::Named,
     nested::Seeker,
-    plain::Fields,
+    plain::{Fields, Layout},
     split::{counted_items, items, split},
     values::{Found, Values},
 };
@@ -35,8 +35,8 @@ pub(crate) trait Sink {
     fn note(&mut self, line: u32, code: Code);
     /// A line that is no row and was never meant for one.
     fn pass(&mut self, line: u32);
-    /// Takes the [plain rows](super::plain) at the start of a text, and returns their length and their number.
-    fn plain_rows(&mut self, _: &[u8], _: Fields) -> (usize, u32) {
+    /// Takes the [plain rows](super::plain) at the start of a text, from this line on, and returns their length and their number.
+    fn plain_rows(&mut self, _line: u32, _: &[u8], _: Layout) -> (usize, u32) {
         (0, 0)
     }
 }
@@ -188,8 +188,8 @@ impl Reader {
                 self.skips = false;
             }
             rest = self.skip_line_ends(rest, sink);
-            if let Some(fields) = self.plain_fields() {
-                let (len, count) = sink.plain_rows(rest, fields);
+            if let Some(layout) = self.plain_layout() {
+                let (len, count) = sink.plain_rows(self.line(), rest, layout);
                 if count > 0 {
                     self.lines.pass_lines(count);
                     rest = self.skip_line_ends(rest.get(len..).unwrap_or_default(), sink);
@@ -202,13 +202,14 @@ impl Reader {
     }
 
     /// How the next rows are split if they are plain; `None` if they need the general path.
-    fn plain_fields(&self) -> Option<Fields> {
+    fn plain_layout(&self) -> Option<Layout<'_>> {
         match (&self.kind, self.dialect.form, self.width) {
             _ if self.header => None,
-            (Kind::Lines | Kind::Raw, ..) => Some(Fields { separator: None, count: 1 }),
+            (Kind::Lines | Kind::Raw, ..) => Some(Layout::Fields(Fields { separator: None, count: 1 })),
+            (Kind::Json(json, None), Form::Json, _) if json.names.len() == 1 => Some(Layout::Objects(&json.names[0])),
             // The first line may be Excel's `sep=;`, and a blank line is no row of one field.
             (_, Form::Delimited(separator), Some(count @ 2..)) if self.line() > 1 => {
-                Some(Fields { separator: Some(separator), count })
+                Some(Layout::Fields(Fields { separator: Some(separator), count }))
             }
             _ => None,
         }

@@ -134,7 +134,8 @@ fn bare(text: &[u8]) -> Vec<u8> {
 /// The text with nothing between its thousands, if blanks stood there.
 fn without_blanks(text: &[u8]) -> Option<Vec<u8>> {
     let text = text.trim_ascii();
-    if text.iter().all(|byte| matches!(byte, b'0'..=b'9' | b'.' | b',' | b'-' | b'+' | b'e' | b'E')) {
+    let may_be_blank = |byte: &u8| matches!(byte, b' ' | b'\'' | b'_' | 0x80..);
+    if !matches!(text.first(), Some(b'0'..=b'9' | b'-' | b'+')) || !text.iter().any(may_be_blank) {
         return None;
     }
     BLANKS.iter().find_map(|blank| {

@@ -1,0 +1,101 @@
+//! Shortcuts for large files, compared with the general path.
+
+use copartition::{
+    data::{Choice, Code, Gatherer, TABLE_LIMIT, look, read},
+    input::{HEAD_BYTES, Input, classify},
+    scenario,
+};
+use proptest::{collection::vec, prelude::*, sample::select};
+
+use super::{everything, gather};
+
+const NAMES: [&str; 6] = ["user_id", "user_id", "region", "", "é", r"user\u005fid"];
+const VALUES: [&str; 24] = [
+    r#""a""#,
+    r#""b-1""#,
+    r#""""#,
+    r#""null""#,
+    r#""é""#,
+    r#""x, y}""#,
+    r#""a\"b""#,
+    "\"a\tb\"",
+    "7",
+    "-1.5e3",
+    "007",
+    "1 2",
+    "-",
+    "true",
+    "nul",
+    "null",
+    "{}",
+    r#"{"user_id":1}"#,
+    "[1]",
+    r#"["a"]"#,
+    r#""open"#,
+    "",
+    r#"1"a""#,
+    "1}",
+];
+
+fn object() -> impl Strategy<Value = String> {
+    let value = prop_oneof![select(&VALUES[..4]), select(&VALUES[..])];
+    let fields = vec((select(&NAMES[..]), select(&[":", ":", ": ", " :  "][..]), value), 0..4);
+    let endings = ["}\n", "}\n", "}\n", "}\r\n", "}\r", " }\n", "},\n", "}\n\n", "\n", ",}\n"];
+    (fields, select(&[",", ",", ", ", " , ", ""][..]), select(endings.to_vec())).prop_map(|(fields, comma, ending)| {
+        let fields: Vec<_> = fields.iter().map(|(name, colon, value)| format!("\"{name}\"{colon}{value}")).collect();
+        format!("{{{}{ending}", fields.join(comma))
+    })
+}
+
+proptest! {
+    #[test]
+    fn plain_objects_give_the_table_of_the_parser(objects in vec(object(), 0..200)) {
+        let head = "{\"user_id\":\"u1\",\"region\":\"eu\"}\n{\"user_id\":\"u2\",\"region\":\"us\"}\n";
+        let shape = look(head.as_bytes());
+        let choice = Choice { columns: vec![0], weight: None };
+        let input = head.to_owned() + &objects.concat();
+        // An object after a space is never plain.
+        let indented = input.replace("\n{", "\n {").replace("\r{", "\r {");
+        let [plain, parsed] = [input, indented].map(|text| everything(&gather(text.as_bytes(), &shape, &choice, 4_096)));
+        prop_assert_eq!(plain, parsed);
+    }
+}
+
+#[test]
+fn a_full_table_rejects_new_keys_by_line_and_counts_known_ones() {
+    const KEY_BYTES: usize = 60_000;
+    let shape = look(b"key-1\nkey-2\n");
+    let mut gatherer = Gatherer::new(&shape, &shape.proposal());
+    let padding = "x".repeat(KEY_BYTES - 5);
+    let line = |number: usize| format!("{number:05}{padding}\n");
+    let fitting = TABLE_LIMIT / (KEY_BYTES + 12);
+    for number in 0..fitting - 1 {
+        gatherer.feed(line(number).as_bytes());
+    }
+    gatherer.feed([fitting - 1, fitting, 0, fitting + 1, 0].map(line).concat().as_bytes());
+    let table = gatherer.finish();
+    assert_eq!((table.len(), table.rows_read as usize, table.rows_unread), (fitting, fitting + 2, 2));
+    assert_eq!(table.iter().next().unwrap().1, scenario::Weight::whole(3));
+    let notes: Vec<_> = table.notes.iter().map(|note| (note.code, note.lines.clone())).collect();
+    assert_eq!(notes, [(Code::TableFull, vec![fitting as u32 + 1, fitting as u32 + 3])]);
+}
+
+#[test]
+fn a_moved_table_equals_a_decoded_one() {
+    for input in ["", "a\nNULL\nb\na\n", "user_id,region\nu1,eu\n,us\nu1,eu\n", "key,count\na,2\nb,3\ntotal,5\n"] {
+        let (table, _) = read(input.as_bytes());
+        assert_eq!(scenario::Table::from_bytes(&table.to_bytes()), Some(table.into()), "{input}");
+    }
+}
+
+#[test]
+fn only_late_hash_tags_make_namespaced_keys_redis_keys() {
+    let list = |line: fn(usize) -> String| (0..HEAD_BYTES / 8).map(line).collect::<String>();
+    let untagged = list(|number| format!("user:{number}:cart\n"));
+    let is_redis = |text: &str| match classify(text.as_bytes()) {
+        Input::Keys(rows) => rows.is_redis,
+        other => panic!("{other:?}"),
+    };
+    assert!(!is_redis(&untagged));
+    assert!(is_redis(&(untagged + &list(|number| format!("user:{{{number}}}:cart\n")))));
+}
