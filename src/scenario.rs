@@ -20,7 +20,7 @@ use crate::{
     simulate::Workload,
 };
 
-mod candidates;
+pub(crate) mod candidates;
 mod choices;
 pub mod client;
 pub mod consumers;

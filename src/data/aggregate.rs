@@ -21,7 +21,10 @@ use super::{
     },
 };
 use crate::key::Format;
-use crate::{key::has_lone_surrogate, scenario::Weight};
+use crate::{
+    key::has_lone_surrogate,
+    scenario::{Weight, candidates::ColumnNotes},
+};
 use key::KeyDecoder;
 use observed::Partitions;
 pub use warnings::warnings;
@@ -126,6 +129,11 @@ impl Gatherer {
             bytes: Vec::new(),
             ends: Vec::new(),
         };
+        if let ([column], true) = (chosen, shape.is_table) {
+            let is_guess = shape.is_key_guessed && Some(column) == key;
+            let is_not_id = shape.ids.get(*column as usize) == Some(&false);
+            picker.table.column_notes = ColumnNotes { is_guess, is_not_id, is_incomplete: false };
+        }
         (1..=shape.titles).for_each(|line| picker.pass(line));
         match shape.form {
             Form::Empty => diagnostic::add(&mut picker.table.notes, Code::Empty, 1),
@@ -218,6 +226,7 @@ impl Gatherer {
         self.picker.observed.iter_mut().for_each(Partitions::flush);
         self.picker.skip_total();
         let (mut table, seen) = (self.picker.table, self.picker.observed.and_then(Partitions::finish));
+        table.column_notes.is_incomplete = table.notes.iter().any(|note| note.code == Code::TableFull);
         table.empty_lines = self.reader.empty_lines();
         let (key, format) = match self.picker.binary_key {
             Some(key) if self.decodes_longs && table.has_longs(key) => (key, Format::Long),

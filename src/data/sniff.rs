@@ -1,7 +1,7 @@
 //! Decides how to read the input from its start, by an order of evidence: the user's options, a tool's fixed schema, then
 //! the names and values of a generic table.
 //!
-//! The phases are `head`, `dialect`, `layout`, `columns`, `roles` and `ambiguity`. Each sampled column has a `profile`, from which the rules in
+//! The phases are `head`, `dialect`, `layout`, `columns`, `roles` and `ambiguity`. Each sampled column has a `profile` and a `kind`, from which the rules in
 //! `header`, `weight`, `key` and `partition` assign the roles.
 
 mod ambiguity;
@@ -11,6 +11,7 @@ mod dialect;
 mod head;
 mod header;
 mod key;
+mod kind;
 mod layout;
 mod lines;
 mod partition;
@@ -104,7 +105,7 @@ impl Sniffer {
         let dialect = options.form.map_or_else(|| head.detect(), |form| head.dialect(form));
         let layout = Layout::of(&head, dialect, options);
         let schema = format::schema(&head.text, &layout.dialect, &layout.names, &layout.rows);
-        let table = SampleTable::of(&layout.dialect, &layout.names, &layout.rows, layout.width);
+        let table = SampleTable::of(&layout.dialect, &layout.names, &layout.rows, layout.width, head.is_complete);
         Self { head, layout, schema, table }
     }
 
@@ -132,6 +133,9 @@ impl Sniffer {
             columns: table.columns.clone(),
             choice: roles.choice,
             candidates: roles.candidates,
+            is_key_guessed: roles.is_key_guessed,
+            is_table: roles.is_table,
+            ids: table.kinds.iter().map(|kind| *kind == kind::Kind::Id).collect(),
             // pandas prints counts next to its index, never partitions.
             doubt: roles.doubt.filter(|_| tool != "pandas"),
             sight: roles.sight,

@@ -12,7 +12,7 @@ use super::{
 use crate::{
     hash::hex_digit,
     key::Format,
-    scenario::{self, Weight},
+    scenario::{self, Weight, candidates::ColumnNotes},
 };
 
 /// The maximum size of [`Table::to_bytes`], in bytes: 256 MiB. Rows that would exceed it are rejected with [`Code::TableFull`].
@@ -49,6 +49,7 @@ pub struct Table {
     pub(super) passed_lines: Vec<u32>,
     /// The number of empty lines skipped.
     pub(super) empty_lines: u32,
+    pub(super) column_notes: ColumnNotes,
     key_format: Option<Format>,
     /// The number of cells in a row.
     width: usize,
@@ -100,6 +101,7 @@ impl Table {
     /// | N × 8 | weights in thousandths |
     /// | N × C × 4 | where each cell ends in what follows, row by row; the highest bit is set for null, which has no bytes |
     /// | | the cells, end to end |
+    /// | 0 or 1 | only for a column of a table: flags for a guessed key (1), values that are no ids (2) and rows over the size limit (4) |
     ///
     /// ```
     /// use copartition::data::{Choice, Gatherer, look};
@@ -118,6 +120,15 @@ impl Table {
 
     /// [`Self::to_bytes`] in pieces, which avoids a copy of the whole table.
     pub(super) fn pieces(&self, take: &mut dyn FnMut(&[u8])) {
+        self.row_pieces(take);
+        take(self.notes_byte().as_slice());
+    }
+
+    fn notes_byte(&self) -> Option<u8> {
+        Some(self.column_notes.to_byte()).filter(|byte| *byte != 0)
+    }
+
+    fn row_pieces(&self, take: &mut dyn FnMut(&[u8])) {
         let number = |number: usize| (number as u32).to_le_bytes();
         take(b"CPT1");
         take(&number(self.names.len()));
@@ -154,7 +165,7 @@ impl Table {
     pub(super) fn size(&self) -> usize {
         let names: usize = self.names.iter().map(|name| name.len() + 4).sum();
         let (rows, key_bytes) = self.rows.max_size();
-        12 + names + rows * self.row_overhead() + key_bytes
+        12 + names + rows * self.row_overhead() + key_bytes + usize::from(self.notes_byte().is_some())
     }
 
     /// The encoded size of a row beyond its key: the weight, and the end offset of an only cell.

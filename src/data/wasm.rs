@@ -1,6 +1,10 @@
 //! The browser bindings of the key file parser. They only convert values, and form a second WebAssembly module that is loaded on demand.
 
-use alloc::{boxed::Box, string::String, vec::Vec};
+use alloc::{
+    boxed::Box,
+    string::{String, ToString},
+    vec::Vec,
+};
 
 use js_sys::Uint8Array;
 use serde_json::{Value, json};
@@ -137,6 +141,11 @@ impl Reader {
             (self.table, self.seen) = gatherer.finish_seeing();
             // The numbers that stood beside them when they were chosen.
             name_columns(&mut self.table.names, self.columns.iter().map(|place| place.saturating_add(1)));
+            if let ([name], [place], true) = (&mut self.table.names[..], &self.columns[..], self.shape.is_table)
+                && name.is_empty()
+            {
+                *name = (place + 1).to_string();
+            }
         }
         self.table.to_json()
     }

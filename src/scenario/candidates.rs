@@ -15,6 +15,37 @@ pub(super) struct Others {
     position: usize,
 }
 
+/// What the file reader found out about a table's key column. It is the last byte of an encoded table, unless it is zero.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ColumnNotes {
+    /// Neither the user, the format nor its name made it the key.
+    pub is_guess: bool,
+    /// It holds categories, times, measures or prose.
+    pub is_not_id: bool,
+    /// Rows were rejected at the memory limit.
+    pub is_incomplete: bool,
+}
+
+impl ColumnNotes {
+    pub const fn can_be_recommended(self) -> bool {
+        !self.is_not_id && !self.is_incomplete
+    }
+
+    #[cfg(feature = "data")]
+    pub fn to_byte(self) -> u8 {
+        u8::from(self.is_guess) | u8::from(self.is_not_id) << 1 | u8::from(self.is_incomplete) << 2
+    }
+
+    /// `None` if it is no encoding of any notes.
+    pub fn from_byte(byte: u8) -> Option<Self> {
+        (1..8).contains(&byte).then_some(Self {
+            is_guess: byte & 1 != 0,
+            is_not_id: byte & 2 != 0,
+            is_incomplete: byte & 4 != 0,
+        })
+    }
+}
+
 impl Table {
     /// The table at index `key`, together with the other columns that could be the key. `None` unless each table has one column.
     ///

@@ -9,7 +9,11 @@ use alloc::{
 };
 use core::cell::OnceCell;
 
-use super::{Weight, candidates::Others, keyed::BETWEEN};
+use super::{
+    Weight,
+    candidates::{ColumnNotes, Others},
+    keyed::BETWEEN,
+};
 use crate::{
     cache::{Budget, Cache, Job, Resumable},
     hash::murmur2,
@@ -39,6 +43,7 @@ pub struct Table {
     ends: Vec<u32>,
     weights: Vec<Weight>,
     pub(super) others: Others,
+    pub(crate) notes: ColumnNotes,
     derived: Derived,
 }
 
@@ -327,6 +332,7 @@ impl Table {
     /// - the weights in thousandths (64 bits each)
     /// - row by row, the end offset of each cell (32 bits, with the highest bit set for null)
     /// - the bytes of the cells
+    /// - optionally one byte with what the file reader found out about the key column
     ///
     /// [Candidate key columns](Self::from_candidates) are `CPC1`, the key's index, and each table after its length (32 bits each).
     ///
@@ -374,8 +380,19 @@ impl Table {
             ends = vec![NULL; rows as usize];
         }
         let ordered = ends.windows(2).all(|ends| ends[0] & !NULL <= ends[1] & !NULL);
+        let length = ends.last().map_or(0, |end| (end & !NULL) as usize);
+        let notes =
+            cells.get(length..).and_then(|rest| ColumnNotes::from_byte(*rest.first().filter(|_| rest.len() == 1)?));
+        let cells = if notes.is_some() { &cells[..length] } else { cells };
         let whole = ends.last().is_none_or(|end| (end & !NULL) as usize == cells.len());
-        (ordered && whole).then(|| Self { columns, cells: cells.into(), ends, weights, ..Self::default() })
+        (ordered && whole).then(|| Self {
+            columns,
+            cells: cells.into(),
+            ends,
+            weights,
+            notes: notes.unwrap_or_default(),
+            ..Self::default()
+        })
     }
 }
 

@@ -1,5 +1,6 @@
 //! Files of every form and with every fault, with what is made of them, and what must hold for any bytes.
 
+mod columns;
 mod files;
 mod formats;
 mod plain;

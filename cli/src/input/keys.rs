@@ -46,9 +46,9 @@ pub fn read(
     let is_compared = is_first && request.builder.settings().view.panel == Panel::Load && choice.columns.len() == 1;
     let candidates = if is_compared { shape.candidates() } else { &[] };
     let key = candidates.iter().position(|column| choice.columns == [*column]);
-    let others = candidates.iter().filter(|column| key.is_some() && choice.columns != [**column]);
+    let compared: Vec<_> = candidates.iter().filter(|column| key.is_some() && choice.columns != [**column]).collect();
     let alone = |column: &u32| Gatherer::new(&shape, &Choice { columns: vec![*column], weight: choice.weight });
-    let mut others: Vec<_> = others.map(|column| alone(column).with_seed(secret).for_size(source.size())).collect();
+    let mut others: Vec<_> = compared.iter().map(|column| alone(column).with_seed(secret).for_size(source.size())).collect();
     while !piece.is_empty() {
         for gatherer in others.iter_mut().chain([&mut gatherer]) {
             piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));
@@ -77,7 +77,12 @@ pub fn read(
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
     let rows = Table::from;
     let format = table.key_format();
-    let mut columns: Vec<_> = others.into_iter().map(|other| rows(other.finish())).collect();
+    let named = |(other, column): (Gatherer, &u32)| {
+        let mut table = other.finish();
+        table.names = vec![names[*column as usize].clone()];
+        rows(table)
+    };
+    let mut columns: Vec<_> = others.into_iter().zip(compared).map(named).collect();
     let table = match key {
         Some(key) => {
             columns.insert(key, rows(table));

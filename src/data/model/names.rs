@@ -6,16 +6,21 @@ use alloc::{string::String, vec::Vec};
 const KEYS: &[&str] = &["key", "keyname", "rowkey", "kunci", "clave", "chave", "clé", "schlüssel"];
 /// Words that say that a column tells things apart.
 const IDS: &[&str] = &["id", "ids", "uuid", "guid"];
-/// Words for what was counted, which gives whole numbers, in the languages of many spreadsheets.
+/// Words for the number of records, in the languages of many spreadsheets.
 #[rustfmt::skip]
-const COUNTS: &[&str] = &[
-    "count", "counts", "counter", "cnt", "len", "freq", "freqs", "frequency", "records", "rows", "events", "messages",
-    "msgs", "requests", "hits", "occurrences", "qty", "quantity", "orders", "transactions", "txns", "calls", "clicks",
-    "views", "visits", "trades", "reqs", "writes", "pesan", "transaksi", "anzahl", "menge", "häufigkeit", "nombre",
-    "effectif", "quantité", "fréquence", "jumlah", "banyak", "frekuensi", "cantidad", "conteo", "recuento",
-    "frecuencia", "quantidade", "contagem", "conteggio", "quantità", "frequenza", "aantal", "antal", "liczba",
-    "ilość", "sayı", "adet", "количество", "число", "件数", "数量", "计数", "數量", "개수",
+const RECORD_COUNTS: &[&str] = &[
+    "count", "counts", "cnt", "freq", "freqs", "records", "rows", "events", "messages", "msgs", "occurrences",
+    "pesan", "anzahl", "häufigkeit", "nombre", "effectif", "jumlah", "banyak", "frekuensi", "conteo", "recuento",
+    "contagem", "conteggio", "aantal", "antal", "liczba", "sayı", "число", "件数", "计数", "개수",
 ];
+/// Words for other things that were counted, each of which may be a record.
+#[rustfmt::skip]
+const ITEM_COUNTS: &[&str] = &[
+    "counter", "len", "frequency", "requests", "hits", "qty", "quantity", "orders", "transactions", "txns", "calls",
+    "clicks", "views", "visits", "trades", "reqs", "writes", "transaksi", "menge", "quantité", "fréquence",
+    "cantidad", "frecuencia", "quantidade", "quantità", "frequenza", "ilość", "adet", "количество", "数量", "數量",
+];
+const COUNTS: &[&[&str]] = &[RECORD_COUNTS, ITEM_COUNTS];
 /// Words for what was weighed.
 const WEIGHTS: &[&str] =
     &["weight", "weights", "share", "anteil", "gewicht", "poids", "part", "bobot", "porsi", "peso"];
@@ -24,18 +29,31 @@ const SUMS: &[&str] = &[
     "n", "num", "total", "sum", "number", "volume", "traffic", "load", "size", "numero", "número", "gesamt", "summe",
     "totale",
 ];
-/// Words for what a record has beside its key: where it stands, when it was written, what it costs. None of them is a weight.
 #[rustfmt::skip]
-const OTHERS: &[&str] = &[
-    "partition", "partitions", "offset", "offsets", "timestamp", "ts", "tstype", "time", "date", "datetime", "day",
-    "month", "year", "hour", "minute", "created", "updated", "epoch", "broker", "leader", "replica", "index", "idx",
-    "seq", "sequence", "lsn", "code", "zip", "postal", "postcode", "phone", "lat", "lon", "latitude", "longitude",
-    "port", "version", "schema", "encoding", "compression", "price", "cost", "amount", "fee", "balance", "score",
-    "rating", "age", "lag", "latency", "duration", "ttl", "rank", "percentile", "min", "max", "avg", "mean", "median",
-    "bytes", "length", "size", "topic", "slot", "node", "shard", "harga", "biaya", "umur", "usia", "tanggal", "waktu",
-    "tahun", "bulan", "preis", "betrag", "datum", "alter", "prix", "montant", "âge", "precio", "importe", "fecha",
-    "edad", "preço", "idade", "prezzo", "data",
+const TIMES: &[&str] = &[
+    "timestamp", "ts", "time", "date", "datetime", "day", "month", "year", "hour", "minute", "created", "updated",
+    "epoch", "tanggal", "waktu", "tahun", "bulan", "datum", "fecha",
 ];
+/// Words for the position of a row.
+#[rustfmt::skip]
+const INDEXES: &[&str] = &[
+    "partition", "partitions", "offset", "offsets", "index", "idx", "seq", "sequence", "lsn", "rank",
+];
+/// Words for values that need not be quantities even if they are numbers.
+#[rustfmt::skip]
+const CODES: &[&str] = &[
+    "tstype", "broker", "leader", "replica", "code", "zip", "postal", "postcode", "phone", "port", "version",
+    "schema", "encoding", "compression", "topic", "slot", "node", "shard", "data",
+];
+#[rustfmt::skip]
+const MEASURES: &[&str] = &[
+    "lat", "lon", "latitude", "longitude", "price", "cost", "amount", "fee", "balance", "score", "rating", "age",
+    "lag", "latency", "duration", "ttl", "percentile", "min", "max", "avg", "mean", "median", "bytes", "length",
+    "size", "harga", "biaya", "umur", "usia", "preis", "betrag", "alter", "prix", "montant", "âge", "precio",
+    "importe", "edad", "preço", "idade", "prezzo",
+];
+/// Words for what a record has beside its key. None of them is a weight.
+const OTHERS: &[&[&str]] = &[TIMES, INDEXES, CODES, MEASURES];
 /// Words for the rest of a record.
 #[rustfmt::skip]
 const VALUES: &[&str] = &[
@@ -72,11 +90,12 @@ const QUALIFIERS: &[&str] = &["avg", "mean", "max", "peak", "bytes"];
 /// Whether a name is a volume over time, such as `msgs_per_day` or `peak_rps`, but not `price_per_day`.
 fn is_rate(words: &[String]) -> bool {
     let any = |list: &[&str]| words.iter().any(|word| has(list, word));
+    let is_count = COUNTS.iter().any(|list| any(list));
     let is_unrelated =
-        |word: &String| has(IDS, word) || has(OTHERS, word) && !has(PERIODS, word) && !has(QUALIFIERS, word);
+        |word: &String| has(IDS, word) || has_any(OTHERS, word) && !has(PERIODS, word) && !has(QUALIFIERS, word);
     let is_volume = any(RATES)
-        || any(PERIODS) && (any(COUNTS) || any(&["per", "bytes"]))
-        || any(&["avg", "mean", "peak"]) && any(COUNTS)
+        || any(PERIODS) && (is_count || any(&["per", "bytes"]))
+        || any(&["avg", "mean", "peak"]) && is_count
         || any(&["rate", "sec", "s"]) && any(&["msg", "message", "event", "record", "request", "req"]);
     is_volume && !words.iter().any(is_unrelated)
 }
@@ -98,7 +117,7 @@ pub(crate) fn is_value_like(text: &str) -> bool {
 /// Whether a name counts items, which need not be records.
 pub(crate) fn is_quantity(name: &str) -> bool {
     words(name).iter().any(|word| has(&["qty", "quantity", "size", "number", "num"], word))
-        && !words(name).iter().any(|word| has(COUNTS, word) && !has(&["qty", "quantity"], word))
+        && !words(name).iter().any(|word| has_any(COUNTS, word) && !has(&["qty", "quantity"], word))
 }
 
 /// Whether a name is that of a password, token or API key.
@@ -114,6 +133,88 @@ pub(crate) fn is_in_payload(path: &str) -> bool {
     path.rsplit('.')
         .skip(1)
         .any(|outer| has(&["value", "payload", "content", "body", "headers"], &outer.to_ascii_lowercase()))
+}
+
+/// Whether a field of a change event is not part of the changed row: its old values, or its source.
+pub(crate) fn is_beside_change<'a>(path: &str, mut all: impl Iterator<Item = &'a str>) -> bool {
+    let is_in = |path: &str, outers: &[&str]| path.rsplit('.').skip(1).any(|outer| has(outers, outer));
+    is_in(path, &["before", "old", "source"]) && all.any(|other| is_in(other, &["after", "data"]))
+}
+
+/// Whether a whole name means the number of records, as `count`, `COUNT(*)` and `msgs_per_day` do, but not `passenger_count`.
+pub(crate) fn counts_records(name: &str) -> bool {
+    let words = words(name);
+    let is_filler = |word: &String| {
+        let nouns = ["record", "row", "event", "message", "msg", "doc", "of", "per", "star"];
+        has_any(&[SUMS, PERIODS, &nouns], word) || word.bytes().all(|byte| byte.is_ascii_digit())
+    };
+    let is_count = |word: &String| has(RECORD_COUNTS, word);
+    let is_whole = words.iter().any(is_count) && words.iter().all(|word| is_count(word) || is_filler(word));
+    is_count_function(name) || !name.contains('.') && is_whole
+}
+
+fn is_count_function(name: &str) -> bool {
+    name.trim_start().get(..6).is_some_and(|start| start.eq_ignore_ascii_case("count("))
+}
+
+/// What a name says about the kind of its column, in the order of their worth as a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Hint {
+    Id,
+    Entity,
+    Group,
+    Code,
+    None,
+    Category,
+    Measure,
+    Index,
+    Time,
+}
+
+impl Hint {
+    /// The last known word of a path's last field decides: `order_date` is a time, and `price_list_id` an id.
+    pub(crate) fn of(path: &str) -> Self {
+        let words = words(path.rsplit('.').next().unwrap_or(path));
+        let of_word = |word: &String| {
+            let is_joined_id = word.strip_suffix("id").is_some_and(|noun| has_any(&[ENTITIES, GROUPS], noun));
+            let lists: [(&[&[&str]], Self); 8] = [
+                (&[IDS, KEYS], Self::Id),
+                (&[TIMES], Self::Time),
+                (&[INDEXES], Self::Index),
+                (&[MEASURES, RECORD_COUNTS, ITEM_COUNTS, WEIGHTS, SUMS, RATES], Self::Measure),
+                (&[VALUES], Self::Category),
+                (&[ENTITIES], Self::Entity),
+                (&[GROUPS], Self::Group),
+                (&[CODES], Self::Code),
+            ];
+            lists
+                .into_iter()
+                .find(|(lists, _)| has_any(lists, word))
+                .map(|(_, hint)| hint)
+                .or(is_joined_id.then_some(Self::Id))
+        };
+        let mut hints = words.iter().rev().map(of_word);
+        match (hints.next().flatten(), hints.find_map(|hint| hint)) {
+            _ if is_made_up(path) => Self::None,
+            _ if Metadata::of(path) == Some(Metadata::Partition) => Self::Index,
+            _ if words.len() > 1 && has(IDS, &words[0]) => Self::Id,
+            // `order_number`, `country_code` and `city_name` stand for their noun.
+            (_, Some(noun @ (Self::Entity | Self::Group)))
+                if words.last().is_some_and(|last| has(&["number", "num", "code", "name"], last)) =>
+            {
+                noun
+            }
+            (Some(last), _) => last,
+            // `created_at` and `price_usd`, but not `user_agent`.
+            (None, earlier) => {
+                earlier.filter(|hint| matches!(hint, Self::Time | Self::Measure)).map_or(Self::None, |_| Self::Measure)
+            }
+        }
+    }
+}
+
+fn has_any(lists: &[&[&str]], word: &str) -> bool {
+    lists.iter().any(|list| has(list, word))
 }
 
 fn has(list: &[&str], word: &str) -> bool {
@@ -175,25 +276,27 @@ impl Meaning {
         let words = words(name);
         let any = |list: &[&str]| words.iter().any(|word| has(list, word));
         let all = |list: &[&str]| words.iter().all(|word| has(list, word));
-        let function = || name.trim_start().get(..6).is_some_and(|start| start.eq_ignore_ascii_case("count("));
+        let [is_count, is_other] = [COUNTS, OTHERS].map(|lists| lists.iter().any(|list| any(list)));
         if is_made_up(name) || words.is_empty() {
             Self::Unnamed
-        } else if function() {
+        } else if is_count_function(name) {
             Self::Count
         } else if words.last().is_some_and(|word| has(KEYS, word))
             || (words.first().is_some_and(|word| has(KEYS, word))
-                && ![OTHERS, IDS, COUNTS, WEIGHTS, SUMS].into_iter().any(any))
+                && !is_other
+                && !is_count
+                && ![IDS, WEIGHTS, SUMS].into_iter().any(any))
         {
             Self::Key
         } else if all(SUMS) {
             Self::Weight
         } else if is_rate(&words) {
-            if any(COUNTS) && !any(&["avg", "mean", "s", "sec", "second"]) { Self::Count } else { Self::Weight }
-        } else if any(OTHERS) {
+            if is_count && !any(&["avg", "mean", "s", "sec", "second"]) { Self::Count } else { Self::Weight }
+        } else if is_other {
             Self::Other
         } else if any(IDS) {
             Self::Id
-        } else if any(COUNTS) {
+        } else if is_count {
             Self::Count
         } else if any(WEIGHTS) {
             Self::Weight

@@ -23,6 +23,12 @@ pub struct Shape {
     pub(crate) choice: Choice,
     /// The columns that are worth comparing as keys.
     pub(crate) candidates: Vec<u32>,
+    /// Whether neither the user, the format nor its name chose the key column.
+    pub(crate) is_key_guessed: bool,
+    /// Whether the input is a generic table with several columns that could be selected as the key.
+    pub(crate) is_table: bool,
+    /// For each column, whether it holds ids.
+    pub(crate) ids: Vec<bool>,
     /// Set if the weight may be a partition.
     pub(crate) doubt: Option<Doubt>,
     /// The columns with record metadata.

@@ -57,6 +57,8 @@ pub enum WarningKind {
     Invisible,
     /// The column that was read as the key seems to hold partition numbers.
     PartitionAsKey,
+    /// Whole lines were read as keys, but each may be a key, a colon and a value, as the console producer reads them.
+    KeyAndValue,
 }
 
 impl WarningKind {
@@ -87,6 +89,7 @@ impl WarningKind {
         Self::Rejected,
         Self::Invisible,
         Self::PartitionAsKey,
+        Self::KeyAndValue,
     ];
 
     /// The kind's id: its name in kebab case, such as `whole-line`. Its localized message has the id `warning.` followed by this one.
@@ -117,6 +120,7 @@ impl WarningKind {
             Self::Rejected => "rejected",
             Self::Invisible => "invisible",
             Self::PartitionAsKey => "partition-as-key",
+            Self::KeyAndValue => "key-and-value",
         }
     }
 }

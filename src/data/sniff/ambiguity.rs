@@ -1,13 +1,16 @@
 //! Finds the other plausible readings of the sample. What the user specified is never questioned.
 
-use alloc::string::String;
+use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
-use super::{columns::SampleTable, head::Head, header::FirstRow, layout::Layout, profile::is_index};
+use super::{
+    columns::SampleTable, head::Head, header::FirstRow, kind::Kind as ColumnKind, layout::Layout, profile::is_index,
+    weight::is_named_like_weight,
+};
 use crate::data::{
     format::envelope::padded_base64,
     model::{
         Form, Options, Shape, Warning, WarningKind as Kind,
-        names::{Meaning, Metadata, is_in_payload, is_quantity},
+        names::{Meaning, Metadata, is_in_payload},
         values,
     },
     text::{
@@ -15,6 +18,9 @@ use crate::data::{
         is_integer, lossy,
     },
 };
+
+/// A wider table lists events or things, whose numbers are not offered as weights.
+const MAX_SUMMARY_COLUMNS: usize = 4;
 
 pub(super) struct Evidence<'a> {
     pub(super) head: &'a Head,
@@ -95,6 +101,9 @@ impl Evidence<'_> {
                 if 2 * self.column(0).filter(|line| ends_in_number(line)).count() > self.table.rows.len() {
                     return Some(warning(Kind::TrailingNumber, &first).or("form", "count-last"));
                 }
+                if self.has_keys_before_colons() {
+                    return Some(warning(Kind::KeyAndValue, &first).or("form", ":"));
+                }
                 return self
                     .column(0)
                     .find(|line| is_possible_banner(line.as_bytes()))
@@ -107,6 +116,7 @@ impl Evidence<'_> {
                         .or("form", if shape.sight.is_some() { "kcat" } else { "record" }),
                 );
             }
+            Form::Delimited(_) | Form::Json if self.table.has_events() && shape.sight.is_none() => false,
             // `key,weight` is the documented syntax.
             Form::Delimited(b',') => width != 2 || weight != Some(1) || !lines.iter().all(|line| line.contains(&b',')),
             Form::Record(separator) => separator.as_bytes() != b"\t" && shape.tool == "record",
@@ -129,6 +139,15 @@ impl Evidence<'_> {
         // Unlike `raw`, `kcat` still skips banner lines.
         let whole = || if self.head.text.split(|byte| *byte == b'\n').any(is_certain_banner) { "kcat" } else { "raw" };
         may_be_whole.then(|| warning(Kind::WholeLine, &self.without_unused(&first)).or("form", whole()))
+    }
+
+    /// Whether the lines are input for the console producer: a word that repeats, a colon, and free text.
+    fn has_keys_before_colons(&self) -> bool {
+        let records = self.column(0).filter_map(|line| line.split_once(':'));
+        let records: Vec<_> = records.filter(|(key, _)| !key.contains(' ')).collect();
+        let keys: BTreeSet<_> = records.iter().map(|(key, _)| key).collect();
+        let free_texts = records.iter().filter(|(_, value)| value.trim().contains(' ')).count();
+        10 * records.len() >= 9 * self.table.rows.len() && keys.len() < records.len() && 2 * free_texts > records.len()
     }
 
     /// The first line with `…` for the cells of unused columns, which may hold personal data or credentials.
@@ -177,12 +196,10 @@ impl Evidence<'_> {
         let keys = table.profiles.get(key as usize)?;
         if let Some(weight) = shape.choice.weight {
             let name = table.reference(weight);
-            let warning = match &shape.doubt {
-                Some(doubt) => Warning::new(Kind::MaybePartition, &doubt.number).or("partition", &name),
-                None if is_quantity(&name) => Warning::new(Kind::WeightAssumed, &name).or("weight", "none"),
-                None => return None,
-            };
-            return Some(warning.confirmed_by("weight", &name));
+            let doubt = shape.doubt.as_ref()?;
+            return Some(
+                Warning::new(Kind::MaybePartition, &doubt.number).or("partition", &name).confirmed_by("weight", &name),
+            );
         }
         if let Some(sight) = shape.sight {
             // Partitions repeat across keys; counts rarely do.
@@ -194,16 +211,29 @@ impl Evidence<'_> {
             return is_open
                 .then(|| Warning::new(Kind::MaybeCount, example).or("weight", &name).confirmed_by("partition", &name));
         }
+        // A summary has few columns, and no clock times.
+        let has_clock = (0..).zip(&table.kinds).any(|(place, kind)| {
+            *kind == ColumnKind::Time
+                && (table.profiles[place as usize].is_time() || self.column(place).any(|time| time.contains(':')))
+        });
+        let may_be_summary = table.columns.len() <= MAX_SUMMARY_COLUMNS && !has_clock;
         let (place, ..) = table.iter().find(|(place, column, profile)| {
-            let is_measure = column.is_number
+            let is_number = column.is_number
                 && !profile.is_time()
                 && !matches!(profile.meaning, Meaning::Key | Meaning::Id)
-                && Metadata::of(&column.name).is_none();
-            *place != key
-                && is_measure
+                && Metadata::of(&column.name).is_none()
                 && !is_in_payload(&column.name)
-                && !(*place == 0 && is_index(&table.rows, 0))
-                && (keys.distinct == keys.non_null || column.name.is_empty())
+                && !(*place == 0 && is_index(&table.rows, 0));
+            let may_count = match (is_named_like_weight(column, profile), column.name.is_empty()) {
+                (true, _) => keys.is_unique() || profile.meaning == Meaning::Count,
+                (_, true) => !table.has_events(),
+                _ => {
+                    keys.is_unique()
+                        && profile.integers.is_some()
+                        && table.kinds[*place as usize] == ColumnKind::Measure
+                }
+            };
+            *place != key && is_number && may_count && may_be_summary
         })?;
         let name = table.reference(place);
         Some(Warning::new(Kind::WeightUnused, &name).or("weight", &name).confirmed_by("weight", "none"))

@@ -1,11 +1,15 @@
 //! Describes each column of the sample.
 
 use alloc::{
+    collections::BTreeSet,
     string::{String, ToString},
     vec::Vec,
 };
 
-use super::profile::{Profile, is_number, style};
+use super::{
+    kind::{self, Kind},
+    profile::{Profile, is_number, style},
+};
 use crate::data::{
     model::{
         Column, Dialect, Form, Row, UnknownColumn,
@@ -24,6 +28,9 @@ const EXAMPLE_LENGTH: usize = 40;
 pub(super) struct SampleTable {
     pub(super) columns: Vec<Column>,
     pub(super) profiles: Vec<Profile>,
+    pub(super) kinds: Vec<Kind>,
+    /// Whether the rows are all that the input has.
+    pub(super) is_whole: bool,
     /// The rows without labels and null markers.
     pub(super) rows: Vec<Row>,
 }
@@ -38,7 +45,7 @@ fn label(rows: &[Row], place: usize) -> Option<&str> {
 }
 
 impl SampleTable {
-    pub(super) fn of(dialect: &Dialect, names: &[String], sample: &[Row], width: usize) -> Self {
+    pub(super) fn of(dialect: &Dialect, names: &[String], sample: &[Row], width: usize, is_whole: bool) -> Self {
         let form = dialect.form;
         let labelled = match form {
             Form::Record(_) => dialect.metadata,
@@ -52,7 +59,8 @@ impl SampleTable {
                     && (place == 0 || values(sample, place).any(|text| !is_integer(text.as_bytes())))
             });
         let separator = if let Form::Delimited(separator) = form { separator } else { 0 };
-        let mut table = Self { columns: Vec::new(), profiles: Vec::new(), rows: sample.to_vec() };
+        let mut table =
+            Self { columns: Vec::new(), profiles: Vec::new(), kinds: Vec::new(), is_whole, rows: sample.to_vec() };
         for place in 0..width {
             let label = if has_key && place < labelled { label(sample, place).unwrap_or_default() } else { "" };
             for text in
@@ -74,7 +82,39 @@ impl SampleTable {
             table.profiles.push(Profile::of(rows, place, &column));
             table.columns.push(column);
         }
+        for column in &table.columns {
+            table.kinds.push(kind::of(&column.name, &table.rows, &table.profiles, &table.kinds));
+        }
         table
+    }
+
+    /// The number of distinct combinations of values in these columns.
+    pub(super) fn distinct(&self, places: &[u32]) -> usize {
+        let cells = |row| places.iter().map(|place| cell(row, *place)).collect::<Vec<_>>();
+        self.rows.iter().map(cells).collect::<BTreeSet<_>>().len()
+    }
+
+    /// Whether two columns group the rows alike, as a product's id and its name do.
+    pub(super) fn determine_each_other(&self, one: u32, other: u32) -> bool {
+        /// Fewer rows agree by chance.
+        const MIN_ROWS: usize = 10;
+        let [first, second] = [one, other].map(|place| &self.profiles[place as usize]);
+        self.rows.len() >= MIN_ROWS
+            && first.distinct > 1
+            && first.distinct == second.distinct
+            && self.distinct(&[one, other]) == self.distinct(&[one])
+    }
+
+    /// Whether the rows describe events, and so are not the parts of a key: they have a time, a reading, prose or many fields.
+    pub(super) fn has_events(&self) -> bool {
+        const MAX_KEY_PARTS: usize = 3;
+        let describes = |((_, column, profile), kind): ((u32, &Column, &Profile), &Kind)| match kind {
+            Kind::Id | Kind::Category => column.name.contains('.'),
+            Kind::Measure => !column.name.is_empty() || profile.integers.is_none(),
+            Kind::Time | Kind::Prose => true,
+        };
+        let is_table = self.columns.len() > 2 || self.columns.len() == 2 && !self.columns[0].name.is_empty();
+        self.columns.len() > MAX_KEY_PARTS || is_table && self.iter().zip(&self.kinds).any(describes)
     }
 
     /// Each column with its position and profile.
@@ -100,6 +140,10 @@ impl SampleTable {
             columns: (0..count).map(|place| self.reference(place)).collect(),
         })
     }
+}
+
+fn cell(row: &Row, place: u32) -> Option<&String> {
+    row.get(place as usize)?.as_ref()
 }
 
 /// The first few different values.

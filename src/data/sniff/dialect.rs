@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 
 use super::{
     compound::is_one_value,
-    head::{Head, is_packed},
+    head::{FORMAT_ROWS, Head, is_packed},
     lines::{has_counted_items, is_grid, is_list, is_named, record},
     sample::Sample,
 };
@@ -185,7 +185,7 @@ impl Head {
     }
 
     fn try_form(&self, form: Form) -> Sample {
-        self.sample(&form.into(), Vec::new())
+        self.sample(&form.into(), Vec::new(), FORMAT_ROWS)
     }
 }
 

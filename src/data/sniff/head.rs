@@ -16,13 +16,16 @@ use crate::data::{
 /// The number of lines that decide the format: a table may follow a long query.
 const LINES: usize = 50;
 
+/// The number of rows that show whether a format fits. The columns of a table are profiled from all rows of the head.
+pub(super) const FORMAT_ROWS: usize = 1_000;
+
 pub(super) struct Head {
     pub(super) encoding: Encoding,
     pub(super) text: Vec<u8>,
     /// Where the rows are, if the input is a JSON document that contains them.
     pub(super) location: Option<Location>,
     /// Whether the last line is a row: the input ends here, or has no other line.
-    is_complete: bool,
+    pub(super) is_complete: bool,
 }
 
 /// The text from its first line of data on.
@@ -90,8 +93,8 @@ impl Head {
     }
 
     /// The first rows in this dialect. Fields that are not in `names` are added after them.
-    pub(super) fn sample(&self, dialect: &Dialect, names: Vec<String>) -> Sample {
-        let mut sample = Sample::default();
+    pub(super) fn sample(&self, dialect: &Dialect, names: Vec<String>, max_rows: usize) -> Sample {
+        let mut sample = Sample { max_rows, ..Sample::default() };
         let mut reader = Reader::exploring(dialect.clone(), names);
         for piece in self.text.chunks(self.text.len().max(HEAD) / 16) {
             reader.feed(piece, &mut sample);

@@ -15,6 +15,9 @@ use crate::data::{
 /// Fewer rows do not show the shape of a column.
 const MIN_ROWS_FOR_SHAPE: usize = 3;
 
+/// Among this many rows, a row of data would have a word that occurs again.
+const MIN_ROWS_FOR_NOVELTY: usize = 20;
+
 /// What the first row is, from certainly data to certainly a header.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum FirstRow {
@@ -69,6 +72,7 @@ impl FirstRow {
             (may_be_key, Self::ProbablyHeader),
             (names_key || count(|cell| cell.stands_out) > 1, Self::Header),
             (contrasts > 0 && (names_entity || is_table && known > 0), Self::Header),
+            (is_table && names_entity && only_words && rest.len() >= MIN_ROWS_FOR_NOVELTY, Self::Header),
             // The row has another shape than its columns.
             (
                 shows_shapes

@@ -1,153 +1,152 @@
-//! Ranks the columns of a generic table as record keys.
+//! Ranks the columns of a generic table as record keys. The first is the key, and the next are compared with it.
 
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 
-use super::{
-    columns::SampleTable,
-    profile::{Profile, ValueShape, is_index},
-    weight::Counts,
-};
+use super::{columns::SampleTable, kind::Kind, profile::Profile, weight::Counts};
 use crate::data::model::{
-    Choice, Column, Form, Sight,
-    names::{Meaning, is_credential, is_in_payload},
+    Form,
+    names::{Hint, Meaning, is_beside_change, is_credential, is_in_payload},
     values,
 };
 
 /// The most key columns that are compared.
 const MAX_CANDIDATES: usize = 3;
+/// An id with fewer values, among many more rows, is closer to a category: a vendor or a rate code.
+const FEW_VALUES: usize = 8;
 
 /// Why a column may be the key, best reason first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+pub(super) enum Rank {
     /// It is called `key`, or follows that word in every row.
     Labelled,
     NamedKey,
     /// It is unnamed, and comes first in a format that starts with the key.
     Leading,
-    NamedId,
-    KeyInPayload,
-    Text,
-    ConstantText,
-    Number,
-    /// Text whose name means something else, such as `status`.
-    OtherText,
-    /// It would be displayed and shared.
-    Credential,
-    Other,
-    RowNumber,
+    Id,
+    /// The input may be sorted by it.
+    IdWithFewValues,
+    Category,
+    Constant,
+    /// It would be displayed and shared, is mostly null, or is not about the record itself.
+    Unsuitable,
+    Other(Kind),
     Empty,
 }
 
-/// Columns of one rank are ordered by their names.
-const MEANINGS: [&[Meaning]; 6] = [
-    &[Meaning::Key, Meaning::Id],
-    &[Meaning::Entity],
-    &[Meaning::Group],
-    &[Meaning::Unknown, Meaning::Unnamed],
-    &[Meaning::Value],
-    &[Meaning::Count, Meaning::Weight],
-];
+pub(super) struct Ranking<'a> {
+    table: &'a SampleTable,
+    /// The columns that have no other role, best first.
+    columns: Vec<(u32, Rank)>,
+}
 
-/// The first rule that applies gives the rank. Lower is better.
-fn rank(form: Form, table: &SampleTable, place: u32) -> (Rank, usize) {
-    let SampleTable { rows, profiles, columns } = table;
-    let (index, width) = (place as usize, columns.len());
-    let (Column { name, .. }, profile) = (&columns[index], &profiles[index]);
-    let Profile { meaning, is_number, non_null, .. } = *profile;
+/// The first rule that applies gives the rank.
+fn rank(form: Form, table: &SampleTable, index: usize) -> Rank {
+    let SampleTable { rows, profiles, columns, kinds, is_whole } = table;
+    let (name, profile, kind) = (&columns[index].name, &profiles[index], kinds[index]);
+    let Profile { meaning, non_null, distinct, .. } = *profile;
 
     // Kafka tools print the key first, and it may be constant or null for the whole sample.
-    let leads = place == 0 && name.is_empty() && matches!(form, Form::Delimited(b'\t') | Form::Record(_));
+    let leads = index == 0 && name.is_empty() && matches!(form, Form::Delimited(b'\t') | Form::Record(_));
     let may_be_partition = non_null > 0 && profile.integers.as_ref().is_some_and(|all| all.iter().all(|n| *n < 256));
-    let has_leading_ids = place == 0 && Counts { form, rows, profiles }.are_ids_in_front();
+    let has_leading_ids = index == 0 && Counts { form, rows, profiles }.are_ids_in_front();
     let is_key_label = |text: &str| text.trim().trim_end_matches(':').eq_ignore_ascii_case("key");
     let follows_label = name.is_empty() && index > 0 && profiles[index - 1].non_null > 1;
     let follows_label = follows_label && values(rows, index - 1).all(|text| is_key_label(text));
-    let varies = (non_null > 0 && !profile.is_constant()) || (leads && is_number && !may_be_partition);
-    let names_entity = matches!(meaning, Meaning::Entity | Meaning::Group | Meaning::Unknown | Meaning::Unnamed);
 
     let rules = [
-        (has_leading_ids || (leads && width == 2 && !may_be_partition), Rank::Leading),
+        (has_leading_ids || (leads && columns.len() == 2 && !may_be_partition), Rank::Leading),
         (non_null == 0 && !leads && meaning != Meaning::Key, Rank::Empty),
-        (name.is_empty() && width > 2 && is_index(rows, index), Rank::RowNumber),
-        (is_credential(name), Rank::Credential),
+        (is_credential(name), Rank::Unsuitable),
         (is_key_label(name) || follows_label, Rank::Labelled),
         (meaning == Meaning::Key && !is_in_payload(name), Rank::NamedKey),
-        (meaning == Meaning::Id && varies, Rank::NamedId),
-        (meaning == Meaning::Key && varies, Rank::KeyInPayload),
-        (matches!(meaning, Meaning::Key | Meaning::Id), Rank::ConstantText),
-        (names_entity && !is_number, if varies { Rank::Text } else { Rank::ConstantText }),
-        (names_entity && varies, Rank::Number),
-        (!is_number && varies, Rank::OtherText),
+        (kind > Kind::Category, Rank::Other(kind)),
+        (
+            !leads && 4 * non_null < rows.len() || is_beside_change(name, columns.iter().map(|other| &*other.name)),
+            Rank::Unsuitable,
+        ),
+        (profile.is_constant() && (*is_whole || kind == Kind::Category), Rank::Constant),
+        (kind == Kind::Category, Rank::Category),
+        (distinct < FEW_VALUES && non_null > FEW_VALUES * FEW_VALUES, Rank::IdWithFewValues),
     ];
-    let rank = rules.into_iter().find(|(applies, _)| *applies).map_or(Rank::Other, |(_, rank)| rank);
-    (rank, MEANINGS.iter().position(|group| group.contains(&meaning)).unwrap_or(MEANINGS.len()))
+    rules.into_iter().find(|(applies, _)| *applies).map_or(Rank::Id, |(_, rank)| rank)
 }
 
-/// The best key among the columns that have no other role. Of equals, the first wins.
-pub(super) fn best(form: Form, table: &SampleTable, taken: [Option<u32>; 2]) -> Option<u32> {
-    let free = (0..table.columns.len() as u32).filter(|place| !taken.contains(&Some(*place)));
-    free.min_by_key(|place| rank(form, table, *place))
-}
-
-/// A column that is as plausible as the key, or that has neither a name nor a role.
-pub(super) fn runner_up(form: Form, table: &SampleTable, choice: &Choice, sight: Option<Sight>) -> Option<u32> {
-    let (key, key_column, key_profile) = table.iter().nth(*choice.columns.first()? as usize)?;
-    let metadata = sight.map(|sight| sight.columns()).unwrap_or_default();
-    // A constant may be the topic name, and a number the partition.
-    let is_weak = key_profile.is_number || key_profile.is_constant();
-    let is_rival = |(place, column, profile): &(u32, &Column, &Profile)| {
-        if *place == key || profile.non_null == 0 && *place > 0 && !is_weak {
-            return false;
-        }
-        let is_free = Some(*place) != choice.weight && !metadata.contains(&Some(*place));
-        if key_column.name.is_empty() {
-            // Numbers before the key may be ids as well as counts or partitions.
-            return column.name.is_empty() && (*place == 0 || is_free && (!profile.is_number || is_weak));
-        }
-        let varies_instead = key_profile.is_constant()
-            && key_profile.meaning != Meaning::Key
-            && !profile.is_number
-            && profile.distinct > 1;
-        // The sample may be too short to show that the column varies.
-        let is_named_alike =
-            profile.meaning == key_profile.meaning && (profile.meaning == Meaning::Id || profile.non_null == 0);
-        is_free && (varies_instead || is_named_alike || rank(form, table, *place) <= rank(form, table, key))
-    };
-    table.iter().find(is_rival).map(|(place, ..)| place)
-}
-
-/// The key and the other columns that are worth comparing with it, in input order; empty if there are no others.
-///
-/// Columns with repeated values come first, since only they keep any records in order. Among them, more values spread better.
-pub(super) fn candidates(table: &SampleTable, choice: &Choice) -> Vec<u32> {
-    let [key] = choice.columns[..] else { return Vec::new() };
-    let has_own_name = |place: u32| {
-        let name = &table.columns[place as usize].name;
-        !name.is_empty() && table.columns.iter().filter(|other| other.name == *name).count() == 1
-    };
-    let is_candidate = |(place, column, profile): &(u32, &Column, &Profile)| {
-        let is_measure = matches!(profile.meaning, Meaning::Count | Meaning::Weight | Meaning::Other);
-        let identifies = match profile.shape {
-            Some(ValueShape::Date | ValueShape::Prose) => false,
-            _ if profile.is_number || profile.shape == Some(ValueShape::Number) => {
-                profile.integers.is_some() && !profile.is_time() && !is_measure
-            }
-            _ => true,
-        };
-        ![Some(key), choice.weight].contains(&Some(*place))
-            && identifies
-            && profile.distinct > 1
-            && 2 * profile.non_null > table.rows.len()
-            && has_own_name(*place)
-            && !is_credential(&column.name)
-    };
-    let mut others: Vec<_> = table.iter().filter(is_candidate).collect();
-    if others.is_empty() || !has_own_name(key) {
-        return Vec::new();
+impl<'a> Ranking<'a> {
+    pub fn of(form: Form, table: &'a SampleTable, taken: [Option<u32>; 2]) -> Self {
+        let free = (0..table.columns.len() as u32).filter(|place| !taken.contains(&Some(*place)));
+        let mut columns: Vec<_> = free.map(|place| (place, rank(form, table, place as usize))).collect();
+        // Of equals, the first in the input wins.
+        columns.sort_by_key(|&(place, rank)| {
+            let (column, profile) = (&table.columns[place as usize], &table.profiles[place as usize]);
+            let hint = Hint::of(&column.name);
+            (rank, profile.is_constant(), hint, hint > Hint::Entity && profile.is_number)
+        });
+        Self { table, columns }
     }
-    others.sort_by_key(|(_, _, profile)| (profile.distinct == profile.non_null, Reverse(profile.distinct)));
-    let mut all: Vec<u32> = others.iter().take(MAX_CANDIDATES - 1).map(|(place, ..)| *place).chain([key]).collect();
-    all.sort_unstable();
-    all
+
+    pub fn best(&self) -> Option<u32> {
+        self.columns.first().map(|(place, _)| *place)
+    }
+
+    fn rank_of(&self, column: u32) -> Option<Rank> {
+        self.columns.iter().find(|(place, _)| *place == column).map(|(_, rank)| *rank)
+    }
+
+    /// Whether there is a choice, and neither the format nor the key's name makes it.
+    pub fn is_guess(&self) -> bool {
+        let [(key, rank), (_, other), ..] = self.columns[..] else { return false };
+        let is_named = Hint::of(&self.table.columns[key as usize].name) <= Hint::Entity;
+        rank > Rank::Leading && other != Rank::Empty && !is_named
+    }
+
+    /// The next best column, if the best has nothing that sets it apart. `metadata` has the columns of a record's partition and offset.
+    pub fn runner_up(&self, metadata: [Option<u32>; 4]) -> Option<u32> {
+        let (&(key, rank), others) = self.columns.split_first()?;
+        let Self { table, .. } = self;
+        let is_unnamed = |place: u32| table.columns[place as usize].name.is_empty();
+        let is_rival = |&&(place, other): &&(u32, Rank)| {
+            let (is_free, profile) = (!metadata.contains(&Some(place)), &table.profiles[place as usize]);
+            if !is_unnamed(key) {
+                let are_named_key = rank <= Rank::NamedKey && profile.meaning == Meaning::Key && other <= rank;
+                return is_free && (are_named_key || rank >= Rank::Constant && other != Rank::Empty);
+            }
+            // Numbers before the key may be ids as well as counts or partitions.
+            let is_weak = table.profiles[key as usize].is_number || rank >= Rank::Constant;
+            let is_settled = table.has_events() && matches!(rank, Rank::Id | Rank::IdWithFewValues);
+            !is_settled
+                && is_unnamed(place)
+                && (place == 0 || is_free && (is_weak || !profile.is_number && other != Rank::Empty))
+        };
+        others.iter().filter(is_rival).map(|(place, _)| *place).min()
+    }
+
+    /// The key and the columns that are worth comparing with it, in input order; empty if there are no others.
+    pub fn candidates(&self, key: u32) -> Vec<u32> {
+        let Self { table, .. } = self;
+        let name = |place: u32| &table.columns[place as usize].name;
+        let has_own_name = |place: u32| {
+            name(place).is_empty() || table.columns.iter().filter(|other| other.name == *name(place)).count() == 1
+        };
+        let last = if table.is_whole { Rank::Category } else { Rank::Constant };
+        let is_candidate = |&&(place, rank): &&(u32, Rank)| {
+            // Without a header, only an id shows that the input is a table of events.
+            let is_known = !name(place).is_empty() || table.has_events() && table.kinds[place as usize] == Kind::Id;
+            place != key && rank <= last && is_known && has_own_name(place)
+        };
+        let mut others: Vec<_> = self.columns.iter().filter(is_candidate).collect();
+        // Only repeated values keep any records in order.
+        others.sort_by_key(|(place, rank)| {
+            let profile = &table.profiles[*place as usize];
+            (*rank.max(&Rank::Id), profile.is_unique(), Reverse(*rank == Rank::Category && profile.distinct > 2))
+        });
+        let mut all = Vec::from([key]);
+        for (place, _) in others {
+            if all.len() < MAX_CANDIDATES && !all.iter().any(|chosen| table.determine_each_other(*chosen, *place)) {
+                all.push(*place);
+            }
+        }
+        all.sort_unstable();
+        if all.len() > 1 && has_own_name(key) && self.rank_of(key).is_some() { all } else { Vec::new() }
+    }
 }

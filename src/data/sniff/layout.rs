@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 
 use super::{
-    head::Head,
+    head::{FORMAT_ROWS, Head},
     header::{FirstRow, titles},
 };
 use crate::data::{
@@ -27,7 +27,8 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn of(head: &Head, mut dialect: Dialect, options: &Options) -> Self {
         let form = dialect.form;
-        let mut sample = head.sample(&dialect, Vec::new());
+        let max_rows = if matches!(form, Form::Lines | Form::Raw) { FORMAT_ROWS } else { usize::MAX };
+        let mut sample = head.sample(&dialect, Vec::new(), max_rows);
         if form.is_json() {
             // Only the leaves of nested objects are columns so far, but a key may be a whole object.
             let field = key_field(&sample.names);
@@ -48,7 +49,7 @@ impl Layout {
             }
             dialect.compact = field.is_some();
             if names.len() > sample.names.len() {
-                sample = head.sample(&dialect, names);
+                sample = head.sample(&dialect, names, max_rows);
             }
         }
         let titles = match form {

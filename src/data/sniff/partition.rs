@@ -63,11 +63,19 @@ pub(super) fn metadata_columns(
     let is_sorted = profile.distinct > 2 && profile.is_sorted(|one, other| one < other);
     // A key is in few partitions, even with several producers.
     let is_scattered = keys.non_null == rows.len() && profile.distinct > 4 * keys.distinct;
-    (offset.is_some() || !is_sorted && !is_scattered).then_some(Sight { key, partition: *partition, offset, time })
+    // Records have no other numbers, but events do.
+    let has_other_numbers =
+        others().any(|(place, _, profile)| profile.is_number && place != *partition && Some(place) != time);
+    (offset.is_some() || !is_sorted && !is_scattered && !has_other_numbers).then_some(Sight {
+        key,
+        partition: *partition,
+        offset,
+        time,
+    })
 }
 
 /// Whether within each partition the offset goes up from record to record.
-fn goes_up(rows: &[Row], partition: u32, offset: u32) -> bool {
+pub(super) fn goes_up(rows: &[Row], partition: u32, offset: u32) -> bool {
     let number = |row: &Row, place: u32| whole(row.get(place as usize)?.as_ref()?.as_bytes());
     let mut last: BTreeMap<u64, u64> = BTreeMap::new();
     rows.iter().all(|row| match (number(row, partition), number(row, offset)) {

@@ -1,4 +1,4 @@
-//! The profile of a sampled column: its type, the shape of its values, and how many are distinct. The rules for roles read only this.
+//! The profile of a sampled column: its type, and how many are distinct. The rules for roles read only this.
 
 use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
@@ -63,7 +63,6 @@ pub(super) struct Profile {
     pub meaning: Meaning,
     /// Whether most values are non-negative numbers.
     pub is_number: bool,
-    pub shape: Option<ValueShape>,
     pub distinct: usize,
     pub non_null: usize,
     /// The values, if all are integers.
@@ -79,11 +78,14 @@ impl Profile {
         Self {
             meaning: Meaning::of(&column.name),
             is_number: column.is_number,
-            shape: ValueShape::common(rows, place),
             distinct: values(rows, place).collect::<BTreeSet<_>>().len(),
             non_null: values(rows, place).count(),
             integers: values(rows, place).map(integer).collect(),
         }
+    }
+
+    pub const fn is_unique(&self) -> bool {
+        self.distinct == self.non_null
     }
 
     pub fn is_constant(&self) -> bool {

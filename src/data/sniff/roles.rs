@@ -2,7 +2,12 @@
 
 use alloc::vec::Vec;
 
-use super::{columns::SampleTable, key, partition::metadata_columns, weight::Counts};
+use super::{
+    columns::SampleTable,
+    key::Ranking,
+    partition::metadata_columns,
+    weight::{self, Counts},
+};
 use crate::{
     data::{
         format::Schema,
@@ -42,6 +47,8 @@ impl Chosen {
 pub(super) struct Roles {
     pub(super) choice: Choice,
     pub(super) candidates: Vec<u32>,
+    pub(super) is_key_guessed: bool,
+    pub(super) is_table: bool,
     pub(super) sight: Option<Sight>,
     pub(super) doubt: Option<Doubt>,
     /// Another column that is as plausible a key.
@@ -75,14 +82,23 @@ pub(super) fn assign(
             columns: [0, 1, 3].into_iter().take(width - 1).collect(),
             weight: if options.weight.is_some() { weight } else { Some(2) },
         };
-        return Roles { choice, candidates: Vec::new(), sight: None, doubt: None, runner_up: None, has_nulls };
+        return Roles {
+            choice,
+            candidates: Vec::new(),
+            is_key_guessed: false,
+            is_table: false,
+            sight: None,
+            doubt: None,
+            runner_up: None,
+            has_nulls,
+        };
     }
 
     let fixed_key = chosen.key.or(schema.map(|schema| schema.key));
     // Declining a weight makes that column neither a key nor a partition.
     let reserved = weight.or(detected_weight);
-    let key =
-        fixed_key.or_else(|| key::best(form, table, [reserved, chosen.partition])).or(Some(0)).filter(|_| width > 0);
+    let ranking = Ranking::of(form, table, [reserved, chosen.partition]);
+    let key = fixed_key.or_else(|| ranking.best()).or(Some(0)).filter(|_| width > 0);
     let choice = Choice { columns: key.into_iter().collect(), weight };
     let taken = Choice { weight: reserved, ..choice.clone() };
 
@@ -103,19 +119,21 @@ pub(super) fn assign(
     };
 
     let is_key_open = fixed_key.is_none() && !dialect.has_counts && !matches!(form, Form::CountFirst | Form::JsonMap);
-    let runner_up = key::runner_up(form, table, &choice, sight)
-        .filter(|place| is_key_open && ![chosen.weight, chosen.partition].contains(&Some(*place)));
+    let runner_up = ranking.runner_up(sight.map(|sight| sight.columns()).unwrap_or_default()).filter(|_| is_key_open);
     // Records from a topic already have their key.
-    let candidates = if schema.is_none() && sight.is_none() { key::candidates(table, &taken) } else { Vec::new() };
+    let is_table = schema.is_none() && sight.is_none() && width > 1 + usize::from(reserved.is_some());
+    let candidates = key.filter(|_| is_table).map(|key| ranking.candidates(key)).unwrap_or_default();
+    let is_key_guessed = is_table && is_key_open && ranking.is_guess();
     let doubt =
         doubt.filter(|doubt| weight == Some(doubt.column) && options.weight.is_none() && options.partition.is_none());
-    Roles { choice, candidates, sight, doubt, runner_up, has_nulls }
+    Roles { choice, candidates, is_key_guessed, is_table, sight, doubt, runner_up, has_nulls }
 }
 
 fn mark_weights(dialect: &Dialect, table: &mut SampleTable, schema: Option<&Schema>) -> Option<Doubt> {
-    let SampleTable { columns, profiles, rows } = table;
+    let named = weight::named_weights(table);
+    let SampleTable { columns, profiles, rows, .. } = table;
     if schema.is_none() {
-        return Counts { form: dialect.form, rows, profiles }.mark(columns, dialect.has_counts);
+        return Counts { form: dialect.form, rows, profiles }.mark(columns, &named, dialect.has_counts);
     }
     // A record counts once, unless a query has already counted them.
     for column in columns {

@@ -11,14 +11,12 @@ use crate::data::{
     },
 };
 
-/// So many rows are looked at.
-const ROWS: usize = 1_000;
-
 /// The first rows of a file.
 #[derive(Default)]
 pub(super) struct Sample {
     pub(super) rows: Vec<Row>,
     pub(super) bad: usize,
+    pub(super) max_rows: usize,
     /// The field names of formats whose rows name them.
     pub(super) names: Vec<String>,
 }
@@ -26,7 +24,7 @@ pub(super) struct Sample {
 impl Sample {
     /// Whether it takes no more rows.
     pub(super) const fn is_full(&self) -> bool {
-        self.rows.len() >= ROWS
+        self.rows.len() >= self.max_rows
     }
 
     /// Whether more rows can be read than cannot.

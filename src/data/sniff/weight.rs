@@ -1,16 +1,56 @@
-//! Finds the weight column: by its name, by the format, or by being the only number beside a key.
+//! Finds the weight column: by the format, by a name that counts records, or by rows that are totals per key.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeMap, vec::Vec};
 
-use super::profile::{Profile, is_index};
+use super::{
+    columns::SampleTable,
+    kind::Kind,
+    profile::{Profile, is_index},
+};
 use crate::data::model::{
     Column, Doubt, Form, Row,
-    names::{Meaning, is_in_payload},
+    names::{Meaning, counts_records, is_in_payload, is_quantity},
     values,
 };
 
+/// A summary has at most this many columns besides its numbers.
+const MAX_LABELS: usize = 3;
 /// A number below this may be a partition.
 const MOST_PARTITIONS: u64 = 1_000;
+
+/// Whether a column has numbers, under a name that could be that of a weight.
+pub(super) fn is_named_like_weight(column: &Column, profile: &Profile) -> bool {
+    column.is_number && !is_in_payload(&column.name) && matches!(profile.meaning, Meaning::Count | Meaning::Weight)
+}
+
+/// For each column, whether its name makes it a weight. Unless it counts records, that needs rows that are totals per key.
+pub(super) fn named_weights(table: &SampleTable) -> Vec<bool> {
+    let is_weight = |(_, column, profile): (u32, &Column, &Profile)| {
+        let is_certain = counts_records(&column.name) || column.name.eq_ignore_ascii_case("weight");
+        let is_total =
+            || !is_quantity(&column.name) && !column.name.contains('.') && are_totals(table, profile.meaning);
+        is_named_like_weight(column, profile) && (is_certain || is_total())
+    };
+    table.iter().map(is_weight).collect()
+}
+
+/// Whether the rows look like the result of grouping by a key: one row for each, with nothing but numbers beside it.
+fn are_totals(table: &SampleTable, meaning: Meaning) -> bool {
+    let columns = || table.iter().zip(&table.kinds).filter(|((_, _, profile), _)| profile.non_null > 0);
+    let places = |kinds: &[Kind]| -> Vec<u32> {
+        columns().filter(|(_, kind)| kinds.contains(kind)).map(|((place, ..), _)| place).collect()
+    };
+    let (ids, labels) = (places(&[Kind::Id]), places(&[Kind::Id, Kind::Category, Kind::Prose, Kind::Time]));
+    let is_unique = |places: &[u32]| table.distinct(places) == table.rows.len();
+    if labels.len() < 2 {
+        // With no label, the first number is the key.
+        return is_unique(if labels.is_empty() { &[0] } else { &labels });
+    }
+    // A list of things with their attributes, such as invoices with their customers, can have a total or a size.
+    let lists_things = ids.len() > 1 && ids.iter().any(|id| is_unique(&[*id]));
+    let is_dated = !places(&[Kind::Time]).is_empty();
+    meaning == Meaning::Count && labels.len() <= MAX_LABELS && !lists_things && !is_dated && is_unique(&labels)
+}
 
 /// The sample in which counts are looked for.
 pub(super) struct Counts<'a> {
@@ -21,11 +61,9 @@ pub(super) struct Counts<'a> {
 
 impl Counts<'_> {
     /// Marks the weight columns, and returns a doubt if the marked one may hold partitions. `has_counts` is for a list of counted items.
-    pub(super) fn mark(&self, columns: &mut [Column], has_counts: bool) -> Option<Doubt> {
-        for (column, profile) in columns.iter_mut().zip(self.profiles) {
-            column.is_weight = column.is_number
-                && !is_in_payload(&column.name)
-                && matches!(profile.meaning, Meaning::Count | Meaning::Weight);
+    pub(super) fn mark(&self, columns: &mut [Column], named: &[bool], has_counts: bool) -> Option<Doubt> {
+        for (column, is_weight) in columns.iter_mut().zip(named) {
+            column.is_weight = *is_weight;
         }
         if has_counts || matches!(self.form, Form::CountFirst | Form::JsonMap) {
             let place = usize::from(self.form != Form::CountFirst);
@@ -92,9 +130,9 @@ impl Counts<'_> {
     /// Whether each key always has the same number, and the numbers are not all equal.
     fn are_partitions(&self, key: usize, number: usize) -> bool {
         let pairs: Vec<_> = self.rows.iter().filter_map(|row| Some((row.get(key)?, row.get(number)?))).collect();
-        let first = |key| pairs.iter().find(|(other, _)| *other == key).map(|(_, number)| *number);
+        let of_key: BTreeMap<_, _> = pairs.iter().copied().collect();
         let several = pairs.iter().any(|(_, number)| Some(*number) != pairs.first().map(|(_, number)| *number));
-        several && pairs.iter().all(|(key, number)| first(*key) == Some(*number))
+        several && pairs.iter().all(|(key, number)| of_key[key] == *number)
     }
 
     /// Whether two unnamed columns are numeric ids followed by text.

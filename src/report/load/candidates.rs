@@ -16,6 +16,7 @@ use crate::{
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "independent findings")]
 pub struct KeyCandidate {
     /// The column's name.
     pub column: String,
@@ -25,6 +26,10 @@ pub struct KeyCandidate {
     pub distinct: u32,
     /// Whether every value occurs once, so that this key orders no records.
     pub is_unique: bool,
+    /// Whether it holds ids, rather than categories, times or measures. Only an id is recommended as the key.
+    pub is_id: bool,
+    /// Whether it has too many distinct values to count in memory. Its numbers then leave out the later ones.
+    pub is_incomplete: bool,
     /// Whether a partition would be hot; `None` if there are too few records to tell, or the key does not determine the partition.
     pub is_hot: Option<bool>,
     /// The load of topic [`of`](super::LoadReport::of) with this key, without its rows. Only the present key is salted.
@@ -47,8 +52,13 @@ pub(in crate::report) fn report(scenario: &Scenario, id: TopicId, budget: &Budge
             column: table.columns().concat(),
             is_key,
             distinct: distinct as u32,
-            is_unique: load.is_unique,
-            is_hot: load.skew().filter(|_| !load.is_small_sample).map(|skew| skew != Skew::Even),
+            is_unique: load.is_unique && !table.notes.is_incomplete,
+            is_id: !table.notes.is_not_id,
+            is_incomplete: table.notes.is_incomplete,
+            is_hot: load
+                .skew()
+                .filter(|_| !load.is_small_sample && !table.notes.is_incomplete)
+                .map(|skew| skew != Skew::Even),
             load,
         });
     }
@@ -57,11 +67,12 @@ pub(in crate::report) fn report(scenario: &Scenario, id: TopicId, budget: &Budge
 
 #[cfg(feature = "say")]
 impl super::LoadReport {
-    /// The candidate with the least skew, if that is clearly less than the present key's.
+    /// The id with the least skew, if that is clearly less than the present key's.
     pub(crate) fn better_candidate(&self) -> Option<&KeyCandidate> {
         let skew = |candidate: &KeyCandidate| candidate.load.max_over_mean;
         let present = skew(self.candidates.iter().find(|candidate| candidate.is_key)?);
-        let better = self.candidates.iter().filter(|one| crate::report::fix::is_clearly_lower(skew(one), present));
+        let better = self.candidates.iter().filter(|one| one.is_id && !one.is_incomplete);
+        let better = better.filter(|one| crate::report::fix::is_clearly_lower(skew(one), present));
         better.min_by(|one, other| skew(one).unwrap_or_default().total_cmp(&skew(other).unwrap_or_default()))
     }
 }

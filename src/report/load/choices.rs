@@ -124,12 +124,13 @@ fn current_key(scenario: &Scenario, topic: &Topic) -> Keyed {
     salted(&scenario.columns_of(topic), topic.keyed.salt, SaltScope::of(&topic.keyed))
 }
 
-/// Each single column or candidate, the first two columns together, and topic A's key with each of the [`SALTS`].
+/// Each single column or candidate id, the first two columns together, and topic A's key with each of the [`SALTS`].
 fn alternative_keys(scenario: &Scenario, key_a: &Keyed) -> Vec<Keyed> {
     let column_names = scenario.data.columns();
     let input_rows = scenario.data.len();
     let mut keys: Vec<Keyed> = column_names.iter().map(|name| unsalted(core::slice::from_ref(name))).collect();
-    keys.extend(scenario.data.candidates().into_iter().map(|table| unsalted(table.columns())));
+    let ids = scenario.data.candidates().into_iter().filter(|table| table.notes.can_be_recommended());
+    keys.extend(ids.map(|table| unsalted(table.columns())));
     if input_rows <= MAX_ROWS_FOR_COMPOSITE_KEY
         && let Some(first_two_columns) = column_names.get(..2)
     {

@@ -41,22 +41,6 @@ fn a_first_row_of_another_shape_is_a_header() {
 }
 
 #[test]
-fn candidates_come_from_the_values() {
-    let row = |n: u32| {
-        format!("o-{n},2026-03-{:02},{}.50,w{},{},please leave it at door {n},tok{n},eu\n", n % 28 + 1, n, n % 3, n % 7)
-    };
-    let input =
-        "order_id,when,paid,xyzzy,lane,remark,api_token,site\n".to_owned() + &(0..40).map(row).collect::<String>();
-    let shape = look(input.as_bytes());
-    assert_eq!(names(&shape, shape.candidates()), ["order_id", "xyzzy", "lane"]);
-
-    let mut options = Options::default();
-    options.set("key", "site");
-    let shape = sniff(input.as_bytes(), &options).unwrap();
-    assert_eq!(names(&shape, shape.candidates()), ["xyzzy", "lane", "site"]);
-}
-
-#[test]
 fn lists_weights_and_records_have_no_candidates() {
     for input in ["a\nb\n", "tenant,count\na,5\nb,7\n", "key,partition,region\na,0,eu\nb,1,us\n", "a,eu\nb,us\nc,eu\n"]
     {

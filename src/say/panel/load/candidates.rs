@@ -5,13 +5,29 @@ use alloc::format;
 use crate::{
     report::{kind::Skew, load::KeyCandidate},
     say::{
-        Sentence, Text, Voice,
+        Sentence, Text, Voice, conditional,
         table::{Cell, Highlight, Row, Table, TableBuilder},
     },
 };
 
+/// A column without a name has its number instead.
+fn column(voice: &Voice, name: &str) -> Text {
+    if !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit()) {
+        return voice.message_with("candidates.column", &values![n = name]);
+    }
+    voice.words.short_key(Some(&crate::report::label(name.as_bytes())))
+}
+
 fn name(voice: &Voice, candidate: &KeyCandidate) -> Text {
-    voice.words.short_key(Some(&crate::report::label(candidate.column.as_bytes())))
+    column(voice, &candidate.column)
+}
+
+/// Names the key column before a headline, if there is a choice that the user has not made.
+pub(super) fn under_key_column(voice: &Voice, lead: Text) -> Text {
+    let load = &voice.report.load;
+    let compared = load.candidates.iter().find(|candidate| candidate.is_key).map(|candidate| &candidate.column);
+    let Some(name) = compared.or(load.guessed_column.as_ref()) else { return lead };
+    conditional::under(voice, voice.message_with("candidates.keyedBy", &values![column = column(voice, name)]), &lead)
 }
 
 /// What the present key does, and what the best other column would change; `None` without candidates.
@@ -26,7 +42,7 @@ pub(super) fn sentence(voice: &Voice, skew: Skew, cause: Text) -> Option<Sentenc
     }
     let values = values![column = name(voice, present), share = voice.percent(present.load.busiest_share)];
     if skew == Skew::Even {
-        let order = if present.load.is_unique { "candidates.unique" } else { "candidates.order" };
+        let order = if present.is_unique { "candidates.unique" } else { "candidates.order" };
         return Some(Sentence::new(voice.message_with("candidates.even", &values), voice.message_with(order, &values)));
     }
     let rest = load.better_candidate().map_or(cause, |other| {
@@ -35,7 +51,7 @@ pub(super) fn sentence(voice: &Voice, skew: Skew, cause: Text) -> Option<Sentenc
             column = name(voice, present),
             share = voice.percent(other.load.busiest_share),
         ];
-        voice.message_with(if other.load.is_unique { "candidates.better.unique" } else { "candidates.better" }, &values)
+        voice.message_with(if other.is_unique { "candidates.better.unique" } else { "candidates.better" }, &values)
     });
     Some(Sentence::new(voice.message_with("candidates.hot", &values), rest))
 }
@@ -58,7 +74,11 @@ pub(super) fn table(table: &TableBuilder) -> Table {
             Some(_) => super::skew_label(voice, load),
             None => voice.plain_message("candidates.undecided"),
         };
-        let order = if load.is_unique { "candidates.noOrder" } else { "choices.orderPer" };
+        let order = match candidate {
+            KeyCandidate { is_incomplete: true, .. } => "candidates.card.incomplete",
+            KeyCandidate { is_unique: true, .. } => "candidates.noOrder",
+            _ => "choices.orderPer",
+        };
         let order = voice.message_with(order, &values![key = name.plain()]);
         let marked =
             if *is_key { format!("{} ({})", name.plain(), voice.plain_message("choices.now")) } else { name.plain() };

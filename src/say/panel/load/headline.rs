@@ -47,7 +47,12 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
             Sentence::new(lead(voice, hotter, skew), empty_key::explanation(voice))
         }
         LoadAnswer::Measured(skew) => super::candidates::sentence(voice, skew, cause(voice, hotter, skew))
-            .unwrap_or_else(|| Sentence::new(lead(voice, hotter, skew), cause(voice, hotter, skew))),
+            .unwrap_or_else(|| {
+                Sentence::new(
+                    super::candidates::under_key_column(voice, lead(voice, hotter, skew)),
+                    cause(voice, hotter, skew),
+                )
+            }),
     };
     // Adds the editable partition counts, and describes the key that the user has selected, if any.
     super::with_neighbours(voice, headline::with_counts_and_pin(voice, sentence))

@@ -1,0 +1,163 @@
+//! The kinds of a table's columns, and the key, candidates and weight that follow from them.
+
+use copartition::{
+    data::{Choice, Options, Shape, look, sniff, warnings},
+    report::{Report, report},
+    say::{Voice, Words},
+    scenario::{Lang, Table, link},
+};
+
+use super::gather;
+
+fn table(header: &str, rows: u32, row: impl Fn(u32) -> String) -> String {
+    let header = Some(header.to_owned()).filter(|header| !header.is_empty());
+    header.into_iter().chain((0..rows).map(row)).map(|line| line + "\n").collect()
+}
+
+/// A number from `first` that looks random, and is one of `count`.
+const fn scattered(row: u32, first: u32, count: u32) -> u32 {
+    first + (row.wrapping_mul(2_654_435_761) >> 8) % count
+}
+
+fn name(shape: &Shape, column: u32) -> String {
+    Some(shape.columns[column as usize].name.clone())
+        .filter(|name| !name.is_empty())
+        .unwrap_or_else(|| (column + 1).to_string())
+}
+
+/// The key, `*weight`, `+` each other candidate, and `!` each warning.
+fn summary(input: &str) -> String {
+    let shape = look(input.as_bytes());
+    let Choice { columns, weight } = shape.proposal();
+    let others = shape.candidates().iter().filter(|column| **column != columns[0]);
+    let found = warnings(&shape, &gather(input.as_bytes(), &shape, &shape.proposal(), 4096));
+    let mut words = vec![name(&shape, columns[0])];
+    words.extend(weight.map(|column| format!("*{}", name(&shape, column))));
+    words.extend(others.map(|column| format!("+{}", name(&shape, *column))));
+    words.extend(found.iter().map(|warning| format!("!{}", warning.kind.id())));
+    words.join(" ")
+}
+
+#[test]
+fn a_row_is_one_record_unless_its_name_or_the_rows_say_otherwise() {
+    let repeated = |n: u32| format!("t-{},{}", n % 5, scattered(n, 1, 90));
+    let totals = |n: u32| format!("t-{n},{}", scattered(n, 1, 90));
+    for weight in ["count", "records", "record_count", "COUNT(*)", "weight", "jumlah", "msgs_per_day"] {
+        assert_eq!(summary(&table(&format!("tenant,{weight}"), 30, repeated)), format!("tenant *{weight}"));
+    }
+    for weight in ["orders", "total", "traffic", "peak_rps"] {
+        assert_eq!(summary(&table(&format!("tenant,{weight}"), 30, totals)), format!("tenant *{weight}"));
+    }
+    for measure in ["average_rpm", "volume", "total"] {
+        assert_eq!(summary(&table(&format!("tenant,{measure}"), 30, repeated)), "tenant");
+    }
+    assert_eq!(summary(&table("tenant,quantity", 30, totals)), "tenant !weight-unused");
+    let invoice = |n: u32| format!("{},{},{}", 7001 + n, scattered(n, 1, 12), scattered(n, 5, 90));
+    assert_eq!(summary(&table("InvoiceId,CustomerId,Total", 40, invoice)), "InvoiceId +CustomerId !weight-unused");
+    let trip = |n: u32| format!("c-{},2026-03-01 10:{:02}:00,{}", n % 9, n % 60, 1 + n % 4);
+    assert_eq!(summary(&table("cab,start,passenger_count", 40, trip)), "cab");
+    assert_eq!(summary(&table("", 30, |n| format!(r#"{{"item":{{"id":{n},"weight":1.5}}}}"#))), "item.id");
+}
+
+#[test]
+fn times_measures_and_prose_are_never_candidates() {
+    let others: [fn(u32) -> String; 11] = [
+        |n| format!("2026-03-{:02}", 1 + n % 28),
+        |n| format!("{:02}/03/2026", 1 + n % 28),
+        |n| format!("3/{}/26 8:05", 1 + n % 28),
+        |n| format!("Mar {} 2026", 1 + n % 28),
+        |n| format!("{:02}:15:00", n % 24),
+        |n| format!("202603{:02}", 1 + n % 28),
+        |n| (1_790_000_000 + n % 7).to_string(),
+        |n| format!("{}.50", n % 9),
+        |n| format!("-{}", n % 9),
+        |n| scattered(n, 1800, 900).to_string(),
+        |n| format!("please leave it at door {}", n % 5),
+    ];
+    for other in others {
+        let input = table("xyzzy,depot", 60, |n| format!("{},d-{}", other(n), scattered(n, 1, 11)));
+        assert_eq!(summary(&input), "depot", "{}", other(0));
+    }
+}
+
+#[test]
+fn an_id_outranks_a_category() {
+    let kind = |n: u32| ["view", "view", "save", "pay"][n as usize % 4];
+    let member = |n| scattered(n, 500_000, 40);
+    assert_eq!(summary(&table("action,xyzzy", 90, |n| format!("{},{}", kind(n), member(n)))), "xyzzy +action");
+    let nested = |n| format!(r#"{{"type":"{}","data":{{"member_id":{}}}}}"#, kind(n), member(n));
+    assert_eq!(summary(&table("", 90, nested)), "data.member_id +type");
+    let unnamed = |n| format!("{},{},{},{}", member(n), scattered(n + 7, 2_000_000, 60), kind(n), 1_790_000_000 + n);
+    assert_eq!(summary(&table("", 90, unnamed)), "1 +2");
+    let ratings =
+        |n| format!("{}\t{}\t{}\t{}", scattered(n, 1, 900), scattered(n + 7, 1, 1600), 1 + n % 5, 1_790_000_000 + n);
+    assert_eq!(summary(&table("", 90, ratings)), "1 +2");
+    let vendors = |n| format!("{},{}", 1 + n % 2, scattered(n, 1, 50));
+    assert_eq!(summary(&table("VendorID,ZoneID", 90, vendors)), "ZoneID +VendorID");
+}
+
+#[test]
+fn of_columns_that_determine_each_other_one_is_compared() {
+    let row = |n: u32| format!("o-{n},{},p{}x,tok{n},w{}", 10 + n % 9, n % 9, n % 4);
+    let input = table("order_id,product_id,sku,api_token,lane", 40, row);
+    assert_eq!(summary(&input), "order_id +product_id +lane");
+    let mut options = Options::default();
+    options.set("key", "sku");
+    assert_eq!(sniff(input.as_bytes(), &options).unwrap().candidates(), [0, 2, 4]);
+}
+
+#[test]
+fn a_column_that_is_constant_in_the_head_may_be_the_sort_order() {
+    let row = |symbol: &str, n: u32| format!("{symbol},{}", ["buy", "sell"][n as usize % 2]);
+    let sorted = |first: u32| table("symbol,side", first + 50, |n| row(if n < first { "AAQ" } else { "BBX" }, n));
+    assert_eq!(summary(&sorted(2_000)), "symbol +side");
+    assert_eq!(summary(&sorted(40_000)), "symbol +side");
+    assert_eq!(summary(&table("symbol,side", 50, |n| row("AAQ", n))), "side");
+}
+
+#[test]
+fn only_lines_that_could_be_one_key_get_a_warning() {
+    assert_eq!(summary(&table("", 20, |n| format!(r#"{{"id":"L-{n}","battery":3.{n}}}"#))), "id");
+    assert_eq!(summary(&table("", 20, |n| format!(r#"{{"id":{n}}}"#))), "id !whole-line");
+    assert_eq!(summary(&table("", 20, |n| format!("dock{}:gate {n} opened", n % 5))), "1 !key-and-value");
+    assert_eq!(summary(&table("", 20, |n| format!("dock{}:gate{n}", n % 5))), "1");
+}
+
+/// The Load report of a table with its candidates, or with only its key.
+fn load(input: &str) -> Report {
+    let shape = look(input.as_bytes());
+    let key = shape.proposal().columns[0];
+    let read = |column: &u32| gather(input.as_bytes(), &shape, &Choice { columns: vec![*column], weight: None }, 4096);
+    let columns = if shape.candidates().is_empty() { &[key] } else { shape.candidates() };
+    let tables = columns.iter().map(|column| Table::from_bytes(&read(column).to_bytes()).unwrap()).collect();
+    let table = Table::from_candidates(tables, columns.iter().position(|column| *column == key).unwrap()).unwrap();
+    report(
+        &link::read_with("v1:origin=own&topics=1&a=4&a.client=java&panel=load", Some((table.into(), Vec::new())), None)
+            .0,
+        Vec::new(),
+    )
+}
+
+fn said(report: &Report) -> String {
+    let voice = Voice::new(report, &Words::of(Lang::En));
+    voice.verdict().fixes.iter().fold(voice.sentence().plain(), |text, fix| format!("{text} {}", fix.title))
+}
+
+#[test]
+fn only_an_id_is_recommended_as_the_key() {
+    let cities =
+        ["leeds", "hull", "york", "bath", "ely", "derby", "truro", "wells", "ripon", "perth", "luton", "dover"];
+    let store = |n: u32| if n.is_multiple_of(10) { 2 + n % 90 } else { 1 };
+    let by_city = said(&load(&table("store_id,city", 600, |n| format!("S-{},{}", store(n), cities[n as usize % 12]))));
+    assert!(by_city.starts_with("Keying by store_id") && !by_city.contains("city"), "{by_city}");
+    let by_till = said(&load(&table("store_id,till_id", 600, |n| format!("S-{},{}", store(n), n % 97))));
+    assert!(by_till.contains("Keying by till_id lowers"), "{by_till}");
+}
+
+#[test]
+fn the_headline_names_a_key_column_that_was_guessed() {
+    let row = |n: u32| format!("{},{}.5", if n.is_multiple_of(10) { "buy" } else { "pv" }, n % 7);
+    let guessed = said(&load(&table("action,price", 200, row)));
+    assert!(guessed.starts_with("Keyed by action, "), "{guessed}");
+    assert!(!said(&load(&table("user_id,price", 200, row))).contains("Keyed by"));
+}
