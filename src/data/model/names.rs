@@ -150,7 +150,7 @@ pub(crate) fn counts_records(name: &str) -> bool {
     };
     let is_count = |word: &String| has(RECORD_COUNTS, word);
     let is_whole = words.iter().any(is_count) && words.iter().all(|word| is_count(word) || is_filler(word));
-    is_count_function(name) || !name.contains('.') && is_whole
+    is_count_function(name) || words == ["n"] || !name.contains('.') && is_whole
 }
 
 fn is_count_function(name: &str) -> bool {
@@ -197,6 +197,9 @@ impl Hint {
         match (hints.next().flatten(), hints.find_map(|hint| hint)) {
             _ if is_made_up(path) => Self::None,
             _ if Metadata::of(path) == Some(Metadata::Partition) => Self::Index,
+            _ if words.iter().any(|word| word == "per") => Self::Measure,
+            // Anything has a name.
+            _ if words == ["name"] => Self::None,
             _ if words.len() > 1 && has(IDS, &words[0]) => Self::Id,
             // `order_number`, `country_code` and `city_name` stand for their noun.
             (_, Some(noun @ (Self::Entity | Self::Group)))

@@ -10,7 +10,7 @@ use crate::data::{
     format::envelope::padded_base64,
     model::{
         Form, Options, Shape, Warning, WarningKind as Kind,
-        names::{Meaning, Metadata, is_in_payload},
+        names::{Meaning, Metadata},
         values,
     },
     text::{
@@ -222,7 +222,7 @@ impl Evidence<'_> {
                 && !profile.is_time()
                 && !matches!(profile.meaning, Meaning::Key | Meaning::Id)
                 && Metadata::of(&column.name).is_none()
-                && !is_in_payload(&column.name)
+                && !column.name.contains('.')
                 && !(*place == 0 && is_index(&table.rows, 0));
             let may_count = match (is_named_like_weight(column, profile), column.name.is_empty()) {
                 (true, _) => keys.is_unique() || profile.meaning == Meaning::Count,

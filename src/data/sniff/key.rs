@@ -109,11 +109,13 @@ impl<'a> Ranking<'a> {
             let (is_free, profile) = (!metadata.contains(&Some(place)), &table.profiles[place as usize]);
             if !is_unnamed(key) {
                 let are_named_key = rank <= Rank::NamedKey && profile.meaning == Meaning::Key && other <= rank;
-                return is_free && (are_named_key || rank >= Rank::Constant && other != Rank::Empty);
+                let is_weak = rank >= Rank::Constant && Hint::of(&table.columns[key as usize].name) > Hint::Entity;
+                return is_free && (are_named_key || is_weak && other != Rank::Empty);
             }
             // Numbers before the key may be ids as well as counts or partitions.
             let is_weak = table.profiles[key as usize].is_number || rank >= Rank::Constant;
-            let is_settled = table.has_events() && matches!(rank, Rank::Id | Rank::IdWithFewValues);
+            let is_settled =
+                metadata == [None; 4] && table.has_events() && matches!(rank, Rank::Id | Rank::IdWithFewValues);
             !is_settled
                 && is_unnamed(place)
                 && (place == 0 || is_free && (is_weak || !profile.is_number && other != Rank::Empty))

@@ -81,6 +81,12 @@ fn of_integers(hint: Hint, rows: &[Row], profiles: &[Profile], before: &[Kind]) 
         Hint::Code => profile.distinct > MAX_CATEGORIES || is_long,
         _ if profile.meaning != Meaning::Unnamed => is_long && has_fixed_length,
         _ if profiles.len() > 2 && is_index(rows, place) => false,
+        // Unix time before 2001 has nine digits.
+        _ if place > 0
+            && profile.integers.iter().flatten().all(|seconds| (800_000_000..1_100_000_000).contains(seconds)) =>
+        {
+            return Kind::Time;
+        }
         // Offsets, after their partitions or alone.
         _ if place > 0 && profile.is_sorted(|one, other| one < other) => false,
         _ if before.last() == Some(&Kind::Measure) && goes_up(rows, place as u32 - 1, place as u32) => false,

@@ -281,11 +281,18 @@ fn generic_input_is_exact_or_has_a_warning() {
             let input = print(["", layout, "", ""], &keys);
             let read = import(&input);
             // One line does not show a layout, and spaces cannot delimit keys that are empty or padded.
+            // Nothing tells keys with a field `count` from a summary.
+            let is_summary = layout == "<k>\n" && input.contains("\"count\"");
             let is_knowable = layout == "<k>\n" && !input.starts_with('[')
                 || keys.len() > 1
                     && !(layout.contains("> <")
                         && keys.iter().any(|key| key.as_ref().is_none_or(|key| key.starts_with(' '))));
-            if is_knowable && read.keys() != expected && read.warnings.is_empty() && !read.table.is_empty() {
+            if is_knowable
+                && !is_summary
+                && read.keys() != expected
+                && read.warnings.is_empty()
+                && !read.table.is_empty()
+            {
                 wrong.push(format!("{layout:?}, {} like {:?}: {:.90}", keys.len(), keys[0], read.summary()));
             }
         }
@@ -319,8 +326,8 @@ fn a_warning_offers_the_other_reading_and_can_be_confirmed() {
         ("customer\nani\nbudi\n", "ani=1 budi=1 !header-skipped", "ani=1 budi=1 customer=1"),
         ("guest\n17\n18\n", "17=1 18=1 guest=1 !header-kept", "17=1 18=1"),
         ("tenant,seats\na,5\nb,7\n", "a=1 b=1 !weight-unused", "a=5 b=7"),
-        ("sku,quantity\na,5\na,7\n", "a=12 !weight-assumed", "a=2"),
-        ("order_id,user_id\no1,u1\no2,u1\n", "o1=1 o2=1 !key-column", "u1=2"),
+        ("sku,quantity\na,5\na,7\n", "a=2 !weight-unused", "a=12"),
+        ("1007\tpaid\n1001\tnew\n", "1001=1 1007=1 !key-column", "new=1 paid=1"),
         ("a\t24\nb\t7\n", "a=24 b=7 !maybe-partition", "a=1 b=1"),
         ("a\t0\nb\t70\n", "a=1 b=1 !maybe-count", "a=0 b=70"),
         ("Y3VzdC0w\nYQ==\n", "Y3VzdC0w=1 YQ===1 !base64-kept", "a=1 cust-0=1"),

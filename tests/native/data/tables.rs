@@ -1,15 +1,11 @@
 //! Generic tables: their header, their candidate keys, and rows that skip the parser.
 
-use copartition::data::{Gatherer, Options, Shape, look, sniff, warnings};
+use copartition::data::{Gatherer, look, warnings};
 use proptest::{collection::vec, prelude::*, sample::select};
 
 use super::{gather, rows};
 
 const SHIPMENTS: &str = include_str!("../../fixtures/data/tables/header-as-key-1.txt");
-
-fn names(shape: &Shape, columns: &[u32]) -> Vec<String> {
-    columns.iter().map(|column| shape.columns[*column as usize].name.clone()).collect()
-}
 
 /// The keys with their weights, then `!kind` for each warning.
 fn summary(input: &str) -> String {
