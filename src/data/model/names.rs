@@ -176,7 +176,9 @@ impl Hint {
     pub(crate) fn of(path: &str) -> Self {
         let words = words(path.rsplit('.').next().unwrap_or(path));
         let of_word = |word: &String| {
-            let is_joined_id = word.strip_suffix("id").is_some_and(|noun| has_any(&[ENTITIES, GROUPS], noun));
+            // Few long words end in "id", as `paid` and `valid` do.
+            let is_joined_id =
+                word.strip_suffix("id").is_some_and(|noun| noun.len() > 5 || has_any(&[ENTITIES, GROUPS], noun));
             let lists: [(&[&[&str]], Self); 8] = [
                 (&[IDS, KEYS], Self::Id),
                 (&[TIMES], Self::Time),

@@ -94,6 +94,7 @@ fn an_id_outranks_a_category() {
     assert_eq!(summary(&table("", 90, ratings)), "1 +2");
     let vendors = |n| format!("{},{}", 1 + n % 2, scattered(n, 1, 50));
     assert_eq!(summary(&table("VendorID,ZoneID", 90, vendors)), "ZoneID +VendorID");
+    assert_eq!(summary(&table("VENDORID,ZONEID", 90, vendors)), "ZONEID +VENDORID");
 }
 
 #[test]
