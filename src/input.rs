@@ -131,6 +131,9 @@ pub fn classify(bytes: &[u8]) -> Input {
     if bytes.len() <= HEAD_BYTES && keys::is_long_list_of_ids(bytes) {
         return Input::Keys(Rows::default());
     }
+    if keys::is_head_of_namespaced_ids(bytes) {
+        return Input::Keys(Rows { may_have_tags: true, ..Rows::default() });
+    }
     // Only a hash tag can change what the start of a list of namespaced keys says.
     if let Some((head, rest @ [_, ..])) = bytes.split_at_checked(HEAD_BYTES)
         && memchr::memchr(b'{', rest).is_none()

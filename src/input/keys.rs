@@ -14,9 +14,13 @@ use crate::data::{self, Form, Gatherer, Meaning, SNIFF_LIMIT, Shape, Table};
 /// The number of lines and of distinct keys that are examined.
 const EXAMINED: usize = 200;
 
+const fn is_id_byte(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.')
+}
+
 /// Whether a line is one id of letters and digits.
 fn is_id(line: &[u8]) -> bool {
-    line.iter().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(byte))
+    line.iter().copied().all(is_id_byte)
         && line.iter().any(u8::is_ascii_alphabetic)
         && line.iter().any(u8::is_ascii_digit)
 }
@@ -25,6 +29,21 @@ fn is_id(line: &[u8]) -> bool {
 pub fn is_long_list_of_ids(bytes: &[u8]) -> bool {
     let lines = bytes.split(|byte| *byte == b'\n').take(EXAMINED);
     lines.filter(|line| is_id(line.trim_ascii_end())).count() == EXAMINED && !bytes.contains(&b'{')
+}
+
+/// Whether the complete lines in the head of a large input are all ids with colons, such as `user-17:4711`.
+pub fn is_head_of_namespaced_ids(head: &[u8]) -> bool {
+    let is_namespaced = |line: &[u8]| {
+        let parts = || line.rsplit(|byte| *byte == b':');
+        let has_letter = |part: &[u8]| part.iter().any(u8::is_ascii_alphabetic);
+        // `orders:0:120` is a partition's offset.
+        parts().take(2).any(has_letter)
+            && parts().nth(1).is_some()
+            && parts().all(|part| !part.is_empty() && part.iter().copied().all(is_id_byte))
+            && line.iter().any(u8::is_ascii_digit)
+    };
+    let mut lines = head.rsplit(|byte| *byte == b'\n').skip(1).map(|line| line.strip_suffix(b"\r").unwrap_or(line));
+    head.len() == HEAD_BYTES && lines.clone().nth(EXAMINED).is_some() && lines.all(is_namespaced)
 }
 
 /// The start of an input, as the key reader would parse it.

@@ -97,5 +97,7 @@ fn only_late_hash_tags_make_namespaced_keys_redis_keys() {
         other => panic!("{other:?}"),
     };
     assert!(!is_redis(&untagged));
+    assert!(classify(&untagged.as_bytes()[..HEAD_BYTES]).needs_rest());
+    assert!(matches!(classify(list(|number| format!("orders:{number}:120\n")).as_bytes()), Input::ClusterOutput(_)));
     assert!(is_redis(&(untagged + &list(|number| format!("user:{{{number}}}:cart\n")))));
 }
