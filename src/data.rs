@@ -49,7 +49,11 @@ pub use model::{
 pub use reading::{ReadColumn, Reading};
 pub use sniff::{look, look_as, sniff};
 pub use table::{TABLE_LIMIT, Table};
-pub(crate) use {format::values::length as json_length, model::names::Meaning, text::banner::is_certain_banner};
+pub(crate) use {
+    format::values::length as json_length,
+    model::names::Meaning,
+    text::{banner::is_certain_banner, comment},
+};
 
 /// A whole input as UTF-8, without its byte order mark.
 pub(crate) fn to_utf8(input: &[u8]) -> alloc::borrow::Cow<'_, [u8]> {

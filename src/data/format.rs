@@ -1,5 +1,6 @@
 //! One parser per format, and the detection of tool output, whose schema is fixed.
 
+pub(crate) mod changes;
 pub(crate) mod console;
 mod consumer_record;
 mod delimited;

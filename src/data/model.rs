@@ -12,8 +12,8 @@ pub use diagnostic::{Code, Note};
 pub use encoding::Encoding;
 pub use form::{Form, Separator};
 pub use options::{Options, UnknownColumn};
+pub(crate) use schema::{ChangeFormat, Comments, Dialect, JsonPath, KeyCoding, Mark, Row, Style, values};
 pub use schema::{Choice, Column, Doubt, Shape, Sight};
-pub(crate) use schema::{Dialect, JsonPath, KeyCoding, Mark, Row, Style, values};
 pub use warning::{Setting, Warning, WarningKind};
 
 /// The number of leading bytes of an input that [`sniff`](crate::data::sniff()) normally reads to detect the format: 256 KiB.

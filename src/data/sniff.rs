@@ -1,11 +1,12 @@
 //! Decides how to read the input from its start, by an order of evidence: the user's options, a tool's fixed schema, then
 //! the names and values of a generic table.
 //!
-//! The phases are `head`, `dialect`, `layout`, `columns`, `roles` and `ambiguity`. Each sampled column has a `profile` and a `kind`, from which the rules in
+//! The phases are `head`, `dialect`, `comments`, `layout`, `columns`, `roles` and `ambiguity`. Each sampled column has a `profile` and a `kind`, from which the rules in
 //! `header`, `weight`, `key` and `partition` assign the roles.
 
 mod ambiguity;
 mod columns;
+mod comments;
 mod compound;
 mod dialect;
 mod head;
@@ -29,6 +30,7 @@ use super::{
 };
 use ambiguity::Evidence;
 use columns::SampleTable;
+use comments::Uncommented;
 use head::Head;
 use layout::Layout;
 use roles::Chosen;
@@ -102,8 +104,12 @@ struct Sniffer {
 impl Sniffer {
     fn new(input: &[u8], options: &Options) -> Self {
         let head = Head::of(input);
-        let dialect = options.form.map_or_else(|| head.detect(), |form| head.dialect(form));
-        let layout = Layout::of(&head, dialect, options);
+        let dialect = head.dialect_for(options);
+        let Uncommented { head, dialect, above, lines_above } = Uncommented::of(&head, dialect.form, options)
+            .unwrap_or(Uncommented { head, dialect, above: 0, lines_above: 0 });
+        let mut layout = Layout::of(&head, dialect, options);
+        layout.dialect.before += above;
+        layout.titles += lines_above;
         let schema = format::schema(&head.text, &layout.dialect, &layout.names, &layout.rows);
         let table = SampleTable::of(&layout.dialect, &layout.names, &layout.rows, layout.width, head.is_complete);
         Self { head, layout, schema, table }

@@ -2,6 +2,7 @@
 
 pub(crate) mod banner;
 pub(crate) mod cells;
+pub(crate) mod comment;
 pub(crate) mod decode;
 pub(crate) mod lines;
 pub(crate) mod number;

@@ -6,10 +6,10 @@ use super::{
     HEAD_BYTES, clean,
     fields::vocabulary::Field,
     syntax,
-    text::{is_one_of, unquoted},
+    text::{first_word, is_one_of, unquoted},
     unrecognised::TextKind,
 };
-use crate::data::{self, Form, Gatherer, Meaning, SNIFF_LIMIT, Shape, Table};
+use crate::data::{self, Form, Gatherer, Meaning, SNIFF_LIMIT, Shape, Table, comment};
 
 /// The number of lines and of distinct keys that are examined.
 const EXAMINED: usize = 200;
@@ -23,6 +23,11 @@ fn is_id(line: &[u8]) -> bool {
     line.iter().copied().all(is_id_byte)
         && line.iter().any(u8::is_ascii_alphabetic)
         && line.iter().any(u8::is_ascii_digit)
+}
+
+/// Whether a line is neither blank nor a tool's message.
+fn is_text(line: &str) -> bool {
+    !line.trim().is_empty() && !data::is_certain_banner(line.as_bytes())
 }
 
 /// Whether all the lines that would be examined are ids, and no later one can have a hash tag.
@@ -79,9 +84,13 @@ impl Sample {
         }
     }
 
-    /// Whether no tool's report looks like this: a column is called `key`, or every line is one id of letters and digits.
+    /// Whether no tool's report looks like this: a column is called `key`, the rows are change events or a commented table
+    /// of ids, or every line is one id of letters and digits.
     pub fn is_conclusive(&self) -> bool {
         self.has_key_column()
+            || self.shape.dialect.changes.is_some()
+            // A comment such as `# Memory` may look like a tool's report.
+            || (self.shape.dialect.comments.is_some() && self.key_meaning() == Meaning::Id && self.shape.sight.is_none())
             || (self.shape.form == Form::Lines
                 && self.table.rows_read > 0
                 && self.lines().iter().all(|line| is_id(line.as_bytes())))
@@ -116,15 +125,27 @@ impl Sample {
             self.foreign_json(&lines)
         } else if self.is_table(&lines) {
             self.foreign_keys().map(|kind| syntax::foreign(&lines).unwrap_or(kind))
-        } else {
+        } else if lines.iter().all(|line| is_id(first_word(line).as_bytes())) {
             syntax::foreign(&lines)
+        } else {
+            // Comments are a sign of code and settings.
+            syntax::foreign(&self.text.lines().filter(|line| is_text(line)).take(EXAMINED).collect::<Vec<_>>())
         };
         foreign.map_or(Ok(()), Err)
     }
 
+    /// The first lines that the reader takes for rows, or a header.
     fn lines(&self) -> Vec<&str> {
-        let is_row = |line: &&str| !line.trim().is_empty() && !data::is_certain_banner(line.as_bytes());
-        self.text.lines().filter(is_row).take(EXAMINED).collect()
+        let Shape { form, dialect, titles, .. } = &self.shape;
+        let is_skipped = |line: &[u8]| match form {
+            Form::Delimited(separator) => {
+                comment::is_empty_row(line, *separator) || dialect.comments.is_some_and(|all| all.contains(line))
+            }
+            _ => form.is_json() && comment::is_marked(line),
+        };
+        let lines = self.text.lines().filter(|line| is_text(line)).zip(0..);
+        let rows = lines.skip_while(|(line, index)| index < titles && comment::is_marked(line.as_bytes()));
+        rows.map(|(line, _)| line).filter(|line| !is_skipped(line.as_bytes())).take(EXAMINED).collect()
     }
 
     fn key_name(&self) -> &str {
@@ -268,6 +289,8 @@ impl Sample {
         let is_rows = if !self.is_consistent() || rows == 0 {
             // Truncated or too long: the reader says which, if these are rows.
             self.text.trim_start().starts_with('[') || self.text.len() >= HEAD_BYTES
+        } else if dialect.changes.is_some() {
+            true
         } else if !dialect.path.is_empty() {
             // A response is mostly its rows. A manifest has a list somewhere among its settings.
             let members = self.text.matches("\":").count();

@@ -1,6 +1,8 @@
 //! Files of every form and with every fault, with what is made of them, and what must hold for any bytes.
 
+mod changes;
 mod columns;
+mod comments;
 mod files;
 mod formats;
 mod plain;

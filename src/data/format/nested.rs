@@ -31,7 +31,7 @@ pub(crate) struct Location {
 }
 
 /// The names and values of an object. The last value may be cut off.
-fn members(object: &[u8]) -> Vec<(&[u8], &[u8])> {
+pub(super) fn members(object: &[u8]) -> Vec<(&[u8], &[u8])> {
     let mut rest = object.get(1..).unwrap_or_default();
     core::iter::from_fn(|| {
         let text = Some(rest.trim_ascii_start()).filter(|text| text.starts_with(b"\""))?;
@@ -80,7 +80,10 @@ fn search(value: &[u8], depth: usize) -> Option<Location> {
     let is_named = |wanted: &[u8]| {
         members.len() <= RECORD_MEMBERS && members.iter().any(|(name, _)| name.eq_ignore_ascii_case(wanted))
     };
-    if is_named(b"key") || is_named(b"offset") && is_named(b"partition") {
+    let is_change = is_named(b"before") && is_named(b"after") && is_named(b"op")
+        || is_named(b"schema") && is_named(b"payload")
+        || is_named(b"data") && is_named(b"database") && is_named(b"table") && is_named(b"ts");
+    if is_named(b"key") || is_named(b"offset") && is_named(b"partition") || is_change {
         return None;
     }
     let is_number = |text: &[u8]| text.iter().all(|byte| b"0123456789.,+eE\"".contains(byte));

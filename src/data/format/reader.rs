@@ -8,6 +8,7 @@ use alloc::{boxed::Box, string::String, vec::Vec};
 use memchr::memchr2;
 
 use super::{
+    changes::Changes,
     consumer_record,
     delimited::Delimited,
     events,
@@ -21,10 +22,11 @@ use super::{
     values::{Found, Values},
 };
 use crate::data::{
-    model::{Code, Dialect, Form, ROW_LIMIT, SPAN_LIMIT},
+    model::{ChangeFormat, Code, Dialect, Form, ROW_LIMIT, SPAN_LIMIT},
     text::{
         banner::{is_banner, is_certain_banner},
         cells::{Cells, Empty},
+        comment::{is_marked, is_remark},
         lines::Lines,
     },
 };
@@ -50,6 +52,7 @@ pub(crate) struct Reader {
     dialect: Dialect,
     /// Finds the rows that are nested in a JSON document.
     seeker: Option<Seeker>,
+    changes: Option<Changes>,
     /// The number of empty lines before the last row.
     inner_empty: u32,
     lines: Lines,
@@ -93,8 +96,9 @@ impl Reader {
     }
 
     /// For rows of this form with so many fields, or objects with these names.
-    pub(crate) fn new(dialect: Dialect, width: usize, header: bool, names: Vec<String>) -> Self {
+    pub(crate) fn new(dialect: Dialect, width: usize, header: bool, mut names: Vec<String>) -> Self {
         let form = dialect.form;
+        let changes = dialect.changes.map(|format| Changes::new(format, &mut names));
         let kind = match form {
             Form::Named => Kind::Named(Named::new(names)),
             Form::Empty | Form::Binary => Kind::Nothing,
@@ -122,6 +126,7 @@ impl Reader {
             header,
             dialect,
             seeker,
+            changes,
             inner_empty: 0,
             lines,
             skips: false,
@@ -181,6 +186,9 @@ impl Reader {
         let (before, mut rest) = text.split_at(self.dialect.before.min(text.len()));
         self.dialect.before -= before.len();
         self.lines.pass(before);
+        if !before.is_empty() {
+            self.lines.empty = 0;
+        }
         loop {
             if self.skips {
                 let Some(end) = memchr2(b'\n', b'\r', rest) else { return text.len() };
@@ -204,7 +212,8 @@ impl Reader {
     /// How the next rows are split if they are plain; `None` if they need the general path.
     fn plain_layout(&self) -> Option<Layout<'_>> {
         match (&self.kind, self.dialect.form, self.width) {
-            _ if self.header => None,
+            _ if self.header || self.dialect.comments.is_some_and(|comments| comments.may_fit) => None,
+            _ if self.dialect.changes == Some(ChangeFormat::Batches) => None,
             (Kind::Lines | Kind::Raw, ..) => Some(Layout::Fields(Fields { separator: None, count: 1 })),
             (Kind::Json(json, None), Form::Json, _) if json.names.len() == 1 => Some(Layout::Objects(&json.names[0])),
             // The first line may be Excel's `sep=;`, and a blank line is no row of one field.
@@ -235,6 +244,15 @@ impl Reader {
     /// Reads the row at the beginning of this text and says how long it is, without its end; `None` where it is not complete.
     fn row(&mut self, text: &[u8], last: bool, sink: &mut dyn Sink) -> Option<usize> {
         let line = self.line();
+        // Before the fields are parsed, since a comment's quotes need not close.
+        if is_marked(text) && (self.dialect.comments.is_some() || self.dialect.form.is_json() && self.seeker.is_none())
+        {
+            let len = memchr2(b'\n', b'\r', text).or((last || text.len() > ROW_LIMIT).then_some(text.len()))?;
+            if len <= ROW_LIMIT && self.dialect.comments.is_none_or(|comments| comments.contains(&text[..len])) {
+                sink.pass(line);
+                return Some(len);
+            }
+        }
         if let (Some(seeker), Kind::Json(_, Some(values)) | Kind::Map(values)) = (&mut self.seeker, &mut self.kind)
             && !values.is_open()
         {
@@ -319,6 +337,7 @@ impl Reader {
         let mut wrong = None;
         match &mut self.kind {
             Kind::Delimited(_) if blank && self.cells.count == 1 => return,
+            Kind::Delimited(_) if self.cells.is_empty_row() => return sink.pass(line),
             Kind::Nothing => return,
             // `sep=;` has as many fields as a row of two.
             Kind::Delimited(_) if line == 1 && content.len() == 5 && content.starts_with(b"sep=") => {
@@ -361,11 +380,16 @@ impl Reader {
             // A line out of an array has the comma that stood there.
             Kind::Json(json, _) => {
                 let Some(content) = events::record(content) else { return sink.pass(line) };
-                match json.value(content.trim_ascii_end().strip_suffix(b",").unwrap_or(content), &mut self.cells) {
-                    Err(_) if is_banner(content) => return sink.pass(line),
-                    Err(code) => return sink.note(line, code),
-                    Ok(()) => return sink.row(line, &self.cells),
-                }
+                let value = content.trim_ascii_end().strip_suffix(b",").unwrap_or(content);
+                let has_rows = match &mut self.changes {
+                    Some(changes) => changes.read(value, json, &mut self.cells, &mut |cells| sink.row(line, cells)),
+                    None => json.value(value, &mut self.cells).map(|()| sink.row(line, &self.cells)).map(|()| true),
+                };
+                return match has_rows {
+                    Ok(true) => {}
+                    Err(code) if !is_banner(content) => sink.note(line, code),
+                    _ => sink.pass(line),
+                };
             }
             Kind::Map(_) => match json::field(content, &mut self.cells) {
                 Err(code) => return sink.note(line, code),
@@ -405,7 +429,7 @@ impl Reader {
             core::cmp::Ordering::Greater => Some(Code::TooManyFields),
         });
         match wrong {
-            Some(_) if is_banner(content) => sink.pass(line),
+            Some(_) if is_banner(content) || is_remark(content) => sink.pass(line),
             Some(code) => sink.note(line, code),
             None if core::mem::take(&mut self.header) => {}
             None => sink.row(line, &self.cells),
@@ -447,5 +471,5 @@ fn overrun(row: &[u8]) -> Option<Code> {
 /// A line with a tab, a final count or a JSON value is a row even if its key starts like a message.
 fn is_banner_among_fields(line: &[u8]) -> bool {
     let fits = matches!(line.last(), Some(b'0'..=b'9' | b'}'));
-    !line.contains(&b'\t') && if fits { is_certain_banner(line) } else { is_banner(line) }
+    !line.contains(&b'\t') && if fits { is_certain_banner(line) } else { is_banner(line) || is_remark(line) }
 }

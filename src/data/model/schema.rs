@@ -205,6 +205,31 @@ pub(crate) struct Dialect {
     pub(crate) compact: bool,
     /// Whether each item of a [`Form::List`] ends in a count.
     pub(crate) has_counts: bool,
+    /// Set if the start of a delimited table has comment lines.
+    pub(crate) comments: Option<Comments>,
+    /// Set if the rows are change events.
+    pub(crate) changes: Option<ChangeFormat>,
+}
+
+/// What tells a table's comment lines from rows whose first cell starts with `#`, `//` or `--`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Comments {
+    pub(crate) separator: u8,
+    /// The number of fields in a row.
+    pub(crate) width: usize,
+    /// Whether `#note` is a comment too, and not a row that lacks fields.
+    pub(crate) may_lack_space: bool,
+    /// Whether a comment between the rows may have as many fields as they do.
+    pub(crate) may_fit: bool,
+}
+
+/// How change events hold the changed rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ChangeFormat {
+    /// One row in each event, as Debezium and Maxwell write them.
+    Rows,
+    /// An array of rows in `data`, as Canal writes them.
+    Batches,
 }
 
 impl From<Form> for Dialect {
@@ -218,6 +243,8 @@ impl From<Form> for Dialect {
             path: Vec::new(),
             compact: false,
             has_counts: false,
+            comments: None,
+            changes: None,
         }
     }
 }

@@ -10,11 +10,16 @@ use super::{
 };
 use crate::data::{
     format::{TOOL_FORMATS, console, kcat, split::numbered, values::length},
-    model::{Dialect, Form, Row, Separator, values},
+    model::{Dialect, Form, Options, Row, Separator, values},
 };
 
 impl Head {
-    pub(super) fn detect(&self) -> Dialect {
+    /// The dialect of the format that the user specified, or else the detected one.
+    pub(super) fn dialect_for(&self, options: &Options) -> Dialect {
+        options.form.map_or_else(|| self.detect(), |form| self.dialect(form))
+    }
+
+    fn detect(&self) -> Dialect {
         if self.text.trim_ascii().is_empty() {
             return Form::Empty.into();
         }
@@ -61,7 +66,7 @@ impl Head {
     }
 
     /// Finds what a format leaves open.
-    pub(super) fn dialect(&self, form: Form) -> Dialect {
+    fn dialect(&self, form: Form) -> Dialect {
         let lines = self.lines();
         match form {
             // Binary keys may contain line endings, so lines would be fragments of keys.

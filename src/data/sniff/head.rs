@@ -9,8 +9,8 @@ use crate::data::{
         reader::Reader,
         values::length,
     },
-    model::{Dialect, Encoding, Form, HEAD, SNIFF_LIMIT},
-    text::{banner::is_banner, decode::Decoder},
+    model::{Dialect, Encoding, HEAD, SNIFF_LIMIT},
+    text::{banner::is_banner, comment::is_empty_row, decode::Decoder},
 };
 
 /// The number of lines that decide the format: a table may follow a long query.
@@ -33,6 +33,10 @@ fn without_banners(text: &[u8]) -> &[u8] {
     let banners =
         text.split_inclusive(|byte| *byte == b'\n').take_while(|line| line.trim_ascii().is_empty() || is_banner(line));
     text.get(banners.map(<[u8]>::len).sum()..).unwrap_or_default().trim_ascii_start()
+}
+
+fn location(text: &[u8]) -> Option<Location> {
+    Some(without_banners(text)).filter(|data| data.starts_with(b"{")).and_then(locate)
 }
 
 /// Whether the first JSON object, or else the first line, goes on after the end of this text.
@@ -58,7 +62,7 @@ impl Head {
             is_complete = input.len() < SNIFF_LIMIT;
         }
         let data = without_banners(&text);
-        let location = if data.starts_with(b"{") { locate(data) } else { None };
+        let location = location(&text);
         // Half a line says nothing, but JSON rows need not end with lines.
         if !is_complete && !matches!(data, [b'{' | b'[', ..]) {
             match text.iter().rposition(|byte| matches!(byte, b'\n' | b'\r')) {
@@ -69,27 +73,44 @@ impl Head {
         Self { encoding, text, location, is_complete }
     }
 
-    /// The first lines that are neither blank nor banners.
+    /// The text from byte `start` on, with spaces in place of its comments. A line within a quoted cell is no comment.
+    pub(super) fn without(&self, start: usize, is_comment: &dyn Fn(&[u8]) -> bool) -> Self {
+        let mut text = self.text.get(start..).unwrap_or_default().to_vec();
+        let mut is_quoted = false;
+        for line in text.split_mut(|byte| matches!(byte, b'\n' | b'\r')) {
+            if !is_quoted && is_comment(line) {
+                line.fill(b' ');
+            } else if !line.starts_with(b"{") {
+                is_quoted ^= line.split(|byte| *byte == b'"').count().is_multiple_of(2);
+            }
+        }
+        Self { encoding: self.encoding, location: location(&text), text, is_complete: self.is_complete }
+    }
+
+    /// The first lines that are not blank, empty rows or banners.
     pub(super) fn lines(&self) -> Vec<&[u8]> {
         let lines = self.text.split(|byte| matches!(byte, b'\n' | b'\r'));
         lines
             .filter(|line| !line.trim_ascii().is_empty() && (line.contains(&b'\t') || !is_banner(line)))
+            .filter(|line| !b",;".iter().any(|separator| is_empty_row(line, *separator)))
             .take(LINES)
             .collect()
     }
 
-    /// Where a line begins that has so many rows in front of it. A blank line is none, but tabs make one.
-    pub(super) fn line(&self, count: usize, form: Form) -> usize {
-        let mut at = 0;
-        let mut lines = self.text.split_inclusive(|byte| *byte == b'\n');
-        let mut passed = 0;
-        while passed < count {
-            let Some(line) = lines.next() else { break };
-            let is_row = !line.trim_ascii().is_empty() || (form == Form::Delimited(b'\t') && line.contains(&b'\t'));
-            passed += usize::from(is_row);
-            at += line.len();
+    /// The length of the first `count` rows, and the number of lines in it that are not blank.
+    pub(super) fn first_rows(&self, count: usize, separator: u8) -> (usize, u32) {
+        let (mut len, mut rows, mut lines) = (0, 0, 0);
+        for line in self.text.split_inclusive(|byte| *byte == b'\n') {
+            if rows == count {
+                break;
+            }
+            let is_empty = is_empty_row(line.trim_ascii_end(), separator);
+            let has_text = !line.trim_ascii().is_empty();
+            len += line.len();
+            rows += usize::from(has_text && !is_empty);
+            lines += u32::from(has_text);
         }
-        at
+        (len, lines)
     }
 
     /// The first rows in this dialect. Fields that are not in `names` are added after them.

@@ -5,11 +5,12 @@ use alloc::{string::String, vec::Vec};
 use super::{
     head::{FORMAT_ROWS, Head},
     header::{FirstRow, titles},
+    sample::Sample,
 };
 use crate::data::{
-    format::envelope::key_field,
+    format::{changes, envelope::key_field},
     model::{
-        Dialect, Form, Options, Row,
+        ChangeFormat, Dialect, Form, Options, Row,
         names::{is_column_name, is_value_like},
     },
     text::{find, is_integer},
@@ -51,13 +52,16 @@ impl Layout {
             if names.len() > sample.names.len() {
                 sample = head.sample(&dialect, names, max_rows);
             }
+            dialect.changes = changes::detect(&sample.names).filter(|_| !dialect.compact);
+            sample = as_changes(head, &dialect, sample, options);
         }
         let titles = match form {
-            Form::Delimited(_) if options.header != Some(false) => {
+            Form::Delimited(separator) if options.header != Some(false) => {
                 let count = titles(&sample.rows, sample.width());
-                dialect.before = head.line(count, form);
+                let (len, lines) = head.first_rows(count, separator);
+                dialect.before = len;
                 sample.rows.drain(..count);
-                count as u32
+                lines
             }
             _ => u32::from(dialect.before > 0),
         };
@@ -116,5 +120,19 @@ impl Layout {
             names = rows.remove(0).into_iter().map(Option::unwrap_or_default).collect();
         }
         Self { dialect, titles, first_row, names, rows, width }
+    }
+}
+
+/// The sample with one row for each changed row, if its objects are change events.
+fn as_changes(head: &Head, dialect: &Dialect, sample: Sample, options: &Options) -> Sample {
+    match dialect.changes {
+        None => sample,
+        Some(ChangeFormat::Batches) => head.sample(dialect, Vec::new()),
+        Some(ChangeFormat::Rows) => {
+            let mut names = sample.names;
+            names.retain(|name| changes::is_column(name) || options.key.as_ref() == Some(name));
+            let rows = head.sample(dialect, names.clone());
+            Sample { names, ..rows }
+        }
     }
 }

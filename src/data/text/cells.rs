@@ -53,6 +53,11 @@ impl Cells {
         begin.zip(end).and_then(|(begin, end)| self.bytes.get(begin..end)).unwrap_or_default()
     }
 
+    /// Whether there are several fields, and none has any text.
+    pub(crate) fn is_empty_row(&self) -> bool {
+        self.count > 1 && self.ends.get(self.count - 1) == Some(&0)
+    }
+
     /// Whether a field stood in quotes.
     pub(crate) fn is_quoted(&self, place: usize) -> bool {
         self.empty.get(place) == Some(&Empty::Text)
