@@ -318,3 +318,42 @@ test("of a large table the key comes first, and the other candidates follow", { 
   await page.getByRole("radio", { name: /^region/ }).check();
   await expect(sentence(page)).toContainText("Keying by region puts 66.7%");
 });
+
+test("any column of a table can be added to the cards, and selected as the key", async ({ page }) => {
+  await open(page, "v1:origin=own&topics=1&rows=&a=12&a.client=java&panel=load", false);
+  const rows = Array.from({ length: 60 }, (_, n) => `2026-03-0${(n % 3) + 1},c-${n % 20},${n % 7}.50`);
+  await give(page, "sales.csv", ["day,customer_id,price", ...rows].join("\n"));
+  const add = page.getByRole("button", { name: "Compare another column" });
+  const columns = page.getByRole("group", { name: "Compare another column" }).getByRole("button");
+  await add.click();
+  await expect(columns).toHaveText(["day", "price"]);
+  await expect(page.locator(".candidate")).toHaveCount(0);
+  await columns.first().press("Enter");
+  await expect(page.getByRole("radio", { name: /^day 3 distinct/ })).toBeFocused();
+  await expect(page.getByRole("radio", { name: /^customer_id/ })).toBeChecked();
+  await page.keyboard.press("Space");
+  await expect(sentence(page)).toContainText(/by day/);
+  await add.click();
+  await columns.press("Enter");
+  await expect(page.locator(".candidate")).toContainText(["day", "customer_id", "price"]);
+  await expect(page.getByRole("radio", { name: /^day/ })).toBeChecked();
+  await expect(add).toBeHidden();
+
+  // A weight that was not applied is one setting away, and the added column stays.
+  await act(page, "review").click();
+  await page.getByRole("combobox", { name: /price/ }).selectOption("weight");
+  await expect(said(page)).toContainText("key day, weight price");
+  await act(page, "done").click();
+  await expect(page.locator(".candidate")).toContainText(["day", "customer_id"]);
+  await expect(page.locator(".candidate")).toHaveCount(2);
+});
+
+test("a column without a name is added by its number", { tag: "@full" }, async ({ page }) => {
+  await open(page, "v1:origin=own&topics=1&rows=&a=12&a.client=java&panel=load", false);
+  await give(page, "sales.csv", Array.from({ length: 120_000 }, (_, n) => `2026-03-0${(n % 3) + 1},cust-${n % 200},2026-04-0${(n % 5) + 1}`).join("\n"));
+  await page.getByRole("button", { name: "Compare another column" }).click();
+  await page.getByRole("button", { name: "column 3" }).click();
+  await page.getByRole("radio", { name: /^column 3 5 distinct/ }).check();
+  await expect(sentence(page)).toContainText("by column 3");
+  await expect(page.getByRole("radio", { name: /^column 2 200 distinct/ })).toBeVisible();
+});

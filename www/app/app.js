@@ -9,6 +9,7 @@ import { partsOf } from '../panels/panels.js';
 import { Zoom } from '../panels/zoom.js';
 import { freshId } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
+import { AddCandidate } from './add-candidate.js';
 import { Answer } from './answer.js';
 import { Candidates } from './candidates.js';
 import { Companions } from './companions.js';
@@ -49,6 +50,7 @@ export class App {
   #controls;
   #previewBar;
   #candidates;
+  #addCandidate;
   #companions;
   #families;
   #details;
@@ -92,6 +94,7 @@ export class App {
     this.#controls = new Controls(context, parts.plan, command);
     this.#previewBar = new PreviewBar(context);
     this.#candidates = new Candidates(context);
+    this.#addCandidate = new AddCandidate(this.#entry.status, this.#candidates, signal);
     this.#companions = new Companions(context, openPanel);
     this.#families = new RedisFamilies(context);
     parts.area.lanes = (canvas) => this.#families.lanes(canvas);
@@ -128,6 +131,7 @@ export class App {
     this.#charts.append(this.#mainChart, ...cards, this.#companions.element, help);
     this.#settings.append(this.#previewBar.element, this.#topics.element, this.#controls.element);
     legend.list.after(this.#draftLegend);
+    legend.element.after(this.#addCandidate.element);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
     const messages = [this.#entry.status.warnings, notice.element];
@@ -258,6 +262,7 @@ export class App {
     this.#details.update(now);
     this.#previewBar.update(now, showsCards(drawn));
     this.#candidates.update(now);
+    this.#addCandidate.update(now);
     this.#cards.update(now);
     this.#families.update(now);
     const hasRoom = [this.#previewBar, this.#candidates, this.#cards].every(({ element }) => element.hidden);

@@ -9,6 +9,13 @@ import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 /** @typedef {import('../element/controller.js').Context} Context */
 /** @typedef {import('../pkg/copartition.js').KeyCandidate} KeyCandidate */
 
+/** Whether the view is Load's own chart, which the cards replace. @param {Now} now */
+export const canCompare = ({ report, said, preview }) =>
+  !preview && said.charts[0]?.id === 'load' && !report.observed?.shown;
+
+/** A column without a name has its number instead. @param {string} column @param {import('../base/words.js').Words} words */
+const nameOf = (column, words) => (/^\d+$/.test(column) ? words.text('data.column', { n: column }) : column);
+
 class Card {
   #name = el('bdi', { class: 'key' });
   #distinct = el('span');
@@ -32,18 +39,25 @@ class Card {
   }
 
   /** @param {KeyCandidate} candidate @param {import('../base/words.js').Words} words */
-  update({ column, isKey, distinct, isHot, isUnique, load }, words) {
+  update({ column, isKey, distinct, isHot, isUnique, isIncomplete, load }, words) {
+    const name = nameOf(column, words);
     this.radio.value = column;
     this.radio.checked = isKey;
-    setText(this.#name, column);
-    setText(this.#distinct, words.text('candidates.distinct', { n: distinct }, distinct));
+    setText(this.#name, name);
+    setAttribute(this.#name, 'title', name);
+    const count = words.text('candidates.distinct', { n: distinct }, distinct);
+    setText(this.#distinct, isIncomplete ? `> ${count}` : count);
     const skew =
       load.maxOverMean === null
         ? ''
         : words.text('candidates.skew', { ratio: written(load.maxOverMean, 'ratio', words) });
-    const order = words.text(isUnique ? 'candidates.card.noOrder' : 'candidates.card.order', { column });
+    const order = words.text(isUnique ? 'candidates.card.noOrder' : 'candidates.card.order', { column: name });
+    const note = isIncomplete ? words.text('candidates.card.incomplete') : order;
     const mark = sign(isHot === null ? 'random' : isHot ? 'hot' : 'on');
-    patch(this.#result, [mark, el('span', {}, el('b', {}, skew), ' ', el('span', {}, order))]);
+    patch(this.#result, [
+      mark,
+      el('span', {}, el('b', {}, skew), ' ', el('span', { 'data-incomplete': isIncomplete }, note)),
+    ]);
   }
 }
 
@@ -63,10 +77,11 @@ export class Candidates {
   }
 
   /** @param {Now} now */
-  update({ report, said, words, preview }) {
-    const isShown = !preview && said.charts[0]?.id === 'load' && !report.observed?.shown;
-    const candidates = (isShown && report.load.candidates) || [];
+  update(now) {
+    const { report, words } = now;
+    const candidates = (canCompare(now) && report.load.candidates) || [];
     this.element.hidden = candidates.length === 0;
+    setAttribute(this.element, 'data-many', candidates.length > 3);
     setAttribute(this.element, 'aria-label', words.text('load.keyColumn'));
     for (const [index, candidate] of candidates.entries()) {
       const card = (this.#cards[index] ??= new Card(index, this.#group, this.#context));
@@ -74,6 +89,11 @@ export class Candidates {
       card.update(candidate, words);
     }
     for (const card of this.#cards.slice(candidates.length)) card.element.remove();
+  }
+
+  /** The radio button of a column's card, if it has one. @param {string} column */
+  radioOf(column) {
+    return this.#cards.find(({ element, radio }) => element.parentNode && radio.value === column)?.radio;
   }
 
   draw() {

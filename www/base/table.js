@@ -21,5 +21,14 @@ export function withCandidates(tables, key) {
   return bytes;
 }
 
+/** The tables in bytes from `withCandidates`, without copying them. @param {Uint8Array} bytes */
+export function candidatesIn(bytes) {
+  if (!begins(bytes, CANDIDATES)) return [bytes];
+  const [view, tables] = [new DataView(bytes.buffer, bytes.byteOffset), []];
+  for (let at = 8; at < bytes.length; at += 4 + view.getUint32(at, true))
+    tables.push(bytes.subarray(at + 4, at + 4 + view.getUint32(at, true)));
+  return tables;
+}
+
 /** Whether rows come from the file reader, and were not typed. @param {Uint8Array} rows */
 export const isTable = (rows) => begins(rows, TABLE) || begins(rows, CANDIDATES);

@@ -1,27 +1,57 @@
-// Counts the other columns of a table that could be its key, each in a pass of its own.
+// The columns of a table that are compared as its key. Each is counted in a pass of its own.
 
-import { withCandidates } from '../base/table.js';
+import { candidatesIn, withCandidates } from '../base/table.js';
 
-/**
- * Yields the key column's table together with one more candidate each time, encoded for the engine.
- * @param {import('./reader.js').DataReader} reader
- * @param {{blob: Blob, options: import('./read.js').Known, shape: import('./read.js').Shape, table: import('./read.js').Table}} source
- * @param {AbortSignal} signal
- */
-export async function* countCandidates(reader, { blob, options, shape: { proposal }, table }, signal) {
-  const [key] = proposal.columns;
-  const counted = new Map([[key, table.bytes]]);
-  for (const column of table.candidates.filter((other) => other !== key)) {
-    const { bytes } = await reader.read(
-      blob,
-      { known: options, columns: [column], weight: proposal.weight },
-      { signal },
-    );
-    counted.set(column, bytes);
-    const columns = table.candidates.filter((one) => counted.has(one));
-    yield withCandidates(
-      columns.flatMap((one) => counted.get(one) ?? []),
-      columns.indexOf(key),
-    );
+/** @typedef {{blob: Blob, options: import('./read.js').Known, shape: import('./read.js').Shape, table: import('./read.js').Table, added?: number[]}} Source */
+
+export class CandidateColumns {
+  #source;
+  /** The columns in `bytes`, in file order. @type {number[]} */
+  #counted;
+  /** The columns that are still to be counted. @type {Set<number>} */
+  #pending;
+
+  /** @param {Source} source `table` is that of the key column */
+  constructor(source) {
+    const { shape, table, added = [] } = (this.#source = source);
+    const { columns, weight } = shape.proposal;
+    // Since they were added, the file may have been read with another weight, or as records.
+    const kept = shape.sight ? [] : added.filter((place) => place !== weight && place < shape.columns.length);
+    this.#counted = columns;
+    this.#pending = new Set([...table.candidates, ...kept].filter((place) => !columns.includes(place)));
+    /** The counted columns, encoded for the engine. */
+    this.bytes = table.bytes;
+  }
+
+  get isPending() {
+    return this.#pending.size > 0;
+  }
+
+  /** Whether a column is counted, or will be. @param {number} place */
+  has(place) {
+    return this.#counted.includes(place) || this.#pending.has(place);
+  }
+
+  /** @param {number} place */
+  add(place) {
+    if (!this.has(place)) this.#pending.add(place);
+  }
+
+  /** Adds a pending column to `bytes`. After a failure, none is pending. @param {import('./reader.js').DataReader} reader @param {AbortSignal} signal */
+  async countNext(reader, signal) {
+    const { blob, options, shape } = this.#source;
+    const [[place], { columns, weight }] = [this.#pending, shape.proposal];
+    try {
+      const { bytes } = await reader.read(blob, { known: options, columns: [place], weight }, { signal });
+      signal.throwIfAborted();
+      const tables = candidatesIn(this.bytes);
+      this.#counted = [...this.#counted, place].sort((one, other) => one - other);
+      tables.splice(this.#counted.indexOf(place), 0, bytes);
+      this.bytes = withCandidates(tables, this.#counted.indexOf(columns[0]));
+      this.#pending.delete(place);
+    } catch (error) {
+      this.#pending.clear();
+      throw error;
+    }
   }
 }

@@ -116,12 +116,18 @@ export class ImportStatus {
   warnings = el('div', { class: 'inputwarnings', role: 'status' });
   review = el('section', { class: 'import', hidden: true, tabindex: -1 });
   unrecognised = new UnrecognisedView();
+  /** Called when the import changes without a new report. */
+  onChange = () => {};
 
   /** @param {import('./importer.js').Actions} actions @param {AbortSignal} signal */
   constructor(actions, signal) {
     this.#actions = actions;
     this.#signal = signal;
-    this.importer = new Importer(actions, () => this.#render(), signal);
+    const onChange = () => {
+      this.#render();
+      this.onChange();
+    };
+    this.importer = new Importer(actions, onChange, signal);
     for (const part of [this.summary, this.source, this.warnings, this.review, this.unrecognised.element])
       part.addEventListener('click', (event) => this.#click(event), { signal });
     this.review.addEventListener('keydown', ({ key }) => key === 'Escape' && this.#closeReview(), { signal });

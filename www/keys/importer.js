@@ -3,7 +3,7 @@
 import { fieldsOf, valueOf } from '../base/fields.js';
 import { isAssumed } from '../base/origin.js';
 import { selectTopic, topicsOf } from '../panels/topic-order.js';
-import { countCandidates } from './candidates.js';
+import { CandidateColumns } from './candidates.js';
 import { placeOf } from './columns.js';
 import { DataReader } from './reader.js';
 
@@ -30,7 +30,8 @@ import { DataReader } from './reader.js';
  * @property {boolean} [isRedis] whether the keys look like Redis keys
  * @property {boolean} [isLines] whether the text became typed lines, perhaps after others
  * @property {number[]} [extra] the columns that the user keeps in the same rows as the key
- * @property {boolean} [lacksCandidates] whether other candidate key columns are still to be counted
+ * @property {number[]} [added] the columns that the user added to the candidate keys
+ * @property {CandidateColumns} [candidates] absent if the rows keep further columns
  * @property {Shape} [shape]
  * @property {Table} [table]
  * @property {string} [topicName] the topic that the records name
@@ -88,15 +89,13 @@ export class Importer {
   #reader = new DataReader();
   /** @type {AbortController | null} */
   #job = null;
-  /** Cancels the counting of candidates. @type {AbortController | null} */
+  /** Cancels the counting of candidates; `null` unless they are being counted. @type {AbortController | null} */
   #counting = null;
   /** @type {Import | null} */
   #import = null;
   #fingerprint = '';
   /** `null` unless a read is running. @type {import('./read.js').Progress | null} */
   progress = null;
-  /** Whether further candidate key columns are being counted. */
-  isCounting = false;
 
   /** @param {Actions} actions @param {() => void} onChange @param {AbortSignal} signal */
   constructor(actions, onChange, signal) {
@@ -104,6 +103,7 @@ export class Importer {
     this.#onChange = onChange;
     signal.addEventListener('abort', () => {
       this.#job?.abort();
+      this.#counting?.abort();
       this.#reader.close();
     });
   }
@@ -111,6 +111,11 @@ export class Importer {
   /** The last import, unless the scenario has other keys by now. */
   get current() {
     return (this.#import?.fingerprint ?? this.#fingerprint) === this.#fingerprint ? this.#import : null;
+  }
+
+  /** Whether further candidate key columns are being counted. */
+  get isCounting() {
+    return this.#counting !== null;
   }
 
   /** Starts the reader while the user looks for a file. A failure is reported when the file arrives. */
@@ -208,6 +213,8 @@ export class Importer {
       ...last,
       options,
       extra: isNewFormat ? undefined : (extra ?? last.extra),
+      added: isNewFormat ? undefined : last.added,
+      candidates: undefined,
       failure: undefined,
       unrecognised: undefined,
       isLines: false,
@@ -216,6 +223,17 @@ export class Importer {
       const { shape, table } = await this.#read(next, signal);
       await this.#apply(next, shape, table, signal);
     });
+  }
+
+  /** Counts a column as a further candidate key. @param {number} place */
+  addCandidate(place) {
+    const { current } = this;
+    if (!current?.candidates || this.#job) return;
+    current.added = [...(current.added ?? []), place];
+    current.failure = undefined;
+    current.candidates.add(place);
+    this.#countCandidates(current);
+    this.#onChange();
   }
 
   /** Confirms the current reading. @param {Options} setting */
@@ -319,8 +337,7 @@ export class Importer {
     const { current } = this;
     if (!current?.shape || !current.table || this.#job) return;
     const { shape, table } = current;
-    if (current.lacksCandidates && settings.panel === 'load')
-      this.#actions.pending(this.#addCandidates(current, shape, table));
+    if (settings.panel === 'load') this.#countCandidates(current);
     const [name] = settings.columns;
     const place = placeOf(shape, name);
     if (!settings.candidates || place < 0 || shape.proposal.columns.includes(place)) return;
@@ -330,22 +347,28 @@ export class Importer {
     current.table = { ...table, reading, warnings: table.warnings.filter(({ kind }) => kind !== 'key-column') };
   }
 
-  /** Gives the scenario each further candidate as soon as it is counted. @param {Import} current @param {Shape} shape @param {Table} table */
-  async #addCandidates(current, shape, table) {
+  /** Starts to count the candidates that are still missing. @param {Import} current */
+  #countCandidates(current) {
+    if (this.#counting || !current.candidates?.isPending) return;
     const { signal } = (this.#counting = new AbortController());
-    [current.lacksCandidates, this.isCounting] = [false, true];
-    let given = table.bytes;
+    this.#actions.pending(this.#extend(current, current.candidates, signal));
+  }
+
+  /** Gives the scenario each candidate as soon as it is counted. @param {Import} current @param {CandidateColumns} candidates @param {AbortSignal} signal */
+  async #extend(current, candidates, signal) {
     try {
-      for await (const extended of countCandidates(this.#reader, { ...current, shape, table }, signal)) {
+      while (candidates.isPending) {
+        const table = candidates.bytes;
+        await candidates.countNext(this.#reader, signal);
         if (this.current === current)
           Object.assign(current, { previous: this.#actions.report(), fingerprint: undefined });
-        this.#actions.send({ type: 'extend', table: given, extended });
-        given = extended;
+        this.#actions.send({ type: 'extend', table, extended: candidates.bytes });
       }
     } catch {
       if (!signal.aborted) current.failure = 'data.failed';
     }
-    this.isCounting = false;
+    if (signal.aborted) return;
+    this.#counting = null;
     this.#onChange();
   }
 
@@ -376,6 +399,7 @@ export class Importer {
   async #run(next, work) {
     this.#job?.abort();
     this.#counting?.abort();
+    this.#counting = null;
     const { signal } = (this.#job = new AbortController());
     this.#import = next;
     this.progress = { bytes: 0, of: next.blob.size, rows: 0 };
@@ -419,11 +443,12 @@ export class Importer {
   /** @param {Import} next @param {Shape} shape @param {Table} table @param {AbortSignal} signal */
   async #apply(next, shape, table, signal) {
     if (table.rowsRead === 0) return;
-    const hasCandidates = table.candidates.length > 0 && !next.extra?.length;
-    next.lacksCandidates = hasCandidates && next.blob.size > MAX_EAGER_BYTES;
-    let { bytes } = table;
-    if (hasCandidates && !next.lacksCandidates)
-      for await (bytes of countCandidates(this.#reader, { ...next, shape, table }, signal)) signal.throwIfAborted();
+    const isAlone = !next.extra?.length && shape.proposal.columns.length === 1;
+    const candidates = isAlone ? new CandidateColumns({ ...next, shape, table }) : undefined;
+    const hasCandidates = Boolean(candidates?.isPending);
+    if (next.blob.size <= MAX_EAGER_BYTES)
+      while (candidates?.isPending) await candidates.countNext(this.#reader, signal);
+    const { bytes } = candidates ?? table;
     const [place] = shape.proposal.columns;
     // A topic without a key column uses the first.
     const key = next.extra?.some((other) => other < place) ? shape.columns[place].name || String(place + 1) : '';
@@ -446,7 +471,7 @@ export class Importer {
     );
     if (next.isRedis && next.key === undefined) this.#open('redis');
     else if (suitsLoad && !counted) this.#open('load');
-    Object.assign(next, { key, previous, fingerprint: undefined });
+    Object.assign(next, { key, candidates, previous, fingerprint: undefined });
     // An example gives way to one topic. A second file may be another topic's, so the user is asked.
     const topic = !isOwn ? 'a' : (next.topic?.id ?? (previous?.evidence.a && this.#topics.length > 1 ? null : 'a'));
     if (topic) this.assign(topic);
