@@ -48,7 +48,8 @@ pub fn read(
     let key = candidates.iter().position(|column| choice.columns == [*column]);
     let compared: Vec<_> = candidates.iter().filter(|column| key.is_some() && choice.columns != [**column]).collect();
     let alone = |column: &u32| Gatherer::new(&shape, &Choice { columns: vec![*column], weight: choice.weight });
-    let mut others: Vec<_> = compared.iter().map(|column| alone(column).with_seed(secret).for_size(source.size())).collect();
+    let mut others: Vec<_> =
+        compared.iter().map(|column| alone(column).with_seed(secret).for_size(source.size())).collect();
     while !piece.is_empty() {
         for gatherer in others.iter_mut().chain([&mut gatherer]) {
             piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));

@@ -2,7 +2,10 @@
 
 use alloc::vec::Vec;
 
-use super::{head::Head, header::FirstRow};
+use super::{
+    head::{FORMAT_ROWS, Head},
+    header::FirstRow,
+};
 use crate::data::{
     model::{Comments, Dialect, Form, Options, Row, names::is_column_name},
     text::{
@@ -38,7 +41,7 @@ impl Uncommented {
         let (top, marker, comments) = match dialect.form {
             Form::Empty | Form::Binary => return None,
             Form::Delimited(separator) => {
-                let sample = rest.sample(&dialect, Vec::new());
+                let sample = rest.sample(&dialect, Vec::new(), FORMAT_ROWS);
                 let comments = Comments { separator, width: sample.width(), may_lack_space: true, may_fit: false };
                 let (top, marker, comments) = in_table(&lines, &sample.rows, comments, options);
                 (top, marker, Some(comments))

@@ -127,11 +127,11 @@ impl Layout {
 fn as_changes(head: &Head, dialect: &Dialect, sample: Sample, options: &Options) -> Sample {
     match dialect.changes {
         None => sample,
-        Some(ChangeFormat::Batches) => head.sample(dialect, Vec::new()),
+        Some(ChangeFormat::Batches) => head.sample(dialect, Vec::new(), usize::MAX),
         Some(ChangeFormat::Rows) => {
             let mut names = sample.names;
             names.retain(|name| changes::is_column(name) || options.key.as_ref() == Some(name));
-            let rows = head.sample(dialect, names.clone());
+            let rows = head.sample(dialect, names.clone(), usize::MAX);
             Sample { names, ..rows }
         }
     }
