@@ -48,20 +48,32 @@ test("a worker reads files", { tag: ["@full", "@source"] }, async ({ page }) => 
   expect(modules.length).toBe(1);
 });
 
-test("a worker lets go of a file that nobody waits for, also between two pieces of it", async ({ page }) => {
+test("a worker lets go of a file that nobody waits for", async ({ page }) => {
   await open(page);
   const heard = await page.evaluate(() => new Promise((resolve) => {
     const worker = new Worker("./keys/worker.js", { type: "module" });
     const heard = [];
-    worker.addEventListener("message", ({ data: { type, id } }) => {
+    worker.addEventListener("message", ({ data: { type } }) => {
       heard.push(type);
-      if (type === "ready") worker.postMessage({ type: "read", id: 7, blob: new Blob(["BBCA\n"]), columns: [0], weight: null });
-      if (type === "next") worker.postMessage({ type: "cancel", id });
+      if (type === "ready") {
+        worker.postMessage({ type: "read", id: 7, blob: new Blob(["BBCA\n".repeat(2e6)]), columns: [0], weight: null });
+        worker.postMessage({ type: "cancel", id: 7 });
+      }
       if (type === "failed" || type === "done") resolve(heard);
     });
   }));
-  expect(heard).toContain("next");
   expect(heard.at(-1)).toBe("failed");
+});
+
+test("a file is read where its stream takes no buffer, as in Safari", { tag: ["@full", "@source"] }, async ({ page }) => {
+  await open(page);
+  const rows = await page.evaluate(async () => {
+    const { stream } = Blob.prototype;
+    Blob.prototype.stream = function () { return stream.call(this).pipeThrough(new TransformStream()); };
+    const { read } = await import("./keys/read.js");
+    return (await read(new Blob(["BBCA\n".repeat(1e6)]), { columns: [0], weight: null }, 50, () => {})).rowsRead;
+  });
+  expect(rows).toBe(1e6);
 });
 
 for (const [how, refuse] of [

@@ -32,6 +32,8 @@ import init, { Classified, Reader, headLength } from '../pkg/reader.js';
 
 /** So much is read at once: a few milliseconds. */
 const PIECE = 1 << 16;
+/** The most bytes that are taken from a file at a time. */
+const BUFFER_BYTES = 1 << 21;
 /** So many milliseconds lie between two reports of progress. */
 const TELL = 100;
 
@@ -80,28 +82,52 @@ const rest = () =>
   });
 
 /**
+ * Reads a file into one buffer, which is quicker than a new one for each chunk. A chunk is valid until the next is read.
+ * @param {Blob} blob
+ * @returns {{read: () => Promise<{done: boolean, value?: Uint8Array}>, cancel: () => Promise<void>}}
+ */
+function chunksOf(blob) {
+  /** @type {ReadableStreamBYOBReader} */
+  let reader;
+  try {
+    reader = blob.stream().getReader({ mode: 'byob' });
+  } catch {
+    // In Safari, a file is no byte stream.
+    return blob.stream().getReader();
+  }
+  let buffer = new ArrayBuffer(Math.min(blob.size + 1, BUFFER_BYTES));
+  return {
+    async read() {
+      const chunk = await reader.read(new Uint8Array(buffer));
+      if (chunk.value) ({ buffer } = chunk.value);
+      return chunk;
+    },
+    cancel: () => reader.cancel(),
+  };
+}
+
+/**
  * Reads the whole of a file, and lets others do something every so many milliseconds.
  * @param {Blob} blob
  * @param {Wanted} wanted
  * @param {number} slice
  * @param {(progress: Progress) => void} progress
  * @param {AbortSignal} [signal]
- * @param {ReadableStream<Uint8Array>} [pieces] what it has, where somebody else reads it
  * @returns {Promise<Table>}
  */
-export async function read(blob, { columns, weight, sight, known = {} }, slice, progress, signal, pieces = blob.stream()) {
+export async function read(blob, { columns, weight, sight, known = {} }, slice, progress, signal) {
   const reader = await opened(blob, known);
   // Keys that collide on purpose would make it crawl, were it known how they are hashed.
   reader.seed(crypto.getRandomValues(new BigUint64Array(1))[0]);
   if (sight) reader.see(sight.key, sight.partition, sight.offset, sight.time);
   reader.begin(columns, weight, blob.size);
-  const stream = pieces.getReader();
+  const stream = chunksOf(blob);
   let [bytes, rested, told] = [0, performance.now(), performance.now()];
   try {
     for (;;) {
       const { done, value } = await stream.read();
       signal?.throwIfAborted();
-      if (done) break;
+      if (done || !value) break;
       for (let at = 0; at < value.length; at += PIECE) {
         const piece = value.subarray(at, at + PIECE);
         reader.feed(piece);

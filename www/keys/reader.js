@@ -8,13 +8,10 @@ import { isAlone } from '../base/files.js';
 /** @typedef {import('./read.js').Progress} Progress */
 /** @typedef {Blob | Uint8Array | string} Source a file, or what was pasted */
 /** @typedef {{progress?: (progress: Progress) => void, signal?: AbortSignal}} Course */
-/** @typedef {{resolve: (result: any) => void, reject: (reason: unknown) => void, progress?: (progress: Progress) => void, next: () => void}} Waiting */
+/** @typedef {{resolve: (result: any) => void, reject: (reason: unknown) => void, progress?: (progress: Progress) => void}} Waiting */
 
 /** So many milliseconds of the page's own thread are taken at a time: half of a picture. */
 const SLICE = 8;
-
-/** So much of a file is read at a time, while the worker counts what came before. */
-const PIECE = 1 << 22;
 
 /** @param {Source} source */
 const blobOf = (source) => (source instanceof Blob ? source : new Blob([/** @type {BlobPart} */ (source)]));
@@ -114,21 +111,13 @@ export class DataReader {
     if (!worker) return null;
     const id = ++this.#last;
     return new Promise((resolve, reject) => {
-      const stop = (/** @type {unknown} */ reason) => {
+      const stop = () => {
         this.#waiting.delete(id);
         worker.postMessage({ type: 'cancel', id });
-        reject(reason);
+        reject(signal?.reason);
       };
-      let [at, last] = [0, Promise.resolve()];
-      // One after the other, in their order.
-      const next = () => {
-        last = last.then(async () => {
-          const bytes = await blob.slice(at, at += PIECE).arrayBuffer();
-          worker.postMessage({ type: 'piece', id, bytes }, [bytes]);
-        }).catch(stop);
-      };
-      this.#waiting.set(id, { resolve, reject, progress, next });
-      signal?.addEventListener('abort', () => stop(signal.reason), { once: true });
+      this.#waiting.set(id, { resolve, reject, progress });
+      signal?.addEventListener('abort', stop, { once: true });
       worker.postMessage({ type, id, blob, ...wanted });
     });
   }
@@ -144,7 +133,6 @@ export class DataReader {
   #heard(answer) {
     if (answer.type === 'ready') return;
     const task = this.#waiting.get(answer.id);
-    if (answer.type === 'next') return task?.next();
     if (answer.type === 'progress') return void task?.progress?.(answer.progress);
     this.#waiting.delete(answer.id);
     if (answer.type === 'done') return void task?.resolve(answer.result);
