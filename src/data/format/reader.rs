@@ -215,7 +215,9 @@ impl Reader {
             _ if self.header || self.dialect.comments.is_some_and(|comments| comments.may_fit) => None,
             _ if self.dialect.changes == Some(ChangeFormat::Batches) => None,
             (Kind::Lines | Kind::Raw, ..) => Some(Layout::Fields(Fields { separator: None, count: 1 })),
-            (Kind::Json(json, None), Form::Json, _) if json.names.len() == 1 => Some(Layout::Objects(&json.names[0])),
+            (Kind::Json(json, None), Form::Json, _) if json.names.len() == 1 && self.changes.is_none() => {
+                Some(Layout::Objects(&json.names[0]))
+            }
             // The first line may be Excel's `sep=;`, and a blank line is no row of one field.
             (_, Form::Delimited(separator), Some(count @ 2..)) if self.line() > 1 => {
                 Some(Layout::Fields(Fields { separator: Some(separator), count }))
