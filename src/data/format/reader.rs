@@ -5,7 +5,7 @@
 
 use alloc::{boxed::Box, string::String, vec::Vec};
 
-use memchr::memchr2;
+use memchr::{memchr, memchr2};
 
 use super::{
     changes::Changes,
@@ -149,7 +149,18 @@ impl Reader {
         self.lines.passed.saturating_add(1)
     }
 
-    pub(crate) fn feed(&mut self, text: &[u8], sink: &mut dyn Sink) {
+    pub(crate) fn feed(&mut self, mut text: &[u8], sink: &mut dyn Sink) {
+        // The first line usually completes the held row, and the rest then needs no copy.
+        if !self.held.is_empty()
+            && let Some(end) = memchr(b'\n', text)
+        {
+            self.feed_part(&text[..=end], sink);
+            text = &text[end + 1..];
+        }
+        self.feed_part(text, sink);
+    }
+
+    fn feed_part(&mut self, text: &[u8], sink: &mut dyn Sink) {
         if self.held.is_empty() {
             let read = self.read(text, false, sink);
             self.held.extend_from_slice(text.get(read..).unwrap_or_default());

@@ -1,4 +1,5 @@
 //! Plain JSON objects, one per line. Without escapes, quotes split such a line into strings and the syntax between them.
+#![expect(clippy::inline_always, reason = "run several times for each row, where a call takes as long as the work")]
 
 use super::PlainKeys;
 use crate::{
@@ -31,7 +32,7 @@ impl<'a> ObjectKeys<'a> {
     }
 
     /// The text up to the next quote or line ending; `None` if another special byte comes first.
-    #[inline]
+    #[inline(always)]
     fn stretch(&mut self) -> Option<(&'a [u8], End)> {
         let end = self.special_bytes.next()?;
         let stretch = &self.text[self.position..end];
@@ -48,13 +49,13 @@ impl<'a> ObjectKeys<'a> {
     }
 
     /// The string whose opening quote has been read.
-    #[inline]
+    #[inline(always)]
     fn string(&mut self) -> Option<&'a [u8]> {
         self.stretch().filter(|(_, end)| *end == End::Quote).map(|(text, _)| text)
     }
 
     /// The value after a field's name, and whether it is the object's last. A null is `None`.
-    #[inline]
+    #[inline(always)]
     fn value(&mut self) -> Option<(Option<&'a [u8]>, bool)> {
         let (value, after, end) = match self.stretch()? {
             (b":" | b": ", End::Quote) => {
