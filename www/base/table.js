@@ -24,7 +24,8 @@ export function withCandidates(tables, key) {
 /** The tables in bytes from `withCandidates`, without copying them. @param {Uint8Array} bytes */
 export function candidatesIn(bytes) {
   if (!begins(bytes, CANDIDATES)) return [bytes];
-  const [view, tables] = [new DataView(bytes.buffer, bytes.byteOffset), []];
+  const view = new DataView(bytes.buffer, bytes.byteOffset);
+  const tables = [];
   for (let at = 8; at < bytes.length; at += 4 + view.getUint32(at, true))
     tables.push(bytes.subarray(at + 4, at + 4 + view.getUint32(at, true)));
   return tables;
