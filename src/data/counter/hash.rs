@@ -74,7 +74,7 @@ const fn words(block: &[u8; 16]) -> [u64; 2] {
 fn split(bytes: &[u8]) -> (&[[u8; 16]], [u64; 2]) {
     if let Some(last) = bytes.last_chunk() {
         (bytes[..bytes.len() - 1].as_chunks().0, words(last))
-    } else if let (Some(first), Some(last)) = (bytes.first_chunk(), bytes.last_chunk()) {
+    } else if let (Some(first), Some(last)) = (bytes.first_chunk::<8>(), bytes.last_chunk::<8>()) {
         (&[], [u64::from_le_bytes(*first), u64::from_le_bytes(*last)])
     } else if let (Some(first), Some(last)) = (bytes.first_chunk(), bytes.last_chunk()) {
         (&[], [u32::from_le_bytes(*first).into(), u32::from_le_bytes(*last).into()])

@@ -218,12 +218,13 @@ impl Evidence<'_> {
         });
         let may_be_summary = table.columns.len() <= MAX_SUMMARY_COLUMNS && !has_clock;
         let (place, ..) = table.iter().find(|(place, column, profile)| {
+            let is_row_number = *place == 0 && is_index(&table.rows, 0);
             let is_number = column.is_number
                 && !profile.is_time()
                 && !matches!(profile.meaning, Meaning::Key | Meaning::Id)
                 && Metadata::of(&column.name).is_none()
                 && !column.name.contains('.')
-                && !(*place == 0 && is_index(&table.rows, 0));
+                && !is_row_number;
             let may_count = match (is_named_like_weight(column, profile), column.name.is_empty()) {
                 (true, _) => keys.is_unique() || profile.meaning == Meaning::Count,
                 (_, true) => !table.has_events(),

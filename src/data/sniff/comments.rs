@@ -1,6 +1,6 @@
 //! Finds the comment lines above and between the rows, so that the format and the header are decided without them.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 
 use super::{
     head::{FORMAT_ROWS, Head},
@@ -110,7 +110,7 @@ fn header<'a>(line: &'a [u8], rows: &[Row], comments: Comments) -> Option<&'a [u
         text.split(|byte| *byte == comments.separator).map(|name| Some(lossy(name.trim_ascii()))).collect();
     let texts = || names.iter().flatten();
     let are_names = names.len() == comments.width
-        && !texts().any(|name| name.is_empty())
+        && !texts().any(String::is_empty)
         && (!texts().any(|name| name.contains(' ')) || texts().any(|name| is_column_name(name)));
     (are_names && FirstRow::of(&[&[names][..], rows].concat()) == FirstRow::Header).then_some(text)
 }

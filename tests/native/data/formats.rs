@@ -327,7 +327,7 @@ fn a_warning_offers_the_other_reading_and_can_be_confirmed() {
         ("guest\n17\n18\n", "17=1 18=1 guest=1 !header-kept", "17=1 18=1"),
         ("tenant,seats\na,5\nb,7\n", "a=1 b=1 !weight-unused", "a=5 b=7"),
         ("sku,quantity\na,5\na,7\n", "a=2 !weight-unused", "a=12"),
-        ("1007\tpaid\n1001\tnew\n", "1001=1 1007=1 !key-column", "new=1 paid=1"),
+        ("zone,lane\neu,1.5\neu,2.5\n", "eu=2 !key-column", "1.5=1 2.5=1"),
         ("a\t24\nb\t7\n", "a=24 b=7 !maybe-partition", "a=1 b=1"),
         ("a\t0\nb\t70\n", "a=1 b=1 !maybe-count", "a=0 b=70"),
         ("Y3VzdC0w\nYQ==\n", "Y3VzdC0w=1 YQ===1 !base64-kept", "a=1 cust-0=1"),

@@ -23,11 +23,15 @@ fn name(voice: &Voice, candidate: &KeyCandidate) -> Text {
 }
 
 /// Names the key column before a headline, if there is a choice that the user has not made.
-pub(super) fn under_key_column(voice: &Voice, lead: Text) -> Text {
+pub(super) fn under_key_column(voice: &Voice, headline: Text) -> Text {
     let load = &voice.report.load;
     let compared = load.candidates.iter().find(|candidate| candidate.is_key).map(|candidate| &candidate.column);
-    let Some(name) = compared.or(load.guessed_column.as_ref()) else { return lead };
-    conditional::under(voice, voice.message_with("candidates.keyedBy", &values![column = column(voice, name)]), &lead)
+    let Some(name) = compared.or(load.guessed_column.as_ref()) else { return headline };
+    conditional::under(
+        voice,
+        voice.message_with("candidates.keyedBy", &values![column = column(voice, name)]),
+        &headline,
+    )
 }
 
 /// What the present key does, and what the best other column would change; `None` without candidates.
