@@ -78,12 +78,12 @@ pub fn read(
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
     let rows = Table::from;
     let format = table.key_format();
-    let named = |(other, column): (Gatherer, &u32)| {
+    let finish = |(other, column): (Gatherer, &u32)| {
         let mut table = other.finish();
         table.names = vec![names[*column as usize].clone()];
         rows(table)
     };
-    let mut columns: Vec<_> = others.into_iter().zip(compared).map(named).collect();
+    let mut columns: Vec<_> = others.into_iter().zip(compared).map(finish).collect();
     let table = match key {
         Some(key) => {
             columns.insert(key, rows(table));
