@@ -71,8 +71,8 @@ fn constant(path: &str, name: &str) -> String {
 const LIMITS: &[(&str, &str, &str)] = &[
     ("Distinct rows in memory; further keys are rejected with a warning", "src/data/table.rs", "TABLE_LIMIT"),
     ("One row or record", "src/data/model.rs", "ROW_LIMIT"),
-    ("Rows that decide the format and column roles", "src/data/sniff/sample.rs", "ROWS"),
-    ("Text that decides them", "src/data/model.rs", "HEAD"),
+    ("Rows that decide the format", "src/data/sniff/head.rs", "FORMAT_ROWS"),
+    ("Text that decides the format and the column roles", "src/data/model.rs", "HEAD"),
     ("Columns kept as candidate keys", "src/scenario/table.rs", "MAX_COLUMNS"),
     ("Workbook, uncompressed", "workbook/src/limits.rs", "ARCHIVE_BYTES"),
     ("Text in a sheet", "workbook/src/limits.rs", "CSV_BYTES"),

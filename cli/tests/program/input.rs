@@ -147,7 +147,7 @@ fn ambiguous_columns_are_resolved_or_reported() {
     assert_eq!(keys("", "part,count\n101,5200\n102,900\n"), "101=5200 102=900");
     assert_eq!(keys("", "Struct{id=1,region=eu}\n"), "Struct{id=1,region=eu}=1");
     let ended = run("", Some(b"code,category,exports\nAV,state,4.5\nBR,state,5.5\nCO,state,3.5\n"));
-    assert!(ended.said.contains("may be column code"), "{}", ended.said);
+    assert!(ended.said.contains("key code"), "{}", ended.said);
 }
 
 #[test]
