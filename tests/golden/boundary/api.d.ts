@@ -632,6 +632,8 @@ export interface KeyCandidate {
     isKey: boolean;
     distinct: number;
     isUnique: boolean;
+    isId: boolean;
+    isIncomplete: boolean;
     isHot: boolean | null;
     load: TopicLoad;
 }
