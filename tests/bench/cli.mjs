@@ -13,7 +13,8 @@ import { times } from './timing.mjs';
 const CLI = fileURLToPath(new URL('../../target/release/copartition', import.meta.url));
 
 /** The record counts in a printed table: the last field of each key's row. */
-const counts = (output) => [...output.matchAll(/^\w+-[\da-f:-]+[, ](?:.* )?(\d+)$/gm)].map(([, count]) => Number(count));
+const counts = (output) =>
+  [...output.matchAll(/^\w+-[\da-f:-]+[, ](?:.* )?(\d+)$/gm)].map(([, count]) => Number(count));
 
 /** Median milliseconds of both, for each dump. */
 export async function cliTimes(rounds) {

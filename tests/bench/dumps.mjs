@@ -18,7 +18,11 @@ const mixed = (number) => {
 const compound = (number) => `user-${number}:${Math.floor((mixed(number + 1) / 2 ** 32) * 1e12)}`;
 const uuid = (number) =>
   [1, 2, 3, 4]
-    .map((part) => mixed(4 * number + part).toString(16).padStart(8, '0'))
+    .map((part) =>
+      mixed(4 * number + part)
+        .toString(16)
+        .padStart(8, '0'),
+    )
     .join('')
     .replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 /** Lines that are drawn evenly from 100,000 keys. */

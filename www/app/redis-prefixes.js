@@ -11,13 +11,24 @@ import { button } from './fix-parts.js';
 export class RedisPrefixes {
   #label = el('span', { 'aria-hidden': 'true' });
   #fields;
+  /** The typed text of each field that is no prefix. @type {Map<string, string>} */
+  #refused = new Map();
+  /** @type {Now | undefined} */
+  #now;
   element = el('div', { class: 'prefixes', role: 'group' }, this.#label);
   issues;
 
   /** @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal */
   constructor(edit, signal) {
     this.#fields = ['redis.a', 'redis.b'].map((field) => {
-      const text = new TextField(`${field}.prefix`, (_, prefix) => edit(field, prefix + PLACEHOLDER), signal);
+      const take = (/** @type {string} */ _, /** @type {string} */ prefix) => {
+        // A line such as `AUTH password` must not reach the link.
+        if (/\s/.test(prefix)) this.#refused.set(field, prefix);
+        else this.#refused.delete(field);
+        if (!this.#refused.has(field)) edit(field, prefix + PLACEHOLDER);
+        if (this.#now) this.update(this.#now);
+      };
+      const text = new TextField(`${field}.prefix`, take, signal);
       const id = el('b', { 'aria-hidden': 'true' });
       setAttribute(text.input, 'autocapitalize', 'off');
       this.element.append(el('span', { class: 'prefix' }, text.input, id));
@@ -27,7 +38,8 @@ export class RedisPrefixes {
   }
 
   /** @param {Now} now */
-  update({ report, words, draft, issue }) {
+  update(now) {
+    const { report, words, draft, issue } = (this.#now = now);
     const prefixes = prefixesOf(report);
     this.element.hidden = !prefixes;
     if (!prefixes) return this.#fields.forEach(({ text }) => text.issue.update(''));
@@ -36,8 +48,10 @@ export class RedisPrefixes {
     setAttribute(this.element, 'aria-label', label);
     for (const [index, { field, pattern, isAssumed }] of prefixes.entries()) {
       const { text, id } = this.#fields[index];
-      const value = (draft(field) ?? pattern).replace(new RegExp(`${PLACEHOLDER}$`), '');
-      text.update({ value, draft: undefined, issue: issue(field), label: words.text('page.prefix', { n: index + 1 }) });
+      const refused = this.#refused.get(field);
+      const value = refused ?? (draft(field) ?? pattern).replace(new RegExp(`${PLACEHOLDER}$`), '');
+      const problem = refused === undefined ? issue(field) : words.text('page.prefix.space');
+      text.update({ value, draft: undefined, issue: problem, label: words.text('page.prefix', { n: index + 1 }) });
       text.input.style.setProperty('--length', String(value.length));
       setAttribute(text.input, 'data-assumed', isAssumed);
       setText(id, report.settings.tags ? '{id}' : 'id');
