@@ -173,6 +173,11 @@ impl Topic {
         self.producer.evidence.judgement.topics.first().map_or_else(|| Cow::Owned(without_records()), Cow::Borrowed)
     }
 
+    /// Whether more of the sampled records have a null key than a few strays. A join drops them.
+    pub fn lacks_keys(&self) -> bool {
+        self.facts().lacks_keys()
+    }
+
     /// The load of the busiest partition as a multiple of the mean; `None` without records, or if an offset is unknown.
     pub fn skew(&self) -> Option<f64> {
         let topic = self.load.observed.as_ref()?.topics.first()?;

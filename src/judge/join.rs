@@ -18,7 +18,7 @@ pub enum Join {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
     KeyColumns,
-    /// The records of one topic have no keys.
+    /// The records of one topic, or more than a few of them, have no keys.
     NoKeys,
     Counts,
     Schemas,
@@ -104,6 +104,7 @@ pub fn join(a: &TopicFacts, b: &TopicFacts) -> (Join, Option<Shared>) {
     ];
     let cause = Conditions::between(a, b).causes().chain(observed.into_iter().flatten()).min();
     let cause = cause.or_else(|| (is_misplaced(a, b) || is_misplaced(b, a)).then_some(Cause::Misplaced));
+    let cause = cause.or_else(|| (a.lacks_keys() || b.lacks_keys()).then_some(Cause::NoKeys));
     let join = cause.map(Join::Broken).or_else(|| need(a, b, shared).map(Join::Undecided));
     (join.unwrap_or(Join::Aligned), shared)
 }

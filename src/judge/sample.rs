@@ -6,6 +6,9 @@ use core::cmp::Ordering;
 use super::encoding::{Classifier, Encoding, KeyEncoding, json_field};
 use crate::order::OrderBy;
 
+/// A key in this many partitions was not placed by its hash.
+const MIN_SCATTERED: usize = 4;
+
 /// A distinct key, and the lowest and highest partition that it is in.
 pub struct SampledKey<'a> {
     pub bytes: &'a [u8],
@@ -75,6 +78,8 @@ pub struct Sample {
     pub mixed: Option<Mixed>,
     /// The number of keys that are in several partitions.
     pub split: u32,
+    /// Whether most keys are in more partitions than a resize or a second partitioner explains.
+    pub is_scattered: bool,
     /// The number of partitions with a key.
     pub partitions: u32,
 }
@@ -91,10 +96,13 @@ impl Sample {
     /// From pairs of a non-empty key and its partition.
     pub fn new(mut pairs: Vec<(Cow<[u8]>, u32)>) -> Self {
         pairs.order_by(Ord::cmp);
+        pairs.dedup();
         let mut partitions: Vec<_> = pairs.iter().map(|(_, partition)| *partition).collect();
         partitions.sort_unstable();
         partitions.dedup();
         let keys = Keys::new(&pairs);
+        let scattered =
+            pairs.chunk_by(|one, other| one.0 == other.0).filter(|pairs| pairs.len() >= MIN_SCATTERED).count();
         let bytes: Vec<_> = keys.iter().map(|key| key.bytes).collect();
         let classifier = Classifier::new(&bytes);
         let (encoding, exceptions) = classifier.majority(&bytes);
@@ -103,6 +111,7 @@ impl Sample {
             exceptions,
             mixed: mixed(&bytes, &classifier),
             split: keys.iter().filter(|key| key.partition().is_none()).count() as u32,
+            is_scattered: 2 * scattered > keys.len(),
             partitions: partitions.len() as u32,
             keys,
         }

@@ -26,6 +26,16 @@ pub enum Measure<'a> {
     Bytes,
 }
 
+/// What a sample of the busiest partition shows.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Keys {
+    /// There is no sample, or its records have no keys.
+    Unknown,
+    Present,
+    /// One key [accounts for](explains_excess) what the partition has above the mean.
+    Hot,
+}
+
 #[derive(Debug, PartialEq, Eq)]
 pub enum Spread {
     /// Only one partition is known.
@@ -48,8 +58,7 @@ pub enum Spread {
 }
 
 impl Spread {
-    /// `has_keys` is whether the records of the busiest partition are known to have keys.
-    pub fn of(values: &[Option<u64>], measure: Measure, has_keys: bool) -> Self {
+    pub fn of(values: &[Option<u64>], measure: Measure, keys: Keys) -> Self {
         let stats = Stats::of(values);
         let is_undecided = balance(stats.into(), Subject::Partitions) == Balance::Undecided;
         let (limit, floor) = (hot_from(values), (stats.mean() * STARVED) as u64);
@@ -66,7 +75,7 @@ impl Spread {
             |rest: Stats| rest.count >= 2 && (rest.max - rest.min) as f64 <= rest.noise(2.0) + rest.mean() / 10.0;
         let (active, ordinary) = (others(&[&starved]), others(&[&starved, &hot]));
         let parity = empty_parity(values, stats.max);
-        let is_steady = has_keys
+        let is_steady = keys != Keys::Unknown
             || matches!(measure, Measure::Recent { ends } if is_lasting(ends, &hot, &starved))
             || (parity.is_some() && is_level(active) && (active.count > 2 || active.mean() > 2.0 * batch))
             || (is_level(active) && active.mean() > 4.0 * batch)
@@ -74,7 +83,12 @@ impl Spread {
         let fits_batches = !is_steady
             && stats.max as f64 - stats.mean() <= stats.noise(batch) + 2.0 * batch
             && stats.mean() - stats.min as f64 <= stats.noise(batch);
-        let plateaus = earlier_count(values).filter(|_| !matches!(measure, Measure::Recent { .. })).map(Self::Plateaus);
+        // Partitions that were added later explain neither recent traffic nor a key that stands out.
+        let may_be_history = !matches!(measure, Measure::Recent { .. }) && keys != Keys::Hot;
+        let plateaus = earlier_count(values).filter(|_| may_be_history).map(Self::Plateaus);
+        if let Some(parity) = parity.filter(|parity| alternates_exactly(values, *parity)) {
+            return Self::Alternating(parity);
+        }
         match () {
             () if values.len() == 1 => Self::Single,
             () if stats.count < 2 || stats.count * 2 < values.len() as u64 => Self::Partial,
@@ -103,6 +117,19 @@ impl Spread {
     pub const fn is_skewed(&self) -> bool {
         matches!(self, Self::OnePartition | Self::Alternating(_) | Self::Hot(_) | Self::Starved(_))
     }
+}
+
+/// Whether a key with this share of the busiest partition accounts for half of what that partition has above the mean.
+pub fn explains_excess(key_share: f64, stats: Stats) -> bool {
+    key_share >= (1.0 - 1.0 / stats.skew()) / 2.0
+}
+
+/// Whether the partitions between the empty ones were filled in turns. Neither chance nor batches gives that, even with few records.
+fn alternates_exactly(values: &[Option<u64>], empty_parity: usize) -> bool {
+    const MIN_PARTITIONS: u64 = 4;
+    const MIN_RECORDS: u64 = 5;
+    let filled = Stats::of(&values.iter().copied().skip(1 - empty_parity).step_by(2).collect::<Vec<_>>());
+    filled.count >= MIN_PARTITIONS && filled.min >= MIN_RECORDS && filled.max - filled.min <= 1
 }
 
 /// Whether the end offsets single out the same partitions as the recent traffic, by more than batches explain.

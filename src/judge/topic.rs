@@ -32,6 +32,8 @@ pub struct Records {
     pub sample: Arc<Sample>,
     /// The number of records with a key.
     pub keyed: u32,
+    /// The number of records with a null key.
+    pub nulls: u32,
     /// The partition count of each identified producer.
     pub producers: Vec<u32>,
     /// Whether one partitioner explains every record, at the topic's partition count if that is known.
@@ -74,6 +76,13 @@ impl TopicFacts {
             earlier_count.map(Fault::EarlierCount),
         ];
         faults.into_iter().flatten().next()
+    }
+
+    /// Whether more records have a null key than a few strays. A join drops them.
+    pub fn lacks_keys(&self) -> bool {
+        const MIN_NULLS: u32 = 5;
+        const ONE_IN: u32 = 50;
+        self.records.as_ref().is_some_and(|records| records.nulls >= MIN_NULLS.max(records.keyed / ONE_IN))
     }
 
     /// The partition that has all of several sampled keys, unless the topic is known to have no other.

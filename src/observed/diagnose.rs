@@ -239,6 +239,13 @@ pub(crate) struct Sample {
     pub client: Option<String>,
 }
 
+impl Sample {
+    /// Whether the commonest key is the cause of the skew of the busiest partition, which was sampled.
+    fn explains_excess(&self, topic: &ObservedTopic) -> bool {
+        spread::explains_excess(self.key_records as f64 / self.records as f64, Stats::of(topic.load()))
+    }
+}
+
 /// What a rule examines.
 struct Case<'a> {
     observations: &'a Observations<'a>,
@@ -256,8 +263,15 @@ impl Case<'_> {
             Metric::Bytes => spread::Measure::Bytes,
             _ => spread::Measure::Records,
         };
-        let has_keys = sample.as_ref().is_some_and(|sample| sample.key.is_some());
-        (Spread::of(topic.load(), measure, has_keys), sample)
+        let keys = match sample.as_ref().filter(|sample| sample.key.is_some()) {
+            // With few keys, the commonest has a large share without being hot.
+            Some(sample) if sample.explains_excess(topic) && sample.key_records > 2 * sample.second_records => {
+                spread::Keys::Hot
+            }
+            Some(_) => spread::Keys::Present,
+            None => spread::Keys::Unknown,
+        };
+        (Spread::of(topic.load(), measure, keys), sample)
     }
 
     /// Whether the topics are known to be joined.

@@ -36,6 +36,7 @@ pub(super) fn fault(voice: &Voice, fault: Fault, topic: TopicId) -> Sentence {
         }
         Fault::Pinned(partition) => ("fact.onePartition", "fact.pinned.why", partition),
         Fault::SeveralProducers if sample.split == 0 => ("fact.several", "fact.split.why", 0),
+        Fault::SplitKeys if sample.is_scattered => ("fact.split", "fact.scattered.why", sample.split),
         Fault::SeveralProducers | Fault::SplitKeys => ("fact.split", "fact.split.why", sample.split),
         Fault::EarlierCount(count) => ("fact.earlier", "fact.earlier.why", count),
     };
@@ -81,7 +82,7 @@ const fn reason(join: Join) -> Option<&'static str> {
     Some(match join {
         Join::Aligned => return None,
         Join::Broken(Cause::KeyColumns | Cause::Formats) => "fact.cause.formats",
-        Join::Broken(Cause::NoKeys) => "fact.noKeys.why",
+        Join::Broken(Cause::NoKeys) => "fact.cause.nullKeys",
         Join::Broken(Cause::Counts) => "fact.cause.counts",
         Join::Broken(Cause::Schemas) => "fact.cause.schemas",
         Join::Broken(Cause::Partitioners) => "fact.cause.partitioners",

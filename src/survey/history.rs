@@ -11,6 +11,8 @@ use crate::{
 
 /// A second producer has stopped once this many of its usual gaps have passed without a record from it.
 const QUIET_GAPS: usize = 10;
+/// A job that runs daily has stopped after this long, in milliseconds.
+const QUIET_TIME: u64 = 25 * 3_600_000;
 
 /// Sampled records that the current producer would have written elsewhere, or with another schema id.
 #[derive(Clone, Copy)]
@@ -37,7 +39,13 @@ pub(super) fn ended(topic: &Topic, log: &Log) -> Option<Misplaced> {
         let misplaced = records.iter().copied().filter(is_misplaced).count();
         let until = records[last].time?;
         let later = records.iter().filter(|record| record.time > Some(until)).count();
-        let has_ended = later >= (MIN_KEYS as usize).max(QUIET_GAPS * (last - first) / misplaced);
+        let quiet_time = records.last()?.time?.saturating_sub(until);
+        let times: Vec<_> = records.iter().copied().filter(is_misplaced).filter_map(|record| record.time).collect();
+        let longest_pause = times.windows(2).map(|two| two[1] - two[0]).max().unwrap_or(0);
+        // A producer that was replaced wrote from the start. One that ran beside the current producer may run again.
+        let was_replaced = first < MIN_KEYS as usize && quiet_time > 2 * longest_pause;
+        let has_ended = later >= (MIN_KEYS as usize).max(QUIET_GAPS * (last - first) / misplaced)
+            && (was_replaced || quiet_time >= QUIET_TIME);
         has_ended.then_some(Misplaced { records: misplaced as u32, until })
     };
     let producers = topic.producers().into_iter().filter_map(|producer| resolve(&producer.client));

@@ -27,7 +27,7 @@ pub enum JoinVerdict {
     CountsDiffer,
     /// The keys start with different schema ids.
     SchemasDiffer,
-    /// The keys are serialized differently, or one topic has none.
+    /// The keys are serialized differently, or many records of one topic have none.
     FormatsDiffer,
     /// The records identify different partitioners.
     PartitionersDiffer,

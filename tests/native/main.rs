@@ -21,4 +21,5 @@ mod simulate;
 mod skew;
 mod snippet;
 mod support;
+mod survey;
 mod vectors;

@@ -96,6 +96,18 @@ impl<'a> Assignment<'a> {
         !self.group.kind.is_streams() && self.group.assignor.is_none_or(|id| id.contains("range"))
     }
 
+    /// Whether each consumer has several partitions, all of one topic, which no usual assignor gives with equal subscriptions.
+    pub fn reads_one_topic_each(&self) -> bool {
+        let reads_one = |consumer: u64| {
+            let held = self
+                .topics
+                .iter()
+                .map(|topic| topic.consumers.iter().filter(|owner| **owner == Some(consumer)).count());
+            matches!(held.filter(|count| *count > 0).collect::<Vec<_>>()[..], [count] if count > 1)
+        };
+        self.topics.len() > 1 && self.matching.is_empty() && (1..=self.group.held.len() as u64).all(reads_one)
+    }
+
     fn assign(&self, assignor: Assignor, members: usize) -> Option<Owners> {
         if self.topics.len() * members > MAX_SUBSCRIPTIONS {
             return None;

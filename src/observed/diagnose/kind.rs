@@ -166,6 +166,8 @@ pub(crate) enum Wording {
     QuietWithEvenTotals,
     /// `hot-partition` for partition 0, which may just be older than the others.
     HotOrOldestPartition,
+    /// `unassigned` for partitions that the description of the group lacks.
+    Unlisted,
     /// `crossslot` for a command whose keys share a slot.
     CrossSlotElsewhere,
     /// `moved` and `ask` without an address.

@@ -132,6 +132,7 @@ fn observed(
     let identified_format = producer.and_then(|producer| Format::from_id(producer.format, topic.schema));
     let sample = sample(tester, identified_format.unwrap_or(topic.format) == Format::Hex)?;
     let producers = found.identified_producers().map(|producer| producer.partitions).collect();
+    let nulls = found.no_key.saturating_sub(coverage.empty_keys.records);
     let is_partial = coverage.partitions == 1
         && traffic(scenario, id).is_some_and(|(_, records)| records.iter().filter(|records| **records > 0).count() > 1);
     Ok(TopicFacts {
@@ -142,7 +143,7 @@ fn observed(
             None if contradicts_client => Vec::new(),
             None => given.partitioners,
         },
-        records: Some(Records { sample, keyed, producers, fits, contradicts_client, is_partial }),
+        records: Some(Records { sample, keyed, nulls, producers, fits, contradicts_client, is_partial }),
     })
 }
 

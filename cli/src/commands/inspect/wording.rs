@@ -67,6 +67,9 @@ pub fn pair(topics: [&Topic; 2], join: &Join, words: &Words) -> String {
     let cause = match join.verdict {
         JoinVerdict::CountsDiffer => "fact.cause.counts",
         JoinVerdict::SchemasDiffer => "fact.cause.schemas",
+        JoinVerdict::FormatsDiffer if join.keys > 0 && topics.iter().any(|topic| topic.lacks_keys()) => {
+            "fact.cause.nullKeys"
+        }
         JoinVerdict::FormatsDiffer => "fact.cause.formats",
         JoinVerdict::PartitionersDiffer => "fact.cause.partitioners",
         JoinVerdict::Undecided => "cli.inspect.cause.undecided",

@@ -5,7 +5,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Case, Finding, FindingKind, FindingPanel, Outcome, Rule, RuleKind, Step};
+use super::{Case, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::CoLocation, panel: FindingPanel::Consumers, check };
 
@@ -14,10 +14,13 @@ fn check(case: &Case) -> Vec<Outcome> {
         return Vec::new();
     };
     let now = &assignment.now;
-    let finding = Finding::new(FindingKind::PartitionsSplit)
-        .count("split", now.split)
-        .count("numbers", now.numbers)
-        .step(Step::CoAssign);
+    let finding = Finding::new(FindingKind::PartitionsSplit).count("split", now.split).count("numbers", now.numbers);
+    // No assignor can put two topics on a consumer that subscribes to one.
+    let finding = if assignment.reads_one_topic_each() {
+        finding.remark(Remark::SubscriptionsDiffer).step(Step::CompareSubscriptions)
+    } else {
+        finding.step(Step::CoAssign)
+    };
     Vec::from_iter((now.split > 0).then_some(Outcome::problem_if_joined(case, finding)))
 }
 

@@ -3,13 +3,19 @@
 //! - `rebalancing`: The output says that the group is rebalancing.
 //! - `no-consumers`: The group has no members, and its offsets are not seen to move.
 //! - `manual-assignment`: The group has no members, but offsets moved between two snapshots.
-//! - `unassigned`: Some partitions have no consumer. It is only a risk if that is a whole topic.
+//! - `unassigned`: Some partitions have no consumer, or get records but have no row in the group. It is only a risk if that is a
+//!   whole topic.
 //! - `share-group`: The group is a share group, so only its lag is checked.
 
 use alloc::{vec, vec::Vec};
 
-use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step};
-use crate::observed::{GroupType, diagnose::progress::Progress, stats::indexes};
+use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Wording};
+use crate::observed::{
+    GroupType,
+    diagnose::progress::Progress,
+    model::ObservedTopic,
+    stats::{at, indexes},
+};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::GroupState, panel: FindingPanel::Consumers, check };
 
@@ -41,7 +47,16 @@ fn check(case: &Case) -> Vec<Outcome> {
             if is_whole_topic { Outcome::Risk(finding) } else { Outcome::Problem(finding, Confidence::Certain) };
         (!unread.is_empty()).then_some(outcome)
     });
-    unassigned.collect()
+    unassigned.chain(observations.topics.iter().filter_map(unlisted)).collect()
+}
+
+/// Partitions that get records, and have no row in a description of the group that has other partitions of their topic.
+fn unlisted(topic: &ObservedTopic) -> Option<Outcome> {
+    let has_no_row = |index: usize| topic.consumers[index].is_none() && at(&topic.lag, index).is_none();
+    let unread = indexes(topic.consumers.len(), &|index| has_no_row(index) && at(&topic.recent, index) > Some(0));
+    let finding =
+        Finding::new(FindingKind::Unassigned).worded(Wording::Unlisted).about(&topic.name).numbers("list", &unread);
+    (!unread.is_empty()).then(|| Outcome::Problem(finding.step(Step::Members), Confidence::Likely))
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 //! - `one-partition`: One partition has at least 99.9% of the load.
 //! - `alternating`: Every second partition has at most 1% of the busiest.
 //! - `empty-partitions`, `starved-partitions`: Some partitions have no records, or at most a tenth of the mean.
-//! - `added-later`: End offsets form two plateaus, the second at most two thirds of the first.
+//! - `added-later`: End offsets form two plateaus, the second at most two thirds of the first, and no sampled key explains that.
 //! - `uneven-batches`, `few-records`: Sticky batches of 250 records, or chance, would explain the differences. So do even
 //!   totals if some partitions were quiet between two snapshots.
 //! - `partial-table`, `single-partition`: Partitions are missing from the output, or only one is known.
@@ -19,7 +19,7 @@ use crate::{
     observed::{
         diagnose::{
             progress,
-            spread::{Measure, Spread, earlier_count, hot_from},
+            spread::{Keys, Measure, Spread, earlier_count, hot_from},
         },
         model::{Metric, ObservedTopic},
         stats::{Stats, at, indexes},
@@ -116,7 +116,7 @@ fn was_quiet(case: &Case, topic: &ObservedTopic) -> bool {
     topic.metric() == Metric::Recent
         && topic.recent.contains(&Some(0))
         && case.spread(topic).1.is_none_or(|sample| sample.key.is_none())
-        && Spread::of(&topic.records, Measure::Records, false) == Spread::Even
+        && Spread::of(&topic.records, Measure::Records, Keys::Unknown) == Spread::Even
 }
 
 fn one_partition(finding: &Finding, stats: Stats, client: Option<&str>) -> Outcome {

@@ -26,7 +26,7 @@ const COMPACTED_ONE_IN: u64 = 3;
 
 fn check(case: &Case) -> Vec<Outcome> {
     let outcomes = case.observations.topics.iter().filter_map(|topic| match case.spread(topic) {
-        (Spread::Batches, Some(Sample { key: None, .. })) => Some(Outcome::Clear(
+        (Spread::Batches | Spread::FewRecords, Some(Sample { key: None, .. })) => Some(Outcome::Clear(
             Finding::new(FindingKind::StickyBatches).about(&topic.name).stats(Stats::of(topic.load())),
         )),
         (Spread::Hot(_) | Spread::OnePartition, Some(sample)) => Some(explain(topic, &sample)),
@@ -54,7 +54,7 @@ fn explain(topic: &ObservedTopic, sample: &Sample) -> Outcome {
     let finding = finding
         .remark_if(sample.client.is_some(), Remark::MatchingClient)
         .set("client", Value::Clients(Vec::from_iter(sample.client.clone())));
-    let is_cause = sample.key_records as f64 / sample.records as f64 >= (1.0 - 1.0 / stats.skew()) / 2.0;
+    let is_cause = sample.explains_excess(topic);
     let is_compacted = topic.is_compacted || sample.span > Some(COMPACTED_ONE_IN * sample.records);
     match &sample.key {
         _ if is_compacted && (!is_cause || sample.key_records == 1) => Outcome::Problem(

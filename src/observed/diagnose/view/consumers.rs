@@ -83,8 +83,8 @@ fn describe(assignment: &Assignment, finding: Finding) -> Finding {
     if let Some(assignor) = group.assignor {
         return finding.remark(Remark::Assignor).text("assignor", assignor);
     }
-    // A sticky assignor would not leave a consumer idle either.
-    if finding.remarks.contains(&Remark::NotRange) {
+    // A sticky assignor would not leave a consumer idle either, and explains nothing if the subscriptions differ.
+    if [Remark::NotRange, Remark::SubscriptionsDiffer].iter().any(|remark| finding.remarks.contains(remark)) {
         return finding;
     }
     // The namesakes in other libraries are listed only if Java's do not match.

@@ -158,6 +158,7 @@ const fn of_wording(wording: Wording) -> FindingMessages {
         Wording::UnreadConfig => headline_only("observed.unread-config"),
         Wording::NoRecords => explained("observed.no-records", "observed.no-records.why"),
         Wording::HotOrOldestPartition => explained("observed.hot-or-first", "observed.hot-or-first.why"),
+        Wording::Unlisted => explained("observed.unlisted", "observed.unlisted.why"),
         Wording::CrossSlotElsewhere => explained("observed.crossslot-elsewhere", "observed.crossslot-elsewhere.why"),
         Wording::MovedToUnknown => explained("observed.moved-unknown", "observed.moved.why"),
         Wording::AskToUnknown => explained("observed.ask-unknown", "observed.ask.why"),

@@ -108,3 +108,35 @@ fn a_caption_is_not_a_truncated_row() {
         assert_eq!(paste(&[&text], "").observed.unwrap().is_incomplete(), is_incomplete, "{between}");
     }
 }
+
+fn offsets(ends: &[u64]) -> String {
+    ends.iter().enumerate().fold(String::new(), |text, (partition, end)| format!("{text}t:{partition}:{end}\n"))
+}
+
+#[test]
+fn an_exact_alternation_needs_few_records() {
+    assert_eq!(paste(&[&offsets(&[20, 0, 20, 0, 20, 0, 21, 0])], "").answer.id, "alternating");
+    assert_eq!(paste(&[&offsets(&[20, 0, 3, 0, 11, 0, 6, 0])], "").answer.id, "few-records");
+}
+
+#[test]
+fn a_growing_partition_without_a_row_has_no_consumer() {
+    let described = group(9_000, &[("t", &[(0, 2), (1, 2)])]);
+    let before = offsets(&[9_100, 9_100, 500]);
+    assert_says(
+        &[&described, &before, &offsets(&[9_900, 9_900, 1_300])],
+        "",
+        "Partition 2 of t gets records",
+        "No backlog",
+    );
+    assert_ne!(paste(&[&described, &before, &offsets(&[9_900, 9_900, 500])], "").answer.id, "unassigned");
+}
+
+#[test]
+fn no_assignor_is_suggested_for_consumers_of_one_topic_each() {
+    let first: &[(u8, u64)] = &[(0, 0), (0, 0), (1, 0), (1, 0)];
+    let apart = group(9_000, &[("a", first), ("b", &[(2, 0), (2, 0), (3, 0), (3, 0)])]);
+    assert_says(&[&apart], "", "subscribe to different topics", "RangeAssignor");
+    let crossed = group(9_000, &[("a", first), ("b", &[(1, 0), (1, 0), (0, 0), (0, 0)])]);
+    assert_says(&[&crossed], "", "RangeAssignor", "subscribe to different topics");
+}
