@@ -30,6 +30,8 @@ pub(crate) fn is_null(text: &[u8], form: Form) -> bool {
         Form::Grid => text.eq_ignore_ascii_case(b"null"),
         Form::Raw | Form::KcatLength => false,
         _ if form.is_json() => false,
+        // ksqlDB's `PRINT`.
+        Form::Named if text == b"<null>" => true,
         Form::Spaces | Form::Gaps | Form::CountLast if text == b"NaN" || text == b"None" => true,
         _ => text.len() < 5 && matches!(text, b"NULL" | b"null" | b"\\N"),
     }

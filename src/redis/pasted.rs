@@ -197,6 +197,10 @@ fn shell(line: &[u8]) -> Option<Vec<Vec<u8>>> {
     let mut sent = all.split_off(at.min(all.len()));
     // What the shell does with the answer.
     let end = sent.iter().position(|word| matches!(word.as_slice(), b"|" | b">" | b">>" | b"&&" | b"2>&1" | b";"));
+    // In `KEYS … | xargs redis-cli DEL`, the command that matters gets keys that the line does not show.
+    if sent[end.unwrap_or(sent.len())..].iter().any(|word| word == b"xargs") && sent.iter().any(is_program) {
+        return None;
+    }
     sent.truncate(end.unwrap_or(sent.len()));
     if is_script {
         return script(sent);

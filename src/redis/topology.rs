@@ -41,6 +41,7 @@ pub struct Issue {
 /// ```
 pub const CODES: [&str; 4] = [NOTHING, UNREADABLE, BAD_SLOTS, TOO_MANY];
 
+const CHECK_TITLE: &[u8] = b">>> Performing Cluster Check";
 const NOTHING: &str = "no-master";
 const UNREADABLE: &str = "unreadable-line";
 const BAD_SLOTS: &str = "bad-slots";
@@ -73,6 +74,10 @@ pub fn read(text: &[u8]) -> (Cluster, Vec<Issue>) {
     while !rest.is_empty() {
         let (line, after) = cut(rest, b'\n');
         (rest, number) = (after, number + 1);
+        // Of several checks, the last is the current one.
+        if line.windows(CHECK_TITLE.len()).any(|text| text == CHECK_TITLE) {
+            (found, master) = (Found::default(), None);
+        }
         let parts = parts(line);
         // What `CLUSTER NODES` answers: id, `host:port@bus port,host name`, flags, its master, times, a state, slots.
         let mut slots: &[&[u8]] = &[];

@@ -34,7 +34,10 @@ fn check(case: &Case) -> Vec<Outcome> {
         Error::NonLocalKey => Finding::new(FindingKind::NonLocalKey).step(Step::DeclareKeys),
         Error::OtherDatabase => Finding::new(FindingKind::OtherDatabase),
     };
-    case.observations.redis.errors.iter().map(|error| Outcome::Problem(finding(error), Confidence::Certain)).collect()
+    // MOVED has two usual causes, which the error does not tell apart.
+    let confidence =
+        |error: &Error| if matches!(error, Error::Moved(_)) { Confidence::Likely } else { Confidence::Certain };
+    case.observations.redis.errors.iter().map(|error| Outcome::Problem(finding(error), confidence(error))).collect()
 }
 
 fn redirected(kind: FindingKind, without_address: Wording, Redirect { slot, address }: Redirect) -> Finding {

@@ -225,9 +225,15 @@ fn split_fix(typed_commands: &[Parsed], client: Option<&Client>) -> Option<Fix> 
             commands.extend(batch.iter().map(|command| command.words.clone()));
             continue;
         }
-        // A transaction is never split.
-        let [command] = batch else { return None };
-        commands.extend(split_by_slot(command)?);
+        // A transaction can be dropped only if it watches nothing, and its commands treat each key independently.
+        let inner = match batch {
+            [multi, inner @ .., exec] if multi.is_named("multi") && exec.is_named("exec") => inner,
+            [_] => batch,
+            _ => return None,
+        };
+        for command in inner {
+            commands.extend(split_by_slot(command)?);
+        }
     }
     let mut fix = rewrite_fix(FixKind::SplitBySlot, &[Risk::NotAtomic], &commands);
     // A single command is shown as code for the client library, where that is known.

@@ -2,6 +2,11 @@
 
 use std::fmt::Write;
 
+use copartition::{
+    input::{Input, classify},
+    redis::topology,
+};
+
 use super::{paste, said};
 
 /// A group description from each partition's topic, consumer and lag.
@@ -139,4 +144,23 @@ fn no_assignor_is_suggested_for_consumers_of_one_topic_each() {
     assert_says(&[&apart], "", "subscribe to different topics", "RangeAssignor");
     let crossed = group(9_000, &[("a", first), ("b", &[(1, 0), (1, 0), (0, 0), (0, 0)])]);
     assert_says(&[&crossed], "", "RangeAssignor", "subscribe to different topics");
+}
+
+#[test]
+fn a_pipeline_is_not_answered_by_its_first_command() {
+    let is_command = |text: &str| matches!(classify(text.as_bytes()), Input::RedisCommand(_));
+    assert!(!is_command("redis-cli KEYS 'draft:*' | xargs redis-cli -c DEL"));
+    assert!(is_command("redis-cli KEYS 'draft:*' | wc -l"));
+}
+
+#[test]
+fn the_last_check_of_a_cluster_counts() {
+    let check = |slots: [&str; 2]| {
+        let master = |n: usize| {
+            format!("M: {} 192.0.2.{n}:7000\n   slots:[{}] (1 slots) master\n", n.to_string().repeat(40), slots[n - 1])
+        };
+        format!(">>> Performing Cluster Check (using node 192.0.2.1:7000)\n{}{}", master(1), master(2))
+    };
+    let (cluster, _) = topology::read((check(["0-8191", "8192-16383"]) + &check(["0-99", "100-16383"])).as_bytes());
+    assert_eq!((&cluster.masters[0].ranges[..], &cluster.masters[1].ranges[..]), (&[0..=99][..], &[100..=16_383][..]));
 }

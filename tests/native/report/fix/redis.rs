@@ -138,3 +138,11 @@ fn a_fix_that_would_fail_is_not_offered() {
         assert!(command(text, "").ranked().is_empty(), "{text}");
     }
 }
+
+#[test]
+fn a_transaction_of_independent_commands_can_be_dropped() {
+    assert_eq!(command("MULTI\nDEL page:12\nDEL page:57\nEXEC", "").first().command, "DEL page:12\nDEL page:57");
+    for text in ["WATCH page:12\nMULTI\nDEL page:12\nDEL page:57\nEXEC", "MULTI\nINCR page:12\nDECR page:57\nEXEC"] {
+        assert!(command(text, "").ranked().is_empty(), "{text}");
+    }
+}
