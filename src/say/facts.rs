@@ -12,6 +12,7 @@ use crate::{
         sample::{Mixed, Shared},
         topic::Fault,
     },
+    observed::diagnose::FindingKind,
     report::{
         evidence::JudgedPair,
         panel::{self, producer},
@@ -112,7 +113,13 @@ pub(super) fn caveats(voice: &Voice) -> Text {
             && judgement.topics[topic.index()].sample().is_some_and(|sample| sample.split > 0)
     };
     let in_headline = producer::fault(report).filter(|found| is_from_records && !has_more(found));
-    let others = judgement.faults().filter(|found| Some(*found) != in_headline && found.0 != Fault::NoKeys);
+    // A finding about offsets must not hide that the records have no keys.
+    let hides_no_keys = report.observations().is_some_and(|diagnosis| {
+        let kinds = [FindingKind::NullKeys, FindingKind::EmptyKeys, FindingKind::StickyBatches];
+        diagnosis.findings.iter().all(|finding| !kinds.contains(&finding.kind()))
+    });
+    let others =
+        judgement.faults().filter(|found| Some(*found) != in_headline && (found.0 != Fault::NoKeys || hides_no_keys));
     let mut sentences: Vec<_> = others.map(|(found, topic)| fault(voice, found, topic).lead).collect();
     let hidden_join =
         judgement.pair.filter(|pair| pair.join.is_broken() && pair.shared.is_some() && report.observations().is_some());

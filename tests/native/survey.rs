@@ -70,7 +70,7 @@ fn a_second_producer_has_ended_only_after_a_day() {
 
 #[test]
 fn hot_keys_are_found_on_any_partitions() {
-    let on = |partition| (0..).map(|n| format!("tenant-{n}")).find(|key| java(key, 12) == partition).unwrap();
+    let on = |partition| (0..1_000).map(|n| format!("tenant-{n}")).find(|key| java(key, 12) == partition).unwrap();
     for partitions in [[0, 1], [1, 0], [0, 5], [7, 11]] {
         let hot = partitions.map(on);
         let records = (0..6_000_u64).rev().map(|age| {

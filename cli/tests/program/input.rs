@@ -212,3 +212,33 @@ fn modelled_tables_and_lists_get_their_answer_or_a_refusal() {
         assert!(compared.out.contains(row), "{row:?} in\n{}", compared.out);
     }
 }
+
+#[test]
+fn end_offsets_do_not_hide_null_keys() {
+    let offsets = std::env::temp_dir().join(format!("copartition-offsets-{}.txt", std::process::id()));
+    std::fs::write(&offsets, "chimes:0:3\nchimes:1:1\nchimes:2:1\n").unwrap();
+    let has_warning = |key: &str| {
+        let record = |(partition, offset)| format!("{key}\t{partition}\t{offset}\t1798500000000\n");
+        let sample = [(0, 0), (0, 1), (0, 2), (1, 0), (2, 0)].map(record).concat();
+        crate::finish(crate::command("").arg(&offsets).arg("-"), Some(sample.as_bytes())).out.contains("have no keys")
+    };
+    let found = ["-1\t", "1\tk"].map(has_warning);
+    std::fs::remove_file(&offsets).unwrap();
+    assert_eq!(found, [true, false]);
+}
+
+#[test]
+fn a_producer_that_ignores_keys_is_told_from_a_resize() {
+    let said = |partitions: u32| {
+        let record = |n: u32| format!("2\tk{}\t{}\t{n}\t1798500000000\n", n % 2, n / 2 % partitions);
+        run("--partitions 6", Some((0..72).map(record).collect::<String>().as_bytes())).out
+    };
+    assert!(said(6).contains("so the producer ignores keys") && said(2).contains("or added partitions"));
+}
+
+#[test]
+fn ksqldb_prints_a_null_key_in_angle_brackets() {
+    let row = |key| format!("rowtime: 2026/03/02 09:00:33.777 Z, key: {key}, value: {{\"n\":0}}, partition: 4\n");
+    let report = json("", Some(["<null>", "<null>", "a"].map(row).concat().as_bytes()));
+    assert!(report["keys"]["rows"][0]["key"].is_null() && report["keys"]["rows"][1]["key"] == "a");
+}

@@ -96,7 +96,7 @@ impl<'a> Assignment<'a> {
         !self.group.kind.is_streams() && self.group.assignor.is_none_or(|id| id.contains("range"))
     }
 
-    /// Whether each consumer has several partitions, all of one topic, which no usual assignor gives with equal subscriptions.
+    /// Whether several consumers share each topic, and read no other. A sticky assignor also gives a consumer one topic, but then all of it.
     pub fn reads_one_topic_each(&self) -> bool {
         let reads_one = |consumer: u64| {
             let held = self
@@ -105,7 +105,12 @@ impl<'a> Assignment<'a> {
                 .map(|topic| topic.consumers.iter().filter(|owner| **owner == Some(consumer)).count());
             matches!(held.filter(|count| *count > 0).collect::<Vec<_>>()[..], [count] if count > 1)
         };
-        self.topics.len() > 1 && self.matching.is_empty() && (1..=self.group.held.len() as u64).all(reads_one)
+        let (topics, members) = (self.topics.len(), self.group.held.len());
+        topics > 1
+            && members >= 2 * topics
+            && self.may_be_range()
+            && self.matching.is_empty()
+            && (1..=members as u64).all(reads_one)
     }
 
     fn assign(&self, assignor: Assignor, members: usize) -> Option<Owners> {

@@ -16,11 +16,11 @@ fn check(case: &Case) -> Vec<Outcome> {
     let now = &assignment.now;
     let finding = Finding::new(FindingKind::PartitionsSplit).count("split", now.split).count("numbers", now.numbers);
     // No assignor can put two topics on a consumer that subscribes to one.
-    let finding = if assignment.reads_one_topic_each() {
-        finding.remark(Remark::SubscriptionsDiffer).step(Step::CompareSubscriptions)
-    } else {
-        finding.step(Step::CoAssign)
-    };
+    let is_separate = assignment.reads_one_topic_each();
+    let finding = finding
+        .remark_if(is_separate, Remark::SubscriptionsDiffer)
+        .steps(is_separate.then_some(Step::CompareSubscriptions))
+        .step(Step::CoAssign);
     Vec::from_iter((now.split > 0).then_some(Outcome::problem_if_joined(case, finding)))
 }
 

@@ -121,7 +121,7 @@ fn offsets(ends: &[u64]) -> String {
 #[test]
 fn an_exact_alternation_needs_few_records() {
     assert_eq!(paste(&[&offsets(&[20, 0, 20, 0, 20, 0, 21, 0])], "").answer.id, "alternating");
-    assert_eq!(paste(&[&offsets(&[20, 0, 3, 0, 11, 0, 6, 0])], "").answer.id, "few-records");
+    assert_eq!(paste(&[&offsets(&[20, 0, 3, 0, 11, 0, 6, 0])], "").answer.id, "uneven-batches");
 }
 
 #[test]
@@ -138,12 +138,12 @@ fn a_growing_partition_without_a_row_has_no_consumer() {
 }
 
 #[test]
-fn no_assignor_is_suggested_for_consumers_of_one_topic_each() {
+fn consumers_of_one_topic_each_probably_have_different_subscriptions() {
     let first: &[(u8, u64)] = &[(0, 0), (0, 0), (1, 0), (1, 0)];
     let apart = group(9_000, &[("a", first), ("b", &[(2, 0), (2, 0), (3, 0), (3, 0)])]);
-    assert_says(&[&apart], "", "subscribe to different topics", "RangeAssignor");
+    assert_says(&[&apart], "", "subscribe to different topics", "sticky assignor");
     let crossed = group(9_000, &[("a", first), ("b", &[(1, 0), (1, 0), (0, 0), (0, 0)])]);
-    assert_says(&[&crossed], "", "RangeAssignor", "subscribe to different topics");
+    assert_says(&[&crossed], "", "sticky assignor", "subscribe to different topics");
 }
 
 #[test]
