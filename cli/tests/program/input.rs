@@ -240,5 +240,6 @@ fn a_producer_that_ignores_keys_is_told_from_a_resize() {
 fn ksqldb_prints_a_null_key_in_angle_brackets() {
     let row = |key| format!("rowtime: 2026/03/02 09:00:33.777 Z, key: {key}, value: {{\"n\":0}}, partition: 4\n");
     let report = json("", Some(["<null>", "<null>", "a"].map(row).concat().as_bytes()));
-    assert!(report["keys"]["rows"][0]["key"].is_null() && report["keys"]["rows"][1]["key"] == "a");
+    let keys: Vec<_> = report["keys"]["rows"].as_array().unwrap().iter().map(|row| row["key"].as_str()).collect();
+    assert_eq!(keys, [Some("a"), None]);
 }
