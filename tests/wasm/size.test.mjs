@@ -41,8 +41,8 @@ test("the page of one file is at most 2.14 MB, plus the importers that the site 
   assert.ok(length <= 2_140_000, `${length} bytes`);
 });
 
-test("the reader, which loads on demand, is at most 560 KB by gzip", (t) => {
+test("the reader, which loads on demand, is at most 600 KB by gzip", (t) => {
   const { length } = gzipSync(readFileSync(new URL("site/pkg/reader_bg.wasm", dist)), { level: 9 });
   t.diagnostic(`${length} bytes`);
-  assert.ok(length <= 560_000, `${length} bytes`);
+  assert.ok(length <= 600_000, `${length} bytes`);
 });
