@@ -147,3 +147,13 @@ test("a bare id joins the example's pairs, and a complete key is hashed as typed
   await expect(page.locator('.keylist li').last()).toHaveText(/^shop:eu:cart:17.*6284$/);
   await expect(page.locator('.keylist .name')).toHaveText(['MAPL', 'shop:eu:cart:17']);
 });
+
+test('a finer part is not advised if the suggested tags overload a master', async ({ page }) => {
+  const lists = ['wait', 'active', 'meta', 'id', ...Array.from({ length: 40 }, (_, job) => job + 1)];
+  const queues = ['mail', 'invoices', 'webhooks', 'reports', 'video', 'thumbs'];
+  const rows = queues.flatMap((queue) => lists.map((list) => `bull:${queue}:${list}`)).join(';');
+  await page.goto(`/#v1:origin=own&topics=1&panel=redis&redis.tags=on&rows=${rows}`);
+  await expect(page.getByText('keys on one master').first()).toBeVisible();
+  await expect(page.getByText('Stored keys must be migrated.')).toBeVisible();
+  await expect(page.getByText('spreads them better')).toHaveCount(0);
+});

@@ -152,12 +152,13 @@ function tagStep(now) {
   if (!tagging || report.observed?.shown) return null;
   const isHot = said.verdict.id === 'hot-tag';
   if (tagging.renamed === 0) return isHot || command.text !== '' ? null : tryTagsStep(tagging, now);
+  const chosen = isHot && ['redis.part', 'redis.families'].find((field) => hasField(report.link, [field]));
   const text = {
     heading: words.text('page.whatIf'),
     title: words.text('page.renames', { n: tagging.renamed, m: pairs }, pairs),
-    remark: words.text(isHot ? 'page.renames.hot' : 'page.renames.risk'),
+    // A finer part than the suggested one would split its groups, as a job number splits a queue.
+    remark: words.text(chosen ? 'page.renames.hot' : 'page.renames.risk'),
   };
-  const chosen = isHot && ['redis.part', 'redis.families'].find((field) => hasField(report.link, [field]));
   const action = chosen
     ? setButton('suggested-tags', words.text('page.suggestedTags'), chosen, '')
     : button('save-names', words.text('page.saveNames'));
