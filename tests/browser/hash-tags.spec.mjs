@@ -25,8 +25,11 @@ async function pasteKeys(page, keys = KEYS) {
   await expect(firstKey(page)).toHaveText(keys[0]);
 }
 
-for (const width of [390, 1280])
-  test(`pasted keys get tags, then another part, at ${width} px`, async ({ page }) => {
+for (const [width, tag] of [
+  [390, []],
+  [1280, '@full'],
+])
+  test(`pasted keys get tags, then another part, at ${width} px`, { tag }, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
     await pasteKeys(page);
     await expect(verdict(page)).toHaveAttribute('data-sign', 'random');

@@ -106,7 +106,7 @@ async function layout(page) {
 }
 
 for (const [width, height, view] of [[390, 664, ""], [1920, 1080, "&view=present"], [1920, 1080, ""]]) for (const lang of ["en", "id"]) {
-  const tag = lang === "en" && (width === 390 || view !== "") ? [] : "@full";
+  const tag = lang === "en" && width === 390 ? [] : "@full";
   test(`every step fits ${width} × ${height}${view} in ${lang}, and a guess moves nothing`, { tag }, async ({ page }) => {
     test.setTimeout(240_000);
     await page.setViewportSize({ width, height });

@@ -37,11 +37,11 @@ async function add(page, key) {
 
 const chooseJava = async (page, topic) => (await menu(page, `topic-${topic}`)).locator('[data-common="java"]').click();
 
-for (const [width, height] of [
-  [390, 844],
-  [1280, 800],
+for (const [width, height, tag] of [
+  [390, 844, '@full'],
+  [1280, 800, []],
 ])
-  test(`five typed keys reach the all-clear at ${width} px, and the steppers never move`, async ({ page }) => {
+  test(`five typed keys reach the all-clear at ${width} px, and steppers never move`, { tag }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, '', false);
     await charts(page);

@@ -91,15 +91,15 @@ for (const [id, setup] of Object.entries(FIGURES))
     },
   );
 
-for (const [name, link] of [
+for (const [name, link, tag = '@full'] of [
   ...[6, 8].map((count) => [
     `joined keys at 6 and ${count}`,
     `v1:origin=own&join=keyed&b=${count}&assumed=a,b,a.client,b.client,members,masters&rows=maple;birch;cedar;oak`,
   ]),
-  ['keys', 'v1:origin=own&a=4&b=10&assumed=b,masters&rows=maple;birch;%3Cb%3E;cedar;oak'],
+  ['keys', 'v1:origin=own&a=4&b=10&assumed=b,masters&rows=maple;birch;%3Cb%3E;cedar;oak', []],
   ['hash tags', 'v1:origin=own&topics=1&panel=redis&masters=3&rows=cart:17;user:17:profile;cart:23;user:23:profile'],
 ])
-  test(`a snippet of own ${name} works without scripts`, async ({ page, browser }) => {
+  test(`a snippet of own ${name} works without scripts`, { tag }, async ({ page, browser }) => {
     await open(page, link, false);
     await perform(page, [...EMBED, click('[data-act="copy-element"]')]);
     await expectSnippetWorks(page, browser);

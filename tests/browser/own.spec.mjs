@@ -52,6 +52,8 @@ function faults() {
   return found;
 }
 
+/** The scenario that the quick run draws at each width. `tests/native/chart` checks the charts of many more. */
+const QUICK = { 390: '40 UUIDs', 1280: 'two key columns' };
 const FIELDS = { lag: '&rate=900&capacity=300', change: '&change=18' };
 
 for (const viewport of [
@@ -61,8 +63,9 @@ for (const viewport of [
   test.describe(`at ${viewport.width} px`, () => {
     test.use({ viewport });
 
-    for (const [name, link] of Object.entries(OWN))
-      test(`every view and preview of ${name} is drawn whole`, async ({ page }) => {
+    for (const [name, link] of Object.entries(OWN)) {
+      const tag = name === QUICK[viewport.width] ? [] : '@full';
+      test(`every view and preview of ${name} is drawn whole`, { tag }, async ({ page }) => {
         const found = [];
         const check = async (view) => {
           found.push(...(await page.evaluate(faults)).map((fault) => `${view}: ${fault}`));
@@ -83,8 +86,10 @@ for (const viewport of [
         await check('sidebar');
         expect(found).toEqual([]);
       });
+    }
 
-    test('a control stays where it is when it is used', async ({ page }) => {
+    const tag = viewport.width === 390 ? [] : '@full';
+    test('a control stays where it is when it is used', { tag }, async ({ page }) => {
       await open(page, '', false);
       for (const [panel, selector] of [
         ['redis', '.switch'],

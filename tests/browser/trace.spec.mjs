@@ -27,8 +27,11 @@ test('Redis opens the trace of a slot', async ({ page }) => {
 
 const SETTINGS = ['topics=1', 'tags=on', 'a=12&b=1000', 'b.format=avro-string', 'a.client=kinesis&b.client=kafka-go'];
 
-for (const width of [320, 700])
-  test(`a captioned trace of a long key does not scroll at a width of ${width}`, async ({ page }) => {
+for (const [width, tag] of [
+  [320, []],
+  [700, '@full'],
+])
+  test(`a captioned trace of a long key does not scroll at a width of ${width}`, { tag }, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
     await article(page, { figure: '<co-partition compact caption controls="yours" lang="id"></co-partition>' });
     const figure = page.locator('co-partition');
