@@ -32,6 +32,8 @@ export function fontEnvironment() {
     ...['system-ui', 'sans-serif', 'sans'].map((generic) => alias(generic, family)),
     alias('serif', 'DejaVu Serif'),
     alias('monospace', 'DejaVu Sans Mono'),
+    // For `system-ui`, the whole browser asks for GTK's font by name. Without a fallback, it gets an arbitrary one.
+    `<match><edit name="family" mode="append_last"><string>${family}</string></edit></match>`,
   ];
   const file = join(cache, `${family}.conf`);
   mkdirSync(cache, { recursive: true });
