@@ -24,7 +24,7 @@ const mebibytes = (bytes) => number(bytes / 2 ** 20);
 const table = (head, rows) =>
   [head, head.map((_, nth) => (nth === 0 ? '---' : '--:')), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');
 
-// First, because it rebuilds the CLI, and so that a missing tool stops the run early.
+// First, because it builds the CLI, and so that a missing tool stops the run early.
 console.log('Inspect ...');
 const inspect = inspectTimes(3);
 

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::Result;
-use crate::project::{self, cargo, command, root};
+use crate::project::{self, command, root};
 use crate::tools;
 use crate::{build, dist};
 
@@ -28,7 +28,6 @@ pub fn run() -> Result {
     build::site()?;
     dist::packages()?;
     check()?;
-    project::run(&mut cargo("build --locked --release --package copartition-cli --features inspect"))?;
     let folder: PathBuf = root().join("tests/bench");
     let npm = tools::npm().ok_or("npm is missing")?;
     project::run(command(npm).args(["ci", "--no-audit", "--no-fund"]).current_dir(folder))?;
