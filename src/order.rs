@@ -26,6 +26,14 @@ impl<T> OrderBy<T> for [T] {
     }
 }
 
+/// Collects a `BTreeSet` or `BTreeMap` by insertion. Their `collect` sorts first, and so adds an instance of the standard sort.
+#[cfg(feature = "report")]
+pub(crate) fn tree_of<T, Tree: Default + Extend<T>>(items: impl IntoIterator<Item = T>) -> Tree {
+    let mut tree = Tree::default();
+    tree.extend(items);
+    tree
+}
+
 fn sorted_indexes(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut indexes: Vec<usize> = (0..len).collect();
     indexes.sort_by(|one, other| compare(*one, *other));

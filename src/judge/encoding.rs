@@ -9,6 +9,7 @@ use alloc::{
 
 use core::ops::Range;
 
+use crate::order::tree_of;
 use serde::Serialize;
 
 /// More distinct ids after a zero byte are taken for other binary data.
@@ -64,7 +65,7 @@ impl Classifier {
                 keys.iter().all(|key| is_join_store_key(key)) && !keys.iter().all(|key| has_avro_payload(&key[..LONG]));
             has_few_ids && !are_longs && !are_timestamped && (keys.len() > 1 || are_all_framed)
         });
-        Self { schemas: by_id.into_keys().collect() }
+        Self { schemas: tree_of(by_id.into_keys()) }
     }
 
     pub fn of(&self, key: &[u8]) -> KeyEncoding {

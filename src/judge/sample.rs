@@ -4,7 +4,7 @@ use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
 use core::cmp::Ordering;
 
 use super::encoding::{Classifier, Encoding, KeyEncoding, json_field};
-use crate::order::OrderBy;
+use crate::order::{OrderBy, tree_of};
 
 /// A key in this many partitions was not placed by its hash.
 const MIN_SCATTERED: usize = 4;
@@ -140,7 +140,7 @@ impl Sample {
         if !matches!(self.encoding, Encoding::Text | Encoding::Json) {
             return false;
         }
-        let ours: BTreeSet<_> = self.keys.iter().map(|key| key.bytes.to_ascii_lowercase()).collect();
+        let ours: BTreeSet<_> = tree_of(self.keys.iter().map(|key| key.bytes.to_ascii_lowercase()));
         other.keys.iter().filter(|key| ours.contains(&key.bytes.to_ascii_lowercase())).nth(MIN_TWINS - 1).is_some()
     }
 

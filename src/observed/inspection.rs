@@ -3,7 +3,7 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{Field, Observed, Source, redis_options::RedisOptions};
-use crate::choice::choice;
+use crate::{choice::choice, order::OrderBy};
 
 choice! {
     /// The kinds of [`Annotation`], the most serious first. Links store their ids.
@@ -111,7 +111,7 @@ impl Inspection {
             })
         });
         let mut annotations: Vec<_> = annotations.collect();
-        annotations.sort_by_key(|annotation| annotation.kind as u8);
+        annotations.order_by_key(|annotation| annotation.kind as u8);
         Self { address, annotations }
     }
 

@@ -21,6 +21,7 @@ use crate::{
         Diagnosis, Note, SourceKind,
         diagnose::{Caveat, Context, Finding, FindingPanel, ObservedTopic, Sample},
     },
+    order::tree_of,
     partitioner::{PartitionCount, Placement, Rule, catalog::ROWS as CLIENTS},
     redis,
     scenario::{Join, Scenario, Seen, Setting, Topic, TopicId},
@@ -99,7 +100,7 @@ fn diagnose(scenario: &Scenario, producers_a: Option<&Found>) -> Diagnosis {
     };
     let sampled_partitions: OnceCell<BTreeSet<u32>> = OnceCell::new();
     let is_fully_sampled = |topic: &ObservedTopic| {
-        let sampled = sampled_partitions.get_or_init(|| records_a.iter().map(|entry| entry.partition).collect());
+        let sampled = sampled_partitions.get_or_init(|| tree_of(records_a.iter().map(|entry| entry.partition)));
         let is_covered =
             |partition: u32| sampled.contains(&partition) || topic.load().get(partition as usize) == Some(&Some(0));
         is_topic_a(topic) && !sampled.is_empty() && topic.partitions.is_some_and(|count| (0..count).all(is_covered))

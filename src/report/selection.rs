@@ -5,6 +5,8 @@ use alloc::{collections::BTreeSet, vec::Vec};
 use super::{KeyRow, Placements, Report, consumers::Owners, evidence::Weighted, keys, yours};
 use crate::{
     cache::{Budget, Job},
+    order::OrderBy,
+    order::tree_of,
     scenario::{Scenario, Setting, Table, rows},
 };
 
@@ -19,7 +21,7 @@ impl Report {
             let table = &scenario.rows;
             let typed =
                 TYPED_ROWS.once((table.cache(), lines.to_vec()), budget, table.len(), || Ok(find(table, lines)))?;
-            let mut unlisted: BTreeSet<_> = typed.iter().copied().chain(self.settings.pin).collect();
+            let mut unlisted: BTreeSet<_> = tree_of(typed.iter().copied().chain(self.settings.pin));
             unlisted.retain(|id| self.keys.more > 0 && self.keys.rows.iter().all(|row| row.id != *id));
             if !unlisted.is_empty() {
                 self.list(&Placements::new(scenario, budget)?, &Vec::from_iter(unlisted));
@@ -34,7 +36,7 @@ impl Report {
         let placed: Vec<_> = ids.iter().filter_map(|id| placements.get(*id)).collect();
         self.redis.list(placements.scenario, &placed);
         let mut added: Vec<_> = placed.iter().map(|key| keys::row(placements, &owners, key)).collect();
-        added.sort_by(|one, other| other.weight.total_cmp(&one.weight));
+        added.order_by(|one, other| other.weight.total_cmp(&one.weight));
         self.keys.more -= added.len() as u32;
         // The null key stays last.
         let end = self.keys.rows.len().saturating_sub(placements.null_key_row.is_some().into());

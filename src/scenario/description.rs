@@ -7,7 +7,11 @@ use alloc::{collections::BTreeMap, rc::Rc, vec::Vec};
 use core::ops::Range;
 
 use super::{Issue, Scenario, Table, Weight, issue, pattern::Pattern};
-use crate::cache::{Budget, Cache, Job, Resumable};
+use crate::{
+    cache::{Budget, Cache, Job, Resumable},
+    order::OrderBy,
+    order::tree_of,
+};
 
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(crate) mod edit;
@@ -55,7 +59,7 @@ pub(crate) struct Expansion {
 impl Expansion {
     fn start(literal: &Table, Description { patterns, shares }: &Description) -> Self {
         let mut keys = Table::of(literal.columns().into());
-        let mut rows: BTreeMap<&[u8], Option<usize>> = shares.iter().map(|(key, _)| (&key[..], None)).collect();
+        let mut rows: BTreeMap<&[u8], Option<usize>> = tree_of(shares.iter().map(|(key, _)| (&key[..], None)));
         for (row, (key, weight)) in literal.rows().enumerate() {
             if let Some(found) = key.and_then(|key| rows.get_mut(key)) {
                 *found = Some(row);
@@ -71,7 +75,7 @@ impl Expansion {
         let shared_rows = shares.iter().map(|(key, _)| row_of(key)).collect();
         let indexes_in = |(pattern, _): &(Pattern, _)| {
             let mut indexes: Vec<_> = keys.rows().filter_map(|(key, _)| pattern.index_of(key?)).collect();
-            indexes.sort_unstable();
+            indexes.order_by(Ord::cmp);
             indexes
         };
         let literal_indexes = patterns.iter().map(indexes_in).collect();

@@ -6,6 +6,7 @@ use super::{
     Client, DEBEZIUM, DEFAULT_SCHEMA, Format, Join, Keyed, MAX_TOPICS, Scenario, Seen, Setting, Shards, Topic, TopicId,
     partitions,
 };
+use crate::order::tree_of;
 
 /// The third or a later topic of a scenario, in [`Scenario::others`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -131,7 +132,7 @@ impl Scenario {
             None => (*setting != Setting::Topics).then_some(*setting),
         };
         self.assumed = old.assumed.iter().filter_map(follow).collect();
-        self.explicit = old.explicit.iter().filter_map(follow).collect();
+        self.explicit = tree_of(old.explicit.iter().filter_map(follow));
         self.mirror();
     }
 

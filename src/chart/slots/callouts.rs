@@ -13,6 +13,7 @@ use crate::{
         scene::Font,
         state::States,
     },
+    order::OrderBy,
     report::{Pick, Report, redis::RedisKey},
     text::shorten::{columns, cut},
 };
@@ -57,7 +58,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, states: &States)
 fn stems(plot: &Plot, report: &Report) -> Vec<(u16, f64)> {
     let keys = report.redis.rows.iter().filter_map(|row| row.keys.first());
     let mut slots: Vec<_> = keys.map(|key| key.slot).filter(|slot| plot.axis.is_visible(*slot)).collect();
-    slots.sort_unstable();
+    slots.order_by(Ord::cmp);
     slots.dedup();
     let mut stems = Vec::new();
     let mut min_x = plot.axis.left;

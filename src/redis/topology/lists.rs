@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use super::super::command::positions::keyword;
 use super::{BAD_SLOTS, Found, UNREADABLE, is_id, is_prompt};
+use crate::order::OrderBy;
 
 pub(super) fn read(lines: &[(u32, &[u8])], found: &mut Found) {
     let mut values = Vec::new();
@@ -17,7 +18,7 @@ pub(super) fn read(lines: &[(u32, &[u8])], found: &mut Found) {
     for shard in values[start..].chunk_by(|_, (_, next)| *next != b"slots") {
         self::shard(&shard[1..], found);
     }
-    found.issues.sort_by_key(|issue| issue.line);
+    found.issues.order_by_key(|issue| issue.line);
 }
 
 /// An entry is a first slot, a last slot, then a host, a port and an id for each node, the master first.

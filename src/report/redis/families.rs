@@ -13,6 +13,7 @@ use core::ops::Range;
 use crate::{
     cache::Budget,
     key,
+    order::tree_of,
     scenario::{Table, Weight, tagging::BareKey},
 };
 
@@ -50,8 +51,9 @@ pub(super) fn key_at(rows: &Table, row: usize) -> Option<Cow<'_, [u8]>> {
 /// `None` if they may belong to several entities.
 pub(super) fn tag_as_one_group(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
     let mut table = Table::new([""]);
-    for key in keys.iter().collect::<BTreeSet<_>>() {
-        table.push([Some(*key)], Weight::ONE);
+    let distinct: BTreeSet<&[u8]> = tree_of(keys.iter().copied());
+    for key in distinct {
+        table.push([Some(key)], Weight::ONE);
     }
     let plan = Plan::new(Budget::unlimited(|budget| Profile::of(&table, budget)), &[]);
     let ids: Vec<_> = keys.iter().map(|key| Some((*key, plan.tagged_id(key)?))).collect::<Option<_>>()?;

@@ -17,7 +17,7 @@ use crate::{
         side::Side,
         state::{State, States},
     },
-    order::OrderBy,
+    order::{OrderBy, tree_of},
     report::{KeyRow, Pick, Report, yours::YourKey},
 };
 
@@ -128,7 +128,7 @@ pub(super) fn lay_out<'a>(lanes: &Lanes, report: &'a Report, states: &States) ->
     let mut key_lines: Vec<_> = keys.map(|key| Line::new(key, states)).collect();
     key_lines.order_by_key(|line| line.emphasis == Emphasis::Example);
     let mut overflows = Vec::new();
-    let used_lanes: BTreeSet<_> = key_lines.iter().flat_map(|line| line.partitions).flatten().collect();
+    let used_lanes: BTreeSet<_> = tree_of(key_lines.iter().flat_map(|line| line.partitions).flatten());
     let mut quota = Quota::default();
     for lane in used_lanes {
         lay_out_lane(lanes, lane, &mut key_lines, &mut overflows, &mut quota);

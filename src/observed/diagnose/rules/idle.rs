@@ -7,7 +7,10 @@
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 
 use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Wording};
-use crate::observed::{diagnose::assignment::Assignment, stats::Stats};
+use crate::{
+    observed::{diagnose::assignment::Assignment, stats::Stats},
+    order::tree_of,
+};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Idle, panel: FindingPanel::Consumers, check };
 
@@ -68,7 +71,7 @@ fn widest(assignment: &Assignment) -> usize {
 fn range_explains_idle(assignment: &Assignment) -> Option<bool> {
     let owners = assignment.topics.iter().flat_map(|topic| topic.consumers.iter().enumerate());
     let pairs: BTreeSet<_> =
-        owners.filter_map(|(partition, owner)| Some((partition, owner.filter(|owner| *owner > 0)?))).collect();
+        tree_of(owners.filter_map(|(partition, owner)| Some((partition, owner.filter(|owner| *owner > 0)?))));
     let (partitions, consumers): (BTreeSet<_>, BTreeSet<_>) = pairs.iter().copied().unzip();
     let fits = matches_range(assignment) || (partitions.len() == pairs.len() && consumers.len() == pairs.len());
     assignment.group.is_complete.then_some(fits)

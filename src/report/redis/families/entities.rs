@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     cache::{Budget, Job, Resumable},
+    order::OrderBy,
     report::redis::counter::Counter,
     scenario::Table,
 };
@@ -137,7 +138,7 @@ impl Profile {
             largest.select_nth_unstable_by_key(MAX_FAMILIES, rank);
             largest.truncate(MAX_FAMILIES);
         }
-        largest.sort_unstable_by_key(rank);
+        largest.order_by_key(rank);
         let (mut families, mut stems, mut stem_ids) = (Vec::new(), Vec::new(), BTreeMap::new());
         let mut of_template = vec![None; counter.groups.len()];
         for (index, template) in (0..).zip(largest) {

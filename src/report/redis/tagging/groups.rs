@@ -6,6 +6,7 @@ use core::{cmp::Reverse, ops::Range};
 use super::{Listing, Rename, Selector};
 use crate::{
     cache::{Budget, Job, Resumable},
+    order::tree_of,
     redis::Slot,
     report::redis::{
         counter::Counter,
@@ -83,7 +84,7 @@ impl Groups {
         let rows = listing.map_or(&[][..], |listing| &listing.rows);
         let families =
             rows.iter().enumerate().flat_map(|(index, row)| row.families.iter().map(move |family| (*family, index)));
-        let row_of: BTreeMap<_, _> = families.collect();
+        let row_of: BTreeMap<_, _> = tree_of(families);
         let mut by_row = vec![(0, None); rows.len()];
         let rank = |group: u32| (Reverse(self.counter.groups[group as usize].weight), self.name(group));
         for (group, family) in

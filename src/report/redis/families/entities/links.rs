@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     cache::{Budget, Resumable},
+    order::OrderBy,
     report::redis::counter::Counter,
 };
 
@@ -125,7 +126,7 @@ fn unpair(bytes: &[u8]) -> (usize, u32) {
 impl Links {
     pub fn new(mut stems: Vec<Stem>, keys: usize) -> Self {
         let mut targets: Vec<_> = (0..stems.len()).filter(|stem| !stems[*stem].is_time).collect();
-        targets.sort_by_key(|stem| Reverse(stems[*stem].keys));
+        targets.order_by_key(|stem| Reverse(stems[*stem].keys));
         targets.truncate(TARGETS);
         for (position, stem) in targets.iter().enumerate() {
             stems[*stem].bit = 1 << position;

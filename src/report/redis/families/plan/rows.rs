@@ -5,6 +5,7 @@ use core::{cmp::Reverse, ops::Range};
 
 use super::{Affixes, Plan, Reason, Subject, contains};
 use crate::{
+    order::OrderBy,
     report::redis::families::{
         choice::{self, Choice},
         entities::{Family, Variable},
@@ -67,7 +68,7 @@ impl Plan {
             rows[position].families.push(index);
             rows[position].keys += family.keys;
         }
-        rows.sort_by_key(|row| (!row.reason.adds_tag() && row.reason != Reason::TooBroad, Reverse(row.keys)));
+        rows.order_by_key(|row| (!row.reason.adds_tag() && row.reason != Reason::TooBroad, Reverse(row.keys)));
         let rules = Rules::new(&self.profile);
         for row in &mut rows {
             row.alternatives =
