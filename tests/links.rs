@@ -104,6 +104,11 @@ fn links_of_cae56ab5_open_whole_and_survive_being_shared_again() {
     assert_links_open_whole("cae56ab5", 26);
 }
 
+#[test]
+fn links_of_fe844d6d_open_whole_and_survive_being_shared_again() {
+    assert_links_open_whole("fe844d6d", 25);
+}
+
 /// Some facts show only in findings, which are not held, so the report cannot prove that they were read.
 fn assert_cluster_output_keeps_every_fact(release: &str) {
     let facts = |link: &str| -> BTreeSet<String> {
@@ -129,6 +134,11 @@ fn cluster_output_of_d84342d8_keeps_every_fact() {
 #[test]
 fn cluster_output_of_cae56ab5_keeps_every_fact() {
     assert_cluster_output_keeps_every_fact("cae56ab5");
+}
+
+#[test]
+fn cluster_output_of_fe844d6d_keeps_every_fact() {
+    assert_cluster_output_keeps_every_fact("fe844d6d");
 }
 
 #[test]

@@ -21,6 +21,9 @@ mod csv;
 #[cfg(feature = "data")]
 #[path = "programs/data.rs"]
 mod data;
+#[cfg(feature = "report")]
+#[path = "programs/described.rs"]
+mod described;
 #[path = "programs/hash.rs"]
 mod hash;
 #[path = "programs/key.rs"]
@@ -65,6 +68,9 @@ mod signatures_d84342d8;
 #[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_d94ca61.rs"]
 mod signatures_d94ca61;
+#[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/signatures_fe844d6d.rs"]
+mod signatures_fe844d6d;
 #[cfg(feature = "data")]
 #[path = "programs/sniff.rs"]
 mod sniff;

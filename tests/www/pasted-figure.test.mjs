@@ -50,6 +50,12 @@ test('a released snippet is read', () => {
   });
 });
 
+// As `figure --mdx` of fe844d6d wrote it, without the element's children. It is input, and is never generated again.
+test('a released MDX figure is read', () => {
+  const mdx = String.raw`{((html) => 'astro:jsx' in <div /> ? <div set:html={html} /> : <div dangerouslySetInnerHTML={{ __html: html }} />)("<co-partition link=\"v1:rows=BBCA;UNVR\" controls=\"b=6|8\" compact=\"\" caption=\"\">\n</co-partition>\n")}`;
+  assert.deepEqual(read(mdx), { link: 'v1:rows=BBCA;UNVR', figure: { size: 'captioned', controls: 'b=6|8' } });
+});
+
 test('presets, lessons and compressed links are read', () => {
   assert.deepEqual(read('<co-partition preset=hot-region panel=load theme="dark">'), {
     link: 'hot-region&panel=load&theme=dark',

@@ -91,3 +91,11 @@ test('a lesson of cae56ab5 keeps its speaker notes', async () => {
     [notes, [notes[0]], []],
   );
 });
+
+test('a lesson of fe844d6d keeps the change that proves its answer', async () => {
+  const step = { link: 'v1:a=6&b=8', question: 'Which count matches every key?', changes: ['b=12', 'b=6'] };
+  const file = JSON.stringify({ title: 'Our talk', steps: [{ ...step, proof: 2 }, step] });
+  const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
+  const provenCount = (one) => valueOf(scenariosOf(one, 'v1:', one.proof)[one.proof], 'b');
+  assert.deepEqual(steps.map(provenCount), ['6', '8']);
+});

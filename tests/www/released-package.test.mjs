@@ -134,3 +134,17 @@ test("TypeScript accepts the members that cae56ab5 added", () => {
   const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
   assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
 });
+
+test("TypeScript accepts the members that fe844d6d added", () => {
+  const page = join(project, "fe844d6d.ts");
+  ts.sys.writeFile(page, `import { CoPartition } from "copartition";
+    declare const report: NonNullable<CoPartition["report"]>;
+    const { families: [family], moreFamilies } = report.redis.tagging!;
+    const [[part], [choice], [candidate]] = [family.parts, family.choices, report.load.candidates!];
+    const texts: string[] = [family.template, family.state, ...family.others, part.separator, part.text, choice.name, choice.example, choice.value];
+    const numbers: number[] = [moreFamilies, family.keys, family.groups, choice.groups, choice.busiestMaster ?? 0];
+    const flags: boolean[] = [part.isTagged, part.isVariable, choice.isChosen, candidate.isId, candidate.isIncomplete];`);
+  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
+  const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
+  assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
+});

@@ -8,7 +8,7 @@ use crate::project::{self, command, output, root, run};
 use crate::tools;
 
 /// The latest release, whose Rust API must keep working.
-const BASELINE: &str = "cae56ab5";
+const BASELINE: &str = "fe844d6d";
 
 /// Compares the libraries with [`BASELINE`]. As a minor release, since a new 0.x version would be allowed to break anything.
 pub fn check_compatibility() -> Result {

@@ -2,6 +2,7 @@
 //! What 2e7c920 added is recorded from its CLI, at the end of each file and in `csv-starts.jsonl` and `lists.txt`.
 //! What d94ca61 and d84342d8 added follows it, recorded in the same way.
 //! So does what cae56ab5 added. Its calls name the key, the weight and the hash tag, since guesses are not held.
+//! So does what fe844d6d added. Its calls also name every key family, and their shares need no scaling.
 
 use std::fs;
 
@@ -107,5 +108,20 @@ fn a_snippet_is_one_file_with_the_element() {
     let (element, _) = html.split_once('>').unwrap();
     for part in ["<co-partition ", " preset=\"six-against-eight\"", " controls=\"b=6|8\"", " compact", " caption"] {
         assert!(element.contains(part), "{part} in {element}");
+    }
+}
+
+/// Articles import the file by its name. It is one MDX expression, with the element in a string literal.
+#[test]
+fn an_mdx_figure_is_one_file_with_the_element() {
+    let folder = tempfile::tempdir().unwrap();
+    let ended = finish(command("figure v1z:eJwrM7QCAAIBAOI --controls b=6|8 --mdx --out").arg(folder.path()), None);
+    assert_eq!(ended.status, 0, "{}", ended.said);
+    let names: Vec<_> = fs::read_dir(folder.path()).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+    assert_eq!(names, ["figure.mdx"]);
+    let mdx = fs::read_to_string(folder.path().join(&names[0])).unwrap();
+    assert!(mdx.starts_with('{') && mdx.ends_with("}\n"));
+    for part in ["\"<co-partition ", r#" link=\"v1:\""#, r#" controls=\"b=6|8\""#, " compact", " caption"] {
+        assert!(mdx.contains(part), "{part}");
     }
 }
