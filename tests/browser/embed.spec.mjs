@@ -107,7 +107,7 @@ test("a policy that refuses WebAssembly leaves the fallback", { tag: "@full" }, 
 for (const [file, why] of [
   ["pkg/copartition_bg.wasm", "Part of this figure failed to load"],
   ["pkg/copartition.js", "Part of this figure failed to load"],
-  ["pkg/en.json", "Part of this figure failed to load"],
+  ["pkg/en.compact.json", "Part of this figure failed to load"],
   ["style.css", "Part of this figure failed to load"],
 ])
   test(`without ${file} the fallback stays`, { tag: "@full" }, async ({ page, problems }) => {

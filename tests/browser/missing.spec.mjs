@@ -24,8 +24,8 @@ for (const [file, how, said = file, tag = "@full"] of [
   ["pkg/copartition.js", "is cut off"],
   ["pkg/copartition_bg.wasm", "is missing"],
   ["pkg/copartition_bg.wasm", "is cut off", "copartition_bg.wasm", ""],
-  ["pkg/en.json", "is missing"],
-  ["pkg/en.json", "is cut off"],
+  ["pkg/en.compact.json", "is missing"],
+  ["pkg/en.compact.json", "is cut off"],
   ["style.css", "is missing"],
 ])
   test(`where ${file} ${how} the page says so, shows no other scenario's answer, and can try again`, { tag: [tag, file.startsWith("element/") && "@source"].filter(Boolean) }, async ({ page, problems }) => {
@@ -36,6 +36,7 @@ for (const [file, how, said = file, tag = "@full"] of [
     await expect(line).toContainText(said.split("/").at(-1));
     await expect(page.getByText("of 10 keys")).toBeHidden();
     await expect(page.getByText("WebAssembly")).toBeHidden();
+    await expect(page.getByText("Loading")).toBeHidden();
     // No button that would do nothing.
     await expect(page.getByRole("button")).toHaveCount(1);
     await axe(page);

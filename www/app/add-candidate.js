@@ -9,7 +9,7 @@ import { canCompare } from './candidates.js';
 
 /**
  * The columns that can get a card, each with the name that the scenario would give it.
- * @param {import('../keys/importer.js').Import | null} current @param {Now} now
+ * @param {import('../keys/importer.js').Import | null | undefined} current @param {Now} now
  */
 function otherColumns(current, { report, words }) {
   const { shape, table, candidates } = current ?? {};
@@ -23,7 +23,7 @@ function otherColumns(current, { report, words }) {
 }
 
 export class AddCandidate {
-  #importer;
+  #imports;
   #cards;
   #menu;
   /** @type {Now | null} */
@@ -31,21 +31,21 @@ export class AddCandidate {
   /** The column that was added last, until its card is shown. @type {string | null} */
   #awaited = null;
 
-  /** @param {import('../keys/import-status.js').ImportStatus} status @param {import('./candidates.js').Candidates} cards @param {AbortSignal} signal */
-  constructor(status, cards, signal) {
-    this.#importer = status.importer;
+  /** @param {import('../keys/imports.js').Imports} imports @param {import('./candidates.js').Candidates} cards @param {AbortSignal} signal */
+  constructor(imports, cards, signal) {
+    this.#imports = imports;
     this.#cards = cards;
     const list = el('div');
     list.addEventListener('click', (event) => this.#select(event), { signal });
     const content = { element: list, update: (/** @type {Now} */ now) => patch(list, this.#items(now)) };
     this.#menu = new Menu('add-candidate', 'plain', () => content, signal);
     this.element = Object.assign(this.#menu.element, { hidden: true });
-    status.onChange = () => this.#now && this.update(this.#now);
+    imports.onChange = () => this.#now && this.update(this.#now);
   }
 
   /** @param {Now} now */
   #items(now) {
-    return otherColumns(this.#importer.current, now).map(({ column, text }) =>
+    return otherColumns(this.#imports.importer?.current, now).map(({ column, text }) =>
       el('button', { type: 'button', class: 'item', value: column }, el('bdi', {}, text)),
     );
   }
@@ -56,13 +56,14 @@ export class AddCandidate {
     if (column === undefined) return;
     this.#menu.close();
     this.#awaited = column;
-    this.#importer.addCandidate(placeOf(this.#importer.current?.shape, column));
+    const { importer } = this.#imports;
+    importer?.addCandidate(placeOf(importer.current?.shape, column));
   }
 
   /** Call it after the cards are updated. @param {Now} now */
   update(now) {
     this.#now = now;
-    const { current, isCounting } = this.#importer;
+    const { current, isCounting } = this.#imports.importer ?? {};
     const radio = this.#awaited === null ? undefined : this.#cards.radioOf(this.#awaited);
     // The focus announces the new card, and the button may be about to go away.
     if (radio && this.#menu.button.matches(':focus')) radio.focus();

@@ -89,13 +89,13 @@ export class App {
     this.#start = new Start(context, this.#entry, startOver);
     this.#sidebar = new Sidebar(context, { edit, entry: this.#entry, command });
     this.#tabs = new Tabs(edit, this.#view, signal);
-    this.#answer = new Answer(context, parts.sentence, this.#entry.status.source);
+    this.#answer = new Answer(context, parts.sentence, this.#entry.imports.source);
     this.#topics = new TopicBar(context, edit, new JoinControls(context, edit));
     this.#cards = new TopicCards(context, edit, () => this.#topics.focus());
     this.#controls = new Controls(context, parts.plan, command);
     this.#previewBar = new PreviewBar(context);
     this.#candidates = new Candidates(context);
-    this.#addCandidate = new AddCandidate(this.#entry.status, this.#candidates, signal);
+    this.#addCandidate = new AddCandidate(this.#entry.imports, this.#candidates, signal);
     this.#companions = new Companions(context, openPanel);
     this.#families = new RedisFamilies(context);
     parts.area.lanes = (canvas) => this.#families.lanes(canvas);
@@ -135,8 +135,8 @@ export class App {
     legend.element.after(this.#addCandidate.element);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
-    const messages = [this.#entry.status.warnings, notice.element];
-    this.#firstScreen.follow([this.#entry.status.summary, ...messages], this.#context.signal);
+    const messages = [this.#entry.imports.warnings, notice.element];
+    this.#firstScreen.follow([this.#entry.imports.summary, ...messages], this.#context.signal);
     const screenful = el(
       'div',
       { class: 'screenful' },
@@ -152,27 +152,27 @@ export class App {
   }
 
   #layOutPage() {
-    const { status } = this.#entry;
+    const { imports } = this.#entry;
     this.element.append(
       this.#toolbar.element,
       this.#start.head,
       this.#entry.element,
-      status.unrecognised.element,
+      imports.unrecognised,
       this.#start.questions,
       this.#start.counts,
       this.#sidebar.element,
       el('div', { class: 'main' }, this.#tabs.element, this.#stage),
-      status.review,
+      imports.review,
       this.announcer.element,
     );
   }
 
-  get importer() {
-    return this.#entry.status.importer;
+  get columnReader() {
+    return this.#entry.imports.importer?.columnReader ?? null;
   }
 
   #startOver() {
-    this.#entry.status.importer.clear();
+    this.#entry.imports.clear();
     this.#sidebar.keys.closeEditor();
     this.#details.show(null);
     this.#start.isLeft = false;

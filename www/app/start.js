@@ -38,9 +38,9 @@ export class Start {
   /** @param {import('../element/controller.js').Context} context @param {import('../keys/entry.js').Entry} entry @param {() => void} startOver */
   constructor(context, entry, startOver) {
     const { actions, signal } = context;
-    const { importer, unrecognised } = entry.status;
+    const { imports } = entry;
     const open = (/** @type {import('../state/scenario.js').Field[]} */ fields) => {
-      importer.clear();
+      imports.clear();
       this.isLeft = true;
       actions.send({ type: 'ask', fields }, 'link');
       entry.input.focus();
@@ -52,9 +52,8 @@ export class Start {
       event.stopPropagation();
       open([['a.client', pressed.value]]);
     };
-    for (const part of [this.questions, unrecognised.element])
+    for (const part of [this.questions, imports.unrecognised])
       part.addEventListener('click', choose, { signal, capture: true });
-    unrecognised.probe = actions.probe;
     this.#rows = COUNT_QUESTIONS.map((question) => new CountQuestion(context, question, QUESTIONS[question.id], open));
     this.#all = button('link under', 'all-questions', startOver, signal);
     /** Takes the place of `questions` below unrecognised text. */

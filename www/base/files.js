@@ -88,7 +88,7 @@ export async function load(file) {
 
 /**
  * What comes out of a file; where nothing does, the error says which file it was.
- * @template T @param {File | 'pkg/copartition.js' | 'app/app.js' | 'figure/frame.js'} file @param {Promise<T>} coming @returns {Promise<T>}
+ * @template T @param {File | 'pkg/copartition.js' | 'app/app.js' | 'figure/frame.js' | 'lesson/lesson.js'} file @param {Promise<T>} coming @returns {Promise<T>}
  */
 export const outOf = (file, coming) => coming.catch((error) => { throw Object.assign(error, { file: file.split('/').at(-1) }); });
 

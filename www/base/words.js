@@ -16,13 +16,16 @@ const known = (lang) => (lang === 'id' ? 'id' : 'en');
 /** Whether nothing has to be fetched to say something in a language. @param {string} lang */
 export const speaks = (lang) => spoken.has(known(lang));
 
+/** Whether a link or a preset's name has cluster output or sampled records, whose messages the subset lacks. @param {string} link */
+export const needsAllWords = (link) => /observed|\.seen=|written-by/.test(link);
+
 /**
  * The words of a language, fetched once.
  * @param {string} lang
-  * @param {boolean} needsAll false for a small figure, which has a subset
+ * @param {boolean} needsAll whether the messages of import, export and diagnosis are needed too
  * @returns {Promise<Words>}
  */
-export function loadWords(lang, needsAll = true) {
+export function loadWords(lang, needsAll = false) {
   const id = known(lang);
   const isComplete = needsAll || isAlone() || loaded.has(`pkg/${id}.json`);
   const file = /** @type {const} */ (`pkg/${id}${isComplete ? '' : '.compact'}.json`);
@@ -50,7 +53,7 @@ export class Words {
   /** Made when it is needed: the first use of `Intl` holds a page up for some 30 ms. @type {Intl.NumberFormat | undefined} */
   #numbers;
 
-  /** @param {string} lang @param {string} json @param {boolean} isComplete whether it has more than the messages of a small figure */
+  /** @param {string} lang @param {string} json @param {boolean} isComplete whether it has the messages of import, export and diagnosis */
   constructor(lang, json, isComplete = true) {
     this.isComplete = isComplete;
     this.lang = lang;

@@ -60,7 +60,9 @@ export function actionsOf(controller) {
       controller.lacksWords = false;
       // The language changes once its words are there.
       if (!speaks(text))
-        return controller.awaitWords(loadWords(text).then(() => language === text && edit(field, text)));
+        return controller.awaitWords(
+          loadWords(text, controller.needsAllWords).then(() => language === text && edit(field, text)),
+        );
     }
     if (field === 'steps') host.removeAttribute('step');
     if (field === 'workload') {
@@ -215,6 +217,7 @@ export function actionsOf(controller) {
       loop.expect(work);
       return work;
     },
+    loadAllWords: () => controller.loadAllWords(),
     /** Whether the element is the whole page, so that a paste or drop anywhere is meant for it. */
     isPage: () => host.matches('body > main > :only-child'),
     isExample: () => Boolean(store.scenario.example),
@@ -258,8 +261,7 @@ export function actionsOf(controller) {
       return answer;
     },
     /** @returns {import('../share/embed-columns.js').ReadColumns | null} */
-    columnReader: () =>
-      controller.view && 'importer' in controller.view ? controller.view.importer.columnReader : null,
+    columnReader: () => (controller.view && 'columnReader' in controller.view ? controller.view.columnReader : null),
     presets: () => store.presets,
     full: () => host.full,
     fragment: () => host.shareLink(),

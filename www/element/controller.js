@@ -5,7 +5,7 @@ import { outOf, style } from '../base/files.js';
 import { formIn } from '../base/form.js';
 import { Pointer, shownIn } from '../base/pointer.js';
 import { Session } from '../base/session.js';
-import { loadWords } from '../base/words.js';
+import { loadWords, needsAllWords } from '../base/words.js';
 import { Captioned } from '../figure/captioned.js';
 import { Compact } from '../figure/compact.js';
 import { stopTyping } from '../ui/controls.js';
@@ -65,6 +65,8 @@ export class Controller {
   notice = '';
   /** Whether the requested language failed to load. */
   lacksWords = false;
+  /** Whether an import or export has loaded the messages that a first chart does without. */
+  #usesAllWords = false;
 
   #snippet;
 
@@ -171,6 +173,16 @@ export class Controller {
     this.loop.expect(loading.catch(() => (this.lacksWords = true)).then(() => this.loop.ask(PAINT)));
   }
 
+  /** Resolves once the view has the messages of import and export; rejects if they cannot be loaded. */
+  async loadAllWords() {
+    await loadWords(this.store.language, true);
+    this.#usesAllWords = true;
+    if (!this.#lacksMessages) return;
+    await this.#loadWords();
+    this.loop.ask(PAINT);
+    await new Promise(requestAnimationFrame);
+  }
+
   async settled() {
     await this.#placed;
     do await this.loop.settled();
@@ -201,8 +213,16 @@ export class Controller {
     return showFailure(error, { host, room, language: store.language, retry: () => this.connect() }, signal);
   }
 
+  /** @param {Promise<unknown>} loading */
+  #failOnError(loading) {
+    const { signal } = this.#life;
+    return loading.catch((error) => (signal.aborted ? undefined : this.#fail(error)));
+  }
+
   /** @param {number} what how much is out of date @returns {unknown} */
   #turn(what) {
+    // A compressed link may be a lesson, which needs other scripts.
+    if (!this.room.isTaken && this.store.restoring) return this.store.restoring.then(() => AGAIN);
     const kind = this.store.lesson !== '' ? 'lesson' : formIn(this.host).kind;
     if (this.#kind !== '' && this.#kind !== kind) {
       this.#showFallback();
@@ -213,8 +233,7 @@ export class Controller {
     this.#kind = kind;
     if (kind === 'lesson' || !this.room.isTaken) {
       const { signal } = this.#life;
-      const started = kind === 'lesson' ? this.#teach(signal) : this.#start(signal);
-      return started.catch((error) => (signal.aborted ? undefined : this.#fail(error)));
+      return this.#failOnError(kind === 'lesson' ? this.#teach(signal) : this.#start(signal));
     }
     // The engine was released or restarted.
     if (what !== WORK && !this.session.view) return this.loop.ask(WORK);
@@ -223,7 +242,7 @@ export class Controller {
 
   /** @param {AbortSignal} signal */
   async #teach(signal) {
-    const { Lesson } = await import('../lesson/lesson.js');
+    const { Lesson } = await outOf('lesson/lesson.js', import('../lesson/lesson.js'));
     while (this.store.restoring) await this.store.restoring;
     if (signal.aborted) return AGAIN;
     /** @type {import('../lesson/lesson.js').Context} */
@@ -287,7 +306,8 @@ export class Controller {
       await pause();
       const choice = this.#snippet.take();
       if (choice) this.actions.edit(...choice);
-      if (signal.aborted || this.loop.isStopped || this.loop.isStale || this.#guarded(step) === AGAIN) return AGAIN;
+      const isOutdated = signal.aborted || this.loop.isStopped || this.loop.isStale || this.#lacksMessages;
+      if (isOutdated || this.#guarded(step) === AGAIN) return AGAIN;
     }
     return undefined;
   }
@@ -296,23 +316,25 @@ export class Controller {
     return this.#kind === 'compact' || this.#kind === 'captioned';
   }
 
-  /** A small figure has no input or menus, and so needs the other messages only for cluster output and records. */
-  get #needsAllWords() {
-    return (
-      !this.#isSmall || /observed|\.seen=|written-by/.test(`${this.host.getAttribute('preset')} ${this.store.asked()}`)
-    );
+  get needsAllWords() {
+    return this.#usesAllWords || needsAllWords(`${this.host.getAttribute('preset')} ${this.store.asked()}`);
+  }
+
+  /** Whether painting now would show the ids of messages that are not loaded. */
+  get #lacksMessages() {
+    return this.session.words?.isComplete === false && this.needsAllWords;
   }
 
   /** @param {import('../base/words.js').Words | null} words */
   #suits(words) {
-    return words?.lang === this.store.language && (words.isComplete || !this.#needsAllWords);
+    return words?.lang === this.store.language && (words.isComplete || !this.needsAllWords);
   }
 
   async #loadWords() {
     // A compressed link may name another language.
     while (this.store.restoring) await this.store.restoring;
     let words;
-    do words = await loadWords(this.store.language, this.#needsAllWords);
+    do words = await loadWords(this.store.language, this.needsAllWords);
     while (!this.#suits(words));
     this.session.words = words;
     this.lacksWords = false;
@@ -321,6 +343,7 @@ export class Controller {
   /** @param {number} what */
   #update(what) {
     if (what === WORK && this.#evaluate() === AGAIN) return AGAIN;
+    if (this.#lacksMessages) return this.#failOnError(this.#loadWords().then(() => AGAIN));
     const { changed } = this.store;
     const hasManyKeys = (this.session.report?.keys.distinct ?? 0) > MANY_KEYS;
     const defersRest = what === WORK && changed.size > 0 && !changed.has('panel') && hasManyKeys;
@@ -334,7 +357,7 @@ export class Controller {
 
   #evaluate() {
     if (this.evaluator.step(() => this.#stop()) === AGAIN) return AGAIN;
-    if (!this.#suits(this.session.words)) this.awaitWords(this.#loadWords());
+    if (this.session.words?.lang !== this.store.language) this.awaitWords(this.#loadWords());
     return undefined;
   }
 

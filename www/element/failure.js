@@ -23,8 +23,9 @@ export async function showFailure(error, { host, room, language, retry }, signal
   });
   if (!signal.aborted) {
     const canRun = runs();
-    // The fallback may be hidden, as another scenario's is.
-    const refused = host.innerText.trim() === '' ? 'state.failedEmpty' : 'state.failed';
+    // The fallback may be hidden, as another scenario's is, or be a loading state.
+    const isEmpty = host.innerText.trim() === '' || host.querySelector('[aria-busy="true"]')?.checkVisibility();
+    const refused = isEmpty ? 'state.failedEmpty' : 'state.failed';
     const why = !canRun ? refused : error.file ? 'state.missing' : 'state.broken';
     // The browser caches a truncated module for as long as the page is open.
     const needsReload = error.name === 'SyntaxError' && error.file?.endsWith('.js');

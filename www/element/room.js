@@ -19,6 +19,7 @@ const HOST = `
 ${WIDTHS.map((width, place) => `@container copartition (width < ${width}px) { .room { --room: var(--cp-min-height, var(--room${place})); } }`).reverse().join('\n')}
 .room.fitted { --room: var(--cp-min-height, 0px); }
 .coming { position: absolute; inset: 0 0 auto; visibility: hidden; }
+.failed + slot::slotted([aria-busy='true']) { display: none !important; }
 .probe { position: absolute; width: 0; height: 0; color: light-dark(rgb(0 0 0), rgb(255 255 255)); transition: color 1ms step-end; }
 .probe.text { color: inherit; }
 .works { position: sticky; top: 0; z-index: 9; height: 0; }

@@ -30,12 +30,12 @@ function belongsIn(field, text, { kind, value, extracted, hasSecret }) {
 /**
  * Classifying is asynchronous, so the text is held back, and inserted afterwards if it belongs in the field.
  * @param {HTMLElement} frame
- * @param {import('./importer.js').Importer} importer
+ * @param {import('./imports.js').Imports} imports
  * @param {AbortSignal} signal
  */
-export function acceptInFields(frame, importer, signal) {
-  const detect = (/** @type {string} */ text) => importer.detect(text);
-  const receive = (/** @type {string} */ text) => void importer.receive(text);
+export function acceptInFields(frame, imports, signal) {
+  const detect = (/** @type {string} */ text) => imports.detect(text);
+  const receive = (/** @type {string} */ text) => void imports.receive(text);
   /** @param {Event} event @param {string} text */
   const intercept = async (event, text) => {
     const { target } = event;
@@ -46,7 +46,7 @@ export function acceptInFields(frame, importer, signal) {
     // The key field imports several pasted lines itself.
     const hasLines = text.trim().includes('\n');
     const isImported = event.type === 'paste' && field === 'add' && hasLines;
-    const isFigure = (FREE_TEXT.includes(field) || target.closest('.stepper')) && importer.figureIn(text);
+    const isFigure = (FREE_TEXT.includes(field) || target.closest('.stepper')) && imports.figureIn(text);
     if (!isFigure && (isImported || !(hasLines || needsClassifying(text)))) return;
     event.preventDefault();
     event.stopPropagation();

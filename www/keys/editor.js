@@ -22,7 +22,7 @@ const FORMS = ['NFC', 'NFD'];
 
 export class KeyEditor {
   #actions;
-  #importer;
+  #imports;
   #draw;
   #recipes;
   #issue = new IssueText();
@@ -41,10 +41,10 @@ export class KeyEditor {
   #skipped = [];
   text = el('textarea', { rows: 12, spellcheck: 'false', autocomplete: 'off', wrap: 'off', 'data-field': 'rows' });
 
-  /** @param {import('../element/controller.js').Context} context @param {import('./importer.js').Importer} importer */
-  constructor({ choices, actions, signal }, importer) {
+  /** @param {import('../element/controller.js').Context} context @param {import('./imports.js').Imports} imports */
+  constructor({ choices, actions, signal }, imports) {
     this.#actions = actions;
-    this.#importer = importer;
+    this.#imports = imports;
     this.#draw = new DrawBox(choices.workloads, actions.edit, signal);
     this.#recipes = new Recipes(signal);
     setAttribute(this.text, 'aria-describedby', this.#issue.element.id);
@@ -75,7 +75,7 @@ export class KeyEditor {
   /** @param {string[]} lines @param {string[]} doubtful those of them that may not be keys */
   async #classify(lines, doubtful) {
     const { value } = this.text;
-    const check = (/** @type {string} */ line) => isKeys(line, (text) => this.#importer.detect(text));
+    const check = (/** @type {string} */ line) => isKeys(line, (text) => this.#imports.detect(text));
     // So many at once were pasted, and a paste is classified as a whole.
     const areKeys = doubtful.length > MANY_LINES ? doubtful.map(() => true) : await Promise.all(doubtful.map(check));
     for (const line of doubtful.filter((_, index) => areKeys[index])) this.#accepted.add(line);
@@ -91,7 +91,7 @@ export class KeyEditor {
     this.#isTyped = true;
     this.#skipped = skipped.map((line) => lines.indexOf(line) + 1);
     const keys = lines.map((line) => (skipped.includes(line) ? '' : line)).join('\n');
-    if (isTable(this.#actions.report())) this.#importer.retype(keys);
+    if (isTable(this.#actions.report())) this.#imports.run((importer) => importer.retype(keys));
     else this.#actions.send({ type: 'type', keys }, 'rows');
   }
 
@@ -104,7 +104,7 @@ export class KeyEditor {
     if (pasted.split('\n', MANY_LINES).length < MANY_LINES && !(replaces && isImport(pasted))) return;
     event.preventDefault();
     this.#isTyped = false;
-    if (replaces) this.#importer.receive(pasted, { into: 'editor' });
+    if (replaces) this.#imports.receive(pasted, { into: 'editor' });
     else if (value.length + pasted.length > MAX_TEXT)
       this.#actions.send(
         { type: 'type', keys: value.slice(0, selectionStart) + pasted + value.slice(selectionEnd) },

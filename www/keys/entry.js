@@ -8,7 +8,7 @@ import { button } from '../ui/menu.js';
 import { acceptInFields } from './any-field.js';
 import { acceptAnywhere } from './anywhere.js';
 import { addRow, isDescribed } from './describe.js';
-import { ImportStatus } from './import-status.js';
+import { Imports } from './imports.js';
 import { FEW, totalOf } from './listing.js';
 import { Offer } from './offer.js';
 import { columnsOf } from './places.js';
@@ -68,7 +68,7 @@ export class Entry {
   /** @param {import('../element/controller.js').Context} context @param {HTMLElement} frame where pastes and drops are accepted */
   constructor({ actions, signal }, frame) {
     this.#actions = actions;
-    const { importer, summary } = (this.status = new ImportStatus(actions, signal));
+    const imports = (this.imports = new Imports(actions, signal));
     this.#choose = button('link', 'file', () => this.chooseFile(), signal);
     this.#split = button('plain', 'split', () => this.#splitList(), signal);
     const type = (/** @type {string} */ text) => {
@@ -87,7 +87,7 @@ export class Entry {
       ...this.#offer.elements,
       this.#file,
     );
-    this.element = el('div', { class: 'entry' }, form, this.#issue.element, this.#split, summary);
+    this.element = el('div', { class: 'entry' }, form, this.#issue.element, this.#split, imports.summary);
 
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
@@ -109,11 +109,11 @@ export class Entry {
       if (!isImport(text)) return;
       event.preventDefault();
       // Lines cannot be appended to a table with named columns.
-      importer.receive(text, isTable(actions.report()) && !actions.isExample() ? {} : { into: 'list' });
+      imports.receive(text, isTable(actions.report()) && !actions.isExample() ? {} : { into: 'list' });
     };
     const openFile = () => {
       const [file] = this.#file.files ?? [];
-      if (file) importer.receive(file, { topic: this.#topic });
+      if (file) imports.receive(file, { topic: this.#topic });
       this.#file.value = '';
     };
     form.addEventListener('submit', submit, { signal });
@@ -121,9 +121,9 @@ export class Entry {
     this.input.addEventListener('keydown', escape, { signal });
     this.input.addEventListener('paste', paste, { signal });
     this.#file.addEventListener('change', openFile, { signal });
-    const receive = (/** @type {File | string} */ source) => importer.receive(source);
+    const receive = (/** @type {File | string} */ source) => imports.receive(source);
     acceptAnywhere(frame, actions.isPage(), receive, signal);
-    acceptInFields(frame, importer, signal);
+    acceptInFields(frame, imports, signal);
     acceptUndo(this.input, frame, actions, signal);
   }
 
@@ -142,7 +142,7 @@ export class Entry {
     const [description, report] = [this.#description, this.#actions.report()];
     const text = description ? (description.kind === 'key' ? description.name : '') : this.input.value;
     if (!report) return { text, isKey: false, isLookup: false };
-    const { current } = this.status.importer;
+    const current = this.imports.importer?.current;
     const isFile = isTable(report) || Boolean(current?.name && current.table?.rowsRead);
     const replacesPatterns = prefixesOf(report)
       ? !isBare(text.replace(/[-_]$/, ''))
@@ -264,11 +264,11 @@ export class Entry {
 
   /** Text other than a key is imported as if it had been pasted. @param {string} line @param {() => void} onKey */
   async #submit(line, onKey) {
-    const { importer } = this.status;
+    const { imports } = this;
     const isUnclear = needsClassifying(line) && listedKeys(line).length === 0;
-    if (!isUnclear || (await isKeys(line, (text) => importer.detect(text)))) return onKey();
+    if (!isUnclear || (await isKeys(line, (text) => imports.detect(text)))) return onKey();
     if (this.input.value === line) this.#clear();
-    importer.receive(line);
+    imports.receive(line);
   }
 
   /** @param {string} line */
@@ -279,7 +279,7 @@ export class Entry {
     if (isExample() && !this.#canJoin(report, line)) {
       send({ type: 'adopt' }, 'rows');
       send({ type: 'add', line, keys: text() }, 'rows');
-    } else if (isTable(report)) this.status.importer.append(line, report.settings.columns);
+    } else if (isTable(report)) this.imports.run((importer) => importer.append(line, report.settings.columns));
     else {
       if (isCompleteKey(line, report) && !report.settings.literalKeys) this.#actions.edit('redis.keys', 'literal');
       send({ type: 'add', line, keys: text() }, 'rows');
@@ -290,17 +290,17 @@ export class Entry {
   chooseFile(topic) {
     this.#topic = topic;
     this.#file.click();
-    this.status.importer.warmUp();
+    this.imports.warmUp();
   }
 
   /** @param {Now} now @param {boolean} isStart */
   update(now, isStart) {
-    const { report, words, offers } = now;
+    const { words } = now;
     [this.#now, this.#isStart] = [now, isStart];
     setText(this.#choose, words.text('data.file'));
     setAttribute(this.input, 'aria-label', words.text('keys.add'));
     this.#showPlaceholder();
-    this.status.update(report, words, offers);
+    this.imports.update(now);
   }
 
   #showPlaceholder() {

@@ -109,23 +109,19 @@ export class ImportStatus {
   #view = null;
   /** @type {Offers | null} */
   #offers = null;
-  /** Below the input: the progress, or a failure while there is no answer to show it beside. */
-  summary = el('section', { class: 'datain', hidden: true, role: 'group' });
-  /** The file's name, which opens the import view. */
-  source = el('p', { class: 'source' });
-  warnings = el('div', { class: 'inputwarnings', role: 'status' });
-  review = el('section', { class: 'import', hidden: true, tabindex: -1 });
-  unrecognised = new UnrecognisedView();
-  /** Called when the import changes without a new report. */
-  onChange = () => {};
 
-  /** @param {import('./importer.js').Actions} actions @param {AbortSignal} signal */
-  constructor(actions, signal) {
+  /** @param {import('./imports.js').Imports} imports has the elements to fill @param {import('./importer.js').Actions} actions @param {AbortSignal} signal */
+  constructor(imports, actions, signal) {
     this.#actions = actions;
     this.#signal = signal;
+    this.summary = imports.summary;
+    this.source = imports.source;
+    this.warnings = imports.warnings;
+    this.review = imports.review;
+    this.unrecognised = new UnrecognisedView(imports.unrecognised, actions.probe);
     const onChange = () => {
       this.#render();
-      this.onChange();
+      imports.onChange();
     };
     this.importer = new Importer(actions, onChange, signal);
     for (const part of [this.summary, this.source, this.warnings, this.review, this.unrecognised.element])
@@ -133,8 +129,8 @@ export class ImportStatus {
     this.review.addEventListener('keydown', ({ key }) => key === 'Escape' && this.#closeReview(), { signal });
   }
 
-  /** @param {import('../base/engine.js').Report} report @param {Words} words @param {Offers} offers */
-  update(report, words, offers) {
+  /** @param {import('../element/now.js').Now} now */
+  update({ report, words, offers }) {
     this.#offers = offers;
     this.#words = words;
     this.#topics = topicsOf(report);

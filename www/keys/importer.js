@@ -1,13 +1,10 @@
 // Reads every paste, drop and file, and keeps the source so that it can be read again with other options.
 
 import { fieldsOf, hasField, valueOf } from '../base/fields.js';
-import { fromFragment } from '../base/link.js';
 import { isAssumed } from '../base/origin.js';
 import { addTopic, selectTopic, topicsOf } from '../panels/topic-order.js';
-import { siteOf } from '../share/address.js';
 import { CandidateColumns } from './candidates.js';
 import { placeOf } from './columns.js';
-import { pastedFigure } from './pasted-figure.js';
 import { DataReader } from './reader.js';
 
 /** @typedef {import('./read.js').Known} Options */
@@ -135,20 +132,9 @@ export class Importer {
     return this.#counting !== null;
   }
 
-  /** Starts the reader while the user looks for a file. A failure is reported when the file arrives. */
-  warmUp() {
-    this.#reader.look('').catch(() => {});
-  }
-
   /** Tells tool output from keys, without importing either. @param {string} text */
   detect(text) {
     return this.#actions.pending(this.#reader.detect(text));
-  }
-
-  /** The link or figure that a text is, if any. @param {string} text */
-  figureIn(text) {
-    const { presets, full } = this.#actions;
-    return pastedFigure(text, { presets: presets().map(({ id }) => id), site: siteOf(full()) });
   }
 
   /** Reads the file again with several of its candidate keys in each row; `null` unless such rows could replace the scenario's keys. */
@@ -163,7 +149,7 @@ export class Importer {
   }
 
   /**
-   * The entry point for all pasted text, drops and files.
+   * Reads pasted text, a drop or a file.
    * @param {Blob | string} source
    * @param {{topic?: string, into?: 'list' | 'editor'}} [target] the topic that records belong to, or the field that was pasted into
    */
@@ -177,14 +163,7 @@ export class Importer {
       topic: this.#topics.find(({ id }) => id === topic),
     };
     const earlier = this.current;
-    const pasted = isText && this.figureIn(source);
     const done = this.#run(next, async (signal) => {
-      if (pasted) {
-        const unpacked = await fromFragment(pasted.link);
-        signal.throwIfAborted();
-        this.#import = null;
-        return this.#actions.openPasted(unpacked, pasted.figure);
-      }
       const { blob, sheet, fault } = await this.#reader.unpack(next.blob, signal);
       if (fault) {
         next.failure = `unread.file-${fault}`;

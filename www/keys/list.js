@@ -98,7 +98,7 @@ export class KeyList {
     this.#entry = entry;
     this.#onListed = onListed;
     this.#reveal = reveal;
-    this.#makeEditor = () => new KeyEditor(context, entry.status.importer);
+    this.#makeEditor = () => new KeyEditor(context, entry.imports);
     this.#edit = button('link', 'edit', () => this.#showEditor(!this.isEditing), signal);
     this.#add = button('link add-key', 'add-key', () => entry.addTyped(), signal);
     this.#chip = button('selection-chip', 'clear-selection', () => this.#clearSelection(), signal);

@@ -34,9 +34,11 @@ function redisSteps(words) {
 }
 
 export class UnrecognisedView {
-  element = el('section', { class: 'unrecognised', hidden: true, tabindex: -1 });
-  /** Computes the samples; the start screen sets it. @type {import('./client-facts.js').Probe} */
-  probe = () => null;
+  /** @param {HTMLElement} element @param {import('./client-facts.js').Probe} probe computes the samples */
+  constructor(element, probe) {
+    this.element = element;
+    this.probe = probe;
+  }
 
   /**
    * @param {Unrecognised | undefined} input

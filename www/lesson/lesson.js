@@ -7,7 +7,7 @@ import { linkField, valueOf } from '../base/fields.js';
 import { style } from '../base/files.js';
 import { toFragment } from '../base/link.js';
 import { FIRST_ROWS, Session } from '../base/session.js';
-import { loadWords } from '../base/words.js';
+import { loadWords, needsAllWords } from '../base/words.js';
 import { CHOICES_STYLE } from '../ui/choices.js';
 import { copyInto } from '../ui/controls.js';
 import { CYCLE_STYLE } from '../ui/cycle.js';
@@ -124,12 +124,14 @@ export class Lesson {
     const place = placeIn(asked);
     place.lesson ||= host.getAttribute('lesson') ?? '';
     const root = /** @type {ShadowRoot} */ (host.shadowRoot);
-    const [words, offered] = await Promise.all([loadWords(store.language), choices(), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
+    const { language } = store;
+    const [all, offered] = await Promise.all([courses(language), choices(), loadWords(language), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
     adopt(root, CHOICES_STYLE, CYCLE_STYLE);
-    const all = await courses(words.lang);
     const [course, wrong] = place.lesson === NEW ? [{ name: NEW, title: '', steps: [] }, null]
-      : await courseOf(place, words.lang).then((course) => [course, null], (error) => [null, error]);
+      : await courseOf(place, language).then((course) => [course, null], (error) => [null, error]);
     const editor = place.lesson === NEW ? await import('./compose.js') : null;
+    // The messages of every step are loaded now, so that the lesson needs no network later.
+    const words = await loadWords(language, editor !== null || needsAllWords(`${asked} ${course?.text}`));
     // A newer link may not have started its own turn yet, and this one would undo its edit. So nothing is awaited after this check.
     if (turn !== this.#turn || asked !== store.asked()) return;
     this.#session.words = words;

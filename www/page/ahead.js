@@ -6,6 +6,7 @@ import { courses } from '../lesson/course.js';
 
 /** What fails now is asked for once more when it is wanted. */
 export const loadAhead = () => Promise.allSettled([
+  import('../app/app.js'),
   import('../figure/frame.js'),
   import('../panels/client-picker.js'),
   import('../share/box.js'),
@@ -15,9 +16,10 @@ export const loadAhead = () => Promise.allSettled([
   import('../keys/unpack.js'),
   import('../app/observed-bar.js'),
   import('../plan/planner.js'),
+  import('../keys/import-status.js'),
   import('../keys/import-view.js'),
   import('../lesson/lesson.js'),
   import('../lesson/compose.js'),
   sheetOf('lesson/lesson.css'),
-  ...['en', 'id'].flatMap((lang) => [loadWords(lang), courses(lang)]),
+  ...['en', 'id'].flatMap((lang) => [loadWords(lang, true), courses(lang)]),
 ]);

@@ -19,6 +19,7 @@
       line.replaceChildren(LINES[lang].file, whole);
     } else line.append(button);
     document.querySelector('.missing')?.remove();
+    document.querySelector('.loading')?.remove();
     document.querySelector('main')?.before(line);
     // It is another scenario's, which only a style sheet may hide.
     if (location.hash !== '') document.querySelector('.fallback figure')?.remove();

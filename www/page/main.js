@@ -1,7 +1,5 @@
 // The page around the element: its header and the address bar.
 
-// Imported here, so that it downloads with the element rather than after it.
-import '../app/app.js';
 import '../co-partition-define.js';
 import { choices } from '../base/engine.js';
 import { valueOf } from '../base/fields.js';
@@ -30,6 +28,24 @@ function linkNote() {
   return inAddress.length > READABLE ? 'page.longLink' : '';
 }
 
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let ahead;
+let isReady = false;
+
+const loadAhead = () =>
+  import('./ahead.js').then(
+    (module) => module.loadAhead(),
+    () => {},
+  );
+
+/** A lesson loads what it needs itself, so the rest waits until the student leaves it or opens the editor. */
+function scheduleAhead() {
+  if (element.lesson !== '' && element.lesson !== 'new') {
+    clearTimeout(ahead);
+    ahead = undefined;
+  } else if (isReady) ahead ??= setTimeout(loadAhead, CALM);
+}
+
 /** Brings the page up to date with the element's link. @returns {Promise<void>} */
 async function follow() {
   const { link, lesson } = element;
@@ -39,6 +55,7 @@ async function follow() {
   setAttribute(root, 'data-lesson', lesson !== '');
   setAttribute(root, 'data-presents', lesson !== '' && valueOf(link, 'view') === 'present');
   if (lesson !== '') element.querySelector('.fallback')?.remove();
+  scheduleAhead();
 
   // If the language cannot be loaded, the next change tries again.
   const words = await loadWords(valueOf(link, 'lang') || root.lang).catch(() => null);
@@ -73,12 +90,9 @@ const address = new Address(element, (shown) => {
 });
 
 element.addEventListener('cp-change', follow);
-element.addEventListener('cp-ready', follow);
-const loadAhead = () =>
-  import('./ahead.js').then(
-    (ahead) => ahead.loadAhead(),
-    () => {},
-  );
-element.addEventListener('cp-ready', () => setTimeout(loadAhead, CALM), { once: true });
+element.addEventListener('cp-ready', () => {
+  isReady = true;
+  follow();
+});
 
 address.arrive().then(follow);

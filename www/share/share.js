@@ -13,6 +13,7 @@ import { el, setAttribute, setText, sign } from '../ui/dom.js';
  * @property {(link: string) => import('./gif.js').Scene} scene
  * @property {(field: string, text: string) => void} edit
  * @property {(name: string, text?: string) => void} openLesson
+ * @property {() => Promise<void>} loadAllWords
  * @property {() => Promise<string>} fragment the link as it is handed on
  * @property {(fields?: string) => import('./csv.js').Whole | null} whole everything with all rows, until it is freed
  * @property {import('./embed-assumed.js').Peek} peek
@@ -61,7 +62,7 @@ export class Share {
 
   /** The box, loaded once; `null` where it cannot be. */
   async #box() {
-    this.#loading ??= import('./box.js').then(({ ShareBox }) => {
+    this.#loading ??= Promise.all([import('./box.js'), this.#stage.loadAllWords()]).then(([{ ShareBox }]) => {
       const box = new ShareBox(this.#stage, this.#signal);
       this.element.append(box.element);
       return box;

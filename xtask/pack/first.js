@@ -9,6 +9,7 @@
     // If the element cannot draw, no figure is better than a wrong one.
     document.addEventListener('DOMContentLoaded', () => document.querySelector('.fallback')?.remove());
   }
+  dataset.language = /[:&]lang=(en|id)/.exec(location.hash)?.[1] ?? (navigator.languages.some((lang) => /^(id|in)\b/i.test(lang)) ? 'id' : 'en');
   const theme = flags.get('theme');
   if (theme === 'light' || theme === 'dark') dataset.theme = theme;
 }

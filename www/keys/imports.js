@@ -1,0 +1,104 @@
+// The entry point for all pasted text, drops and files. The importer, its views and its messages load with the first of them.
+
+import { fromFragment } from '../base/link.js';
+import { siteOf } from '../share/address.js';
+import { el, patch } from '../ui/dom.js';
+import { pastedFigure } from './pasted-figure.js';
+
+/** @typedef {import('./importer.js').Importer} Importer */
+
+export class Imports {
+  #actions;
+  #signal;
+  /** @type {import('./import-status.js').ImportStatus | null} */
+  #status = null;
+  /** @type {import('../element/now.js').Now | null} */
+  #now = null;
+  /** Counts requests, so that a later one cancels one that is still waiting. */
+  #turn = 0;
+  /** Below the input: the progress, or a failure while there is no answer to show it beside. */
+  summary = el('section', { class: 'datain', hidden: true, role: 'group' });
+  /** The file's name, which opens the import view. */
+  source = el('p', { class: 'source' });
+  warnings = el('div', { class: 'inputwarnings', role: 'status' });
+  review = el('section', { class: 'import', hidden: true, tabindex: -1 });
+  unrecognised = el('section', { class: 'unrecognised', hidden: true, tabindex: -1 });
+  /** Called when the import changes without a new report. */
+  onChange = () => {};
+
+  /** @param {import('../element/actions.js').Actions} actions @param {AbortSignal} signal */
+  constructor(actions, signal) {
+    this.#actions = actions;
+    this.#signal = signal;
+  }
+
+  /** `undefined` until the first import. */
+  get importer() {
+    return this.#status?.importer;
+  }
+
+  /** Rejects if a file cannot be loaded; the next call tries again. */
+  async #load() {
+    if (this.#status) return this.#status.importer;
+    const loading = Promise.all([import('./import-status.js'), this.#actions.loadAllWords()]);
+    const [{ ImportStatus }] = await this.#actions.pending(loading);
+    this.#status ??= new ImportStatus(this, this.#actions, this.#signal);
+    if (this.#now) this.#status.update(this.#now);
+    return this.#status.importer;
+  }
+
+  /** Uses the importer once it has loaded, or says that it has not. @param {(importer: Importer) => unknown} use */
+  async run(use) {
+    const turn = (this.#turn += 1);
+    const importer = this.importer ?? (await this.#load().catch(() => null));
+    if (turn !== this.#turn) return;
+    if (importer) use(importer);
+    else this.#showFailure(this.#now?.words.text('data.failed'));
+  }
+
+  /** @param {string} [text] */
+  #showFailure(text) {
+    this.summary.hidden = !text;
+    for (const part of [this.summary, this.warnings]) patch(part, text ? [el('p', { class: 'failure' }, text)] : []);
+  }
+
+  /** Starts the reader while the user looks for a file. A failure is reported when the file arrives. */
+  warmUp() {
+    this.detect('').catch(() => {});
+  }
+
+  /** Tells tool output from keys, without importing either. @param {string} text */
+  async detect(text) {
+    return (await this.#load()).detect(text);
+  }
+
+  /** The link or figure that a text is, if any. @param {string} text */
+  figureIn(text) {
+    const { presets, full } = this.#actions;
+    return pastedFigure(text, { presets: presets().map(({ id }) => id), site: siteOf(full()) });
+  }
+
+  /** Opens a link or figure, and imports anything else. @param {Parameters<Importer['receive']>} input */
+  async receive(...input) {
+    const [source] = input;
+    const pasted = typeof source === 'string' && this.figureIn(source);
+    if (!pasted) return this.run((importer) => importer.receive(...input));
+    this.clear();
+    const turn = this.#turn;
+    const unpacked = await this.#actions.pending(fromFragment(pasted.link));
+    if (turn === this.#turn) this.#actions.openPasted(unpacked, pasted.figure);
+  }
+
+  /** Stops reading and forgets the source. The scenario keeps its keys. */
+  clear() {
+    this.#turn += 1;
+    if (this.importer) this.importer.clear();
+    else this.#showFailure();
+  }
+
+  /** @param {import('../element/now.js').Now} now */
+  update(now) {
+    this.#now = now;
+    this.#status?.update(now);
+  }
+}
