@@ -24,6 +24,7 @@ export default defineConfig({
   projects: [
     { name: "page", testDir: "tests/browser" },
     { name: "hosts", testDir: "tests/hosts" },
+    { name: "published", testDir: "tests/published", testMatch: "*.spec.mjs" },
   ],
   outputDir: "test-results",
   reporter: "list",

@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 
 // npm clones into a folder of this name and packs what is there afterwards. Anywhere else people work, and nothing may change.
 if (basename(process.cwd()).startsWith('git-clone')) {
-  const { error, status } = spawnSync('cargo', 'xtask test npm build dist'.split(' '), { stdio: ['ignore', 'ignore', 'inherit'] });
+  const { error, status } = spawnSync('cargo', 'xtask test full npm build dist'.split(' '), { stdio: ['ignore', 'ignore', 'inherit'] });
   if (error) console.error('copartition: from git it is built on the way, which needs Rust: https://rustup.rs. Without it, install the .tgz of a release.');
   if (error || status !== 0) process.exit(1);
   const files = readdirSync('target/npm');

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use crate::Result;
+use crate::build::Build;
 use crate::project::{self, command, root};
 use crate::tools;
 use crate::{build, dist};
@@ -25,8 +26,8 @@ pub fn run() -> Result {
     tools::inspect()?;
     tools::kcat()?;
     tools::program("time", "time")?;
-    build::site()?;
-    dist::packages()?;
+    build::site(Build::Published)?;
+    dist::packages(Build::Published)?;
     check()?;
     let folder: PathBuf = root().join("tests/bench");
     let npm = tools::npm().ok_or("npm is missing")?;

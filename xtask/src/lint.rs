@@ -12,7 +12,7 @@ const CORE: [&str; 9] =
 pub fn clippy() -> Result {
     for mut clippy in [
         cargo(&format!("clippy --locked --all-targets {NATIVE}")),
-        build::for_wasm("clippy", "copartition", "wasm,reader,replay", build::OPTIMIZED)?,
+        build::for_wasm("clippy", "copartition", "wasm,reader,replay", build::QUICK)?,
         cargo(&format!("clippy --all-targets {}", build::HELPERS)),
     ] {
         project::run(clippy.args(["--", "-D", "warnings"]))?;

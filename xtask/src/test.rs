@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
+use crate::build::Build;
 use crate::project::{self, Scope, cargo, command, root};
 use crate::{Result, bench, build, clients, dist, fuzz, hosts, lanes, lint, tools};
 
@@ -67,15 +68,16 @@ const RUST: &[Step] = &[step("native", Scope::Quick, |_| native()).needs(|_| too
 
 const SITE: &[Step] = &[
     step("npm", Scope::Quick, |_| tools::packages()).needs(|_| tools::node().map(drop)),
-    step("build", Scope::Quick, |_| build::site()).needs(|_| tools::wasm_sysroot().map(drop)),
+    step("build", Scope::Quick, |scope| build::site(build_for(scope))).needs(|_| tools::wasm_sysroot().map(drop)),
     step("replay", Scope::Quick, |_| build::replay()),
     step("types", Scope::Quick, |_| types()),
-    step("dist", Scope::Quick, |_| dist::packages()),
-    step("node", Scope::Quick, |_| node()),
+    step("dist", Scope::Quick, |scope| dist::packages(build_for(scope))),
+    step("node", Scope::Quick, |_| node(&["tests/wasm", "tests/www"])),
 ];
 
 /// Run after the others, one at a time: they have timeouts or install packages.
 const ALONE: &[Step] = &[
+    step("published", Scope::Full, |_| published()).needs(|_| tools::headless_chromium().map(drop)),
     step("fuzz", Scope::Full, |_| fuzz::check()).needs(|_| tools::program("c++", "g++")),
     step("bench", Scope::Full, |_| bench::check()),
     step("redis", Scope::Full, |_| redis()).needs(|_| tools::redis()),
@@ -90,6 +92,13 @@ const ALONE: &[Step] = &[
         .needs(hosts::check_tools),
     step("package", Scope::Full, |_| dist::package()).needs(|_| tools::inspect()),
 ];
+
+fn build_for(scope: Scope) -> Build {
+    match scope {
+        Scope::Quick => Build::Quick,
+        Scope::Full => Build::Published,
+    }
+}
 
 fn steps() -> impl Iterator<Item = &'static Step> {
     [RUST, SITE, LINTS, ALONE].into_iter().flatten()
@@ -136,7 +145,7 @@ pub fn bless() -> Result {
     tools::inspect()?;
     tools::node()?;
     project::run(native_tests().env("BLESS", "1"))?;
-    build::site()?;
+    build::site(Build::Quick)?;
     project::run(command(tools::node()?).args(["--test", "tests/wasm/boundary.test.mjs"]).env("BLESS", "1"))
 }
 
@@ -186,12 +195,18 @@ fn engines() -> Result {
 }
 
 /// The modules that were built, and the packages in `dist`, in Node.
-fn node() -> Result {
+fn node(folders: &[&str]) -> Result {
     let mut files = Vec::new();
-    for folder in ["tests/wasm", "tests/www"] {
+    for folder in folders {
         files.extend(test_files(Path::new(folder))?);
     }
     project::run(command(tools::node()?).args(["--test", "--test-reporter=spec"]).args(files))
+}
+
+/// What only the published build can show: its download sizes, and that it still works after wasm-opt.
+fn published() -> Result {
+    node(&["tests/published"])?;
+    playwright("published", Scope::Quick)
 }
 
 /// The `*.test.mjs` directly in a folder of the project, in order of name; none when there is no such folder.

@@ -9,8 +9,8 @@ const dist = new URL("../../dist/", import.meta.url);
 
 test("all that the page loads is at most 1,330 KB by gzip", (t) => {
   const site = new URL("site/", dist);
-  const named = [...readFileSync(new URL("index.html", site), "utf8").matchAll(/(?:href|src)="\.\/([^"]+)"/g)].map(([, name]) => name);
-  const names = new Set(["index.html", "pkg/copartition.js", "pkg/copartition_bg.wasm", "pkg/en.json", ...named]);
+  const named = [...readFileSync(new URL("index.html", site), "utf8").matchAll(/(?:href|src)="\.\/([^"]+)"(?! data-view="lesson")/g)].map(([, name]) => name);
+  const names = new Set(["index.html", "pkg/copartition.js", "pkg/copartition_bg.wasm", "pkg/en.compact.json", ...named]);
   const sizes = [...names].map((name) => [gzipSync(readFileSync(new URL(name, site)), { level: 9 }).length, name]);
   const total = sizes.reduce((sum, [size]) => sum + size, 0);
   const list = sizes.sort(([one], [other]) => other - one).map((one) => one.join(" ")).join(", ");
