@@ -20,7 +20,7 @@ test('typed keys are drawn on 6 vs 8 and on 6 vs 6, and hash tags give them one 
   await expect(sentence(page)).toContainText(/all 5 keys/i);
   await panel(page, 'redis');
   await page.getByRole('switch', { name: 'Hash tags' }).click();
-  await expect(sentence(page)).toContainText('Every pair of keys can be used in one command.');
+  await expect(sentence(page)).toContainText('both keys of each id would share a slot');
   await expect(page.locator('canvas[data-chart="slots"]')).toBeVisible();
 });
 

@@ -1,3 +1,17 @@
+export class Classified {
+    free(): void;
+    [Symbol.dispose](): void;
+    clients(): string[];
+    extracted(): string | undefined;
+    hasSecret(): boolean;
+    static headBytes(): number;
+    kind(): string;
+    static maxBytes(): number;
+    needsRest(): boolean;
+    constructor(bytes: Uint8Array | number[]);
+    value(): string;
+}
+
 export class Language {
     free(): void;
     [Symbol.dispose](): void;
@@ -30,6 +44,24 @@ export class Pair {
     [Symbol.dispose](): void;
     evaluate(rows: number, listed: number): View | undefined;
     isOf(view: View, topic: string): boolean;
+}
+
+export class Reader {
+    free(): void;
+    [Symbol.dispose](): void;
+    begin(columns: Uint32Array | number[], weight: number | null | undefined, size: number): void;
+    feed(chunk: Uint8Array | number[]): void;
+    finish(): string;
+    constructor(head: Uint8Array | number[], form: string, header?: boolean | null);
+    reading(): string;
+    review(): string;
+    rows(): number;
+    see(key: number, partition: number, offset?: number | null, time?: number | null): void;
+    seed(seed: bigint): void;
+    seen(): Uint8Array | undefined;
+    shape(): string;
+    static sniff(head: Uint8Array | number[], settings: string): Reader | undefined;
+    table(): Uint8Array;
 }
 
 export class Session {
@@ -107,6 +139,8 @@ export function chartHeight(chart: string, width: number): number;
 export function choices(): Choices;
 
 export function commonClients(): string[];
+
+export function headLength(): number;
 
 export function qrCode(text: string): Uint8Array;
 
