@@ -12,6 +12,8 @@ const args = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  // The engine of `serve` is over the 8 MB that Chromium instantiates synchronously, as a restart after a panic does.
+  "--enable-features=WebAssemblyUnlimitedSyncCompilation",
 ];
 
 /** Serves a folder on any free port. Playwright puts the address into the environment variable of that name, in capitals. */
