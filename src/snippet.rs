@@ -159,7 +159,8 @@ impl Snippet {
 }
 
 fn evaluate(text: &str) -> Report {
-    let (scenario, issues) = link::read(text, None);
+    let (mut scenario, issues) = link::read(text, None);
+    scenario.take_as_given(true);
     report(&scenario, issues)
 }
 

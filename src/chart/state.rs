@@ -97,6 +97,8 @@ pub(super) struct States<'a> {
     draft: Option<&'a KeyRow>,
     /// The keys that the user typed into an example.
     typed: Vec<&'a KeyRow>,
+    /// The key that the why strip follows. It has a background, and dims nothing.
+    pub explained: Option<&'a KeyRow>,
     /// The number of adjacent partitions that the report aggregates into one row or column. It is 1 unless the topics are very large.
     group_size: u32,
 }
@@ -113,6 +115,7 @@ impl<'a> States<'a> {
             pin: select(&look.pin),
             draft: extras.draft,
             typed,
+            explained: report.keys.rows.iter().find(|row| Some(row.id) == extras.explained),
             group_size,
         }
     }
@@ -146,6 +149,10 @@ impl<'a> States<'a> {
     /// Whether the user typed this key into an example.
     pub fn is_typed(&self, id: u32) -> bool {
         self.typed.iter().any(|key| key.id == id)
+    }
+
+    pub fn is_explained(&self, id: u32) -> bool {
+        self.explained.is_some_and(|key| key.id == id)
     }
 
     pub fn has_typed_keys(&self) -> bool {

@@ -1,6 +1,6 @@
 //! The rates that the full page assumes for the Lag panel, so that it has a chart before the user gives any.
 //!
-//! They are no part of the scenario: its link does not have them, no other panel uses them, and no fix rests on them.
+//! They are no part of the scenario: its link does not have them, no other panel uses them, and no command rests on them.
 
 use alloc::vec::Vec;
 
@@ -32,6 +32,9 @@ impl Report {
     pub(crate) fn mark_assumed_rates(&mut self, given: &Scenario) {
         (self.link, self.link_complete) = link::write(given);
         self.assumed_rates = missing(given);
+        if self.is_as_given() {
+            return self.withhold_commands();
+        }
         self.panel_fixes.clear();
         self.verdict.fixes.clear();
         self.answer = panel::answer(self, Panel::Lag);

@@ -77,7 +77,7 @@ fn is_what_if(fix: &Fix, setting: Setting) -> bool {
 }
 
 /// Whether a fix could be wrong for another value of a setting.
-fn rests_on(fix: &Fix, setting: Setting, formats_differ: bool) -> bool {
+pub(super) fn rests_on(fix: &Fix, setting: Setting, formats_differ: bool) -> bool {
     let is_of_other_topic = setting.topic() == fix.topic().map(TopicId::other);
     match (fix.target(), setting) {
         (_, Setting::Partitions(_)) => true,

@@ -52,6 +52,10 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     let unset = panel::unset(&report, open_panel);
     report.missing = unset.missing().into_iter().map(Setting::id).collect();
     report.unconfirmed = unset.unconfirmed().into_iter().map(Setting::id).collect();
+    report.find_pending();
+    if report.has_open_all_clear() {
+        report.client_pairs = client_pairs::report(scenario, &report, &report.pending);
+    }
     // A fix that is based on placeholder settings, or on a biased sample, would mislead.
     if !report.missing.is_empty() || panel::needs_wider_sample(&report, open_panel) {
         report.client_pairs = client_pairs::report(scenario, &report, &unset.missing());
@@ -68,6 +72,7 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     let proposed_fixes = core::mem::take(&mut report.verdict.fixes);
     report.verdict.fixes = verifier.measure_all(proposed_fixes)?;
     unset.withhold_fixes(&mut report);
+    report.withhold_commands();
     Ok(report)
 }
 
@@ -185,12 +190,14 @@ fn shared_sections(
         trace: if context.has_keys() { trace::report(scenario, placements, owners) } else { None },
         yours: yours::report(scenario, owners),
         settings: settings::report(scenario, &link, placements.pinned_row),
-        // `evaluate` and `conclude` fill in these six.
+        // `evaluate` and `conclude` fill in these.
         client_pairs: None,
         missing: Vec::new(),
         unconfirmed: Vec::new(),
         origins: Origins::default(),
         assumed_rates: Vec::new(),
+        pending: Vec::new(),
+        pending_checks: Vec::new(),
         #[cfg(feature = "chart")]
         counterpart: None,
         answer: Answer::default(),

@@ -14,7 +14,7 @@ use crate::scenario::TopicId;
 
 #[cfg(feature = "say")]
 pub(crate) mod command;
-pub(super) mod count;
+pub(crate) mod count;
 pub(super) mod edit;
 pub(crate) mod group;
 mod kind;

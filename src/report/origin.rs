@@ -29,16 +29,24 @@ pub struct Origins {
     observed: BTreeSet<Setting>,
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(type = "string[]"))]
     assumed: BTreeSet<Setting>,
+    /// The assumed values of an own scenario that count as given.
+    #[serde(skip)]
+    pub(super) taken: BTreeSet<Setting>,
+    #[serde(skip)]
+    is_as_given: bool,
 }
 
 impl Origins {
     pub(super) fn new(scenario: &Scenario, report: &Report) -> Self {
-        let mut origins = Self::default();
+        let mut origins = Self { is_as_given: scenario.is_as_given(), ..Self::default() };
         for setting in scenario.settings() {
             if is_in_records(scenario, report, setting) || is_in_cluster_output(scenario, report, setting) {
                 origins.observed.insert(setting);
             } else if scenario.assumes(setting) {
                 origins.assumed.insert(setting);
+                if scenario.is_own && !scenario.is_placeholder(setting) {
+                    origins.taken.insert(setting);
+                }
             }
         }
         origins
@@ -70,9 +78,14 @@ impl Report {
         }
     }
 
-    /// Whether a setting has only a placeholder: it is assumed, and the scenario is the user's own.
+    /// Whether a setting has only a placeholder: it is assumed in the user's own scenario, and does not count as given.
     pub(crate) fn is_unset(&self, setting: Setting) -> bool {
-        self.settings.is_own && self.origin(setting) == Origin::Assumed
+        self.settings.is_own && self.origin(setting) == Origin::Assumed && !self.origins.taken.contains(&setting)
+    }
+
+    /// Whether the report is of a list of keys whose assumed values [count as given](super::as_given).
+    pub(crate) const fn is_as_given(&self) -> bool {
+        self.origins.is_as_given
     }
 }
 

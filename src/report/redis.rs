@@ -386,6 +386,14 @@ impl RedisReport {
         }
     }
 
+    /// The Redis keys that the chart has for a key of topics A and B: in each pattern, and renamed.
+    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+    pub(super) fn names_of(&self, scenario: &Scenario, key: [&[u8]; 2]) -> Vec<Vec<u8>> {
+        let redis = &*scenario.effective_redis();
+        let rename = self.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
+        RelatedKeys::of(redis, key, Tagging::current(redis)).keys.iter().map(|name| rename.apply(name).into()).collect()
+    }
+
     /// The busiest master's share of the load without hash tags, and with each key as its tag.
     pub(crate) fn busiest_master_by_tags(&self) -> [Option<f64>; 2] {
         [TagOption::NoTag, TagOption::WholeKey]
@@ -499,7 +507,11 @@ struct RelatedKeys {
 }
 
 impl RelatedKeys {
-    fn new(redis: &Redis, &Placed { key: key_a, key_b, .. }: &Placed, tagging: Tagging) -> Self {
+    fn new(redis: &Redis, key: &Placed, tagging: Tagging) -> Self {
+        Self::of(redis, [key.key, key.key_b], tagging)
+    }
+
+    fn of(redis: &Redis, [key_a, key_b]: [&[u8]; 2], tagging: Tagging) -> Self {
         let adds_hash_tag = tagging == Tagging::WholeKey;
         let fill = |(index, pattern)| {
             let input_key = if index == TOPIC_B_PATTERN { key_b } else { key_a };

@@ -18,7 +18,7 @@ use crate::{
 };
 
 mod hashing;
-mod slot;
+pub(super) mod slot;
 mod state;
 
 pub use hashing::{ComparedKey, HashTrace};
@@ -255,7 +255,27 @@ fn hash_function(topic: &Topic) -> Option<HashFn> {
 
 /// The trace in one topic. `bytes` is `None` if its key format rejects the key, and `owners` has each partition's consumer.
 fn trace_in_topic(topic: &Topic, bytes: Option<&[u8]>, owners: &[Option<u32>]) -> TraceSide {
-    let mut side = TraceSide {
+    let mut side = unplaced(bytes);
+    if bytes.is_some() {
+        fill_steps(&mut side, topic, bytes);
+        side.member = owner(owners, side.partition);
+    }
+    side
+}
+
+/// The trace of a key that is not yet serialized, or of a null key.
+#[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+pub(super) fn of_key(topic: &Topic, key: Option<&[u8]>) -> TraceSide {
+    if let Some(key) = key {
+        return trace_in_topic(topic, topic.serializer().bytes(key).ok().as_deref(), &[]);
+    }
+    let mut side = unplaced(None);
+    fill_steps(&mut side, topic, None);
+    side
+}
+
+fn unplaced(bytes: Option<&[u8]>) -> TraceSide {
+    TraceSide {
         bytes: bytes.map(|bytes| hex(bytes.get(..MAX_BYTES).unwrap_or(bytes))),
         length: bytes.unwrap_or_default().len() as u32,
         hex: String::new(),
@@ -268,18 +288,19 @@ fn trace_in_topic(topic: &Topic, bytes: Option<&[u8]>, owners: &[Option<u32>]) -
         way: PlacementKind::Skipped.id(),
         member: None,
         hashing: None,
-    };
-    let Some(bytes) = bytes else { return side };
-    match topic.partitioner().trace(Some(bytes), topic.partitions) {
-        Ok(trace) => fill_hashing_steps(&mut side, topic, &trace),
+    }
+}
+
+/// Fills in the steps from a serialized key, or a null key, to its partition.
+fn fill_steps(side: &mut TraceSide, topic: &Topic, key: Option<&[u8]>) {
+    match topic.partitioner().trace(key, topic.partitions) {
+        Ok(trace) => fill_hashing_steps(side, topic, &trace),
         // The client does not hash this key.
         Err(placement) => {
             side.way = placement.id();
             side.partition = fixed_partition(placement);
         }
     }
-    side.member = owner(owners, side.partition);
-    side
 }
 
 /// Fills in the steps from the hash to the partition, for a key that the topic's client hashes.

@@ -26,8 +26,25 @@ pub(super) fn dependencies(voice: &Voice) -> Vec<Dependency> {
 
 /// Every assumption, for output without editable fields.
 pub(super) fn all(voice: &Voice) -> Text {
+    if voice.report.is_as_given() {
+        return line(voice);
+    }
     let id = if voice.report.settings.is_own { "assumed.sentence" } else { "assumed.list" };
     message(voice, id, &dependencies(voice))
+}
+
+/// The one line that names the values that count as given; empty if there are none, or if there is no result that rests on them.
+pub(crate) fn line(voice: &Voice) -> Text {
+    let lacks_keys = [Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&panel::computed_answer(voice.report, voice.panel));
+    if !voice.report.is_as_given() || lacks_keys {
+        return Text::default();
+    }
+    let mut values = phrases(voice, &dependencies(voice));
+    values.extend(super::panel::lag::assumed_rates(voice));
+    if values.is_empty() {
+        return Text::default();
+    }
+    voice.message_with("assumed.sentence", &values![list = list(voice, values)])
 }
 
 /// The assumptions apart from those about the consumer group.
@@ -39,6 +56,9 @@ pub(super) fn without_group(voice: &Voice) -> Text {
 
 /// The assumptions that the headline and its fields do not name.
 pub(super) fn caveat(voice: &Voice) -> Text {
+    if voice.report.is_as_given() {
+        return if voice.is_in_page { Text::default() } else { line(voice) };
+    }
     if !super::panel::is_editable(voice) {
         return all(voice);
     }
@@ -88,6 +108,10 @@ pub(super) fn message(voice: &Voice, id: &str, assumed: &[Dependency]) -> Text {
     if assumed.is_empty() {
         return Text::default();
     }
+    voice.message_with(id, &values![list = list(voice, phrases(voice, assumed))])
+}
+
+fn phrases(voice: &Voice, assumed: &[Dependency]) -> Vec<String> {
     let all = panel::dependencies(voice.report, voice.panel);
     let (pair, assumed) = split_pair_of_counts(voice, assumed);
     // A value for some of the topics comes last, so that its topics do not run into the next value.
@@ -99,12 +123,12 @@ pub(super) fn message(voice: &Voice, id: &str, assumed: &[Dependency]) -> Text {
         if same[0].setting.topic().is_none() || all.iter().filter(is_same_kind).count() == same.len() {
             for_all.push(value);
         } else {
-            for_some.push(
-                voice.message_with("assumed.for", &values![value = value, topics = topic_names(voice, same)]).plain(),
-            );
+            let topics: Vec<_> = same.iter().filter_map(|dependency| dependency.setting.topic()).collect();
+            let values = values![value = value, topics = topic_names(voice, &topics)];
+            for_some.push(voice.message_with("assumed.for", &values).plain());
         }
     }
-    voice.message_with(id, &values![list = list(voice, [for_all, for_some].concat())])
+    [for_all, for_some].concat()
 }
 
 /// "6 vs 8 partitions" and the other values, if the list starts with the different counts of the only two topics.
@@ -123,12 +147,11 @@ fn split_pair_of_counts<'a>(voice: &Voice, assumed: &'a [Dependency]) -> (Option
     }
 }
 
-fn topic_names(voice: &Voice, dependencies: &[Dependency]) -> String {
-    if dependencies.len() > MAX_NAMED_TOPICS {
-        return voice.count_if_any("assumed.topicCount", dependencies.len() as u32).plain();
+pub(super) fn topic_names(voice: &Voice, topics: &[TopicId]) -> String {
+    if topics.len() > MAX_NAMED_TOPICS {
+        return voice.count_if_any("assumed.topicCount", topics.len() as u32).plain();
     }
-    let topics = dependencies.iter().filter_map(|dependency| dependency.setting.topic());
-    list(voice, topics.map(|topic| voice.shorten(voice.report.topic_summary(topic).name)).collect())
+    list(voice, topics.iter().map(|topic| voice.shorten(voice.report.topic_summary(*topic).name)).collect())
 }
 
 /// An assumed value as a phrase, such as "the Java client".

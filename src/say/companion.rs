@@ -60,9 +60,10 @@ impl Companion {
 
 fn caption(voice: &Voice, panel: Panel) -> Text {
     let report = voice.report;
-    let is_assumed = panel::dependencies(report, panel)
-        .iter()
-        .any(|one| one.need >= Need::Verdict && report.origin(one.setting) == Origin::Assumed);
+    let is_assumed = !report.is_as_given()
+        && panel::dependencies(report, panel)
+            .iter()
+            .any(|one| one.need >= Need::Verdict && report.origin(one.setting) == Origin::Assumed);
     let is_refuted = panel::answering(report, panel) != panel;
     let voice = &if is_assumed || is_refuted { voice.with_variant("@if") } else { voice.clone() };
     if report.has_no_records() {

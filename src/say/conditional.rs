@@ -1,11 +1,11 @@
 //! States a result for assumed values as a condition: "If both topics are written by Java, all 5 keys match."
 //!
-//! A [`Voice`] does this after [`Voice::conditional`]. Otherwise it asks for the values.
+//! A [`Voice`] does this after [`Voice::conditional`]. Otherwise it asks for the values. Values that count as given are no condition.
 
 use alloc::{string::String, vec::Vec};
 
 use super::{
-    Piece, Sentence, Text, Voice, assumed, headline, names,
+    Piece, Sentence, Text, Voice, all_clear, assumed, headline, names,
     panel::{headline_text, yields_to_records},
 };
 use crate::{
@@ -22,7 +22,12 @@ use crate::{
 pub(super) fn headline(voice: &Voice) -> Sentence {
     let conditions = conditions(voice);
     if conditions.is_empty() {
-        let sentence = (headline_text(voice).headline)(voice);
+        let mut sentence = (headline_text(voice).headline)(voice);
+        if let Some(deciding) = all_clear::explanation(voice) {
+            // The explanation of a step or of a pinned key claims nothing about the whole join.
+            let is_about_one = voice.panel == Panel::Records || voice.report.settings.pin.is_some();
+            sentence.rest = if is_about_one { Text::join([sentence.rest, deciding]) } else { deciding };
+        }
         // The sentence of settings would state an assumed value as a fact.
         let states_assumption = assumed::dependencies(voice).iter().any(|one| is_count(one.setting));
         return if states_assumption { sentence.with_settings(Text::default()) } else { sentence };

@@ -8,7 +8,12 @@ use serde::Serialize;
 use super::{Text, Voice};
 use crate::{
     order::OrderBy,
-    report::{Fix, fix::FixKind, kind::SaltScope, panel},
+    report::{
+        Fix,
+        fix::{FixKind, count::DESCRIBE_TOPICS},
+        kind::SaltScope,
+        panel,
+    },
     scenario::Setting,
 };
 
@@ -47,13 +52,17 @@ pub struct SaidFix {
     pub set: Vec<[String; 2]>,
     /// Display order: lower is safer. See [`SaidVerdict::ranked`](super::SaidVerdict::ranked).
     pub rank: u32,
+    /// If `command` only looks up the partition counts: what to do to get the fix's own command.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(optional))]
+    pub(crate) withheld: Option<String>,
 }
 
 impl SaidFix {
     /// A command that changes no setting, such as one that collects more input. `caveat` may be empty.
     pub(super) fn step(id: String, title: String, command: String, caveat: String) -> Self {
         let risks = if caveat.is_empty() { Vec::new() } else { Vec::from([caveat.clone()]) };
-        Self { id, title, command, is_line: true, not: caveat, risks, set: Vec::new(), rank: 0 }
+        Self { id, title, command, is_line: true, not: caveat, risks, set: Vec::new(), rank: 0, withheld: None }
     }
 }
 
@@ -82,6 +91,9 @@ pub(super) fn describe(voice: &Voice, fix: &Fix) -> SaidFix {
         risks: worst_first.iter().map(|caveat| caveat.text.plain()).collect(),
         set: fix.edits.clone(),
         rank: fix.rank,
+        withheld: (fix.command == DESCRIBE_TOPICS).then(|| {
+            voice.plain_message(if voice.report.assumed_rates.is_empty() { "own.realCounts" } else { "own.realRates" })
+        }),
     }
 }
 

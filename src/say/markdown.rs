@@ -102,6 +102,7 @@ fn fix_blocks(heading: &str, fix: &SaidFix) -> Vec<String> {
     let details = if *is_code { caveats.clone() } else { format!("{command} {caveats}") };
     let mut blocks = Vec::from([format!("**{title}** {}", escaped(details.trim())).trim_end().to_owned()]);
     if *is_code {
+        blocks.extend(fix.withheld.as_deref().map(escaped));
         let fence = "`".repeat((longest_backtick_run(command) + 1).max(MIN_FENCE_LENGTH));
         blocks.push(format!("{fence}\n{command}\n{fence}"));
     }

@@ -106,7 +106,7 @@ impl Voice<'_> {
         let checks = if answer == Answer::UNCONFIRMED { Vec::new() } else { (text.checks)(self) };
         SaidVerdict {
             id: answer.id,
-            tone: answer.tone,
+            tone: if self.report.has_open_all_clear() { Tone::Undecided.id() } else { answer.tone },
             lights: checks,
             fixes,
             heading,

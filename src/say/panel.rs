@@ -24,7 +24,7 @@ mod alignment;
 mod change;
 pub(super) mod cluster_output;
 mod consumers;
-mod lag;
+pub(super) mod lag;
 pub(super) mod load;
 pub(super) mod mapping;
 mod missing;

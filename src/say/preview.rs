@@ -3,7 +3,7 @@
 
 use alloc::string::String;
 
-use super::{Sentence, Text, Voice, conditional, panel::regular_text, topics, words::Value};
+use super::{Sentence, Text, Voice, all_clear, conditional, panel::regular_text, topics, words::Value};
 use crate::{
     report::{Report, kind::VerdictKind},
     scenario::Panel,
@@ -26,6 +26,8 @@ pub(super) fn headline(voice: &Voice, after: &Report, fix_name: String) -> Sente
         rest = problems;
     } else if !conditions.is_empty() && preview.is_about_join() {
         rest = conditional::explanation(&applied, &conditions).unwrap_or(rest);
+    } else if let Some(deciding) = all_clear::explanation(&applied) {
+        rest = deciding;
     }
     Sentence::new(conditional::assuming(&applied, &conditions, lead), rest)
 }
@@ -125,7 +127,8 @@ impl Preview<'_> {
         if self.is_about_join() && remainder::join_problem(self.after).is_some() {
             Sentence::new(voice.message("preview.stillFails"), Text::default())
         } else if is_aligned(self.after) && !is_aligned(voice.report) {
-            Sentence::new(voice.message("preview.aligned"), voice.message("preview.newRecords"))
+            let rest = all_clear::deciding_value(&after).unwrap_or_else(|| voice.message("preview.newRecords"));
+            Sentence::new(voice.message("preview.aligned"), rest)
         } else {
             Sentence::new(voice.message("preview.result"), after.sentence().lead)
         }

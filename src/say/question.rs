@@ -1,7 +1,10 @@
 //! Asks for the settings that an own scenario lacks, and says how to find them out.
 
 use super::{SaidFix, Text, Voice};
-use crate::{report::fix::command, scenario::Setting};
+use crate::{
+    report::fix::{command, count},
+    scenario::Setting,
+};
 
 /// The question for the first of these sorted settings, such as "Which client writes each topic?".
 pub(super) fn about(voice: &Voice, settings: &[Setting]) -> Text {
@@ -28,7 +31,7 @@ pub(super) fn about(voice: &Voice, settings: &[Setting]) -> Text {
 pub(super) fn how_to_find(voice: &Voice, setting: Setting) -> Option<SaidFix> {
     let topic = voice.report.topic_summary(setting.topic().unwrap_or_default()).name;
     let (id, title, note, command) = match setting {
-        Setting::Partitions(_) => ("describe", "own.describe", "own.describe.note", command::DESCRIBE_TOPICS.into()),
+        Setting::Partitions(_) => ("describe", "own.describe", "own.describe.note", count::DESCRIBE_TOPICS.into()),
         Setting::Client(id) | Setting::Format(id) if !voice.report.has_sampled_records(id) => {
             ("identify", "own.identify", "own.identify.note", command::sample(topic, None))
         }

@@ -1,5 +1,5 @@
 //! The sign before a result, for every view: `on`, `luck`, `off` for a mismatch, `hot` for another problem, `random` if the result is open
-//! or conditional, and empty for a lookup.
+//! or conditional, `neutral` for a join's all-clear that rests on an assumed value, and empty for a lookup.
 
 use super::Voice;
 use crate::{
@@ -12,6 +12,8 @@ use crate::{
 const MISMATCHES: [&str; 8] =
     ["differ", "apart", "parted", "crossslot", "several-writers", "mismatch", "lookups-miss", "stale"];
 
+const NEUTRAL: &str = "neutral";
+
 /// The sign of the panel's whole result.
 pub(super) fn of_result(voice: &Voice) -> &'static str {
     if is_conditional(voice) {
@@ -20,6 +22,7 @@ pub(super) fn of_result(voice: &Voice) -> &'static str {
     let answer = panel::answer(voice.report, voice.panel);
     match (answer.id, answer.severity()) {
         ("placed" | "one-topic" | "no-keys" | "needs-keys" | "nothing-seen", _) => "",
+        _ if voice.report.has_open_all_clear() => NEUTRAL,
         // A traced key can match although its topics are not co-partitioned.
         (_, Tone::Problem) if traced_key_matches(voice) => Tone::Risk.id(),
         (id, Tone::Problem) if !MISMATCHES.iter().any(|part| id.contains(part)) => "hot",
@@ -47,15 +50,15 @@ pub(crate) fn of_headline(voice: &Voice, key: Option<u32>) -> &'static str {
     } else {
         return of_result(voice);
     };
-    tone.map_or("", Tone::id)
+    tone.map_or("", |tone| if tone == Tone::Good && report.has_open_all_clear() { NEUTRAL } else { tone.id() })
 }
 
 /// Whether the result rests on something that the user has not given.
 fn is_conditional(voice: &Voice) -> bool {
     let report = voice.report;
     let answer = panel::answer(report, voice.panel);
-    let is_suggested_resize =
-        report.records.as_ref().is_some_and(|records| records.resize.is_some() && records.is_count_suggested);
+    let is_suggested_resize = !report.is_as_given()
+        && report.records.as_ref().is_some_and(|records| records.resize.is_some() && records.is_count_suggested);
     // Keys in different slots are normal, and their grouping is only a guess.
     let is_guess = answer.id == "placed" && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.split > 0);
     [Answer::MISSING_VALUE, Answer::UNCONFIRMED].contains(&answer) || is_suggested_resize || is_guess

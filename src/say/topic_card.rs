@@ -77,7 +77,9 @@ fn from_settings(voice: &Voice, is_certain: bool) -> (Text, Option<bool>) {
         (None, Some(check)) => {
             (voice.message_with("assumed.marked", &values![value = difference(voice, *check)]), None)
         }
-        (None, None) if is_certain => (voice.message("topics.card.aligned"), Some(true)),
+        (None, None) if is_certain && !CHECKS.iter().any(|check| report.pending_checks.contains(check)) => {
+            (voice.message("topics.card.aligned"), Some(true))
+        }
         (None, None) => (voice.message("topics.card.sameSettings"), None),
     }
 }

@@ -30,6 +30,8 @@ pub struct Voice<'a> {
     pub(super) name_width: usize,
     /// See [`Voice::conditional`].
     pub(super) is_conditional: bool,
+    /// Whether the text is for the full page, which has buttons, and its own place for the line of assumed values.
+    pub(super) is_in_page: bool,
     /// The partition that the Mapping chart follows, if the text accompanies a chart in which the user selects one.
     pub(super) followed: Option<Source>,
 }
@@ -61,6 +63,8 @@ impl<'a> Voice<'a> {
             ("@many", report.has_three_or_more_topics()),
             // Results count rows instead of keys, as when the topics have different key columns.
             ("@rows", report.change.is_none() && report.keys.counts_rows()),
+            // Assumed values count as given, so no result is stated as a condition.
+            ("@given", report.is_as_given()),
         ];
         let variants = variants.into_iter().filter(|(_, applies)| *applies).map(|(suffix, _)| suffix).collect();
         Self {
@@ -69,6 +73,7 @@ impl<'a> Voice<'a> {
             words: words.with_variants(variants),
             name_width: MAX_NAME_WIDTH,
             is_conditional: false,
+            is_in_page: false,
             followed: None,
         }
     }
@@ -94,10 +99,11 @@ impl<'a> Voice<'a> {
         Self { words: self.words.with_variant(suffix), ..self.clone() }
     }
 
-    /// A formatter whose headline also describes the partition that the Mapping chart follows at first.
+    /// A formatter for the full page. Its headline also describes the partition that the Mapping chart follows at first.
     #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
-    pub(crate) fn following(self) -> Self {
-        Self { followed: self.report.has_mapping_bars().then(|| self.report.followed(None)), ..self }
+    pub(crate) fn in_page(self) -> Self {
+        let followed = self.report.has_mapping_bars().then(|| self.report.followed(None));
+        Self { is_in_page: true, followed, ..self.with_variant("@page") }
     }
 
     /// Disables the shortening of topic names, for exports.

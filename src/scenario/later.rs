@@ -11,6 +11,8 @@ pub(super) struct Later {
     pub tagging: TagOptions,
     pub family_choices: Vec<String>,
     pub description: Description,
+    /// See [`Scenario::take_as_given`]. Links do not have it.
+    pub is_as_given: bool,
 }
 
 impl Scenario {

@@ -3,7 +3,7 @@
 use alloc::borrow::Cow;
 use serde::{Serialize, Serializer};
 
-use super::{Consumers, DEFAULT_PATTERNS, DEFAULT_SCHEMA, Scenario, TopicId, topic_id::FieldNames};
+use super::{Consumers, DEFAULT_PATTERNS, DEFAULT_SCHEMA, Panel, Scenario, TopicId, topic_id::FieldNames};
 
 static CLIENT_FIELDS: FieldNames = FieldNames::new(".client");
 static FORMAT_FIELDS: FieldNames = FieldNames::new(".format");
@@ -130,9 +130,34 @@ impl Scenario {
         self.is_own && has_default && !self.explicit.contains(&setting)
     }
 
-    /// Whether a value is only a placeholder: the scenario is the user's own, and does not set it.
+    /// Whether a value is only a placeholder: the scenario is the user's own, does not set it, and does not take it as given.
     pub(crate) fn is_placeholder(&self, setting: Setting) -> bool {
-        self.is_own && self.assumes(setting)
+        self.is_own && self.assumes(setting) && !self.takes_as_given(setting)
+    }
+
+    /// Lets assumed values count as given, for a reader who sees them. It has no effect on a scenario that describes a real cluster.
+    #[cfg(feature = "svg")]
+    pub(crate) fn take_as_given(&mut self, is_on: bool) {
+        let has_records = self.topics().any(|(id, _)| !self.records_of(id).is_empty());
+        let describes_cluster = has_records || !self.observed.is_empty() || self.data.counted().is_some();
+        self.later_mut().is_as_given = is_on && !describes_cluster;
+    }
+
+    pub(crate) const fn is_as_given(&self) -> bool {
+        self.later().is_as_given
+    }
+
+    /// Two values have a meaning while they are unset, which they keep.
+    fn takes_as_given(&self, setting: Setting) -> bool {
+        let panel = self.view.panel;
+        self.is_as_given()
+            && match setting {
+                // The other panels show no group, and answer for one that keeps matching partitions together.
+                Setting::Consumers => matches!(panel, Panel::Consumers | Panel::Plan | Panel::Lag | Panel::Records),
+                // A plan without a count is for a new topic.
+                Setting::Partitions(_) => panel != Panel::Plan || self.compares_topics(),
+                _ => true,
+            }
     }
 
     /// Records that a value was given or observed.

@@ -1,16 +1,29 @@
-//! The sign of the open panel's answer.
+//! What surrounds the open panel's answer: its sign, its assumed values and the why strip.
 
 use alloc::string::String;
 
-use wasm_bindgen::prelude::wasm_bindgen;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
-use crate::say::sign;
+use crate::say::{assumed, sign, why::SaidWhy};
 
 #[wasm_bindgen]
 impl View {
     /// The name of the sign before the headline; empty if there is none. `key` is the id of a key whose sentence leads instead.
     pub fn sign(&self, language: &Language, key: Option<u32>) -> String {
         sign::of_headline(&self.voice(language), key).into()
+    }
+
+    /// The line that names the assumed values that count as given; may be empty.
+    #[wasm_bindgen(js_name = assumedLine)]
+    pub fn assumed_line(&self, language: &Language) -> String {
+        assumed::line(&self.voice(language)).plain()
+    }
+
+    /// The why strip for the line that is being typed, or else for the key with this id; `undefined` if the panel has none.
+    pub fn why(&self, language: &Language, draft: &str, key: Option<u32>) -> Result<Option<Ts<SaidWhy>>, JsError> {
+        let why = self.report.has_why().then(|| self.report.why(&self.scenario, draft.as_bytes(), key));
+        why.map(|why| SaidWhy::of(&self.voice(language), why).into_ts().map_err(JsError::from)).transpose()
     }
 }

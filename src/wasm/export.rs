@@ -5,7 +5,10 @@ use alloc::string::String;
 use tsify::Ts;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
-use super::{DrawOptions, View, chart_of};
+use super::{
+    View,
+    draw::{DrawOptions, chart_of},
+};
 use crate::chart::{Extras, svg};
 
 #[wasm_bindgen]

@@ -5,7 +5,7 @@ use alloc::{rc::Rc, string::String, vec::Vec};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
-use super::{Language, View};
+use super::{Language, Request, View};
 use crate::{
     report,
     say::topic_card::TopicCard,
@@ -22,13 +22,7 @@ impl Pair {
     /// Runs one slice of its evaluation, as `Session.prepare` does; `undefined` if work remains.
     pub fn evaluate(&self, rows: u32, listed: u32) -> Option<View> {
         let report = report::attempt(&self.0, &[], rows as usize, listed as usize)?;
-        Some(View {
-            scenario: Rc::clone(&self.0),
-            report: Rc::new(report),
-            before: None,
-            hits: Vec::new(),
-            revealed: Vec::new(),
-        })
+        Some(View::new(Rc::clone(&self.0), report, Request { listed: listed as usize, ..Request::default() }))
     }
 
     /// Whether `view.pair(topic)` would have the same results.

@@ -12,7 +12,7 @@ test('a join needs both clients, and the default can be chosen too', async ({ pa
   await expect(field(page, 'add')).toBeFocused();
   await field(page, 'a').fill('12');
   await field(page, 'b').fill('12');
-  await expect(headline(page)).toContainText('If both topics are written by Java');
+  await expect(page.locator('.says')).toContainText('That rests on the assumed clients');
   expect(await violations(page)).toEqual([]);
   for (const name of ['a.client', 'b.client']) {
     await expect(verdict(page)).toHaveAttribute('data-tone', 'random');
@@ -24,16 +24,18 @@ test('a join needs both clients, and the default can be chosen too', async ({ pa
     await expect(select(page, name)).toBeFocused();
   }
   await expect(headline(page)).toHaveText('The topics are co-partitioned.');
+  await expect(verdict(page)).toHaveAttribute('data-tone', 'on');
 });
 
-test('a fix waits for the assignor, which stays chosen after a reload', async ({ page }) => {
+test('an assumed assignor is named, and stays chosen after a reload', async ({ page }) => {
   await open(page, `${NEW}&a=4&b=4&t3=4&members=8&panel=consumers`, false);
-  await expect(page.locator('.assumed')).toContainText('This assumes RangeAssignor.');
-  await expect(act(page, 'preview')).toHaveCount(0);
+  const line = page.locator('.answer .assumed-line');
+  await expect(line).toContainText('RangeAssignor');
   await select(page, 'assignor').selectOption('range');
   await expect(page).toHaveURL(/assignor=range/);
   await page.reload();
   await expect(act(page, 'preview')).toBeVisible();
+  await expect(line).not.toContainText('RangeAssignor');
 });
 
 test('formats, schema ids and key patterns are entered in their menus', { tag: '@full' }, async ({ page }) => {
@@ -41,7 +43,7 @@ test('formats, schema ids and key patterns are entered in their menus', { tag: '
   await menu(page, 'topic-b');
   await select(page, 'b.format').selectOption('avro-string');
   for (const side of ['a', 'b']) {
-    await expect(verdict(page)).toHaveAttribute('data-tone', 'random');
+    await expect(verdict(page)).not.toHaveAttribute('data-sign', 'on');
     await menu(page, `topic-${side}`);
     await field(page, `${side}.schema`).fill('41');
   }

@@ -109,7 +109,6 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
   await expect(sentence(page)).toContainText("misses 50.1% of the traffic", { timeout: 15_000 });
   await expect(page.locator(".side .more").filter({ visible: true }).first()).toHaveText("99,000 more");
-  await expect(page.getByRole("button", { name: "Share" })).toHaveAccessibleDescription(/The link does not include the keys/);
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#v1:origin=own&.*data=100000/);
   await panel(page, "load");
   const keys = (await table(page, "load")).filter((row) => row.topic === "my-topic").map((row) => Number(row.keys.replace(/,/g, "")));
@@ -170,7 +169,6 @@ test("what is wrong with a link is said in the language that it chooses", { tag:
 test("a link with more keys than a link is written with keeps them", async ({ page }) => {
   await open(page, `v1:b=6&rows=${Array.from({ length: 5_000 }, (_, n) => `user-${n}`).join(";")}`);
   await expect(sentence(page)).toContainText("All 5,000 keys have matching partitions.");
-  await expect(page.getByRole("button", { name: "Share" })).toHaveAccessibleDescription(/The link does not include the keys/);
   await page.getByRole("button", { name: "Add a partition to market-updates" }).click();
   await expect(sentence(page)).toContainText("of 5,000 keys");
   await settled(page);

@@ -77,12 +77,12 @@ test("members, masters and the new count are handles too; where nothing can be s
   await handle(page, "members").press("ArrowUp");
   await expect(field(page, "members")).toHaveValue("4");
   await openFigure(page, "v1:panel=change");
-  await expect(sentence(page)).toContainText("If you go from 6 partitions to 12");
+  await expect(sentence(page)).toContainText("Growing from 6 partitions to 12");
   await handle(page, "change").press("ArrowDown");
-  await expect(sentence(page)).toContainText("If you go from 6 partitions to 11");
+  await expect(sentence(page)).toContainText("Growing from 6 partitions to 11");
   await expect(handle(page, "change")).toBeFocused();
   await handle(page, "a").press("ArrowUp");
-  await expect(sentence(page)).toContainText("If you go from 7 partitions to 11");
+  await expect(sentence(page)).toContainText("Growing from 7 partitions to 11");
   await openFigure(page, "v1:panel=redis");
   await handle(page, "masters").press("ArrowUp");
   await expect(sentence(page)).toContainText("The cluster has 4 masters. CROSSSLOT: the two keys are in different slots.");

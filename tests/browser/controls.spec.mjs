@@ -49,7 +49,7 @@ test('the Examples menu shows the essay and ten examples at once, and folds the 
   const examples = await menu(page, 'examples');
   await expect(examples.locator('[data-preset]')).toHaveCount(choices().presets.length);
   await expect(examples.locator('[data-preset]:visible')).toHaveCount(10);
-  await expect(page.locator('#essay')).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Essay:/ })).toBeVisible();
   await expect(examples).toBeInViewport({ ratio: 1 });
   expect(await examples.evaluate((menu) => menu.scrollHeight - menu.clientHeight)).toBe(0);
 });

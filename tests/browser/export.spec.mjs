@@ -72,6 +72,8 @@ test.describe("pictures", () => {
 function picture(place, chart, link, theme) {
   test(`the pictures of ${chart} are the drawn one, ${theme} (${place})`, { tag: place === 0 && theme === "light" ? [] : "@full" }, async ({ page }) => {
     await open(page, `${link}&theme=${theme}`, false);
+    // Without a pinned key, the screen also marks the key of the why strip, which a picture does not have.
+    if (!link.includes("pin=")) await page.locator(".keylist .name").first().click();
     if (chart === "by-count") await disclose(page, "more");
     await openBox(page);
     const choice = share(page).getByLabel("Chart", { exact: true });

@@ -1,4 +1,4 @@
-// What a phone shows without scrolling: the headline, the whole chart and one line of the fix.
+// What a phone shows without scrolling: the headline, the whole chart, the why strip and one line of the fix.
 
 import { axe, expect, field, menu, open, panel, settled, sideways, test } from './support.mjs';
 
@@ -38,13 +38,20 @@ async function fits(page, name) {
         .find((one) => one.checkVisibility())
         ?.getBoundingClientRect()
         .toJSON();
-    const selectors = { says: '.says', stepper: '.stepper', chart: '.main-chart canvas', fix: '.fix', text: '.fix p' };
+    const selectors = {
+      says: '.says',
+      stepper: '.stepper',
+      chart: '.main-chart canvas',
+      why: '.why',
+      fix: '.fix',
+      text: '.fix p',
+    };
     return Object.fromEntries(Object.entries(selectors).map(([part, selector]) => [part, box(selector)]));
   });
-  const { says, stepper, chart, fix, text } = boxes;
+  const { says, stepper, chart, why, fix, text } = boxes;
   expect.soft(says.bottom, `${name}: headline`).toBeLessThanOrEqual(stepper.top);
   expect.soft(chart.height, `${name}: chart height`).toBeGreaterThanOrEqual(230);
-  expect.soft(chart.bottom, `${name}: chart`).toBeLessThanOrEqual(fix?.top ?? HEIGHT);
+  expect.soft(why.bottom, `${name}: why strip`).toBeLessThanOrEqual(fix?.top ?? HEIGHT);
   if (fix) {
     expect.soft(fix.bottom, `${name}: fix`).toBeLessThanOrEqual(HEIGHT);
     expect.soft(text.height, `${name}: one line`).toBeLessThanOrEqual(24);
@@ -81,14 +88,13 @@ test('a file is one link, its assumptions are said once, and Share warns of the 
   await panel(page, 'mapping');
   await fits(page, 'mapping');
   await expect(page.locator('.source')).toContainText('5,000 keys');
-  await expect(page.locator('.says strong')).toContainText('Assuming 6 partitions and Java');
+  await expect(page.locator('.under-chart')).toContainText('Assumed: 6 partitions, the Java client');
   // Screen readers, which do not get the dashes, also hear it in the client's button.
   const client = page.getByRole('button', { name: /Java ?, assumed/ });
   const [all, unseen] = [await page.locator('.stage').innerText(), await client.locator('i').innerText()];
   expect(all.replace(unseen, '').match(/assum/gi)).toHaveLength(1);
   await expect(field(page, 'a')).toHaveAccessibleDescription(/^Assumed/);
   await expect(page.locator('.topic-bar .stepper')).toHaveAttribute('data-unit', 'partitions');
-  await expect(page.getByRole('button', { name: 'Confirm count' })).toBeInViewport();
   await axe(page);
 
   await expect(page.locator('.stage')).not.toContainText('The link does not include');

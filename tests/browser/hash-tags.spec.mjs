@@ -40,6 +40,7 @@ for (const [width, tag] of [
     await familyPart(page, 'eu').press('Enter');
     await expect(sentence(page)).toContainText(HOT);
     await expect(familyPart(page, '{eu}')).toBeFocused();
+    await page.evaluate(() => scrollTo(0, 0));
     expect([await page.getByRole('switch').boundingBox(), await sideways(page)]).toEqual([place, 0]);
     await axe(page);
     await page.getByRole('button', { name: 'Use suggested tags' }).click();

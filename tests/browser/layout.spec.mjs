@@ -27,7 +27,7 @@ async function figure(page) {
 
 const CONTROLS = "a[href], button, input, select, textarea, summary, [role='spinbutton']";
 
-test("the first screen has at most 30 controls and 160 words outside the chart", async ({ page }) => {
+test("the first screen has at most 32 controls and 160 words outside the chart", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   for (const lang of ["en", "id"]) {
     await open(page, `v1:lang=${lang}`, false);
@@ -46,7 +46,7 @@ test("the first screen has at most 30 controls and 160 words outside the chart",
         withNumbers: count(elements.filter((element) => !element.closest(".keylist")), /[\p{L}\d]/u),
       };
     }, CONTROLS);
-    expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(30);
+    expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(32);
     for (const counted of [words, withNumbers]) expect(counted.length, counted.join(" ")).toBeLessThanOrEqual(160);
     expect(words).toContain("BBCA");
   }
@@ -78,7 +78,7 @@ for (const [what, links] of [
       // These two show a diagram in HTML.
       expect.soft(charts.length, link).toBe(["trace", "producer"].includes(name) ? 0 : 1);
       // Above a view's own controls or a diagnosis, the topic bar takes its 58 px from the chart.
-      const least = name === "records" ? 320 : (rows > 0 && name !== "redis") || link.includes("observed=") ? 340 - 58 : 340;
+      const least = name === "records" ? 252 : (rows > 0 && name !== "redis") || link.includes("observed=") ? 340 - 58 : 320;
       for (const { height, bottom } of charts) {
         expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(least - 32 * rates);
         expect.soft(bottom, `bottom: ${link}`).toBeLessThanOrEqual(fold);

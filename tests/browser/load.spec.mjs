@@ -87,14 +87,14 @@ test("with a key column for each topic, a row is pinned and every panel answers"
 
 test("a new count, from the side of one topic or the other", async ({ page }) => {
   await open(page, "v1:panel=change");
-  await expect(sentence(page)).toContainText("If you go from 6 partitions to 12, 7 of 10 keys move.");
+  await expect(sentence(page)).toContainText("Growing to 12 would move 7 of 10 keys.");
   await field(page, "change").fill("7");
-  await expect(sentence(page)).toContainText("If you go from 6 partitions to 7");
+  await expect(sentence(page)).toContainText("Growing to 7");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:change=7&panel=change");
   const row = (await table(page, "change-curve")).find(({ count }) => count === "6");
   expect(row).toEqual({ count: "6", moved: "0%", traffic: "0%", ratio: "3.24", together: "10%" });
   await page.getByRole("button", { name: "notifications", exact: true }).click();
-  await expect(sentence(page)).toContainText("If you go from 8 partitions to 7");
+  await expect(sentence(page)).toContainText("Shrinking to 7");
   await expect(page.locator('[data-side="change"] .notes')).toContainText("Kafka cannot reduce a partition count.");
   await field(page, "change").fill("-4");
   await expect(page.locator(".groupbar.change .issue")).toBeVisible();
@@ -110,7 +110,7 @@ test("columns of a file are offered as keys, and what could not be read is named
   await expect(said(page)).toHaveText("CSV with semicolons: key order, each row counts once, 40 rows, 2 rows rejected");
   await expect(notes(page)).toHaveText([/1 row rejected: it has too few fields\. Line 42\./, /1 row rejected: unclosed quote\. Line 43\./]);
   await page.getByRole("radio", { name: /^region/ }).check();
-  await expect(sentence(page)).toContainText("keying by region puts 75%");
+  await expect(sentence(page)).toContainText("Keying by region puts 75%");
   // As weights the prices have a decimal comma, which is said and not hidden.
   await page.getByRole("button", { name: "orders.csv" }).click();
   await page.getByLabel("Role of price").selectOption("Weight");

@@ -1,10 +1,26 @@
 // The main job with keys of one's own: type them, step from 8 to 6, and watch three charts. The sentences are tested natively.
 
-import { act, axe, expect, field, menu, open, panel, settled, sheet, sideways, test, verdict } from './support.mjs';
+import {
+  act,
+  axe,
+  expect,
+  field,
+  menu,
+  open,
+  panel,
+  sentence,
+  settled,
+  sheet,
+  sideways,
+  test,
+  verdict,
+} from './support.mjs';
 
 const KEYS = ['maple', 'birch', 'cedar', 'willow', 'aspen'];
 const OWN = `v1:origin=own&join=keyed&rows=${KEYS.join(';')}&assumed=a,b,a.client,b.client,members`;
 const headline = (page) => page.locator('.says strong');
+const strip = (page) => page.getByRole('group', { name: 'Why' }).locator('p');
+const assumedLine = (page) => page.locator('.assumed-line').filter({ visible: true });
 const names = (page) => page.locator('.keylist .name');
 const linkOf = (page) => page.locator('co-partition').evaluate((element) => element.link);
 const steppers = (page) =>
@@ -28,6 +44,21 @@ async function charts(page) {
   return drawn.map(({ url }) => url);
 }
 
+/** The strip is in sight on one line. Its remainders are right, and are those that the report has for its key. */
+async function expectTrueStrip(page) {
+  await settled(page);
+  await expect(strip(page)).toBeInViewport({ ratio: 1 });
+  expect(await strip(page).evaluate((steps) => steps.scrollWidth - steps.clientWidth)).toBe(0);
+  const [key] = await strip(page).locator('.key').allTextContents();
+  const hashes = await strip(page).locator('.hash code').allTextContents();
+  const ends = (await strip(page).locator('.end').allTextContents()).map((end) => end.match(/\d+/g).map(Number));
+  for (const [index, [count, result]] of ends.entries()) expect((hashes[index] ?? hashes[0]) % count).toBe(result);
+  const { keys, redis, settings } = await page.locator('co-partition').evaluate((element) => element.report);
+  const row = (settings.panel === 'redis' ? redis : keys).rows.find((one) => key.includes(one.key));
+  const results = row.keys ? [...new Set(row.keys.map(({ slot }) => slot))] : [row.a, row.b];
+  expect(ends.map(([, result]) => result)).toEqual(results);
+}
+
 const differing = (before, after) => after.filter((chart, index) => chart !== before[index]).length;
 
 async function add(page, key) {
@@ -39,7 +70,7 @@ const chooseJava = async (page, topic) => (await menu(page, `topic-${topic}`)).l
 
 for (const [width, height, tag] of [
   [390, 844, '@full'],
-  [1280, 800, []],
+  [1280, 720, []],
 ])
   test(`five typed keys reach the all-clear at ${width} px, and steppers never move`, { tag }, async ({ page }) => {
     await page.setViewportSize({ width, height });
@@ -50,6 +81,7 @@ for (const [width, height, tag] of [
       await expect(headline(page)).toContainText(text);
       await expect(verdict(page)).toHaveAttribute('data-tone', tone);
       await charts(page);
+      await expectTrueStrip(page);
       expect(await steppers(page)).toEqual(places);
     };
     await field(page, 'add').click();
@@ -59,38 +91,82 @@ for (const [width, height, tag] of [
     }
     await sheet(page);
     await act(page, 'adopt').click();
-    await shows('Assuming 6 vs 8 partitions and Java, only 1 of 5 keys matches.', 'random');
+    await shows('Only 1 of 5 keys has matching partitions.', 'off');
     await expect(names(page)).toHaveText(KEYS);
     await expect(page.locator('.topic-bar [data-assumed]')).toHaveCount(4);
-    await expect(act(page, 'preview')).toHaveCount(0);
+    await expect(assumedLine(page)).toHaveText('Assumed: 6 vs 8 partitions, the Java client and text keys.');
+    await expect(act(page, 'preview')).toBeVisible();
     await axe(page);
-    for (const text of ['Assuming', 'all 5 keys match.']) {
-      await page.locator('[data-topic="b"] .step').first().click();
-      await shows(text, 'random');
-    }
+    const stepDown = () => page.locator('[data-topic="b"] .step').first().click();
+    await stepDown();
+    await shows(/^(Only|None)/, 'off');
+    await stepDown();
+    await shows('All 5 keys have matching partitions.', 'random');
+    await expect(verdict(page)).toHaveAttribute('data-sign', 'neutral');
+    await expect(sentence(page)).toContainText('That rests on the assumed partition count of my-topic.');
     await expect(await menu(page, 'topic-a')).toContainText('my-topic has 6 partitions and is written by');
     await chooseJava(page, 'a');
-    await shows('If topic-2 is written by Java, all 5 keys match.', 'random');
+    await shows('All 5 keys have matching partitions.', 'random');
     await chooseJava(page, 'b');
     await shows('All 5 keys have matching partitions.', 'on');
+    await panel(page, 'redis');
+    for (const text of ['CROSSSLOT', 'would share a slot']) {
+      await expect(sentence(page)).toContainText(text);
+      await expect(headline(page)).not.toContainText(/^(If|Assuming)/);
+      await expect(page.locator('canvas[data-chart="slots"]')).toBeVisible();
+      await expectTrueStrip(page);
+      await page.getByRole('switch', { name: 'Hash tags' }).click();
+    }
     expect(await sideways(page)).toBe(0);
     await act(page, 'new').click();
     await expect(page.locator('.start-head')).toBeVisible();
     await expect(act(page, 'undo')).toBeInViewport();
   });
 
-test('clients alone confirm no count, and confirming changes no chart', async ({ page }) => {
+test('a fix gets its command once the counts are entered, which changes no chart', async ({ page }) => {
   await open(page, OWN, false);
   const assumed = await charts(page);
-  for (const topic of ['a', 'b']) await chooseJava(page, topic);
-  await expect(headline(page)).toHaveText('Assuming 6 vs 8 partitions, only 1 of 5 keys matches.');
-  await field(page, 'a').press('Enter');
-  await expect(act(page, 'preview')).toHaveCount(0);
+  const command = async () => {
+    await act(page, 'preview').click();
+    await page.getByRole('button', { name: /^Increase my-topic/ }).click();
+    await expect(page.locator('.previewed .title')).toContainText('Increase');
+    return page.locator('.previewed');
+  };
+  await expect(await command()).toContainText(/Enter your real counts.*--describe/);
+  await expect(verdict(page)).toHaveAttribute('data-sign', 'neutral');
+  await act(page, 'back').click();
+  for (const topic of ['a', 'b']) await field(page, topic).press('Enter');
   await page.mouse.move(0, 0);
   expect(differing(assumed, await charts(page))).toBe(0);
-  await act(page, 'confirm').click();
-  await act(page, 'preview').click();
+  await expect(await command()).toContainText('--alter');
   await expect(await menu(page, 'share')).toContainText('The link does not include the previewed fix.');
+});
+
+test('an all-clear on assumed clients offers another one, and Undo returns', async ({ page }) => {
+  await open(page, `${OWN}&a=6&b=6`, false);
+  await page.getByRole('button', { name: 'Try librdkafka' }).click();
+  await expect(verdict(page)).toHaveAttribute('data-verdict', 'hash-differs');
+  await expect(strip(page).locator('.function')).toHaveText([/murmur2/, /crc32/i]);
+  await expectTrueStrip(page);
+  await act(page, 'undo').click();
+  await expect(verdict(page)).toHaveAttribute('data-sign', 'neutral');
+});
+
+test('the strip follows each keystroke and the pointer, opens Trace, and leaves the chart 320 px', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, '', false);
+  expect((await page.locator('canvas[data-chart="mapping"]').boundingBox()).height).toBeGreaterThanOrEqual(320);
+  await expect(strip(page)).toContainText(/BBCA.*murmur2.*1240250130.*mod 6 = 0.*mod 8 = 2/);
+  await field(page, 'add').pressSequentially('alic');
+  await expect(strip(page).locator('.key')).toHaveText('alic');
+  await page.keyboard.type('e');
+  await expect(strip(page)).toContainText(/alice.*1951417749.*mod 6 = 3.*mod 8 = 5/);
+  await page.keyboard.press('Escape');
+  await names(page).getByText('UNVR').hover();
+  await expect(strip(page)).toContainText(/UNVR.*mod 6 = 3.*mod 8 = 3/);
+  await names(page).getByText('UNVR').click();
+  await act(page, 'trace').click();
+  await expect(headline(page)).toContainText('UNVR goes to partition 3');
 });
 
 test('a keystroke is drawn in all three charts, and is not counted or stored before Enter', async ({ page }) => {
@@ -127,6 +203,8 @@ test('the focus stays in the input after New, and a list offers to become keys',
   await charts(page);
   for (const text of ['001', '1002', 'maple, birch, cedar']) await add(page, text);
   await expect(field(page, 'a')).toHaveValue('6');
+  await expect(page.getByRole('checkbox', { name: 'Joined by key' })).toBeChecked();
+  await expect(page.locator('[part="notice"]')).toBeHidden();
   await page.getByRole('button', { name: 'Split into 3 keys' }).click();
   await expect(names(page)).toHaveText(['1001', '1002', 'maple', 'birch', 'cedar']);
   await expect(field(page, 'add')).toBeFocused();

@@ -148,7 +148,7 @@ test('a resize preview draws the change that its headline names', async ({ page 
 test('a replay with unknown clients has no all-clear sign', async ({ page }) => {
   await open(page, `${OWN['unknown clients']}&panel=records&records.step=3`, false);
   const sign = page.locator('.verdict');
-  await expect(sign).toHaveAttribute('data-sign', 'random');
+  await expect(sign).toHaveAttribute('data-sign', 'neutral');
   await go(page, `${OWN['40 UUIDs']}&b.client=java&assignor=range&panel=records&records.step=3`);
   await expect(sign).toHaveAttribute('data-sign', 'on');
 });

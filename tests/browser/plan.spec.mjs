@@ -62,16 +62,16 @@ test('Lag opens on a chart of assumed rates, which confirming does not change', 
   const [rate, capacity] = [/^Rate/, /^Capacity/].map((name) => page.getByRole('textbox', { name }));
   const picture = () => page.locator('.main-chart canvas').evaluate((canvas) => canvas.toDataURL());
   const link = () => page.locator('co-partition').evaluate((element) => element.link);
-  await expect(sentence(page)).toContainText('Assuming 1,000 records/s and 500 per consumer,');
+  const line = page.locator('.answer .assumed-line');
+  await expect(line).toHaveText('Assumed: 1,000 records/s and 500 records/s per consumer.');
   await expect(rate).toHaveAccessibleDescription(/Assumed/);
-  await expect(act(page, 'preview')).toHaveCount(0);
   expect(await link()).toBe('v1:panel=lag');
   const assumed = await picture();
 
   await rate.press('Enter');
-  await expect(sentence(page)).toContainText('Assuming 500 records/s per consumer,');
+  await expect(line).toHaveText('Assumed: 500 records/s per consumer.');
   await capacity.press('Enter');
-  await expect(sentence(page)).not.toContainText('Assuming');
+  await expect(line).toBeHidden();
   await settled(page);
   expect(await link()).toBe('v1:rate=1000&capacity=500&panel=lag');
   expect(await picture()).toBe(assumed);

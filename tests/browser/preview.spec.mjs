@@ -109,9 +109,12 @@ test('a phone folds the further risks and fixes, which pass axe', { tag: '@full'
   await expect(risks.nth(1)).toBeInViewport();
 });
 
-test('the footer offers a what-if while the client is assumed, and confirms the client', async ({ page }) => {
-  await open(page, 'v1:origin=own&topics=1&a=6&rows=a,60;b,9;c,8;d,7;e,6&panel=load&assumed=a.client', false);
+test('only a scenario with sampled records has values to confirm', async ({ page }) => {
+  const link = 'v1:origin=own&topics=1&a=6&rows=a,60;b,9;c,8;d,7;e,6&panel=load&assumed=a.client';
+  await open(page, link, false);
   await expect(button(page, 'Preview')).toBeVisible();
+  await expect(button(page, /^Confirm/)).toHaveCount(0);
+  await open(page, `${link}&a.seen=a+4`, false);
   await press(page, 'Confirm Java');
   await expect(page.locator('.topic-producer')).not.toHaveAttribute('data-assumed');
   await expect(button(page, 'Preview')).toBeFocused();

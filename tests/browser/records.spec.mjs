@@ -13,7 +13,8 @@ test('a join opens on the first miss, and every step has a link and an announcem
   await expect(page.locator('[data-field="lookup"]')).toHaveText([/72% miss/, /96%/, / 0%/]);
   await expect(page.locator('.replay-bar')).toBeInViewport({ ratio: 1 });
   const [box, entries] = [await chart(page).boundingBox(), await page.evaluate(() => history.length)];
-  expect(box.height).toBeGreaterThanOrEqual(320);
+  expect(box.height).toBeGreaterThanOrEqual(252);
+  await expect(page.locator('[part=fix]')).toBeInViewport({ ratio: 1 });
 
   await act(page, 'next-step').click();
   await expect(page).toHaveURL(/records\.step=4/);

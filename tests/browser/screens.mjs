@@ -108,7 +108,8 @@ export async function* screens(page, fields = '') {
   await field(page, 'b').fill('6');
   await settled(page);
   yield { name: 'assumed clients' };
-  await press(page, 'compare-clients');
+  await press(page, 'details');
+  await press(page, 'clients');
   yield { name: 'client pairs', part: '.panes' };
   await press(page, 'details');
 }
@@ -175,7 +176,8 @@ export const collisions = (page, part) =>
           }
           if (isUnseen) continue;
           // Trace shows all bytes, and its list names the clients of the matrix. A brief fix's button shows all of it.
-          if (isCut && !element.closest('.bytes, [data-table="agreement"] th, [data-brief]'))
+          // The why strip shortens a key that the key list has in full.
+          if (isCut && !element.closest('.bytes, [data-table="agreement"] th, [data-brief], .why-key'))
             found.push(`cut off: ${nameOf(node)}`);
           else if (box.right > box.left && box.bottom > box.top) seen.push({ node, layer, ...box });
         }

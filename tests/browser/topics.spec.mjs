@@ -16,7 +16,7 @@ test('with one key in one topic, no view mentions the example or a join', { tag:
   await page.locator('[data-question="key"]').click();
   await addKey(page, 'user-42');
   await field(page, 'a').fill('12');
-  await expect(headline(page)).toHaveText('If my-topic is written by Java, user-42 goes to partition 4 of 12.');
+  await expect(headline(page)).toHaveText('user-42 goes to partition 4 of 12.');
   await expect(page.getByRole('button', { name: /^user-42 / })).toBeVisible();
   expect(await report(page)).toMatchObject({ settings: { b: null }, load: { b: null }, alignment: null });
   await axe(page);
@@ -29,17 +29,16 @@ test('with one key in one topic, no view mentions the example or a join', { tag:
   }
 });
 
-test('an added topic has an assumed count, and is joined only on request', async ({ page }) => {
+test('an added topic has an assumed count, and is joined', async ({ page }) => {
   await open(page, 'v1:origin=own&topics=1&a=6&rows=ada;bo;cy', false);
   await act(page, 'add-topic').click();
   const stepper = page.locator('.topic-bar [data-topic="b"] .stepper');
   await expect(stepper).toHaveAttribute('data-assumed');
   await field(page, 'b').fill('8');
   await expect(stepper).not.toHaveAttribute('data-assumed');
-  await expect(verdict(page)).not.toHaveAttribute('data-verdict', 'missing-value');
-  await expect(verdict(page)).not.toHaveAttribute('data-tone', 'off');
-  await page.getByRole('checkbox', { name: 'Joined by key' }).check();
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'count-differs');
+  await page.getByRole('checkbox', { name: 'Joined by key' }).uncheck();
+  await expect(verdict(page)).toHaveAttribute('data-verdict', 'placed');
 });
 
 test('topics are added, compared and removed by keyboard', async ({ page }) => {

@@ -160,7 +160,7 @@ test("everything by keyboard alone", async ({ page }) => {
   await expect(sentence(page)).toContainText("misses 96% of the traffic");
   const tab = page.locator('[role="tab"][aria-selected="true"]');
   await tab.focus();
-  for (const next of ["records", "alignment", "load", "consumers", "plan", "redis", "mapping"]) {
+  for (const next of ["alignment", "load", "redis", "consumers", "records", "plan", "mapping"]) {
     await page.keyboard.press("ArrowRight");
     await expect(page.locator(`[role="tab"][data-panel="${next}"]`)).toBeFocused();
     await expect(page.locator(`[data-side="${next}"]`)).toBeVisible();

@@ -100,7 +100,7 @@ test('a drag gives the load that its release gives', () => {
     const dragged = edited(fields);
     assert.ok(dragged.dragShare(row, value));
     const [during, after] = [dragged, edited(fields, { kind: 'share', row, value })].map(
-      (view) => view.report().load.a,
+      (view) => view.shownReport().load.a,
     );
     assert.deepEqual([during.busiest, during.verdict], [after.busiest, after.verdict], `${row} ${value}`);
     for (const [at, { share }] of after.rows.entries()) assert.ok(Math.abs(during.rows[at].share - share) < 1e-3);

@@ -10,6 +10,7 @@ import { english } from './said.mjs';
 
 const LINKS = readFileSync(new URL('../fixtures/say/links.txt', import.meta.url), 'utf8').match(/v1:[^\t\n]*/g);
 const SUGGESTED_RESIZE = 'v1:origin=own&topics=1&a=6&panel=records&rows=maple;birch;cedar';
+const OPEN_ALL_CLEAR = 'v1:origin=own&join=keyed&b=6&rows=maple;birch&assumed=b';
 const isConditional = (text) => /^(If|Assuming) /.test(plain(text));
 
 function said(link) {
@@ -26,7 +27,7 @@ function said(link) {
 
 test('a caption has the sign and the condition of the headline', () => {
   const seen = new Set();
-  const differing = [SUGGESTED_RESIZE, ...LINKS].filter((link) => {
+  const differing = [SUGGESTED_RESIZE, OPEN_ALL_CLEAR, ...LINKS].filter((link) => {
     const { sign, lead, caption, records } = said(link);
     seen.add(sign);
     // A caption sums a replay up, and the headline tells one step.
@@ -34,12 +35,13 @@ test('a caption has the sign and the condition of the headline', () => {
     return sign !== caption.sign || (isConditional(lead) && !isConditional(caption.line));
   });
   assert.deepEqual(differing, []);
-  assert.deepEqual([...seen].sort(), ['', 'hot', 'luck', 'off', 'on', 'random']);
+  assert.deepEqual([...seen].sort(), ['', 'hot', 'luck', 'neutral', 'off', 'on', 'random']);
 });
 
-test('a resize is a problem only once the user has described it', () => {
-  const { sign, caption } = said(SUGGESTED_RESIZE);
+test('with sampled records, a resize is a problem only once the user has described it', () => {
+  const sampled = `${SUGGESTED_RESIZE}&a.seen=cedar+5`;
+  const { sign, caption } = said(sampled);
   assert.deepEqual([sign, caption.sign], ['random', 'random']);
   assert.match(plain(caption.line), /^If .* grows from 6 to \d+ partitions, .* can end with a stale value\./);
-  assert.equal(said(`${SUGGESTED_RESIZE}&change=12`).caption.sign, 'off');
+  for (const link of [`${sampled}&change=12`, SUGGESTED_RESIZE]) assert.equal(said(link).caption.sign, 'off');
 });

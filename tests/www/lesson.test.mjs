@@ -262,7 +262,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "load: The busiest partition gets 48% of the traffic.",
     "consumers: No key has the same consumer in both topics.",
     "consumers: Idle consumers: 3 of 9.",
-    "change: If you go from 6 partitions to 12, 7 of 10 keys move.",
+    "change: Growing from 6 partitions to 12 would move 7 of 10 keys.",
     "redis: No. CROSSSLOT: the two keys are in different slots.",
     "plan: The busiest consumer gets 76% of the traffic.",
     "lag: No. Lag grows by 216 records/s.",
@@ -270,7 +270,7 @@ test("the chart and headline of every built-in reveal are about its question", (
   ]);
   assert.match(revealed(steps[11], 2).text, /85%/);
   assert.equal(revealed(steps[5], 1).text, "mapping: 34.3% of the traffic has matching partitions.");
-  assert.match(revealed(steps[10], 3).text, /^records: If market-updates grows from 6 to 12 partitions, BBCA can end up with a stale value/);
+  assert.match(revealed(steps[10], 3).text, /^records: Growing market-updates to 12 partitions would risk a stale value for BBCA/);
 });
 
 test("a value is revealed in a panel that shows it, whichever the link has", () => {

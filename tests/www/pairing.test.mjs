@@ -52,7 +52,7 @@ test('a card keeps its place when its topic is selected, renamed or joins anothe
   assert.equal(names(slotsOf(merged, classes, false)), 'topic-3 5,b 3');
 });
 
-test('a card names the cause, and gives no verdict that rests on an assumed value', () => {
+test('a card names the cause, and gives no all-clear that rests on an assumed value', () => {
   const own = 'origin=own&join=keyed&a=6&b=6&rows=x;y&t3=6';
   for (const [fields, cause, isCoPartitioned] of [
     ['t3=6', 'co-partitioned', true],
@@ -61,7 +61,8 @@ test('a card names the cause, and gives no verdict that rests on an assumed valu
     ['t3.salt=4', 'key or serializer differs', false],
     ['t3.client=flink-fixed', 'not known to match', null],
     [`${own}&assumed=t3.client`, 'same settings (assumed)', null],
-    [`${own}&t3=8&assumed=t3`, '6 vs 8 partitions (assumed)', null],
+    [`${own}&t3=8&assumed=t3`, '6 vs 8 partitions', false],
+    [`${own}&t3=8&a.seen=x+0&assumed=t3`, '6 vs 8 partitions (assumed)', null],
   ]) {
     const card = viewOf(fields).pair('t3').evaluate(1e9, 48).topicCard(english);
     assert.deepEqual([card.cause, card.isCoPartitioned], [cause, isCoPartitioned], fields);

@@ -71,10 +71,14 @@ test('plain keys keep the tab and the topics on screen, of which only what the u
   assert.deepEqual(page.keyNames, ['mine', 'k1', 'k2', 'k3', 'k4', 'k5']);
 });
 
-test('after New, keys get 6 vs 8 partitions, but weights and tool output get no second topic', () => {
+test('after New, keys get a join of 6 vs 8 partitions, but weights and tool output get no second topic', () => {
   const after = (action) => new Page().do({ type: 'new' }).do(action).report.settings;
   const { a, b, join } = after({ type: 'add', line: 'maple', keys: '' });
-  assert.deepEqual([a.partitions, b.partitions, join], [6, 8, 'none']);
+  assert.deepEqual([a.partitions, b.partitions, join], [6, 8, 'keyed']);
+  const typed = () => new Page().do({ type: 'new' }).do({ type: 'add', line: 'maple', keys: '' });
+  assert.equal(typed().do(lines('birch,5\n', 'maple\n')).report.settings.topics, 1);
+  const unjoined = typed().do(edit('join', 'none'), { type: 'add', line: 'birch', keys: 'maple\n' });
+  assert.equal(unjoined.report.settings.join, 'none');
   assert.deepEqual([after(lines('maple,5\n', '')).topics, after(offsets).topics], [1, 1]);
 });
 

@@ -1,9 +1,9 @@
-// The answer: whose scenario it is and from which file, the headline with its sign, and one sentence.
+// The answer: whose scenario it is, from which file and with which assumed values, the headline with its sign, and one sentence.
 
 import { valueOf } from '../base/fields.js';
 import { prefixesOf } from '../base/prefixes.js';
 import { settingsOf } from '../state/scenario.js';
-import { el, patch, setAttribute, setSign } from '../ui/dom.js';
+import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
@@ -43,12 +43,19 @@ function origin({ state, report, words, preview, topicPattern }, presets) {
   ];
 }
 
+/** A preview is no result, so its only sign is that of an open all-clear. @param {Now} now */
+function signOf(now) {
+  if (!now.preview) return now.sign(typedKey(now)?.id);
+  return now.preview.isNeutral ? 'neutral' : '';
+}
+
 export class Answer {
   #presets;
   #sentence;
   /** The text and window width that were last fitted. */
   #fitted = '';
   #origin = el('p', { class: 'origin' });
+  #assumed = el('p', { class: 'assumed-line' });
   #verdict = el('div', { class: 'verdict', part: 'verdict' });
 
   /**
@@ -60,7 +67,7 @@ export class Answer {
     addEventListener('resize', () => this.fit(), { signal });
     this.#presets = choices.presets;
     this.#sentence = sentence;
-    const above = el('div', { class: 'above' }, this.#origin, source);
+    const above = el('div', { class: 'above' }, this.#origin, source, this.#assumed);
     this.element = el('section', { class: 'answer' }, above, this.#verdict, sentence.element);
   }
 
@@ -70,7 +77,8 @@ export class Answer {
     setAttribute(this.element, 'aria-label', now.words.text('verdict.label'));
     setAttribute(this.#verdict, 'data-verdict', id);
     setAttribute(this.#verdict, 'data-tone', tone);
-    setSign(this.#verdict, now.preview ? '' : now.sign(typedKey(now)?.id));
+    setSign(this.#verdict, signOf(now));
+    setText(this.#assumed, now.assumedLine);
     this.#sentence.update(now, sentenceOf(now));
     patch(this.#origin, origin(now, this.#presets));
   }

@@ -29,6 +29,7 @@ import { SteadyChart } from './steady-chart.js';
 import { Tabs } from './tabs.js';
 import { Toolbar } from './toolbar.js';
 import { TopicCards, showsCards } from './topic-cards.js';
+import { WhyStrip } from './why-strip.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../base/engine.js').Pick} Pick */
@@ -54,6 +55,7 @@ export class App {
   #addCandidate;
   #companions;
   #families;
+  #why;
   #details;
   #footer;
   #previewFix;
@@ -99,7 +101,8 @@ export class App {
     this.#companions = new Companions(context, openPanel);
     this.#families = new RedisFamilies(context);
     parts.area.lanes = (canvas) => this.#families.lanes(canvas);
-    this.#details = new Details(context, parts.legend.element, () => this.#refresh(), openPanel);
+    this.#why = new WhyStrip(context, openPanel);
+    this.#details = new Details(context, parts.legend.element, () => this.#refresh());
     this.#footer = new Footer(context, {
       refocus: () => this.#tabs.focus(),
       openPanel,
@@ -275,6 +278,7 @@ export class App {
     const more = this.#details.open === 'more' ? this.#below : null;
     const first = this.#cards.element.hidden ? parts.plan.playback : null;
     parts.area.update(drawn, (index) => (index === 0 ? first : more));
+    this.#placeWhy(first !== null && !this.#families.hasLanes);
     parts.instead.inert = preview !== null;
     this.#showFix(now);
     if (report.observed || this.#observed) this.#showObserved();
@@ -282,6 +286,14 @@ export class App {
     // On a phone, the preview has scrolled the toolbar out of sight.
     if (previous?.preview && !preview && this.#context.actions.isPage())
       this.#toolbar.element.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** The strip is as wide as the main chart, unless cards replace that or the key families lie over it. @param {boolean} isInMainChart */
+  #placeWhy(isInMainChart) {
+    const { element } = this.#why;
+    if (element.parentNode && isInMainChart === (element.parentNode === this.#mainChart)) return;
+    if (isInMainChart) this.#mainChart.append(element);
+    else this.#charts.after(element);
   }
 
   /** Shows the footer, or the previewed fix in its place. The focus moves with it. @param {Now} now */
@@ -375,6 +387,8 @@ export class App {
 
   draw() {
     this.#showDraft();
+    const { now } = this.#parts;
+    if (now) this.#why.update(this.#context.charts.explain(now), now);
     this.#answer.fit();
     this.#firstScreen.fit();
     this.#parts.area.draw();
@@ -401,6 +415,7 @@ export class App {
     const ids = new Set(keys);
     this.#marks = [report, pick, ids, pinned];
     this.#parts.tables.mark(report, pick, ids, pinned);
-    this.#sidebar.keys.mark(ids, pick, this.#parts.now?.preview ? null : report.settings.pin);
+    const listed = pick === null && this.#why.key !== null ? new Set([this.#why.key]) : ids;
+    this.#sidebar.keys.mark(listed, pick, this.#parts.now?.preview ? null : report.settings.pin);
   }
 }

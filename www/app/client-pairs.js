@@ -1,5 +1,6 @@
 // The user's mapping under each pair of common clients. Selecting a pair sets both.
 
+import { decisive } from '../base/origin.js';
 import { el, sign } from '../ui/dom.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -32,7 +33,7 @@ export function clientPairs({ report, words, offers }) {
   const { a, b } = report.settings;
   const nameOf = (/** @type {string} */ id) => offers.title(id);
   /** Whether the user has chosen another client. @param {'a' | 'b'} side @param {string} id */
-  const isRuledOut = (side, id) => !report.missing.includes(`${side}.client`) && report.settings[side].client !== id;
+  const isRuledOut = (side, id) => !decisive(report).includes(`${side}.client`) && report.settings[side].client !== id;
   /** @param {string} scope @param {string} id */
   const head = (scope, id) =>
     el(

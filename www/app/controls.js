@@ -13,7 +13,7 @@ import { PLAN_VIEWS } from './tabs.js';
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/controller.js').Context} Context */
 /** @typedef {import('../ui/controls.js').Edit} Edit */
-/** @typedef {{element: HTMLElement, update: (now: Now, draft: Now['draft'], issue: Now['issue']) => void}} Bar */
+/** @typedef {{element: HTMLElement, update: (now: Now, draft: Now['draft'], issue: Now['issue']) => void, further?: HTMLElement, split?: (holder: HTMLElement | null) => void}} Bar `split` moves some controls into `further`, and that into a holder, or back */
 
 /** Puts some controls behind a button. @param {string} name @param {Element[]} controls @param {AbortSignal} signal */
 const folded = (name, controls, signal) =>
@@ -24,8 +24,20 @@ function group({ choices, signal }, edit) {
   const bar = new GroupBar(choices, edit, signal);
   const menu = folded('rebalance', [bar.stepRow], signal);
   bar.stepRow.replaceWith(menu.element);
+  const [further, movable] = [el('div', { class: 'groupbar' }), [bar.assignorRow, menu.element]];
   return {
     element: bar.element,
+    further,
+    split(holder) {
+      if (further.parentNode === holder) return;
+      if (holder) {
+        further.append(...movable);
+        holder.append(further);
+      } else {
+        bar.members.issue.element.before(...movable);
+        further.remove();
+      }
+    },
     update(now, draft, issue) {
       const { settings } = now.report;
       bar.update(now, draft, issue);
@@ -72,7 +84,7 @@ export class Controls {
 
   /** Moves the controls that the first screen can do without to `further`, or back. @param {boolean} isSplit */
   split(isSplit) {
-    const { load, redis } = this.#made;
+    const { load } = this.#made;
     if (load && isSplit !== (load.element.parentNode === this.further)) {
       if (isSplit) this.further.append(load.element);
       else this.#plan.rates.after(load.element);
@@ -84,7 +96,7 @@ export class Controls {
       if (follows) this.further.append(controls);
       else rates.before(controls);
     }
-    if (redis instanceof RedisBar) redis.split(isSplit ? this.further : null);
+    for (const bar of Object.values(this.#made)) bar.split?.(isSplit ? this.further : null);
   }
 
   /** The panel whose controls apply; empty if there is nothing for them to change. @param {Now} now */
@@ -108,7 +120,7 @@ export class Controls {
       this.#plan.rates.after((this.#made[shown] = this.#make[shown]()).element);
     for (const [id, bar] of Object.entries(this.#made)) {
       bar.element.hidden = id !== shown;
-      if (bar instanceof RedisBar) bar.further.hidden = id !== shown;
+      if (bar.further) bar.further.hidden = id !== shown;
       if (id === shown) bar.update(now, draft, issue);
     }
   }

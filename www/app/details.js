@@ -1,6 +1,5 @@
 // The row below the chart: its legend, the small print, and Details, which opens the checks, comparisons and tables.
 
-import { valueOf } from '../base/fields.js';
 import { freshId } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
@@ -22,18 +21,6 @@ function hasMore({ report: { settings, observed, missing, redis }, said }) {
   return ['alignment', 'change'].includes(settings.panel) ? said.charts.length > 1 : COMPARING.includes(settings.panel);
 }
 
-/** Whether one key is at hand, whose computation Trace can show. @param {Now} now */
-function canTrace({ report: { settings, keys, observed, link, trace, redis } }) {
-  if (observed?.shown) return false;
-  // A typed command has keys of its own, and Trace shows a key as it is named today.
-  if (settings.panel === 'redis')
-    return trace !== null && !redis.tagging?.renamed && valueOf(link, 'redis.command') === '';
-  return (
-    ['mapping', 'alignment', 'load', 'consumers'].includes(settings.panel) &&
-    (settings.pin !== null || keys.distinct === 1)
-  );
-}
-
 /** The label of each section; `null` if the view has nothing for it. @param {Now} now @returns {Record<Id, (string | Node)[] | null>} */
 function labelsOf(now) {
   const { report, said, words } = now;
@@ -47,13 +34,12 @@ function labelsOf(now) {
 
 export class Details {
   #buttons;
-  #trace;
   #toggle;
   #onOpen;
   #isPage;
   #smallPrint = el('p', { class: 'assumed', hidden: true });
-  /** The view that Trace must switch to, to explain the open panel; empty if it already does. */
-  #traceView = '';
+  /** A phone has no room for it above the headline. */
+  #assumedLine = el('p', { class: 'assumed-line' });
   /** The section that the user opened. A view without it shows its first instead. @type {Id | null} */
   #chosen = null;
   /** The section that is open now. @type {Id | null} */
@@ -64,9 +50,8 @@ export class Details {
    * @param {import('../element/controller.js').Context} context
    * @param {HTMLElement} legend
    * @param {() => void} onOpen renders what has been opened
-   * @param {(panel: string) => void} openPanel
    */
-  constructor({ actions, signal }, legend, onOpen, openPanel) {
+  constructor({ actions, signal }, legend, onOpen) {
     this.#onOpen = onOpen;
     this.#isPage = actions.isPage;
     this.#buttons = IDS.map((id) => {
@@ -75,13 +60,8 @@ export class Details {
       setAttribute(select, 'aria-controls', pane.id);
       return select;
     });
-    const openTrace = () => {
-      if (this.#traceView) actions.edit('trace.view', this.#traceView);
-      openPanel('trace');
-    };
-    this.#trace = button('link under', 'trace', openTrace, signal);
     this.#toggle = button('disclosure details', 'details', () => this.show(this.open ? null : IDS[0]), signal);
-    this.row = el('div', { class: 'under-chart' }, legend, this.#smallPrint, this.#trace, this.#toggle);
+    this.row = el('div', { class: 'under-chart' }, legend, this.#smallPrint, this.#assumedLine, this.#toggle);
     const sections = el('div', { class: 'disclosures' }, ...this.#buttons);
     this.element = el('div', { class: 'panes' }, sections, ...Object.values(this.panes));
   }
@@ -104,8 +84,8 @@ export class Details {
     const { said, preview } = now;
     patch(this.#smallPrint, nodes(said.assumed));
     this.#smallPrint.hidden = said.assumed.length === 0 || preview !== null;
+    setText(this.#assumedLine, now.assumedLine);
     this.#showSections(now);
-    this.#showTrace(now);
     if (this.open === 'checks') patch(this.panes.checks, checks(now));
     patch(this.panes.clients, this.open === 'clients' ? [clientPairs(now)] : []);
   }
@@ -131,14 +111,5 @@ export class Details {
     patch(this.#toggle, [sign('right'), now.words.text('page.details')]);
     setAttribute(this.#toggle, 'aria-expanded', String(this.open !== null));
     this.#toggle.hidden = offered.length === 0;
-  }
-
-  /** @param {Now} now */
-  #showTrace(now) {
-    const { report, words, preview } = now;
-    const view = report.settings.panel === 'redis' ? 'slot' : 'hash';
-    this.#traceView = view === (valueOf(report.link, 'trace.view') || 'hash') ? '' : view;
-    setText(this.#trace, words.text('page.trace'));
-    this.#trace.hidden = !canTrace(now) || preview !== null;
   }
 }

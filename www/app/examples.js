@@ -67,8 +67,9 @@ export function examples({ choices: { presets }, actions, signal }, menu) {
   const folded = el('details', {}, summary, rest.list);
   const question = el('p', { class: 'asks', 'aria-hidden': 'true' });
   const lessons = button('item', 'lessons', () => actions.openLesson('partitions'), signal);
+  let hint = '';
   const showQuestion = (/** @type {Element | null} */ item) =>
-    setText(question, item?.getAttribute('aria-description') ?? '');
+    setText(question, item?.getAttribute('aria-description') ?? hint);
   const open = (/** @type {Event} */ { target }) => {
     const preset = presets.find(({ id }) => id === /** @type {HTMLElement} */ (target).dataset.preset);
     if (!preset) return;
@@ -92,6 +93,7 @@ export function examples({ choices: { presets }, actions, signal }, menu) {
       );
     }
     if (folded.querySelector('[aria-current]')) folded.open = true;
+    hint = now.words.text('page.examples.hint');
     showQuestion(element.querySelector('[aria-current]'));
     setText(summary, now.words.text('page.moreExamples', { n: rest.presets.length }));
     patch(lessons, [el('b', {}, now.words.text('page.lessons')), sign('right')]);

@@ -15,10 +15,11 @@ export const button = (act, text, attributes = {}) =>
 export const ranked = ({ said }) => [...said.verdict.fixes].sort((one, other) => one.rank - other.rank);
 
 /** A command with its Copy button, or the instructions if there is no command. @param {Fix} fix @param {Now} now */
-export function instructions({ command, isLine }, { words }) {
+export function instructions({ command, isLine, withheld }, { words }) {
   if (!isLine) return el('p', { class: 'how' }, command);
   const copy = button('copy', words.text('fix.copyButton'), { 'aria-label': words.text('fix.copy') });
-  return el('div', { class: 'line' }, commandNode(command), copy);
+  const line = el('div', { class: 'line' }, commandNode(command), copy);
+  return withheld ? el('div', { class: 'withheld' }, el('p', {}, withheld), line) : line;
 }
 
 /** @param {string[]} risks */

@@ -51,7 +51,8 @@ function line({ heading, title, remark = '', isBrief = false }, buttons) {
 
 /** The button that settles what the answer waits for, if there is one. @param {Now} now */
 function settleButton(now) {
-  if (now.report.clientPairs) return [button('compare-clients', now.words.text('page.compareClients'))];
+  if (now.report.clientPairs && awaitedClients(now).length > 0)
+    return [button('compare-clients', now.words.text('page.compareClients'))];
   const { length } = awaitedCounts(now);
   return length > 0 ? [button('confirm', now.words.text('page.confirm', {}, length))] : [];
 }

@@ -5,7 +5,7 @@ import { Menu, button } from '../ui/menu.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
-const TABS = ['mapping', 'records', 'producer', 'alignment', 'load', 'consumers', 'plan', 'trace', 'redis'];
+const TABS = ['mapping', 'alignment', 'load', 'redis', 'consumers', 'records', 'plan', 'producer', 'trace'];
 /** The panels of the Plan tab. */
 export const PLAN_VIEWS = ['plan', 'change', 'lag'];
 
@@ -44,6 +44,7 @@ export class Tabs {
       this.#tabs.set(id, tab);
     }
     this.#list.append(...this.#tabs.values());
+    this.#tabs.get('redis')?.after(el('span', { role: 'none' }));
     this.#list.addEventListener('keydown', (event) => this.#key(event, edit), { signal });
     const build = (/** @type {Menu} */ menu) => {
       const items = TABS.map((id) => button('item', `open-${id}`, () => (menu.close(), edit('panel', id)), signal));

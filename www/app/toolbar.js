@@ -1,6 +1,5 @@
-// New, Examples, Undo, Share and the settings menu.
+// The links to the essay and the lessons, New, Examples, Undo, Share and the settings menu.
 
-import { linkWarning } from '../figure/notice.js';
 import { Choice } from '../ui/controls.js';
 import { el, setAttribute, setText, sign } from '../ui/dom.js';
 import { Menu, button, setting } from '../ui/menu.js';
@@ -39,12 +38,12 @@ export class Toolbar {
   #new;
   #undo;
   #menus;
-  #maxLinkRows;
+  #lessons;
 
   /** @param {Context} context @param {import('../share/share.js').Share} share @param {() => void} startOver */
   constructor(context, share, startOver) {
-    const { actions, choices, signal } = context;
-    this.#maxLinkRows = choices.maxLinkRows;
+    const { actions, signal } = context;
+    this.#lessons = button('ghost', 'open-lessons', () => actions.openLesson('partitions'), signal);
     this.#new = button('ghost', 'new', startOver, signal);
     this.#undo = button('ghost square', 'undo', () => actions.send({ type: 'undo' }, 'link'), signal);
     this.#undo.append(sign('undo'));
@@ -65,7 +64,8 @@ export class Toolbar {
     menus.settings.button.replaceChildren(sign('burger'), menus.settings.label);
     menus.settings.label.className = 'hidden';
     share.onFailure = () => menus.share.open();
-    const items = [this.#new, menus.examples.element, this.#undo, menus.share.element, menus.settings.element];
+    const links = el('div', { class: 'links' }, el('slot', { name: 'links' }), this.#lessons);
+    const items = [links, this.#new, menus.examples.element, this.#undo, menus.share.element, menus.settings.element];
     this.element = el('div', { class: 'toolbar', part: 'toolbar', role: 'group' }, ...items);
   }
 
@@ -73,15 +73,12 @@ export class Toolbar {
   update(now) {
     const { state, words } = now;
     setAttribute(this.element, 'aria-label', words.text('page.tools'));
+    setText(this.#lessons, words.text('page.lessons'));
     setText(this.#new, words.text('page.new'));
     for (const name of ['aria-label', 'title']) setAttribute(this.#undo, name, words.text('page.undo'));
     setAttribute(this.#undo, 'aria-disabled', String(state.past.length === 0));
     this.#menus.examples.update(now, words.text('page.examples'));
     this.#menus.share.update(now, words.text('share.title'));
-    // The address bar can be copied without opening the menu, so its button is marked too.
-    const warning = linkWarning(now, this.#maxLinkRows);
-    setAttribute(this.#menus.share.button, 'data-incomplete', warning !== '');
-    setAttribute(this.#menus.share.button, 'title', warning || null);
     this.#menus.settings.update(now, words.text('page.settings'));
   }
 }

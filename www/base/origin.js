@@ -5,17 +5,19 @@
 /** Whether a field's value is neither given nor observed. @param {Report} report @param {string} field */
 export const isAssumed = ({ origins }, field) => Boolean(origins?.assumed.includes(field));
 
-/** The assumed fields that the verdict or a fix waits for. @param {Report} report */
+/** The assumed fields that the verdict or a fix about a real cluster waits for. @param {Report} report */
 export const awaited = ({ missing, unconfirmed = [] }) => [...missing, ...unconfirmed];
+
+/** The assumed fields that could change the verdict or a fix, whether or not those wait for them. @param {Report} report */
+export const decisive = (report) => [...awaited(report), ...(report.pending ?? [])];
 
 /** A value's text with the word "assumed"; empty unless it is. @param {Pick<import('../element/now.js').Now, 'report' | 'words'>} now @param {string} field @param {string} value */
 export const asAssumed = ({ report, words }, field, value) =>
   isAssumed(report, field) ? words.text('assumed.marked', { value }) : '';
 
 /** Whether nothing has been entered or chosen yet. @param {Report} report */
-export const isBlank = ({ settings, keys, observed, missing }) =>
-  settings.panel === 'mapping' &&
-  (settings.topics === 1 || (settings.join === 'none' && missing.includes('b'))) &&
-  missing.includes('a') &&
-  keys.rows.length === 0 &&
-  !observed;
+export const isBlank = (report) => {
+  const [{ settings, keys, observed }, open] = [report, decisive(report)];
+  const hasNoTopics = open.includes('a') && (settings.topics === 1 || (settings.join === 'none' && open.includes('b')));
+  return settings.panel === 'mapping' && hasNoTopics && keys.rows.length === 0 && !observed;
+};

@@ -30,6 +30,8 @@ export class Session {
   #view = null;
   /** its numbers; they stay when the view is let go of @type {Report | null} */
   report = null;
+  /** @type {Report | null} */
+  #released = null;
   /** how many milliseconds that takes with all that was prepared for it; the quickest time for the same input, as a busy machine may be slow once */
   cost = 0;
   #prepared = 0;
@@ -83,9 +85,14 @@ export class Session {
     return speechOf(/** @type {Engine} */ (this.engine), /** @type {import('./words.js').Words} */ (this.words));
   }
 
-  /** A copy of the report for the host page. With one topic, the parts about topic B are `null`. */
+  /** The report that programs get, in which no assumed value counts as given. It is computed on first use. */
+  get released() {
+    return (this.#released ??= this.view?.takesAssumed ? this.view.report() : this.report);
+  }
+
+  /** A copy of that for the host page. With one topic, the parts about topic B are `null`. */
   get exported() {
-    const report = structuredClone(this.report);
+    const report = this.report && structuredClone(this.released);
     if (report?.settings.topics === 1) for (const path of this.engine?.secondTopic().split('\n') ?? []) clear(report, path.split('.'));
     return report;
   }
@@ -171,7 +178,8 @@ export class Session {
     const session = this.#hand(data);
     const view = session.evaluate(this.#short(link), listed);
     adjust?.(view);
-    const report = view.report();
+    const report = view.shownReport();
+    this.#released = null;
     this.before.follow(view, this.#view, how(report));
     this.#view = view;
     this.report = report;
@@ -206,7 +214,7 @@ export class Session {
   /** The partition of the heaviest key in a scenario that is only asked about. @param {string} link @param {'a' | 'b'} side */
   firstPlace(link, side) {
     const view = this.isLost ? null : this.#session?.evaluate(link, 1);
-    const row = view?.report().keys.rows.find(({ key }) => key !== null);
+    const row = view?.shownReport().keys.rows.find(({ key }) => key !== null);
     view?.free();
     return row?.[side] ?? null;
   }
@@ -251,6 +259,7 @@ export class Session {
   /** Lets go of the engine's memory; the numbers stay. */
   release() {
     this.#renew();
+    this.#released = this.released;
     this.before.release();
     this.#view?.free();
     this.#view = null;

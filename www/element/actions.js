@@ -247,7 +247,7 @@ export function actionsOf(controller) {
       if (!session.engine || session.isLost) return null;
       const separate = new session.engine.Session();
       const view = separate.evaluate(link, 1);
-      const answer = { report: view.report(), said: view.say(session.speech.language) };
+      const answer = { report: view.shownReport(), said: view.say(session.speech.language) };
       view.free();
       separate.free();
       return answer;
@@ -256,7 +256,7 @@ export function actionsOf(controller) {
     peek(link) {
       const view = session.viewOf(link);
       if (!view) throw new Error('the engine was restarted');
-      const answer = { report: view.report(), said: view.say(session.speech.language) };
+      const answer = { report: view.shownReport(), said: view.say(session.speech.language) };
       view.free();
       return answer;
     },

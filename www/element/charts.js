@@ -1,5 +1,6 @@
 // What charts ask of their element: their height, their drawing, and the mark at a position.
 
+import { keyOf } from '../base/pointer.js';
 import { DRAW, WORK } from './loop.js';
 import { Pairs } from './pairs.js';
 
@@ -25,6 +26,8 @@ const CALLOUT_ROW = 72;
 
 export class Charts {
   #context;
+  /** The key that the why strip follows while none is selected. @type {number | undefined} */
+  #explained;
 
   /** @param {Context} context */
   constructor(context) {
@@ -52,6 +55,17 @@ export class Charts {
     if (chart !== 'slots' || !report) return height;
     const row = report.settings.literalKeys && report.redis.drawn <= MAX_CALLOUTS ? CALLOUT_ROW : SLOTS_ROW;
     return Math.min(height, SLOTS_HEADER + row * Math.max(report.redis.drawn, 1));
+  }
+
+  /** The why strip, whose key the charts then highlight; `null` if the view has none. @param {import('./now.js').Now} now */
+  explain({ said, preview }) {
+    const { session, store, pointer } = this.#context;
+    const pinned = pointer.pinnedIn(session.report);
+    const selected = keyOf(pointer.hovered) ?? keyOf(pinned);
+    const hasStrip = said.charts.length > 0 && !preview;
+    const why = hasStrip ? session.view?.why(session.speech.language, store.draft, selected) : undefined;
+    this.#explained = (pointer.hovered ?? pinned) === null ? (why?.key ?? undefined) : undefined;
+    return why ?? null;
   }
 
   /** The number of key families that have a row in the slot chart. */
@@ -87,6 +101,7 @@ export class Charts {
       ...this.#look,
       ...this.#goal,
       ...this.#userKeys,
+      explained: this.#explained,
       forced: room.forcedColours,
       hover: pointer.hovered ?? undefined,
       focus: (canvas.matches(':focus-visible') && focus) || undefined,
@@ -129,7 +144,7 @@ export class Charts {
     const look = this.#look;
     return {
       view,
-      report: view.report(),
+      report: view.shownReport(),
       sentence: view.say(session.speech.language).sentence,
       draw: (chart, canvas, size, gone) => view.draw(this.#name(chart), canvas, { ...size, ...look, gone }),
     };

@@ -11,6 +11,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {string} fix its id
  * @property {Report} report with the fix applied
  * @property {Said['sentence']} sentence
+ * @property {boolean} isNeutral whether it is a join's all-clear that rests on an assumed value
  * @property {boolean} isBefore whether the side without the fix is selected
  * @property {{report: Report, said: Said}} drawn the selected side
  */
@@ -19,6 +20,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {import('../state/state.js').State} state
  * @property {Report} report
  * @property {Said} said
+ * @property {string} assumedLine in the full page, names the assumed values that count as given; elsewhere `said` does
  * @property {(key?: number) => string} sign the one before the headline, or before the sentence about a key; may be empty
  * @property {Preview | null} preview
  * @property {(id: string) => import('../base/engine.js').Table | undefined} table
@@ -66,6 +68,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     state: store.state,
     report,
     said,
+    assumedLine: store.isPage ? (session.preview ?? view).assumedLine(language) : '',
     sign: (key) => session.view?.sign(session.speech.language, key) ?? '',
     preview: store.preview && previewOf(session, store.preview.fix),
     table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS)),
@@ -107,13 +110,14 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
 /** @param {import('../base/session.js').Session} session @param {string} fix @returns {Preview | null} */
 function previewOf({ view, preview, drawn, showsBefore, speech: { language } }, fix) {
   if (!view || !preview || !drawn) return null;
-  const report = preview.report();
+  const report = preview.shownReport();
   return {
     fix,
     report,
     sentence: view.preview(language, preview, fix),
+    isNeutral: preview.sign(language) === 'neutral',
     isBefore: showsBefore,
-    drawn: { report: showsBefore ? drawn.report() : report, said: drawn.say(language) },
+    drawn: { report: showsBefore ? drawn.shownReport() : report, said: drawn.say(language) },
   };
 }
 

@@ -24,7 +24,13 @@ ${WIDTHS.map((width, place) => `@container copartition (width < ${width}px) { .r
 .probe.text { color: inherit; }
 .works { position: sticky; top: 0; z-index: 9; height: 0; }
 .works p { display: flex; align-items: center; gap: 4px 12px; width: fit-content; margin-inline-start: auto; }
-.works progress { width: 96px; }
+.works progress { width: 96px; height: 6px; appearance: none; border: 0; border-radius: 3px; overflow: hidden; background: light-dark(#c9cfd5, #3a424b); }
+.works progress:indeterminate { background: repeating-linear-gradient(120deg, light-dark(#c9cfd5, #3a424b) 0 6px, light-dark(#878f98, #6d7680) 0 12px); }
+.works progress::-webkit-progress-bar { background: none; }
+.works progress::-webkit-progress-value { background: currentColor; }
+.works progress::-moz-progress-bar { background: currentColor; }
+.works progress:indeterminate::-moz-progress-bar { background: none; }
+.works button, .failed button { padding: 2px 10px; border: 1px solid light-dark(#878f98, #6d7680); border-radius: 6px; background: light-dark(#ffffff, #16191d); color: inherit; font: inherit; cursor: pointer; }
 .works p, .failed { margin-block: 0; padding: 8px 16px; font: 13px/20px system-ui, sans-serif; background: light-dark(#eaedf0, #22272d); color: light-dark(#14171a, #eceef0); }
 `;
 

@@ -16,10 +16,13 @@ export class Notice {
    * @param {import('../element/now.js').Now} now @param {Element} frame with its controls up to date
    * @param {number} [maxLinkRows] given where the notice also says that the link is incomplete
    */
-  update({ report, said, words, notice, issue }, frame, maxLinkRows) {
+  update({ state, report, words, notice, issue }, frame, maxLinkRows) {
     const visible = (/** @type {string} */ selector) =>
       [...frame.querySelectorAll(selector)].filter((one) => one !== this.element && !one.closest(CLOSED));
-    const issues = [...new Set(said.issues.map(({ field }) => field))].flatMap((field) => {
+    // A list that was typed into the input has no line number, and the input offers to split it.
+    const hasTypedList = state.scenario.typed.some((line) => line.includes(','));
+    const shown = report.issues.filter(({ code }) => !(hasTypedList && code === 'comma-in-key'));
+    const issues = [...new Set(shown.map(({ field }) => field))].flatMap((field) => {
       const text = issue(field);
       if (visible('.issue').some(({ textContent }) => textContent?.includes(text))) return [];
       const isNamed =

@@ -48,9 +48,9 @@ export class Sentence {
     const pieces = rest.map((piece) => (!handle && typeof piece !== 'string' && 'set' in piece ? piece.text : piece));
     fill(this.#rest, held === '' ? nodes(pieces, handle) : [held]);
     this.headline = plain(lead);
-    this.text = [this.headline, held || plain(rest), now.preview ? '' : plain(now.said.assumed)]
-      .filter(Boolean)
-      .join(' ');
+    const explanation = plain(rest.filter((piece) => typeof piece === 'string' || !('set' in piece))).trimEnd();
+    const smallPrint = now.preview ? [] : [plain(now.said.assumed), now.assumedLine];
+    this.text = [this.headline, held || explanation, ...smallPrint].filter(Boolean).join(' ');
     this.#before.hidden = now.before === null;
     if (now.before !== null) fill(this.#before, [el('b', {}, now.words.text('before.title')), ' ', now.before]);
   }

@@ -320,6 +320,7 @@ export class Entry {
     if (this.#isStart) return 'page.hint.start';
     const kind = this.#description?.kind;
     if (kind === 'invalid') return 'page.hint.own';
+    if (kind && state.scenario.example) return 'page.hint.replace';
     if (kind) return kind === 'key' ? 'page.hint.share' : 'page.hint.pattern';
     if (text === '' && isDescribed(report)) return 'page.hint.busy';
     if (known !== null) return known === report.settings.pin ? 'page.hint.pinned' : 'page.hint.pin';

@@ -319,7 +319,7 @@ export class Importer {
 
   /** Gives the records a second topic. */
   assignToNewTopic() {
-    addTopic(this.#actions);
+    addTopic(this.#actions, 'none');
     const current = this.#import;
     if (!current?.table?.seen) return;
     const name = current.topicName ?? '';

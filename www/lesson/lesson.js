@@ -200,7 +200,8 @@ export class Lesson {
 
   /** Works a scenario out. @param {string} link */
   evaluate(link) {
-    return this.#session.evaluate(link, NO_DATA, FIRST_ROWS, () => null);
+    this.#session.evaluate(link, NO_DATA, FIRST_ROWS, () => null);
+    return /** @type {import('../base/engine.js').Report} */ (this.#session.released);
   }
 
   /** Evaluates a step and its changes. Its introduction then names any value that had to be assumed. @param {import('./course.js').Step} step */

@@ -66,8 +66,9 @@ async function follow() {
   document.querySelector('header')?.setAttribute('lang', words.lang);
   for (const text of document.querySelectorAll('[data-words]'))
     setText(text, words.text(text.getAttribute('data-words') ?? ''));
-  // The single-file page has neither link.
-  document.getElementById('essay')?.setAttribute('href', words.lang === 'en' ? 'essay/index.html' : 'essay/id.html');
+  // The single-file page has none of these links.
+  for (const essay of document.querySelectorAll('.essay'))
+    essay.setAttribute('href', words.lang === 'en' ? 'essay/index.html' : 'essay/id.html');
   document.getElementById('help')?.setAttribute('href', words.lang === 'en' ? 'help/guide.html' : 'help/guide.id.html');
   const note = /** @type {HTMLElement} */ (document.getElementById('note'));
   setText(note, linkNote() && words.text(linkNote(), { n: inAddress.length }));

@@ -55,6 +55,7 @@ export class GroupBar {
       el('div', { class: 'row steprow', role: 'group' }, join, this.who.element, leave, restart,
         el('span', { class: 'walk' }, this.back, this.place, this.forward)),
       this.members.issue.element, this.assignor.issue.element, this.issue.element);
+    this.assignorRow = this.element.children[1];
     this.stepRow = this.element.children[2];
   }
 

@@ -1,6 +1,6 @@
 // The controls for one topic's settings.
 
-import { asAssumed, awaited } from '../base/origin.js';
+import { asAssumed, decisive } from '../base/origin.js';
 import { Select, SmallNumber, TextField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { ClientSelect } from './client-select.js';
@@ -55,9 +55,9 @@ export class TopicFields {
     this.client.show(now);
     const formatName = (/** @type {string} */ id) => words.text(id === 'text' ? 'format.text.short' : `format.${id}`);
     this.format.offer(words.lang, () => [{ title: '', options: formats.map((id) => ({ id, text: formatName(id) })) }]);
-    const isAwaited = (/** @type {string} */ setting) => awaited(report).includes(`${id}.${setting}`);
-    const assumed = isAwaited('format') ? asAssumed(now, `${id}.format`, formatName(format)) : '';
-    setAttribute(this.schema.element, 'data-assumed', isAwaited('schema'));
+    const isDecisive = (/** @type {string} */ setting) => decisive(report).includes(`${id}.${setting}`);
+    const assumed = isDecisive('format') ? asAssumed(now, `${id}.format`, formatName(format)) : '';
+    setAttribute(this.schema.element, 'data-assumed', isDecisive('schema'));
     this.format.update({ value: format, assumed, ...state('format') });
     this.keyed.update(report, words, draft, issue);
     this.schema.update({ value: schema, ...state('schema') });

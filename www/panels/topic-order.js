@@ -37,8 +37,8 @@ export function selectTopic(actions, id, side) {
 export const removeTopic = (actions, id) =>
   rearrange(actions, (order) => order.filter((index) => index !== topicIndex(id)));
 
-/** Adds a topic, which becomes topic B. In an own scenario its partition count is assumed; in an example it copies topic A. @param {Actions} actions */
-export function addTopic(actions) {
+/** Adds a topic, which becomes topic B. In an own scenario its partition count is assumed; in an example it copies topic A. @param {Actions} actions @param {string} [kind] the join of a second topic */
+export function addTopic(actions, kind = 'keyed') {
   const { report } = actions.current();
   const { settings, link } = report;
   const [count, id] = [settings.topics + 1, topicId(settings.topics)];
@@ -49,7 +49,7 @@ export function addTopic(actions) {
   const copied = pickFields(link, isCopied).map((field) => field.slice('a'.length));
   const settingsOfTopic = [`=${settings.a.partitions}`, `.name=topic-${number}`, ...copied].map((field) => id + field);
   const open = settings.isOwn ? [`assumed=${[...settings.assumed, id, `${id}.client`]}`] : [];
-  const join = count === 2 ? ['join=none'] : [];
+  const join = count === 2 ? [`join=${kind}`] : [];
   actions.send({ type: 'append', text: [`topics=${count}`, ...settingsOfTopic, ...join, ...open].join('&') }, 'topics');
   // Consumers shows all topics in the order entered.
   if (count > 2 && settings.panel !== 'consumers') selectTopic(actions, id, 'b');

@@ -1,7 +1,7 @@
 // The popover of a topic in the topic bar: its client, name and key, and its place among the topics.
 
 import { topicById } from '../base/counts.js';
-import { awaited, isAssumed } from '../base/origin.js';
+import { decisive, isAssumed } from '../base/origin.js';
 import { ClientSelect } from './client-select.js';
 import { JoinSelect } from './join-select.js';
 import { TopicFields } from './topic-fields.js';
@@ -66,7 +66,7 @@ function comparedTopic(id, context, edit) {
   const rare = el('details', { class: 'rest' }, summary, ...fields.rare);
   const update = (/** @type {Now} */ now) => {
     setText(summary, now.words.text('page.topic.rare'));
-    if (awaited(now.report).includes(`${id}.schema`)) rare.open = true;
+    if (decisive(now.report).includes(`${id}.schema`)) rare.open = true;
     fields.update(now);
   };
   return [

@@ -1,7 +1,7 @@
 // The controls of one topic: its partition count, name and client, with assumed values marked.
 
 import { topicById } from '../base/counts.js';
-import { awaited, isAssumed } from '../base/origin.js';
+import { decisive, isAssumed } from '../base/origin.js';
 import { Count } from './count.js';
 import { badge, el, patch, setAttribute, sign } from '../ui/dom.js';
 import { Menu } from '../ui/menu.js';
@@ -83,7 +83,7 @@ export class Topic {
     const { report } = now;
     const { name } = topicById(report, id);
     const hasAssumption =
-      isAssumed(report, `${id}.client`) || awaited(report).some((field) => field.startsWith(`${id}.`));
+      isAssumed(report, `${id}.client`) || decisive(report).some((field) => field.startsWith(`${id}.`));
     this.count.show(now, id);
     // A chart of cluster output shows the observed partitions, whatever the count is set to.
     const isFixed = Boolean(report.observed?.shown && report.origins?.observed.includes(id));

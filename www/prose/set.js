@@ -42,7 +42,7 @@ export class CoPartitionSet extends Bound {
   async #validate(fields) {
     const session = new (await engine()).Session();
     const view = session.evaluate(`v1:rows=&${fields}`, 1);
-    const issue = view.report().issues.find(({ code }) => MISTAKES.includes(code));
+    const issue = view.shownReport().issues.find(({ code }) => MISTAKES.includes(code));
     view.free();
     session.free();
     if (fields === '') this.logError('the attribute "fields" is missing.');

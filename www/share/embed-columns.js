@@ -16,7 +16,7 @@ export async function columnFields(names, { settings, topics }, isAlone, read) {
   const session = new Session();
   session.give(table);
   const view = session.evaluate('v1:origin=own&topics=1', 1);
-  const joint = view.report();
+  const joint = view.shownReport();
   view.free();
   session.free();
   if (!joint.linkComplete) return null;

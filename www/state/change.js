@@ -1,7 +1,16 @@
 // What each of the user's actions does to a scenario.
 
 import { hasField, linkField, listOf, pickFields, topicIds, topicOf, valueOf } from '../base/fields.js';
-import { BLANK, renewed, started, withTopics, withUsedTopics, withoutSpareTopic, withoutTopics } from './own.js';
+import {
+  BLANK,
+  renewed,
+  started,
+  withTopics,
+  withSpareTopicJoined,
+  withUsedTopics,
+  withoutSpareTopic,
+  withoutTopics,
+} from './own.js';
 import * as scenarios from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
@@ -229,8 +238,17 @@ function applied(scenario, change) {
 /** The changes that keep `typed` right themselves. A workload only sets the keys aside. */
 const KEEPS_TYPED = ['add', 'split', 'adopt', 'workload'];
 
+/** Typed keys join the spare topic. Once the user sets the join, that topic is in use. @param {Scenario} scenario @param {Change} change @returns {Scenario} */
+function prepared(scenario, change) {
+  const setsJoin =
+    change.type === 'edit' ? change.field === 'join' : change.type === 'append' && hasField(change.text, ['join']);
+  if (setsJoin && scenario.hasSpareTopic) return { ...scenario, hasSpareTopic: false };
+  const addsPlainKeys = ['add', 'type'].includes(change.type) || (change.type === 'paste-lines' && change.isPlain);
+  return addsPlainKeys ? withSpareTopicJoined(scenario) : scenario;
+}
+
 /** @param {Scenario} scenario @param {Change} change @returns {Scenario} */
 export function changed(scenario, change) {
-  const next = applied(scenario, change);
+  const next = applied(prepared(scenario, change), change);
   return next.data === scenario.data || KEEPS_TYPED.includes(change.type) ? next : withEditedLines(next);
 }

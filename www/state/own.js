@@ -37,10 +37,13 @@ function usesSecondTopic(link) {
   return (
     fields.join() !== 'b.name=topic-2' ||
     !['b', 'b.client'].every((field) => assumed.includes(field)) ||
-    valueOf(link, 'join') !== 'none' ||
     hasField(link, ['topics', 'change.of', 'observed'])
   );
 }
+
+/** Joins the two topics that *New* supplied, so that typed keys show a join. That is no use of topic B. @param {Scenario} scenario @returns {Scenario} */
+export const withSpareTopicJoined = (scenario) =>
+  scenario.hasSpareTopic ? { ...scenario, link: `${withoutFields(scenario.link, ['join'])}&join=keyed` } : scenario;
 
 /** Removes the second topic that *New* supplied, unless it is in use. @param {Scenario} scenario @returns {Scenario} */
 export function withoutSpareTopic(scenario) {

@@ -95,6 +95,10 @@ const SIGNS = {
     ['path', { d: 'M8 0l8 8-8 8-8-8z', class: 'fill' }],
     ['path', { d: 'M5 6.6h6M5 9.4h6M9.6 4.6l-3.2 6.8', class: 'mark' }],
   ],
+  neutral: [
+    ['circle', { cx: 8, cy: 8, r: 6.5, class: 'ring' }],
+    ['path', { d: 'M5 6.5h6M5 9.5h6', class: 'line' }],
+  ],
   luck: [
     ['circle', { cx: 8, cy: 8, r: 6.5, class: 'ring' }],
     ['path', { d: 'M4.6 7c1.2-1.4 2.4-1 3.4-.4s2.200 .9 3.400-.5M4.600 10.200c1.200-1.400 2.400-1 3.400-.4s2.200 .9 3.400-.5', class: 'line' }],

@@ -122,6 +122,9 @@ impl Bars<'_> {
         for piece in segments {
             let rect = plot.bar_rect(index, plot.y(stacked_share + piece.share), plot.y(stacked_share));
             let (pick, is_named) = (Pick::Key { id: piece.id }, self.draw_segment(pen, rect, index, piece));
+            if self.states.is_explained(piece.id) && !pen.is_small {
+                pen.outline(rect, 1.0, pen.theme.ink);
+            }
             if !self.is_plain {
                 pen.hits.add_rect(pick, rect, Layer::Front, plot.index);
             } else if is_named {

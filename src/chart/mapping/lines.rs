@@ -46,6 +46,8 @@ const MIN_MARKED_STROKE: f64 = 2.5;
 const NARROW_STROKE_SCALE: f64 = 0.8;
 const HIGHLIGHT_EXTRA_STROKE: f64 = 1.0;
 const TYPED_STROKE: f64 = 3.0;
+/// For the band behind the line of the key that the why strip follows.
+const GLOW_STROKE: f64 = 12.0;
 /// For the lines of a small chart, and those of an example beside typed keys.
 const THIN_STROKE: f64 = 1.0;
 /// For the strokes and end markers of the keys that stand out in a small chart.
@@ -80,6 +82,9 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     // A ghost marks the partition that a key had in the previous report.
     let ghosts = ghosts::apply_transition(pen, &mut key_lines, states);
 
+    if let Some(line) = key_lines.iter().find(|line| !lanes.is_small && states.is_explained(line.key.id)) {
+        draw_glow(pen, &lanes, line);
+    }
     ghosts::draw_trails(pen, &lanes, &key_lines, &ghosts);
     let mut stacked: Vec<_> = key_lines.iter().collect();
     stacked.order_by_key(|line| (line.state, line.emphasis, line.is_match()));
@@ -146,6 +151,14 @@ fn outcome_color(pen: &Pen, line: &Line) -> Rgb {
 
 fn line_color(pen: &Pen, line: &Line) -> Rgb {
     if line.state == State::Dim { pen.theme.line2 } else { outcome_color(pen, line) }
+}
+
+fn draw_glow(pen: &mut Pen, lanes: &Lanes, line: &Line) {
+    let [from, to] = line.ends(lanes);
+    if line.stub_side().is_none() {
+        let color = if line.is_match() { pen.theme.on_tint } else { pen.theme.off_tint };
+        pen.path(lanes.curve(from, to), GLOW_STROKE, color);
+    }
 }
 
 fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {

@@ -61,6 +61,11 @@ pub(super) fn draw_marked_keys(
     area: Rect,
     cell_rect: &dyn Fn(u32, u32) -> Rect,
 ) {
+    if let Some((a, b)) = states.explained.and_then(|key| key.a.zip(key.b)).filter(|_| !pen.is_small) {
+        let cell = cell_rect(a, b);
+        let ring = Rect::centered(cell.center(), cell.width.max(MIN_RING_SIZE), cell.height.max(MIN_RING_SIZE));
+        pen.outline(ring, 1.0, pen.theme.ink);
+    }
     for marked in states.marked_keys().into_iter().filter(|marked| marked.role != Role::Typed) {
         let (a, b) = (marked.key.a, marked.key.b);
         let rect = match (a, b) {

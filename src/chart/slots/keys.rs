@@ -52,7 +52,7 @@ pub(super) fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &St
     let theme = pen.theme;
     for (place, row) in plot.key_rows() {
         let (rect, pick, state) = (place.rect, Pick::Key { id: row.id }, states.key(row.id));
-        if state.is_highlighted() {
+        if state.is_highlighted() || states.is_explained(row.id) {
             pen.fill_rect(rect, theme.sunken);
         }
         pen.rect(0.0, rect.bottom() - 1.0, rect.width, 1.0, theme.line);

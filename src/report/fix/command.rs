@@ -61,9 +61,6 @@ pub(crate) fn offsets(topic: &str) -> String {
     format!("kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic {pattern}")
 }
 
-/// Lists every topic with its partition count.
-pub(crate) const DESCRIBE_TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092 --describe";
-
 /// The command that asks the Schema Registry for a topic's key schema.
 pub(crate) fn key_schema(topic: &str) -> String {
     format!("curl http://localhost:8081/subjects/{topic}-key/versions/latest")

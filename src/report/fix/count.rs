@@ -10,7 +10,9 @@ use crate::{
     scenario::{Scenario, TopicId},
 };
 
-const KAFKA_TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092";
+pub(in crate::report) const KAFKA_TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092";
+/// Lists every topic with its partition count.
+pub(crate) const DESCRIBE_TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092 --describe";
 /// Leaves room for a suffix within Kafka's limit of 249 characters for a topic name.
 const MAX_NAME_STEM: usize = 240;
 

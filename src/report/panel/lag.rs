@@ -67,7 +67,7 @@ impl From<LagAnswer> for Answer {
 }
 
 pub(crate) fn answer(report: &Report) -> LagAnswer {
-    let is_assumed = report.plan.is_some() && !report.assumed_rates.is_empty();
+    let is_assumed = report.plan.is_some() && !report.assumed_rates.is_empty() && !report.is_as_given();
     if is_assumed { LagAnswer::NoModel } else { modeled_answer(report) }
 }
 

@@ -37,7 +37,7 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     let Context { scenario, placements, .. } = context;
     let default_store = if scenario.join == Join::Global {
         Store::Global
-    } else if scenario.is_placeholder(Setting::Consumers) {
+    } else if scenario.is_own && scenario.assumes(Setting::Consumers) {
         // Its lookups do not depend on the group.
         Store::Partition
     } else {

@@ -11,7 +11,7 @@ use crate::{
         trace::HashStep,
     },
     say::{
-        Text, Voice, assumed, conditional,
+        Text, Voice, all_clear, assumed, conditional,
         panel::{asks_for_input, diagnoses_cluster_output, is_editable, yields_to_records},
     },
     scenario::{
@@ -40,6 +40,9 @@ pub(super) fn result(voice: &Voice) -> Text {
     let alignment = &voice.report.alignment;
     let counts_mismatches =
         voice.panel == Panel::Mapping && line.is_some() && alignment.matching_keys() < alignment.compared_keys();
+    if let Some(deciding) = all_clear::explanation(voice) {
+        return Text::join([line.unwrap_or_else(|| voice.sentence().lead), deciding]);
+    }
     if line.is_none() && voice.is_conditional && is_editable(voice) {
         return Text::join([voice.sentence().lead, assumed::caveat(voice)]);
     }
@@ -154,6 +157,9 @@ fn resize(voice: &Voice) -> Option<Text> {
     ];
     if !records.is_count_suggested {
         return Some(voice.message_with(id, &values));
+    }
+    if voice.report.is_as_given() {
+        return Some(voice.with_variant("@would").message_with(id, &values));
     }
     let outcome = voice.with_variant("@if").message_with(id, &values);
     Some(conditional::under(voice, voice.message_with("resize.if", &values), &outcome))

@@ -128,8 +128,24 @@ fn headline(voice: &Voice) -> Sentence {
         m = compared_keys,
         from = voice.plural_message("say.partitions", &values![n = old_count_value], old_count),
         to = fields::editable(voice, NEW_COUNT_SETTING, new_count),
+        change = action(voice, &resize),
     ];
     Sentence::new(voice.plural_message(id, &values, moving_keys), consequences(voice, &resize))
+}
+
+/// The change as the subject of a sentence, with its editable counts. The full page omits the old one, which is in its topic bar.
+fn action(voice: &Voice, resize: &Resize) -> Text {
+    let id = match resize.new_count.cmp(&resize.old_count) {
+        Ordering::Greater => "say.change.growing",
+        Ordering::Less => "say.change.shrinking",
+        Ordering::Equal => "say.change.staying",
+    };
+    let old_count = fields::editable(voice, resize.topic.id(), resize.old_count);
+    let values = values![
+        from = voice.plural_message("say.partitions", &values![n = old_count], resize.old_count),
+        to = fields::editable(voice, NEW_COUNT_SETTING, resize.new_count),
+    ];
+    voice.message_with(id, &values)
 }
 
 /// The share of arbitrary keys that move; `None` if the settings do not determine it.
@@ -139,6 +155,7 @@ fn without_keys(voice: &Voice, resize: &Resize) -> Option<Sentence> {
         share = voice.percent(moved),
         from = voice.count_if_any("say.partitions", resize.old_count),
         to = fields::editable(voice, NEW_COUNT_SETTING, resize.new_count),
+        change = action(voice, resize),
     ];
     let (lead, rest) = match resize.new_count.cmp(&resize.old_count) {
         Ordering::Equal => ("say.change.stay", Text::default()),

@@ -81,13 +81,23 @@ fn headline(voice: &Voice) -> Sentence {
     } else {
         "plan.lag.busiest"
     };
+    if voice.report.assumed_rates.is_empty() || voice.report.is_as_given() {
+        return messages.sentence(lead, explanation);
+    }
     let condition = match voice.report.assumed_rates[..] {
-        [] => return messages.sentence(lead, explanation),
         ["rate"] => "plan.lag.ifRate",
         [_] => "plan.lag.ifCapacity",
         _ => "plan.lag.ifRates",
     };
     Sentence::new(under(voice, messages.say(condition), &messages.say(lead)), messages.say(explanation))
+}
+
+/// The rates that the page assumes, as phrases.
+pub(in crate::say) fn assumed_rates(voice: &Voice) -> Vec<String> {
+    let Some(messages) = PlanMessages::new(voice) else { return Vec::new() };
+    let phrase =
+        |field: &&str| messages.say(if *field == "rate" { "assumed.rate" } else { "assumed.capacity" }).plain();
+    voice.report.assumed_rates.iter().map(phrase).collect()
 }
 
 fn caveat(voice: &Voice) -> Text {

@@ -81,6 +81,7 @@ export class View {
     free(): void;
     [Symbol.dispose](): void;
     anchorPreview(preview: View): void;
+    assumedLine(language: Language): string;
     bounds(chart: string, pick: string): Float64Array;
     caption(language: Language): SaidCaption;
     commandRows(): Uint8Array | undefined;
@@ -121,6 +122,7 @@ export class View {
     sentence(language: Language, panel: string): string;
     setBefore(before: View): void;
     setLoadScale(share: number): void;
+    shownReport(): Report;
     sign(language: Language, key?: number | null): string;
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
     svg(chart: string, options: DrawOptions): string;
@@ -130,6 +132,8 @@ export class View {
     topicPattern(): string | undefined;
     usualValues(language: Language, field: string): string[];
     valueName(language: Language, field: string, value: string): string;
+    why(language: Language, draft: string, key?: number | null): SaidWhy | undefined;
+    readonly takesAssumed: boolean;
 }
 
 export function __wbg_reset_state(): void;
@@ -493,6 +497,7 @@ export interface DrawOptions {
     goalLabel?: string;
     draft?: string;
     typed?: number[];
+    explained?: number;
     traceless?: boolean;
     captioned?: boolean;
     lanes?: [number, number][];
@@ -1093,6 +1098,7 @@ export interface Report {
     evidence: Evidence;
     observed?: Diagnosis;
     assumedRates?: string[];
+    pending?: string[];
 }
 
 export interface Resize {
@@ -1158,6 +1164,7 @@ export interface SaidFix {
     not: string;
     set: [string, string][];
     rank: number;
+    withheld?: string;
 }
 
 export interface SaidGroup {
@@ -1231,6 +1238,12 @@ export interface SaidVerdict {
     heading: string;
     advice: string | null;
     next: SaidNext[];
+}
+
+export interface SaidWhy {
+    key: number | null;
+    tone: string;
+    branches: WhyBranch[];
 }
 
 export interface Sentence {
@@ -1443,6 +1456,19 @@ export interface Verdict {
     id: string;
     lights: Light[];
     fixes: Fix[];
+}
+
+export interface WhyBranch {
+    keys: Text[];
+    function: string;
+    hash: string;
+    ends: WhyEnd[];
+}
+
+export interface WhyEnd {
+    topic: string;
+    step: string;
+    result: string;
 }
 
 export interface Word {

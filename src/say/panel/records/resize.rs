@@ -47,6 +47,7 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) 
         // The backlog is there before the resize.
         Some(EventKind::Backlog) => say(lead),
         None | Some(EventKind::Resize) => say("resize.whatIf"),
+        Some(_) if voice.report.is_as_given() => voice.with_variant("@would").message_with(lead, &values),
         Some(_) => conditional::under(voice, say("resize.if"), &voice.with_variant("@if").message_with(lead, &values)),
     };
     Sentence::new(lead, explanation.map(say).unwrap_or_default())

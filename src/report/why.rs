@@ -1,0 +1,85 @@
+//! One key's steps to its partitions or slots, for the why strip. They are computed by the functions of [`trace`].
+
+use alloc::{string::String, vec::Vec};
+
+use super::{
+    KeyRow, Report, TraceSide,
+    evidence::Weighted,
+    label,
+    placed::{KEY_COLUMN_A, key_column_b},
+    trace::{self, SlotKey},
+};
+use crate::{
+    cache::Budget,
+    scenario::{Panel, Scenario, Topic, TopicId, rows},
+};
+
+/// The strip has room for this many topics or Redis keys.
+const MAX_PATHS: usize = 2;
+
+pub(crate) struct Why {
+    /// The key's row; `None` for a key that is still being typed.
+    pub id: Option<u32>,
+    pub paths: Paths,
+}
+
+pub(crate) enum Paths {
+    /// For each topic, the key as it is displayed, or `None` if it is null, and its steps.
+    Partitions(Vec<(Option<String>, TraceSide)>),
+    /// Each Redis key, with its checksum.
+    Slots(Vec<(SlotKey, u32)>),
+}
+
+impl Report {
+    /// Whether the open panel's chart places keys that the strip can follow.
+    pub(crate) fn has_why(&self) -> bool {
+        matches!(self.panel(), Panel::Mapping | Panel::Alignment | Panel::Load | Panel::Redis)
+            && self.observations().is_none()
+            && !self.keys.has_only_record_counts()
+    }
+
+    /// The steps of the key that is being typed on `line`, or else of the `selected` one, or else of the heaviest that shows the problem.
+    pub(crate) fn why(&self, scenario: &Scenario, line: &[u8], selected: Option<u32>) -> Option<Why> {
+        let (typed, _) = rows::read(line);
+        if let Some(key) = self.draft(scenario, line).and_then(|_| typed.cell(0, KEY_COLUMN_A)) {
+            return Some(Why { id: None, paths: self.paths(scenario, [Some(key); 2])? });
+        }
+        let weighted = Budget::unlimited(|budget| Weighted::of(scenario, budget));
+        let table = &weighted.as_ref().map_or(scenario, |weighted| &weighted.scenario).rows;
+        let of_row = |id: u32| {
+            let keys = [KEY_COLUMN_A, key_column_b(table)].map(|column| table.cell(id as usize, column));
+            Some(Why { id: Some(id), paths: self.paths(scenario, keys)? })
+        };
+        selected.filter(|id| (*id as usize) < table.len()).and_then(of_row).or_else(|| of_row(self.telling_key()?))
+    }
+
+    /// The heaviest listed key that shows the open panel's problem, or else the heaviest.
+    fn telling_key(&self) -> Option<u32> {
+        let rows = &self.keys.rows;
+        let heaviest = |shows: &dyn Fn(&KeyRow) -> bool| {
+            // The null key is listed last, whatever its weight.
+            rows.iter().rev().filter(|row| shows(row)).max_by(|one, other| one.weight.total_cmp(&other.weight))
+        };
+        let telling = match self.panel() {
+            Panel::Redis => return Some(self.redis.example()?.id),
+            Panel::Load => {
+                let topic = self.load.hotter_topic().unwrap_or(TopicId::A);
+                let busiest = self.load.topic(topic).busiest;
+                heaviest(&|row| busiest.is_some() && topic.select(row.a, row.b) == busiest)
+            }
+            _ => heaviest(&|row| row.lines_up == Some(false)),
+        };
+        Some(telling.or(rows.first())?.id)
+    }
+
+    /// `None` for a null key in Redis, which has none.
+    fn paths(&self, scenario: &Scenario, [key_a, key_b]: [Option<&[u8]>; 2]) -> Option<Paths> {
+        if self.panel() == Panel::Redis {
+            let names = self.redis.names_of(scenario, [key_a.or(key_b)?, key_b.or(key_a)?]);
+            let slots = names.iter().take(MAX_PATHS).map(|name| trace::slot::of_name(name, &self.redis));
+            return Some(Paths::Slots(slots.collect()));
+        }
+        let path = |((_, topic), key): ((_, &Topic), Option<&[u8]>)| (key.map(label), trace::of_key(topic, key));
+        Some(Paths::Partitions(scenario.topics().zip([key_a, key_b]).map(path).collect()))
+    }
+}

@@ -1,0 +1,89 @@
+use alloc::{format, string::String};
+
+use crate::{
+    report::{Report, report},
+    say::{Voice, Words, sign},
+    scenario::{Lang, link},
+};
+
+const OWN: &str = "v1:origin=own&join=keyed&rows=alice;bob;carol;dave;erin";
+
+fn as_given(fields: &str) -> Report {
+    let (mut scenario, issues) = link::read(&format!("{OWN}&{fields}"), None);
+    scenario.take_as_given(true);
+    report(&scenario, issues)
+}
+
+fn voice(report: &Report) -> Voice<'_> {
+    Voice::new(report, &Words::of(Lang::En)).conditional()
+}
+
+/// The sign and the second line.
+fn answer(fields: &str) -> (&'static str, String) {
+    let report = as_given(fields);
+    (sign::of_result(&voice(&report)), voice(&report).sentence().rest.plain())
+}
+
+#[test]
+fn a_problem_has_its_sign_and_its_fixes() {
+    let report = as_given("assumed=a,b,a.client,b.client,members");
+    let voice = voice(&report);
+    assert_eq!(voice.sentence().lead.plain(), "Only 1 of 5 keys has matching partitions.");
+    assert_eq!(voice.assumptions().plain(), "Assumed: 6 vs 8 partitions, the Java client and text keys.");
+    assert_eq!(sign::of_result(&voice), "off");
+    assert!(voice.verdict().fixes.len() > 1 && voice.verdict().fixes.iter().all(|fix| !fix.set.is_empty()));
+}
+
+#[test]
+fn an_open_all_clear_is_neutral_in_every_tab_and_names_what_decides_it() {
+    for panel in ["mapping", "alignment", "trace", "consumers", "records"] {
+        let (sign, line) = answer(&format!("b=6&assumed=a,a.client,b.client&panel={panel}"));
+        assert_eq!(sign, "neutral", "{panel}");
+        assert!(line.ends_with("That rests on the assumed partition count of my-topic."), "{panel}: {line}");
+    }
+    for (fields, named) in [
+        ("assumed=a.client,b.client", "With librdkafka writing one topic, no key would match."),
+        ("a.format=avro-string&b.format=avro-string&assumed=a.client", "schema ids"),
+        ("assumed=members,a.client&panel=consumers", "number of consumers"),
+    ] {
+        let (sign, line) = answer(&format!("b=6&{fields}"));
+        assert!(sign == "neutral" && line.contains(named), "{fields}: {sign} {line}");
+    }
+    assert_eq!(answer("b=6&assumed=members").0, "on");
+}
+
+#[test]
+fn a_preview_of_an_all_clear_names_what_decides_it() {
+    let [before, after] = ["assumed=a,b", "a=8&assumed=b"].map(as_given);
+    let preview = voice(&before).preview(&after, "more-partitions-a");
+    assert_eq!(preview.lead.plain(), "With this fix, all 5 keys would match.");
+    assert!(preview.rest.plain().starts_with("That rests on the assumed partition count of "));
+}
+
+#[test]
+fn no_command_changes_a_topic_on_an_assumed_count() {
+    let changes_topic = |fields: &str| {
+        let report = as_given(fields);
+        let voice = voice(&report);
+        let exports: String = voice.verdict().fixes.iter().map(|fix| voice.markdown(&fix.id, None)).collect();
+        let changes_topic = exports.contains("--alter") || exports.contains("--create");
+        assert_ne!(changes_topic, exports.contains("Enter your real counts"), "{fields}: {exports}");
+        assert_ne!(changes_topic, exports.contains("--describe"), "{fields}");
+        changes_topic
+    };
+    for panel in ["mapping", "consumers", "records", "change&change=12", "plan"] {
+        for count in ["a", "b"] {
+            assert!(!changes_topic(&format!("panel={panel}&assumed={count}")), "{panel} {count}");
+        }
+        assert!(changes_topic(&format!("panel={panel}&assumed=a.client,b.client")), "{panel}");
+    }
+    assert!(changes_topic("panel=records&assumed=members"));
+    assert!(!changes_topic("topics=1&panel=plan&assumed=a,members"));
+}
+
+#[test]
+fn sampled_records_keep_the_condition() {
+    let report = as_given("b=6&a.seen=alice+3&assumed=a,b,a.client,b.client");
+    assert!(!report.is_as_given() && !report.missing.is_empty());
+    assert!(voice(&report).verdict().fixes.iter().all(|fix| fix.set.is_empty()));
+}

@@ -1,0 +1,136 @@
+//! Reads links and evaluates them, in slices if they are large.
+
+use alloc::{rc::Rc, string::String, vec::Vec};
+
+use wasm_bindgen::prelude::*;
+
+use super::{Request, View};
+use crate::{
+    cache::{Budget, Cache, Resumable},
+    report::{self, Report, assumed_rates},
+    scenario::{Given, Issue, Scenario, Seen, link},
+};
+
+/// The state of one page: its input data, parsed once, and the previous scenario, whose results are reused where possible.
+#[wasm_bindgen]
+#[derive(Default)]
+pub struct Session {
+    given: Given,
+    other_records: Vec<Option<Rc<Seen>>>,
+    before: Option<Rc<Scenario>>,
+    attempt: Option<Attempt>,
+    /// The keys of the last patterns.
+    generated: Cache,
+    /// Whether Lag is modelled with assumed rates where the link has none.
+    #[wasm_bindgen(js_name = assumesRates)]
+    pub assumes_rates: bool,
+}
+
+/// A link whose evaluation `prepare` has begun.
+struct Attempt {
+    link: String,
+    scenario: Rc<Scenario>,
+    issues: Vec<Issue>,
+    /// The finished report, and the length of its lists.
+    report: Option<(u32, Report)>,
+}
+
+#[wasm_bindgen]
+impl Session {
+    /// Creates a session without input data, which takes its keys from the link.
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Sets input data that replaces the link's keys: typed lines, or a table encoded by the file parser. `None` restores the link's keys.
+    ///
+    /// Records with observed partitions may precede the data; see [`Given::from_bytes`].
+    pub fn give(&mut self, bytes: Option<Vec<u8>>) {
+        self.attempt = None;
+        self.other_records = bytes.as_deref().map(Given::other_records).unwrap_or_default();
+        self.given = bytes.map(|bytes| Given::from_bytes(&bytes)).unwrap_or_default();
+    }
+
+    /// Retains the rows of the last evaluated link as input data, unless there already is some. Returns whether the session now has rows.
+    pub fn keep(&mut self) -> bool {
+        self.attempt = None;
+        let data = self.before.as_ref().map(|scenario| (Rc::clone(scenario.literal_data()), Vec::new()));
+        self.given.rows = self.given.rows.take().or(data);
+        self.given.rows.is_some()
+    }
+
+    /// Runs one slice of a large evaluation, with a work budget of about `rows` rows.
+    ///
+    /// Returns `true` once the report is ready, so that `evaluate` with the same `link` and `listed` returns immediately.
+    pub fn prepare(&mut self, link: &str, rows: u32, listed: u32) -> bool {
+        let Ok(mut attempt) = self.attempt(link, &Budget::new(rows.max(1) as usize)) else { return false };
+        let completed = self.assumes_rates.then(|| assumed_rates::complete(&attempt.scenario)).flatten();
+        let scenario = completed.as_ref().unwrap_or(&attempt.scenario);
+        attempt.report =
+            report::attempt(scenario, &attempt.issues, rows as usize, listed as usize).map(|report| (listed, report));
+        // Else what was set before such a table came would be taken for a change of it.
+        if attempt.scenario.data.counted().is_none() {
+            self.before = Some(Rc::clone(&attempt.scenario));
+        }
+        self.attempt.insert(attempt).report.is_some()
+    }
+
+    /// Evaluates the scenario of a link. The report's lists have at most `listed` rows.
+    pub fn evaluate(&mut self, link: &str, listed: u32) -> View {
+        let Attempt { scenario, issues, report, .. } = Budget::unlimited(|budget| self.attempt(link, budget));
+        let report = with_rates(&scenario, self.assumes_rates, |complete| match report {
+            Some((rows, report)) if rows == listed => report,
+            _ => report::report_listing(complete, issues.clone(), listed as usize),
+        });
+        self.view(scenario, report, Request { issues, listed: listed as usize, ..Request::default() })
+    }
+
+    fn view(&mut self, scenario: Rc<Scenario>, report: Report, request: Request) -> View {
+        self.before = Some(Rc::clone(&scenario));
+        View::new(scenario, report, request)
+    }
+
+    /// Takes the attempt at this link, or starts one.
+    fn attempt(&mut self, link: &str, budget: &Budget) -> Resumable<Attempt> {
+        if let Some(attempt) = self.attempt.take().filter(|attempt| attempt.link == link) {
+            return Ok(attempt);
+        }
+        let (scenario, issues) = self.read(link, budget)?;
+        Ok(Attempt { link: link.into(), scenario: Rc::new(scenario), issues, report: None })
+    }
+
+    fn read(&self, link: &str, budget: &Budget) -> Resumable<(Scenario, Vec<Issue>)> {
+        let (mut scenario, issues) = link::read_in_slices(
+            link,
+            &self.given,
+            &self.other_records,
+            self.before.as_deref(),
+            (&self.generated, budget),
+        )?;
+        scenario.take_as_given(true);
+        Ok((scenario, issues))
+    }
+
+    /// Evaluates the scenario of a link with complete lists, for export. Only the lists of keys stay limited; `View.csv` exports all keys.
+    pub fn whole(&mut self, link: &str) -> View {
+        let (scenario, _) = Budget::unlimited(|budget| self.read(link, budget));
+        let report =
+            with_rates(&scenario, self.assumes_rates, |complete| report::report_part(complete, 0..report::MAX_ROWS));
+        self.view(Rc::new(scenario), report, Request { listed: report::MAX_ROWS, ..Request::default() })
+    }
+}
+
+/// Evaluates a scenario, with assumed rates if it may get them and lacks any.
+pub(super) fn with_rates(
+    scenario: &Scenario,
+    assumes_rates: bool,
+    evaluate: impl FnOnce(&Scenario) -> Report,
+) -> Report {
+    let completed = assumes_rates.then(|| assumed_rates::complete(scenario)).flatten();
+    let mut report = evaluate(completed.as_ref().unwrap_or(scenario));
+    if completed.is_some() {
+        report.mark_assumed_rates(scenario);
+    }
+    report
+}

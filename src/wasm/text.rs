@@ -1,0 +1,103 @@
+//! A view's text: its headline, tables and exports.
+
+use alloc::{string::String, vec::Vec};
+
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::*;
+
+use super::{Language, View, all};
+use crate::{
+    report::{self, Pick},
+    say::{
+        CsvForm, Said, Sentence, SortableTable, TAKEN_ROWS, Text, Voice, caption::SaidCaption, companion::Companion,
+    },
+};
+
+#[wasm_bindgen]
+impl View {
+    /// All localized text of the open panel, except its tables.
+    pub fn say(&self, language: &Language) -> Result<Ts<Said>, JsError> {
+        self.voice(language).all().into_ts().map_err(JsError::from)
+    }
+
+    /// Like `say`, for the full page, where the user can select a partition. It omits `assumedLine`.
+    #[wasm_bindgen(js_name = sayInPage)]
+    pub fn say_in_page(&self, language: &Language) -> Result<Ts<Said>, JsError> {
+        self.voice(language).in_page().all().into_ts().map_err(JsError::from)
+    }
+
+    /// The headline of the panel with this id, with its counts, as plain text.
+    pub fn sentence(&self, language: &Language, panel: &str) -> String {
+        let Sentence { counts, lead, .. } = self.voice(language).sentence_of(panel);
+        Text::join([counts, lead]).plain()
+    }
+
+    /// The preconditions, risks and side effects of the fix with this id, the main risk first.
+    pub fn risks(&self, language: &Language, fix: &str) -> Vec<String> {
+        self.voice(language).risks(fix)
+    }
+
+    /// The headline of a preview. `after` is another view, with the fix of this id applied.
+    pub fn preview(&self, language: &Language, after: &Self, fix: &str) -> Result<Ts<Sentence>, JsError> {
+        self.voice(language).preview(&after.report, fix).into_ts().map_err(JsError::from)
+    }
+
+    /// The small charts beside the open panel's.
+    pub fn companions(&self, language: &Language) -> Result<Vec<Ts<Companion>>, JsError> {
+        all(&Companion::all(&self.voice(language)))
+    }
+
+    /// The result line, chart and legend of a captioned figure.
+    pub fn caption(&self, language: &Language) -> Result<Ts<SaidCaption>, JsError> {
+        SaidCaption::of(&self.voice(language)).into_ts().map_err(JsError::from)
+    }
+
+    /// The description of the chart mark with this id, as plain text; empty for an unknown mark.
+    pub fn mark(&self, language: &Language, pick: &str) -> String {
+        let pick = Pick::from_id(pick);
+        pick.map(|pick| self.voice(language).mark(&pick).plain()).unwrap_or_default()
+    }
+
+    /// Renders the open panel as HTML that needs no script. `picture` is the chart as HTML, and is inserted without escaping.
+    pub fn figure(&self, language: &Language, picture: &str) -> String {
+        self.voice(language).figure(picture)
+    }
+
+    /// The same with only the headline as its caption, and no table.
+    #[wasm_bindgen(js_name = compactFigure)]
+    pub fn compact_figure(&self, language: &Language, picture: &str) -> String {
+        self.voice(language).compact_figure(picture)
+    }
+
+    /// The open panel as Markdown for a ticket, with the fix of this id.
+    pub fn markdown(&self, language: &Language, fix: &str) -> String {
+        let voice = self.voice(language).with_whole_names();
+        voice.markdown(fix, voice.first_table(TAKEN_ROWS).as_ref())
+    }
+
+    /// Exports rows `from..to` of a table as CSV, with the header if `from` is 0. Returns `undefined` past the last row.
+    ///
+    /// The view must come from `Session.whole`. `for_sheets` escapes cells that a spreadsheet would treat as formulas.
+    pub fn csv(&self, language: &Language, id: &str, from: u32, to: u32, for_sheets: bool) -> Option<Vec<u8>> {
+        let words = language.0.for_programs();
+        let rows = from as usize..to as usize;
+        let by_keys = Voice::lists_keys(id).then(|| report::report_part(&self.scenario, rows.clone()));
+        let voice = Voice::new(by_keys.as_ref().unwrap_or(&self.report), &words).conditional().with_whole_names();
+        let table = voice.part_of_table(id, if by_keys.is_some() { 0..rows.len() } else { rows })?;
+        let exact = |row: usize| self.scenario.rows.name(row);
+        let form = CsvForm { line_end: "\r\n", for_sheets };
+        (from == 0 || !table.rows.is_empty()).then(|| voice.csv(&table, from == 0, &exact, form))
+    }
+
+    /// The table with this id; `undefined` if there is none. Tables that can be very long are limited to rows `from..to`.
+    pub fn table(
+        &self,
+        language: &Language,
+        id: &str,
+        from: u32,
+        to: u32,
+    ) -> Result<Option<Ts<SortableTable>>, JsError> {
+        let table = self.voice(language).sortable_table(id, from as usize..to as usize);
+        table.map(|table| table.into_ts().map_err(JsError::from)).transpose()
+    }
+}
