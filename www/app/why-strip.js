@@ -60,7 +60,7 @@ export class WhyStrip {
   #trace;
   /** @type {Now | null} */
   #now = null;
-  /** The width and content that were last fitted. */
+  /** The widths and content that were last fitted. */
   #fitted = '';
   /** The id of the key that it follows. @type {number | null} */
   key = null;
@@ -78,6 +78,8 @@ export class WhyStrip {
     this.element = el('div', { class: 'why', role: 'group', hidden: true }, this.#title, this.#steps, this.#trace);
     const resized = new ResizeObserver(() => this.#fit());
     resized.observe(this.element);
+    // The title's width changes with the font and the letter spacing.
+    resized.observe(this.#title);
     signal.addEventListener('abort', () => resized.disconnect());
   }
 
@@ -98,7 +100,7 @@ export class WhyStrip {
   }
 
   #fit() {
-    const wanted = `${this.element.clientWidth} ${this.#steps.textContent}`;
+    const wanted = `${this.element.clientWidth} ${this.#title.offsetWidth} ${this.#steps.textContent}`;
     if (wanted === this.#fitted) return;
     this.#fitted = wanted;
     for (const omitted of OMISSIONS) {
