@@ -14,6 +14,9 @@ pub(crate) enum Drawing {
     /// The load with the candidate key column at this index.
     #[cfg_attr(not(any(test, feature = "svg")), expect(dead_code))]
     Candidate(usize),
+    /// The load with each number of salt buckets, up to this one.
+    #[cfg_attr(not(feature = "svg"), expect(dead_code))]
+    Salt(u32),
     /// The givens of the open panel, without its result.
     #[cfg_attr(not(any(test, feature = "svg")), expect(dead_code))]
     Concealed,
@@ -27,6 +30,9 @@ impl Drawing {
         }
         if let Some(index) = id.strip_prefix("candidate-") {
             return index.parse().ok().map(Self::Candidate);
+        }
+        if let Some(count) = id.strip_prefix("salt-") {
+            return count.parse().ok().map(Self::Salt);
         }
         if let Some(id) = id.strip_suffix("-small") {
             return [Chart::Mapping, Chart::Matrix, Chart::Load]
@@ -44,7 +50,7 @@ impl Drawing {
         const SMALL_HEIGHT: f64 = 150.0;
         match self {
             Self::Full(chart) => chart.height(width),
-            Self::Small(_) | Self::Candidate(_) => SMALL_HEIGHT,
+            Self::Small(_) | Self::Candidate(_) | Self::Salt(_) => SMALL_HEIGHT,
             Self::Simple(_) | Self::Concealed => SIMPLE_HEIGHT,
         }
     }

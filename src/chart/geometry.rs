@@ -59,6 +59,11 @@ impl Rect {
         self.outset(-by)
     }
 
+    /// Rectangles that only touch do not overlap.
+    pub fn overlaps(self, other: Self) -> bool {
+        self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
+    }
+
     /// The smallest rectangle that contains both.
     pub fn union(self, other: Self) -> Self {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));

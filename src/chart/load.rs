@@ -31,6 +31,7 @@ mod layout;
 mod marks;
 mod motion;
 mod names;
+pub(super) mod salt;
 #[cfg(test)]
 mod tests;
 mod totals;
@@ -110,8 +111,10 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
     // These texts come last, so that no line crosses them. Drawing them together saves font changes, which are slow on a canvas.
     for plot in &plots {
         if style != Style::Small && plot.load.total > 0 {
-            totals::draw(pen, plot);
-            names::draw_beside(pen, plot, report);
+            let mut space = plot.space();
+            let totals = totals::draw(pen, plot, &mut space);
+            space.reserve(Rect::new(plot.left, plot.mean_y() - 1.0, plot.right - plot.left, 2.0));
+            names::draw_beside(pen, plot, report, &totals, &mut space);
         }
         if plot.has_numbers {
             // A shared axis has the numbers of the topic with more partitions.

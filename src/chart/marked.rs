@@ -8,9 +8,10 @@ use alloc::{
 };
 
 use super::{
-    geometry::{Point, Rect, clamp},
+    geometry::{Point, Rect},
     key_labels,
     pen::Pen,
+    placement::keep_inside,
     scene::Font,
     side::Side,
 };
@@ -80,10 +81,9 @@ impl Pill {
     /// Draws the pill around a point, shifted to stay inside the chart.
     pub fn draw(&self, pen: &mut Pen, (x, y): Point) {
         let (theme, width) = (pen.theme, self.width());
-        let start =
-            |center: f64, size: f64, limit: f64| clamp((center - size / 2.0).round(), HALO, limit - size - HALO);
-        let rect =
-            Rect::new(start(x, width, pen.look.width), start(y, PILL_HEIGHT, pen.look.height), width, PILL_HEIGHT);
+        let x = keep_inside(x, width, HALO..=pen.look.width - HALO);
+        let y = keep_inside(y, PILL_HEIGHT, HALO..=pen.look.height - HALO);
+        let rect = Rect::centered((x, y), width, PILL_HEIGHT);
         pen.rounded_rect(rect.outset(HALO), CORNER_RADIUS + HALO, theme.surface);
         pen.rounded_rect(rect, CORNER_RADIUS, theme.ink);
         if self.is_filled {

@@ -7,10 +7,11 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     consumers::consumer_label,
-    geometry::{Rect, clamp},
+    geometry::Rect,
     hit::{FIRST_KEYBOARD_ROW, Layer},
     number,
     pen::{MEAN_DASH, Pen},
+    placement::keep_inside,
     scene::Font,
     state::States,
 };
@@ -184,7 +185,7 @@ fn draw_series(
             value_labels.push(ValueLabel { x: middle, y: baseline - height - VALUE_OFFSET, value, is_hot });
         }
         if bar % layout.label_step == 0 {
-            let x = keep_inside(pen, middle, Font::KEY.text_width(label));
+            let x = keep_inside(middle, Font::KEY.text_width(label), 0.0..=pen.look.width);
             pen.text_centered((x, baseline + LABEL_OFFSET), Font::KEY, theme.ink2, label);
         }
     }
@@ -210,13 +211,8 @@ fn draw_value(pen: &mut Pen, &ValueLabel { x, y, value, is_hot }: &ValueLabel) {
     let theme = pen.theme;
     let text = value.map_or_else(|| "–".into(), |value| number::count(value, &pen.look.labels));
     let width = Font::LABEL.text_width(&text);
-    let x = keep_inside(pen, x, width + TEXT_GAP);
+    let x = keep_inside(x, width + TEXT_GAP, 0.0..=pen.look.width);
     let (font, colour) = if is_hot { (Font::STRONG, theme.off) } else { (Font::LABEL, theme.ink) };
     pen.rect(x - width / 2.0, y - VALUE_HEIGHT / 2.0, width, VALUE_HEIGHT, theme.surface);
     pen.text_centered((x, y), font, colour, &text);
-}
-
-/// Moves the middle of a text so that all of it is inside the chart.
-fn keep_inside(pen: &Pen, middle: f64, width: f64) -> f64 {
-    clamp(middle, width / 2.0, pen.look.width - width / 2.0)
 }

@@ -15,10 +15,11 @@ use alloc::{
 
 use self::names::{Names, Side};
 use super::{
-    geometry::{Rect, clamp},
+    geometry::Rect,
     hit::{FIRST_KEYBOARD_ROW, Layer},
     number,
     pen::{MEAN_DASH, MISMATCH_DASH, Pen, Tooltip},
+    placement::Space,
     plot::{Axis, Plot, Series},
     scene::{Dash, Font},
     state::States,
@@ -179,7 +180,7 @@ fn draw_tooltip(pen: &mut Pen, plot: &Plot, row: &PlanRow, states: &States) {
 fn draw_markers(pen: &mut Pen, plot: &Plot, plan: &PlanReport, axis_end: f64) -> Vec<f64> {
     let (theme, labels, area) = (pen.theme, &pen.look.labels, plot.area());
     let recommended = plan.has_recommendation().then_some(&plan.recommended);
-    let (mut placed, mut xs) = (Vec::new(), Vec::new());
+    let (mut space, mut xs) = (Space::new(Rect::new(0.0, 0.0, pen.look.width, pen.look.height)), Vec::new());
     for (outcome, name, color) in [
         (recommended, labels.recommended(), theme.on),
         (plan.selected.as_ref(), labels.selected(), theme.ink),
@@ -192,31 +193,22 @@ fn draw_markers(pen: &mut Pen, plot: &Plot, plan: &PlanReport, axis_end: f64) ->
         pen.ring((x, y), MARKER_RADIUS, MARKER_STROKE, color, theme.surface);
         xs.push(x);
         let text = format!("{name}: {}", outcome.count);
-        if let Some(span) = place_label(x, Font::STRONG.text_width(&text) / 2.0, &placed, pen.look.width) {
-            pen.text_centered((span.center, MARKER_LABEL_Y), Font::STRONG, color, &text);
-            placed.push(span);
+        if let Some(label) = place_label(&mut space, x, Font::STRONG.text_width(&text)) {
+            pen.text_centered(label.center(), Font::STRONG, color, &text);
         }
     }
     xs
 }
 
-/// The horizontal extent of a marker's label.
-struct Span {
-    center: f64,
-    half_width: f64,
-}
-
-/// Centres a label on its marker, or puts it next to a placed label. `None` if it would end up more than its width from the marker.
-fn place_label(marker_x: f64, half_width: f64, placed: &[Span], chart_width: f64) -> Option<Span> {
-    let centered = clamp(marker_x, half_width, chart_width - half_width);
+/// Centres a label on its marker, or puts it next to a placed label so that it still touches the marker.
+fn place_label(space: &mut Space, marker_x: f64, width: f64) -> Option<Rect> {
+    let at = |x: f64| space.line_at((x, MARKER_LABEL_Y), width);
     // On the side of the placed label on which the marker is.
-    let next_to =
-        |span: &Span| span.center + (span.half_width + half_width + MARKER_LABEL_GAP).copysign(marker_x - span.center);
-    let is_usable = |center: &f64| {
-        let is_inside_chart = (half_width..=chart_width - half_width).contains(center);
-        let is_near_marker = (center - marker_x).abs() <= 2.0 * half_width;
-        let is_clear_of_others = placed.iter().all(|span| (span.center - center).abs() >= span.half_width + half_width);
-        is_inside_chart && is_near_marker && is_clear_of_others
+    let next_to = |placed: &Rect| {
+        let distance = f64::midpoint(placed.width, width) + MARKER_LABEL_GAP;
+        at(placed.center_x() + distance.copysign(marker_x - placed.center_x()))
     };
-    [centered].into_iter().chain(placed.iter().map(next_to)).find(is_usable).map(|center| Span { center, half_width })
+    let mut places: Vec<_> = [at(marker_x)].into_iter().chain(space.taken().iter().map(next_to)).collect();
+    places.retain(|place| (place.center_x() - marker_x).abs() <= width / 2.0 + MARKER_LABEL_GAP);
+    space.claim(places)
 }

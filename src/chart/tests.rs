@@ -173,6 +173,22 @@ fn a_typed_key_is_bold_in_mapping_and_ink_in_load() {
 }
 
 #[test]
+fn typed_keys_are_labelled_before_those_of_the_example() {
+    let typed_keys = ["alice", "bob", "carol", "dave", "erin"];
+    let example = "BBCA,24;BBRI,18;TLKM,14;BMRI,12;ASII,8;GOTO,8;ANTM,6;UNVR,4;ICBP,3;INDF,3";
+    for counts in ["a=6&b=8", "a=6&b=6", "a=4&b=6", "a=6&b=4"] {
+        let case = Case::new(&format!("{counts}&rows={example};{}", typed_keys.join(";")), None);
+        let rows = case.report.keys.rows.iter().filter(|row| typed_keys.contains(&row.key.as_deref().unwrap()));
+        let typed: Vec<_> = rows.map(|row| row.id).collect();
+        let marks =
+            case.marks(Drawing::Full(Chart::Mapping), [664.0, 400.0], &Extras { typed: &typed, ..Extras::default() });
+        for key in typed_keys {
+            assert!(font_of(&marks, key) == Some(Font::STRONG_KEY), "{key} with {counts}");
+        }
+    }
+}
+
+#[test]
 fn load_colours_the_hot_key_or_else_the_hot_partition() {
     for (fields, is_partition, segments) in
         [("", true, 3), ("b=6", true, 6), ("rows=a,90;b,5;c,5", false, 2), (TREES, false, 0)]

@@ -3,10 +3,12 @@
 use alloc::{boxed::Box, format, string::String, vec::Vec};
 use serde::Serialize;
 
+use super::sample;
 use super::{
     Report,
     placed::{fixed_partition, key_column_b},
 };
+use crate::order::OrderBy;
 use crate::scenario::{Client, Scenario, Setting, Topic, TopicId};
 
 /// One client for each widespread default: murmur2, CRC-32, FNV-1a and round-robin.
@@ -107,14 +109,20 @@ fn serialized_keys(Scenario { a, b, rows, .. }: &Scenario) -> Vec<[Vec<u8>; 2]> 
 }
 
 fn compare(in_a: &[Option<u32>], in_b: &[Option<u32>], [count_a, count_b]: [u32; 2]) -> ClientPair {
-    let fixed: Vec<_> = in_a.iter().zip(in_b).filter_map(|(a, b)| Some([(*a)?, (*b)?])).collect();
+    let mut fixed: Vec<_> = in_a.iter().zip(in_b).filter_map(|(a, b)| Some([(*a)?, (*b)?])).collect();
     if !fixed.is_empty() {
         let matching = fixed.iter().filter(|[a, b]| a == b).count() as u32;
-        return ClientPair { matching: Some(matching), lines: fixed.into_iter().take(MAX_LINES).collect() };
+        let count = fixed.len();
+        if count > MAX_LINES {
+            // The sample then has the same share of matches.
+            fixed.order_by_key(|[a, b]| a == b);
+        }
+        let lines = (0..count).filter(|index| sample::is_sampled(*index, count, MAX_LINES)).map(|index| fixed[index]);
+        return ClientPair { matching: Some(matching), lines: lines.collect() };
     }
     let [first_a, first_b] = [in_a, in_b].map(|partitions| partitions.first().copied().flatten());
     let [range_a, range_b] = [(first_a, count_a), (first_b, count_b)].map(|(first, count)| first.map_or(count, |_| 1));
-    let pairs = super::possible::spread(range_a * range_b, MAX_LINES)
+    let pairs = sample::spread(range_a * range_b, MAX_LINES)
         .map(|index| [first_a.unwrap_or(index % range_a), first_b.unwrap_or(index / range_a)]);
     ClientPair { matching: None, lines: pairs.collect() }
 }

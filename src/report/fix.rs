@@ -208,6 +208,11 @@ impl Fix {
         FixKind::named(self.id)
     }
 
+    #[cfg(any(all(test, feature = "svg"), all(feature = "wasm", target_arch = "wasm32")))]
+    pub(crate) fn is_salt(&self) -> bool {
+        matches!(self.kind(), FixKind::Salt | FixKind::SaltAll)
+    }
+
     /// The problem that the fix solves.
     pub(crate) fn target(&self) -> Target {
         Target::named(self.light)

@@ -3,7 +3,7 @@
 
 use alloc::vec::Vec;
 
-use super::{KeyRow, Report, Route, kind::PlacementKind};
+use super::{KeyRow, Report, Route, kind::PlacementKind, sample::spread};
 
 /// What the Mapping chart shows in place of its keys.
 #[derive(Clone, Copy)]
@@ -64,11 +64,4 @@ impl Pairs {
             Self::Independent => spread(a * b, limit).map(|index| [index % a, index / a]).collect(),
         }
     }
-}
-
-/// The numbers below `count`, or `limit` of them that are spread evenly without a common stride.
-pub(crate) fn spread(count: u32, limit: usize) -> impl Iterator<Item = u32> {
-    const GOLDEN_RATIO: u32 = 0x9E37_79B9;
-    let sampled = move |index: u32| ((u64::from(index.wrapping_mul(GOLDEN_RATIO)) * u64::from(count)) >> 32) as u32;
-    (0..count).take(limit).map(move |index| if count as usize <= limit { index } else { sampled(index) })
 }

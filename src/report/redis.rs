@@ -13,6 +13,7 @@ use alloc::{boxed::Box, rc::Rc, string::String, vec::Vec};
 use core::ops::Range;
 use serde::Serialize;
 
+use super::sample;
 use super::{Placed, Placements, kind::TagOption, label};
 use crate::{
     cache::{Budget, Job, Resumable, Search},
@@ -175,7 +176,8 @@ impl super::Report {
         let has_key_rows = (groups.is_empty() && self.charted_families().is_empty()) || redis.pairs == redis.drawn;
         let limit = if has_key_rows { MAX_DRAWN - usize::from(self.ungrouped_hot_tag().is_some()) } else { 0 };
         let is_grouped = move |id| groups.iter().flat_map(|group| &group.members).any(|member| member.id == id);
-        redis.rows.iter().take(limit).filter(move |key| !is_grouped(key.id))
+        let keys = redis.tagging.as_ref().map_or(&redis.rows, |tagging| &tagging.sample);
+        keys.iter().take(limit).filter(move |key| !is_grouped(key.id))
     }
 
     /// The hash tag that the answer calls hot, unless it is one of [`Self::charted_groups`].
@@ -257,6 +259,10 @@ pub(super) fn report(
                 let today = what_if.slots_today().no_tag.load.master_rows(&cluster, &owners);
                 tagging.shares_today = today.iter().map(|master| master.share).collect();
             }
+            let table = placements.rows;
+            let sample = sample::heaviest(table.by_weight(), |row| table.weight(row as usize).thousandths(), MAX_DRAWN);
+            let keys = sample.into_iter().filter_map(|row| placements.get(row));
+            tagging.sample = keys.map(|key| input_key_row(redis, &owners, &key, rename)).collect();
             Box::new(tagging)
         }),
     })

@@ -61,8 +61,11 @@ impl<'a> SaltTrial<'a> {
         Ok(Self { topic, table, salted_rows, rest })
     }
 
-    pub fn salted_keys(&self) -> usize {
-        self.salted_rows.len()
+    /// The most buckets to try; 0 if no key is split.
+    pub fn max_buckets(&self) -> u32 {
+        /// For all salted keys together, since each number of buckets hashes them all.
+        const MAX_BUCKETS_TRIED: usize = 80_000;
+        MAX_BUCKETS_TRIED.checked_div(self.salted_rows.len()).unwrap_or(0).min(keyed::MAX_SALT as usize) as u32
     }
 
     /// The skew with this many buckets, which is 1 without any fixed partition; `None` if the key format rejects a bucket.

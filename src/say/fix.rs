@@ -21,6 +21,8 @@ mod caveats;
 mod placeholders;
 pub(super) mod salt;
 mod scope;
+#[cfg(any(all(test, feature = "svg"), all(feature = "wasm", target_arch = "wasm32")))]
+pub(crate) mod ways;
 
 use placeholders::{new_key_columns, new_setting, resized_topics};
 

@@ -270,6 +270,20 @@ fn side(data: &Table, keyed: &Keyed, partitions: PartitionCount) -> Side {
 
 /// Each key once, or each pair of keys where topic B has another.
 fn rows(data: &Table, a: &Side, b: Option<&Side>) -> Table {
+    if a.salt < 2 && b.is_none_or(|b| b.salt < 2) {
+        unsalted_rows(data, a, b)
+    } else if b.is_some_and(|b| b.columns != a.columns) {
+        with_salts(&unsalted_rows(data, a, b), a, b)
+    } else if data.columns().len() == 1 {
+        with_salts(data, a, b)
+    } else {
+        let columns = a.columns.iter().map(|column| data.columns()[*column].clone()).collect();
+        let keyed = Keyed { columns, ..Keyed::default() };
+        with_salts(&Budget::unlimited(|budget| data.rekeyed(&keyed, PartitionCount::ONE, budget)), a, b)
+    }
+}
+
+fn unsalted_rows(data: &Table, a: &Side, b: Option<&Side>) -> Table {
     let columns = if b.is_some() { &["", ""][..] } else { &[""] };
     let mut plain = Table::new(columns.iter().copied());
     let (mut key_a, mut key_b) = (Vec::new(), Vec::new());
@@ -279,15 +293,25 @@ fn rows(data: &Table, a: &Side, b: Option<&Side>) -> Table {
         let cells = [has_a.then_some(&*key_a), has_b.then_some(&*key_b)];
         plain.push(cells.into_iter().take(columns.len()), data.weight(row));
     }
-    let plain = plain.distinct();
-    if a.salt < 2 && b.is_none_or(|b| b.salt < 2) {
-        return plain;
-    }
+    plain.distinct()
+}
+
+/// Splits distinct rows into their buckets. `plain` has one column if the topics have the same unsalted key.
+fn with_salts(plain: &Table, a: &Side, b: Option<&Side>) -> Table {
+    let columns = if b.is_some() { &["", ""][..] } else { &[""] };
+    let (mut key_a, mut key_b, mut has_duplicates) = (Vec::new(), Vec::new(), false);
     // All that a key weighs is shared out at once, so that what does not divide is no more than some thousandths.
     let mut table = Table::new(columns.iter().copied());
     for row in 0..plain.len() {
-        let keys = [plain.cell(row, 0), plain.cell(row, 1)];
+        let keys = [plain.cell(row, 0), plain.cell(row, plain.columns().len() - 1)];
         let (buckets_a, buckets_b) = (a.buckets(keys[0]), b.map_or(1, |b| b.buckets(keys[1])));
+        // Two rows can be equal only if an unsalted key has the name of a bucket.
+        has_duplicates |= keys[0].is_some_and(|key| a.is_bucket(key));
+        has_duplicates |= b.zip(keys[1]).is_some_and(|(b, key)| b.is_bucket(key));
+        if buckets_a == 1 && buckets_b == 1 {
+            table.push(keys.into_iter().take(columns.len()), plain.weight(row));
+            continue;
+        }
         // Topics with as many buckets take the number from the same field of a record; others do not know of each other.
         let together = buckets_a == buckets_b;
         let parts = if together { buckets_a } else { buckets_a * buckets_b };
@@ -302,7 +326,7 @@ fn rows(data: &Table, a: &Side, b: Option<&Side>) -> Table {
             table.push(cells.into_iter().take(columns.len()), weight);
         }
     }
-    table.distinct()
+    if has_duplicates { table.distinct() } else { table }
 }
 
 /// A weight in so many parts that are as even as thousandths allow.

@@ -207,6 +207,7 @@ labels! {
     all_traffic = "allTraffic",
     traffic_share = "trafficShare",
     today = "today",
+    hot_from = "hotFrom",
     slots_many = "slotsMany",
     inside = "inside",
     inside_range = "insideRange",

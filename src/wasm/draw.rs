@@ -90,7 +90,8 @@ impl View {
         self.before = alike.then(|| Rc::clone(&before.report));
     }
 
-    /// Makes the charts of a fix's preview relative to this view: they share their scales, and a resize starts from today's count.
+    /// Makes the charts of a fix's preview relative to this view: they share their scales, a resize starts from today's count, and a salt
+    /// is compared with other numbers of buckets.
     #[wasm_bindgen(js_name = anchorPreview)]
     pub fn anchor_preview(&mut self, preview: &mut Self) {
         if let Some(change) = &self.report.change {
@@ -100,6 +101,7 @@ impl View {
             resized.change.count = Some(preview.scenario.changed().0.partitions);
             preview.scenario = Rc::new(resized);
         }
+        Rc::make_mut(&mut preview.report).add_salt_curve(&preview.scenario, &self.report);
         let peak = self.report.load.peak().max(preview.report.load.peak());
         Rc::make_mut(&mut self.report).share_scales(Rc::make_mut(&mut preview.report));
         for view in [self, preview] {

@@ -9,7 +9,10 @@ use super::{Language, View, all};
 use crate::{
     report::{self, Pick},
     say::{
-        CsvForm, Said, Sentence, SortableTable, TAKEN_ROWS, Text, Voice, caption::SaidCaption, companion::Companion,
+        CsvForm, Said, Sentence, SortableTable, TAKEN_ROWS, Text, Voice,
+        caption::SaidCaption,
+        companion::Companion,
+        fix::ways::{self, Way},
     },
 };
 
@@ -35,6 +38,23 @@ impl View {
     /// The preconditions, risks and side effects of the fix with this id, the main risk first.
     pub fn risks(&self, language: &Language, fix: &str) -> Vec<String> {
         self.voice(language).risks(fix)
+    }
+
+    /// What the offered fixes are for; `undefined` if they have no common goal.
+    pub fn goal(&self, language: &Language) -> Option<String> {
+        ways::goal(&self.voice(language))
+    }
+
+    /// The offered fixes in display order. If the preview `after` is of a salt, that fix has its number of buckets.
+    pub fn ways(&self, language: &Language, after: &Self) -> Result<Vec<Ts<Way>>, JsError> {
+        let chosen = self.report.with_salt_of(&self.scenario, &after.report);
+        all(&ways::all(&Voice::new(chosen.as_ref().unwrap_or(&self.report), &language.0).conditional()))
+    }
+
+    /// The most buckets that a previewed salt can have; 0 for any other view.
+    #[wasm_bindgen(getter, js_name = maxSaltBuckets)]
+    pub fn max_salt_buckets(&self) -> usize {
+        self.report.load.salt_curve.as_ref().map_or(0, |curve| curve.busiest.len())
     }
 
     /// The headline of a preview. `after` is another view, with the fix of this id applied.

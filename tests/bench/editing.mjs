@@ -1,6 +1,7 @@
 // The time from an edit in the page to its painted charts.
 // Runs alone after `cargo xtask dist`: node tests/bench/editing.mjs
-// With the argument `list`, it times only the key list, with `patterns` only a pattern and a share, and with `tags` only hash tags.
+// With the argument `list`, it times only the key list, with `patterns` only a pattern and a share, with `salt` only
+// a salt's slider, and with `tags` only hash tags.
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -247,6 +248,40 @@ async function patterns(page, origin) {
   return { chart: { ...summary(runs.map(([taken]) => taken)), frame }, drag: summary(drags) };
 }
 
+/** Runs in the page. Milliseconds from a step of the salt's slider until its numbers have changed and the charts are rasterized. */
+async function timeSaltStep(buckets) {
+  const element = document.querySelector('co-partition');
+  const root = element.shadowRoot;
+  const [slider, fix] = ['.salt-slider input', '.way[data-chosen]'].map((selector) => root.querySelector(selector));
+  await element.settled;
+  await new Promise((resolve) => setTimeout(resolve));
+  const rendered = new Promise((resolve) => {
+    const observer = new MutationObserver(() => resolve(observer.disconnect()));
+    observer.observe(fix, { subtree: true, characterData: true });
+  });
+  const started = performance.now();
+  slider.value = buckets;
+  slider.dispatchEvent(new Event('input', { bubbles: true }));
+  await rendered;
+  void element.offsetHeight;
+  for (const canvas of root.querySelectorAll('canvas'))
+    if (canvas.offsetParent) canvas.getContext('2d').getImageData(0, 0, 1, 1);
+  const taken = performance.now() - started;
+  if (!fix.textContent.includes(`into ${buckets} buckets`)) throw new Error('the preview did not follow');
+  return taken;
+}
+
+/** Steps of the slider for one hot key beside 100,000 keys, on 12 partitions. */
+async function salts(page, origin) {
+  const keyOf = (n) => (n === 0 ? 'globex,70000' : `user-${n},1`);
+  await openKeys(page, `${origin}/#v1:origin=own&topics=1&a=12&panel=load`, 100_001, keyOf);
+  await page.getByRole('button', { name: 'Preview', exact: true }).click();
+  await page.getByRole('slider', { name: 'Salt buckets' }).fill('2');
+  const times = [];
+  for (let round = 0; round < ROUNDS; round++) times.push(await page.evaluate(timeSaltStep, 3 + round));
+  return summary(times);
+}
+
 /** Edits of 1,000 and 100,000 keys, and toggles and lists of 100,000 and a million, and a pattern. */
 export async function editing(browser, only = '') {
   const server = await serve({});
@@ -254,12 +289,14 @@ export async function editing(browser, only = '') {
   try {
     if (only === 'list') return { lists: await lists(page, server.origin) };
     if (only === 'patterns') return { patterns: await patterns(page, server.origin) };
+    if (only === 'salt') return { salt: await salts(page, server.origin) };
     if (only === 'tags') return { toggles: await toggles(page, server.origin) };
     const kinds = ['keystroke', 'add', 'count'];
     return {
       edits: [await timeEdits(page, server.origin, 1000, kinds), await timeEdits(page, server.origin, 100_000, kinds)],
       lists: await lists(page, server.origin),
       patterns: await patterns(page, server.origin),
+      salt: await salts(page, server.origin),
       toggles: await toggles(page, server.origin),
     };
   } finally {

@@ -194,6 +194,8 @@ A pattern of a million keys, typed on the landing page:
 
 ${table(['action', 'ms', 'budget, ms'], patternRows)}
 
+A step of a salt's slider beside 100,000 keys, with the whole report and both charts, takes ${number(editing.salt.median)} ms (${number(editing.salt.max)}). The budget is 50 ms.
+
 Hash tags on a file of Redis keys in ten families, over five fresh pages. The budget for the first toggle is 150 ms with 100,000 keys.
 
 ${table(['action', '100,000 keys', '1,000,000 keys'], toggleRows)}

@@ -8,7 +8,7 @@ test("a fix is previewed and applied by keyboard, undone, and what is left to lo
   await open(page, "", false);
   await expect(lead(page)).toHaveText("Only 1 of 10 keys has matching partitions.");
   const fix = page.locator(".fix");
-  await expect(fix).toContainText("Repartition market-updates to 8");
+  await expect(fix).toContainText("Give both topics the same partition count");
   await act(page, "preview").press("Enter");
   await expect(act(page, "back")).toBeFocused();
   await page.keyboard.press("Escape");

@@ -63,9 +63,9 @@ test("every failed check is listed and has its fix, and the kind of join decides
   for (const id of ["key", "count", "partitioner"]) await expect(light(page, id)).toHaveAttribute("data-on", "false");
   await expect(light(page, "key")).toContainText("text and JSON string");
   await act(page, "preview").click();
-  const others = page.locator(".fix .other-fixes");
-  await expect(others.getByRole("heading")).toHaveText("Other fixes (5)");
-  await others.getByRole("button", { name: "Serialize the keys of notifications" }).click();
+  const ways = page.getByRole("group", { name: "Co-partition both topics" });
+  await expect(ways.getByRole("radio")).toHaveCount(6);
+  await ways.getByRole("radio", { name: "Serialize the keys of notifications" }).check();
   await expect(page.locator(".fix .how")).toContainText("a key serializer that writes text, UTF-8");
   await expect(page.locator(".fix")).toContainText("Still different: partition count, partitioner.");
   await panel(page, "consumers");

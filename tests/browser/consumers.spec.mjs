@@ -163,7 +163,7 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   const cell = (id, size) => page.locator(`table[data-table="consumers-strip"] [data-assignor="${id}"] [data-col="${size}"]`);
   await expect(cell("range", 9)).toHaveText("3 idle");
   await expect(cell("cooperative-sticky", 9)).toHaveText("29");
-  await expect(page.locator(".fix .title")).toHaveText("Use CooperativeStickyAssignor in the whole group");
+  await expect(page.locator(".fix")).toContainText("Use CooperativeStickyAssignor in the whole group");
   await applyFix(page);
   await disclose(page, "table");
   await expect(measure(page, "idle")).toHaveText("0 of 9");

@@ -7,7 +7,7 @@ import { act, axe, expect, field, open, sentence, sideways, test, verdict } from
 const KEYS = [17, 23, 42, 56, 90].flatMap((id) =>
   ['cart', 'user', 'orders'].map((kind) => `shop:${id === 90 ? 'us' : 'eu'}:${kind}:${id}`),
 );
-const HOT = 'The tag {eu} would put 12 of 15 keys on one master.';
+const HOT = 'The tag {eu} would put 12 of 15 keys in one slot.';
 const part = (scope, text) => scope.locator('.key-parts button', { hasText: text });
 const familyPart = (page, name) =>
   page.getByRole('group', { name: /^Part to tag in/ }).getByRole('button', { name, exact: true });
@@ -157,7 +157,7 @@ test('a finer part is not advised if the suggested tags overload a master', asyn
   const queues = ['mail', 'invoices', 'webhooks', 'reports', 'video', 'thumbs'];
   const rows = queues.flatMap((queue) => lists.map((list) => `bull:${queue}:${list}`)).join(';');
   await page.goto(`/#v1:origin=own&topics=1&panel=redis&redis.tags=on&rows=${rows}`);
-  await expect(page.getByText('keys on one master').first()).toBeVisible();
+  await expect(page.getByText('keys in one slot').first()).toBeVisible();
   await expect(page.getByText('Stored keys must be migrated.')).toBeVisible();
   await expect(page.getByText('spreads them better')).toHaveCount(0);
 });

@@ -262,7 +262,7 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
   }
   await expect(page.getByLabel("key format", { exact: true })).toBeDisabled();
   await page.getByRole("button", { name: "Show a solution" }).click();
-  await expect(page.locator(".solution")).toContainText("customer, 1.2×");
+  await expect(page.locator(".solution")).toContainText("customer, which gives 1.2×");
   await page.getByRole("button", { name: "Undo" }).click();
   await page.getByLabel("key column", { exact: true }).selectOption("customer");
   await expect(page.locator(".solution")).toContainText("Solved. A hash cannot split a key");

@@ -128,8 +128,8 @@ test('a fix gets its command once the counts are entered, which changes no chart
   const assumed = await charts(page);
   const command = async () => {
     await act(page, 'preview').click();
-    await page.getByRole('button', { name: /^Increase my-topic/ }).click();
-    await expect(page.locator('.previewed .title')).toContainText('Increase');
+    await page.getByRole('radio', { name: /^Increase my-topic/ }).check();
+    await expect(page.locator('.previewed [data-chosen]')).toContainText('Increase');
     return page.locator('.previewed');
   };
   await expect(await command()).toContainText(/Enter your real counts.*--describe/);

@@ -13,6 +13,7 @@ async function press(page, name) {
 }
 
 const MANY = 'workload=uniform&keys=5000&events=50000';
+const HOT_KEY = 'v1:origin=own&topics=1&a=12&patterns=tenant-<1..500>&shares=globex,40&panel=load';
 const LINKS = [
   'v1:',
   'v1:panel=alignment',
@@ -32,8 +33,11 @@ async function expectOneScreen(page, name) {
   const parts = {
     chart: chart(page),
     name: fix.getByRole('heading', { level: 2 }),
-    risk: fix.getByRole('listitem').first(),
-    command: fix.getByRole('group', { name: 'Command or steps' }),
+    risk: fix.locator('[data-chosen] .main-cost'),
+    control: fix
+      .getByRole('slider')
+      .or(fix.getByRole('group', { name: 'Command or steps' }))
+      .first(),
     apply: button(page, 'Apply'),
     back: button(page, 'Back'),
   };
@@ -61,6 +65,13 @@ for (const viewport of [
       await page.mouse.up({ clickCount: 2 });
       await expect(button(page, 'Preview')).toBeVisible();
       expect(await link(page)).toBe(before);
+    });
+
+    test("a salt's slider fits the same screen", async ({ page }) => {
+      await open(page, HOT_KEY, false);
+      await press(page, 'Preview');
+      await expect(page.getByRole('slider', { name: 'Salt buckets' })).toBeVisible();
+      await expectOneScreen(page, 'the salt');
     });
 
     test('the preview of every panel is one screen', { tag: '@full' }, async ({ page }) => {
@@ -94,19 +105,55 @@ test('Before and After switch the chart, the counts and the key list', async ({ 
   await expect(sentence(page)).toContainText('All 10 keys have matching partitions.');
 });
 
-test('a phone folds the further risks and fixes, which pass axe', { tag: '@full' }, async ({ page }) => {
+test('the footer names the goal, and the preview lists the ways to it', async ({ page }) => {
+  const [fix, goal] = [page.locator('.fix'), 'Give both topics the same partition count'];
+  await open(page, 'v1:panel=plan', false);
+  await expect(fix).toContainText(goal);
+  await go(page, 'v1:');
+  await expect(fix).toContainText(`${goal} 3 ways`);
+  await press(page, 'Preview');
+  await expect(fix.getByRole('heading')).toHaveText(goal);
+  await fix.getByRole('radio', { name: /^Repartition/, checked: true }).press('ArrowDown');
+  await expect(fix.getByRole('radio', { name: /^Recreate.*busiest partition 54%/, checked: true })).toBeFocused();
+  await expect(fix.locator('code')).toContainText('--create');
+  await press(page, 'Apply');
+  expect(await link(page)).toContain('b=6');
+});
+
+test("the chart, the numbers and Apply follow the salt's slider", async ({ page }) => {
+  await open(page, HOT_KEY, false);
+  await press(page, 'Preview');
+  const [slider, fix] = [page.getByRole('slider', { name: 'Salt buckets' }), page.locator('.fix')];
+  await expect(slider).toHaveAttribute('aria-valuetext', '10 buckets, busiest partition 12.4%');
+  const recommended = await picture(page);
+  await slider.press('Home');
+  await expect(fix).toContainText('Salt globex into 2 buckets');
+  await expect(sentence(page)).toContainText('A problem would remain.');
+  await expect(slider).toBeFocused();
+  expect(await picture(page)).not.toBe(recommended);
+  await axe(page);
+
+  await press(page, 'recommended: 10');
+  await expect(slider).toHaveValue('10');
+  for (const key of ['End', 'ArrowRight']) await slider.press(key);
+  await expect(fix).toContainText('one of 33 suffixes');
+  await expect(slider).toHaveAttribute('max', '64');
+  await press(page, 'Apply');
+  expect(await link(page)).toContain('a.salt=33');
+});
+
+test('a phone folds the other ways and risks, which pass axe', { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, '', false);
   await press(page, 'Preview');
-  await press(page, /^Other fixes/);
+  await press(page, '2 other ways');
   await axe(page);
-  await press(page, /^Increase/);
-  await expect(page.locator('.fix').getByRole('heading', { level: 2 })).toContainText('Increase');
-  await expect(button(page, 'Back')).toBeFocused();
+  await page.getByRole('radio', { name: /^Increase/ }).check();
+  await expect(page.locator('.fix code')).toContainText('--alter');
   const risks = page.locator('.fix').getByRole('listitem');
-  await expect(risks).toHaveCount(1);
+  await expect(risks).toHaveCount(0);
   await press(page, /more risk/);
-  await expect(risks.nth(1)).toBeInViewport();
+  await expect(risks.first()).toBeInViewport();
 });
 
 test('only a scenario with sampled records has values to confirm', async ({ page }) => {

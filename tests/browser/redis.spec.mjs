@@ -55,7 +55,7 @@ test("the command follows the pair, and its reply says why it is refused", async
   await expect(page.locator('[data-col="command"] .hashed')).toHaveText(["BBCA", "BBCA"]);
 });
 
-test("the fix's migration warning is in the fix bar, and stays for the whole preview", { tag: "@full" }, async ({ page }) => {
+test("the fix's migration warning stays for the whole preview", { tag: "@full" }, async ({ page }) => {
   const [fix, warning] = [page.locator(".fix"), page.locator(".fix").getByText("Migrate stored keys to the new names first.")];
   const inPreview = async () => {
     await settled(page);
@@ -66,7 +66,6 @@ test("the fix's migration warning is in the fix bar, and stays for the whole pre
     await expect(page.getByText("No change needed")).toHaveCount(0);
   };
   await open(page, "crossslot", false);
-  await expect(warning).toBeInViewport({ ratio: 1 });
   await act(page, "preview").click();
   await inPreview();
   // Nothing that only looks at the preview ends it.
@@ -79,7 +78,6 @@ test("the fix's migration warning is in the fix bar, and stays for the whole pre
   await inPreview();
   await act(page, "back").click();
   await expect(tags(page)).not.toBeChecked();
-  await expect(warning).toBeInViewport({ ratio: 1 });
   await act(page, "preview").click();
   await inPreview();
   await act(page, "apply").click();

@@ -18,6 +18,7 @@ use plotters_backend::{
 use proptest::prelude::*;
 use serde_json::Value;
 
+mod samples;
 mod scale;
 
 /// A picture to compare: file, chart, width, link, and what is said in [`Told`].
@@ -427,6 +428,8 @@ fn heights_change_between_phone_and_wide_figures_only() {
 #[derive(Clone, Debug)]
 enum Drawn {
     Shape([f64; 4]),
+    /// Follows the shape of a path.
+    Ends([(f64, f64); 2]),
     /// Follows the shape of a rectangle.
     Fill([u8; 3]),
     Text {
@@ -498,7 +501,10 @@ impl DrawingBackend for Recorder {
 
     fn draw_path<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(&mut self, path: I, style: &S) -> Done {
         assert!(style.stroke_width() > 0);
-        self.shape(path, 0.0);
+        let points: Vec<_> = path.into_iter().collect();
+        let ends = [points[0], points[points.len() - 1]].map(|(x, y)| (f64::from(x) / UNIT, f64::from(y) / UNIT));
+        self.shape(points, 0.0);
+        self.drawn.borrow_mut().push(Drawn::Ends(ends));
         Ok(())
     }
 
@@ -568,7 +574,7 @@ fn check(chart: Chart, report: &Report, look: &Look) -> Result<(), String> {
                     return Err(format!("{mark:?} leaves {width} × {height}"));
                 }
             }
-            Drawn::Fill(_) => {}
+            Drawn::Ends(_) | Drawn::Fill(_) => {}
             Drawn::Text { area: area @ [left, top, right, bottom], size, text, .. } => {
                 if *size < 12.0 {
                     return Err(format!("{text:?} has {size} pixels"));

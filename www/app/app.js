@@ -36,7 +36,7 @@ import { WhyStrip } from './why-strip.js';
 
 /** What a view is about: another panel, example or preview starts at its top. @param {Now} now */
 const subjectOf = ({ report, state, preview }) =>
-  `${report.settings.panel} ${state.scenario.example?.id} ${preview?.fix}`;
+  `${report.settings.panel} ${state.scenario.example?.id} ${preview !== null}`;
 
 export class App {
   #context;
@@ -299,7 +299,7 @@ export class App {
   /** Shows the footer, or the previewed fix in its place. The focus moves with it. @param {Now} now */
   #showFix(now) {
     const [shown, other] = now.preview ? [this.#previewFix, this.#footer] : [this.#footer, this.#previewFix];
-    const previous = this.#previewFix.shown;
+    const wasPreviewed = Boolean(this.#previewFix.shown);
     const hadFocus = [other, this.#previewFix, this.#previewBar].some(({ element }) =>
       element.matches(':focus-within'),
     );
@@ -307,7 +307,7 @@ export class App {
     this.#footer.update(now);
     this.#previewFix.update(now);
     this.#parts.fix = shown.shown;
-    if (hadFocus && previous?.id !== this.#previewFix.shown?.id) shown.focus();
+    if (hadFocus && wasPreviewed !== Boolean(this.#previewFix.shown)) shown.focus();
   }
 
   /** Only the selected mark has changed. @param {Now} now */
@@ -395,6 +395,7 @@ export class App {
     this.#candidates.draw();
     this.#cards.draw();
     this.#companions.draw();
+    this.#previewFix.draw();
   }
 
   /** Repeats the key that is being typed in the list, the input and the legend. */

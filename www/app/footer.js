@@ -78,7 +78,11 @@ function offer(fix, now, isExpanded) {
   const text = { heading: verdict.heading, title: fix.title, isBrief: !isExpanded };
   const [main, ...further] = risks(fix.id);
   if (fix.set.length > 0) {
-    const head = line({ ...text, remark: main }, [...settleLink(now), button('preview', words.text('page.preview'))]);
+    const [goal, n] = [isExpanded ? undefined : now.goal(), verdict.fixes.length];
+    const summary = goal
+      ? { title: goal, remark: n > 1 ? words.text('page.ways', { n }) : fix.title }
+      : { remark: main };
+    const head = line({ ...text, ...summary }, [...settleLink(now), button('preview', words.text('page.preview'))]);
     return isExpanded ? [head, instructions(fix, now)] : [head];
   }
   const [expanded, settle] = [{ 'aria-expanded': String(isExpanded) }, settleButton(now)];

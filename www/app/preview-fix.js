@@ -1,7 +1,8 @@
-// The previewed fix, in place of the footer: its name, risks and command, the other fixes, Apply and Back.
+// The previewed fix, in place of the footer: its goal, the ways to it, the chosen one's command and risks, Apply and Back.
 
-import { el, patch, setAttribute, sign } from '../ui/dom.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button, copyCommand, instructions, ranked, riskList } from './fix-parts.js';
+import { Ways } from './ways.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('./fix-parts.js').Fix} Fix */
@@ -15,37 +16,21 @@ function command(fix, now) {
   return box;
 }
 
-/** A list that a narrow screen folds behind its title. @param {string} id @param {string} title @param {Element} list @param {string} open */
-function fold(id, title, list, open) {
-  const toggle = button('fold', title, { class: 'disclosure', value: id, 'aria-expanded': String(open === id) });
-  toggle.append(sign('down'));
-  return el('div', { class: `folded ${id}` }, toggle, el('div', {}, el('h3', {}, title), list));
+/** Opens a list of this many items; nothing if there are none. @param {string} id @param {string} title @param {number} count @param {string} open */
+function toggle(id, title, count, open) {
+  const one = button('fold', title, { class: 'disclosure', value: id, 'aria-expanded': String(open === id) });
+  one.append(sign('down'));
+  return count > 0 ? [one] : [];
 }
 
-/** @param {Fix[]} fixes */
-function fixList(fixes) {
-  const buttons = fixes.map(({ id, title }) => button('other', title, { class: 'link', value: id }));
-  for (const one of buttons) one.append(sign('right'));
-  return el('div', {}, ...buttons);
-}
-
-/** @param {Fix} fix @param {Now} now @param {string} open the list that is unfolded */
-function description(fix, now, open) {
-  const { words } = now;
-  const [risks, others] = [now.risks(fix.id), ranked(now).filter(({ id }) => id !== fix.id)];
-  const [further, n] = [risks.slice(1), risks.length - 1];
-  const folds = [
-    n > 0 && fold('more-risks', words.text('page.preview.risks', { n }, n), riskList(further), open),
-    others.length > 0 &&
-      fold('other-fixes', words.text('page.otherFixes', { n: others.length }), fixList(others), open),
+/** @param {import('../pkg/copartition.js').Way} way @param {Now} now @param {string} open the list that is unfolded */
+function details({ fix, risks: [, ...further] }, now, open) {
+  const [{ words }, n, others] = [now, further.length, now.said.verdict.fixes.length - 1];
+  const toggles = [
+    ...toggle('ways', words.text('page.preview.otherWays', { n: others }, others), others, open),
+    ...toggle('risks', words.text('page.preview.risks', { n }, n), n, open),
   ];
-  return [
-    el('p', { class: 'kind' }, words.text('page.preview.fix')),
-    el('h2', { class: 'title' }, fix.title),
-    ...(risks.length > 0 ? [riskList(risks.slice(0, 1))] : []),
-    command(fix, now),
-    el('div', { class: 'folds' }, ...folds.filter((one) => one !== false)),
-  ];
+  return [command(fix, now), el('div', { class: 'folds' }, ...toggles), riskList(further)];
 }
 
 /** Back is last, where the footer has Preview. @param {Now} now */
@@ -57,10 +42,15 @@ const decision = ({ words }) => [
 
 export class PreviewFix {
   #actions;
-  #choose;
   /** @type {Now | null} */
   #now = null;
+  /** The chosen fix, with a salt's chosen number of buckets. @type {Fix | null} */
+  #chosen = null;
   #open = '';
+  #kind = el('p', { class: 'kind' });
+  #goal = el('h2', { class: 'title' });
+  #ways;
+  #details = el('div', { class: 'way-details' });
   #description = el('div', { class: 'description' });
   #decision = el('div', { class: 'decision' });
   /** @type {Fix | null} */
@@ -68,10 +58,11 @@ export class PreviewFix {
   element = el('section', { class: 'fix previewed', part: 'fix' }, this.#description, this.#decision);
 
   /** @param {import('../element/controller.js').Context} context @param {(fix: Fix) => void} choose shows another fix */
-  constructor({ actions, signal }, choose) {
-    this.#actions = actions;
-    this.#choose = choose;
-    this.element.addEventListener('click', (event) => this.#click(event), { signal });
+  constructor(context, choose) {
+    this.#actions = context.actions;
+    this.#ways = new Ways(context, choose);
+    this.#description.append(this.#kind, this.#goal, this.#ways.element, this.#details);
+    this.element.addEventListener('click', (event) => this.#click(event), { signal: context.signal });
   }
 
   /** @param {MouseEvent} event */
@@ -86,29 +77,39 @@ export class PreviewFix {
       case 'back':
         return this.#actions.closePreview();
       case 'copy':
-        return void copyCommand(pressed, this.shown, now);
-      case 'fold':
+        return void copyCommand(pressed, this.#chosen, now);
+      case 'fold': {
         this.#open = this.#open === pressed.value ? '' : pressed.value;
         this.update(now);
-        return pressed.nextElementSibling?.scrollIntoView({ block: 'nearest' });
-      case 'other': {
-        const fix = ranked(now).find(({ id }) => id === pressed.value);
-        if (fix && detail <= 1) this.#choose(fix);
+        const list = pressed.value === 'ways' ? this.#ways.element : this.#details.lastElementChild;
+        list?.scrollIntoView({ block: 'nearest' });
       }
     }
   }
 
   /** @param {Now} now */
   update(now) {
-    const isOther = now.preview?.fix !== this.#now?.preview?.fix;
+    const { preview, said, words } = now;
+    const wasOpen = Boolean(this.#now?.preview);
     this.#now = now;
-    this.shown = ranked(now).find(({ id }) => id === now.preview?.fix) ?? null;
-    if (isOther) this.#open = '';
-    if (!now.preview) return;
-    setAttribute(this.element, 'aria-label', now.said.verdict.heading);
-    patch(this.#description, this.shown ? description(this.shown, now, this.#open) : []);
+    const index = ranked(now).findIndex(({ id }) => id === preview?.fix);
+    this.shown = ranked(now)[index] ?? null;
+    if (!wasOpen) this.#open = '';
+    if (!preview) return;
+    const [goal, way] = [now.goal() ?? said.verdict.heading, preview.ways[index]];
+    this.#chosen = way?.fix ?? null;
+    setAttribute(this.element, 'aria-label', said.verdict.heading);
+    setAttribute(this.element, 'data-open', this.#open);
+    setText(this.#kind, goal === said.verdict.heading ? '' : words.text('page.preview.fix'));
+    setText(this.#goal, goal);
+    this.#ways.update(now, preview, goal);
+    patch(this.#details, way ? details(way, now, this.#open) : []);
     patch(this.#decision, decision(now));
-    if (isOther) this.#description.scrollTop = 0;
+    if (!wasOpen) this.#description.scrollTop = 0;
+  }
+
+  draw() {
+    this.#ways.draw();
   }
 
   /** Back gets the focus, so that a repeated Enter applies nothing. */

@@ -118,6 +118,12 @@ export class Charts {
     this.pairs.view(card)?.draw(chart, canvas, { ...size, ...look, gone: -1 });
   }
 
+  /** Draws the previewed salt's load for each number of buckets. @param {number} count @param {HTMLCanvasElement} canvas @param {Size} size */
+  drawSalt(count, canvas, size) {
+    const { session, room } = this.#context;
+    session.preview?.draw(`salt-${count}`, canvas, { ...size, ...this.#look, forced: room.forcedColours, gone: -1 });
+  }
+
   /** Draws for export: without hover or forced colours. @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {boolean} [dark] */
   picture(chart, canvas, size, dark = this.isDark) {
     this.#context.session.view?.draw(this.#name(chart), canvas, this.#exported(size, dark));

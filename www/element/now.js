@@ -11,6 +11,8 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {string} fix its id
  * @property {Report} report with the fix applied
  * @property {Said['sentence']} sentence
+ * @property {import('../pkg/copartition.js').Way[]} ways the fixes in display order
+ * @property {number} maxSaltBuckets 0 unless the fix is a salt
  * @property {boolean} isNeutral whether it is a join's all-clear that rests on an assumed value
  * @property {boolean} isBefore whether the side without the fix is selected
  * @property {{report: Report, said: Said}} drawn the selected side
@@ -26,6 +28,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {(id: string) => import('../base/engine.js').Table | undefined} table
  * @property {(pick: Pick) => string} describe what a mark means
  * @property {(fix: string) => string[]} risks the main one first
+ * @property {() => string | undefined} goal what the fixes are for
  * @property {import('../base/engine.js').Offers} offers the clients and assignors, with their names
  * @property {import('../base/words.js').Words} words
  * @property {() => import('../pkg/copartition.js').Companion[]} companions the small charts beside the open panel's
@@ -74,6 +77,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS)),
     describe: (pick) => session.describe(pick),
     risks: (id) => session.view?.risks(session.speech.language, id) ?? [],
+    goal: () => session.view?.goal(session.speech.language),
     companions: () => session.view?.companions(session.speech.language) ?? [],
     topicLabel: (name) => session.view?.topicLabel(session.speech.language, name) ?? name,
     topicPattern: () => session.view?.topicPattern(),
@@ -115,6 +119,8 @@ function previewOf({ view, preview, drawn, showsBefore, speech: { language } }, 
     fix,
     report,
     sentence: view.preview(language, preview, fix),
+    ways: view.ways(language, preview),
+    maxSaltBuckets: preview.maxSaltBuckets,
     isNeutral: preview.sign(language) === 'neutral',
     isBefore: showsBefore,
     drawn: { report: showsBefore ? drawn.shownReport() : report, said: drawn.say(language) },

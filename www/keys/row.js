@@ -43,9 +43,10 @@ export class NameCell {
       if (key === null) return el('em', { class: 'nokey' }, none);
       return key === '' ? keyNode(key) : this.#labels[side].update(key, labels[side] ?? key, text);
     };
-    this.whole = [row.key === '' ? '""' : (row.key ?? none), row.keyB, bytes?.part].filter(Boolean).join(' ');
+    const keyB = row.keyB === row.key ? null : row.keyB;
+    this.whole = [row.key === '' ? '""' : (row.key ?? none), keyB, bytes?.part].filter(Boolean).join(' ');
     const first = label(row.key, 0);
-    const name = row.keyB === null ? first : el('span', { class: 'twokeys' }, first, ' · ', label(row.keyB, 1));
+    const name = keyB === null ? first : el('span', { class: 'twokeys' }, first, ' · ', label(keyB, 1));
     const parts = bytes ? [name, ' ', el('small', { title: bytes.all }, bytes.part)] : [name];
     if (this.element.firstChild !== name || this.element.childNodes.length !== parts.length || bytes)
       this.element.replaceChildren(...parts);

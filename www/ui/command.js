@@ -2,8 +2,16 @@
 
 import { el } from './dom.js';
 
-/** A word stays on one line, whatever hyphens it has, unless it is wider than the line. @param {string} line */
-const wordsOf = (line) => line.split(/(\s+)/).map((part, index) => (index % 2 === 1 ? part : el('span', {}, part)));
+/** Lets a class name or a call that is wider than the line wrap after its punctuation. @param {string} text */
+const withBreaks = (text) =>
+  text
+    .split(/(?<=[(=,.:/_])(?=\D)/)
+    .flatMap((part) => [el('wbr'), part])
+    .slice(1);
+
+/** Text without spaces stays on one line if it fits, whatever hyphens it has. @param {string} line */
+const wordsOf = (line) =>
+  line.split(/(\s+)/).map((part, index) => (index % 2 === 1 ? part : el('span', {}, ...withBreaks(part))));
 
 /** Each line is a block with a hanging indent, so that a wrapped command differs from two. @param {string} text */
 export const commandNode = (text) =>

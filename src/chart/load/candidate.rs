@@ -1,14 +1,15 @@
 //! The load with one candidate key column. All candidates share a scale, so the bars need no axis. Lengths are in CSS pixels.
 
-use alloc::{format, string::ToString};
+use alloc::string::ToString;
 
+use super::names;
 use crate::{
     chart::{
-        geometry::{Rect, clamp},
-        key_labels,
+        geometry::Rect,
         marked::{PILL_HEIGHT, Role},
         number,
         pen::{MEAN_DASH, Pen},
+        placement::{BarPart, Space, keep_inside},
         scene::Font,
         state::States,
     },
@@ -22,7 +23,6 @@ const MARGIN_BOTTOM: f64 = 20.0;
 const BAR_FRACTION: f64 = 0.86;
 const MIN_HOT_WIDTH: f64 = 3.0;
 const LABEL_GAP: f64 = 8.0;
-const MAX_KEY_COLUMNS: usize = 14;
 
 pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States, index: usize) {
     let Some(candidate) = report.load.candidates.get(index) else { return };
@@ -37,7 +37,9 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States,
         Rect::snapped(pitch * (index as f64 + 0.5) - bar_width / 2.0, y(share), bar_width, baseline - y(share))
     };
     let color = if pen.look.forced.is_some() || pitch < LABEL_GAP { theme.rest } else { theme.line2 };
+    let mut space = Space::new(Rect::new(0.0, 0.0, width, baseline));
     for (index, Bar { share, random, .. }) in load.bars.iter().enumerate() {
+        space.reserve(bar_rect(index, share + random));
         pen.fill_rect(bar_rect(index, share + random), theme.line);
         pen.fill_rect(bar_rect(index, *share), color);
     }
@@ -48,6 +50,10 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States,
     let is_hot = candidate.is_hot == Some(true);
     if let Some((index, bar)) = busiest.and_then(|index| Some((index, load.bars.get(index)?))) {
         let rect = bar_rect(index, bar.share + bar.random);
+        let text = number::percent(load.busiest_share.unwrap_or(0.0), labels);
+        let total = space.line_at((rect.center_x(), rect.y - MARGIN_TOP / 2.0), Font::LARGE.text_width(&text));
+        space.reserve(total);
+        pen.text_centered(total.center(), Font::LARGE, if is_hot { theme.off } else { theme.ink }, &text);
         if is_hot {
             let fill = |pen: &mut Pen, rect: Rect| {
                 pen.fill_rect(Rect { width: rect.width.max(MIN_HOT_WIDTH), ..rect }, theme.off);
@@ -60,12 +66,11 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States,
             }
             let hot = bar_rect(index, load.busiest_key_share.filter(|_| load.has_hot_key()).unwrap_or(bar.share));
             fill(pen, hot);
-            draw_hot_key(pen, report, load, hot);
+            if let Some(key) = load.busiest_key.as_ref().filter(|_| load.has_hot_key()) {
+                let part = BarPart { bar: rect, top: total.y, level: names::label_level(hot) };
+                names::draw_hot_key(pen, report, key, part, &mut space);
+            }
         }
-        let text = number::percent(load.busiest_share.unwrap_or(0.0), labels);
-        let half = Font::LARGE.text_width(&text) / 2.0;
-        let position = (clamp(rect.center_x(), half, width - half), rect.y - MARGIN_TOP / 2.0);
-        pen.text_centered(position, Font::LARGE, if is_hot { theme.off } else { theme.ink }, &text);
     }
     let mean = load.fair_share * f64::from(load.partitions_per_bar());
     pen.dashed_hline(0.0, width, y(mean.min(peak)) + 0.5, 1.0, theme.ink, MEAN_DASH);
@@ -76,26 +81,12 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States,
     }
 }
 
-/// Names the hot key beside its segment, on the side that has more room.
-fn draw_hot_key(pen: &mut Pen, report: &Report, load: &TopicLoad, segment: Rect) {
-    let Some(key) = load.busiest_key.as_ref().filter(|_| load.has_hot_key()) else { return };
-    let (left, right, y) = (segment.x, pen.look.width - segment.right(), segment.y + LABEL_GAP);
-    let columns = Font::STRONG_KEY.columns_in(left.max(right) - LABEL_GAP).min(MAX_KEY_COLUMNS);
-    let name = key_labels::fit(report, key, columns.saturating_sub(1));
-    if left > right {
-        pen.text_right((segment.x - 1.0, y), Font::STRONG_KEY, pen.theme.off, &format!("{name}–"));
-    } else {
-        pen.text_left((segment.right() + 1.0, y), Font::STRONG_KEY, pen.theme.off, &format!("–{name}"));
-    }
-}
-
 fn draw_numbers(pen: &mut Pen, load: &TopicLoad, pitch: f64, y: f64) {
     let widest = Font::LABEL.text_width(&load.bars.last().map_or(0, |bar| bar.first).to_string());
     let step = number::label_step(pitch, widest + LABEL_GAP) as usize;
     for (index, bar) in load.bars.iter().enumerate().step_by(step) {
         let text = bar.first.to_string();
-        let half = Font::LABEL.text_width(&text) / 2.0;
-        let x = clamp(pitch * (index as f64 + 0.5), half, pen.look.width - half);
+        let x = keep_inside(pitch * (index as f64 + 0.5), Font::LABEL.text_width(&text), 0.0..=pen.look.width);
         pen.text_centered((x, y), Font::LABEL, pen.theme.ink3, &text);
     }
 }

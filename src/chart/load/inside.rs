@@ -7,12 +7,13 @@ use alloc::{format, string::String, vec, vec::Vec};
 use super::{PARTITION_LABEL_OFFSET, bars, layout::Plot, names::MIN_COLUMNS};
 use crate::{
     chart::{
-        geometry::{Rect, clamp},
+        geometry::Rect,
         hit::{FIRST_KEYBOARD_ROW, Layer, Shape},
         key_labels,
         marked::{MarkedKey, PILL_HEIGHT, Role},
         number,
         pen::Pen,
+        placement::keep_inside,
         scene::Font,
         side::Side,
         state::States,
@@ -254,7 +255,7 @@ impl Strip<'_> {
         let (theme, y) = (pen.theme, f64::midpoint(area.bottom(), pen.look.height));
         let pill = MarkedKey { report: self.report, key, role: Role::Selected }.pill(Side::A, self.rect.width / 2.0);
         let half = pill.width() / 2.0;
-        let x = clamp(area.center_x(), self.rect.x + half, self.rect.right() - half);
+        let x = keep_inside(area.center_x(), pill.width(), self.rect.x..=self.rect.right());
         let leader_x = (area.center_x() - LEADER_STROKE / 2.0).round();
         pen.rect(leader_x, area.bottom(), LEADER_STROKE, y - area.bottom(), theme.ink);
         pill.draw(pen, (x, y));

@@ -7,6 +7,7 @@ use crate::{
         geometry::{Rect, clamp},
         number,
         pen::Pen,
+        placement::Space,
         scene::{Font, fast_round},
         side::Side,
     },
@@ -273,6 +274,20 @@ impl Plot<'_> {
     /// The part of a bar between two y coordinates.
     pub fn bar_rect(&self, bar_index: usize, top: f64, bottom: f64) -> Rect {
         Rect::new(fast_round(self.center_x(bar_index) - self.bar_width / 2.0), top, self.bar_width, bottom - top)
+    }
+
+    pub fn whole_bar(&self, bar_index: usize) -> Rect {
+        self.bar_rect(bar_index, self.bar_top(&self.bars[bar_index]), self.baseline)
+    }
+
+    /// The room for labels, from the top margin down, with the bars in it.
+    pub fn space(&self) -> Space {
+        let top = self.top - MARGIN_TOP;
+        let mut space = Space::new(Rect::new(self.left, top, self.right - self.left, self.baseline - top));
+        for index in 0..self.bars.len() {
+            space.reserve(self.whole_bar(index));
+        }
+        space
     }
 
     /// The keys of a bar that get their own segment, heaviest first. With thin bars or many keys, only the hot keys and the topic's five

@@ -4,9 +4,10 @@ use alloc::vec;
 
 use super::layout::{MARGIN_TOP, MIN_SEGMENT_HEIGHT, Plot};
 use crate::chart::{
-    geometry::{Point, clamp},
+    geometry::Point,
     marked::{MarkedKey, PILL_HEIGHT, Role},
     pen::Pen,
+    placement::keep_inside,
     state::States,
 };
 
@@ -42,7 +43,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, states: &States, named_below: Opt
 
 /// A triangle that points down, positioned by its tip.
 fn draw_pointer(pen: &mut Pen, (x, y): Point) {
-    let x = clamp(x, RADIUS, pen.look.width - RADIUS);
+    let x = keep_inside(x, 2.0 * RADIUS, 0.0..=pen.look.width);
     pen.polygon(vec![(x, y), (x - RADIUS, y - RADIUS - 1.0), (x + RADIUS, y - RADIUS - 1.0)], pen.theme.ink, 1.0);
 }
 
@@ -59,7 +60,7 @@ fn draw_flag(pen: &mut Pen, plot: &Plot, marked: MarkedKey, index: usize, bar_to
         pen.hline(x.min(center_x), x.max(center_x), bar_top + 0.5, 1.0, pen.theme.ink);
         return pill.draw(pen, (center_x, bar_top + 1.0 - PILL_HEIGHT / 2.0));
     }
-    let center_x = clamp(x, plot.left + pill.width() / 2.0, plot.right - pill.width() / 2.0);
+    let center_x = keep_inside(x, pill.width(), plot.left..=plot.right);
     pill.draw(pen, (center_x, tip - RADIUS - PILL_HEIGHT / 2.0));
     draw_pointer(pen, (x, tip));
 }

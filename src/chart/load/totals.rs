@@ -6,9 +6,10 @@ use alloc::{string::String, vec::Vec};
 use super::layout::{MIN_DETAILED_BAR_WIDTH, Plot, Style};
 use crate::{
     chart::{
-        geometry::{Point, clamp},
+        geometry::{Point, Rect},
         number,
         pen::Pen,
+        placement::{self, Space},
         scene::Font,
     },
     order::descending,
@@ -23,9 +24,8 @@ const EMPTY_BAR_HEIGHT: f64 = 2.0;
 
 // When only the busiest bars are labelled:
 const MAX_SPARSE_LABELS: usize = 3;
-const MIN_SPARSE_DISTANCE: f64 = 44.0;
-/// How far the centre of a label may be beyond the plot on the right.
-const MAX_CENTER_OVERHANG: f64 = 20.0;
+/// How far a label may extend beyond the plot on the right.
+const MAX_OVERHANG: f64 = 20.0;
 /// Within this vertical distance of the mean, a label must end before the mean's own label in the right margin.
 const MEAN_LABEL_CLEARANCE: f64 = 22.0;
 const MAX_OVERHANG_NEAR_MEAN: f64 = 6.0;
@@ -56,7 +56,16 @@ struct Labelling {
     label_count: usize,
 }
 
-pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
+/// The index and the label's box of each bar that has a label.
+pub(super) struct Totals(Vec<(usize, Rect)>);
+
+impl Totals {
+    pub fn top_of(&self, bar_index: usize) -> Option<f64> {
+        self.0.iter().find(|(index, _)| *index == bar_index).map(|(_, label)| label.y)
+    }
+}
+
+pub(super) fn draw(pen: &mut Pen, plot: &Plot, space: &mut Space) -> Totals {
     let (labels, bars) = (&pen.look.labels, &plot.load.bars);
     let Labelling { format, label_count } = choose_labelling(plot, labels);
     let is_sparse = label_count < bars.len();
@@ -66,7 +75,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
             .enumerate()
             .map(|(index, bar)| if plot.hot_bar == Some(index) { u64::MAX } else { (bar.share * SORT_SCALE) as u64 }),
     );
-    let mut label_xs: Vec<f64> = Vec::new();
+    let mut placed = Vec::new();
     for index in busiest_first.into_iter().take(label_count).map(|index| index as usize) {
         let bar = &bars[index];
         let text = format.text(bar.share, labels);
@@ -75,22 +84,30 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot) {
         let y = bar_top - LABEL_OFFSET;
         if is_sparse {
             x = keep_inside(plot, (x, y), &text);
-            let min_distance = MIN_SPARSE_DISTANCE.max(Font::MEDIUM.text_width(&text) + MIN_LABEL_GAP);
-            if bar.share <= 0.0 || label_xs.iter().any(|label_x| (label_x - x).abs() < min_distance) {
+        }
+        let label = if plot.hot_bar == Some(index) {
+            draw_hot_label(pen, plot, (x, bar_top), &text)
+        } else {
+            let label = Rect::centered((x, y), Font::STRONG.text_width(&text) + MIN_LABEL_GAP, LABEL_HEIGHT);
+            if is_sparse && (bar.share <= 0.0 || !space.is_clear(label)) {
                 continue;
             }
-            label_xs.push(x);
-        }
-        if plot.hot_bar == Some(index) {
-            draw_hot_label(pen, plot, (x, bar_top), &text);
-            continue;
-        }
-        let is_on_mean_line = (y - plot.mean_y()).abs() < MEAN_LINE_CLEARANCE;
-        if is_on_mean_line && plot.bar_width > MIN_DETAILED_BAR_WIDTH {
-            pen.fill_rect(plot.bar_rect(index, y - LABEL_HEIGHT / 2.0, y + LABEL_HEIGHT / 2.0), pen.theme.surface);
-        }
-        pen.text_centered((x, y), Font::STRONG, if bar.share > 0.0 { pen.theme.ink } else { pen.theme.ink3 }, &text);
+            draw_label(pen, plot, index, (x, y), &text);
+            label
+        };
+        space.reserve(label);
+        placed.push((index, label));
     }
+    Totals(placed)
+}
+
+fn draw_label(pen: &mut Pen, plot: &Plot, index: usize, (x, y): Point, text: &str) {
+    let is_on_mean_line = (y - plot.mean_y()).abs() < MEAN_LINE_CLEARANCE;
+    if is_on_mean_line && plot.bar_width > MIN_DETAILED_BAR_WIDTH {
+        pen.fill_rect(plot.bar_rect(index, y - LABEL_HEIGHT / 2.0, y + LABEL_HEIGHT / 2.0), pen.theme.surface);
+    }
+    let color = if plot.load.bars[index].share > 0.0 { pen.theme.ink } else { pen.theme.ink3 };
+    pen.text_centered((x, y), Font::STRONG, color, text);
 }
 
 /// Dropping the percent sign is preferred to dropping labels, if the y axis shows the unit.
@@ -113,34 +130,33 @@ fn choose_labelling(plot: &Plot, labels: &Labels) -> Labelling {
 
 /// Shifts a label's centre horizontally, away from the y axis and from the mean's label.
 fn keep_inside(plot: &Plot, (x, y): Point, text: &str) -> f64 {
-    if plot.style == Style::Pair {
-        let half_width = Font::MEDIUM.text_width(text) / 2.0;
-        return clamp(x, plot.left + half_width, plot.right - half_width);
-    }
-
-    let half_width = Font::STRONG.text_width(text) / 2.0;
-    let is_near_mean = (y - plot.mean_y()).abs() < MEAN_LABEL_CLEARANCE;
-    let max_x =
-        if is_near_mean { plot.right + MAX_OVERHANG_NEAR_MEAN - half_width } else { plot.right + MAX_CENTER_OVERHANG };
-    clamp(x, plot.left + half_width, max_x)
+    let overhang = match plot.style {
+        Style::Pair | Style::Small => 0.0,
+        Style::Axes if (y - plot.mean_y()).abs() < MEAN_LABEL_CLEARANCE => MAX_OVERHANG_NEAR_MEAN,
+        Style::Axes => MAX_OVERHANG,
+    };
+    placement::keep_inside(x, Font::MEDIUM.text_width(text), plot.left..=plot.right + overhang)
 }
 
-/// The warning triangle is left of the text if both fit above the bar, and otherwise above the text.
-fn draw_hot_label(pen: &mut Pen, plot: &Plot, (x, bar_top): Point, text: &str) {
+/// The warning triangle is left of the text if both fit above the bar, and otherwise above the text. Returns their box.
+fn draw_hot_label(pen: &mut Pen, plot: &Plot, (x, bar_top): Point, text: &str) -> Rect {
     const INLINE_ICON_WIDTH: f64 = 20.0;
     const INLINE_ICON_SIZE: f64 = 13.0;
     const STACKED_ICON_SIZE: f64 = 11.0;
     let (color, width) = (pen.theme.off, Font::LARGE.text_width(text));
+    let above_bar = |width: f64, height: f64| Rect::new(x - width / 2.0, bar_top - height, width, height);
     if width + INLINE_ICON_WIDTH <= plot.pitch {
         // The text moves right, so that it and the icon are centred together.
         let text_center = (x + 9.0, bar_top - 13.0);
         let icon_base = (x - width / 2.0 - 2.0, bar_top - 7.0);
         pen.text_centered(text_center, Font::LARGE, color, text);
         pen.triangle(icon_base, INLINE_ICON_SIZE, color);
+        above_bar(width + INLINE_ICON_WIDTH, bar_top - icon_base.1 + INLINE_ICON_SIZE)
     } else {
         let text_center = (x, bar_top - 10.0);
         let icon_base = (x, bar_top - 19.0);
         pen.text_centered(text_center, Font::MEDIUM, color, text);
         pen.triangle(icon_base, STACKED_ICON_SIZE, color);
+        above_bar(Font::MEDIUM.text_width(text), bar_top - icon_base.1 + STACKED_ICON_SIZE)
     }
 }

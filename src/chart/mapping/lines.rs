@@ -124,7 +124,7 @@ fn stroke_width(lanes: &Lanes, report: &Report, line: &Line) -> f64 {
     if line.emphasis == Emphasis::Typed {
         stroke = TYPED_STROKE;
     }
-    if line.is_yours() || line.emphasis == Emphasis::Typed {
+    if line.is_own() {
         stroke *= mark_scale(lanes);
     } else if lanes.is_small || line.emphasis == Emphasis::Example {
         stroke = THIN_STROKE;

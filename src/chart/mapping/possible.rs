@@ -17,11 +17,7 @@ use crate::{
         theme::Rgb,
     },
     order::OrderBy,
-    report::{
-        KeyRow, Report,
-        kind::PlacementKind,
-        possible::{Pairs, spread},
-    },
+    report::{KeyRow, Report, kind::PlacementKind, possible::Pairs, sample::spread},
     text::labels::fill,
 };
 

@@ -5,11 +5,12 @@ use alloc::string::ToString;
 
 use crate::{
     chart::{
-        geometry::{Rect, clamp},
+        geometry::Rect,
         hit::{FIRST_KEYBOARD_ROW, Layer},
         key_labels,
         marked::{MarkedKey, PILL_HEIGHT, Role},
         pen::Pen,
+        placement::keep_inside,
         scene::Font,
         side::Side,
         state::States,
@@ -80,7 +81,7 @@ impl Strip {
 
     /// The centre of a label of this width: that of the key's cell, shifted to stay inside the chart.
     fn label_x(&self, width: f64) -> f64 {
-        clamp(self.cell(self.key_partition).center_x(), width / 2.0, self.rect.width - width / 2.0)
+        keep_inside(self.cell(self.key_partition).center_x(), width, 0.0..=self.rect.width)
     }
 
     fn draw_cells(&self, pen: &mut Pen, states: &States) {

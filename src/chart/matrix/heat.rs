@@ -24,6 +24,7 @@ use crate::{
         hit::{FIRST_KEYBOARD_ROW, Layer},
         number,
         pen::Pen,
+        placement::Space,
         scene::Font,
         side::Side,
         state::{State, States},
@@ -284,15 +285,14 @@ fn draw_titles(pen: &mut Pen, report: &Report) {
 
 fn draw_partition_labels(pen: &mut Pen, plot: &Plot, report: &Report) {
     let color = pen.theme.ink2;
-    let mut previous_right = f64::NEG_INFINITY;
+    let mut space = Space::new(Rect::new(0.0, 0.0, pen.look.width, pen.look.height));
     for first in plot.columns.labelled_bin_starts(label_width(report, plot.columns.partitions)) {
         let text = plot.columns.label(first);
-        let half_width = Font::LABEL.text_width(&text) / 2.0;
-        let x = clamp(plot.tile(0, first).center_x(), half_width, (pen.look.width - half_width).max(half_width));
+        let label = space.line_at((plot.tile(0, first).center_x(), COLUMN_LABEL_Y), Font::LABEL.text_width(&text));
         // Shifting the last label into the chart can make it overlap the previous one.
-        if x - half_width > previous_right {
-            pen.text_centered((x, COLUMN_LABEL_Y), Font::LABEL, color, &text);
-            previous_right = x + half_width;
+        if space.is_clear(label) {
+            pen.text_centered(label.center(), Font::LABEL, color, &text);
+            space.reserve(label);
         }
     }
     for first in plot.rows.labelled_bin_starts(MIN_ROW_LABEL_PITCH) {

@@ -70,12 +70,12 @@ impl Names<'_> {
             let markers = self.marker_xs.iter().filter(|x| (left..right).contains(x)).count();
             for y in marks.iter().flat_map(|mark| [mark.y - GAP - HEIGHT, mark.bottom() + GAP]) {
                 let rect = Rect::new(x, clamp(y, area.y - GAP, area.bottom() - HEIGHT), width, HEIGHT);
-                if self.placed.iter().any(|name| overlaps(*name, rect)) {
+                if self.placed.iter().any(|name| name.overlaps(rect)) {
                     continue;
                 }
                 let leader = leader(rect, line);
-                let covered = marks.iter().filter(|mark| overlaps(**mark, rect)).count()
-                    + self.placed.iter().filter(|name| overlaps(**name, leader)).count();
+                let covered = marks.iter().filter(|mark| mark.overlaps(rect)).count()
+                    + self.placed.iter().filter(|name| name.overlaps(leader)).count();
                 let is_wrong_side = (leader.y > rect.y) != (side == Side::Above);
                 let cost = leader.height + WRONG_SIDE_COST * f64::from(is_wrong_side);
                 candidates.push((cost + OVERLAP_COST * covered as f64 + MARKER_COST * markers as f64, rect));
@@ -107,8 +107,4 @@ fn bounds(line: &[Point], left: f64, right: f64) -> Rect {
     let at = |x, y| Rect::new(x, y, 0.0, 0.0);
     let ends = at(left, y_at(line, left)).union(at(right, y_at(line, right)));
     line.iter().filter(|(x, _)| (left..right).contains(x)).fold(ends, |all, &(x, y)| all.union(at(x, y)))
-}
-
-fn overlaps(a: Rect, b: Rect) -> bool {
-    a.x < b.right() && b.x < a.right() && a.y < b.bottom() && b.y < a.bottom()
 }

@@ -10,6 +10,7 @@ use crate::{
         geometry::{Rect, clamp},
         hit::Layer,
         pen::Pen,
+        placement::keep_inside,
         scene::Font,
         state::States,
     },
@@ -85,7 +86,7 @@ fn draw_card(pen: &mut Pen, row: Rect, x: f64, key: &RedisKey, stems: &[f64]) ->
     let slot = format!("{} {}", pen.look.labels.slot(), key.slot);
     let width = key_width.max(Font::MEDIUM.text_width(&slot)) + 2.0 * PADDING;
     let reach = width / 2.0 - PADDING;
-    let centers = [x, x - reach, x + reach].map(|center| clamp(center, width / 2.0, row.width - width / 2.0));
+    let centers = [x, x - reach, x + reach].map(|center| keep_inside(center, width, 0.0..=row.width));
     let covered = |center: &f64| stems.iter().filter(|stem| (*stem - center).abs() < width / 2.0 + PADDING).count();
     let center = centers.into_iter().min_by_key(covered).unwrap_or(x);
     let card = Rect::centered((center, row.center_y()), width, CARD_HEIGHT);

@@ -15,10 +15,11 @@ use super::{
 };
 use crate::{
     chart::{
-        geometry::{Point, Rect, clamp, curve_with},
+        geometry::{Point, Rect, curve_with},
         hit::{Layer, Shape},
         number,
         pen::{Pen, SHORT_MISMATCH_DASH},
+        placement::Space,
         scene::Font,
         state::States,
     },
@@ -264,17 +265,21 @@ fn draw_disc(pen: &mut Pen, axis: &Axis, row: Rect, slot: u16, keys: u32) -> Rec
 fn draw_member_labels(pen: &mut Pen, axis: &Axis, members: &[&GroupMember], y: f64) {
     let shorten = |label| distinct::shorten(label, members.iter().map(|member| &*member.label), MAX_LABEL_COLUMNS);
     let labels: Vec<_> = members.iter().map(|member| (axis.x(member.slot), shorten(&member.label))).collect();
-    let mut free_from = axis.left;
+    let mut space = Space::new(Rect::new(axis.left, 0.0, axis.right - axis.left, pen.look.height));
     for (index, (x, text)) in labels.iter().enumerate().filter(|(_, label)| !label.1.is_empty()) {
         let width = Font::KEY.text_width(text);
-        let next = labels.get(index + 1).map_or(axis.right, |next| f64::midpoint(*x, next.0) - GAP / 2.0);
-        let left = clamp((x - width / 2.0).min(next - width), free_from, axis.right - width);
-        let is_ambiguous =
-            labels.iter().any(|other| (other.0 - x).abs() > SQUARE_SIZE && (left..left + width).contains(&other.0));
-        if left >= free_from && left <= x + SQUARE_SIZE / 2.0 && !is_ambiguous {
-            pen.rect(left, y - GAP, width, 2.0 * GAP, pen.theme.surface);
-            pen.text_left((left, y), Font::KEY, pen.theme.ink2, text);
-            free_from = left + width + GAP;
+        let next = labels.get(index + 1).map_or(axis.right, |next| f64::midpoint(*x, next.0));
+        let reach = f64::midpoint(width, SQUARE_SIZE) - SQUARE_SIZE;
+        let centers = [x.min(next - f64::midpoint(width, GAP)), *x, x + reach];
+        let names_only_its_square = |place: &Rect| {
+            let is_below = |other: f64| (other - place.center_x()).abs() < width / 2.0;
+            let is_of_other = labels.iter().any(|other| (other.0 - x).abs() > SQUARE_SIZE && is_below(other.0));
+            (x - place.center_x()).abs() <= f64::midpoint(width, SQUARE_SIZE) && !is_of_other
+        };
+        let places = centers.map(|center| space.line_at((center, y), width + GAP));
+        if let Some(place) = space.claim(places.into_iter().filter(names_only_its_square)) {
+            pen.rect(place.center_x() - width / 2.0, y - GAP, width, 2.0 * GAP, pen.theme.surface);
+            pen.text_centered(place.center(), Font::KEY, pen.theme.ink2, text);
         }
     }
 }

@@ -253,33 +253,8 @@ impl FixVerifier<'_> {
         // `?` pauses when the budget runs out, and a later call resumes.
         let after =
             *MEASURE.once((scenario.data.cache(), settings), budget, work, || Ok(self.compute_metrics(fixed)))?;
-        fix.outcome = Some(Outcome { before, after });
-        fix.add_regressions(self.regressions(after));
+        fix.set_outcome(scenario, before, after);
         Ok(self.is_improvement(fix, after))
-    }
-
-    /// What is worse in `after` than without the fix.
-    fn regressions(&self, after: Metrics) -> impl Iterator<Item = Regression> {
-        let Self { scenario, before, .. } = *self;
-        let is_joined_by_key = scenario.join == Join::Keyed;
-        // A group size that the user has not given is a placeholder, so effects on the consumers are not reported.
-        let is_group_known = !scenario.is_placeholder(Setting::Consumers);
-        let is_busier = |id: TopicId| is_clearly_lower(before.busiest[id.index()], after.busiest[id.index()]);
-        let is_any_partition_busier = is_busier(TopicId::A) || is_busier(TopicId::B);
-        let starts_splitting_keys = before.split == 0 && after.split > 0;
-        let is_consumer_busier = is_clearly_lower(before.busiest_consumer, after.busiest_consumer);
-        // An unknown share (`None`) compares as lower than any known one.
-        let worse = [
-            (Regression::FewerMatches, is_joined_by_key && after.matches < before.matches),
-            (Regression::MoreSkipped, after.skipped > before.skipped),
-            (Regression::LoadA, is_busier(TopicId::A)),
-            (Regression::LoadB, is_busier(TopicId::B) && !scenario.is_single()),
-            (Regression::SplitConsumers, is_group_known && is_joined_by_key && starts_splitting_keys),
-            (Regression::MoreIdle, is_group_known && after.idle > before.idle),
-            // A busier partition already explains a busier consumer.
-            (Regression::ConsumerLoad, is_group_known && is_consumer_busier && !is_any_partition_busier),
-        ];
-        worse.into_iter().filter_map(|(regression, is_worse)| is_worse.then_some(regression))
     }
 
     /// Whether the metric that a fix targets improves. Fixes that target no metric pass, since [`check_settings`] has verified them.
@@ -330,6 +305,40 @@ impl FixVerifier<'_> {
         // The caller charges the estimated work to its own budget.
         Budget::unlimited(|budget| metrics_of_scenario(&fixed, budget))
     }
+}
+
+impl Fix {
+    /// Records a measurement and what gets worse in it, in place of any earlier one.
+    pub(in crate::report) fn set_outcome(&mut self, scenario: &Scenario, before: Metrics, after: Metrics) {
+        self.outcome = Some(Outcome { before, after });
+        self.risks.retain(|id| *id != Risk::NotMeasured.id());
+        // This one follows from the settings.
+        self.worsens.retain(|id| *id == Regression::KeysDiffer.id());
+        self.add_regressions(regressions(scenario, before, after));
+    }
+}
+
+/// What is worse in `after` than without the fix.
+fn regressions(scenario: &Scenario, before: Metrics, after: Metrics) -> impl Iterator<Item = Regression> {
+    let is_joined_by_key = scenario.join == Join::Keyed;
+    // A group size that the user has not given is a placeholder, so effects on the consumers are not reported.
+    let is_group_known = !scenario.is_placeholder(Setting::Consumers);
+    let is_busier = |id: TopicId| is_clearly_lower(before.busiest[id.index()], after.busiest[id.index()]);
+    let is_any_partition_busier = is_busier(TopicId::A) || is_busier(TopicId::B);
+    let starts_splitting_keys = before.split == 0 && after.split > 0;
+    let is_consumer_busier = is_clearly_lower(before.busiest_consumer, after.busiest_consumer);
+    // An unknown share (`None`) compares as lower than any known one.
+    let worse = [
+        (Regression::FewerMatches, is_joined_by_key && after.matches < before.matches),
+        (Regression::MoreSkipped, after.skipped > before.skipped),
+        (Regression::LoadA, is_busier(TopicId::A)),
+        (Regression::LoadB, is_busier(TopicId::B) && !scenario.is_single()),
+        (Regression::SplitConsumers, is_group_known && is_joined_by_key && starts_splitting_keys),
+        (Regression::MoreIdle, is_group_known && after.idle > before.idle),
+        // A busier partition already explains a busier consumer.
+        (Regression::ConsumerLoad, is_group_known && is_consumer_busier && !is_any_partition_busier),
+    ];
+    worse.into_iter().filter_map(|(regression, is_worse)| is_worse.then_some(regression))
 }
 
 /// Whether a fix is offered only if more keys match with it.

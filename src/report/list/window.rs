@@ -257,9 +257,27 @@ fn add_labels(mut rows: Vec<&mut ListedKey>, others: &[ListedKey], columns: usiz
         let name = |key: &ListedKey| side.select(&key.row.key, &key.row.key_b).clone();
         let names: Vec<_> = rows.iter().map(|key| name(key)).chain(others.iter().map(name)).collect();
         for (key, name) in rows.iter_mut().zip(&names) {
-            let width = if key.row.key_b.is_some() { columns.saturating_sub(SEPARATOR_COLUMNS) / 2 } else { columns };
             let others = names.iter().flatten().map(String::as_str);
-            key.labels.push(name.as_ref().map(|name| shorten(name, others, width.max(1))));
+            let shortened = |name: &str, width: usize| shorten(name, others.clone(), width.max(1));
+            let room = columns.saturating_sub(SEPARATOR_COLUMNS);
+            let in_other_topic = side.select(&key.row.key_b, &key.row.key).as_deref();
+            let label = name.as_deref().map(|name| match in_other_topic {
+                None if key.row.key_b.is_none() => shortened(name, columns),
+                Some(other) if other == name => shortened(name, columns),
+                // A salt in one topic: its suffix says all, and leaves the room to the key.
+                Some(other) if name.len() + other.len() > room && is_bucket(name, other) => {
+                    ["…", &name[other.len()..]].concat()
+                }
+                Some(other) if is_bucket(other, name) => {
+                    shortened(name, room.saturating_sub(other.len() - name.len() + 1))
+                }
+                _ => shortened(name, room / 2),
+            });
+            key.labels.push(label);
         }
     }
+}
+
+fn is_bucket(bucket: &str, key: &str) -> bool {
+    bucket.strip_prefix(key).and_then(|rest| rest.strip_prefix('-')).is_some_and(|number| number.parse::<u8>().is_ok())
 }

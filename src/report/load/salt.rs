@@ -6,17 +6,11 @@ use crate::{
     cache::{Budget, Job, Resumable},
     judge::balance::{Subject, is_uneven},
     report::{Fix, fix::is_clearly_lower, label, routed::SaltTrial},
-    scenario::{
-        Keyed, Scenario, Topic, TopicId,
-        keyed::{MAX_SALT, hot_rows},
-        link,
-    },
+    scenario::{Keyed, Scenario, Topic, TopicId, keyed::hot_rows, link},
 };
 
 /// If no salt leaves every partition cool, this part of the possible gain is enough.
 const NEARLY_ALL: f64 = 0.9;
-/// Salting is tried up to this many buckets of all salted keys together, since each number of buckets hashes them all.
-const MAX_BUCKETS_TRIED: usize = 80_000;
 /// A skew this close below the limit would be displayed as the limit.
 const ROUNDING: f64 = 0.005;
 
@@ -57,8 +51,7 @@ fn search(scenario: &Scenario, id: TopicId, hot_only: bool, skew: f64, budget: &
     let try_all = || {
         let trials: Vec<_> =
             topics.iter().map(|topic| SaltTrial::new(&scenario.data, topic, budget)).collect::<Resumable<_>>()?;
-        let salted_keys = trials.iter().map(SaltTrial::salted_keys).max().unwrap_or(0);
-        let max_buckets = MAX_BUCKETS_TRIED.checked_div(salted_keys).unwrap_or(0).min(MAX_SALT as usize) as u32;
+        let max_buckets = trials.iter().map(SaltTrial::max_buckets).filter(|most| *most > 0).min().unwrap_or(0);
         let skews = (2..=max_buckets).filter_map(|buckets| {
             let worst = trials.iter().try_fold(1.0, |worst, trial| Some(trial.skew(buckets)?.max(worst)))?;
             Some((buckets, worst))

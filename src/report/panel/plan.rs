@@ -338,6 +338,15 @@ fn plan_applied_edits(report: &Report, consumers: u32) -> Vec<Edit> {
     edits
 }
 
+/// The option that a fix applies; `None` for one that only sets the partition count.
+///
+/// A fix does not record its option. But it takes its kind from the option and its edits from [`edits`], so comparing both finds it.
+#[cfg(feature = "say")]
+pub(crate) fn applied_option<'a>(report: &'a Report, fix: &Fix) -> Option<&'a PlanOption> {
+    let plan = report.plan.as_ref()?;
+    plan.options.iter().find(|option| fix.kind() == option.kind().into() && edits(report, plan, option) == fix.edits)
+}
+
 /// The edits that apply an option to the scenario; none for a dedicated partition, which a scenario cannot express.
 pub(crate) fn edits(report: &Report, plan: &PlanReport, option: &PlanOption) -> Vec<Edit> {
     if option.kind() == OptionKind::DedicatedPartition {

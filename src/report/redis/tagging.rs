@@ -5,7 +5,7 @@ use alloc::{rc::Rc, string::String, sync::Arc, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    Owners,
+    Owners, RedisRow,
     families::{Plan, Profile, key_at},
     slots::SlotsByStrategy,
 };
@@ -58,7 +58,7 @@ pub struct TaggingReport {
     pub groups: u32,
     /// The number of groups whose keys are in several slots.
     pub split: u32,
-    /// The 12 heaviest groups, heaviest first.
+    /// The 12 heaviest groups, heaviest first. Equally heavy ones are sampled.
     pub rows: Vec<KeyGroup>,
     /// Up to 24 rows of linked families: first those that get a tag or ask for a choice, each kind by size. Empty with `redis.part`.
     pub families: Vec<FamilyRow>,
@@ -81,6 +81,9 @@ pub struct TaggingReport {
     pub(crate) shares_today: Vec<Option<f64>>,
     #[serde(skip)]
     pub(crate) rename: Rename,
+    /// The keys to draw if there are no groups: the heaviest, with equally heavy ones sampled.
+    #[serde(skip)]
+    pub(crate) sample: Vec<RedisRow>,
 }
 
 impl TaggingReport {
@@ -121,7 +124,7 @@ pub struct KeyGroup {
     pub keys: u32,
     /// Their slot; `None` if they have several.
     pub slot: Option<u16>,
-    /// The first 48 keys.
+    /// Up to 48 keys, evenly spaced in the order of the input.
     pub members: Vec<GroupMember>,
 }
 
@@ -229,6 +232,7 @@ impl WhatIf {
             unmatched: plan.unmatched.clone(),
             shares_today: Vec::new(),
             rename: self.rename.clone(),
+            sample: Vec::new(),
         }
     }
 

@@ -199,6 +199,9 @@ fn preview(preview: &Preview) -> Option<Sentence> {
     let share = preview.measure(Unit::Share, |report| report.load.topic(topic).busiest_share);
     let ratio = preview.measure(Unit::Ratio, |report| report.load.topic(topic).max_over_mean);
     share.after?;
-    let lead = preview.detail_with("preview.load", share, &values![fix = &*preview.fix_name]);
+    let values =
+        values![fix = &*preview.fix_name, topic = preview.voice.topic_name(preview.after.settings.topic(topic))];
+    let lead =
+        preview.detail_with(if preview.after.is_single() { "preview.load" } else { "preview.load.of" }, share, &values);
     Some(Sentence::new(lead, preview.detail("preview.ratio", ratio)))
 }

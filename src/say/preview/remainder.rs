@@ -12,7 +12,7 @@ use crate::{
         },
     },
     say::{Text, Voice, pair, panel::headline_text, topics},
-    scenario::{Panel, Setting},
+    scenario::{Panel, Setting, TopicId},
     tone::Tone,
 };
 
@@ -30,7 +30,11 @@ pub(super) fn describe(preview: &Preview) -> Text {
         let outliers = topics::outliers(after);
         introduce("preview.causes", outliers.unwrap_or_else(|| cause(after, kind)))
     });
-    let remaining = introduction(after).map(|id| introduce(id, (headline_text(after).headline)(after).lead));
+    let remaining = introduction(after).map(|id| {
+        let hotter = after.report.settings.topic(after.report.load.hotter_topic().unwrap_or(TopicId::A));
+        let introduction = after.message_with(id, &values![topic = after.topic_name(hotter)]);
+        Text::join([introduction, (headline_text(after).headline)(after).lead])
+    });
     Text::join(remaining.into_iter().chain(caused))
 }
 
@@ -67,6 +71,8 @@ fn introduction(voice: &Voice) -> Option<&'static str> {
         Panel::Plan if plan::answer(report) == PlanAnswer::Recommends(PlanAction::IncreaseCount) => {
             Some("preview.furtherStep")
         }
+        // It need not be in the topic that the fix is for.
+        Panel::Load if !report.is_single() => Some("preview.remains.in"),
         _ => Some("preview.remains"),
     }
 }

@@ -1,4 +1,4 @@
-//! The charts of keys at production sizes: no label overlaps, no two keys look alike, and the bars show the report's traffic.
+//! The charts of keys at production sizes: no label overlaps or strays from its mark, no two keys look alike, and the bars show the report's traffic.
 
 use std::{
     collections::BTreeMap,
@@ -103,6 +103,59 @@ fn assert_labels_differ(chart: Chart, report: &Report, look: &Look, case: &str) 
     }
 }
 
+/// Every key's label is on its own mark, level with it, or at the end of a line from it. Returns the number of such lines.
+fn assert_labels_are_at_their_marks(chart: Chart, report: &Report, look: &Look, case: &str) -> usize {
+    /// From a label or a mark to the end of its leader, or of a key's line.
+    const REACH: f64 = 16.0;
+    let is_near = |[left, top, right, bottom]: [f64; 4], (x, y): (f64, f64), [dx, dy]: [f64; 2]| {
+        (left - dx..=right + dx).contains(&x) && (top - dy..=bottom + dy).contains(&y)
+    };
+    let (drawn, hits) = record(chart, report, look);
+    let lines: Vec<_> =
+        drawn.iter().filter_map(|mark| if let Drawn::Ends(ends) = mark { Some(*ends) } else { None }).collect();
+    let mut leaders = 0;
+    for mark in &drawn {
+        let Drawn::Text { area: area @ [left, top, right, bottom], text, is_key: true, .. } = mark else { continue };
+        let row =
+            report.keys.rows.iter().find(|row| row.key.as_deref().is_some_and(|key| could_be(text, key))).unwrap();
+        let center = (f64::midpoint(*left, *right), f64::midpoint(*top, *bottom));
+        // A key's own region includes its label, so the label is compared with the key's partitions.
+        let partitions =
+            [("a", row.a, &report.load.a), ("b", row.b, &report.load.b)].into_iter().flat_map(|(topic, at, load)| {
+                let bar =
+                    load.bars.iter().find(|bar| at.is_some_and(|at| at <= bar.last)).map(|bar| [bar.first, bar.last]);
+                [at.map(|at| [at, at]), bar].into_iter().flatten().map(move |[partition, last]| Pick::Partition {
+                    topic,
+                    partition,
+                    last,
+                })
+            });
+        let cell = row.a.zip(row.b).map(|(a, b)| Pick::Pair { a, b }).filter(|_| chart == Chart::Matrix);
+        let marks: Vec<_> = partitions
+            .chain(cell)
+            .filter_map(|pick| hits.bounds(&pick))
+            .map(|[x, y, w, h]| [x, y, x + w, y + h])
+            .collect();
+        let is_lane = chart == Chart::Mapping && !report.is_single();
+        let is_on_mark = |point, slack| {
+            marks.iter().any(|mark| is_near(*mark, point, [if is_lane { look.width } else { slack }, slack]))
+        };
+        let is_joined = lines
+            .iter()
+            .flat_map(|&[one, other]| [[one, other], [other, one]])
+            .any(|[start, end]| is_near(*area, start, [REACH, 1.0]) && is_on_mark(end, 1.0));
+        // The strip of a single key has its label above the cell, and an open bar its keys below the plot.
+        let is_selectable_there = !is_lane && hits.at(center.0, center.1) == Some(&Pick::Key { id: row.id });
+        let is_inside = is_on_mark((*left, center.1), 1.0) && is_on_mark((*right, center.1), 1.0);
+        assert!(
+            is_inside || is_joined || is_selectable_there,
+            "{chart:?}, {case}: {text} at {area:?} is off {marks:?}"
+        );
+        leaders += usize::from(is_joined && !is_inside);
+    }
+    leaders
+}
+
 /// Whether a label is the key, with any text in place of each `…`.
 fn could_be(label: &str, key: &str) -> bool {
     let Some((head, tail)) = label.split_once('…') else { return label == key };
@@ -195,6 +248,7 @@ fn assert_legible_and_exact(report: &Report, look: &Look, case: &str) {
         if chart != Chart::Matrix || !report.is_single() {
             check(chart, report, look).unwrap_or_else(|problem| panic!("{chart:?}, {case}: {problem}"));
             assert_labels_differ(chart, report, look, case);
+            assert_labels_are_at_their_marks(chart, report, look, case);
         }
     }
     assert_load_shows_the_traffic(report, look, case);
@@ -225,6 +279,24 @@ fn many_keys_are_legible_and_their_bars_show_the_traffic() {
 #[test]
 fn a_hundred_thousand_keys_are_legible_and_their_bars_show_the_traffic() {
     for_each_case(&[100_000], assert_legible_and_exact);
+}
+
+#[test]
+fn several_hot_keys_are_each_joined_to_their_bar() {
+    let mut text = String::new();
+    for rank in 1..=2_000 {
+        writeln!(text, "tenant-{rank:04},{}", 1 + 100_000 / (rank + 2)).unwrap();
+    }
+    let table = Rc::new(rows::read(text.as_bytes()).0);
+    for fields in ["a=48&b=64", "a=64&b=100&b.client=sarama", "topics=1&a=48", "topics=1&a=200"] {
+        let (scenario, issues) = link::read_with(&format!("v1:{fields}"), Some((Rc::clone(&table), Vec::new())), None);
+        let report = report_listing(&scenario, issues, LISTED);
+        for (width, height) in SIZES {
+            let look = Look { height, ..Told("").look(Chart::Load, width) };
+            check(Chart::Load, &report, &look).unwrap();
+            assert!(assert_labels_are_at_their_marks(Chart::Load, &report, &look, fields) > 0, "{fields}, {width} px");
+        }
+    }
 }
 
 #[test]

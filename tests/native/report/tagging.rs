@@ -73,7 +73,7 @@ fn a_guessed_grouping_is_no_problem_until_a_part_is_picked() {
         ["", "redis.part=id", "redis.tags=on", "redis.tags=on&redis.part=2"].map(|fields| own(&shop(5), fields));
     assert_eq!(answers.each_ref().map(|report| report.answer.id), ["placed", "crossslot", "one-slot", "hot-tag"]);
     assert!(text(&answers[0]).contains("their MGET would fail"));
-    assert!(text(&answers[3]).starts_with("The tag {eu} would put 12 of 15 keys on one master."));
+    assert!(text(&answers[3]).starts_with("The tag {eu} would put 12 of 15 keys in one slot."));
     let parts: Vec<_> = tagging(&answers[0]).parts.iter().map(|part| (&*part.id, &*part.text)).collect();
     assert_eq!(parts, [("1", "shop"), ("2", "eu"), ("3", "cart"), ("id", "17")]);
     assert!(answers[3].link.contains("redis.tags=on&redis.part=2"));

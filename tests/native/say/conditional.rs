@@ -46,7 +46,7 @@ fn a_resize_that_the_user_did_not_describe_starts_with_if() {
         "If my-topic grows from 6 to 12 partitions, cedar can end up with a stale value."
     );
     assert_eq!(lead("panel=records&change=12"), "cedar v3 overtook v2, so the stored value is stale.");
-    assert_eq!(lead("panel=change"), "If you go from 6 partitions to 12, 1 of 5 keys moves.");
+    assert_eq!(lead("panel=change"), "If you go from 6 partitions to 12, then 1 of 5 keys moves.");
 }
 
 #[test]

@@ -152,11 +152,19 @@ fn belongs_to_headline(headline: &Sentence, fix: &SaidFix, applied: &Report) -> 
     }
 }
 
+fn with_buckets(fix: &SaidFix, buckets: u32) -> SaidFix {
+    let mut fix = fix.clone();
+    for [_, value] in fix.set.iter_mut().filter(|[field, _]| field.split('.').nth(1) == Some("salt")) {
+        *value = buckets.to_string();
+    }
+    fix
+}
+
 #[test]
 fn every_preview_tells_the_verdict_after_apply() {
     let (words, mut runner) = (Words::of(Lang::En), TestRunner::deterministic());
     let (mut failures, mut seen) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
-    let mut conditional = 0;
+    let (mut conditional, mut slid) = (0, 0);
     for _ in 0..500 {
         let link = scenarios().new_tree(&mut runner).unwrap().current();
         let before = open(&link);
@@ -173,13 +181,28 @@ fn every_preview_tells_the_verdict_after_apply() {
             if !broken.is_empty() {
                 failures.push(format!("{broken:?}: {link}\n  {}. {}\n  {}", fix.title, fix.not, preview.plain()));
             }
+            // The preview's slider gives a salt any number of buckets.
+            for _ in 0..if fix.title.starts_with("Salt") { 3 } else { 0 } {
+                let buckets = (2..=64_u32).new_tree(&mut runner).unwrap().current();
+                let fix = with_buckets(fix, buckets);
+                let applied = apply(&before, &fix.set);
+                let preview = voice.preview(&applied, &fix.id);
+                let broken = broken_promises(&before, &fix, &preview, &applied);
+                if !broken.is_empty() {
+                    failures.push(format!("{broken:?} with {buckets} buckets: {link}\n  {}", preview.plain()));
+                }
+                slid += 1;
+            }
             seen.entry(before.settings.topics).or_default().insert(claim(&preview));
             conditional += usize::from(preview.lead.plain().starts_with("If "));
         }
     }
     assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
     let has_both_verdicts = (1..=5).all(|topics| seen.get(&topics).is_some_and(|claims| claims.len() == 2));
-    assert!(has_both_verdicts && conditional > 20, "too little was tested: {seen:?}, {conditional}");
+    assert!(
+        has_both_verdicts && conditional > 20 && slid > 200,
+        "too little was tested: {seen:?}, {conditional}, {slid}"
+    );
 }
 
 /// The first fix of a link, and its preview.
@@ -198,6 +221,17 @@ fn a_fix_of_two_topics_names_the_third() {
     assert!(preview.starts_with("With this fix, payments would not be co-partitioned with the other 2"), "{preview}");
     assert!(preview.contains("payments (librdkafka"), "{preview}");
     assert!(fix.not.contains("payments is still not co-partitioned"), "{}", fix.not);
+}
+
+#[test]
+fn a_salt_of_two_topics_names_the_topic_of_each_share() {
+    let before = open(&format!("{HOT_KEY}&topics=2&b=12&b.name=refunds&b.client=java&join=keyed&panel=load"));
+    let voice = Voice::new(&before, &Words::of(Lang::En));
+    let verdict = voice.verdict();
+    let salt = verdict.fixes.iter().find(|fix| fix.title.starts_with("Salt")).unwrap();
+    let preview = voice.preview(&apply(&before, &with_buckets(salt, 2).set), &salt.id).plain();
+    assert!(preview.starts_with("With salting, the busiest partition of refunds would have"), "{preview}");
+    assert!(preview.contains("A problem would remain in refunds. "), "{preview}");
 }
 
 #[test]

@@ -2,13 +2,13 @@
 
 use alloc::vec::Vec;
 
-use super::layout::{Emphasis, Line};
+use super::layout::Line;
 use crate::{
     chart::{
         mapping::lanes::Lanes,
+        placement::{capacity, spread},
         scene::to_units,
         side::Side,
-        spread::{capacity, spread},
     },
     order::OrderBy,
 };
@@ -54,8 +54,7 @@ pub(super) fn place_callouts(lanes: &Lanes, key_lines: &mut [Line]) {
 /// The indices of up to `room` lines: the user's own keys, then the heaviest matches and mismatches.
 fn choose(key_lines: &[Line], side: Side, room: usize) -> Vec<usize> {
     let placed = (0..key_lines.len()).filter(|&index| key_lines[index].partitions[side].is_some());
-    let is_own = |&index: &usize| key_lines[index].is_yours() || key_lines[index].emphasis == Emphasis::Typed;
-    let (mut named, others): (Vec<_>, Vec<_>) = placed.partition(is_own);
+    let (mut named, others): (Vec<_>, Vec<_>) = placed.partition(|&index| key_lines[index].is_own());
     named.truncate(room);
     let (matches, mismatches): (Vec<usize>, Vec<_>) = others.iter().partition(|&&index| key_lines[index].is_match());
     let labels = (room - named.len()).min(others.len());

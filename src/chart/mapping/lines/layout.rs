@@ -94,6 +94,11 @@ impl<'a> Line<'a> {
         self.key.id == YourKey::ID
     }
 
+    /// Whether the user typed it. Such keys are labelled before an example's.
+    pub fn is_own(&self) -> bool {
+        self.is_yours() || self.emphasis == Emphasis::Typed
+    }
+
     /// For a stub, the side that has a partition.
     pub fn stub_side(&self) -> Option<Side> {
         Side::BOTH.into_iter().find(|side| self.partitions[side.opposite()].is_none())
@@ -175,7 +180,17 @@ fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mu
     let matches = in_lane[Side::A].iter().filter(|&&index| key_lines[index].is_match()).count();
     let fullest = in_lane[Side::A].len().max(in_lane[Side::B].len());
     // A match has the same row on both sides, so that its line is horizontal.
-    let named_matches = if fullest > max_rows { quota.take(max_rows - 1, matches, fullest) } else { matches };
+    let named_matches = if fullest > max_rows {
+        let own = |side: Side, is_match: bool| {
+            let lines = in_lane[side].iter().map(|&index| &key_lines[index]);
+            lines.filter(|line| line.is_own() && line.is_match() == is_match).count()
+        };
+        let rows = max_rows - 1;
+        let left_by_own = rows.saturating_sub(own(Side::A, false).max(own(Side::B, false)));
+        quota.take(rows, matches, fullest).min(left_by_own).max(own(Side::A, true).min(rows))
+    } else {
+        matches
+    };
     for side in Side::BOTH {
         let rows = if matches > 0 { fullest } else { in_lane[side].len() }.clamp(1, max_rows);
         let has_overflow = in_lane[side].len() > rows || named_matches < matches;

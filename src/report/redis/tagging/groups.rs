@@ -6,13 +6,14 @@ use core::{cmp::Reverse, ops::Range};
 use super::{Listing, Rename, Selector};
 use crate::{
     cache::{Budget, Job, Resumable},
-    order::tree_of,
+    order::{OrderBy, tree_of},
     redis::Slot,
     report::redis::{
         counter::Counter,
         families::{COST_PER_KEY, Tag, key_at},
         slots::SlotsByStrategy,
     },
+    report::sample,
     scenario::{Table, tagging::BareKey},
 };
 
@@ -39,7 +40,7 @@ pub(super) struct Groups {
     pub listed: Vec<u32>,
     /// For each row of the [`Listing`], its number of groups and the heaviest.
     pub by_listed_row: Vec<(u32, Option<u32>)>,
-    /// The first rows of each group in either list.
+    /// A sample of the rows of each group in either list.
     pub members: BTreeMap<u32, Vec<u32>>,
 }
 
@@ -80,7 +81,13 @@ impl Groups {
 
     fn list(&mut self, listing: Option<&Listing>) {
         self.shared = self.counter.shared();
-        self.listed = self.counter.heaviest(LISTED_GROUPS, 2);
+        let weight = |group: u32| self.counter.groups[group as usize].weight;
+        let least = self.counter.heaviest(LISTED_GROUPS, 2).last().map_or(0, |group| weight(*group));
+        let all = (0..).zip(&self.counter.groups).filter(|(_, group)| group.keys > 1 && group.weight >= least);
+        let (mut heavy, ties): (Vec<u32>, Vec<_>) =
+            all.map(|(index, _)| index).partition(|index| weight(*index) > least);
+        heavy.order_by_key(|group| Reverse(weight(*group)));
+        self.listed = sample::heaviest(&[heavy, ties].concat(), weight, LISTED_GROUPS);
         let rows = listing.map_or(&[][..], |listing| &listing.rows);
         let families =
             rows.iter().enumerate().flat_map(|(index, row)| row.families.iter().map(move |family| (*family, index)));
@@ -100,10 +107,13 @@ impl Groups {
         self.members = wanted.map(|group| (group, Vec::new())).collect();
         self.by_listed_row = by_row;
         for (row, found) in (0..).zip(&self.of_row) {
-            let members = found.as_ref().and_then(|(group, _)| self.members.get_mut(group));
-            if let Some(members) = members.filter(|members| members.len() < LISTED_MEMBERS) {
+            if let Some(members) = found.as_ref().and_then(|(group, _)| self.members.get_mut(group)) {
                 members.push(row);
             }
+        }
+        for members in self.members.values_mut() {
+            let sampled = (0..members.len()).filter(|index| sample::is_sampled(*index, members.len(), LISTED_MEMBERS));
+            *members = sampled.map(|index| members[index]).collect();
         }
     }
 }

@@ -178,7 +178,9 @@ fn co_location_cause(voice: &Voice) -> Text {
     let split_by_assignor = group.lined_up_parted;
     if split_keys > split_by_assignor {
         // Some split keys have different partition numbers in the two topics, which is not the assignor's fault.
-        voice.count_if_any("say.consumers.apart", split_keys - split_by_assignor)
+        let (split, mismatched) = (split_keys - split_by_assignor, voice.report.alignment.mismatched_keys());
+        let id = if split < mismatched { "say.consumers.apart.some" } else { "say.consumers.apart" };
+        voice.plural_message(id, &values![n = split, m = mismatched], split)
     } else if assignor_splits_partition_numbers {
         split_numbers(voice)
     } else if group.charted.connects_keys {

@@ -173,6 +173,7 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
     let id = match skew {
         Skew::Even if voice.report.load.has_only_patterns() => "say.load.even.pattern",
         Skew::Even => "say.load.even",
+        Skew::HotKey if load.has_constant_key() => "say.load.constant",
         // "Each has more than a partition's average load. …"
         Skew::HotKey if load.hot_keys.len() > 1 => "say.load.hot-keys",
         // In place of the ratio: "Other keys bring partition {partition} of {topic} to {busiest} …"

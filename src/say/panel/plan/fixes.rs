@@ -12,7 +12,7 @@ use crate::{
     report::{
         Fix,
         kind::OptionKind,
-        panel::plan::{edits, join_fix},
+        panel::plan::{applied_option, edits, join_fix},
         plan::{EPSILON, Follower, PlanOption, PlanReport},
     },
     say::{SaidFix, Text, assumed, fix},
@@ -21,21 +21,11 @@ use crate::{
 
 /// The title, instructions and risks of one of the plan's fixes.
 pub(super) fn describe(messages: &PlanMessages, fix: &Fix) -> SaidFix {
-    match applied_option(messages, fix) {
+    match applied_option(messages.voice.report, fix) {
         Some(option) => describe_option(messages, fix, option),
         None if join_fix(messages.voice.report) == Some(fix) => fix::describe(messages.voice, fix),
         None => describe_partition_count(messages, fix),
     }
-}
-
-/// The option that a fix applies; `None` for the fix that only sets the partition count.
-///
-/// A fix does not record its option. But it takes its kind from the option and its edits from [`edits`], so comparing both finds it.
-fn applied_option<'a>(messages: &PlanMessages<'a>, fix: &Fix) -> Option<&'a PlanOption> {
-    let PlanMessages { voice, plan, .. } = *messages;
-    plan.options
-        .iter()
-        .find(|option| fix.kind() == option.kind().into() && edits(voice.report, plan, option) == fix.edits)
 }
 
 /// The text of an alternative to more partitions.

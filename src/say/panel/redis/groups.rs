@@ -4,7 +4,7 @@ use alloc::string::ToString;
 
 use crate::{
     report::redis::TaggingReport,
-    say::{Sentence, Text, Voice},
+    say::{Sentence, Text, Voice, ranges::number_or_dash},
 };
 
 /// Whether the groups are each in one slot; `None` if no keys share the part.
@@ -12,7 +12,8 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     let tagging = voice.report.redis.tagging.as_deref()?;
     let &TaggingReport { groups, split, .. } = tagging;
     // A split group may be too light to be listed.
-    let example = tagging.rows.iter().find(|group| group.slot.is_none() == (split > 0));
+    let mut charted_first = voice.report.charted_groups().into_iter().chain(&tagging.rows);
+    let example = charted_first.find(|group| group.slot.is_none() == (split > 0));
     let (lead, rest) = match (tagging.renamed > 0, split) {
         _ if groups == 0 => return None,
         (true, 0) => ("groups.together.would", "groups.together.would.rest"),
@@ -42,7 +43,10 @@ pub(super) fn hot_tag(voice: &Voice) -> Option<Sentence> {
         n = tag.keys,
         m = redis.input_keys(),
         share = voice.percent(tag.share),
-        slot = tag.slot.to_string()
+        slot = tag.slot.to_string(),
+        master = number_or_dash(tag.master),
+        masterShare = voice.percent(tag.master.and_then(|master| redis.masters.get(usize::from(master))?.share)),
+        of = super::headline::unit(voice)
     ];
     let lead = if redis.is_weighted() { "groups.hot.traffic" } else { "groups.hot" };
     Some(Sentence::new(voice.message_with(lead, &values), voice.message_with("groups.hot.rest", &values)))
