@@ -10,8 +10,7 @@ use crate::{
         placement::{LINE_HEIGHT, Space},
         scene::Font,
     },
-    judge::balance::HOT,
-    report::Report,
+    report::{Report, load::HOT},
     text::labels::fill,
 };
 

@@ -99,6 +99,7 @@ export class View {
     figure(language: Language, picture: string): string;
     forgetBefore(): void;
     formatFor(topic: string, client: string): string | undefined;
+    goal(language: Language): string | undefined;
     hit(chart: string, x: number, y: number): string | undefined;
     keyLabel(id: number): string | undefined;
     keys(query: KeyQuery): KeyWindow;
@@ -132,7 +133,9 @@ export class View {
     topicPattern(): string | undefined;
     usualValues(language: Language, field: string): string[];
     valueName(language: Language, field: string, value: string): string;
+    ways(language: Language, after: View): Way[];
     why(language: Language, draft: string, key?: number | null): SaidWhy | undefined;
+    readonly maxSaltBuckets: number;
     readonly takesAssumed: boolean;
 }
 
@@ -1456,6 +1459,13 @@ export interface Verdict {
     id: string;
     lights: Light[];
     fixes: Fix[];
+}
+
+export interface Way {
+    fix: SaidFix;
+    result: string;
+    risks: string[];
+    isCostly: boolean;
 }
 
 export interface WhyBranch {

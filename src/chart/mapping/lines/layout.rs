@@ -182,8 +182,8 @@ fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mu
     // A match has the same row on both sides, so that its line is horizontal.
     let named_matches = if fullest > max_rows {
         let own = |side: Side, is_match: bool| {
-            let lines = in_lane[side].iter().map(|&index| &key_lines[index]);
-            lines.filter(|line| line.is_own() && line.is_match() == is_match).count()
+            let ends = in_lane[side].iter().map(|&index| &key_lines[index]);
+            ends.filter(|line| line.is_own() && line.is_match() == is_match).count()
         };
         let rows = max_rows - 1;
         let left_by_own = rows.saturating_sub(own(Side::A, false).max(own(Side::B, false)));
