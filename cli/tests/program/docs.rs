@@ -2,12 +2,15 @@
 //!
 //! Expected output has stdout and stderr merged. A line `...` matches any lines, `[..]` matches within a line, and a failure ends with
 //! `[exit N]`. `BLESS=1` rewrites the blocks.
+//!
+//! The `sh` blocks of the README and the guides show no output, so their `copartition` lines only have to succeed without a warning.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs};
 
 use snapbox::{Assert, Data, filter::NormalizeToExpected};
+use tempfile::TempDir;
 
 use crate::root;
 
@@ -40,14 +43,41 @@ fn replay(block: &str, folder: &Path) -> String {
     replayed
 }
 
-#[test]
-fn console_examples_print_what_they_show() {
-    let files = |folder| fs::read_dir(root().join(folder)).unwrap().map(|entry| entry.unwrap().path());
+fn files(folder: &str) -> Vec<PathBuf> {
+    fs::read_dir(root().join(folder)).unwrap().map(|entry| entry.unwrap().path()).collect()
+}
+
+fn copy_of_samples() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     for sample in files("docs/samples") {
         fs::copy(&sample, folder.path().join(sample.file_name().unwrap())).unwrap();
     }
-    let pages = files("docs").filter(|path| path.extension().is_some_and(|extension| extension == "md"));
+    folder
+}
+
+#[test]
+fn commands_in_the_readme_and_the_guides_succeed_without_a_warning() {
+    let folder = copy_of_samples();
+    for page in ["README.md", "docs/guide.md", "docs/guide.id.md"] {
+        let text = fs::read_to_string(root().join(page)).unwrap();
+        let blocks = text.split("```sh\n").skip(1).map(|part| part.split_once("```").unwrap().0);
+        // `inspect` needs a cluster.
+        let commands: Vec<&str> = blocks
+            .flat_map(str::lines)
+            .filter(|line| line.starts_with("copartition ") && !line.starts_with("copartition inspect "))
+            .collect();
+        assert!(!commands.is_empty(), "no commands were found in {page}");
+        for command in commands {
+            let output = shell(command, folder.path());
+            assert!(!output.contains("[exit ") && !output.contains("warning:"), "{page}: {command}\n{output}");
+        }
+    }
+}
+
+#[test]
+fn console_examples_print_what_they_show() {
+    let folder = copy_of_samples();
+    let pages = files("docs").into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "md"));
     let mut blocks = 0;
     for page in pages.chain([root().join("README.md")]) {
         let text = fs::read_to_string(&page).unwrap();
