@@ -1,4 +1,6 @@
 //! Applies sampled records to a scenario: they fill in the settings that are open, and replace no other.
+//!
+//! The page applies records by these rules too.
 
 use alloc::{
     format,

@@ -2,6 +2,8 @@
 //!
 //! A row without a share keeps its weight, and a pattern's key has the weight 1. A share becomes the weight that gives it that part of
 //! the total.
+//!
+//! The table is built while the link is read, in the page as a job of its session. A new share reuses the keys' hashes.
 
 use alloc::{collections::BTreeMap, rc::Rc, vec::Vec};
 use core::ops::Range;

@@ -1,4 +1,6 @@
 // The key families of the Redis tab: those that get a tag, beside their rows of the chart or above it, and those left alone.
+// The list lies over the slot chart, which draws each family in the lane that the list measures. Without lanes, as in an
+// export, the chart labels the rows itself.
 
 import { hasField } from '../base/fields.js';
 import { partLabel } from '../panels/key-parts.js';

@@ -1,4 +1,4 @@
-// Which two of three or more topics the full page compares.
+// Which two of three or more topics the full page compares. A pair that differs moves to the front.
 
 import { topicIndex, topicOf } from '../base/fields.js';
 

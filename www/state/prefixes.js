@@ -1,4 +1,5 @@
 // Gives typed ids their assumed prefixes in the page's Redis panel, and takes them away once a key is complete.
+// The prefixes are two key patterns, written in the undo step of the change that caused them.
 
 import { hasField, valueOf, withoutFields } from '../base/fields.js';
 import { ASSUMED_PATTERNS, PLACEHOLDER, isBare } from '../base/prefixes.js';

@@ -5,7 +5,7 @@
 //! 3. The ids and names of a family are its *variables*. Variables with the same values are one [*entity*](entities).
 //! 4. A few [`rules`] suggest a variable for each family. The [`plan`] adds the user's [choices](choice).
 //!
-//! No step depends on the order of the keys, and each can pause.
+//! No step depends on the order of the keys, and each can pause. The hash tag switch and the CROSSSLOT fix both use the result.
 
 use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
 use core::ops::Range;

@@ -1,4 +1,6 @@
 //! The fixes of a panel as *ways* to one *goal*. The goal follows from the cause, so it is the same in every panel that shows that cause.
+//!
+//! Each position of a salt's slider is a preview of its own.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
