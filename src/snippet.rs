@@ -43,6 +43,36 @@ pub struct Snippet {
     pub needs_script: bool,
 }
 
+/// What lets a figure stand without the text around it. The default adds nothing.
+///
+/// ```
+/// use copartition::{say::Words, scenario::Lang, snippet::{Options, Snippet}};
+///
+/// let options = Options::default().with_legend().with_title("Do 6 and 8 match?");
+/// let snippet = Snippet::with_options("v1:", "", None, options, &Words::of(Lang::En))?;
+/// assert!(snippet.markup.contains("Do 6 and 8 match?") && snippet.markup.contains("different partition"));
+/// # Ok::<(), String>(())
+/// ```
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Options<'a> {
+    title: &'a str,
+    has_legend: bool,
+}
+
+impl<'a> Options<'a> {
+    /// One line above the control, as the element's `heading`. A blank one is omitted.
+    #[must_use]
+    pub fn with_title(self, title: &'a str) -> Self {
+        Self { title: title.trim(), ..self }
+    }
+
+    /// Explains the marks of every chart, as the element's `legend`.
+    #[must_use]
+    pub fn with_legend(self) -> Self {
+        Self { has_legend: true, ..self }
+    }
+}
+
 struct Control<'a> {
     field: &'a str,
     label: String,
@@ -120,10 +150,16 @@ impl<'a> States<'a> {
         self.control.as_ref().map(|control| (control, &*control.values[index]))
     }
 
-    fn opening_tag(&self, words: &Words) -> String {
+    /// The card's opening tag, and its title.
+    fn opening(&self, Options { title, .. }: Options, words: &Words) -> String {
         let theme = self.reports[self.current].settings.theme;
         let theme = if theme == Theme::Auto.id() { String::new() } else { format!(" data-cp-theme=\"{theme}\"") };
-        format!("<div class=\"cp-card\" lang=\"{}\"{theme}>\n", words.lang().id())
+        let title = if title.is_empty() {
+            String::new()
+        } else {
+            format!("<p class=\"cp-title\"><b>{}</b></p>\n", escape(title))
+        };
+        format!("<div class=\"cp-card\" lang=\"{}\"{theme}>\n{title}", words.lang().id())
     }
 }
 
@@ -135,13 +171,28 @@ impl Snippet {
     ///
     /// The message for a value that the field does not accept.
     pub fn new(link: &str, controls: &str, full: Option<&str>, words: &Words) -> Result<Self, String> {
+        Self::with_options(link, controls, full, Options::default(), words)
+    }
+
+    /// Like [`new`](Self::new), with a title or a legend.
+    ///
+    /// # Errors
+    ///
+    /// The message for a value that the field does not accept.
+    pub fn with_options(
+        link: &str,
+        controls: &str,
+        full: Option<&str>,
+        options: Options,
+        words: &Words,
+    ) -> Result<Self, String> {
         let states = States::new(link, controls, words)?;
         let States { control, reports, current } = &states;
-        let mut markup = states.opening_tag(words);
+        let mut markup = states.opening(options, words);
         markup.extend(control.as_ref().map(|control| control.html(reports, *current, words)));
         let mut palette = Palette::default();
         for (index, report) in reports.iter().enumerate() {
-            markup += &state::html(report, states.choice(index), full, words, &mut palette);
+            markup += &state::html(report, states.choice(index), full, options, words, &mut palette);
         }
         Ok(Self {
             // Liquid and Hugo would read a doubled brace in a key as a template.

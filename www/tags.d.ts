@@ -13,6 +13,8 @@ export interface CoPartitionAttributes {
   controls?: string;
   compact?: boolean;
   caption?: boolean;
+  legend?: boolean;
+  heading?: string;
   concealed?: boolean;
   autoplay?: boolean;
   'key-from'?: string;
@@ -42,6 +44,8 @@ export interface CoPartitionIfAttributes extends CoPartitionValueAttributes {
 export interface CoPartitionGuessAttributes extends CoPartitionValueAttributes {
   /** Formatted values, separated by `|`. */
   options: string;
+  /** The options that chance predicts. They are credited even if the figure's keys give another answer. */
+  expected?: string;
   /** Link fields that are applied before the answer is read. */
   fields?: string;
   /** The ids of elements that stay invisible until then, separated by spaces. */

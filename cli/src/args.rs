@@ -247,7 +247,7 @@ pub struct Open {
     /// Save the page to this file instead of opening it
     #[arg(long, value_name = "FILE")]
     pub to: Option<PathBuf>,
-    /// Path to a release's copartition.html, if the CLI was built without the page
+    /// Path to the single-file page, copartition.html, if the CLI was built without the page
     #[arg(long, value_name = "FILE")]
     pub page: Option<PathBuf>,
 }

@@ -45,13 +45,13 @@ fn phase(progress: f64, start: f64, end: f64) -> f64 {
 /// `time` is in steps. If it is infinite, as for a still chart, the end of the step that the report selects is shown.
 ///
 /// Returns `None` if there is nothing to replay.
-pub(super) fn compose(pen: &mut Pen, report: &Report, time: f64) -> Option<()> {
+pub(super) fn compose(pen: &mut Pen, report: &Report, time: f64, is_captioned: bool) -> Option<()> {
     let records = report.records.as_deref().filter(|records| records.steps > 0)?;
     let time = if time.is_finite() { time.min(records.steps.into()).max(0.0) } else { records.step.into() };
     // Steps count from 1: time 2.25 is a quarter into step 3, and time 2 is the end of step 2. Time 0 is before step 1.
     let moment = Moment { step: time.ceil() as u32, progress: 1.0 - (time.ceil() - time) };
     match &records.resize {
-        Some(resize) => resize::compose(pen, report, records, resize, moment),
+        Some(resize) => resize::compose(pen, report, records, resize, moment, is_captioned),
         None => join::compose(pen, report, records, moment),
     }
 }

@@ -24,7 +24,10 @@ pub struct SaidCaption {
     /// The name of the sign before it.
     pub sign: &'static str,
     pub chart: Option<SaidChart>,
+    /// The legend under the chart, if the chart cannot be read without it.
     pub legend: Vec<LegendEntry>,
+    /// The legend of any other chart. A figure that asks for it has it beside the result.
+    pub marks: Vec<LegendEntry>,
 }
 
 impl SaidCaption {
@@ -32,16 +35,29 @@ impl SaidCaption {
         let simple = SimpleChart::of(voice.report);
         let chart = (chart_area_text(voice).charts)(voice).into_iter().next();
         let chart = chart.map(|chart| SaidChart { id: simple.map_or(chart.id, SimpleChart::id), ..chart });
-        let legend = match (simple, voice.panel) {
-            _ if chart.is_none() => Vec::new(),
-            (Some(SimpleChart::LoadUnits), _) => units_legend(voice),
-            (Some(SimpleChart::SlotPairs), _) | (None, Panel::Records) => Vec::new(),
-            (None, Panel::Mapping) if voice.report.maps_as_load() => voice.legend(),
-            (None, Panel::Mapping | Panel::Change) if voice.report.possible().is_none() => Vec::new(),
-            (None, _) => voice.legend(),
+        let (legend, marks) = match (simple, voice.panel) {
+            _ if chart.is_none() => Default::default(),
+            (Some(SimpleChart::LoadUnits), _) => (units_legend(voice), Vec::new()),
+            (Some(SimpleChart::SlotPairs), _) => (Vec::new(), pairs_legend(voice)),
+            (None, Panel::Records) if voice.report.records.as_ref().is_some_and(|records| records.resize.is_some()) => {
+                Default::default()
+            }
+            (None, Panel::Records) => (Vec::new(), voice.legend()),
+            (None, Panel::Mapping) if voice.report.maps_as_load() => (voice.legend(), Vec::new()),
+            (None, Panel::Mapping | Panel::Change) if voice.report.possible().is_none() => (Vec::new(), voice.legend()),
+            (None, _) => (voice.legend(), Vec::new()),
         };
-        Self { line: line::result(voice), sign: sign::of_result(voice), chart, legend }
+        let marks = marks.into_iter().filter(|entry| entry.swatch != Swatch::Selectable.id()).collect();
+        Self { line: line::result(voice), sign: sign::of_result(voice), chart, legend, marks }
     }
+}
+
+fn pairs_legend(voice: &Voice) -> Vec<LegendEntry> {
+    let has_row = |is_together| voice.report.redis.rows.iter().any(|row| row.together == is_together);
+    Legend::new(voice)
+        .entry_if(has_row(true), Swatch::FilledRing, "legend.sharedSlot")
+        .entry_if(has_row(false), Swatch::DashedLine, "legend.twoSlots")
+        .finish()
 }
 
 fn units_legend(voice: &Voice) -> Vec<LegendEntry> {

@@ -2,7 +2,7 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{Palette, States, state, style};
+use super::{Options, Palette, States, state, style};
 use crate::say::{Voice, Words, caption::SaidCaption};
 
 /// In CSS pixels. The height is that of `card.css`.
@@ -14,17 +14,17 @@ const STYLE: &str =
 pub(crate) struct Image {
     /// The card is HTML in a `<foreignObject>`, so only a browser can render it.
     pub svg: String,
-    /// The control's value, what the chart shows, and the result.
+    /// The title, the control's value, what the chart shows, and the result.
     pub alt: String,
 }
 
 impl Image {
-    pub fn new(link: &str, controls: &str, words: &Words) -> Result<Self, String> {
+    pub fn new(link: &str, controls: &str, options: Options, words: &Words) -> Result<Self, String> {
         let states = States::new(link, controls, words)?;
         let (report, choice) = (&states.reports[states.current], states.choice(states.current));
         let mut palette = Palette::default();
-        let figure = state::html(report, choice, None, words, &mut palette);
-        let (card, style, [width, height]) = (states.opening_tag(words), style(&palette), SIZE);
+        let figure = state::html(report, choice, None, options, words, &mut palette);
+        let (card, style, [width, height]) = (states.opening(options, words), style(&palette), SIZE);
         let svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\">\
              <foreignObject width=\"100%\" height=\"100%\"><div xmlns=\"http://www.w3.org/1999/xhtml\">\
@@ -33,7 +33,9 @@ impl Image {
         let voice = Voice::new(report, words).conditional();
         let caption = SaidCaption::of(&voice);
         let value = choice.map(|(control, value)| state::heading(&voice, control, value) + ".");
-        let sentences = value.into_iter().chain(caption.chart.map(|chart| chart.label)).chain([caption.line.plain()]);
+        let title = (!options.title.is_empty()).then(|| options.title.into());
+        let sentences =
+            title.into_iter().chain(value).chain(caption.chart.map(|chart| chart.label)).chain([caption.line.plain()]);
         Ok(Self { svg, alt: sentences.collect::<Vec<_>>().join(" ") })
     }
 }

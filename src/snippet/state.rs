@@ -2,17 +2,18 @@
 
 use alloc::{format, string::String};
 
-use super::{Control, Palette};
+use super::{Control, Options, Palette};
 use crate::{
     chart::{Chart, Drawing, Extras, Look, svg},
     report::{Pick, Report},
-    say::{SaidChart, Voice, Words, caption::SaidCaption, escape, figure::html as text_html},
+    say::{LegendEntry, SaidChart, Voice, Words, caption::SaidCaption, escape, figure::html as text_html},
 };
 
 /// For a phone and for an article, in CSS pixels. `card.css` has the same widths.
 const WIDTHS: [f64; 2] = [312.0, 624.0];
-/// The height that the card leaves for its control, names, chart and legend, and what each of the others takes.
+/// The height that the card leaves for its title, control, names, chart and legend, and what each of the others takes.
 const HEIGHT: f64 = 392.0;
+const TITLE_HEIGHT: f64 = 26.0;
 const CONTROL_HEIGHT: f64 = 44.0;
 const NAMES_HEIGHT: f64 = 34.0;
 const LEGEND_HEIGHT: f64 = 24.0;
@@ -30,6 +31,7 @@ pub(super) fn html(
     report: &Report,
     choice: Option<(&Control, &str)>,
     full: Option<&str>,
+    options: Options,
     words: &Words,
     palette: &mut Palette,
 ) -> String {
@@ -44,15 +46,18 @@ pub(super) fn html(
             .map(|(topic, detail)| format!("<span><b>{}</b> {}</span>", escape(&topic.name), escape(&detail)));
         format!("<p class=\"cp-names\">{a} {b}</p>\n")
     });
-    let entries = caption
-        .legend
-        .iter()
-        .map(|entry| format!("<span data-swatch=\"{}\">{}</span> ", entry.swatch, escape(&entry.text)));
     let legend =
-        (!caption.legend.is_empty()).then(|| format!("<p class=\"cp-legend\">{}</p>\n", entries.collect::<String>()));
+        (!caption.legend.is_empty()).then(|| format!("<p class=\"cp-legend\">{}</p>\n", entries(&caption.legend)));
+    let marks = (options.has_legend && !caption.marks.is_empty())
+        .then(|| format!(" <span class=\"cp-marks\">{}</span>", entries(&caption.marks)));
 
-    let parts = [(&heading, CONTROL_HEIGHT), (&names, NAMES_HEIGHT), (&legend, LEGEND_HEIGHT)];
-    let height = HEIGHT - parts.iter().filter(|(part, _)| part.is_some()).map(|(_, height)| height).sum::<f64>();
+    let parts = [
+        (!options.title.is_empty(), TITLE_HEIGHT),
+        (heading.is_some(), CONTROL_HEIGHT),
+        (names.is_some(), NAMES_HEIGHT),
+        (legend.is_some(), LEGEND_HEIGHT),
+    ];
+    let height = HEIGHT - parts.iter().filter(|(is_shown, _)| *is_shown).map(|(_, height)| height).sum::<f64>();
     let picture = match &caption.chart {
         Some(chart) => charts(report, voice, chart, height, palette),
         None => voice.steps_table().map(|table| format!("<div class=\"cp-table\" tabindex=\"0\">\n{table}</div>\n")),
@@ -62,12 +67,18 @@ pub(super) fn html(
         format!(" <a href=\"{address}\" title=\"{title}\" aria-label=\"{title}\">↗</a>")
     });
     format!(
-        "<figure>\n{}<figcaption data-sign=\"{}\"><span>{}</span>{}</figcaption>\n</figure>\n",
+        "<figure>\n{}<figcaption data-sign=\"{}\"><span>{}</span>{}{}</figcaption>\n</figure>\n",
         [heading, names, picture, legend].into_iter().flatten().collect::<String>(),
         caption.sign,
         text_html(&caption.line),
+        marks.unwrap_or_default(),
         link.unwrap_or_default(),
     )
+}
+
+fn entries(legend: &[LegendEntry]) -> String {
+    let entry = |entry: &LegendEntry| format!("<span data-swatch=\"{}\">{}</span> ", entry.swatch, escape(&entry.text));
+    legend.iter().map(entry).collect()
 }
 
 /// Without styles, only the narrow chart is displayed.

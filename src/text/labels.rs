@@ -215,6 +215,7 @@ labels! {
     more_keys = "moreKeys",
     records_one = "recordsOne",
     records_many = "recordsMany",
+    read_next = "readNext",
 }
 
 impl Labels {

@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
-use crate::snippet::{Snippet, image::Image, mdx};
+use crate::snippet::{Options, Snippet, image::Image, mdx};
 
 #[wasm_bindgen]
 impl View {
@@ -37,17 +37,24 @@ impl View {
 #[wasm_bindgen]
 impl Language {
     /// The HTML of a [`Snippet`].
-    pub fn snippet(&self, link: &str, controls: &str, full: &str) -> Result<String, JsError> {
-        let snippet = Snippet::new(link, controls, Some(full).filter(|full| !full.is_empty()), &self.0);
+    pub fn snippet(&self, link: &str, controls: &str, full: &str, title: &str) -> Result<String, JsError> {
+        let full = Some(full).filter(|full| !full.is_empty());
+        let snippet = Snippet::with_options(link, controls, full, titled(title), &self.0);
         snippet.map(|snippet| snippet.html()).map_err(|message| JsError::new(&message))
     }
 
     /// The SVG and the alt text of a snippet's selected state.
     #[wasm_bindgen(js_name = cardImage)]
-    pub fn card_image(&self, link: &str, controls: &str) -> Result<Vec<String>, JsError> {
-        let Image { svg, alt } = Image::new(link, controls, &self.0).map_err(|message| JsError::new(&message))?;
+    pub fn card_image(&self, link: &str, controls: &str, title: &str) -> Result<Vec<String>, JsError> {
+        let Image { svg, alt } =
+            Image::new(link, controls, titled(title), &self.0).map_err(|message| JsError::new(&message))?;
         Ok(Vec::from([svg, alt]))
     }
+}
+
+/// The embed dialog's figures all have a legend.
+fn titled(title: &str) -> Options<'_> {
+    Options::default().with_legend().with_title(title)
 }
 
 /// HTML in the form for MDX.

@@ -35,7 +35,7 @@ async function embed(page) {
 
 async function copied(page, button = act(page, 'copy-element')) {
   await button.click();
-  const box = page.locator('.embed-options textarea');
+  const box = page.locator('.embed-dialog textarea');
   await expect(box).toBeVisible();
   return box.inputValue();
 }

@@ -69,16 +69,16 @@ test("a result waits for the guess, its explanation does not, and the reader's k
   await visit(page.locator('#topics'));
   await expect(guess.getByRole('button', { pressed: true })).toHaveCount(0);
   await guess.getByRole('button', { name: '3' }).click();
-  await expect(page.getByText('One hash can leave two different remainders.')).toBeVisible();
-  await expect(page.locator('#topics-result')).toBeHidden();
+  await expect(page.getByText('The same hash, divided by different counts')).toBeVisible();
+  await expect(page.getByText('Will your key match too?')).toBeVisible();
   await expect(yoursOf(page, 'topics')).toHaveCount(0);
   await guess.getByRole('button', { name: 'Lock in 3' }).press('Enter');
   await expect(guess.getByRole('status')).toBeFocused();
-  await expect(page.locator('#topics-result')).toBeVisible();
+  await expect(page.getByText('Will your key match too?')).toBeHidden();
   await expect(yoursOf(page, 'topics')).toHaveText('Your key jakarta matches: it goes to partition 1 in both topics.');
   await page.locator('#topics .segments button').first().click();
   await expect(page.locator('#topics .result')).toContainText(/All 10|10 of 10/);
-  await expect(guess.getByRole('status')).toHaveText('You guessed 3. The answer is 1.');
+  await expect(guess.getByRole('status')).toHaveText('Chance agrees with 3. Here it is 1.');
 });
 
 test('the reader scrubs the cycle of 24', async ({ page }) => {

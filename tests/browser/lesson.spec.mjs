@@ -50,12 +50,14 @@ for (const lang of ["en", "id"]) {
         for (let guess = 1; guess <= count; guess += 1) {
           await press(page, String(guess));
           await expect(page.locator(".outcome h2")).toBeFocused();
+          const isRun = (await page.locator("[data-correct]").count()) === 0;
+          if (isRun) await press(page, "PageDown");
           const isRight = (await guesses.nth(guess - 1).getAttribute("data-correct")) !== null;
           found.push(isRight);
           await expect(guesses.nth(guess - 1)).toHaveAttribute("aria-pressed", "true");
           await expect(page.locator("[data-correct]")).toHaveCount(1);
           if (isRight) break;
-          await press(page, "PageUp");
+          for (let back = isRun ? 2 : 1; back > 0; back -= 1) await press(page, "PageUp");
           await expect(page.locator("[data-answer]")).toHaveCount(0);
         }
         expect(found.at(-1), `${id} has a right guess`).toBe(true);
@@ -125,6 +127,9 @@ for (const [width, height, view] of [[390, 664, ""], [1920, 1080, "&view=present
       await settled(page);
       await expect(page.locator('canvas[data-chart="concealed"]')).toBeHidden();
       expect(await layout(page), `${name} ${index + 1}`).toEqual(before);
+      if (await page.locator("[data-answer]").count()) continue;
+      await press(page, "PageDown");
+      expect(await layout(page), `${name} ${index + 1}, the answer`).toEqual(before);
     }
   });
 }
@@ -140,14 +145,39 @@ test("step 3 shows why with the cycle of 24, which a slider scrubs", async ({ pa
   await axe(page, "co-partition");
 });
 
-test("the answer opens on the state that proves it, and is marked only there", async ({ page }) => {
+test("the chart runs a wrong guess first, and the rule and the mark wait for the answer", async ({ page }) => {
   await open(page, place("partitions", 4, "en"));
   await press(page, "1");
-  await expect(page.getByRole("button", { name: "6 partitions", pressed: true })).toBeVisible();
-  await expect(page.getByRole("button", { name: "6 ✓ Answer" })).toBeVisible();
-  await press(page, "PageDown");
-  await expect(page.locator(".outcome h2")).toHaveText("Only 3 of 10 keys have matching partitions.");
+  await expect(page.locator(".outcome h2")).toHaveText("Your 12 matches 3 of 10 keys.");
+  await expect(page.locator(".drawn .rail-names")).toContainText("12 partitions");
+  await expect(page.locator(".take")).toBeHidden();
   await expect(page.getByText("✓ Answer")).toHaveCount(0);
+  await page.getByRole("button", { name: "Show the answer" }).click();
+  await expect(page.getByRole("button", { name: "6 ✓ Answer" })).toBeVisible();
+  await expect(page.locator(".take")).toBeVisible();
+});
+
+test("the recap has each guess, leads back to its step, and opens the key input", async ({ page }) => {
+  await open(page, place("six-against-eight", 3, "en"));
+  await press(page, "2");
+  await page.getByRole("button", { name: "Finish" }).click();
+  await expect(page.locator(".end li").last()).toContainText("Your guess: 4 to 6 · Answer: 0 to 3");
+  await axe(page, "co-partition");
+  await page.getByRole("button", { name: "The partitioners must match too." }).click();
+  await expect(page.getByRole("button", { name: "4 to 6 Your guess" })).toBeVisible();
+  await page.getByRole("button", { name: "Finish" }).click();
+  await page.getByRole("button", { name: "Try your own keys" }).click();
+  await expect(page.locator(".add")).toBeFocused();
+  expect(await page.locator("co-partition").evaluate((one) => one.report.keys.distinct)).toBe(0);
+});
+
+test("an author chooses the state that proves the answer", async ({ page }) => {
+  await open(page, "/#v1:lesson=new");
+  await page.getByText("More options").click();
+  await page.getByLabel("Changes to try").fill("b=6");
+  await page.getByLabel("Lesson title").focus();
+  await page.getByLabel("The chart that shows the answer").selectOption("1");
+  await expect.poll(() => page.evaluate(() => document.querySelector("co-partition").link)).toMatch(/proof(%22|")(%3A|:)1/);
 });
 
 test("a draining backlog opens halfway, wherever the previous step was left", { tag: "@full" }, async ({ page }) => {
@@ -179,9 +209,9 @@ test("a repaint between two edits of a draft loses neither", { tag: "@full" }, a
 test("what a step shows stands in the address, and Back and a reload lead there", async ({ page }) => {
   await open(page, place("partitions", 3, "en"));
   await press(page, "3");
-  await expect(page.locator("[data-guess]")).toHaveText(["0 to 2 ✓ Answer", "3 to 5", "6 to 8 Your guess", "9 or 10"]);
-  await press(page, "PageDown");
-  await expect.poll(() => page.evaluate(() => location.hash)).toBe("#v1:lesson=partitions&lesson.step=3&lesson.guess=3&lesson.change=1&b=7&lang=en");
+  await expect(page.locator("[data-guess]")).toHaveText(["0 to 3 ✓ Answer", "4 to 6", "7 to 9 Your guess", "All"]);
+  await page.getByRole("button", { name: "7 partitions" }).click();
+  await expect.poll(() => page.evaluate(() => location.hash)).toBe("#v1:lesson=partitions&lesson.step=3&lesson.choice=3&lesson.change=1&b=7&lang=en");
   await expect(page.locator(".outcome h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
   await page.reload();
   await expect(page.locator(".outcome h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
@@ -199,7 +229,7 @@ test("people can put their own name in as the key", async ({ page }) => {
   await press(page, "3");
   await page.getByLabel("Your name as the key").pressSequentially("Siti, 7 & <b>");
   await expect(page.locator(".outcome h2")).toContainText("Siti, 7 & <b> goes to partition");
-  await expect(page.locator(".drawn .block-bytes").first()).toContainText("S53i69t74i69");
+  await expect(page.locator(".drawn .route-steps")).toContainText("S53i69t74i69");
   await expect(page.getByLabel("Your name as the key")).toBeFocused();
 });
 
@@ -247,22 +277,22 @@ test("a code leads phones to the question once the page knows its address", asyn
 test("a puzzle says by itself when it is solved", async ({ page }) => {
   await open(page, place("puzzles", 1, "en"));
   await expect(page.locator("[data-solved]")).toHaveCount(0);
-  await expect(page.locator(".tries .goal")).toContainText("goal 1.5");
+  await expect(page.locator(".tries .goal")).toContainText("goal 50%");
   // The goal line is the only mark in this colour.
   await expect.poll(() => page.locator('canvas[data-chart="load"]').first().evaluate((canvas) => {
     const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d");
     copy.drawImage(canvas, 0, 0);
     return new Uint32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer).filter((pixel) => pixel === 0xff9a6608).length / canvas.width;
   })).toBeGreaterThan(1);
-  const salt = page.getByLabel("salt buckets for hot keys");
-  for (const [value, solved] of [["4", 0], ["8", 0], ["14", 1]]) {
+  const salt = page.getByLabel("salt suffixes");
+  for (const [value, solved] of [["4", 0], ["14", 1]]) {
     await salt.fill(value);
     await settled(page);
     await expect(page.locator("[data-solved]")).toHaveCount(solved);
   }
   await expect(page.getByLabel("key format", { exact: true })).toBeDisabled();
   await page.getByRole("button", { name: "Show a solution" }).click();
-  await expect(page.locator(".solution")).toContainText("customer, which gives 1.2×");
+  await expect(page.locator(".solution")).toContainText("customer, which gives 40%");
   await page.getByRole("button", { name: "Undo" }).click();
   await page.getByLabel("key column", { exact: true }).selectOption("customer");
   await expect(page.locator(".solution")).toContainText("Solved. A hash cannot split a key");
@@ -330,7 +360,7 @@ test("on paper there is each question without its answer, and then the speaker n
   await expect(page.locator(".lesson .slide")).toBeHidden();
   await expect(page.locator(".worksheet canvas:visible")).toHaveCount(lessons.partitions.length);
   await expect(page.locator(".worksheet .notes li").nth(2)).toContainText("Usual wrong guess: Most keys");
-  await expect(page.locator(".worksheet .notes li").nth(2)).toContainText("✓ Answer: 0 to 2. Only 1 of 10 keys");
+  await expect(page.locator(".worksheet .notes li").nth(2)).toContainText("✓ Answer: 0 to 3. Only 1 of 10 keys");
   await expect(page.locator(".worksheet")).not.toContainText("QR code");
   const text = await page.locator(".worksheet > ol").innerText();
   expect(text).toContain("How many of the 10 keys land on the same partition in both topics?");
@@ -382,7 +412,7 @@ test("once the page is open, lessons and panels need no network", { tag: "@sourc
   await act(page, "lessons").click();
   await expect(page.locator(".ask h2")).toBeVisible();
   await press(page, "PageDown");
-  await expect(page.locator(".outcome h2")).toContainText("partition 0");
+  await expect(page.locator(".outcome h2")).toContainText("leaves 0");
   await page.goBack();
   await page.goBack();
   await page.getByRole("button", { name: "Share" }).click();

@@ -35,7 +35,7 @@ async function perform(page, actions) {
 }
 
 async function shownCode(page) {
-  const box = page.locator('.embed-options textarea');
+  const box = page.locator('.embed-dialog textarea');
   await expect(box).toBeVisible();
   return box.inputValue();
 }
@@ -52,21 +52,21 @@ async function expectSnippetWorks(page, browser) {
   reader.on('request', (request) => requests.push(request.url()));
   await reader.goto(`${blog.address}/page.html`);
   const [card, other] = await reader.locator('.cp-card').all();
-  const live = page.locator('.embed-preview .result');
-  const initial = await card.locator('figcaption:visible').textContent();
+  const live = page.locator('.embed-preview .result > span:not([class])').first();
+  const initial = await card.locator('figcaption:visible > :first-child').textContent();
   await expect(live).toHaveText(initial);
   const results = new Set();
   for (let left = await card.getByRole('radio').count(); left > 0; left -= 1) {
     await card.locator(':checked').press('ArrowRight');
     const choice = await card.locator(':checked').evaluate(({ name, value }) => [name, value]);
     await page.locator('.embed-preview co-partition').evaluate((figure, edit) => figure.edit(...edit), choice);
-    const result = await card.locator('figcaption:visible').textContent();
+    const result = await card.locator('figcaption:visible > :first-child').textContent();
     results.add(result);
     expect(result).not.toMatch(/assum|^If /i);
     await expect(live).toHaveText(result);
     await expect(card.getByRole('img')).toHaveCount(1);
     await expect(card).toHaveCSS('height', '460px');
-    await expect(other.locator('figcaption:visible')).toHaveText(initial);
+    await expect(other.locator('figcaption:visible > :first-child')).toHaveText(initial);
   }
   expect(results.size).toBeGreaterThan(1);
   expect([requests.length, await sideways(reader)]).toEqual([1, 0]);
@@ -235,4 +235,31 @@ test('no dialog opens if the view is replaced while it loads', { tag: '@source' 
   await page.evaluate(() => import('./share/embed-dialog.js').then(() => new Promise(requestAnimationFrame)));
   expect(problems).toEqual([]);
   await expect(page.locator('.embed-dialog')).toHaveCount(0);
+});
+
+test('a title goes into the snippet and comes back with it, and Copy is always in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '', false);
+  await perform(page, EMBED);
+  await expect(act(page, 'copy-element')).toBeInViewport({ ratio: 1 });
+  const title = 'Do <b>6</b> & 8 match?';
+  await page.getByLabel('Title (optional)').fill(title);
+  const figure = page.locator('.embed-preview co-partition');
+  await expect(figure.locator('.figure-title')).toHaveText(title);
+  await expect(figure.locator('.marks')).toContainText('different partition');
+  expect((await figure.boundingBox()).height).toBe(460);
+  await act(page, 'copy-element').click();
+  const code = await shownCode(page);
+  expect(code).toContain('<p class="cp-title"><b>Do &lt;b&gt;6&lt;/b&gt; &amp; 8 match?</b></p>');
+  await page.keyboard.press('Escape');
+  await page.locator('.add').evaluate((input, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    input.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true, composed: true, cancelable: true }),
+    );
+  }, code);
+  await settled(page);
+  await perform(page, EMBED);
+  await expect(page.getByLabel('Title (optional)')).toHaveValue(title);
 });

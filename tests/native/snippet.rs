@@ -72,3 +72,17 @@ fn the_form_for_mdx_holds_the_html_as_one_string() {
     let literal = mdx.split_once(" />)(").unwrap().1.strip_suffix(")}\n").unwrap();
     assert_eq!((serde_json::from_str::<String>(literal).unwrap(), mdx.lines().count()), (html, 1));
 }
+
+#[test]
+fn a_title_and_a_legend_are_there_only_if_asked_for() {
+    let options = copartition::snippet::Options::default().with_legend().with_title(" <b>{{6}} vs 8? ");
+    let markup = |link| Snippet::with_options(link, "", None, options, &Words::of(Lang::En)).unwrap().markup;
+    assert!(markup("v1:").contains("<p class=\"cp-title\"><b>&lt;b&gt;&#123;&#123;6}} vs 8?</b></p>"));
+    for (link, entry) in
+        [("v1:", "different partition"), ("v1:panel=change", "moves"), ("v1:panel=redis", "different slots")]
+    {
+        assert!(markup(link).split("cp-marks").nth(1).is_some_and(|legend| legend.contains(entry)), "{link}");
+        let plain = snippet(link, "").unwrap().markup;
+        assert!(!plain.contains("cp-marks") && !plain.contains("cp-title"), "{link}");
+    }
+}

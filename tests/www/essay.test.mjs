@@ -57,12 +57,12 @@ for (const [name, lang] of [
       assert.equal(!hidden, String(at(reportOf(links[id]), path)) === equals, `${id} ${path}`);
   });
 
-  test(`${name}: each guess offers its answer, and the sentence that states it waits for the guess`, () => {
+  test(`${name}: each guess offers its answer, and the figure that states it waits for the guess`, () => {
     for (const { for: id, path, options, fields, reveals } of elements(html, 'co-partition-guess')) {
       const answer = formatted(reportOf(fields ? `${links[id]}&${fields}` : links[id]), path, words);
       assert.ok(options.split('|').includes(answer), id);
-      assert.equal(elements(html.split(`id="${id}-result"`)[1], 'data')[0].content, answer);
-      assert.ok(reveals.split(' ').includes(`${id}-result`), id);
+      assert.ok(elements(html, 'co-partition').find((figure) => figure.id === id).concealed, id);
+      assert.equal(reveals, `${id}-yours`);
     }
   });
 

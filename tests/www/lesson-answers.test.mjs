@@ -1,41 +1,28 @@
 // Checks each lesson's answer against the chart that its reveal shows, which is evaluated from the chart's own link.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { Words } from '../../www/base/words.js';
-import { figure, isRight } from '../../www/lesson/asked.js';
-import { coursesOf, stepOf } from '../../www/lesson/course.js';
-import { adjacentState, changeAt, placeIn, scenariosOf, statesOf } from '../../www/lesson/place.js';
+import { figure, isRight, told } from '../../www/lesson/asked.js';
+import { stepOf } from '../../www/lesson/course.js';
+import { guessed, linkOf, placeIn, scenariosOf } from '../../www/lesson/place.js';
 import { best, isSolved } from '../../www/lesson/puzzle.js';
-import { chartOf } from '../../www/lesson/reveal.js';
-import { askedValue, guesses } from '../../www/lesson/texts.js';
 import { drainingSecond } from '../../www/plan/draining.js';
-import { Session } from '../engine.mjs';
+import { plain } from '../../www/ui/said.js';
+import { english, evaluate, languages } from './lesson-support.mjs';
 
-const read = (name) => readFileSync(new URL(`../../www/${name}.json`, import.meta.url), 'utf8');
-const courses = coursesOf(JSON.parse(read('lesson/lessons')), JSON.parse(read('lesson/en')));
-const words = new Words('en', read('pkg/en'));
-const session = new Session();
+const { courses, open } = english;
 
-function evaluate(link) {
-  const view = session.evaluate(link, 48);
-  const report = view.report();
-  view.free();
-  return report;
-}
-
-/** The report of the chart that a link shows in a step, and the choices that are correct. */
+/** The report of the chart that a link shows in a step. */
 function opened(step, link) {
-  const place = placeIn(link);
-  place.change = changeAt(step, place);
-  const links = scenariosOf(step, link, place.change);
-  const asked = { words, step, reports: links.map(evaluate) };
-  const chart = evaluate(chartOf(step, place, links, asked.reports).link);
+  const { current, concealed } = open(step, link);
+  const chart = evaluate(current?.link ?? concealed);
   assert.deepEqual(chart.issues, []);
-  return { chart, correct: guesses(asked).filter((guess) => isRight(guess, askedValue(asked))) };
+  return { chart };
 }
+
+const changesOf = (step) => open(step).states.map(({ change }) => change);
+const guessLink = (step, guess) => linkOf({ ...placeIn('v1:'), ...guessed(step, guess) }, 'v1:', 'v1:');
 
 /** Whether the lag is growing, draining or absent at the second that the chart opens on. */
 function lagTrend(report) {
@@ -62,17 +49,78 @@ const PANELS = {
   verdict: ['mapping'],
 };
 
-for (const { name, steps } of courses.values())
-  for (const [index, step] of steps.entries()) {
-    if (step.puzzle) continue;
-    test(`the reveal of ${name} ${index + 1} shows its answer`, () => {
-      const { chart, correct } = opened(step, 'v1:lesson.guess=1');
-      const value = VISIBLE[step.figure] ? VISIBLE[step.figure](chart) : figure(chart, step.figure).value;
-      assert.ok(PANELS[step.figure.split('.')[0]].includes(chart.settings.panel), chart.settings.panel);
-      assert.equal(correct.length, 1);
-      assert.ok(isRight(correct[0], { value }), `the answer is "${correct[0].text}", but the chart shows ${value}`);
-    });
-  }
+const visibleValue = (step, chart) => VISIBLE[step.figure]?.(chart) ?? figure(chart, step.figure).value;
+
+/** The numbers in a sentence. */
+const numbersIn = (text) => text.match(/\d+(?:[.,]\d+)*/g) ?? [];
+
+/** Every number that a report could state, in each form that sentences have. */
+function statedNumbers(report, words) {
+  const found = new Set();
+  JSON.stringify(report, (_, value) => {
+    const texts =
+      typeof value === 'number'
+        ? [words.number(Math.round(value)), words.share(value), words.share(value, 1), value]
+        : [];
+    for (const text of texts) found.add(numbersIn(String(text))[0]);
+    return value;
+  });
+  return found;
+}
+
+for (const { lang, words, courses: all, open: openIn } of languages)
+  for (const { name, steps } of [all.get('partitions'), all.get('six-against-eight'), all.get('sizing')])
+    for (const [index, step] of steps.entries())
+      test(`${lang}, ${name} ${index + 1}: for every option, the chart, its sentence and the marked answer agree`, () => {
+        for (const [at, option] of openIn(step).choices.entries()) {
+          const { current, answer, states, choices, guess, reports } = openIn(step, guessLink(step, at + 1));
+          assert.deepEqual([guess, current, states.filter(({ isAnswer }) => isAnswer)], [at + 1, states[0], [answer]]);
+          assert.equal(current.isGuess, Boolean(option.edit) && !option.isCorrect, option.text);
+          assert.equal(states.indexOf(answer), current.isGuess ? 1 : 0);
+
+          const chart = evaluate(answer.link);
+          assert.ok(PANELS[step.figure.split('.')[0]].includes(chart.settings.panel), chart.settings.panel);
+          const value = visibleValue(step, chart);
+          const marked = choices.filter(({ isCorrect }) => isCorrect);
+          assert.deepEqual([marked.length, marked], [1, choices.filter((one) => isRight(one, { value }))]);
+
+          for (const state of new Set([current, answer])) {
+            const [report, sentence] = [evaluate(state.link), plain(state.headline)];
+            const known = statedNumbers([report, reports[0]], words);
+            for (const number of numbersIn(sentence)) assert.ok(known.has(number), `${number} in "${sentence}"`);
+          }
+          if (!current.isGuess) continue;
+          const tried = evaluate(current.link);
+          assert.equal(String(tried.settings.b.partitions), option.text);
+          assert.ok(plain(current.headline).includes(told(figure(tried, step.result), words)));
+          assert.ok(!isRight(option, { value: visibleValue({ figure: step.figure }, tried) }));
+        }
+      });
+
+test('the sentences about collisions hold', () => {
+  const { steps } = courses.get('partitions');
+  const crowd = ({ keys, load }) => keys.rows.filter(({ a }) => a === load.a.busiest).map(({ key }) => key);
+  assert.equal(crowd(open(steps[1]).reports[0]).length, 3);
+  assert.equal(crowd(open(steps[7]).reports[1]).filter((key) => key.startsWith('jakarta')).length, 2);
+});
+
+test('an old link shows no guess in a step whose options changed, and keeps it in the others', () => {
+  const { steps } = courses.get('partitions');
+  const guesses = steps.map((step) => open(step, 'v1:lesson.guess=2').guess);
+  assert.deepEqual(guesses, [2, 0, 0, 2, 0, 2, 2, 0, 0, 2, 0, 2]);
+  assert.deepEqual(
+    [guessLink(steps[1], 2), guessLink(steps[3], 2)].map((link) => link.split(':').at(-1)),
+    ['lesson.choice=2', 'lesson.guess=2'],
+  );
+});
+
+test("an author's step runs the guess if its proof sets one field to one of the options", () => {
+  const fields = { link: 'v1:', figure: 'alignment.allLineUp', guesses: ['5', '6'], changes: ['b=6'], proof: 1 };
+  const runsGuess = (more) => open(stepOf({ ...fields, ...more }), 'v1:lesson.guess=1').current.isGuess;
+  assert.ok(runsGuess({}));
+  for (const more of [{ proof: 0 }, { changes: ['b=6&a=6'] }, { guesses: ['1-5', '6'] }, { guesses: ['many', '6'] }])
+    assert.ok(!runsGuess(more), JSON.stringify(more));
+});
 
 /** Whether each puzzle's chart shows its goal. */
 const SOLVED = [
@@ -104,19 +152,16 @@ test('released links to the changes of step 4 open the same counts, and a remote
   const countAt = (fields) => opened(step, `v1:${fields}`).chart.settings.b.partitions;
   const places = ['', 'lesson.guess=1&lesson.change=1&b=12', 'lesson.guess=1&lesson.change=2&b=6'];
   assert.deepEqual(places.map(countAt), [8, 12, 6]);
-  assert.deepEqual(
-    [adjacentState(step, 2, -1), adjacentState(step, 2, 1), adjacentState(step, 1, 1)],
-    [undefined, 1, undefined],
-  );
+  assert.deepEqual(changesOf(step), [2, 1]);
 });
 
 test('a custom step opens on its proof, or else on the state that it asks about', () => {
-  const statesWith = (fields) => statesOf(stepOf({ changes: ['b=7', 'b=6', 'b=12'], ...fields }), 0);
+  const statesWith = (fields) => changesOf(stepOf({ link: 'v1:', changes: ['b=7', 'b=6', 'b=12'], ...fields }));
   assert.deepEqual(statesWith({}), [0, 1, 2, 3]);
-  assert.deepEqual(statesWith({ bet: 2 }), [2, 3]);
+  assert.deepEqual(statesWith({ bet: 2 }), [2, 1, 3]);
   assert.deepEqual(statesWith({ proof: 2 }), [2, 1, 3]);
   assert.deepEqual(statesWith({ proof: 'see the notes' }), [0, 1, 2, 3]);
-  assert.deepEqual(statesWith({ bet: 9, proof: 1 }), [3]);
+  assert.deepEqual(statesWith({ bet: 9, proof: 1 }), [3, 1, 2]);
 });
 
 test('a draining backlog is shown before it is gone, however small', () => {

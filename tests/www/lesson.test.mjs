@@ -5,41 +5,23 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { at, written as number } from "../../www/base/paths.js";
-import { Words } from "../../www/base/words.js";
 import { figure, filled, guess, guessesFor, isRight, told } from "../../www/lesson/asked.js";
-import { Unreadable, coursesOf, written } from "../../www/lesson/course.js";
-import { linkOf, placeIn, sameFields, scenariosOf, statesOf } from "../../www/lesson/place.js";
+import { Unreadable, written } from "../../www/lesson/course.js";
+import { linkOf, placeIn, sameFields, scenariosOf } from "../../www/lesson/place.js";
 import { best, changed, changes, isSolved } from "../../www/lesson/puzzle.js";
-import { chartOf, reveal } from "../../www/lesson/reveal.js";
-import { stateName } from "../../www/lesson/texts.js";
-import { completed } from "../../www/lesson/unset.js";
 import { VALUES, stepFor } from "../../www/lesson/values.js";
 import { cycleLength, cycleSummary } from "../../www/ui/cycle.js";
 import { plain } from "../../www/ui/said.js";
-import { Language, Session, choices } from "../engine.mjs";
+import { choices } from "../engine.mjs";
+import { english, evaluate as work, languages } from "./lesson-support.mjs";
 
 const read = (name) => readFileSync(new URL(`../../${name}`, import.meta.url), "utf8");
-const languages = ["en", "id"].map((lang) => {
-  const words = new Words(lang, read(`www/pkg/${lang}.json`));
-  return { lang, words, language: new Language(lang, words.json), courses: coursesOf(JSON.parse(read("www/lesson/lessons.json")), JSON.parse(read(`www/lesson/${lang}.json`))) };
-});
-const [english] = languages;
-
-const session = new Session();
-function work(link) {
-  const view = session.evaluate(link, 48);
-  const report = view.report();
-  view.free();
-  return report;
-}
 
 /** A step as the page shows it. */
-function shown(step, { words }, link = "v1:") {
-  const reports = scenariosOf(step, link, 0).map(work);
+function shown(step, { words, open }, link = "v1:") {
+  const { reports, value: wanted, choices: guesses } = open(step, link);
   const say = (text, change = step.bet) => filled(text, reports[0], reports[change], words);
-  const wanted = figure(reports[step.bet], step.figure);
-  const guesses = guessesFor(step.guesses.map((one) => say(one)), wanted, words);
-  return { reports, say, wanted, guesses, right: guesses.filter((one) => isRight(one, wanted)).map(({ text }) => text) };
+  return { reports, say, wanted, guesses, right: guesses.filter(({ isCorrect }) => isCorrect).map(({ text }) => text) };
 }
 
 const stepsOf = (name) => languages.flatMap((all) => all.courses.get(name).steps.map((step, at) => ({ ...all, step, name: `${all.lang}, ${name} ${at + 1}` })));
@@ -69,16 +51,16 @@ test("the hour teaches what it says it does", () => {
   });
   assert.deepEqual(outcomes, [
     ["Always the same one", "", ""],
-    ["50 to 75%", "54%", "41.8%", "30%"],
-    ["0 to 2", "1 of 10", "2 of 10", "10 of 10", "1 of 10"],
+    ["Clearly more", "54%", "41.8%", "30%", "19%"],
+    ["0 to 3", "1 of 10", "2 of 10", "10 of 10", "1 of 10"],
     ["6", "6", "3 of 10", "10 of 10"],
-    ["0 to 2", "0 of 10", "10 of 10"],
+    ["0 to 3", "0 of 10", "10 of 10"],
     ["No", "", "34.3%"],
     ["60 to 100%", "70%", "70%", "70%"],
-    ["40 to 60%", "48%", "48%", "26.1%"],
-    ["0 to 2", "0 of 10", "10 of 10", "10 of 10", "0 of 10"],
+    ["Under a third", "20.1%", "42%", "20.1%"],
+    ["0 to 3", "0 of 10", "10 of 10", "10 of 10", "0 of 10"],
     ["3", "3 of 9", "0 of 6", "6 of 12"],
-    ["6 to 8", "7 of 10", "8 of 10", "7 of 10", ""],
+    ["About half", "501 of 1,000", "859 of 1,000", "667 of 1,000", ""],
     ["No", "", "", ""],
   ]);
 });
@@ -87,9 +69,9 @@ test("with other keys another guess is right, and the question names their numbe
   const step = english.courses.get("six-against-eight").steps[0];
   const { guesses, say, right } = shown(step, english, "v1:rows=UNVR;a;b;c");
   assert.equal(say(step.question), "How many of the 4 keys land on the same partition in both topics?");
-  assert.deepEqual(guesses.map(({ text }) => text), ["0 or 1", "2 or 3", "4"]);
   const together = work("v1:rows=UNVR;a;b;c").alignment.keysTogether;
-  assert.deepEqual(right, [["0 or 1", "2 or 3", "4"][Math.floor(together / 2)]]);
+  assert.deepEqual([right.length, guesses.find(({ isCorrect }) => isCorrect)], [1, guesses.find(({ from, to }) => from <= together && together <= to)]);
+  assert.ok(guesses.every(({ from }) => from <= 4), "no option has more keys than there are");
 });
 
 test("guesses leave no gap, whatever there is to count", () => {
@@ -116,11 +98,11 @@ test("a place of the report is its own and nothing inherited", () => {
 });
 
 test("a link holds the place, and the scenario of the step beside it", () => {
-  const place = { lesson: "partitions", step: 3, guess: 2, change: 1, presents: true, own: "" };
+  const place = { lesson: "partitions", step: 3, guess: 2, choice: null, change: 1, presents: true, own: "" };
   const link = linkOf(place, "v1:b=7", "v1:lang=id&theme=dark&a=3");
   assert.equal(link, "v1:lesson=partitions&lesson.step=3&lesson.guess=2&lesson.change=1&view=present&b=7&lang=id&theme=dark");
   assert.deepEqual(placeIn(link), place);
-  assert.deepEqual(placeIn("v1:lesson.step=x&lesson=a%2"), { lesson: "a%2", step: 1, guess: null, change: 0, presents: false, own: "" });
+  assert.deepEqual(placeIn("v1:lesson.step=x&lesson=a%2"), { lesson: "a%2", step: 1, guess: null, choice: null, change: 0, presents: false, own: "" });
   assert.equal(work(link).settings.b.partitions, 7);
   assert.deepEqual(work(link).issues, []);
 });
@@ -143,7 +125,7 @@ test("each puzzle is open at first, and one change solves it", () => {
 test("the key with many small values beats every salt, and a second change is one too many", () => {
   const { puzzle, link } = english.courses.get("puzzles").steps[0];
   const found = best(puzzle, link, work);
-  assert.deepEqual([found.setting.name, found.value, found.figure.toFixed(2)], ["key", "customer", "1.20"]);
+  assert.deepEqual([found.setting.name, found.value, found.figure.toFixed(2)], ["key", "customer", "0.40"]);
   const twice = changed(found.link, puzzle.settings[3], "json");
   assert.ok(!isSolved(puzzle, work(twice), twice, link));
 });
@@ -172,7 +154,7 @@ test("a link with two topics keeps both in a step that has one", () => {
   const counts = (step, link, change) => scenariosOf(steps[step - 1], link, change).map(work).map(({ settings }) => `${settings.topics}: ${settings.a.partitions} ${settings.b.partitions}`);
   assert.equal(counts(1, "v1:", 0)[0], "1: 6 6");
   assert.equal(counts(1, "v1:b=9&rows=BBCA&panel=trace", 0)[0], "2: 6 9");
-  assert.deepEqual(counts(7, "v1:a=12&b=12", 1), ["2: 3 3", "2: 12 12", "2: 100 100"]);
+  assert.deepEqual(counts(7, "v1:a=12&b=12", 1), ["2: 6 6", "2: 12 12", "2: 100 100"]);
 });
 
 test("the cycle has the numbers of the report", () => {
@@ -187,15 +169,9 @@ test("the cycle has the numbers of the report", () => {
 
 test("step 3 offers no state that answers step 4, but a released link still opens it", () => {
   const step = english.courses.get("partitions").steps[2];
-  const { reports } = shown(step, english);
-  assert.deepEqual(statesOf(step, 0).map((change) => reports[change].settings.b.partitions), [8, 7, 8]);
-  assert.deepEqual(statesOf(step, 2).map((change) => reports[change].settings.b.partitions), [8, 7, 6, 8]);
-});
-
-test("all states of a step share the scale of the tallest bar", () => {
-  const step = english.courses.get("partitions").steps[1];
-  const links = scenariosOf(step, "v1:", 0);
-  assert.deepEqual(links.map((_, change) => chartOf(step, { guess: 0, change }, links, links.map(work)).scale), [0.54, 0.54, 0.54]);
+  const counts = (link) => english.open(step, link).states.map((state) => work(state.link).settings.b.partitions);
+  assert.deepEqual(counts("v1:"), [8, 8, 7]);
+  assert.deepEqual(counts("v1:lesson.guess=1&lesson.change=2&b=6"), [8, 8, 7, 6]);
 });
 
 test("every built-in question has three speaker notes, and a file's notes are optional", () => {
@@ -210,22 +186,20 @@ test("a suggested question about load names its topic", () => {
 });
 
 test("each button names its change", () => {
-  const { words, courses } = english;
-  const now = (step) => ({ words, step, reports: shown(step, english).reports, place: { change: step.bet }, choices: choices() });
+  const { open, courses } = english;
   const steps = courses.get("partitions").steps;
-  assert.equal(stateName(now(steps[2]), 1), "7 partitions");
-  const [own] = written('{"steps": [{"link": "v1:", "question": "?", "changes": ["b=7"]}]}', "own").steps;
-  assert.equal(stateName(now(own), 1), "notifications: 7 partitions");
+  assert.equal(open(steps[2]).states[2].label, "7 partitions");
+  assert.equal(open(ownStep({ link: "v1:", changes: ["b=7"] })).states[1].label, "notifications: 7 partitions");
   for (const step of [...steps, ...courses.get("sizing").steps])
-    for (const change of step.changes.keys()) assert.match(stateName(now(step), change + 1), /^[^=]*[a-z][^=]*$/);
+    for (const { label } of open(step).states) assert.match(label, /^[^=]*[a-z][^=]*$/);
 });
 
 test("a solved puzzle never shows its limit as the result", () => {
   const { puzzle, link } = english.courses.get("puzzles").steps[0];
   const report = work(link);
-  for (const value of [1.44, 1.494, 1.496, 1.5]) {
-    report.load.a.maxOverMean = value;
-    assert.equal(isSolved(puzzle, report, link, link), number(value, "ratio", english.words) !== "1.5×");
+  for (const value of [0.48, 0.4994, 0.4996, 0.5]) {
+    report.load.a.busiestShare = value;
+    assert.equal(isSolved(puzzle, report, link, link), number(value, "share", english.words) !== "50%");
   }
 });
 
@@ -241,32 +215,29 @@ const ownStep = (fields) => written(JSON.stringify({ steps: [{ question: "?", ..
 
 /** A reveal's panel and headline, its charts, and the values that it assumes. */
 function revealed(step, change = step.proof) {
-  const { links, reports, unset } = completed(step, scenariosOf(step, "v1:", 0), work);
-  const view = session.evaluate(links[change], 48);
-  const { sentence, charts } = view.say(english.language);
-  view.free();
-  const { headline } = reveal({ words: english.words, step, reports }, change, sentence);
-  return { text: `${reports[change].settings.panel}: ${plain(headline)}`, charts, unset, report: reports[change] };
+  const { states, reports, unset } = english.open(step);
+  const { headline, link } = states.find((state) => state.change === change);
+  return { text: `${reports[change].settings.panel}: ${plain(headline)}`, hasChart: english.describe(link).hasChart, unset, report: reports[change] };
 }
 
 test("the chart and headline of every built-in reveal are about its question", () => {
   const steps = ["partitions", "sizing"].flatMap((name) => english.courses.get(name).steps);
   assert.deepEqual(steps.map((step) => revealed(step).text), [
-    "trace: Always the same one. BBCA goes to partition 0 of 6.",
-    "load: The busiest partition gets 54% of the traffic.",
+    "trace: The key is scrambled into a number, its hash: 1,240,250,130. Dividing by 6 leaves 0.",
+    "load: The busiest gets 54%: three busy keys collide.",
     "mapping: Only 1 of 10 keys has matching partitions.",
-    "mapping: 6 partitions, the same as the first topic.",
-    "mapping: None of the 10 keys has matching partitions.",
+    "mapping: With 6, the same as the first topic, all 10 keys match.",
+    "mapping: 0 of 10 keys match. Chance alone gives one in 6.",
     "mapping: No. Only 2 of 5 keys have matching partitions.",
     "load: The busiest partition gets 70% of the traffic.",
-    "load: The busiest partition gets 48% of the traffic.",
+    "load: The busiest partition gets 20.1% of the traffic.",
     "consumers: No key has the same consumer in both topics.",
     "consumers: Idle consumers: 3 of 9.",
-    "change: Growing from 6 partitions to 12 would move 7 of 10 keys.",
-    "redis: No. CROSSSLOT: the two keys are in different slots.",
-    "plan: The busiest consumer gets 76% of the traffic.",
+    "change: 501 of 1,000 keys move: partition 5 splits into 5 and 11.",
+    "redis: No. They are in slots 9301 and 7647, so it is refused.",
+    "plan: No. Here the busiest consumer goes from 60% to 76%.",
     "lag: No. Lag grows by 216 records/s.",
-    "lag: It drains gradually. The backlog drains in 33 s.",
+    "lag: It drains gradually. The lag drains in 33 s.",
   ]);
   assert.match(revealed(steps[11], 2).text, /85%/);
   assert.equal(revealed(steps[5], 1).text, "mapping: 34.3% of the traffic has matching partitions.");
@@ -287,8 +258,8 @@ test("a value is revealed in a panel that shows it, whichever the link has", () 
 test("a shared step with unset values lists them, and has a chart and an answer", () => {
   const link = "v1:origin=own&topics=3&join=keyed&rows=x,5;y&assumed=a,b,t3,a.client,b.client,t3.client,members,masters";
   for (const { path } of VALUES) {
-    const { unset, charts, report } = revealed(ownStep({ link, figure: path }));
-    assert.ok(unset.length > 0 && charts.length > 0, path);
+    const { unset, hasChart, report } = revealed(ownStep({ link, figure: path }));
+    assert.ok(unset.length > 0 && hasChart, path);
     assert.doesNotMatch(report.answer.id, /^(missing|assumed)-value/, path);
     assert.deepEqual(report.issues, [], path);
   }

@@ -174,6 +174,10 @@ export class App {
     return this.#entry.imports.importer?.columnReader ?? null;
   }
 
+  focusInput() {
+    this.#entry.input.focus();
+  }
+
   #startOver() {
     this.#entry.imports.clear();
     this.#sidebar.keys.closeEditor();

@@ -7,8 +7,8 @@
 const SHARES =
   /(share|shareKeys|shareWeight|chance|busiestSlot|busiestMaster|movedKeys|movedWeight|gini|missShare\.\w+)$/i;
 const RATIOS = /(maxOverMean|ratioA|ratioB)$/;
-/** The reader's slots are identifiers, without a thousands separator. */
-const SLOTS = /slot[AB]$/;
+/** Slots are identifiers, without a thousands separator. */
+const SLOTS = /slot[AB]?$/;
 
 /** The value at a path; `undefined` if the report has no such path. @param {unknown} report @param {string} path */
 export function at(report, path) {

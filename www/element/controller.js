@@ -252,6 +252,11 @@ export class Controller {
       isDark: () => this.room.isDark,
       setWords: (words) => (this.session.words = words),
       navigate: (link, field) => this.showLesson(link, field),
+      startOver: () => {
+        this.showLesson(null);
+        this.actions.send({ type: 'new' }, 'link');
+        this.settled().then(() => this.view && 'focusInput' in this.view && this.view.focusInput());
+      },
     };
     const lesson = (this.#lesson ??= new Lesson(context, signal));
     await lesson.show();

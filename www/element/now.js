@@ -47,6 +47,8 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {Record<string, string[]>} options the values that `controls` lists for a field
  * @property {boolean} captioned whether the figure has a caption
  * @property {import('../pkg/copartition.js').SaidCaption | null} caption its chart, legend and result
+ * @property {string} heading its title
+ * @property {boolean} hasLegend whether it explains the marks of every chart
  * @property {ReturnType<typeof labelsOf>} labels
  * @property {string | null} fullLink the scenario in the full page, if the author gave its address
  * @property {boolean} concealed whether it hides its result
@@ -98,6 +100,8 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     options,
     captioned,
     caption: captioned ? view.caption(language) : null,
+    heading: host.heading.trim(),
+    hasLegend: host.legend,
     labels: labelsOf(view, language),
     fullLink: /^https?:/.test(host.getAttribute('full') ?? '')
       ? `${host.getAttribute('full')?.split('#')[0]}#${report.link}`

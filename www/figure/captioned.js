@@ -1,8 +1,9 @@
-// A figure of one idea, at a fixed height: a control, a chart, and a line with the result.
+// A figure of one idea, at a fixed height: a title, a control, a chart, and a line with the result.
 
-import { el, patch, setAttribute, sign } from '../ui/dom.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { nodes, plain } from '../ui/said.js';
 import { FixedHeight } from './fixed-height.js';
+import { legendEntries } from './legend.js';
 
 const MAX_SPOKEN_KEYS = 10;
 
@@ -14,12 +15,14 @@ function givens({ report, words }) {
 }
 
 export class Captioned extends FixedHeight {
+  #heading = el('p', { class: 'figure-title', part: 'heading' });
   #result = el('p', { class: 'result', part: 'caption' });
   sentence = '';
 
   /** @param {import('../element/controller.js').Context} context */
   constructor(context) {
     super(context);
+    this.figure.prepend(this.#heading);
     this.figure.append(this.#result);
     this.element.toggleAttribute('data-caption', true);
   }
@@ -33,6 +36,11 @@ export class Captioned extends FixedHeight {
     super.update({ ...shown, still, said: { ...said, charts: chart ? [chart] : [], legend: caption.legend } });
     setAttribute(this.element, 'data-concealed', concealed);
 
+    setText(this.#heading, shown.heading);
+    setAttribute(this.#heading, 'hidden', shown.heading === '');
+
+    const entries = legendEntries('span', shown.hasLegend && !concealed ? caption.marks : []);
+    const marks = entries.length > 0 ? [el('span', { class: 'marks' }, ...entries)] : [];
     const line = concealed ? [words.text('figure.guess')] : caption.line;
     const mark = concealed ? '' : caption.sign;
     const title = words.text('foot.full');
@@ -49,7 +57,7 @@ export class Captioned extends FixedHeight {
             }),
           ]
         : [];
-    patch(this.#result, [...(mark ? [sign(mark)] : []), el('span', {}, ...nodes(line)), ...link]);
+    patch(this.#result, [...(mark ? [sign(mark)] : []), el('span', {}, ...nodes(line)), ...marks, ...link]);
     this.sentence = plain(line);
   }
 }

@@ -7,6 +7,10 @@ import { el, patch, setAttribute, setText } from '../ui/dom.js';
 /** Panels in which widths or tints can count keys or traffic. */
 const MEASURED = ['mapping', 'alignment', 'consumers', 'change'];
 
+/** @param {'li' | 'span'} tag @param {import('../pkg/copartition.js').LegendEntry[]} legend */
+export const legendEntries = (tag, legend) =>
+  legend.map(({ swatch, text }) => el(tag, {}, ...(swatch === '' ? [] : [el('span', { class: `swatch ${swatch}`, 'aria-hidden': 'true' })]), text));
+
 export class Legend {
   /**
    * @param {readonly string[]} measures
@@ -28,8 +32,7 @@ export class Legend {
     const legend = marksTyped ? [...said.legend, { swatch: 'typed', text: words.text('page.legend.typed') }] : said.legend;
     const isObserved = report.observed?.shown ?? false;
     const { panel, by, join, topics } = report.settings;
-    patch(this.list, legend.map(({ swatch, text }) =>
-      el('li', {}, ...(swatch === '' ? [] : [el('span', { class: `swatch ${swatch}`, 'aria-hidden': 'true' })]), text)));
+    patch(this.list, legendEntries('li', legend));
     setText(this.earlier, words.text('page.earlier'));
     setText(this.hint, words.text('legend.drag'));
     this.hint.hidden = still || isObserved || panel !== 'mapping' || report.mapping.form === 'matrix' || topics === 1;

@@ -63,7 +63,8 @@ function fromAttributes(attributes, known) {
   if (!isVersioned(link) && !isPreset(link, known)) return null;
   const overrides = OVERRIDES.flatMap((name) => (attributes[name] ? [linkField(name, attributes[name])] : []));
   const size = 'compact' in attributes ? ('caption' in attributes ? 'captioned' : 'compact') : 'standard';
-  return { link: [link, ...overrides].join('&'), figure: { size, controls: attributes.controls ?? '' } };
+  const { controls = '', heading } = attributes;
+  return { link: [link, ...overrides].join('&'), figure: { size, controls, ...(heading && { heading }) } };
 }
 
 /** @param {string} address @param {Known} known @returns {Pasted | null} */
@@ -96,7 +97,8 @@ function fromAnchors(text, known) {
   const current = links[radios.findIndex((radio) => 'checked' in radio)];
   if (!current) return links[0] ?? null;
   const controls = `${radios[0].name}=${radios.map(({ value }) => value).join('|')}`;
-  return { link: current.link, figure: { size: 'captioned', controls } };
+  const [, title] = /class="cp-title"><b>([^<]*)/.exec(text) ?? [];
+  return { link: current.link, figure: { size: 'captioned', controls, ...(title && { heading: unescaped(title) }) } };
 }
 
 /** The first figure in a text; null if the text is anything else, such as a list of URLs. @param {string} pasted @param {Known} known @returns {Pasted | null} */

@@ -1,6 +1,6 @@
 // What a step asks, and which guess is right: all of it is read from the report of the engine, nothing is written down.
 
-import { at, kindOf, written } from '../base/paths.js';
+import { at, formatted, kindOf, written } from '../base/paths.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {import('../base/words.js').Words} Words */
@@ -38,9 +38,8 @@ export function told({ value, of, kind }, words) {
  * @param {string} text @param {Report} report @param {Report | null} after @param {Words} words
  */
 export const filled = (text, report, after, words) => text.replace(/\{([\w.]+)\}/g, (name, path) => {
-  const value = at({ ...report, after }, path);
-  if (typeof value === 'number') return written(value, kindOf(path), words);
-  return typeof value === 'string' ? value : name;
+  const values = { ...report, after };
+  return ['number', 'string'].includes(typeof at(values, path)) ? formatted(values, path, words) ?? name : name;
 });
 
 /** A guess as people write it: `3`, `1-2`, `25-50%`, or an id; behind `=` what it is called. @param {string} line @param {Words} words @returns {Guess} */

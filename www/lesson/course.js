@@ -23,6 +23,8 @@ import { panelsOf } from './values.js';
  * @property {string[]} notes for the speaker
  * @property {string} [start] the name of the state before any change
  * @property {number} [cycle] the change that shows the cycle of remainders instead of a chart
+ * @property {Record<number, string>} [headlines] by change, where the engine's does not explain it
+ * @property {boolean} [revised] whether its options differ from those of released links
  * @property {number} [retired] a change that only released links lead to
  * @property {import('./puzzle.js').Puzzle} [puzzle] what is to be reached, in place of a question
  */
@@ -70,17 +72,17 @@ export async function courses(lang) {
 
 /** @param {any} all what the steps are @param {any} said their words @returns {Map<string, Course>} */
 export function coursesOf(all, said) {
-  const step = (/** @type {string} */ name) => {
-    const [does, says] = [all.steps[name], said.steps[name]];
-    const guesses = does.guesses?.map((/** @type {string} */ guess, /** @type {number} */ at) => (says.guesses ? `${guess} = ${says.guesses[at]}` : guess));
-    return { ...stepOf({ ...does, ...says, guesses, texts: says.changes, changes: does.changes }), start: says.start, cycle: does.cycle, retired: does.retired };
+  const step = (/** @type {string} */ name, /** @type {string | undefined} */ opening) => {
+    const [does, says] = [all.steps[name], { ...said.steps[name], ...(opening && { lead: opening }) }];
+    const guesses = does.guesses?.map((/** @type {string} */ guess, /** @type {number} */ at) => (says.guesses?.[at] ? `${guess} = ${says.guesses[at]}` : guess));
+    return { ...stepOf({ ...does, ...says, guesses, texts: says.changes, changes: does.changes }), start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
-    const { goals: says, why, ...texts } = said.puzzles[name];
-    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, says, why, names: said.puzzles.settings } };
+    const { goals: says, unmet, why, ...texts } = said.puzzles[name];
+    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, says, unmet, why, names: said.puzzles.settings } };
   });
   return new Map([
-    ...Object.entries(all.lessons).map(([name, steps]) => /** @type {[string, Course]} */ ([name, { name, title: said.lessons[name], steps: steps.map(step) }])),
+    ...Object.entries(all.lessons).map(([name, steps]) => /** @type {[string, Course]} */ ([name, { name, title: said.lessons[name], steps: steps.map((/** @type {string} */ id, /** @type {number} */ at) => step(id, at === 0 ? said.openings[name] : undefined)) }])),
     [PUZZLES, { name: PUZZLES, title: said.puzzles.title, steps: puzzles }],
   ]);
 }

@@ -4,12 +4,11 @@ import { siteOf } from '../share/address.js';
 import { el } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { articleCode } from './article.js';
-import { filled } from './asked.js';
 import { codeOf } from './code.js';
 import { ASKING, linkOf, sameFields } from './place.js';
 import { solved } from './puzzle-view.js';
-import { reveal, revealedLink } from './reveal.js';
 import { sheet } from './sheet.js';
+import { evaluateStep } from './states.js';
 
 /** A chart on paper, in CSS pixels. */
 const CHART = { width: 330, height: 210, ratio: 3 };
@@ -38,24 +37,16 @@ export class Handout {
 
   /** Puts the lesson on paper. */
   print() {
-    const { element, course } = this.#lesson;
-    const { words } = this.#session;
+    const { element, course, engine } = this.#lesson;
     element.querySelector('.worksheet')?.remove();
-    if (!course || !words) return;
-    const steps = course.steps.map((given, index) => {
-      const { step, links, reports } = this.#lesson.work(given);
-      const answer = this.#answer({ words, step, reports }, links);
-      return { words, step, reports, answer, chart: this.#concealedChart(revealedLink(step, links[step.bet])), code: this.code(index + 1) };
+    if (!course || !engine) return;
+    const steps = course.steps.map((step, index) => {
+      const evaluated = evaluateStep(step, 'v1:', engine);
+      const { puzzle } = step;
+      const solution = puzzle ? solved({ ...engine, step: { ...step, puzzle } }, engine.evaluate) : plain(evaluated.answer.headline);
+      return { ...evaluated, solution, chart: this.#concealedChart(evaluated.concealed), code: this.code(index + 1) };
     });
-    element.append(sheet(course.title, steps, words));
-  }
-
-  /** The headline of a step's reveal, or a puzzle's solution. @param {import('./texts.js').Asked} asked @param {string[]} links one per state */
-  #answer(asked, links) {
-    const { words, step } = asked;
-    const { puzzle, proof } = step;
-    if (puzzle) return solved({ words, step: { ...step, puzzle }, offers: this.#session.speech.offers }, (link) => this.#lesson.evaluate(link));
-    return plain(reveal(asked, proof, this.#lesson.result(revealedLink(step, links[proof])).sentence).headline);
+    element.append(sheet(course.title, steps, engine.words));
   }
 
   /** @param {string} link */
@@ -68,14 +59,11 @@ export class Handout {
 
   /** The code that puts the lesson into an article, with its first question for readers without scripts. */
   article() {
-    const { course } = this.#lesson;
-    const { words } = this.#session;
-    if (!words || !course?.steps.length) return '';
-    const { step, links, reports } = this.#lesson.work(course.steps[0]);
-    return articleCode(course, words, {
-      site: siteOf(this.#host.full),
-      question: filled(`${step.lead} ${step.question}`.trim(), reports[0], reports[step.bet], words),
-      answer: step.puzzle ? Object.values(step.puzzle.why)[0] : this.#answer({ words, step, reports }, links),
-    });
+    const { course, engine } = this.#lesson;
+    if (!engine || !course?.steps.length) return '';
+    const [step] = course.steps;
+    const { lead, question, answer } = evaluateStep(step, 'v1:', engine);
+    const solution = step.puzzle ? Object.values(step.puzzle.why)[0] : plain(answer.headline);
+    return articleCode(course, engine.words, { site: siteOf(this.#host.full), question: `${lead} ${question}`.trim(), answer: solution });
   }
 }

@@ -12,31 +12,30 @@ import { CHOICES_STYLE } from '../ui/choices.js';
 import { copyInto } from '../ui/controls.js';
 import { CYCLE_STYLE } from '../ui/cycle.js';
 import { adopt, el, patch, setAttribute } from '../ui/dom.js';
-import { figure, filled } from './asked.js';
 import { Attempts } from './attempts.js';
 import { header, presenterBar } from './bars.js';
 import { publicAddress } from './code.js';
 import { NEW, PUZZLES, Unreadable, courseOf, courses } from './course.js';
 import { Handout } from './handout.js';
-import { refusal, summary } from './pages.js';
-import { ASKING, adjacentState, changeAt, linkOf, placeIn, scenariosOf } from './place.js';
+import { recap, refusal } from './pages.js';
+import { ASKING, guessed, linkOf, placeIn } from './place.js';
 import { question } from './question.js';
 import { Remote } from './remote.js';
-import { chartOf, revealedLink } from './reveal.js';
 import { Stage } from './stage.js';
-import { completed, unsetText } from './unset.js';
+import { evaluateStep } from './states.js';
 
 /** @typedef {import('./place.js').Place} Place */
 /** @typedef {import('./course.js').Course} Course */
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {typeof import('./compose.js').Composer} ComposerClass */
-/** @typedef {{words: Words, place: Place, course: Course, choices: import('../base/engine.js').Choices}} Open */
+/** @typedef {import('./states.js').Engine & {place: Place, course: Course}} Open */
 /**
  * @typedef {object} Context What a lesson needs from its element.
  * @property {import('../co-partition.js').CoPartition} host
  * @property {Pick<import('../element/store.js').Store, 'asked' | 'language' | 'dispatch'>} store
  * @property {() => boolean} isDark whether the surrounding page is dark
  * @property {(words: Words) => void} setWords sets the language of the element's own messages
+ * @property {() => void} startOver leaves the lesson for the page's empty key input
  * @property {(link: string | null, field?: string) => void} navigate goes to a place in the lesson, or closes it; `field` is for `cp-change`
  */
 
@@ -57,11 +56,13 @@ export class Lesson {
   #composer = null;
   /** @type {Course | null} */
   #course = null;
-  /** @type {import('../base/engine.js').Choices | null} */
-  #choices = null;
+  /** What steps are evaluated with, once it has loaded. @type {import('./states.js').Engine | null} */
+  engine = null;
   #place = placeIn('v1:');
-  /** the scenarios of the step, as links: its own, and one for each change @type {string[]} */
-  #scenarios = [];
+  /** @type {import('./states.js').Evaluated | null} */
+  #shown = null;
+  /** The student's guesses in this lesson, by step, for the recap. @type {Map<number, number>} */
+  #guesses = new Map();
   /** counts what was asked for: the latest wins */
   #turn = 0;
   /** Whether the next render follows a move to another question or to its answer, and so takes the focus. */
@@ -136,16 +137,18 @@ export class Lesson {
     if (turn !== this.#turn || asked !== store.asked()) return;
     this.#session.words = words;
     setWords(words);
+    if (place.lesson !== this.#place.lesson || place.own !== this.#place.own) this.#guesses.clear();
     this.#place = place;
     this.#course = course;
-    this.#choices = offered;
+    this.#shown = null;
+    const engine = (this.engine = { words, choices: offered, offers: this.#session.speech.offers, evaluate: (link) => this.evaluate(link), describe: (link) => this.#describe(link) });
     const theme = ['light', 'dark'].find((id) => id === valueOf(asked, 'theme')) ?? 'auto';
     for (const [name, value] of Object.entries({ lang: words.lang, 'data-dark': theme === 'auto' ? isDark() : theme === 'dark', 'data-whole': this.#isWhole, 'data-presents': place.presents }))
       setAttribute(this.element, name, value);
     this.#scale();
     try {
       if (wrong) throw wrong;
-      this.#open({ words, place, course, choices: offered }, asked, theme, [...all.values()], editor?.Composer);
+      this.#open({ ...engine, place, course }, asked, theme, [...all.values()], editor?.Composer);
     } catch (error) {
       this.#refuse(error, words, [...all.values()]);
     }
@@ -160,31 +163,40 @@ export class Lesson {
     const { step } = this;
     this.top.replaceChildren(...header(now, this.#isWhole, all));
     if (Composer) this.#compose(Composer, now, theme);
-    else if (step) this.#teach({ ...now, step }, asked, theme);
-    else this.#showPage(summary(words, course.steps.map(({ take, link }) => filled(take, this.evaluate(link), null, words)).filter(Boolean)));
-    const code = place.presents && step ? this.#handout.code(place.step, this.#scenarios[0]) : null;
-    const choices = this.floor.querySelectorAll('[data-guess]:enabled').length;
+    else if (step) this.#teach(now, step, asked, theme);
+    else this.#showPage(recap(words, course.steps.map((one, index) => evaluateStep(one, linkOf(this.#answered(index + 1), 'v1:', ''), now)), this.#isWhole));
+    const code = place.presents && step ? this.#handout.code(place.step, this.#shown?.start) : null;
+    const choices = this.#shown?.current ? 0 : this.#shown?.choices.length ?? 0;
     patch(this.foot, place.presents ? [presenterBar(now, choices), code ?? ''] : []);
   }
 
-  /** @param {Open & {step: import('./course.js').Step}} now @param {string} asked @param {string} theme */
-  #teach(now, asked, theme) {
-    const { place, step, words, course } = now;
-    place.change = changeAt(step, place);
-    this.#scenarios = scenariosOf(step, asked, place.change);
-    const worked = this.work(step, this.#scenarios);
-    const { links, reports } = worked;
+  /** @param {Open} now @param {import('./course.js').Step} step @param {string} asked @param {string} theme */
+  #teach(now, step, asked, theme) {
+    const { place, words, course } = now;
+    const shown = (this.#shown = evaluateStep(step, asked, now));
+    const { current, start, reports, guess } = shown;
+    place.change = current?.change ?? 0;
     // A link may leave out what its step has anyway; whoever is handed this one may know no lessons.
-    this.#context.store.dispatch({ type: 'lesson', link: linkOf(place, this.#scenarios[place.change], asked) });
-    if (figure(reports[0], step.figure).value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
-    const shared = { ...now, isLast: place.step === course.steps.length, offers: this.#session.speech.offers };
-    const typed = valueOf(this.#scenarios[place.change], step.changes[place.change - 1]?.type ?? '');
-    const start = step.puzzle && this.evaluate(step.link);
-    const parts = start
-      ? this.#attempts.parts({ ...shared, link: this.#scenarios[0], report: reports[0], begun: start })
-      : question({ ...shared, ...worked, typed }, this.result(revealedLink(step, links[place.change])));
+    this.#context.store.dispatch({ type: 'lesson', link: linkOf(place, current?.scenario ?? start, asked) });
+    if (shown.value.value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
+    if (guess) this.#guesses.set(place.step, guess);
+    const position = { isFirst: place.step === 1, isLast: place.step === course.steps.length };
+    const begun = step.puzzle && this.evaluate(step.link);
+    const parts = begun
+      ? this.#attempts.parts({ ...now, ...position, step, link: start, report: reports[0], begun })
+      : question({ ...shown, ...position, words });
+    const link = current?.link ?? shown.concealed;
+    // All states share the scale of the tallest bar.
+    const scale = Math.max(...[...reports, begun ?? reports[0]].flatMap(({ load }) => [load.a.busiestShare ?? 0, load.b.busiestShare ?? 0]));
+    const limit = step.puzzle?.goals.find((goal) => goal.figure === 'load.a.busiestShare')?.below;
     this.talk.replaceChildren();
-    this.stage.show(parts, { ...chartOf(step, place, links, start ? [...reports, start] : reports), theme }, words);
+    this.stage.show(parts, { link, theme, scale, isConcealed: !current, goal: limit && limit * reports[0].settings.a.partitions }, words);
+  }
+
+  /** The answer of a step, with the guess that the student made there. @param {number} number from 1 @returns {Place} */
+  #answered(number) {
+    const step = this.#course?.steps[number - 1];
+    return { ...this.#place, step: number, ...(step && !step.puzzle ? guessed(step, this.#guesses.get(number) ?? 0) : ASKING) };
   }
 
   /** Shows something other than a step. @param {HTMLElement} page */
@@ -204,31 +216,17 @@ export class Lesson {
     return /** @type {import('../base/engine.js').Report} */ (this.#session.released);
   }
 
-  /** Evaluates a step and its changes. Its introduction then names any value that had to be assumed. @param {import('./course.js').Step} step */
-  work(step, scenarios = scenariosOf(step, 'v1:', 0)) {
-    const { links, reports, unset } = completed(step, scenarios, (link) => this.evaluate(link));
-    const { words, speech: { offers } } = this.#session;
-    if (unset.length === 0 || !words || !this.#choices) return { step, links, reports };
-    const assumed = words.text('lesson.assumes', { settings: unsetText(unset, { report: reports[0], words, offers }, this.#choices) });
-    return { step: { ...step, lead: `${step.lead} ${assumed}`.trim() }, links, reports, assumed };
-  }
-
-  /** The engine's headline for a scenario, and its sign. @param {string} link */
-  result(link) {
-    const { sentence } = this.#said(link);
-    return { sentence, sign: this.#session.view?.caption(this.#session.speech.language).sign ?? '' };
-  }
-
-  /** @param {string} link */
-  #said(link) {
-    this.evaluate(link);
-    return /** @type {import('../base/engine.js').View} */ (this.#session.view).say(this.#session.speech.language);
+  /** The engine's headline for a scenario. @param {string} link */
+  #describe(link) {
+    this.#session.evaluate(link, NO_DATA, FIRST_ROWS, () => null);
+    const [view, { language }] = [/** @type {import('../base/engine.js').View} */ (this.#session.view), this.#session.speech];
+    const { sentence: { lead, rest }, charts } = view.say(language);
+    return { lead, rest, sign: view.caption(language).sign, hasChart: charts.length > 0 };
   }
 
   /** @param {ComposerClass} Composer @param {Open} now @param {string} theme */
-  #compose(Composer, { words, choices }, theme) {
-    const hasChart = (/** @type {string} */ link) => this.#said(link).charts.length > 0;
-    const tools = { words, choices, theme, hasChart, offers: this.#session.speech.offers, evaluate: (/** @type {string} */ link) => this.evaluate(link) };
+  #compose(Composer, now, theme) {
+    const tools = { ...now, theme };
     this.#composer ??= new Composer(this, () => this.#newFigure(), tools);
     this.#showPage(this.#composer.element);
     this.#composer.show(this.#place.own, tools);
@@ -258,10 +256,13 @@ export class Lesson {
   /** Goes to another place. @param {Partial<Place>} to */
   go(to) {
     const place = { ...this.#place, ...to };
-    const isHere = place.lesson === this.#place.lesson;
-    const own = isHere ? this.#course?.steps[place.step - 1]?.link : undefined;
-    this.#movesFocus = Object.keys(to).some((name) => name !== 'change');
-    this.#change(place, isHere && place.step === this.#place.step ? this.#scenarios[place.change] ?? 'v1:' : own ?? 'v1:');
+    const step = place.lesson === this.#place.lesson ? this.#course?.steps[place.step - 1] : undefined;
+    this.#movesFocus = Object.keys(to).some((name) => name !== 'change') || Boolean(this.#shown?.current?.isGuess);
+    if (!step || !this.engine) return this.#change(place, 'v1:');
+    const shown = place.step === this.#place.step ? this.#shown : null;
+    const scenario = shown?.states.find(({ change }) => change > 0 && change === place.change)?.scenario ?? shown?.start ?? 'v1:';
+    const { current, start } = evaluateStep(step, linkOf(place, scenario, ''), this.engine);
+    this.#change({ ...place, change: current?.change ?? 0 }, current?.scenario ?? start);
   }
 
   /** Another setting of a puzzle. A hand that turns it through many values makes one entry of the history. @param {string} scenario */
@@ -280,24 +281,26 @@ export class Lesson {
     return `${publicAddress() ?? location.href.replace(/#.*/s, '')}#${await toFragment(link)}`;
   }
 
+  /** The state after or before the one that is shown. @param {1 | -1} by */
+  #adjacent(by) {
+    return this.#shown?.current && this.#shown.states[this.#shown.states.indexOf(this.#shown.current) + by];
+  }
+
   /** One on: the answer, each change, the next question. */
   next() {
-    const { step } = this;
-    const { guess, change } = this.#place;
+    const [{ step }, next] = [this, this.#adjacent(1)];
     if (!step) return;
-    const next = adjacentState(step, change, 1);
-    if (guess === null && !step.puzzle) this.go({ guess: 0, change: step.proof });
-    else if (next !== undefined) this.go({ change: next });
+    if (!this.#shown?.current) this.go(guessed(step, 0));
+    else if (next) this.go({ change: next.change });
     else this.#leap(1);
   }
 
   /** One back. */
   back() {
-    const { step: at, guess, change } = this.#place;
-    const previous = this.step ? adjacentState(this.step, change, -1) : undefined;
-    if (guess !== null && previous !== undefined) this.go({ change: previous });
-    else if (guess !== null) this.go(ASKING);
-    else if (at > 1) this.go({ step: at - 1, guess: this.#course?.steps[at - 2]?.puzzle ? null : 0, change: 0 });
+    const previous = this.#adjacent(-1);
+    if (previous) this.go({ change: previous.change });
+    else if (this.#shown?.current && !this.step?.puzzle) this.go(ASKING);
+    else if (this.#place.step > 1) this.go(this.#answered(this.#place.step - 1));
   }
 
   /** To the question of another step. @param {number} by */
@@ -307,7 +310,7 @@ export class Lesson {
 
   /** @param {number} at from 1 */
   guess(at) {
-    if (this.floor.querySelector(`[data-guess="${at}"]:enabled`)) this.go({ guess: at, change: this.step?.proof ?? 0 });
+    if (this.step && !this.#shown?.current && this.#shown?.choices[at - 1]) this.go(guessed(this.step, at));
   }
 
   /** Whether the screen is blank, so that the room looks at who speaks. */
@@ -343,6 +346,8 @@ export class Lesson {
       next: () => this.next(),
       back: () => this.back(),
       step: () => this.#leap(1),
+      open: () => this.go(this.#answered(Number(pressed?.dataset.step))),
+      own: () => this.#context.startOver(),
       first: () => this.go({ step: 1, ...ASKING }),
       present: () => this.present(),
       close: () => this.close(),
@@ -361,7 +366,8 @@ export class Lesson {
     const field = this.step?.changes[change - 1]?.type;
     if (!field) return this.#attempts.set(input);
     const text = input.value.trim();
-    const scenario = text === '' ? this.#scenarios[0] : `${this.#scenarios[0]}&${linkField(field, text)}`;
+    const start = this.#shown?.start ?? 'v1:';
+    const scenario = text === '' ? start : `${start}&${linkField(field, text)}`;
     this.#change({ ...this.#place, change: text === '' ? 0 : change }, scenario, 'lesson.setting');
   }
 }

@@ -1,15 +1,26 @@
-// What a lesson shows instead of a step: its summary, or why it cannot be read.
+// What a lesson shows instead of a step: its recap, or why it cannot be read.
 
 import { el, sign } from '../ui/dom.js';
 import { button } from './button.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
 
-/** @param {Words} words @param {string[]} takeaways */
-export function summary(words, takeaways) {
+/** A step's rule, which leads back to it, over the student's guess and the answer. @param {import('./states.js').Evaluated} step @param {number} index @param {Words} words */
+function recapItem({ rule, question, guess, choices }, index, words) {
+  const correct = choices.filter(({ isCorrect }) => isCorrect).map(({ text }) => text);
+  const results = [
+    guess && choices[guess - 1] && `${words.text('lesson.guesses')}: ${choices[guess - 1].text}`,
+    correct.length > 0 && `${words.text('lesson.is')}: ${words.list(correct)}`,
+  ];
+  const link = button('open', { class: 'quiet skip', 'data-step': index + 1 }, rule || question);
+  return el('li', {}, link, el('p', { class: 'why' }, `${rule && question} ${results.filter(Boolean).join(' · ')}`));
+}
+
+/** @param {Words} words @param {import('./states.js').Evaluated[]} steps @param {boolean} isPage */
+export function recap(words, steps, isPage) {
   const actions = [
     button('back', { class: 'quiet' }, sign('left'), words.text('lesson.back')),
-    button('close', { class: 'plain first' }, words.text('lesson.free')),
+    button(isPage ? 'own' : 'close', { class: 'plain first' }, words.text(isPage ? 'lesson.ownKeys' : 'lesson.free')),
     button('puzzles', { class: 'plain' }, words.text('lesson.puzzles')),
     button('print', { class: 'plain' }, words.text('lesson.print')),
     button('article', { class: 'plain' }, words.text('lesson.article')),
@@ -19,7 +30,7 @@ export function summary(words, takeaways) {
     'section',
     { class: 'end' },
     el('h2', { tabindex: -1 }, words.text('lesson.done')),
-    el('ol', {}, ...takeaways.map((takeaway) => el('li', {}, takeaway))),
+    el('ol', {}, ...steps.map((step, index) => recapItem(step, index, words))),
     el('div', { class: 'ways' }, ...actions),
   );
 }

@@ -8,6 +8,7 @@ import { encodeValue, fieldsIn, hasField, linkWith, topicIds, valueOf } from '..
  * @property {string} lesson its name; empty where there is none
  * @property {number} step from 1; one more than there are is the end
  * @property {number | null} guess from 1, or 0 where the answer was asked for without one; null before that
+ * @property {number | null} choice the same, in a step whose options were revised
  * @property {number} change how many of the step's changes were made
  * @property {boolean} presents whether it is shown to a room
  * @property {string} own a lesson of one's own, as text
@@ -15,7 +16,7 @@ import { encodeValue, fieldsIn, hasField, linkWith, topicIds, valueOf } from '..
 /** @typedef {import('../base/fields.js').Fields} Fields */
 
 /** A step's beginning. */
-export const ASKING = { guess: null, change: 0 };
+export const ASKING = { guess: null, choice: null, change: 0 };
 /** Fields that are about the lesson, or about who looks at it: no part of what a step shows. */
 const BESIDE = /^(lesson(\..+)?|view|lang|theme)$/;
 
@@ -29,6 +30,7 @@ export function placeIn(link) {
     lesson: of('lesson'),
     step: whole(of('lesson.step'), 1),
     guess: hasField(link, ['lesson.guess']) ? whole(of('lesson.guess'), 0) : null,
+    choice: hasField(link, ['lesson.choice']) ? whole(of('lesson.choice'), 0) : null,
     change: whole(of('lesson.change'), 0),
     presents: of('view') === 'present',
     own: of('lesson.text'),
@@ -36,13 +38,14 @@ export function placeIn(link) {
 }
 
 /** The link of a place; language and theme are those of the link before. @param {Place} place @param {string} scenario a link @param {string} before */
-export function linkOf({ lesson, step, guess, change, presents, own }, scenario, before) {
+export function linkOf({ lesson, step, guess, choice, change, presents, own }, scenario, before) {
   const kept = [...fieldsIn(before)].filter(([name]) => name === 'lang' || name === 'theme');
   const said = [
     ...(lesson ? [['lesson', lesson]] : []),
     ...(own ? [['lesson.text', own]] : []),
     ...(step > 1 ? [['lesson.step', String(step)]] : []),
     ...(guess === null ? [] : [['lesson.guess', String(guess)]]),
+    ...(choice === null ? [] : [['lesson.choice', String(choice)]]),
     ...(change > 0 ? [['lesson.change', String(change)]] : []),
     ...(presents ? [['view', 'present']] : []),
   ].map(([name, value]) => /** @type {[string, string]} */ ([name, encodeValue(value)]));
@@ -88,21 +91,8 @@ export function scenariosOf({ link: own, changes, panels, puzzle }, link, change
   return [asked, ...changes.map(({ set, type }) => new Map([...asked, ...set, ...typed(type)]))].map(linkWith);
 }
 
-/** The change that a place shows. A guess opens the answer, unless the link names a later state. @param {import('./course.js').Step} step @param {Place} place */
-export function changeAt({ bet, proof, changes }, { guess, change }) {
-  const opensAnswer = guess !== null && (change === 0 || change < bet);
-  return opensAnswer ? proof : Math.min(change, changes.length);
-}
+/** The student's guess. An old link's is of options that a revised step no longer has, and counts as skipped. @param {import('./course.js').Step} step @param {Place} place */
+export const guessIn = ({ revised }, { guess, choice }) => (revised ? choice ?? (guess && 0) : guess);
 
-/** The states that a step offers after the guess, by their changes, with the answer first. @param {import('./course.js').Step} step @param {number} current */
-export function statesOf({ bet, proof, changes, retired }, current) {
-  const isOffered = (/** @type {number} */ change) => !changes[change - 1].type && (change !== retired || change === current);
-  const others = changes.map((_, index) => index + 1).filter((change) => change >= bet && change !== proof);
-  return [proof, ...others.filter(isOffered)];
-}
-
-/** The state after or before the current one, if there is any. A typed state comes last. @param {import('./course.js').Step} step @param {number} current @param {1 | -1} by @returns {number | undefined} */
-export function adjacentState(step, current, by) {
-  const states = [...new Set([...statesOf(step, current), current])];
-  return states[states.indexOf(current) + by];
-}
+/** The fields of a place that say a guess. @param {import('./course.js').Step} step @param {number} guess */
+export const guessed = ({ revised }, guess) => ({ ...ASKING, ...(revised && guess > 0 ? { choice: guess } : { guess }) });

@@ -101,8 +101,9 @@ function solution({ step: { puzzle, link: start }, link, report, words, solution
 function goals({ step: { puzzle, link: start }, link, report, words }) {
   const items = puzzle.goals.map((goal, at) => {
     const met = isMet(goal, report, link, start);
+    const text = (!met && puzzle.unmet?.[at]) || puzzle.says[at];
     const state = el('span', { class: 'hidden' }, ` (${words.text(met ? 'lesson.puzzle.met' : 'lesson.puzzle.open')})`);
-    return el('li', { 'data-met': met }, sign(met ? 'on' : 'hot'), filled(puzzle.says[at], report, null, words), state);
+    return el('li', { 'data-met': met }, sign(met ? 'on' : 'hot'), filled(text, report, null, words), state);
   });
   const n = changes(puzzle, link, start).length;
   const limit = el(
@@ -135,10 +136,9 @@ function navigation({ step, link, words, isLast }, isDone) {
 function scale(tries, target, report, words) {
   const { of, kind } = figure(report, target.figure ?? '');
   const goal = target.below ?? of ?? 0;
-  const least = kind === 'ratio' ? 1 : 0;
   const most = Math.max(...tries.map(({ value }) => value), goal) * 1.05;
   const place = (/** @type {HTMLElement} */ mark, /** @type {number} */ value) => {
-    mark.style.setProperty('--at', String((value - least) / (most - least)));
+    mark.style.setProperty('--at', String(value / most));
     return mark;
   };
   const last = tries.length - 1;
@@ -181,7 +181,7 @@ export function solved({ words, step: { puzzle, link }, offers }, work) {
   };
   return found.figure === null
     ? words.text('lesson.puzzle.one', named)
-    : words.text('lesson.puzzle.best', { ...named, n: written(found.figure, 'ratio', words) });
+    : words.text('lesson.puzzle.best', { ...named, n: written(found.figure, 'share', words) });
 }
 
 /** What was tried, where there is a scale for it: the same once. @param {Try[]} tries @param {Pick<Open, 'words' | 'step' | 'link' | 'report'>} now */

@@ -24,8 +24,8 @@ import { scenarioIn } from './place.js';
  * @property {string[]} [candidates] values of a free-text setting for the solver to try
  */
 /**
- * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], names: Record<string, string>, why: Record<string, string>, formerRows?: string}} Puzzle
- * `why` explains a solution, by the name of its setting. `formerRows` are the keys in released links, which the puzzle's own replace.
+ * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], names: Record<string, string>, why: Record<string, string>, formerRows?: string}} Puzzle
+ * `unmet` replaces a goal's text until it is met. `why` explains a solution, by the name of its setting. `formerRows` are the keys in released links, which the puzzle's own replace.
  */
 /** @typedef {(link: string) => Report} Work */
 
@@ -53,7 +53,7 @@ export function isMet({ figure: name, below, is, all, keeps }, report, link, sta
   if (is !== undefined) return value === is;
   if (all) return value === of;
   // A value that is displayed as the limit is not below it.
-  return typeof value === 'number' && below !== undefined && Math.round(value * 100) / 100 < below;
+  return typeof value === 'number' && below !== undefined && Math.round(value * 1000) / 1000 < below;
 }
 
 /** Whether all is reached with no more changes than are allowed. @param {Puzzle} puzzle @param {Report} report @param {string} link @param {string} start */

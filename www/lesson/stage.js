@@ -1,5 +1,6 @@
 // The layout of a step: a prompt, a card with a captioned figure and its outcome, controls, and navigation.
 
+import { valueOf } from '../base/fields.js';
 import { Cycle } from '../ui/cycle.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 
@@ -14,7 +15,6 @@ import { el, patch, setAttribute } from '../ui/dom.js';
 /**
  * @typedef {object} Chart
  * @property {string} link
- * @property {string} panel
  * @property {string} theme
  * @property {boolean} isConcealed
  * @property {number} scale the largest share of a partition in any state of the step
@@ -49,7 +49,7 @@ export class Stage {
   }
 
   /** @param {Parts} parts @param {Chart} chart @param {import('../base/words.js').Words} words */
-  show(parts, { link, panel, theme, isConcealed, scale, goal }, words) {
+  show(parts, { link, theme, isConcealed, scale, goal }, words) {
     this.element.hidden = false;
     this.update(parts);
     const figure = (this.#figure ??= this.#newFigure());
@@ -58,7 +58,7 @@ export class Stage {
     setAttribute(figure, 'lang', words.lang);
     Object.assign(figure, { compact: true, caption: true, autoplay: true, concealed: isConcealed, theme, link });
     if (!figure.parentNode) this.#drawn.append(figure);
-    setAttribute(this.#drawn, 'data-panel', isConcealed ? null : panel);
+    setAttribute(this.#drawn, 'data-panel', isConcealed ? null : valueOf(link, 'panel'));
     figure.inert = Boolean(parts.cycle);
     this.#cycle.element.hidden = !parts.cycle;
     if (parts.cycle) this.#cycle.update(parts.cycle, words);

@@ -8,9 +8,8 @@ import { el, setAttribute, setText } from '../ui/dom.js';
 import { figure, told } from './asked.js';
 import { flaws, stepOf } from './course.js';
 import { FormField, action } from './form-field.js';
-import { scenariosOf } from './place.js';
-import { revealedLink } from './reveal.js';
-import { completed, placeholder, unsetText } from './unset.js';
+import { evaluateStep } from './states.js';
+import { placeholder, unsetText } from './unset.js';
 import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -18,15 +17,7 @@ import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
  * A step as a lesson file has it. Fields without a control are kept as they are.
  * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], notes?: string[], texts?: string[], bet?: number, proof?: number, take?: string}} Draft
  */
-/**
- * @typedef {object} Tools
- * @property {import('../base/words.js').Words} words
- * @property {import('../base/engine.js').Offers} offers
- * @property {import('../base/engine.js').Choices} choices
- * @property {string} theme
- * @property {(link: string) => Report} evaluate
- * @property {(link: string) => boolean} hasChart
- */
+/** @typedef {import('./states.js').Engine & {theme: string}} Tools */
 
 /** The fields that are typed. A list has one item per line. */
 const TEXTS = /** @type {const} */ (['lead', 'question', 'take', 'link']);
@@ -44,6 +35,7 @@ export class StepEditor {
   /** The link that the chart was given last. */
   #given = '';
   #value = new FormField(el('select'), (path) => this.#chooseValue(path));
+  #proof = new FormField(el('select'), (change) => this.#chooseProof(Number(change)));
   #fields;
   #legend = el('legend');
   #answer = el('p', { class: 'why' });
@@ -79,6 +71,7 @@ export class StepEditor {
       this.#value.element,
       this.#accept,
       this.#answer,
+      this.#proof.element,
       question,
       take,
       advanced,
@@ -114,6 +107,12 @@ export class StepEditor {
     this.#onEdit(true);
   }
 
+  /** @param {number} change 0 for the question's own state */
+  #chooseProof(change) {
+    this.#step.proof = change || undefined;
+    this.#onEdit(true);
+  }
+
   /** Fields with their values in a report, and the value to guess there. @param {string[]} fields @param {Report} report */
   #describe(fields, report) {
     const { words, offers, choices } = this.#tools();
@@ -146,8 +145,7 @@ export class StepEditor {
   #work() {
     const isReadable = flaws({ steps: [this.#step] }).every(({ code }) => code === 'no-question');
     const step = stepOf(isReadable ? this.#step : { link: this.#step.link });
-    const scenarios = scenariosOf(step, 'v1:', 0);
-    return { step, start: scenarios[0], ...completed(step, scenarios, this.#tools().evaluate) };
+    return { step, ...evaluateStep(step, 'v1:', this.#tools()) };
   }
 
   #acceptUnset() {
@@ -157,20 +155,27 @@ export class StepEditor {
     this.#value.input.focus({ preventScroll: true });
   }
 
-  /** The correct answer, or why the step cannot be shared. */
-  #check() {
+  /** Why the step cannot be shared; empty if it can. @param {import('./states.js').Evaluated & {step: import('./course.js').Step}} evaluated */
+  #issueOf({ step, value, concealed, reports, unset }) {
     const tools = this.#tools();
-    const { words, choices, hasChart } = tools;
-    const { step, start, links, reports, unset } = this.#work();
-    const { bet } = step;
-    const asked = figure(reports[bet], step.figure);
-    const hasResult = asked.value !== undefined && asked.of !== 0 && hasChart(revealedLink(step, links[bet]));
-    const refuse = (/** @type {string} */ issue, isUnset = false) => ({ start, issue, isUnset, answer: '' });
-    if (step.panels.length > 0 && valueAt(step.figure) && !hasResult) return refuse(words.text('lesson.make.noChart'));
-    if (asked.value === undefined) return refuse(words.text('lesson.bad.no-figure', { given: step.figure }));
+    const { words, choices, describe } = tools;
+    const hasResult = value.value !== undefined && value.of !== 0 && describe(concealed).hasChart;
+    if (step.panels.length > 0 && valueAt(step.figure) && !hasResult) return words.text('lesson.make.noChart');
+    if (value.value === undefined) return words.text('lesson.bad.no-figure', { given: step.figure });
     const settings = unsetText(unset, { ...tools, report: reports[0] }, choices);
-    if (settings) return refuse(words.text('lesson.make.unset', { settings }), true);
-    return { start, issue: '', isUnset: false, answer: told(asked, words) };
+    return settings && words.text('lesson.make.unset', { settings });
+  }
+
+  /** Offers each state as the one that shows the answer. @param {import('./states.js').Evaluated & {step: import('./course.js').Step}} evaluated */
+  #showProof({ step, states, choices }) {
+    const { words } = this.#tools();
+    const later = states.filter(({ change }) => change > step.bet).sort((one, other) => one.change - other.change);
+    const options = [{ change: 0, label: words.text('lesson.make.proof.own') }, ...later];
+    this.#proof.input.replaceChildren(...options.map(({ change, label }) => el('option', { value: change }, label)));
+    const runsGuess = choices.some(({ edit }) => edit);
+    this.#proof.update(words.text(runsGuess ? 'lesson.make.proof.runs' : 'lesson.make.proof'), '', '');
+    this.#proof.input.value = String(step.proof > step.bet ? step.proof : 0);
+    this.#proof.element.hidden = later.length === 0;
   }
 
   /** @param {number} index */
@@ -188,7 +193,9 @@ export class StepEditor {
   update(number, issueOf) {
     const [step, chart, { words, theme, evaluate }] = [this.#step, this.#chart, this.#tools()];
     const say = (/** @type {string} */ id, values = {}) => words.text(`lesson.make.${id}`, values);
-    const { start, issue, isUnset, answer } = this.#check();
+    const evaluated = this.#work();
+    const [{ start, unset, choices, value }, issue] = [evaluated, this.#issueOf(evaluated)];
+    const answer = choices.find(({ edit, isCorrect }) => edit && isCorrect)?.text ?? told(value, words);
     const report = evaluate(start);
     setAttribute(chart, 'lang', words.lang);
     chart.dataset.panel = report.settings.panel;
@@ -202,9 +209,10 @@ export class StepEditor {
     this.#value.input.replaceChildren(...[...options].map(([value, name]) => el('option', { value }, name)));
     this.#value.update(say('figure'), path, issueOf('figure') || issue);
     this.#value.input.value = path;
-    this.#accept.hidden = !isUnset;
+    this.#accept.hidden = unset.length === 0;
     setText(this.#accept, say('accept'));
-    setText(this.#answer, answer && say('answer', { value: answer }));
+    setText(this.#answer, issue || !answer ? '' : say('answer', { value: answer }));
+    this.#showProof(evaluated);
 
     for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
     for (const name of LISTS) this.#fields[name].update(say(name), [step[name] ?? []].flat().join('\n'), issueOf(name));

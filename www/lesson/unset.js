@@ -5,7 +5,6 @@ import { linkField, topicOf } from '../base/fields.js';
 import { CONTROL_FIELDS } from '../base/form.js';
 import { at } from '../base/paths.js';
 import { isUnset, settingsText } from '../base/settings.js';
-import { revealedLink } from './reveal.js';
 import { valueAt } from './values.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -36,7 +35,7 @@ export function completed(step, scenarios, evaluate) {
   /** Setting one value can make the engine ask for the next. @param {string} link @param {string[]} unset @returns {{link: string, report: Report, unset: string[]}} */
   const complete = (link, unset) => {
     const report = evaluate(link);
-    const shown = step.shows ? evaluate(revealedLink(step, link)) : report;
+    const shown = step.shows ? evaluate(`${link}&${step.shows}`) : report;
     const fields = [...unsetIn(step, report), ...unsetIn(step, shown)].filter((field) => !unset.includes(field));
     if (fields.length === 0) return { link, report, unset };
     return complete([link, ...fields.map((field) => placeholder(report, field))].join('&'), [...unset, ...fields]);

@@ -8,7 +8,7 @@ import { setAttribute } from '../ui/dom.js';
 
 const VERSION = 1;
 /** What the address may set, as attributes of the same names. */
-const FLAGS = ['link', 'preset', 'lesson', 'panel', 'lang', 'theme', 'controls', 'compact', 'caption', 'static', 'step'];
+const FLAGS = ['link', 'preset', 'lesson', 'panel', 'lang', 'theme', 'controls', 'compact', 'caption', 'legend', 'heading', 'static', 'step'];
 /** What the page around may set later. */
 const SETTABLE = ['link', 'preset', 'lesson', 'panel', 'lang', 'theme', 'step'];
 

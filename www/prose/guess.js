@@ -50,7 +50,12 @@ export class CoPartitionGuess extends Bound {
   }
 
   get #values() {
-    return (this.getAttribute('options') ?? '').split('|').map((value) => value.trim());
+    return this.#list('options');
+  }
+
+  /** @param {string} attribute */
+  #list(attribute) {
+    return (this.getAttribute(attribute) ?? '').split('|').map((value) => value.trim());
   }
 
   async onRender() {
@@ -91,7 +96,8 @@ export class CoPartitionGuess extends Bound {
     setText(this.#submit, guess === undefined ? words.text('prose.skip') : words.text('prose.lock', { guess }));
     this.#submit.classList.toggle('filled', guess !== undefined);
     if (answer === undefined) return;
-    const id = guess === undefined ? 'prose.answer' : guess === answer ? 'prose.right' : 'prose.wrong';
+    const missed = guess !== undefined && this.#list('expected').includes(guess) ? 'prose.expected' : 'prose.wrong';
+    const id = guess === undefined ? 'prose.answer' : guess === answer ? 'prose.right' : missed;
     setText(this.#result, words.text(id, { guess: guess ?? '', answer }));
   }
 

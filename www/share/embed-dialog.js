@@ -59,9 +59,10 @@ export class EmbedDialog {
   #saveImage;
   #live = el('input', { type: 'checkbox' });
   #actions = el('div', { class: 'embed-actions' });
+  #image = el('div', { class: 'embed-image' });
   #closed = new AbortController();
   #status = el('p', { role: 'status' });
-  #code = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
+  #code = el('textarea', { readonly: true, rows: 2, spellcheck: 'false', hidden: true });
 
   /** @param {import('./share.js').Sharing} stage @param {() => void} saveImage */
   constructor(stage, saveImage) {
@@ -90,6 +91,7 @@ export class EmbedDialog {
       { class: 'embed-dialog', 'aria-labelledby': title.id },
       el('header', {}, title, close),
       body,
+      el('footer', {}, this.#actions, this.#status, this.#code),
     );
     for (const type of CONTAINED_EVENTS) dialog.addEventListener(type, (event) => event.stopPropagation());
     // A chart takes Escape to unpin, which would keep the dialog open.
@@ -109,7 +111,7 @@ export class EmbedDialog {
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
     const change = () => this.#choose(form.chosen());
     const form = embedForm(this.#stage, this.#shown, await choices(), change, this.#closed.signal);
-    body.append(this.#options(report.linkComplete ? form.rows : []));
+    body.append(this.#options(report.linkComplete ? form : null));
     if (!report.linkComplete) this.#confirm({ attributes: {}, fields: [] });
     dialog.showModal();
     if (!report.linkComplete) return;
@@ -158,8 +160,8 @@ export class EmbedDialog {
     preview.resize(this.#width);
   }
 
-  /** @param {HTMLElement[]} formRows */
-  #options(formRows) {
+  /** @param {ReturnType<typeof embedForm> | null} form */
+  #options(form) {
     const { words, report, presets } = this.#shown;
     const what = words.list(givenAway(report.link, presets).map((id) => words.text(`gives.${id}`)));
     const setPlace = (/** @type {string} */ place) => {
@@ -171,7 +173,8 @@ export class EmbedDialog {
       'div',
       { class: 'embed-options' },
       this.#choice('embed.place', ['html', 'mdx', 'images', 'iframes'], this.#place, setPlace),
-      el('div', { class: 'embed-sized' }, ...formRows),
+      form?.title ?? '',
+      el('div', { class: 'embed-sized' }, ...(form?.rows ?? [])),
       this.#issue,
       this.#assumed,
       this.#choice('page.theme', ['auto', 'light', 'dark'], this.#theme, (theme) => {
@@ -179,10 +182,9 @@ export class EmbedDialog {
         this.#showActions();
       }),
       el('p', { class: 'hint embed-sized' }, words.text('embed.autoHint')),
-      this.#actions,
+      this.#image,
       el('p', {}, report.linkComplete ? what && words.text('share.typed', { what }) : words.text('embed.incomplete')),
-      this.#status,
-      this.#code,
+      form ? el('p', { class: 'hint' }, words.text('embed.pasteBack')) : '',
     );
   }
 
@@ -190,6 +192,7 @@ export class EmbedDialog {
   #showActions() {
     this.#showResult('', '');
     this.#actions.dataset.place = this.#place;
+    this.#image.replaceChildren();
     if (this.#place === 'images') this.#showImage();
     else if (this.#place === 'mdx') this.#actions.replaceChildren(...this.#forMdx());
     else this.#actions.replaceChildren(...(this.#place === 'html' ? this.#forHtml() : this.#forIframes()));
@@ -208,16 +211,17 @@ export class EmbedDialog {
   /** The card and its alt text. Without a complete link there is no card, so the page's chart is saved instead. */
   async #showImage() {
     const { words, report, dark, preset } = this.#shown;
-    const holder = el('div', { class: 'embed-image' });
+    const holder = el('div', { class: 'embed-image-actions' });
     this.#actions.replaceChildren(report.linkComplete ? holder : this.#action('chart', 'save-image', this.#saveImage));
     if (!report.linkComplete) return;
     const link = this.#link;
     const theme = this.#theme === 'auto' ? `&theme=${dark ? 'dark' : 'light'}` : '';
-    const controls = 'caption' in this.#attributes ? (this.#attributes.controls ?? '') : '';
+    const attributes = 'caption' in this.#attributes ? this.#attributes : {};
     const name = fileName([valueOf(link, 'panel') || report.settings.panel, preset?.id], 'png');
     const fail = () => this.#showResult(words.text('embed.noImage'), '');
-    const image = await cardImage(words, link + theme, controls).catch(fail);
-    if (!image) return;
+    const image = await cardImage(words, link + theme, attributes).catch(fail);
+    if (!image || !holder.isConnected) return;
+    this.#image.replaceChildren(image.picture);
     const download = async () => {
       save(await cardPng(image), name);
       if (!maySave()) return this.#showResult(words.text('embed.blocked'), '');
@@ -225,7 +229,6 @@ export class EmbedDialog {
       this.#showResult(words.text('embed.saved', { name }), imageCode(image, name, href));
     };
     holder.append(
-      image.picture,
       this.#action('image', 'save-image', () => download().catch(fail)),
       this.#action('alt', 'copy-alt', () => this.#copy(Promise.resolve(image.alt))),
     );
@@ -350,7 +353,7 @@ export class EmbedDialog {
   /** @param {import('./embed-static.js').Charts} charts */
   async #fallback(charts = () => '') {
     return 'caption' in this.#attributes
-      ? captionedFallback(this.#stage, this.#link, this.#attributes.controls ?? '', this.#full ?? '')
+      ? captionedFallback(this.#stage, this.#link, this.#attributes, this.#full ?? '')
       : panelFallback(this.#stage, 'compact' in this.#attributes, charts);
   }
 
@@ -407,6 +410,5 @@ export class EmbedDialog {
     this.#status.textContent = message;
     this.#code.value = code;
     this.#code.hidden = code === '';
-    this.#code.scrollIntoView({ block: 'nearest' });
   }
 }

@@ -6,6 +6,9 @@ import { Choice } from '../ui/controls.js';
 import { el } from '../ui/dom.js';
 import { OneControl, withOptions } from './embed-control.js';
 
+/** A phone shows about half of this. */
+const MAX_TITLE_LENGTH = 80;
+
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {import('./embed-idea.js').Embed} Embed */
 /** @typedef {import('./share.js').Shown} Shown */
@@ -70,16 +73,25 @@ export function embedForm(stage, now, choices, onChange, signal) {
   const pasted = figure && formOf({ controls: figure.controls, isCompact: size !== 'standard', isStatic: false });
   const one = new OneControl(stage, now, choices, size === 'captioned' ? pasted : null, onChange);
   const several = severalControls(now, choices, size === 'captioned' ? null : pasted, onChange, signal);
+  const heading = el('input', { type: 'text', maxlength: MAX_TITLE_LENGTH, autocomplete: 'off' });
+  heading.value = figure?.heading ?? '';
+  heading.addEventListener('input', onChange);
+  const title = el('label', { class: 'embed-values' }, el('b', {}, now.words.text('embed.heading')), heading);
+  /** @param {Embed | string} embed */
+  const titled = (embed) =>
+    typeof embed === 'string' || heading.value.trim() === ''
+      ? embed
+      : { ...embed, attributes: { ...embed.attributes, heading: heading.value.trim() } };
   /** @returns {Promise<Embed | string>} */
   async function chosen() {
-    if (size === 'captioned') return one.embed();
+    if (size === 'captioned') return titled(await one.embed());
     const controls = several.value();
     // The default is left out: `none` for a compact figure, and `basic` otherwise.
     const isDefault = controls === (size === 'compact' ? 'none' : 'basic');
     return { attributes: { ...(size === 'compact' && { compact: '' }), ...(!isDefault && { controls }) }, fields: [] };
   }
   const showSize = () => {
-    one.element.hidden = size !== 'captioned';
+    one.element.hidden = title.hidden = size !== 'captioned';
     several.element.hidden = size === 'captioned';
   };
   const setSize = (/** @type {string} */ to) => {
@@ -89,5 +101,5 @@ export function embedForm(stage, now, choices, onChange, signal) {
   };
   showSize();
   const sizes = choiceRow(now.words, 'embed.size', ['captioned', 'compact', 'standard'], size, setSize, signal);
-  return { rows: [sizes, one.element, several.element], chosen };
+  return { title, rows: [sizes, one.element, several.element], chosen };
 }

@@ -4,7 +4,7 @@ import { linkField, valueOf } from '../base/fields.js';
 import { effectiveFields, offeredFields } from '../base/form.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
-/** The element's attributes, which are also an iframe's parameters. @typedef {{compact?: '', caption?: '', controls?: string}} Attributes */
+/** The element's attributes, which are also an iframe's parameters. @typedef {{compact?: '', caption?: '', legend?: '', heading?: string, controls?: string}} Attributes */
 /**
  * @typedef {object} Embed All link fields in it are encoded.
  * @property {Attributes} attributes
@@ -149,7 +149,7 @@ export function needsEngine({ caption, controls }, { settings, redis }) {
 export function captionedEmbed(control, report, limits, values = listedValues(control, report, limits.maxPartitions)) {
   const controls = values.length > 1 ? `${control}=${values.join('|')}` : control;
   return {
-    attributes: { compact: '', caption: '', ...(control !== 'none' && { controls }) },
+    attributes: { compact: '', caption: '', legend: '', ...(control !== 'none' && { controls }) },
     fields: linkFields(control, report),
   };
 }

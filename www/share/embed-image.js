@@ -9,10 +9,10 @@ const SCALE = 2;
 
 /** @typedef {{width: number, height: number, alt: string, picture: HTMLImageElement}} CardImage */
 
-/** @param {import('../base/words.js').Words} words @param {string} link @param {string} controls @returns {Promise<CardImage>} */
-export async function cardImage(words, link, controls) {
+/** @param {import('../base/words.js').Words} words @param {string} link @param {import('./embed-idea.js').Attributes} attributes @returns {Promise<CardImage>} */
+export async function cardImage(words, link, { controls = '', heading = '' }) {
   const { language } = speechOf(await engine(), words);
-  const [svg, alt] = language.cardImage(link, controls);
+  const [svg, alt] = language.cardImage(link, controls, heading);
   // Chromium lets a canvas export HTML in an SVG only if that came from a data URL.
   const picture = el('img', { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt });
   await picture.decode();

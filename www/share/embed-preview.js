@@ -21,9 +21,9 @@ export class EmbedPreview {
   }
 
   /** @param {string} link @param {import('./embed-idea.js').Attributes} attributes */
-  show(link, { compact, caption, controls }) {
+  show(link, { compact, caption, legend, heading, controls }) {
     this.figure.link = link;
-    for (const [name, value] of Object.entries({ compact, caption, controls }))
+    for (const [name, value] of Object.entries({ compact, caption, legend, heading, controls }))
       setAttribute(this.figure, name, value ?? null);
   }
 

@@ -27,11 +27,11 @@ export function panelFallback(stage, isCompact, charts) {
   return { lead, html };
 }
 
-/** The snippet of a link, which can differ from the scenario that is shown. @param {Sharing} stage @param {string} link @param {string} controls @param {string} full @returns {Promise<Fallback>} */
-export async function captionedFallback(stage, link, controls, full) {
+/** The snippet of a link, which can differ from the scenario that is shown. @param {Sharing} stage @param {string} link @param {import('./embed-idea.js').Attributes} attributes @param {string} full @returns {Promise<Fallback>} */
+export async function captionedFallback(stage, link, { controls = '', heading = '' }, full) {
   const { language } = speechOf(await engine(), stage.shown().words);
   const { view } = stage.scene(link);
   const lead = plain(view.caption(language).line);
   view.free();
-  return { lead, html: () => language.snippet(link, controls, full) };
+  return { lead, html: () => language.snippet(link, controls, full, heading) };
 }

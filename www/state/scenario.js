@@ -41,6 +41,7 @@ import { settledPairing } from './pairing.js';
  * @typedef {object} Figure The form of a pasted figure, with which the embed dialog starts.
  * @property {'captioned' | 'compact' | 'standard'} size
  * @property {string} controls the element's attribute
+ * @property {string} [heading]
  * @property {string} [theme]
  */
 /**

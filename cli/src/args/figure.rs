@@ -40,6 +40,9 @@ pub struct Order {
     /// Make a captioned figure: one chart and a line with the result. Implies --compact
     #[arg(long)]
     pub caption: bool,
+    /// One line above the figure, such as the question that it answers. Implies --caption
+    #[arg(long, value_name = "TEXT")]
+    pub title: Option<String>,
     /// Controls of the interactive figure: all, basic, none, or link fields such as "a b"
     #[arg(long, value_name = "CONTROLS")]
     pub controls: Option<String>,

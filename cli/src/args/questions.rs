@@ -86,7 +86,7 @@ pub struct Common {
     /// Also open the answer in the browser, as one offline HTML file
     #[arg(long, help_heading = "Output")]
     pub open: bool,
-    /// Path to a release's copartition.html, if the CLI was built without the page
+    /// Path to the single-file page, copartition.html, if the CLI was built without the page
     #[arg(long, value_name = "FILE", requires = "open", help_heading = "Output", hide_short_help = true)]
     pub page: Option<PathBuf>,
     #[command(flatten)]

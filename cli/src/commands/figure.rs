@@ -47,6 +47,10 @@ impl Order {
         self.no_script || self.mdx
     }
 
+    const fn is_captioned(&self) -> bool {
+        self.caption || self.title.is_some() || self.is_snippet()
+    }
+
     /// What tells its files from those of others.
     fn name(&self, source: &Source) -> String {
         let scenario = match source {
@@ -77,7 +81,7 @@ impl Order {
             Source::Preset(_, link) => link,
             Source::Link(link) => link.as_str(),
         };
-        let &Self { panel, lang, theme, width, picture, compact, caption, .. } = self;
+        let &Self { panel, lang, theme, width, picture, compact, .. } = self;
         let figure = Figure::new(Asked {
             link: link.to_owned(),
             panel,
@@ -86,7 +90,8 @@ impl Order {
             width: width.map(f64::from),
             picture,
             compact,
-            caption,
+            caption: self.is_captioned(),
+            title: self.title.clone().unwrap_or_default(),
         });
         for issue in figure.issues() {
             eprintln!("warning: {}", terminal::escape(&format!("{}: {}", issue.field, issue.text)));
@@ -99,7 +104,7 @@ impl Order {
         if self.bare {
             return Default::default();
         }
-        let (&Self { panel, lang, theme, compact, .. }, caption) = (self, self.caption || self.is_snippet());
+        let (&Self { panel, lang, theme, compact, .. }, caption) = (self, self.is_captioned());
         let set = [
             Some(match source {
                 Source::Preset(id, _) => ("preset", *id),
@@ -111,6 +116,8 @@ impl Order {
             self.controls.as_deref().map(|controls| ("controls", controls)),
             (compact || caption).then_some(("compact", "")),
             caption.then_some(("caption", "")),
+            caption.then_some(("legend", "")),
+            self.title.as_deref().map(|title| ("heading", title)),
         ];
         let set = set.into_iter().flatten().map(|(name, value)| format!(" {name}=\"{}\"", escape(value)));
         [format!("<co-partition{}>\n", set.collect::<String>()), "</co-partition>\n".into()]

@@ -44,7 +44,6 @@ mod results;
 
 const RESULTS_WIDTH: f64 = 156.0;
 const ROOMY_RESULTS_WIDTH: f64 = 190.0;
-const NARROW_RESULTS_HEIGHT: f64 = 120.0;
 const NARROW_RESULTS_GAP: f64 = 8.0;
 // The space left of the partitions for the producers, and right of them for the consumers.
 const PRODUCER_AREA_WIDTH: f64 = 116.0;
@@ -80,8 +79,9 @@ pub(super) fn compose(
     records: &RecordsReport,
     resize: &Resize,
     moment: Moment,
+    is_captioned: bool,
 ) -> Option<()> {
-    let replay = Replay { report, records, resize, moment, is_narrow: pen.look.width < MIN_WIDE_WIDTH };
+    let replay = Replay { report, records, resize, moment, is_captioned, is_narrow: pen.look.width < MIN_WIDE_WIDTH };
     let (queue_area, result_area) = split_chart(pen.look, &replay);
     let queues = Queues::new(&replay, queue_area);
     if !replay.is_narrow {
@@ -108,10 +108,10 @@ pub(super) fn compose(
 /// The areas of the partitions and of the results.
 fn split_chart(&Look { width, height, .. }: &Look, replay: &Replay) -> (Rect, Rect) {
     if replay.is_narrow {
-        let results_top = height - NARROW_RESULTS_HEIGHT;
+        let results_top = height - results::narrow_height(replay);
         let queues =
             Rect::snapped(0.0, NARROW_HEADING_HEIGHT, width, results_top - NARROW_RESULTS_GAP - NARROW_HEADING_HEIGHT);
-        return (queues, Rect::snapped(0.0, results_top, width, NARROW_RESULTS_HEIGHT));
+        return (queues, Rect::snapped(0.0, results_top, width, height - results_top));
     }
     let results_width = if width < MIN_ROOMY_WIDTH { RESULTS_WIDTH } else { ROOMY_RESULTS_WIDTH };
     let (results_left, top) = (width - results_width, TITLE_HEIGHT + HEADING_HEIGHT);

@@ -4,7 +4,7 @@ use copartition::chart::{Chart, Look, captioned_svg, svg};
 use copartition::report::{Pick, Report, report, report_listing};
 use copartition::say::{SaidIssue, Voice, Words, escape};
 use copartition::scenario::{Lang, Panel, Theme, link};
-use copartition::snippet::{MAX_STATES, Snippet};
+use copartition::snippet::{MAX_STATES, Options, Snippet};
 
 use crate::{args::Picture, output::panel};
 
@@ -28,6 +28,8 @@ pub struct Asked {
     pub picture: Picture,
     pub compact: bool,
     pub caption: bool,
+    /// Empty for none.
+    pub title: String,
 }
 
 /// A file of a figure.
@@ -67,7 +69,8 @@ impl Figure {
     pub fn snippet(&self, controls: &str) -> Result<String, String> {
         let theme = self.asked.theme.unwrap_or(Theme::Auto).id();
         let link = format!("{}&panel={}&theme={theme}", self.asked.link, self.report.panel().id());
-        let snippet = Snippet::new(&link, controls, None, &self.words)?;
+        let options = Options::default().with_legend().with_title(&self.asked.title);
+        let snippet = Snippet::with_options(&link, controls, None, options, &self.words)?;
         if snippet.needs_script {
             Err(self.words.with("cli.needsScript", &[("n", &MAX_STATES.to_string())], 1))
         } else {
@@ -123,7 +126,9 @@ impl Figure {
             (Picture::File, [first, rest @ ..]) => linked(first, rest, &label),
         };
         if self.asked.caption {
-            voice.captioned_figure(&picture)
+            let title = Some(self.asked.title.trim()).filter(|title| !title.is_empty());
+            let title = title.map(|title| format!("<p><b>{}</b></p>\n", escape(title)));
+            title.unwrap_or_default() + &voice.captioned_figure(&picture)
         } else if self.asked.compact {
             voice.compact_figure(&picture)
         } else {

@@ -2,7 +2,11 @@
 
 use std::{env, fs, path::Path};
 
-use copartition::{say::Words, scenario::Lang, snippet::Snippet};
+use copartition::{
+    say::Words,
+    scenario::Lang,
+    snippet::{Options, Snippet},
+};
 
 const END: &str = "</co-partition>";
 
@@ -39,8 +43,9 @@ fn each_figure_holds_its_own_snippet() {
         assert_eq!(parts.clone().count(), figures, "{name}");
         for part in parts {
             let (tag, rest) = (format!(" {}", part.split_once('>').unwrap().0), part.split_once(END).unwrap().1);
-            let snippet =
-                Snippet::new(&attribute(&tag, "link"), &attribute(&tag, "controls"), None, &Words::of(lang)).unwrap();
+            let options = if tag.contains(" legend") { Options::default().with_legend() } else { Options::default() };
+            let [link, controls] = ["link", "controls"].map(|name| attribute(&tag, name));
+            let snippet = Snippet::with_options(&link, &controls, None, options, &Words::of(lang)).unwrap();
             expected += &format!("<co-partition{tag}>\n{}{END}{rest}", snippet.markup);
             let new_rules: String = snippet.style.split_inclusive('\n').filter(|rule| !style.contains(rule)).collect();
             style += &new_rules;

@@ -240,7 +240,10 @@ fn no_script_writes_every_state_or_says_why_not() {
         order.snippet(&order.scenarios[0], "figure")
     };
     let text = snippet("b=6|8|12").unwrap().text;
-    assert_eq!(tags(&text)[0], r#"co-partition preset="six-against-eight" controls="b=6|8|12" compact="" caption="""#);
+    assert_eq!(
+        tags(&text)[0],
+        r#"co-partition preset="six-against-eight" controls="b=6|8|12" compact="" caption="" legend="""#
+    );
     assert_eq!(text.matches("<figcaption").count(), 3);
     assert!(snippet("yours").is_err_and(|error| error.to_string().contains("--no-script")));
 }

@@ -125,6 +125,11 @@ impl<'a> Queues<'a> {
     fn draw_headings(&self, pen: &mut Pen) {
         let Some(&Lane { rect: top_lane, .. }) = self.lanes.first() else { return };
         let labels = &pen.look.labels;
+        if self.replay.is_captioned {
+            let end = (slot_in_column(top_lane, 0).right(), top_lane.y - HEADING_OFFSET);
+            pen.text_right(end, Font::LABEL, pen.theme.ink2, labels.read_next());
+            return;
+        }
         // The current turn is fractional while it animates.
         let reached_turn = self.replay.current_turn() as u64;
         let name = |turn: u64| {

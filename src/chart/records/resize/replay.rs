@@ -24,6 +24,8 @@ pub(super) struct Replay<'a> {
     pub records: &'a RecordsReport,
     pub resize: &'a Resize,
     pub moment: Moment,
+    /// A captioned figure numbers no turns, and has only the selected rollout's outcome.
+    pub is_captioned: bool,
     /// Whether the chart has the compact layout, without producers and consumers.
     pub is_narrow: bool,
 }
@@ -39,6 +41,10 @@ impl Replay<'_> {
     pub fn progress(&self, kind: EventKind) -> f64 {
         let event = self.records.events.iter().find(|event| event.kind == kind);
         event.map_or(0.0, |event| self.moment.progress_of(event.step))
+    }
+
+    pub fn has_ended(&self) -> bool {
+        self.moment.progress_of(self.records.steps) >= 1.0
     }
 
     pub fn is_done(&self, kind: EventKind) -> bool {

@@ -21,6 +21,7 @@ const CARDS: f64 = 4.0;
 /// The polling round of a version that was already read when the replay starts.
 const TURN_BEFORE_REPLAY: u64 = 0;
 const CARD_GAP: f64 = 4.0;
+const NARROW_CARD_PITCH: f64 = 31.0;
 const MAX_CARD_PITCH: f64 = 96.0;
 // In the wide layout: the middle of each line, from the top of the card.
 const TITLE_LINE_Y: f64 = 15.0;
@@ -60,7 +61,7 @@ struct Card {
 
 impl Card {
     fn new(replay: &Replay, area: Rect, index: usize) -> Self {
-        let pitch = ((area.height + CARD_GAP) / CARDS).floor();
+        let pitch = if replay.is_narrow { NARROW_CARD_PITCH } else { ((area.height + CARD_GAP) / CARDS).floor() };
         let rect =
             Rect::snapped(area.x, area.y + pitch * index as f64, area.width, pitch.min(MAX_CARD_PITCH) - CARD_GAP);
         let left = rect.x + CARD_PADDING;
@@ -99,15 +100,21 @@ impl Card {
     }
 }
 
+pub(super) fn narrow_height(replay: &Replay) -> f64 {
+    NARROW_CARD_PITCH * if replay.is_captioned { 2.0 } else { CARDS } - CARD_GAP
+}
+
 pub(super) fn draw(pen: &mut Pen, replay: &Replay, area: Rect) {
     let labels = &pen.look.labels;
     draw_stored_value(pen, replay, &Card::new(replay, area, 0));
     // In the order of `resize.orders`, which has one entry per rollout.
     let titles = [labels.add_now(), labels.drain_first(), labels.new_topic()];
-    for (index, (order, title)) in (1..).zip(replay.resize.orders.iter().zip(titles)) {
+    let is_selected = |order: &ReadOrder| order.rollout == replay.resize.rollout;
+    let orders = replay.resize.orders.iter().zip(titles);
+    let shown = orders.filter(|(order, _)| !replay.is_captioned || (is_selected(order) && replay.has_ended()));
+    for (index, (order, title)) in (1..).zip(shown) {
         let card = Card::new(replay, area, index);
-        let kind =
-            if order.rollout == replay.resize.rollout { CardKind::SelectedRollout } else { CardKind::OtherRollout };
+        let kind = if is_selected(order) { CardKind::SelectedRollout } else { CardKind::OtherRollout };
         card.draw_frame(pen, kind, title);
         draw_read_order(pen, &card, order);
         card.draw_verdict(pen, order);
@@ -127,7 +134,7 @@ fn draw_stored_value(pen: &mut Pen, replay: &Replay, card: &Card) {
     let read_before_replay = order.turns.iter().filter(|turn| **turn == TURN_BEFORE_REPLAY).count();
     let read_since =
         replay.records.events.iter().filter(|event| event.kind == EventKind::Read && is_done(event.step)).count();
-    let has_ended = is_done(replay.records.steps);
+    let has_ended = replay.has_ended();
     let rect = chip_rect(card.chips.0, card.chips.1, STORED_CHIP_WIDTH);
     let versions_read = read_before_replay + read_since;
     if versions_read > 0 {
