@@ -118,7 +118,7 @@ for (const [file, why] of [
 
 for (const [what, fails] of [
   ["drawing", (module) => { module.View.prototype.draw = () => { throw new TypeError("no"); }; }],
-  ["reading the report", (module) => { module.View.prototype.report = () => { throw new TypeError("no"); }; }],
+  ["reading the report", (module) => { module.View.prototype.shownReport = () => { throw new TypeError("no"); }; }],
   ["an engine that aborts each time", (module) => { module.View.prototype.draw = () => { throw new WebAssembly.RuntimeError("unreachable"); }; }],
 ])
   test(`a first picture that fails at ${what} leaves the fallback`, { tag: "@full" }, async ({ page, problems }) => {

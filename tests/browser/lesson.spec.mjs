@@ -134,6 +134,11 @@ for (const [width, height, view] of [[390, 664, ""], [1920, 1080, "&view=present
   });
 }
 
+test("an explanation wraps beside the chart", async ({ page }) => {
+  await open(page, `${place("partitions", 9, "en")}&lesson.guess=0`);
+  expect(await page.locator(".found .explanation").evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+});
+
 test("step 3 shows why with the cycle of 24, which a slider scrubs", async ({ page }) => {
   await open(page, `${place("partitions", 3, "en")}&lesson.guess=0`);
   await page.getByRole("button", { name: "Show why" }).click();
@@ -177,7 +182,7 @@ test("an author chooses the state that proves the answer", async ({ page }) => {
   await page.getByLabel("Changes to try").fill("b=6");
   await page.getByLabel("Lesson title").focus();
   await page.getByLabel("The chart that shows the answer").selectOption("1");
-  await expect.poll(() => page.evaluate(() => document.querySelector("co-partition").link)).toMatch(/proof(%22|")(%3A|:)1/);
+  await expect.poll(() => page.evaluate(() => document.querySelector("co-partition").link)).toContain("proof%22%3a1");
 });
 
 test("a draining backlog opens halfway, wherever the previous step was left", { tag: "@full" }, async ({ page }) => {

@@ -130,16 +130,16 @@ for (const name of ['figures.html', 'figures.id.html'])
     for (const id of Object.keys(FIGURES)) {
       const figure = page.locator(`#${id}`);
       await figure.scrollIntoViewIfNeeded();
-      await expect(figure.locator('.result')).toHaveText(
+      await expect(figure.locator('.result > span:not([class])')).toHaveText(
         await figure.evaluate((host) => {
           const index = [...host.querySelectorAll('input')].findIndex(({ checked }) => checked);
-          return host.querySelectorAll('figcaption')[Math.max(index, 0)].textContent;
+          return host.querySelectorAll('figcaption')[Math.max(index, 0)].firstChild.textContent;
         }),
       );
       await expect(figure).toHaveCSS('height', '460px');
       const [link, controls] = [await figure.getAttribute('link'), await figure.getAttribute('controls')];
       await expect(page.locator(`#${id} + pre`)).toContainText(
-        `link="${link.replaceAll('&', '&amp;')}" compact caption controls="${controls}"`,
+        `link="${link.replaceAll('&', '&amp;')}" compact caption legend controls="${controls}"`,
       );
     }
     expect(await sideways(page)).toBe(0);

@@ -233,7 +233,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "load: The busiest partition gets 20.1% of the traffic.",
     "consumers: No key has the same consumer in both topics.",
     "consumers: Idle consumers: 3 of 9.",
-    "change: 501 of 1,000 keys move: partition 5 splits into 5 and 11.",
+    "change: 501 of 1,000 keys move. Each partition splits, like 5 into 5 and 11.",
     "redis: No. They are in slots 9301 and 7647, so it is refused.",
     "plan: No. Here the busiest consumer goes from 60% to 76%.",
     "lag: No. Lag grows by 216 records/s.",

@@ -27,13 +27,13 @@ export class Composer {
   #isSaved = true;
 
   #heading = el('h2', { tabindex: -1 });
-  #hint = el('p', { class: 'why' });
+  #hint = el('p', { class: 'explanation' });
   #title = new FormField(el('input', { type: 'text' }), (title, isFinal) => {
     this.#draft.title = title;
     this.#edited(isFinal);
   });
   #steps = el('div', { class: 'steps-list' });
-  #nextHint = el('p', { class: 'why' });
+  #nextHint = el('p', { class: 'explanation' });
   #issue = el('p', { class: 'issue', role: 'alert' });
   #open = el('span');
   #buttons = {

@@ -41,7 +41,7 @@ function found({ rule, question, assumed, inputs, states, current, words }) {
       el('label', { class: 'typed' }, label, el('input', { ...typed, 'data-types': change, value: text })),
     ),
     el('div', { ...group, hidden: segments.length < 2 }, ...segments),
-    el('p', { class: 'why' }, ...nodes(current?.why ?? [])),
+    el('p', { class: 'explanation' }, ...nodes(current?.why ?? [])),
   );
 }
 

@@ -38,7 +38,7 @@ export class StepEditor {
   #proof = new FormField(el('select'), (change) => this.#chooseProof(Number(change)));
   #fields;
   #legend = el('legend');
-  #answer = el('p', { class: 'why' });
+  #answer = el('p', { class: 'explanation' });
   #changes = el('ul', { class: 'recorded' });
   #pending = el('div', { class: 'pending', role: 'status' });
   #summary = el('summary');
@@ -125,7 +125,8 @@ export class StepEditor {
     const [step, tools, report] = [this.#step, this.#tools(), this.#chart.report];
     const fields = report ? changedFields(tools.evaluate(step.link).link, report.link) : [];
     const say = (/** @type {string} */ id) => tools.words.text(`lesson.make.${id}`);
-    if (!report || fields.length === 0) return this.#pending.replaceChildren(el('p', { class: 'why' }, say('record')));
+    if (!report || fields.length === 0)
+      return this.#pending.replaceChildren(el('p', { class: 'explanation' }, say('record')));
     const valueOf = (/** @type {string} */ field) => settingOf(field, { ...tools, report }, tools.choices).value;
     const change = fields.map((field) => linkField(field, valueOf(field))).join('&');
     const keep = (/** @type {Partial<Draft>} */ edit) => {

@@ -91,7 +91,7 @@ export class EmbedDialog {
       { class: 'embed-dialog', 'aria-labelledby': title.id },
       el('header', {}, title, close),
       body,
-      el('footer', {}, this.#actions, this.#status, this.#code),
+      el('footer', {}, this.#actions, this.#disclosure(), this.#status, this.#code),
     );
     for (const type of CONTAINED_EVENTS) dialog.addEventListener(type, (event) => event.stopPropagation());
     // A chart takes Escape to unpin, which would keep the dialog open.
@@ -162,8 +162,7 @@ export class EmbedDialog {
 
   /** @param {ReturnType<typeof embedForm> | null} form */
   #options(form) {
-    const { words, report, presets } = this.#shown;
-    const what = words.list(givenAway(report.link, presets).map((id) => words.text(`gives.${id}`)));
+    const { words } = this.#shown;
     const setPlace = (/** @type {string} */ place) => {
       this.#place = place;
       this.#showActions();
@@ -183,9 +182,16 @@ export class EmbedDialog {
       }),
       el('p', { class: 'hint embed-sized' }, words.text('embed.autoHint')),
       this.#image,
-      el('p', {}, report.linkComplete ? what && words.text('share.typed', { what }) : words.text('embed.incomplete')),
       form ? el('p', { class: 'hint' }, words.text('embed.pasteBack')) : '',
     );
+  }
+
+  /** What the exported code gives away. */
+  #disclosure() {
+    const { words, report, presets } = this.#shown;
+    const what = words.list(givenAway(report.link, presets).map((id) => words.text(`gives.${id}`)));
+    const text = report.linkComplete ? what && words.text('share.typed', { what }) : words.text('embed.incomplete');
+    return el('p', {}, text);
   }
 
   /** The one action for where the figure goes. */
