@@ -16,12 +16,14 @@ use alloc::{
     format,
     rc::Rc,
     string::{String, ToString},
+    sync::Arc,
     vec::Vec,
 };
 use core::fmt::Display;
 
 use crate::{
     key::Format,
+    redis::recording::Recording,
     report::Origin,
     scenario::{Given, Issue, Scenario, Seen, Table, TopicId, link},
 };
@@ -73,6 +75,7 @@ pub struct Builder {
     settings: Vec<Field>,
     /// By topic.
     keys: Vec<Keys>,
+    recording: Option<Arc<Recording>>,
     has_link: bool,
 }
 
@@ -143,11 +146,19 @@ impl Builder {
 
     /// The scenario, and an issue for each value that was corrected or skipped.
     pub fn finish(&self, defaults: Defaults) -> (Scenario, Vec<Issue>) {
-        match defaults {
+        let (mut scenario, issues) = match defaults {
             Defaults::Example => self.read(),
             Defaults::Assumed if self.is_own() => self.read_own(),
             Defaults::Assumed => self.read_marking_example(),
-        }
+        };
+        scenario.set_recording(self.recording.clone());
+        (scenario, issues)
+    }
+
+    /// Lets these commands decide the hash tags of the keys. [`Table::from`] gives the recording's own keys.
+    pub fn set_recording(&mut self, recording: Recording) -> &mut Self {
+        self.recording = Some(Arc::new(recording));
+        self
     }
 
     fn last(&self, field: &str) -> Option<&Field> {

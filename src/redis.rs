@@ -29,6 +29,8 @@ pub mod difference;
 pub(crate) mod lookup;
 pub mod pasted;
 #[cfg(feature = "report")]
+pub mod recording;
+#[cfg(feature = "report")]
 pub(crate) mod redact;
 #[cfg(feature = "report")]
 pub(crate) mod script;

@@ -11,11 +11,13 @@ use crate::{
 mod commands;
 mod errors;
 mod follow_up;
+mod monitor;
 mod reply;
 pub(super) mod reports;
 mod shell;
 pub(super) mod signature;
 mod state;
+mod typed_text;
 
 /// One in this many keys with a hash tag makes a list one of Redis keys. `--scan` lists the keys slot by slot, so they can come last.
 const TAGGED_ONE_IN: usize = 100;
@@ -24,7 +26,7 @@ static KEYSLOT: Pattern = Pattern::new(r"(?i)(?:^|\s)cluster\s+keyslot\s+(.+)");
 static SLOT_REPLY: Pattern = Pattern::new(r"^\s*(?:\(integer\) )?\d{1,5}\s*$");
 
 pub fn read(lines: &[&str], output: &mut Output) {
-    for parse in [reports::layout, reports::masters, reports::key_scans, reports::replies, commands::monitor] {
+    for parse in [reports::layout, reports::masters, reports::key_scans, reports::replies, monitor::read] {
         parse(lines, output);
     }
     let parsers = [follow_up::keyspace, follow_up::tag_counts, follow_up::rejected_commands, follow_up::rebalance];
@@ -88,6 +90,17 @@ pub fn is_key_scan(text: &str) -> bool {
         && 2 * head().filter(|line| line.contains(':')).count() > head().count()
 }
 
+/// Whether the text is a scan with several kinds of keys, such as `cart:17` and `user:17:profile`. A topic's keys are of one kind.
+#[cfg(any(test, all(feature = "reader", target_arch = "wasm32")))]
+pub fn has_key_families(text: &str) -> bool {
+    let mut sizes = alloc::collections::BTreeMap::<Vec<_>, u32>::new();
+    for line in text.lines().filter(|line| line.contains(':')) {
+        let words = line.split(':').map(|part| if part.contains(|c: char| c.is_ascii_digit()) { "" } else { part });
+        *sizes.entry(words.collect()).or_default() += 1;
+    }
+    is_key_scan(text) && sizes.iter().filter(|(words, size)| **size > 1 && !words.concat().is_empty()).count() > 1
+}
+
 /// Whether the text follows a command that lists keys, or enough of its lines are keys with a hash tag.
 pub fn has_redis_keys(text: &str) -> bool {
     let is_tagged = |line: &&str| {
@@ -99,4 +112,17 @@ pub fn has_redis_keys(text: &str) -> bool {
     };
     text.trim_start().lines().take(10).any(signature::lists_keys)
         || (text.contains('{') && text.lines().filter(is_tagged).count() * TAGGED_ONE_IN > text.lines().count())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::has_key_families;
+
+    #[test]
+    fn a_scan_has_several_families_and_a_topic_one() {
+        assert!(has_key_families("cart:17\nuser:17:profile\ncart:23\nuser:23:profile\n"));
+        for keys in ["user:1\nuser:2\nuser:3\n", "alice\nbob\n", "12:30\n12:31\n1:2:3\n1:2:4\n"] {
+            assert!(!has_key_families(keys), "{keys}");
+        }
+    }
 }

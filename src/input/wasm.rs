@@ -5,12 +5,14 @@ use alloc::{string::String, vec::Vec};
 use wasm_bindgen::prelude::*;
 
 use super::{HEAD_BYTES, Input, MAX_BYTES, Rows, classify, mentioned_clients};
+use crate::redis::recording::{Recorder, Recording};
 
 /// An [`Input`] for JavaScript.
 #[wasm_bindgen]
 pub struct Classified {
     input: Input,
     clients: Vec<&'static str>,
+    has_families: bool,
 }
 
 #[wasm_bindgen]
@@ -23,7 +25,8 @@ impl Classified {
         } else {
             Vec::new()
         };
-        Self { input, clients }
+        let head = String::from_utf8_lossy(&bytes[..bytes.len().min(HEAD_BYTES)]);
+        Self { input, clients, has_families: super::redis::has_key_families(&head) }
     }
 
     #[wasm_bindgen(js_name = headBytes)]
@@ -44,6 +47,7 @@ impl Classified {
     pub fn kind(&self) -> String {
         String::from(match self.input {
             Input::Keys(Rows { is_redis: true, .. }) => "redis-keys",
+            Input::Keys(_) if self.has_families => "redis-keys",
             Input::Keys(_) => "keys",
             Input::Records(_) => "records",
             Input::ClusterOutput(_) => "cluster-output",
@@ -75,4 +79,33 @@ impl Classified {
     pub fn has_secret(&self) -> bool {
         matches!(self.input, Input::Unrecognised(text) if text.has_secret)
     }
+}
+
+/// A [`Recorder`] for JavaScript.
+#[wasm_bindgen]
+pub struct RecordingReader(Recorder);
+
+#[wasm_bindgen]
+impl RecordingReader {
+    /// `None` unless these first bytes are the output of `MONITOR`.
+    pub fn start(head: &[u8]) -> Option<Self> {
+        Recording::starts(head).then(|| Self(Recorder::default()))
+    }
+
+    pub fn feed(&mut self, bytes: &[u8]) {
+        self.0.feed(bytes);
+    }
+
+    pub fn finish(self) -> Recorded {
+        let recording = self.0.finish();
+        Recorded { bytes: recording.to_bytes(), spans_slots: recording.spans_slots() }
+    }
+}
+
+/// A [`Recording`] for the engine.
+#[wasm_bindgen(getter_with_clone)]
+pub struct Recorded {
+    pub bytes: Vec<u8>,
+    #[wasm_bindgen(js_name = spansSlots)]
+    pub spans_slots: bool,
 }

@@ -9,7 +9,9 @@ use super::TopicId;
 
 mod table;
 
-pub(crate) use table::{MAX_FAMILY_CHOICE, MAX_FAMILY_CHOICES, MAX_INTERVAL, MAX_KEY_PATTERN, MAX_REDIS_PATTERN};
+pub(crate) use table::{
+    MAX_FAMILY_CHOICE, MAX_FAMILY_CHOICES, MAX_INTERVAL, MAX_KEY_PATTERN, MAX_LINKED_FAMILIES, MAX_REDIS_PATTERN,
+};
 
 /// A field of a [link](super::link). One entry, named as for topic A, stands for the same field of every topic.
 ///

@@ -1,8 +1,9 @@
 //! The settings that were added after callers began to build a [`Scenario`], which therefore cannot gain a field.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{string::String, sync::Arc, vec::Vec};
 
 use super::{Scenario, description::Description, tagging::TagOptions};
+use crate::redis::recording::Recording;
 
 /// It is stored in [`Scenario::trace`], which is not exhaustive. Only the methods here know that.
 /// That type is `Send` and `Sync`, so nothing here may hold a table.
@@ -10,6 +11,9 @@ use super::{Scenario, description::Description, tagging::TagOptions};
 pub(super) struct Later {
     pub tagging: TagOptions,
     pub family_choices: Vec<String>,
+    pub linked_families: Vec<String>,
+    /// Links do not have it.
+    pub recording: Option<Arc<Recording>>,
     pub description: Description,
     /// See [`Scenario::take_as_given`]. Links do not have it.
     pub is_as_given: bool,

@@ -1,11 +1,12 @@
 //! The what-if that adds hash tags to complete Redis keys, or removes them.
 
-use alloc::{borrow::Cow, format, string::String, vec::Vec};
+use alloc::{borrow::Cow, format, string::String, sync::Arc, vec::Vec};
 use core::ops::Range;
 
-use super::fields::MAX_FAMILY_CHOICE;
+use super::{Table, Weight, fields::MAX_FAMILY_CHOICE};
 use crate::redis::{
     hashed_range,
+    recording::Recording,
     tag::{is_id, segments},
 };
 
@@ -37,6 +38,35 @@ impl super::Scenario {
 
     pub(super) const fn family_choices_mut(&mut self) -> &mut Vec<String> {
         &mut self.later_mut().family_choices
+    }
+
+    /// The link field `redis.linked`: the tags that a recording called for, which stand in for it in a link.
+    pub(crate) fn linked_families(&self) -> &[String] {
+        &self.later().linked_families
+    }
+
+    pub(crate) const fn linked_families_mut(&mut self) -> &mut Vec<String> {
+        &mut self.later_mut().linked_families
+    }
+
+    /// The commands that decide the hash tags.
+    pub(crate) const fn recording(&self) -> Option<&Arc<Recording>> {
+        self.later().recording.as_ref()
+    }
+
+    pub(crate) fn set_recording(&mut self, recording: Option<Arc<Recording>>) {
+        self.later_mut().recording = recording;
+    }
+}
+
+impl From<&Recording> for Table {
+    /// Every key once, as a scan lists them.
+    fn from(recording: &Recording) -> Self {
+        let mut table = Self::new([""]);
+        for key in recording.keys() {
+            table.push([Some(key)], Weight::ONE);
+        }
+        table
     }
 }
 

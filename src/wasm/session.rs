@@ -1,14 +1,15 @@
 //! Reads links and evaluates them, in slices if they are large.
 
-use alloc::{rc::Rc, string::String, vec::Vec};
+use alloc::{rc::Rc, string::String, sync::Arc, vec::Vec};
 
 use wasm_bindgen::prelude::*;
 
 use super::{Request, View};
 use crate::{
     cache::{Budget, Cache, Resumable},
+    redis::recording::Recording,
     report::{self, Report, assumed_rates},
-    scenario::{Given, Issue, Scenario, Seen, link},
+    scenario::{Given, Issue, Scenario, Seen, Table, link},
 };
 
 /// The state of one page: its input data, parsed once, and the previous scenario, whose results are reused where possible.
@@ -17,6 +18,8 @@ use crate::{
 pub struct Session {
     given: Given,
     other_records: Vec<Option<Rc<Seen>>>,
+    /// With its keys, which are the rows unless there are others.
+    recording: Option<(Arc<Recording>, Rc<Table>)>,
     before: Option<Rc<Scenario>>,
     attempt: Option<Attempt>,
     /// The keys of the last patterns.
@@ -50,6 +53,16 @@ impl Session {
         self.attempt = None;
         self.other_records = bytes.as_deref().map(Given::other_records).unwrap_or_default();
         self.given = bytes.map(|bytes| Given::from_bytes(&bytes)).unwrap_or_default();
+    }
+
+    /// Sets the commands that decide the hash tags, as the reader encodes them.
+    #[wasm_bindgen(js_name = giveRecording)]
+    pub fn give_recording(&mut self, bytes: Option<Vec<u8>>) {
+        self.attempt = None;
+        self.recording = bytes.and_then(|bytes| Recording::from_bytes(&bytes)).map(|recording| {
+            let keys = Rc::new(Table::from(&recording));
+            (Arc::new(recording), keys)
+        });
     }
 
     /// Retains the rows of the last evaluated link as input data, unless there already is some. Returns whether the session now has rows.
@@ -101,13 +114,18 @@ impl Session {
     }
 
     fn read(&self, link: &str, budget: &Budget) -> Resumable<(Scenario, Vec<Issue>)> {
+        let (recording, keys) = self.recording.clone().unzip();
+        let lacks_rows = self.given.rows.as_ref().is_some_and(|(rows, _)| rows.is_empty());
+        let recorded =
+            keys.filter(|_| lacks_rows).map(|keys| Given { rows: Some((keys, Vec::new())), ..self.given.clone() });
         let (mut scenario, issues) = link::read_in_slices(
             link,
-            &self.given,
+            recorded.as_ref().unwrap_or(&self.given),
             &self.other_records,
             self.before.as_deref(),
             (&self.generated, budget),
         )?;
+        scenario.set_recording(recording);
         scenario.take_as_given(true);
         Ok((scenario, issues))
     }

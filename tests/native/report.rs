@@ -11,6 +11,7 @@ mod hot_keys;
 mod inferred;
 mod load;
 mod plan;
+mod recording;
 mod records;
 mod redis;
 mod salt;

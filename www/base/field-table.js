@@ -45,6 +45,7 @@ export const USER_DATA = {
   'patterns': 'keys',
   'shares': 'keys',
   'redis.families': 'keys',
+  'redis.linked': 'keys',
   'redis.command': 'commands',
   'pin': 'pin',
   'redis.layout': 'addresses',

@@ -129,6 +129,7 @@ export class Session {
     this.#session.assumesRates = this.assumesRates;
     if (this.#handed !== data) {
       this.#session.give(data.rows);
+      this.#session.giveRecording(data.recording);
       this.#hasRows = false;
     }
     this.#handed = data;

@@ -19,7 +19,7 @@ const PAUSE = 200;
 const TOO_SLOW_FOR_HINTS = 150;
 const THEMES = ['light', 'dark'];
 /** The actions that bring in the user's data, and all that start another scenario in place of an example. */
-const IMPORTS = ['paste-lines', 'paste-table', 'paste-output'];
+const IMPORTS = ['paste-lines', 'paste-table', 'paste-output', 'paste-recording'];
 const STARTS = [...IMPORTS, 'new', 'ask', 'adopt', 'keep-command', 'open'];
 
 /** @typedef {ReturnType<typeof actionsOf>} Actions */

@@ -180,6 +180,15 @@ export class Importer {
         Object.assign(next, { blob, unrecognised });
         return;
       }
+      // A recording that a cluster would run is about its load.
+      if (found.recording?.spansSlots) {
+        this.#actions.send(
+          { type: 'paste-recording', recording: found.recording.bytes, keepsKeys: this.#hasRedisKeys },
+          'link',
+        );
+        this.#import = null;
+        return;
+      }
       if (OUTPUT.includes(found.kind)) {
         this.#actions.send({ type: 'paste-output', text: found.value }, 'link');
         this.#import = null;
@@ -435,6 +444,14 @@ export class Importer {
     return isFirst && (typeof proposal.weight === 'number' || Boolean(extra?.length || table?.candidates.length));
   }
 
+  get #isOnRedis() {
+    return this.#actions.report()?.settings.panel === 'redis';
+  }
+
+  get #hasRedisKeys() {
+    return this.#isOnRedis && !this.#actions.isExample() && Boolean(this.#actions.report()?.keys.distinct);
+  }
+
   get #topics() {
     const report = this.#actions.report();
     return report ? topicsOf(report) : [];
@@ -469,7 +486,12 @@ export class Importer {
 
   /** @param {Import} next @param {AbortSignal} signal */
   async #read(next, signal) {
-    const shape = await this.#reader.look(next.blob, next.options, signal);
+    let shape = await this.#reader.look(next.blob, next.options, signal);
+    // `|` is a common separator inside Redis keys.
+    if ((next.isRedis || this.#isOnRedis) && shape.form === 'bar' && !shape.header && !next.options.form) {
+      next.options = { ...next.options, form: 'lines' };
+      shape = await this.#reader.look(next.blob, next.options, signal);
+    }
     const {
       proposal: { columns: keys, weight },
       sight,

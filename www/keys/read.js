@@ -1,7 +1,7 @@
 // The only module that knows the reader's wasm: a file in, its shape or its table out. It needs no page, so a worker can load it.
 
 import { load } from '../base/files.js';
-import init, { Classified, Reader, headLength } from '../pkg/reader.js';
+import init, { Classified, Reader, RecordingReader, headLength } from '../pkg/reader.js';
 
 /**
  * What a person knows better about a file than can be found out.
@@ -154,6 +154,7 @@ export async function read(blob, { columns, weight, sight, known = {} }, slice, 
 
 /**
  * @typedef {object} Detected
+ * @property {{bytes: Uint8Array, spansSlots: boolean}} [recording] for the output of `MONITOR`
  * @property {string} kind `keys`, `redis-keys`, `records`, `cluster-output`, `configuration`, `redis-command` or `unrecognised`
  * @property {string} value the link fields, the topic of records, or the id of the message about unrecognised text
  * @property {string} [extracted] the text to read in place of the input
@@ -166,11 +167,24 @@ export async function detect(blob) {
   await start();
   const classify = async (/** @type {number} */ size) => new Classified(new Uint8Array(await blob.slice(0, size).arrayBuffer()));
   let input = await classify(Classified.headBytes());
-  if (blob.size > Classified.headBytes() && input.needsRest()) {
+  const recording = input.kind() === 'cluster-output' ? await readRecording(blob) : undefined;
+  if (blob.size > Classified.headBytes() && input.needsRest() && !recording?.spansSlots) {
     input.free();
     input = await classify(Classified.maxBytes() + 1);
   }
-  const detected = { kind: input.kind(), value: input.value(), extracted: input.extracted(), clients: input.clients(), hasSecret: input.hasSecret() };
+  const detected = { kind: input.kind(), value: input.value(), extracted: input.extracted(), clients: input.clients(), hasSecret: input.hasSecret(), recording };
   input.free();
   return detected;
+}
+
+/** The keys that commands use together, if the text is the output of `MONITOR`. @param {Blob} blob */
+async function readRecording(blob) {
+  const reader = RecordingReader.start(new Uint8Array(await blob.slice(0, Classified.headBytes()).arrayBuffer()));
+  if (!reader) return undefined;
+  const pieces = blob.stream().getReader();
+  for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) reader.feed(piece.value);
+  const recorded = reader.finish();
+  const { bytes, spansSlots } = recorded;
+  recorded.free();
+  return { bytes, spansSlots };
 }

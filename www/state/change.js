@@ -1,6 +1,6 @@
 // What each of the user's actions does to a scenario.
 
-import { hasField, linkField, listOf, pickFields, topicIds, topicOf, valueOf } from '../base/fields.js';
+import { hasField, linkField, listOf, pickFields, topicIds, topicOf, valueOf, withoutFields } from '../base/fields.js';
 import {
   BLANK,
   renewed,
@@ -33,6 +33,7 @@ import * as scenarios from './scenario.js';
  *   | {type: 'paste-lines', lines: string, keys: string | null, isPlain?: boolean}
  *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean, counted?: string, isPlain?: boolean}
  *   | {type: 'paste-output', text: string}
+ *   | {type: 'paste-recording', recording: Uint8Array, keepsKeys: boolean}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
  * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
  * `keep-command` makes the listed keys of a Redis command the user's own.
@@ -46,7 +47,11 @@ import * as scenarios from './scenario.js';
 const { keyOf } = scenarios;
 
 /** @param {Scenario} scenario @param {Uint8Array | string} keys */
-const replaceKeys = (scenario, keys) => scenarios.withKeys(scenarios.withoutRecords(scenario), keys);
+const replaceKeys = (scenario, keys) =>
+  scenarios.withKeys(
+    scenarios.withoutRecords({ ...scenario, link: withoutFields(scenario.link, ['redis.linked']) }),
+    keys,
+  );
 
 /** Fields that leave a replay's place alone. */
 const NAVIGATION = ['panel', ...scenarios.PREFERENCES];
@@ -188,6 +193,13 @@ function pasteTable(scenario, { table, key, format, hasRecords, counted }) {
   return scenarios.withFields(next, fields);
 }
 
+/** Without keys of its own, a scenario lists those of its recording. @param {Scenario} scenario @param {Extract<Change, {type: 'paste-recording'}>} change */
+function pasteRecording(scenario, { recording, keepsKeys }) {
+  const next = keepsKeys ? scenario : replaceKeys(scenarios.withoutDescription(withUsedTopics(scenario)), '');
+  const fields = 'panel=redis&redis.keys=literal&redis.tags=on&redis.part=&redis.families=';
+  return { ...scenarios.withLinkText(next, fields), data: { ...next.data, recording } };
+}
+
 /** @param {Scenario} scenario @param {Change} change @returns {Scenario} */
 function applied(scenario, change) {
   switch (change.type) {
@@ -225,6 +237,8 @@ function applied(scenario, change) {
       return pasteLines(scenario, change);
     case 'paste-table':
       return pasteTable(scenarios.withoutDescription(importing(scenario, change)), change);
+    case 'paste-recording':
+      return pasteRecording(scenario, change);
     case 'paste-output':
       return { ...scenarios.withLinkText(withoutTopics(scenario), change.text), pairing: 'open' };
     case 'records': {

@@ -39,7 +39,7 @@ const without = (scenario, fields) => ({
 
 /** Whether all keys after a change were typed in this page. @param {Scenario} before @param {Change} change */
 function staysTyped(before, change) {
-  if (['open', 'paste-table', 'keep-command'].includes(change.type)) return false;
+  if (['open', 'paste-table', 'paste-recording', 'keep-command'].includes(change.type)) return false;
   const replacesAll = ['new', 'ask'].includes(change.type) || (change.type === 'paste-lines' && change.keys === null);
   return before.hasTypedKeys || replacesAll || Boolean(before.example) || kindOfKeys(before) === 'none';
 }

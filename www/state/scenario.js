@@ -19,7 +19,7 @@ import { settledPairing } from './pairing.js';
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {[field: string, text: string]} Field */
 /** @typedef {{id: string, link: string}} Preset */
-/** @typedef {{rows: Uint8Array | null}} Data keys and records from outside the link; the engine parses each such object once */
+/** @typedef {{rows: Uint8Array | null, recording?: Uint8Array}} Data keys, records and Redis commands from outside the link; the engine parses each such object once */
 /**
  * @typedef {object} Beside The part of a scenario that does not fit in its link.
  * @property {Uint8Array | null} rows
@@ -142,7 +142,7 @@ export function edited(scenario, field, text) {
 export function withKeys(scenario, keys) {
   const [a, b, , ...others] = partsOf(scenario.data.rows);
   const rows = together([a, b, typeof keys === 'string' ? bytesOf(keys) : keys, ...others]);
-  const next = { ...scenario, data: { rows }, issue: null };
+  const next = { ...scenario, data: { ...scenario.data, rows }, issue: null };
   return valueOf(linkOf(scenario), 'workload') === '' ? next : withFields(next, [['workload', '']]);
 }
 
@@ -156,7 +156,7 @@ export function withoutRecords(scenario) {
     ...scenario,
     link: withoutFields(scenario.link, isRecords),
     drafts: scenario.drafts.filter(([field]) => !isRecords(field)),
-    data: rows === scenario.data.rows ? scenario.data : { rows },
+    data: rows === scenario.data.rows ? scenario.data : { ...scenario.data, rows },
   };
 }
 

@@ -32,6 +32,7 @@ const VALUES: [(&str, &str); 24] = [
     ("redis.b", "user:<key>"),
     ("redis.more", "order:<key>"),
     ("redis.families", "cart:{<id>}"),
+    ("redis.linked", "cart:{<id>}"),
     ("redis.layout", "10.0.0.1:6379@0-8191%0A10.0.0.2:6379@8192-16383"),
     ("redis.command", "GET%20x"),
     ("slots", "0-99"),

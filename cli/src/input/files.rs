@@ -1,10 +1,13 @@
 //! Reads the input files into the request, and evaluates it.
 
+use std::rc::Rc;
+
 use copartition::builder::{Defaults, Keys};
-use copartition::input::Rows;
+use copartition::input::{HEAD_BYTES, Rows};
+use copartition::redis::recording::{Recorder, Recording};
 use copartition::report::{Origin, Report, report_listing};
 use copartition::say::Voice;
-use copartition::scenario::{Panel, Scenario};
+use copartition::scenario::{Panel, Scenario, Table};
 
 use super::classify::{self, Class};
 use super::packed::Inside;
@@ -35,10 +38,14 @@ impl Files {
 
         let has_no_settings = request.builder.is_empty();
         let (mut files, mut all_keys, mut outputs) = (Self::default(), Vec::new(), Vec::new());
-        let sources = request.sources.clone();
+        let (sources, mut recorder) = (request.sources.clone(), None);
         for source in &sources {
             let mut add = || -> Result {
                 let mut file = Inside::of(source.open(Some(&request.words))?, &request.words)?;
+                // Unless tags are asked for, a recording is cluster output about hot keys.
+                if request.sets("redis.tags") && Recording::starts(&file.peek(HEAD_BYTES)?) {
+                    return record(file, recorder.get_or_insert_default());
+                }
                 match classify::file(&mut file, &outputs, request, args)? {
                     Class::Fields(fields) => outputs.push(fields),
                     Class::Rows(rows) => all_keys.push(files.read_keys(file, rows, source, request, args)?),
@@ -46,6 +53,12 @@ impl Files {
                 Ok(())
             };
             add().map_err(|error| source.about(error))?;
+        }
+        if let Some(recording) = recorder.map(Recorder::finish) {
+            if all_keys.is_empty() {
+                all_keys.push(Keys::new(Rc::new(Table::from(&recording))));
+            }
+            request.builder.set_recording(recording);
         }
         files.has_cluster_output = !outputs.is_empty();
         files.has_records = all_keys.first().is_some_and(|keys| keys.seen.is_some());
@@ -153,5 +166,18 @@ impl Files {
             return Err(words.text("cli.strict").into());
         }
         Ok(())
+    }
+}
+
+/// Streams the output of `MONITOR` into a recorder.
+fn record(mut file: Inside, recorder: &mut Recorder) -> Result {
+    let mut piece = Vec::new();
+    loop {
+        file.piece(HEAD_BYTES, &mut piece)?;
+        if piece.is_empty() {
+            recorder.feed(b"\n");
+            return Ok(());
+        }
+        recorder.feed(&piece);
     }
 }

@@ -66,7 +66,10 @@ fn ignored_settings(request: &Request, scenario: &Scenario, report: &Report) -> 
         (&["members", "assignor"], format!("consumers {topics} -n {}{}", value("members", "N"), flags(&["assignor"]))),
         (&["change"], format!("resize {from} {}{keys}", value("change", "N"))),
         (&["rate", "capacity"], format!("plan{}", flags(&["rate", "capacity"]))),
-        (&["masters", "tags", "redis.tags", "redis.part", "redis.families", "redis.command"], format!("redis{keys}")),
+        (
+            &["masters", "tags", "redis.tags", "redis.part", "redis.families", "redis.linked", "redis.command"],
+            format!("redis{keys}"),
+        ),
     ];
     let dependencies = report.dependencies();
     let is_ignored = |field: &&&str| {

@@ -3,6 +3,7 @@
 mod arguments;
 mod cluster_output;
 mod commands;
+mod crossslot;
 mod described;
 #[cfg(unix)]
 mod docs;

@@ -16,7 +16,8 @@ const LINE_HEIGHT: f64 = 15.0;
 pub(super) fn draw(pen: &mut Pen, plot: &Plot, row: &Row, family: &FamilyRow, report: &Report, states: &States) {
     draw_label(pen, plot, row, family, report);
     let Some(group) = &family.group else { return groups::draw_result(pen, row.rect, "", Sign::Unsure) };
-    let sign = if family.is_sure() { Sign::of(group) } else { Sign::Unsure };
+    let is_known = family.is_confirmed() || (family.is_sure() && group.slot.is_none());
+    let sign = if is_known { Sign::of(group) } else { Sign::Unsure };
     groups::draw_result(pen, row.rect, &groups::slots(pen, group), sign);
     groups::draw_keys(pen, &plot.axis, row, group, states);
 }

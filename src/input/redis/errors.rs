@@ -55,6 +55,23 @@ pub fn read(lines: &[&str]) -> Vec<Source> {
     redirect.into_iter().chain(plain).collect()
 }
 
+/// redis-cli moves a slot's keys with `MIGRATE`.
+static RESHARD: Pattern = Pattern::new(r"--cluster (?:reshard|rebalance|fix)|Moving slot \d+ from");
+static TRANSACTION: Pattern = Pattern::new(r"\b(?:EXEC|MULTI)\b|\.multi\b");
+/// `DEL`, `EXISTS` and `TOUCH` are also words, so they count only in capitals.
+static SPLITTABLE: Pattern = Pattern::new(r"\b((?i:mget|mset)|UNLINK|DEL|EXISTS|TOUCH)\b");
+
+/// A CROSSSLOT error without keys, with the command if the text names it.
+pub fn cross_slot(lines: &[&str]) -> Source {
+    let named = |pattern: &Pattern, name: &str| lines.iter().any(|line| pattern.is_match(line)).then(|| name.into());
+    let splittable = || lines.iter().find_map(|line| SPLITTABLE.groups(line)).map(|[name]| name.to_ascii_uppercase());
+    let mut source = Source::new(SourceKind::CrossSlot);
+    if let Some(command) = named(&RESHARD, "MIGRATE").or_else(|| named(&TRANSACTION, "EXEC")).or_else(splittable) {
+        source.push(Field::Command, &command, &[]);
+    }
+    source
+}
+
 /// The first error reply, by its code alone.
 pub fn other(lines: &[&str]) -> Option<Source> {
     lines.iter().find_map(|line| REPLY.groups(line)).map(|[code]| source(code, &[]))

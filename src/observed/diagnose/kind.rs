@@ -180,6 +180,10 @@ pub(crate) enum Wording {
     Unlisted,
     /// `crossslot` for a command whose keys share a slot.
     CrossSlotElsewhere,
+    /// `crossslot` where the text names the command, but no keys.
+    CrossSlotSplittable,
+    CrossSlotInTransaction,
+    CrossSlotInReshard,
     /// `moved` and `ask` without an address.
     MovedToUnknown,
     AskToUnknown,

@@ -81,8 +81,8 @@ pub struct Info {
 }
 
 pub enum Error<'a> {
-    /// CROSSSLOT without a command.
-    CrossSlot,
+    /// CROSSSLOT without keys, and the name of its command; that may be empty.
+    CrossSlot(&'a str),
     /// CROSSSLOT as the reply to a command whose keys share a slot.
     CrossSlotReply,
     /// Another error code as the reply to such a command.
@@ -316,7 +316,7 @@ fn error(source: &Source, has_command: bool) -> Option<Error<'_>> {
     let fact = source.get(Field::Error);
     let redirect = || Some(Redirect { slot: fact?.at(0)?, address: source.name(Field::Master) });
     Some(match source.kind {
-        SourceKind::CrossSlot if !has_command => Error::CrossSlot,
+        SourceKind::CrossSlot if !has_command => Error::CrossSlot(source.name(Field::Command)),
         SourceKind::Command if source.has_note(Note::CrossSlotReply) => Error::CrossSlotReply,
         SourceKind::Command => match &*fact?.name {
             "CROSSSLOT" => Error::CrossSlotReply,

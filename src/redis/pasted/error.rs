@@ -11,6 +11,9 @@ use super::{
 /// So many words may stand in front of a command.
 const MOST_IN_FRONT: usize = 20;
 
+/// The words in lower case that a log has in front of a command.
+const LEVELS: [&[u8]; 7] = [b"error", b"err", b"warn", b"warning", b"fatal", b"redis", b"command"];
+
 /// Where the error is, in the words of the server, ioredis, redis-py or Jedis.
 pub(super) fn position(text: &[u8]) -> Option<usize> {
     let markers =
@@ -73,7 +76,11 @@ fn in_front(text: &[u8]) -> Option<Vec<Vec<u8>>> {
     let line = text.rsplit(|byte| *byte == b'\n').next()?.trim_ascii_end();
     let sent = spaced(line.strip_suffix(b":")?);
     // A log has its date and level in front.
-    let commands = (0..sent.len().min(MOST_IN_FRONT)).filter_map(|at| with_readable_keys(&sent[at..]));
+    // After any other plain word, as in "I get a", it is prose.
+    let is_prose = |word: &[u8]| word == b"I" || word.iter().all(u8::is_ascii_lowercase) && !LEVELS.contains(&word);
+    let starts =
+        (0..sent.len().min(MOST_IN_FRONT)).filter(|at| *at == 0 || !sent[at - 1].as_deref().is_some_and(is_prose));
+    let commands = starts.filter_map(|at| with_readable_keys(&sent[at..]));
     // The levels `INFO` and `DEBUG` are also commands.
     commands.min_by_key(|words| words[0].eq_ignore_ascii_case(b"info") || words[0].eq_ignore_ascii_case(b"debug"))
 }

@@ -12,6 +12,8 @@ pub(super) fn command(text: &[u8]) -> Option<Vec<Vec<u8>>> {
     let text = String::from_utf8_lossy(text);
     let (_, rest) = text.split_once("command: (").or_else(|| text.split_once("command=("))?;
     let (name, rest) = rest.split_once(')')?;
+    // The name of a cached script's command is followed by the script.
+    let name = name.split(',').next()?;
     let (_, list) = rest.split_once("params")?.1.split_once('[')?;
     let mut sent: Vec<Argument> = name.split(' ').map(|word| Some(word.into())).collect();
     if name.starts_with("EVAL") {

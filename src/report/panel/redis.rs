@@ -21,7 +21,7 @@ use crate::report::{
     fix::is_clearly_lower,
     redis::{self, RedisReport},
 };
-use crate::scenario::{Setting, TopicId};
+use crate::scenario::{Setting, TopicId, link};
 
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
@@ -42,7 +42,18 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     let listed_ranks = options.keys.clone().unwrap_or(0..options.max_rows);
     let placements = if context.has_keys() { Some(placements) } else { None };
     let redis = redis::report(scenario, placements, listed_ranks, budget)?;
-    Ok(when_report_is_built(|report| report.redis = redis))
+    // The link keeps what the recording decided, but not the recording.
+    let link = redis.tagging.as_ref().and_then(|tagging| tagging.linked_families.clone()).map(|families| {
+        let mut linked = Scenario::clone(scenario);
+        *linked.linked_families_mut() = families;
+        link::write(&linked)
+    });
+    Ok(when_report_is_built(|report| {
+        report.redis = redis;
+        if let Some(link) = link {
+            (report.link, report.link_complete) = link;
+        }
+    }))
 }
 
 /// The reply to the user's commands or, without any, where the keys are.
@@ -71,7 +82,7 @@ pub(crate) enum RedisAnswer {
     GroupsSpanSlots,
     /// The keys of each group are in one slot, or would be with tags.
     GroupsShareSlot,
-    /// They would be with tags, but a family's part is a guess, or is still open.
+    /// They would be with tags, but those are a guess or still open, or commands remain to be split.
     GuessedGroups,
     /// The only tags that would help hold too many keys to add without asking.
     AsksForPart,
@@ -289,10 +300,16 @@ fn literal_keys(redis: &RedisReport) -> RedisAnswer {
     let judged =
         redis.tagging.as_ref().filter(|tagging| tagging.groups > 0 && (tagging.is_picked || tagging.renamed > 0));
     let asks = redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on && tagging.question().is_some());
+    let replay = redis.tagging.as_ref().and_then(|tagging| tagging.replay.as_ref());
     match (balance(redis), judged) {
+        _ if replay.is_some_and(|replay| replay.failing > 0) => RedisAnswer::GroupsSpanSlots,
         (balance @ (Balance::Uneven | Balance::HotTag), _) => RedisAnswer::LiteralKeys(balance),
+        _ if replay.is_some_and(|replay| replay.to_split.is_empty() && replay.unknown_commands == 0) => {
+            RedisAnswer::GroupsShareSlot
+        }
+        _ if replay.is_some() => RedisAnswer::GuessedGroups,
         (_, Some(tagging)) if tagging.split > 0 => RedisAnswer::GroupsSpanSlots,
-        (_, Some(tagging)) if asks || tagging.guess().is_some() => RedisAnswer::GuessedGroups,
+        (_, Some(tagging)) if asks || tagging.guess().is_some() || !tagging.is_picked => RedisAnswer::GuessedGroups,
         (_, Some(_)) => RedisAnswer::GroupsShareSlot,
         (_, None) if asks => RedisAnswer::AsksForPart,
         (balance, None) => RedisAnswer::LiteralKeys(balance),

@@ -1,9 +1,9 @@
-//! Guesses which part of complete Redis keys should be their hash tag.
+//! Decides which part of complete Redis keys should be their hash tag.
 //!
 //! 1. A key is split into [`parts`]. Without its ids, it is a [*shape*](shapes), such as `queue:mail:<id>`.
 //! 2. A word that varies like an id is a [*name*](names). Shapes that differ only in names are a *family*: `queue:<name>:<id>`.
 //! 3. The ids and names of a family are its *variables*. Variables with the same values are one [*entity*](entities).
-//! 4. A few [`rules`] suggest a variable for each family. The [`plan`] adds the user's [choices](choice).
+//! 4. A few [`rules`] suggest a variable for each family. Commands replace them: see [`Basis`]. The [`plan`] adds the user's [choices](choice).
 //!
 //! No step depends on the order of the keys, and each can pause. The hash tag switch and the CROSSSLOT fix both use the result.
 
@@ -17,6 +17,7 @@ use crate::{
     scenario::{Table, Weight, tagging::BareKey},
 };
 
+mod basis;
 mod choice;
 mod entities;
 mod formats;
@@ -26,6 +27,7 @@ mod plan;
 mod rules;
 mod shapes;
 
+pub(crate) use basis::Basis;
 pub(crate) use entities::Profile;
 pub(crate) use plan::{Plan, Reason, Row, Tag};
 

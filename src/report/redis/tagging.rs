@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::{
     Owners, RedisRow,
-    families::{Plan, Profile, key_at},
+    families::{Basis, Plan, Profile, key_at},
     slots::SlotsByStrategy,
 };
 use crate::{
@@ -23,12 +23,14 @@ mod family_rows;
 mod groups;
 mod key_parts;
 mod rename;
+mod replay;
 
 use family_rows::Listing;
 pub use family_rows::{FamilyChoice, FamilyPart, FamilyRow};
 use groups::{Groups, Renamed, Spread};
 pub(crate) use rename::Rename;
 use rename::Selector;
+pub(crate) use replay::Replay;
 
 /// Literal keys, grouped by the part that is or would be their hash tag. A *group* is two or more keys in which that part is equal.
 ///
@@ -81,6 +83,15 @@ pub struct TaggingReport {
     pub(crate) shares_today: Vec<Option<f64>>,
     #[serde(skip)]
     pub(crate) rename: Rename,
+    /// The recording under the new names, if there is one.
+    #[serde(skip)]
+    pub(crate) replay: Option<Replay>,
+    /// Whether only the keys' names say which are used together.
+    #[serde(skip)]
+    pub(crate) is_from_names: bool,
+    /// The link field `redis.linked` for the recording, if there is one.
+    #[serde(skip)]
+    pub(crate) linked_families: Option<Vec<String>>,
     /// The keys to draw if there are no groups: the heaviest, with equally heavy ones sampled.
     #[serde(skip)]
     pub(crate) sample: Vec<RedisRow>,
@@ -152,6 +163,7 @@ pub(super) struct WhatIf {
     groups: Rc<Groups>,
     renamed: Rc<Renamed>,
     today: Rc<Renamed>,
+    replay: Option<Rc<Replay>>,
     is_on: bool,
     pub rename: Rename,
 }
@@ -159,14 +171,21 @@ pub(super) struct WhatIf {
 impl WhatIf {
     /// `None` unless the Redis panel is open on literal keys.
     pub fn of(scenario: &Scenario, budget: &Budget) -> Resumable<Option<Self>> {
-        static PLAN: Job<Vec<String>, Arc<Plan>> = Job::with_cache_size(2);
+        static PLAN: Job<(Basis, Vec<String>), Arc<Plan>> = Job::with_cache_size(2);
+        static ALL_KEYS: Job<Basis, Option<Table>> = Job::with_cache_size(1);
+        static REPLAY: Job<(Basis, Rename), Replay> = Job::with_cache_size(2);
         let (rows, options) = (&*scenario.rows, scenario.tagging());
         if !scenario.lists_literal_keys() || rows.is_empty() {
             return Ok(None);
         }
         let choices = if options.part.is_some() { &[] } else { scenario.family_choices() };
-        let compute = || Ok(Arc::new(Plan::new(Profile::of(rows, budget)?, choices)));
-        let plan = Arc::clone(&*PLAN.once((rows.cache(), choices.into()), budget, 0, compute)?);
+        let basis = Basis::of(scenario);
+        let compute = || {
+            let extended = ALL_KEYS.once((rows.cache(), basis.clone()), budget, 0, || Ok(basis.extend(rows)))?;
+            let keys = Option::as_ref(&extended).unwrap_or(rows);
+            Ok(Arc::new(Plan::of(Profile::of(keys, budget)?, keys, basis.clone(), choices)))
+        };
+        let plan = Arc::clone(&*PLAN.once((rows.cache(), (basis.clone(), choices.into())), budget, 0, compute)?);
         let are_tagged = match options.part {
             Some(part) => part == Part::Tag || plan.is_mostly_tagged(),
             None => plan.is_mostly_tagged() && !plan.adds_tags(),
@@ -184,7 +203,11 @@ impl WhatIf {
         let groups = Groups::of(rows, &selector, listing.as_deref(), budget)?;
         let today = Renamed::of(rows, &groups, (&selector, &Rename::Keep), budget)?;
         let renamed = Renamed::of(rows, &groups, (&selector, &rename), budget)?;
-        Ok(Some(Self { plan, listing, groups, renamed, today, is_on, rename }))
+        let replay = scenario.recording().map(|recording| {
+            REPLAY.once((rows.cache(), (basis, rename.clone())), budget, 0, || Ok(Replay::of(recording, &rename)))
+        });
+        let replay = replay.transpose()?;
+        Ok(Some(Self { plan, listing, groups, renamed, today, replay, is_on, rename }))
     }
 
     /// The slots of the keys under their new names.
@@ -232,6 +255,9 @@ impl WhatIf {
             unmatched: plan.unmatched.clone(),
             shares_today: Vec::new(),
             rename: self.rename.clone(),
+            replay: self.replay.as_deref().cloned(),
+            is_from_names: plan.basis == Basis::Names,
+            linked_families: self.replay.is_some().then(|| plan.linked_families()),
             sample: Vec::new(),
         }
     }

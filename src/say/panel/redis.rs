@@ -9,10 +9,11 @@ use alloc::{string::String, vec::Vec};
 use super::PanelText;
 use crate::{
     report::{
-        self, Pick, Report,
+        self, CommandRow, Pick, Report,
         kind::ClientOutcome,
         panel::redis::{Balance, RedisAnswer, answer, busiest_share, same_slot_share},
         redis::CommandReport,
+        redis::Word,
     },
     say::{
         LegendEntry, SaidFix, Sentence, Text, Voice,
@@ -32,12 +33,15 @@ mod groups;
 mod headline;
 mod notes;
 mod prefixes;
+mod replay;
 mod tables;
 
 /// The functions that produce this panel's text. [`PanelText`] says when each is called.
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
-    caveat: |voice| Text::join([headline::caveat(voice), groups::caveat(voice), families::caveat(voice)]),
+    caveat: |voice| {
+        Text::join([replay::caveat(voice), headline::caveat(voice), groups::caveat(voice), families::caveat(voice)])
+    },
     fixes,
     checks: checks::all,
     advice,
@@ -87,6 +91,10 @@ fn fixes(voice: &Voice) -> Vec<SaidFix> {
 fn advice(voice: &Voice) -> Option<String> {
     let Report { redis, settings, .. } = voice.report;
     let message = match answer(voice.report) {
+        // The commands need these tags.
+        _ if !redis.command.is_typed() && redis.tagging.as_ref().is_some_and(|tagging| tagging.replay.is_some()) => {
+            return None;
+        }
         RedisAnswer::NoKeys
         | RedisAnswer::NeedsKeys
         | RedisAnswer::CommandsAccepted
@@ -124,6 +132,8 @@ fn rejected_command_advice(commands: &CommandReport) -> Option<&'static str> {
     let message = if !commands.spans_slots() {
         // Slots are not the problem: correct the command as the server's reply says.
         "fix.refused"
+    } else if rejected.script && has_bare_argument(rejected) {
+        "fix.script.argument"
     } else if rejected.script {
         // Give all keys of the script one hash tag, including those that it builds.
         "fix.script"
@@ -136,6 +146,12 @@ fn rejected_command_advice(commands: &CommandReport) -> Option<&'static str> {
         tag_keys
     };
     Some(message)
+}
+
+/// Whether a script's `KEYS` has a tagged key beside a single word or token, which no application would name a key.
+fn has_bare_argument(row: &CommandRow) -> bool {
+    let is_bare = |key: &Word| key.before.is_empty() && key.hashed.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    row.blamed.iter().any(is_bare) && row.blamed.iter().any(|key| !key.before.is_empty())
 }
 
 /// The ids of the tables that the panel displays.

@@ -29,6 +29,8 @@ pub(crate) const MAX_REDIS_PATTERN: usize = 200;
 /// The maximum number of entries in `redis.families`, and the maximum length of each in bytes.
 pub(crate) const MAX_FAMILY_CHOICES: usize = 100;
 pub(crate) const MAX_FAMILY_CHOICE: usize = 400;
+/// The maximum number of entries in `redis.linked`: one for each family that is profiled.
+pub(crate) const MAX_LINKED_FAMILIES: usize = 1_000;
 /// The maximum length of a topic's key pattern, in bytes; it may contain a schema.
 pub(crate) const MAX_KEY_PATTERN: usize = 2_000;
 /// The most seconds between two snapshots: 30 days.
@@ -125,6 +127,7 @@ pub(super) const FIELDS: &[Field] = &[
     field("redis.b", Values::Template { max: MAX_REDIS_PATTERN }),
     list("redis.more", MAX_MORE_PATTERNS),
     list("redis.families", MAX_FAMILY_CHOICES).holds(UserData::Keys),
+    list("redis.linked", MAX_LINKED_FAMILIES).holds(UserData::Keys),
     text("redis.layout").holds(UserData::Addresses),
     text("redis.command").holds(UserData::Commands),
     text("redis.redact"),

@@ -17,6 +17,7 @@ use crate::{
         Panel, Redis, Scenario, Theme,
         consumers::{MAX_MEMBERS, SHARE_GROUP},
         fields::MAX_FAMILY_CHOICES,
+        fields::MAX_LINKED_FAMILIES,
         fields::MAX_REDIS_PATTERN,
         issue, layout, partitions, plan,
         replay::{MAX_BACKLOG, Rollout, Store, Story},
@@ -79,7 +80,8 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         }
         "redis.keys" => flag(field, text, ["patterns", "literal"], literal_keys.get_or_insert_default(), issues),
         "redis.tags" | "redis.part" => tagging(field, text, scenario.tagging_mut(), issues),
-        "redis.families" => *scenario.family_choices_mut() = family_choices(field, text, issues),
+        "redis.families" => *scenario.family_choices_mut() = family_choices(field, text, MAX_FAMILY_CHOICES, issues),
+        "redis.linked" => *scenario.linked_families_mut() = family_choices(field, text, MAX_LINKED_FAMILIES, issues),
         "redis.a" => pattern(field, text, &mut redis.pattern_a, MAX_REDIS_PATTERN, issues),
         "redis.b" => pattern(field, text, &mut redis.pattern_b, MAX_REDIS_PATTERN, issues),
         "redis.more" => more_patterns(field, text, redis, issues),
@@ -167,11 +169,11 @@ fn more_patterns(field: &str, text: &str, redis: &mut Redis, issues: &mut Vec<Is
 }
 
 /// Templates joined by `;`. Invalid ones are skipped.
-fn family_choices(field: &str, text: &str, issues: &mut Vec<Issue>) -> Vec<String> {
+fn family_choices(field: &str, text: &str, max: usize, issues: &mut Vec<Issue>) -> Vec<String> {
     let mut choices = Vec::new();
     for text in text.split(';').map(str::trim).filter(|text| !text.is_empty()) {
-        if choices.len() == MAX_FAMILY_CHOICES {
-            issue::record(issues, field, "too-many", text, &MAX_FAMILY_CHOICES.to_string());
+        if choices.len() == max {
+            issue::record(issues, field, "too-many", text, &max.to_string());
             break;
         }
         if is_family_choice(text) {

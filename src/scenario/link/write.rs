@@ -113,8 +113,12 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     );
     out.text("redis.tags", scenario.tagging().is_on.map_or("", |is_on| if is_on { "on" } else { "off" }), "");
     out.text("redis.part", &scenario.tagging().part.map(Part::id).unwrap_or_default(), "");
-    let families = scenario.family_choices().iter().map(|text| encode(text.as_bytes(), PATTERN)).collect::<Vec<_>>();
-    out.put("redis.families", &families.join(";"), families.is_empty());
+    for (field, entries) in
+        [("redis.families", scenario.family_choices()), ("redis.linked", scenario.linked_families())]
+    {
+        let encoded: Vec<_> = entries.iter().map(|text| encode(text.as_bytes(), PATTERN)).collect();
+        out.put(field, &encoded.join(";"), encoded.is_empty());
+    }
     for (id, pattern, default) in
         [(TopicId::A, &redis.pattern_a, &usual.pattern_a), (TopicId::B, &redis.pattern_b, &usual.pattern_b)]
     {

@@ -16,7 +16,14 @@ pub(super) const RULE: Rule = Rule { kind: RuleKind::RedisErrors, panel: Finding
 
 fn check(case: &Case) -> Vec<Outcome> {
     let finding = |error: &Error| match *error {
-        Error::CrossSlot => Finding::new(FindingKind::CrossSlot).step(Step::Rejected),
+        Error::CrossSlot("") => Finding::new(FindingKind::CrossSlot).step(Step::Rejected),
+        Error::CrossSlot("MIGRATE") => {
+            Finding::new(FindingKind::CrossSlot).worded(Wording::CrossSlotInReshard).step(Step::ClusterInfo)
+        }
+        Error::CrossSlot("EXEC") => Finding::new(FindingKind::CrossSlot).worded(Wording::CrossSlotInTransaction),
+        Error::CrossSlot(name) => {
+            Finding::new(FindingKind::CrossSlot).worded(Wording::CrossSlotSplittable).text("code", name)
+        }
         Error::CrossSlotReply => {
             Finding::new(FindingKind::CrossSlot).worded(Wording::CrossSlotElsewhere).step(Step::Rejected)
         }
@@ -49,6 +56,8 @@ fn check(case: &Case) -> Vec<Outcome> {
         Error::Moved(_) | Error::CrossSlotReply | Error::PipedKeys { .. } => {
             Outcome::Problem(finding(error), Confidence::Likely)
         }
+        // The text around an error can name another command than the one that failed.
+        Error::CrossSlot(name) if !name.is_empty() => Outcome::Problem(finding(error), Confidence::Likely),
         _ => Outcome::Problem(finding(error), Confidence::Certain),
     };
     case.observations.redis.errors.iter().map(outcome).collect()

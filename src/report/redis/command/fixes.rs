@@ -6,7 +6,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{COMMAND_FIELD, Parsed, batches};
 use crate::{
-    redis::{Slot, client::Client, redact, script, server::Server, slot, tag::around_key, typed},
+    redis::{Slot, client::Client, hashed_range, redact, script, server::Server, slot, tag::around_key, typed},
     report::{
         fix::{Fix, FixKind, Requirement, Risk, Target},
         redis::families,
@@ -16,7 +16,7 @@ use crate::{
 /// A command's name and arguments.
 type Words = Vec<Vec<u8>>;
 
-/// Proposes at most one fix with hash tags or `ARGV`, and then one that splits commands.
+/// Proposes at most one fix with hash tags or `ARGV`, and one that splits commands. The split ranks first if the tag is no id.
 ///
 /// Applying a fix replaces the scenario's commands with those that the server would then receive. [`Fix::command`] is what the user is
 /// shown: the same commands, or application code that sends them.
@@ -29,7 +29,25 @@ pub(super) fn propose(typed_commands: &[Parsed], client: Option<&Client>, server
         return argv_fix(typed_commands, server).into_iter().collect();
     }
     let with_tags = bullmq_fix(typed_commands).or_else(|| hash_tag_fix(FixKind::HashTags, typed_commands));
-    with_tags.into_iter().chain(split_fix(typed_commands, client)).collect()
+    let mut fixes: Vec<_> = with_tags.into_iter().chain(split_fix(typed_commands, client)).collect();
+    if let [tags, split] = &mut fixes[..]
+        && batches(typed_commands).filter_map(tag_keys).any(|tagged| tags_attribute(&tagged.keys))
+    {
+        tags.rank = split.rank + 1;
+    }
+    fixes
+}
+
+/// Whether the tag is an attribute, such as a status, and no id: the keys differ before it, and have numbers of their own after it.
+fn tags_attribute(keys: &[Vec<u8>]) -> bool {
+    let outside = |key: &Vec<u8>| {
+        let tag = hashed_range(key);
+        (key[..tag.start].to_vec(), key[tag.end..].iter().copied().filter(u8::is_ascii_digit).collect::<Vec<_>>())
+    };
+    let keys: Vec<_> = keys.iter().map(outside).collect();
+    keys.windows(2).any(|pair| {
+        pair[0].0 != pair[1].0 && pair[0].1 != pair[1].1 && pair.iter().all(|(_, digits)| !digits.is_empty())
+    })
 }
 
 fn keys(batch: &[Parsed]) -> Vec<&[u8]> {

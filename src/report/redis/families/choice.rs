@@ -36,6 +36,11 @@ impl Choice {
         Self { template: name.into_owned(), tag }
     }
 
+    /// Whether it was written for this very family.
+    pub fn is_of(&self, family: &Family) -> bool {
+        self.template == family.template
+    }
+
     /// `None` unless it matches the family. A placeholder also matches a value, on either side, so a choice survives new keys.
     pub fn wish(&self, family: &Family) -> Option<Wish> {
         let (ours, theirs) = (&self.template, &family.template);

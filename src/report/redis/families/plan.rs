@@ -1,15 +1,23 @@
-//! Decides each family's tag from the rules and the user's choices, and renames keys.
+//! Decides each family's tag from the rules or from commands, adds the user's choices, and renames keys.
 
-use alloc::{string::String, sync::Arc, vec::Vec};
+use alloc::{borrow::Cow, string::String, sync::Arc, vec::Vec};
 use core::{fmt, ops::Range};
 
 use super::{
+    Basis,
     choice::{Choice, Wish},
     entities::{Family, Located, Profile, Variable},
+    key_at,
     rules::Rules,
 };
+use crate::{
+    report::redis::counter::Counter,
+    scenario::{Table, tagging::BareKey},
+};
 
+mod derive;
 mod rows;
+mod stored;
 
 pub(crate) use rows::Row;
 
@@ -36,11 +44,30 @@ pub(crate) enum Reason {
     Unshared,
     Time,
     NoId,
+    /// Commands use its keys with others that have the same part.
+    Linked,
+    /// They share only a constant, so all get the same tag.
+    OneTag,
+    /// They share nothing, so all get the same prefix.
+    Prefixed,
+    /// Commands called for its tag, and only the link remembers that.
+    Stored,
+    /// The keys that commands use together already share a slot.
+    Works,
+    /// Only a command that can be sent once per slot uses several of its keys.
+    Split,
+    Unlinked,
 }
 
 impl Reason {
     pub const fn adds_tag(self) -> bool {
-        matches!(self, Self::Shared | Self::Chosen | Self::Name | Self::Single | Self::Counters)
+        matches!(self, Self::Shared | Self::Chosen | Self::Name | Self::Single | Self::Counters | Self::Stored)
+            || self.is_required()
+    }
+
+    /// Whether commands at hand need the tag.
+    pub const fn is_required(self) -> bool {
+        matches!(self, Self::Linked | Self::OneTag | Self::Prefixed)
     }
 }
 
@@ -50,6 +77,8 @@ enum Subject {
     Entity(usize),
     /// A constant that this choice tags.
     Choice(usize),
+    /// Families that commands link.
+    Set(usize),
 }
 
 #[derive(Clone)]
@@ -58,6 +87,16 @@ struct Decision {
     /// The range of the template that gets braces.
     tag: Option<Range<usize>>,
     subject: Option<Subject>,
+    /// The tag that is put before the keys, if they contain none.
+    prefix: Option<String>,
+    /// The command that the reason is about; may be empty.
+    command: String,
+}
+
+impl Decision {
+    const fn alone(reason: Reason) -> Self {
+        Self { reason, tag: None, subject: None, prefix: None, command: String::new() }
+    }
 }
 
 /// The text around an entity's value in its tag, such as `cust-` in `{cust-1001}`.
@@ -121,6 +160,9 @@ pub(crate) struct Plan {
     profile: Arc<Profile>,
     /// The link field `redis.families`.
     choices: Vec<String>,
+    pub basis: Basis,
+    /// What commands decide, before the user's choices; empty for a guess.
+    derived: Vec<Decision>,
     affixes: Vec<Affixes>,
     decisions: Vec<Decision>,
     /// The choices that match no family.
@@ -130,7 +172,7 @@ pub(crate) struct Plan {
 /// Plans are compared for one list of keys.
 impl PartialEq for Plan {
     fn eq(&self, other: &Self) -> bool {
-        self.choices == other.choices
+        self.choices == other.choices && self.basis == other.basis
     }
 }
 
@@ -142,14 +184,73 @@ impl fmt::Debug for Plan {
 
 /// A key's place in a [`Plan`].
 pub(crate) struct Tag {
-    /// In the key without braces.
+    /// In the key without braces; empty with a prefix.
     pub range: Range<usize>,
+    pub prefix: Option<String>,
     /// Keys are one group if this and the text of their tags are equal.
     pub kind: u16,
     pub family: u16,
 }
 
+impl Tag {
+    /// A key with a part in braces, or with `text` as a prefix if the range is empty.
+    pub fn put(key: &[u8], range: Range<usize>, text: &[u8]) -> Vec<u8> {
+        if range.is_empty() { [b"{", text, b"}:", key].concat() } else { BareKey::new(key).with_tag(range) }
+    }
+
+    pub fn apply(self, key: &[u8]) -> Vec<u8> {
+        Self::put(key, self.range, self.prefix.unwrap_or_default().as_bytes())
+    }
+}
+
 impl Plan {
+    /// `keys` are those of the profile.
+    pub fn of(profile: Arc<Profile>, keys: &Table, basis: Basis, choices: &[String]) -> Self {
+        let derived = match &basis {
+            Basis::Names => return Self::new(profile, choices),
+            Basis::Recording(recording) => derive::decisions(&profile, recording, |unit| !unit.is_splittable()),
+            Basis::Typed(commands) => derive::decisions(&profile, commands, |_| true),
+            Basis::Stored(entries) => stored::decisions(&profile, entries),
+        };
+        let (affixes, choices) = (Affixes::of_entities(&profile), choices.into());
+        let mut plan =
+            Self { profile, choices, basis, derived: Vec::new(), affixes, decisions: derived, unmatched: Vec::new() };
+        plan.drop_colliding_sets(keys);
+        plan.derived = plan.decisions.clone();
+        plan.apply_choices();
+        plan
+    }
+
+    /// Only a key that has a tag can have another key's new name.
+    fn drop_colliding_sets(&mut self, keys: &Table) {
+        if !self.profile.families.iter().any(|family| family.has_tags) {
+            return;
+        }
+        let (mut names, mut owners, mut colliding) = (Counter::for_keys(keys.len()), Vec::new(), Vec::new());
+        for key in (0..keys.len()).filter_map(|row| key_at(keys, row)) {
+            let tag = self.find(&key).filter(|tag| tag.range.len() < key.len());
+            let subject = tag.as_ref().and_then(|tag| self.decisions[usize::from(tag.family)].subject);
+            let name = tag.map_or(Cow::Borrowed(&*key), |tag| tag.apply(&key).into());
+            match owners.get(names.add(&name, 0) as usize) {
+                Some(owner) => colliding.extend(
+                    [*owner, subject]
+                        .into_iter()
+                        .filter(|one| one.is_some() && !colliding.contains(one))
+                        .collect::<Vec<_>>(),
+                ),
+                None => owners.push(subject),
+            }
+        }
+        for decision in self
+            .decisions
+            .iter_mut()
+            .filter(|decision| decision.reason.adds_tag() && colliding.contains(&decision.subject))
+        {
+            *decision = Decision { subject: decision.subject, ..Decision::alone(Reason::Taken) };
+        }
+    }
+
+    /// Guesses from the keys' names.
     pub fn new(profile: Arc<Profile>, choices: &[String]) -> Self {
         let affixes = Affixes::of_entities(&profile);
         let rules = Rules::new(&profile);
@@ -161,10 +262,22 @@ impl Plan {
                 _ if reason.adds_tag() && tag.is_none() => Reason::OtherTag,
                 _ => reason,
             };
-            Decision { reason, tag, subject: variable.map(|variable| Subject::Entity(variable.entity)) }
+            Decision {
+                tag,
+                subject: variable.map(|variable| Subject::Entity(variable.entity)),
+                ..Decision::alone(reason)
+            }
         };
         let decisions = profile.families.iter().map(suggest).collect();
-        let mut plan = Self { profile, choices: choices.into(), affixes, decisions, unmatched: Vec::new() };
+        let mut plan = Self {
+            profile,
+            choices: choices.into(),
+            basis: Basis::Names,
+            derived: Vec::new(),
+            affixes,
+            decisions,
+            unmatched: Vec::new(),
+        };
         plan.apply_choices();
         plan.drop_useless_tags();
         plan
@@ -188,15 +301,21 @@ impl Plan {
                 let variable = chosen.variables.iter().rfind(|variable| tag.contains(&variable.at));
                 let subject =
                     Some(variable.map_or(Subject::Choice(number), |variable| Subject::Entity(variable.entity)));
-                for (family, decision) in families.iter().zip(&mut self.decisions) {
+                let set_of = |family: usize| self.derived.get(family).map(|decision| decision.subject);
+                // Where commands decide, only they link families.
+                let shares_set =
+                    |other: usize| set_of(index).is_none_or(|set| set.is_some() && set_of(other) == Some(set));
+                let others =
+                    families.iter().zip(&mut self.decisions).enumerate().filter(|(other, _)| shares_set(*other));
+                for (_, (family, decision)) in others {
                     // An existing tag changes only if the user asks to change one.
                     let linked =
                         same_tag(chosen, &tag, variable, family).filter(|_| !family.has_tags || chosen.has_tags);
                     if linked.is_some() {
-                        *decision = Decision { reason: Reason::Chosen, tag: linked, subject };
+                        *decision = Decision { tag: linked, subject, ..Decision::alone(Reason::Chosen) };
                     }
                 }
-                own.push((index, Decision { reason: Reason::Chosen, tag: Some(tag), subject }));
+                own.push((index, Decision { tag: Some(tag), subject, ..Decision::alone(Reason::Chosen) }));
             }
             self.unmatched.extend((own.len() == before).then(|| text.clone()));
         }
@@ -263,19 +382,21 @@ impl Plan {
     fn tag_of(&self, key: &Located) -> Option<Tag> {
         /// Keys with the same existing tag are one group, whatever their families.
         const EXISTING: usize = 0;
-        let Decision { reason, tag, subject } = &self.decisions[key.family];
-        let (range, kind) = match (tag, subject) {
-            (Some(tag), Some(subject)) if reason.adds_tag() => (
-                key.range(&self.profile.families[key.family], tag),
+        let Decision { reason, tag, subject, prefix, .. } = &self.decisions[key.family];
+        let prefix = prefix.clone().filter(|_| reason.adds_tag());
+        let (range, kind) = match subject {
+            Some(subject) if reason.adds_tag() => (
+                tag.as_ref().map_or(0..0, |tag| key.range(&self.profile.families[key.family], tag)),
                 match *subject {
                     Subject::Entity(entity) if self.affixes[entity].exists => EXISTING,
                     Subject::Entity(entity) => 1 + entity,
                     Subject::Choice(number) => 1 + self.affixes.len() + number,
+                    Subject::Set(number) => 1 + self.affixes.len() + self.choices.len() + number,
                 },
             ),
             _ => (key.split.bare.tag.clone()?, EXISTING),
         };
-        Some(Tag { range, kind: kind as u16, family: key.family as u16 })
+        Some(Tag { range, prefix, kind: kind as u16, family: key.family as u16 })
     }
 }
 

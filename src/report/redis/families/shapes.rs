@@ -1,10 +1,10 @@
 //! Counts the keys by shape: the key without its ids and the braces of its hash tag.
 
-use alloc::{rc::Rc, sync::Arc, vec::Vec};
+use alloc::{borrow::Cow, rc::Rc, sync::Arc, vec::Vec};
 use core::ops::Range;
 
 use super::{
-    COST_PER_KEY, ID, formats, key_at,
+    COST_PER_KEY, ID, NAME, formats, is_placeholder, key_at,
     parts::{self, Part, PartSet},
     with_placeholders,
 };
@@ -26,7 +26,12 @@ impl<'a> Split<'a> {
     pub fn new(key: &'a [u8]) -> Self {
         let bare = BareKey::new(key);
         let parts = parts::split(&bare.name);
-        let mut shape = with_placeholders(&bare.name, parts.iter().filter_map(|part| Some((part.id.clone()?, ID))));
+        let mut text = Cow::Borrowed(&*bare.name);
+        // A binary key can have the placeholders' bytes.
+        for at in (0..text.len()).filter(|at| is_placeholder(bare.name[*at])) {
+            text.to_mut()[at] = NAME - 1;
+        }
+        let mut shape = with_placeholders(&text, parts.iter().filter_map(|part| Some((part.id.clone()?, ID))));
         shape.push(bare.tag.is_some().into());
         Self { bare, parts, shape }
     }

@@ -13,7 +13,7 @@ use crate::{
         label,
         redis::{
             Owners,
-            families::{COST_PER_KEY, Plan, Reason, Row, key_at},
+            families::{Basis, COST_PER_KEY, Plan, Reason, Row, key_at},
         },
         share,
     },
@@ -24,12 +24,14 @@ const MAX_ROWS: usize = 24;
 /// However many rows get a tag, up to this many of those that are left alone are listed.
 const MIN_ROWS_LEFT_ALONE: usize = 6;
 const MAX_OTHERS: usize = 6;
+/// Families that commands link are named by their whole templates.
+const MAX_OTHER_TEMPLATES: usize = 3;
 /// The load of each choice takes a pass over all keys, so further choices have none.
 const MAX_LOADS: usize = 6;
 
 /// Linked families of keys, and their hash tag. A *family* is the keys that differ only in ids, names and times, such as `user:<id>:cart`.
 ///
-/// Families are a guess from the keys' text. They do not depend on `redis.tags`, apart from the slots in [`group`](Self::group).
+/// Without commands, their links are a guess from the keys' text. They do not depend on `redis.tags`, apart from the slots in [`group`](Self::group).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
@@ -53,6 +55,9 @@ pub struct FamilyRow {
     pub group: Option<KeyGroup>,
     #[serde(skip)]
     pub(crate) reason: Reason,
+    /// The command that links its keys, or is to be split; may be empty.
+    #[serde(skip)]
+    pub(crate) command: String,
 }
 
 /// A part of the example key of a [`FamilyRow`].
@@ -109,6 +114,12 @@ impl FamilyRow {
 
     pub(crate) const fn is_sure(&self) -> bool {
         matches!((self.reason, self.choices.is_empty()), (Reason::Chosen, _) | (Reason::Shared, true))
+            || self.reason.is_required()
+    }
+
+    /// Whether more than their names says that its keys belong together.
+    pub(crate) const fn is_confirmed(&self) -> bool {
+        matches!(self.reason, Reason::Chosen) || self.reason.is_required()
     }
 
     pub(crate) const fn is_guess(&self) -> bool {
@@ -163,13 +174,14 @@ impl Listing {
         group: &dyn Fn(u32) -> KeyGroup,
     ) -> Vec<FamilyRow> {
         let mut loads = self.loads.iter().map(|(_, weights)| busiest_master(weights, owners));
+        let max_others = if self.plan.basis == Basis::Names { MAX_OTHERS } else { MAX_OTHER_TEMPLATES };
         let describe = |(row, &(count, heaviest)): (&Row, &(u32, Option<u32>))| {
             let members = heaviest.iter().flat_map(|index| &groups.members[index]);
             let is_of_row = |key: &[u8]| self.plan.find(key).is_some_and(|tag| row.families.contains(&tag.family));
             let member = members.filter_map(|id| key_at(table, *id as usize)).filter(|key| is_of_row(key)).min();
             let key = member.as_deref().unwrap_or_else(|| self.plan.smallest_key(row.families[0]));
             let (family, parts) = self.parts(row, key).unwrap_or((row.families[0], Vec::new()));
-            let others = row.families.iter().filter(|other| **other != family).take(MAX_OTHERS);
+            let others = row.families.iter().filter(|other| **other != family).take(max_others);
             let choices = row.alternatives.iter().map(|one| FamilyChoice {
                 name: label(&one.name),
                 example: label(&one.example),
@@ -190,6 +202,7 @@ impl Listing {
                 choices: choices.collect(),
                 group: heaviest.map(group),
                 reason: row.reason,
+                command: row.command.clone(),
             };
             let state = match row {
                 _ if row.asks() => "asks",
@@ -218,6 +231,11 @@ impl Listing {
         if end < name.len() {
             let (separator, text) = (String::new(), label(&name[end..]));
             parts.push(FamilyPart { separator, text, is_tagged: false, is_variable: false, value: None });
+        }
+        if let (Some(prefix), Some(first)) = (self.plan.prefix(family), parts.first_mut()) {
+            first.separator.insert(0, ':');
+            let (separator, text) = (String::new(), prefix.into());
+            parts.insert(0, FamilyPart { separator, text, is_tagged: true, is_variable: false, value: None });
         }
         Some((family, parts))
     }

@@ -71,8 +71,9 @@ impl Groups {
         let (bare, tag) = (BareKey::new(&key), selector.find(&key));
         self.has_tags |= bare.tag.is_some();
         self.without_part += u32::from(tag.is_none());
-        let Tag { range, kind, family } = tag?;
-        let name = [&kind.to_le_bytes(), &bare.name[range.clone()]].concat();
+        let Tag { range, prefix, kind, family } = tag?;
+        let text = prefix.as_ref().map_or(&bare.name[range.clone()], |prefix| prefix.as_bytes());
+        let name = [&kind.to_le_bytes(), text].concat();
         let group = self.counter.add(&name, rows.weight(row).thousandths());
         self.families.resize(self.counter.groups.len(), family);
         self.families[group as usize] = self.families[group as usize].min(family);
@@ -185,7 +186,7 @@ impl Renamed {
                     self.changed += 1;
                     return Some(self.slots.add_tagged(rows, row, groups.name(*group)));
                 }
-                BareKey::new(&key).with_tag(range.clone()).into()
+                Tag::put(&key, range.clone(), groups.name(*group)).into()
             }
             (Rename::Untag, _) => BareKey::new(&key).name,
             _ => (&*key).into(),

@@ -18,7 +18,9 @@ pub(crate) enum Selector {
 impl Selector {
     pub(super) fn find(&self, key: &[u8]) -> Option<Tag> {
         match self {
-            Self::Part(part) => BareKey::new(key).find(*part).map(|range| Tag { range, kind: 0, family: 0 }),
+            Self::Part(part) => {
+                BareKey::new(key).find(*part).map(|range| Tag { range, prefix: None, kind: 0, family: 0 })
+            }
             Self::Families(plan) => plan.find(key),
         }
     }
@@ -44,7 +46,7 @@ impl Rename {
             Self::Untag => BareKey::new(key).name,
             Self::Tag(selector) => {
                 let tag = selector.find(key).filter(|tag| selector.adds(tag.range.len(), key));
-                tag.map_or(key.into(), |tag| BareKey::new(key).with_tag(tag.range).into())
+                tag.map_or(key.into(), |tag| tag.apply(key).into())
             }
         }
     }

@@ -168,6 +168,11 @@ const fn of_wording(wording: Wording) -> FindingMessages {
         Wording::Unlisted => explained("observed.unlisted", "observed.unlisted.why"),
         Wording::CrossSlotElsewhere => explained("observed.crossslot-elsewhere", "observed.crossslot-elsewhere.why"),
         Wording::PartlyRead => headline_only("observed.partly-read"),
+        Wording::CrossSlotSplittable => explained("observed.crossslot-splittable", "observed.crossslot-splittable.why"),
+        Wording::CrossSlotInTransaction => {
+            explained("observed.crossslot-transaction", "observed.crossslot-transaction.why")
+        }
+        Wording::CrossSlotInReshard => explained("observed.crossslot-reshard", "observed.crossslot-reshard.why"),
         Wording::PipedBatch => explained("observed.piped-batch", "observed.piped-batch.why"),
         Wording::PipedListing => explained("observed.piped-listing", "observed.piped-listing.why"),
         Wording::MovedToUnknown => explained("observed.moved-unknown", "observed.moved.why"),

@@ -31,7 +31,7 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
         return Some(Sentence::new(lead, why_it_asks(voice, row)));
     }
     let sentence = groups::headline(voice)?;
-    let Some(row) = tagging.guess() else { return Some(sentence) };
+    let Some(row) = tagging.guess().filter(|_| tagging.is_from_names) else { return Some(sentence) };
     let [a, b, ..] = &row.choices[..] else {
         let id = match row.reason {
             FamilyReason::Single => "families.guess.single",
@@ -78,13 +78,17 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let unmatched = tagging.unmatched.iter();
     let unmatched = unmatched
         .map(|text| voice.message_with("families.unmatched", &values![family = Text::key(&label(text.as_bytes()))]));
-    Text::join(question.map(|row| why_it_asks(voice, row)).into_iter().chain(unmatched))
+    let is_what_if =
+        tagging.is_on && tagging.renamed > 0 && tagging.replay.is_none() && !voice.report.redis.command.is_typed();
+    let basis = if tagging.is_from_names { "families.fromNames" } else { "families.fromLink" };
+    let basis = (is_what_if && !tagging.is_picked).then(|| voice.message(basis));
+    Text::join(question.map(|row| why_it_asks(voice, row)).into_iter().chain(basis).chain(unmatched))
 }
 
 /// What a row's tag gives, or why it gets none.
 fn note(voice: &Voice, row: &FamilyRow) -> Text {
     let id = match row.reason {
-        FamilyReason::Shared | FamilyReason::Chosen => "families.note.tagged",
+        FamilyReason::Shared | FamilyReason::Chosen | FamilyReason::Stored => "families.note.tagged",
         FamilyReason::Name => "families.note.name",
         FamilyReason::Single => "families.note.single",
         FamilyReason::Counters => "families.note.counters",
@@ -96,10 +100,16 @@ fn note(voice: &Voice, row: &FamilyRow) -> Text {
         FamilyReason::Unshared => "families.note.unshared",
         FamilyReason::Time => "families.note.time",
         FamilyReason::NoId => "families.note.noId",
+        FamilyReason::Linked => "families.note.linked",
+        FamilyReason::OneTag => "families.note.oneTag",
+        FamilyReason::Prefixed => "families.note.prefixed",
+        FamilyReason::Works => "families.note.works",
+        FamilyReason::Split => "families.note.split",
+        FamilyReason::Unlinked => "families.note.unlinked",
     };
     let size = values![keys = voice.plural_message("families.keys", &values![n = row.keys], row.keys), n = row.groups];
     let size = voice.plural_message("families.size", &size, row.groups);
-    voice.message_with(id, &values![size = size, part = part(voice, row)])
+    voice.message_with(id, &values![size = size, part = part(voice, row), command = row.command.clone()])
 }
 
 /// Each row of linked families.

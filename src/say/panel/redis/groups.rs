@@ -65,7 +65,11 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     Text::join([
         voice.count_if_any("groups.collisions", tagging.collisions),
         voice.count_if_any("groups.retagged", tagging.retagged),
-        if tagging.groups == 0 && tagging.question().is_none() { voice.message(unshared) } else { Text::default() },
+        if tagging.groups == 0 && tagging.question().is_none() && tagging.is_from_names {
+            voice.message(unshared)
+        } else {
+            Text::default()
+        },
         voice.count_if_any("groups.withoutPart", if is_one_part { tagging.without_part } else { 0 }),
     ])
 }

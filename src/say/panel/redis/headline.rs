@@ -7,7 +7,7 @@ use alloc::string::ToString;
 
 use super::{
     commands::{self, error_code, reply_values, summarize_reply},
-    families, groups, has_even_key_counts, prefixes,
+    families, groups, has_even_key_counts, prefixes, replay,
 };
 use crate::{
     redis::answer::Reason,
@@ -35,7 +35,7 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsSpanSlots => prefixes::headline(voice),
         _ => None,
     };
-    let sentence = about_groups.unwrap_or_else(|| {
+    let sentence = replay::headline(voice).or(about_groups).unwrap_or_else(|| {
         if voice.report.redis.what_if().is_none() {
             return result(voice);
         }

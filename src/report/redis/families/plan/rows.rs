@@ -1,12 +1,13 @@
 //! Lists a plan for the user: linked families as one row, with the choices that would change it.
 
-use alloc::{collections::BTreeMap, string::String, sync::Arc, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, sync::Arc, vec::Vec};
 use core::{cmp::Reverse, ops::Range};
 
 use super::{Affixes, Plan, Reason, Subject, contains};
 use crate::{
     order::OrderBy,
     report::redis::families::{
+        Basis,
         choice::{self, Choice},
         entities::{Family, Variable},
         parts,
@@ -18,6 +19,8 @@ use crate::{
 /// Families that have the same entity and reason.
 pub(crate) struct Row {
     pub reason: Reason,
+    /// The command that the reason is about; may be empty.
+    pub command: String,
     /// Largest first.
     pub families: Vec<u16>,
     pub keys: u32,
@@ -57,20 +60,26 @@ impl Plan {
             let tagged_entity =
                 Affixes::existing(&self.profile, family).map(|(variable, _)| Subject::Entity(variable.entity));
             let subject = match decision.reason {
-                Reason::NoId => None,
+                Reason::NoId | Reason::Unlinked | Reason::Split | Reason::Works => None,
                 Reason::HasTags => tagged_entity.or(decision.subject),
                 _ => decision.subject.or(last_entity),
             };
-            let position = *known.entry((decision.reason, subject)).or_insert(rows.len());
+            let position = *known.entry((decision.reason, subject, &decision.command)).or_insert(rows.len());
             if position == rows.len() {
-                rows.push(Row { reason: decision.reason, families: Vec::new(), keys: 0, alternatives: Vec::new() });
+                rows.push(Row {
+                    reason: decision.reason,
+                    command: decision.command.clone(),
+                    families: Vec::new(),
+                    keys: 0,
+                    alternatives: Vec::new(),
+                });
             }
             rows[position].families.push(index);
             rows[position].keys += family.keys;
         }
         rows.order_by_key(|row| (!row.reason.adds_tag() && row.reason != Reason::TooBroad, Reverse(row.keys)));
         let rules = Rules::new(&self.profile);
-        for row in &mut rows {
+        for row in rows.iter_mut().filter(|_| self.basis == Basis::Names) {
             row.alternatives =
                 row.families.iter().find_map(|family| self.alternatives(&rules, row, *family)).unwrap_or_default();
         }
@@ -105,11 +114,25 @@ impl Plan {
             let start = inside.next()?;
             Some(start..inside.next_back().unwrap_or(start) + 1)
         };
-        choice::write(family, decision.tag.clone().filter(|_| decision.reason.adds_tag()).or_else(existing).as_ref())
+        let template = choice::write(
+            family,
+            decision.tag.clone().filter(|_| decision.reason.adds_tag()).or_else(existing).as_ref(),
+        );
+        self.prefix(index).map(|prefix| format!("{{{prefix}}}:")).unwrap_or_default() + &template
+    }
+
+    /// The tag that is put before a family's keys.
+    pub fn prefix(&self, index: u16) -> Option<&str> {
+        let decision = &self.decisions[usize::from(index)];
+        decision.prefix.as_deref().filter(|_| decision.reason.adds_tag())
     }
 
     /// What tells a family from another of its row, such as `prefs`.
     pub fn difference(&self, index: u16, from: u16) -> String {
+        // Commands can link families that have nothing in common.
+        if self.basis != Basis::Names {
+            return self.template(index);
+        }
         let [own, other] = [index, from].map(|index| choice::write(self.family(index), None));
         let separates = |sign: char| sign.is_ascii_punctuation() && !"<>".contains(sign);
         let has_other = |word: &&str| other.split(separates).any(|known| known == *word);

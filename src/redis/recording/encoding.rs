@@ -1,0 +1,63 @@
+//! A recording as bytes, in which it goes from the page's reader to its engine.
+//!
+//! Every number has 32 bits, little-endian. A text or a list is its length, followed by its items.
+
+use alloc::{string::String, vec::Vec};
+
+use super::{Recording, Unit};
+
+impl Recording {
+    #[cfg(any(test, feature = "reader"))]
+    pub(crate) fn to_bytes(&self) -> Vec<u8> {
+        let number = |number: usize| (number as u32).to_le_bytes();
+        let mut bytes = Vec::from(self.unknown_commands.to_le_bytes());
+        bytes.extend(number(self.keys.len()));
+        for key in &self.keys {
+            bytes.extend(number(key.len()).iter().chain(key));
+        }
+        bytes.extend(number(self.units.len()));
+        for Unit { command, keys } in &self.units {
+            bytes.extend(number(command.len()).iter().chain(command.as_bytes()));
+            bytes.extend(number(keys.len()).into_iter().chain(keys.iter().flat_map(|key| key.to_le_bytes())));
+        }
+        bytes
+    }
+
+    /// `None` if the bytes are cut off, or a unit has a key that is not listed.
+    #[cfg(any(test, feature = "wasm"))]
+    pub(crate) fn from_bytes(mut bytes: &[u8]) -> Option<Self> {
+        fn number(bytes: &mut &[u8]) -> Option<u32> {
+            Some(u32::from_le_bytes(bytes.split_off(..size_of::<u32>())?.try_into().ok()?))
+        }
+        fn text(bytes: &mut &[u8]) -> Option<Vec<u8>> {
+            let length = number(bytes)? as usize;
+            bytes.split_off(..length).map(Vec::from)
+        }
+        let bytes = &mut bytes;
+        let unknown_commands = number(bytes)?;
+        let keys: Vec<_> = (0..number(bytes)?).map(|_| text(bytes)).collect::<Option<_>>()?;
+        let units = (0..number(bytes)?).map(|_| {
+            let command = String::from_utf8(text(bytes)?).ok()?;
+            let used = (0..number(bytes)?).map(|_| number(bytes).filter(|key| (*key as usize) < keys.len()));
+            Some(Unit { command, keys: used.collect::<Option<_>>()? })
+        });
+        Some(Self { units: units.collect::<Option<_>>()?, keys, unknown_commands })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::vec::Vec;
+
+    use super::Recording;
+
+    #[test]
+    fn a_recording_survives_as_bytes_and_a_part_of_them_is_rejected() {
+        let commands = ["RENAME a b", "NOSUCH x", "MGET c a"];
+        let recording =
+            Recording::of_commands(commands.into_iter().map(|line| line.split(' ').map(Vec::from).collect()));
+        let bytes = recording.to_bytes();
+        assert_eq!((recording.units.len(), Recording::from_bytes(&bytes)), (2, Some(recording)));
+        assert!((0..bytes.len()).all(|length| Recording::from_bytes(&bytes[..length]).is_none()));
+    }
+}

@@ -1,0 +1,53 @@
+// Hash tags from the output of MONITOR, in the page.
+
+import { readFileSync } from 'node:fs';
+
+import { axe, expect, open, settled, test } from './support.mjs';
+
+const RECORDING = readFileSync(new URL('../../docs/samples/monitor.txt', import.meta.url));
+const SCAN = 'cart:2001\ncart:2002\nwallet:2001\nwallet:2002\nuser:2001:profile\nuser:2002:profile\n';
+const RUNS = 'With these tags, all 6 transactions and scripts in this recording run.';
+
+const says = (page) => page.locator('.says');
+const report = (page) => page.locator('co-partition').evaluate((element) => element.report);
+
+async function drop(page, content) {
+  const file = { name: 'input.txt', mimeType: 'text/plain', buffer: Buffer.from(content) };
+  await page.locator('input[type=file]').first().setInputFiles(file);
+  await settled(page);
+}
+
+test('a recording decides the tags, and its link keeps the names without the claim', async ({ page }) => {
+  await open(page, '', false);
+  await drop(page, RECORDING);
+  await expect(says(page)).toContainText(RUNS);
+  await expect(page.locator('.family').first()).toContainText('linked by MULTI');
+  await axe(page, 'co-partition');
+  const { link, redis } = await report(page);
+  await page.getByRole('switch').click();
+  await expect(says(page)).toContainText('6 of 6 transactions and scripts in this recording would fail');
+
+  await page.goto('about:blank');
+  await open(page, link, false);
+  expect((await report(page)).redis.rows).toEqual(redis.rows);
+  await expect(says(page)).not.toContainText('in this recording');
+});
+
+for (const [order, files] of [
+  ['before', [SCAN, RECORDING]],
+  ['after', [RECORDING, SCAN]],
+])
+  test(`a scan ${order} a recording gives the keys`, async ({ page }) => {
+    await open(page, '', false);
+    await drop(page, files[0]);
+    await expect.poll(async () => (await report(page)).settings.panel).toBe('redis');
+    await drop(page, files[1]);
+    await expect.poll(async () => (await report(page)).redis.tagging.renamed).toBe(4);
+    await expect(says(page)).toContainText(RUNS);
+  });
+
+test('on Redis, keys are not cut at a bar', async ({ page }) => {
+  await open(page, 'v1:panel=redis', false);
+  await drop(page, 'a|17|x\nb|17|y\na|18|x\nb|18|y\n');
+  await expect.poll(async () => (await report(page)).redis.rows.map(({ key }) => key)).toContain('a|17|x');
+});

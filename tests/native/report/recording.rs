@@ -1,0 +1,246 @@
+//! Hash tags that are derived from the output of `MONITOR`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use copartition::{
+    builder::{Builder, Defaults, Keys},
+    redis::{
+        recording::{Recorder, Recording},
+        slot,
+    },
+    report::{Origin, Report, report_listing},
+    rng::Rng,
+    say::{Voice, Words},
+    scenario::{Lang, Table, Weight, link},
+};
+
+/// Each line is a client and its command.
+fn monitor(lines: &[impl AsRef<str>]) -> String {
+    let line = |line: &str| {
+        let (client, command) = line.split_once(' ').unwrap();
+        format!("1700000000.000001 [0 {client}] \"{}\"\n", command.replace(' ', "\" \""))
+    };
+    lines.iter().map(|one| line(one.as_ref())).collect()
+}
+
+fn record(lines: &[impl AsRef<str>]) -> Recording {
+    let mut recorder = Recorder::default();
+    monitor(lines).as_bytes().chunks(7).for_each(|piece| recorder.feed(piece));
+    recorder.finish()
+}
+
+fn evaluate(recording: Recording, keys: Table, fields: &str) -> Report {
+    let mut builder = Builder::default();
+    builder.add_fields(&format!("topics=1&panel=redis&masters=3&redis.tags=on&{fields}"), Origin::Given);
+    builder.add_keys(Keys::new(Rc::new(keys))).set_recording(recording);
+    let (scenario, issues) = builder.finish(Defaults::Assumed);
+    report_listing(&scenario, issues, usize::MAX)
+}
+
+fn tagged(lines: &[impl AsRef<str>]) -> Report {
+    let recording = record(lines);
+    let keys = Table::from(&recording);
+    evaluate(recording, keys, "")
+}
+
+fn names(report: &Report) -> BTreeMap<String, String> {
+    let rows = report.redis.rows.iter().map(|row| (row.key.clone(), &row.keys[0]));
+    rows.map(|(key, new)| (key, format!("{}{}{}", new.before, new.hashed, new.after))).collect()
+}
+
+fn new_names(report: &Report) -> String {
+    names(report).into_values().collect::<Vec<_>>().join(" ")
+}
+
+fn headline(report: &Report) -> String {
+    let sentence = Voice::new(report, &Words::of(Lang::En)).sentence();
+    format!("{} {}", sentence.lead.plain(), sentence.rest.plain())
+}
+
+const CHECKOUTS: [&str; 11] = [
+    "a WATCH wallet:17",
+    "a GET product:17",
+    "a MULTI",
+    "b GET product:23",
+    "a DEL cart:17",
+    "a EXEC",
+    "b MULTI",
+    "b DECR wallet:23",
+    "b DEL cart:23",
+    "b EXEC",
+    "b MGET stock:17 stock:23",
+];
+
+#[test]
+fn a_transaction_links_its_own_clients_keys_and_an_mget_is_split() {
+    let report = tagged(&CHECKOUTS);
+    assert_eq!(
+        new_names(&report),
+        "cart:{17} cart:{23} product:17 product:23 stock:17 stock:23 wallet:{17} wallet:{23}"
+    );
+    assert!(
+        headline(&report).starts_with(
+            "With these tags, all 2 transactions and scripts in this recording run. Send MGET once per slot"
+        )
+    );
+    let notes = Voice::new(&report, &Words::of(Lang::En)).table("redis-families").unwrap();
+    assert_eq!(notes.rows[0].cells[2].plain(), "4 keys in 2 groups, linked by MULTI.");
+}
+
+#[test]
+fn each_kind_of_set_gets_its_tag() {
+    let cases: [(&[&str], &str); 6] = [
+        (
+            &["a EVAL s 1 q:mail:wait", "lua GET q:mail:7", "a EVAL s 1 q:sms:wait", "lua GET q:sms:7"],
+            "q:{mail}:7 q:{mail}:wait q:{sms}:7 q:{sms}:wait",
+        ),
+        (&["a RENAME lock:a:1 free:a:1", "a RENAME lock:a:2 free:a:2"], "free:{a:1} free:{a:2} lock:{a:1} lock:{a:2}"),
+        (&["a SMOVE app:todo app:done x"], "{app}:done {app}:todo"),
+        (&["a BRPOP mail video 1"], "{mail}:mail {mail}:video"),
+        (&["a RENAME {u}a {u}b", "a GET c:1"], "c:1 {u}a {u}b"),
+        // The new name is taken.
+        (&["a RENAME a:17 b:17", "a GET a:{17}"], "a:17 a:{17} b:17"),
+    ];
+    for (lines, expected) in cases {
+        assert_eq!(new_names(&tagged(lines)), expected);
+    }
+    assert!(headline(&tagged(cases[2].0)).contains("2 keys need the same tag, app, and the fullest master holds 100%"));
+    assert_eq!(tagged(cases[5].0).answer.id, "crossslot");
+}
+
+#[test]
+fn beside_a_scan_the_commands_decide_and_the_scan_gives_the_load() {
+    let mut scan = Table::new([""]);
+    for key in ["cart:31", "cart:40", "product:31", "product:40", "wallet:31"] {
+        scan.push([Some(key.as_bytes())], Weight::ONE);
+    }
+    let report = evaluate(record(&CHECKOUTS), scan, "");
+    assert_eq!(new_names(&report), "cart:{31} cart:{40} product:31 product:40 wallet:{31}");
+    assert!(headline(&report).starts_with("With these tags, all 2"));
+}
+
+#[test]
+fn a_choice_is_replayed_too() {
+    let recording = record(&CHECKOUTS);
+    let keys = Table::from(&recording);
+    let report = evaluate(recording, keys, "redis.families=cart:<id>");
+    assert!(headline(&report).starts_with("2 of 2 transactions and scripts in this recording would fail"));
+}
+
+#[test]
+fn values_and_addresses_are_not_kept() {
+    let recording = record(&["10.1.2.3:4 MSETNX a:1 hunter2 b:1 hunter2", "10.1.2.3:4 AUTH hunter2"]);
+    assert!(recording.keys().eq([b"a:1", b"b:1"]) && recording.spans_slots());
+    let utf16: Vec<u8> =
+        [0xff, 0xfe].into_iter().chain(monitor(&CHECKOUTS).bytes().flat_map(|byte| [byte, 0])).collect();
+    let mut recorder = Recorder::default();
+    recorder.feed(&utf16);
+    assert_eq!(recorder.finish(), record(&CHECKOUTS));
+}
+
+/// Some clients' commands, and the keys of each atomic unit.
+fn application(rng: &mut Rng) -> (Vec<Vec<String>>, Vec<Vec<String>>) {
+    const TEMPLATES: [&str; 12] = [
+        "cart:#",
+        "user:#:wallet",
+        "q:@:wait",
+        "q:@:#",
+        "lock-#",
+        "org:#:user:%",
+        "jobs",
+        "jobs_done",
+        "s|@|#",
+        "{t#}:a",
+        "t#:b",
+        "x:%",
+    ];
+    let mut pick = |count: usize| rng.below(count as u32) as usize;
+    let kinds: Vec<Vec<_>> =
+        (0..=pick(3)).map(|_| (0..2 + pick(2)).map(|_| TEMPLATES[pick(TEMPLATES.len())]).collect()).collect();
+    let (mut clients, mut units) = (vec![Vec::new(); 3], Vec::new());
+    for _ in 0..=pick(30) {
+        let (id, other, name) = (100 + pick(20), 500 + pick(20), ["mail", "sms", "push"][pick(3)]);
+        let fill = |template: &&str| {
+            template.replace('#', &id.to_string()).replace('%', &other.to_string()).replace('@', name)
+        };
+        let keys: Vec<_> = kinds[pick(kinds.len())].iter().map(fill).collect();
+        let client = pick(clients.len());
+        let mut send = |command: String| clients[client].push(format!("c{client} {command}"));
+        if pick(2) == 0 {
+            send(format!(
+                "EVAL s 1 {}{}",
+                keys[0],
+                keys[1..].iter().map(|key| format!("\nlua GET {key}")).collect::<String>()
+            ));
+        } else {
+            send(format!("WATCH {}", keys[0]));
+            send("MULTI".into());
+            keys[1..].iter().for_each(|key| send(format!("INCR {key}")));
+            send("EXEC".into());
+        }
+        send(format!("MGET alone:{id} alone:{other}"));
+        units.push(keys);
+    }
+    (clients, units)
+}
+
+fn interleaved(clients: &[Vec<String>], rng: &mut Rng) -> Vec<String> {
+    let mut remaining: Vec<_> = clients.iter().map(|commands| commands.iter()).collect();
+    let mut lines = Vec::new();
+    while !remaining.is_empty() {
+        let client = rng.below(remaining.len() as u32) as usize;
+        match remaining[client].next() {
+            Some(command) => lines.extend(command.lines().map(String::from)),
+            None => drop(remaining.remove(client)),
+        }
+    }
+    lines
+}
+
+#[test]
+fn every_atomic_unit_gets_one_slot_whatever_the_order_of_clients_and_the_link_keeps_the_names() {
+    for seed in 0..200 {
+        let rng = &mut Rng::new(seed);
+        let (clients, units) = application(rng);
+        let report = tagged(&interleaved(&clients, rng));
+        let new = names(&report);
+        for unit in units {
+            let slots: BTreeSet<_> = unit.iter().map(|key| slot(new[key].as_bytes()).get()).collect();
+            assert_eq!(slots.len(), 1, "seed {seed}: {unit:?} in {new:?}");
+        }
+        assert_eq!(new.values().collect::<BTreeSet<_>>().len(), new.len(), "seed {seed}");
+        assert!(new.iter().all(|(key, name)| !key.starts_with("alone") || key == name), "seed {seed}");
+        assert_eq!(names(&tagged(&interleaved(&clients, rng))), new, "seed {seed}");
+
+        let (scenario, issues) = link::read(&report.link, None);
+        let reopened = report_listing(&scenario, issues, usize::MAX);
+        assert_eq!(names(&reopened), new, "seed {seed}: {}", report.link);
+        assert!(!headline(&reopened).contains("this recording"), "seed {seed}");
+    }
+}
+
+#[test]
+fn binary_keys_are_tagged_like_any_others() {
+    let report = tagged(&[r"a RENAME \xff\xfe:1234 \xfe:1234:x", r"a RENAME \xff\xfe:5678 \xfe:5678:x"]);
+    assert!(
+        report.redis.rows.iter().all(|row| ["1234", "5678"].contains(&&*row.keys[0].hashed)),
+        "{}",
+        new_names(&report)
+    );
+}
+
+#[test]
+fn a_typed_transaction_decides_too_and_names_alone_earn_no_all_clear() {
+    let report = |command: &str| {
+        let rows = "cart:17;cart:23;wallet:17;wallet:23;user:17:name;user:23:name";
+        let (scenario, issues) =
+            link::read(&format!("v1:topics=1&panel=redis&redis.tags=on&rows={rows}{command}"), None);
+        report_listing(&scenario, issues, usize::MAX)
+    };
+    let typed = report("&redis.command=MULTI%0ADEL cart:17%0ADECR wallet:17%0AEXEC");
+    assert_eq!(new_names(&typed), "cart:{17} cart:{23} user:17:name user:23:name wallet:{17} wallet:{23}");
+    let [guessed, chosen] = ["", "&redis.families=cart:{<id>}"].map(|fields| report(fields).answer);
+    assert_eq!((guessed.id, chosen.id, chosen.tone), ("one-slot", "one-slot", "on"));
+    assert_ne!(guessed.tone, "on");
+}
