@@ -11,7 +11,7 @@ use crate::input::request::Request;
 use crate::input::unused;
 
 /// A valid value of each field that is neither a choice nor takes the number 5.
-const VALUES: [(&str, &str); 24] = [
+const VALUES: [(&str, &str); 25] = [
     ("a.shards", "0:b,1:d,2:e,3:f"),
     ("a.pattern", "id%3D<key>"),
     ("a.seen", "x+1"),

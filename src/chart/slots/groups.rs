@@ -44,7 +44,9 @@ const CURVE_SEGMENTS: usize = 14;
 
 pub(super) fn draw(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, report: &Report, states: &States) {
     draw_name(pen, row.rect.center_y(), &name(axis, group, report));
-    draw_result(pen, row.rect, &slots(pen, group), Sign::of(group));
+    let is_guess =
+        group.slot.is_some() && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.is_unconfirmed());
+    draw_result(pen, row.rect, &slots(pen, group), if is_guess { Sign::Unsure } else { Sign::of(group) });
     draw_keys(pen, axis, row, group, states);
 }
 

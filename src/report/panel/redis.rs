@@ -309,7 +309,9 @@ fn literal_keys(redis: &RedisReport) -> RedisAnswer {
         }
         _ if replay.is_some() => RedisAnswer::GuessedGroups,
         (_, Some(tagging)) if tagging.split > 0 => RedisAnswer::GroupsSpanSlots,
-        (_, Some(tagging)) if asks || tagging.guess().is_some() || !tagging.is_picked => RedisAnswer::GuessedGroups,
+        (_, Some(tagging)) if asks || tagging.guess().is_some() || tagging.is_unconfirmed() => {
+            RedisAnswer::GuessedGroups
+        }
         (_, Some(_)) => RedisAnswer::GroupsShareSlot,
         (_, None) if asks => RedisAnswer::AsksForPart,
         (balance, None) => RedisAnswer::LiteralKeys(balance),

@@ -98,6 +98,11 @@ pub struct TaggingReport {
 }
 
 impl TaggingReport {
+    /// Whether keys get tags that neither the user nor commands at hand have asked for.
+    pub(crate) fn is_unconfirmed(&self) -> bool {
+        self.is_on && self.renamed > 0 && !self.is_picked && !self.families.iter().any(FamilyRow::is_confirmed)
+    }
+
     /// The first row that is tagged on a guess.
     pub(crate) fn guess(&self) -> Option<&FamilyRow> {
         self.families.iter().find(|row| row.is_guess())

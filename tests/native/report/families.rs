@@ -131,7 +131,7 @@ fn tags_constants_and_unshared_ids_are_left_alone() {
             ("config:flags", 1, "alone")
         ]
     );
-    assert_eq!((report.answer.tone, &*tagging(&report).part), ("on", "id"));
+    assert_eq!((report.answer.tone, &*tagging(&report).part), ("random", "id"));
 }
 
 #[test]

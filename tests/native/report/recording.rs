@@ -10,7 +10,7 @@ use copartition::{
         slot,
     },
     report::{Origin, Report, report_listing},
-    rng::Rng,
+    rng::SplitMix64,
     say::{Voice, Words},
     scenario::{Lang, Table, Weight, link},
 };
@@ -140,7 +140,7 @@ fn values_and_addresses_are_not_kept() {
 }
 
 /// Some clients' commands, and the keys of each atomic unit.
-fn application(rng: &mut Rng) -> (Vec<Vec<String>>, Vec<Vec<String>>) {
+fn application(rng: &mut SplitMix64) -> (Vec<Vec<String>>, Vec<Vec<String>>) {
     const TEMPLATES: [&str; 12] = [
         "cart:#",
         "user:#:wallet",
@@ -185,7 +185,7 @@ fn application(rng: &mut Rng) -> (Vec<Vec<String>>, Vec<Vec<String>>) {
     (clients, units)
 }
 
-fn interleaved(clients: &[Vec<String>], rng: &mut Rng) -> Vec<String> {
+fn interleaved(clients: &[Vec<String>], rng: &mut SplitMix64) -> Vec<String> {
     let mut remaining: Vec<_> = clients.iter().map(|commands| commands.iter()).collect();
     let mut lines = Vec::new();
     while !remaining.is_empty() {
@@ -201,7 +201,7 @@ fn interleaved(clients: &[Vec<String>], rng: &mut Rng) -> Vec<String> {
 #[test]
 fn every_atomic_unit_gets_one_slot_whatever_the_order_of_clients_and_the_link_keeps_the_names() {
     for seed in 0..200 {
-        let rng = &mut Rng::new(seed);
+        let rng = &mut SplitMix64::new(seed);
         let (clients, units) = application(rng);
         let report = tagged(&interleaved(&clients, rng));
         let new = names(&report);
@@ -240,7 +240,8 @@ fn a_typed_transaction_decides_too_and_names_alone_earn_no_all_clear() {
     };
     let typed = report("&redis.command=MULTI%0ADEL cart:17%0ADECR wallet:17%0AEXEC");
     assert_eq!(new_names(&typed), "cart:{17} cart:{23} user:17:name user:23:name wallet:{17} wallet:{23}");
-    let [guessed, chosen] = ["", "&redis.families=cart:{<id>}"].map(|fields| report(fields).answer);
+    let [guessed, chosen] = ["", "&redis.families=cart:{<id>}"]
+        .map(|fields| report(&format!("&patterns=cart:<100..399>;wallet:<100..399>{fields}")).answer);
     assert_eq!((guessed.id, chosen.id, chosen.tone), ("one-slot", "one-slot", "on"));
     assert_ne!(guessed.tone, "on");
 }

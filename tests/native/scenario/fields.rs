@@ -82,7 +82,7 @@ fn every_limit_holds() {
                 "patterns" => (|n| format!("{n}-<1..2>"), ";"),
                 "shares" => (|n| format!("{n},1"), ";"),
                 "lag.history" => (|n| format!("{n},6,3,10,10,0,all"), ";"),
-                "redis.families" => (|n| format!("family{n}:<id>"), ";"),
+                "redis.families" | "redis.linked" => (|n| format!("family{n}:<id>"), ";"),
                 _ => (|n| format!("column{n}"), "+"),
             };
             (1..=length).map(entry).collect::<Vec<_>>().join(separator)

@@ -78,10 +78,8 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let unmatched = tagging.unmatched.iter();
     let unmatched = unmatched
         .map(|text| voice.message_with("families.unmatched", &values![family = Text::key(&label(text.as_bytes()))]));
-    let is_what_if =
-        tagging.is_on && tagging.renamed > 0 && tagging.replay.is_none() && !voice.report.redis.command.is_typed();
     let basis = if tagging.is_from_names { "families.fromNames" } else { "families.fromLink" };
-    let basis = (is_what_if && !tagging.is_picked).then(|| voice.message(basis));
+    let basis = (tagging.is_unconfirmed() && !voice.report.redis.command.is_typed()).then(|| voice.message(basis));
     Text::join(question.map(|row| why_it_asks(voice, row)).into_iter().chain(basis).chain(unmatched))
 }
 
