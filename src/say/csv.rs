@@ -12,9 +12,8 @@ use super::{
 };
 use crate::{report::Keys, scenario::TopicId};
 
-/// Starts a file for spreadsheets. They need one byte order mark to detect UTF-8. The second tells this crate's CSV parser, if the file
-/// is loaded again, to remove the `'` that was put before formulas.
-const BYTE_ORDER_MARKS: &str = "\u{feff}\u{feff}";
+/// Spreadsheets need it to detect UTF-8.
+const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// Options for [`Voice::csv`].
 ///
@@ -28,7 +27,7 @@ const BYTE_ORDER_MARKS: &str = "\u{feff}\u{feff}";
 pub struct CsvForm {
     /// The text that ends each row, normally `"\n"` or `"\r\n"`.
     pub line_end: &'static str,
-    /// Whether the file is for a spreadsheet. It then starts with two byte order marks, and a field that looks like a formula, such as
+    /// Whether the file is for a spreadsheet. It then starts with a byte order mark, and a field that looks like a formula, such as
     /// `=1+1`, is prefixed with `'`.
     pub for_sheets: bool,
 }
@@ -91,7 +90,7 @@ impl Voice<'_> {
         let mut out = Vec::new();
         if with_header {
             if form.for_sheets {
-                out.extend(BYTE_ORDER_MARKS.bytes());
+                out.extend(BYTE_ORDER_MARK.bytes());
             }
             let headers = self.headers(table, splits_key_column);
             write_row(headers.into_iter().map(|header| Some(Cow::Owned(header.into_bytes()))), form, &mut out);

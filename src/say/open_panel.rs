@@ -314,6 +314,7 @@ impl Voice<'_> {
             // The scenario has no result to qualify yet, but pasted cluster output can still have caveats.
             return Text::join([facts::caveats(self), cluster_output::caveats(self)]);
         }
+        let scaled = |sum| self.message_with("assumed.scaledShares", &values![share = self.percent(Some(sum))]);
         let of_panel = (headline_text(self).caveat)(self);
         Text::join([
             of_panel,
@@ -321,6 +322,7 @@ impl Voice<'_> {
             cluster_output::caveats(self),
             sample::caveats(self),
             if self.report.load.has_patterns { self.message("assumed.patterns") } else { Text::default() },
+            self.report.load.shares_scaled_from.map(scaled).unwrap_or_default(),
             assumed::caveat(self),
         ])
     }

@@ -22,6 +22,8 @@ pub(crate) mod line;
 
 /// All the traffic, as a percentage.
 pub(super) const WHOLE: Weight = Weight::whole(100);
+/// Rounded shares that add up to this much count as the whole.
+const MIN_WHOLE: f64 = 0.995;
 /// The most patterns, and the most keys with a share.
 pub(super) const MAX_ENTRIES: usize = 64;
 
@@ -36,6 +38,8 @@ pub(crate) struct Description {
 pub(crate) struct Described {
     pub description: Description,
     pub literal: Rc<Table>,
+    /// The sum of the shares, from 0 to 1, if they are scaled up because no other key is left to fill the whole.
+    pub scaled_from: Option<f64>,
     /// As in [`Expansion`].
     #[cfg_attr(
         not(all(feature = "wasm", target_arch = "wasm32")),
@@ -126,6 +130,8 @@ pub(crate) struct Division {
     pub rest_share: f64,
     /// The total weight of the other rows, in thousandths.
     pub rest_weight: u64,
+    /// See [`Described::scaled_from`].
+    scaled_from: Option<f64>,
 }
 
 impl Division {
@@ -139,7 +145,9 @@ impl Division {
         let given: u64 = percentages.iter().map(|(_, percent)| percent.thousandths()).sum();
         let whole = if rest_weight > 0 { given.max(WHOLE.thousandths()) } else { given.max(1) };
         let share = |thousandths: u64| thousandths as f64 / whole as f64;
+        let sum = given as f64 / WHOLE.thousandths() as f64;
         Self {
+            scaled_from: (rest_weight == 0 && given > 0 && sum < MIN_WHOLE).then_some(sum),
             portions: percentages.into_iter().map(|(rows, percent)| (rows, share(percent.thousandths()))).collect(),
             rest_share: if rest_weight > 0 { share(whole - given) } else { 0.0 },
             rest_weight,
@@ -199,7 +207,10 @@ impl Description {
             WEIGH.once((cache, (Rc::clone(keys), self.clone())), budget, keys.len(), weigh)?
         };
         let rows = (expansion.shared_rows.clone(), expansion.pattern_rows.clone());
-        weighted.described().get_or_init(|| Described { description: self, literal, rows });
+        weighted.described().get_or_init(|| {
+            let scaled_from = Division::new(keys, percentages).scaled_from;
+            Described { description: self, literal, scaled_from, rows }
+        });
         Ok(weighted)
     }
 }

@@ -60,6 +60,7 @@ pub struct Issue {
 /// | `counted` | the data has [counts by partition](super::Table::counted) instead of keys, so the topic's settings cannot change |
 /// | `not-a-partition` | an observed record's partition is not a number from 0 to 9,999 |
 /// | `not-shards`, `shards-apart` | no open Kinesis shards were found, or their hash ranges have a gap or an overlap |
+/// | `too-many-to-tag` | `redis.tags` is set for more than five million keys, and has no effect |
 /// | `two-masters` | there are fewer than the 3 masters that redis-cli needs to create a cluster |
 /// | `not-slots` | `slots` is not a range of at least 16 slots within 0 to 16,383 |
 /// | `no-master`, `unreadable-line`, `bad-slots`, `too-many-masters` | see [`topology::CODES`](crate::redis::topology::CODES) |
@@ -126,6 +127,7 @@ pub const CODES: &[&str] = &[
     "shares-over-100",
     "needs-key-list",
     "not-a-family",
+    "too-many-to-tag",
 ];
 
 pub(super) const AMBIGUOUS_CLIENT: &str = "ambiguous-client";

@@ -267,6 +267,10 @@ fn try_read_fields<'a>(
     }
     scenario.describe(description, work, &mut issues)?;
     scenario.choose(before, &mut issues);
+    let asks_for_tags = scenario.lists_literal_keys() && scenario.tagging().is_on.is_some();
+    if asks_for_tags && scenario.rows.len() > super::tagging::MAX_TAGGED_KEYS {
+        issue::record(&mut issues, "redis.tags", "too-many-to-tag", "", "");
+    }
     for (field, (_, fits)) in [("redis.command", write_command(&scenario)), ("redis.layout", write_layout(&scenario))] {
         if !fits {
             issue::record(&mut issues, field, "not-in-link", "", "");

@@ -13,7 +13,7 @@ const MAX_PLACEHOLDERS: usize = 8;
 pub(super) const USUAL_COUNT: u64 = 100_000;
 pub(super) const UUID_LENGTH: usize = 36;
 /// A longer number may not fit 64 bits.
-pub(super) const MAX_DIGITS: usize = 18;
+pub(super) const MAX_DIGITS: usize = 19;
 /// An odd multiplier and its inverse modulo 2^32, so that a UUID's first group gives back its index.
 const SPREAD: [u32; 2] = [0x9E37_79B1, 0x0E8B_2F51];
 

@@ -17,7 +17,7 @@ use crate::{
         TopicId, Weight,
         description::{
             edit::{Entries, Entry},
-            line::{Line, Name, pattern_like},
+            line::{DECIMAL_COMMA, Line, Name, pattern_like, with_decimal_point},
         },
     },
 };
@@ -100,6 +100,8 @@ pub struct EditedRows {
     keys: Option<Vec<u8>>,
     /// Why the edit is refused; empty if it is not.
     issue: String,
+    /// What else the edit changes; may be empty.
+    note: String,
 }
 
 #[expect(clippy::ref_option, reason = "serde passes the field by reference")]
@@ -145,9 +147,10 @@ impl Language {
         let id = match code {
             "already-listed" => "rows.alreadyListed",
             "too-many-rows-described" => "rows.tooMany",
+            DECIMAL_COMMA => "rows.decimalComma",
             _ => &["issue.", code].concat(),
         };
-        self.0.with(id, &[("given", given)], 1)
+        self.0.with(id, &[("given", given), ("meant", &with_decimal_point(given))], 1)
     }
 }
 
@@ -187,14 +190,18 @@ impl View {
     pub fn edit_rows(&self, language: &Language, edit: &Ts<RowEdit>) -> Result<Ts<EditedRows>, JsError> {
         let edit = edit.to_rust()?;
         let given = edit.text.clone().or(edit.value.map(|value| value.to_string())).unwrap_or_default();
-        let edited = match self.edited(&edit) {
-            Ok((fields, keys)) => EditedRows { fields, keys, issue: String::new() },
+        let edited = match self.edited(&edit).and_then(|entries| Ok((entries.has_lowered, entries.finish()?))) {
+            Ok((has_lowered, (fields, keys))) => {
+                // A slider shows the other shares shrink.
+                let note = (has_lowered && edit.text.is_some()).then(|| language.0.text("rows.lowered"));
+                EditedRows { fields, keys, issue: String::new(), note: note.unwrap_or_default() }
+            }
             Err(code) => EditedRows { issue: language.refusal(code, &given), ..EditedRows::default() },
         };
         edited.into_ts().map_err(JsError::from)
     }
 
-    fn edited(&self, RowEdit { kind, row, text, value }: &RowEdit) -> Result<(String, Option<Vec<u8>>), &'static str> {
+    fn edited(&self, RowEdit { kind, row, text, value }: &RowEdit) -> Result<Entries<'_>, &'static str> {
         if !self.scenario.takes_description() {
             return Err("needs-key-list");
         }
@@ -209,7 +216,7 @@ impl View {
             // The row has gone in the meantime.
             _ => {}
         }
-        entries.finish()
+        Ok(entries)
     }
 
     /// Gives a row a share in Load's bars only, and returns whether that is possible.

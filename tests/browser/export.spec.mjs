@@ -286,14 +286,14 @@ test("a spreadsheet gets no formula, and the page reads the same keys out of its
   const exact = await saved(page, act(page, "save-csv"));
   const sheet = await saved(page, act(page, "save-sheet"));
   expect(sheet.name).toBe("copartition-mapping-spreadsheet.csv");
-  const cells = parsed(sheet.bytes.toString().replace(/^\ufeff+/, "")).flat().filter(Boolean);
+  const cells = parsed(sheet.bytes.toString().replace(/^\ufeff/, "")).flat().filter(Boolean);
   expect(cells.filter((cell) => /^[=+\-@\t\r]/.test(cell))).toEqual([]);
   expect(cells).toContain("'=1+1");
   // Every byte of the exact file, which stays as it is for programs.
   expect(parsed(exact.bytes.toString()).slice(1).map(([key]) => key)).toEqual(keys);
   const read = await page.evaluate(async (bytes) => {
     const { withoutMarks } = await import("./share/sheet.js");
-    return [...withoutMarks(Uint8Array.from(bytes).subarray(6))];
+    return [...withoutMarks(Uint8Array.from(bytes).subarray(3))];
   }, [...sheet.bytes]);
   expect(Buffer.from(read).toString()).toBe(exact.bytes.toString());
   // And as a person opens it.
@@ -302,6 +302,15 @@ test("a spreadsheet gets no formula, and the page reads the same keys out of its
   await page.locator('co-partition input[type="file"]').setInputFiles({ name: sheet.name, mimeType: "text/csv", buffer: sheet.bytes });
   await expect(page.locator(".source .said")).toContainText(`${keys.length} rows`);
   await expect(page.locator('[data-table="mapping"] tbody th').first()).toHaveText("=1+1");
+});
+
+test("a pattern does not end the link in Markdown", async ({ page }) => {
+  await open(page, "v1:topics=1&patterns=u-<1..9>");
+  await openBox(page);
+  const [, fragment] = /\(<[^<>#]*#([^<>]*)>\)\n$/.exec(await copied(page, act(page, "copy-markdown")));
+  await page.goto("about:blank");
+  await page.goto(`/#${fragment}`);
+  await expect.poll(() => page.locator("co-partition").evaluate((element) => element.report?.keys.distinct)).toBe(9);
 });
 
 test("Markdown has the sentence, the table and the link", async ({ page, baseURL }) => {

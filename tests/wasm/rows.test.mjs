@@ -31,6 +31,13 @@ test('a typed line is a key, a pattern or invalid', () => {
   for (const [line, kind, name, share] of [
     ['globex,40%', 'key', 'globex', 40],
     ['a,b, 2.5 %', 'key', 'a,b', 2.5],
+    ['x=40%', 'key', 'x', 40],
+    ['x = 40 %', 'key', 'x', 40],
+    ['acme corp 40%', 'key', 'acme corp', 40],
+    ['x-<1..9> 40%', 'pattern', 'x-<1..9>', 40],
+    ['"x 40%"', 'key', '"x 40%"', null],
+    ['"x,40",5%', 'key', '"x,40"', 5],
+    ['<1234567890123456780..1234567890123456789>', 'pattern', '<1234567890123456780..1234567890123456789>', null],
     ['globex,40', 'key', 'globex,40', null],
     ['100%', 'key', '100%', null],
     ['<b>{1..5}', 'key', '<b>{1..5}', null],
@@ -49,10 +56,17 @@ test('a typed line is a key, a pattern or invalid', () => {
     '<1..10000001>',
     '<uuid:0>',
     'a,140%',
+    'a=140%',
     ',5%',
     '<1..5>,3',
   ])
     assert.ok(english.parseLine(line).issue.includes(line), line);
+});
+
+test('a decimal comma is asked about, and lowered shares are reported', () => {
+  for (const line of ['x,40,5%', 'x=40,5%', 'x 40,5%']) assert.match(english.parseLine(line).issue, /40\.5%\?/, line);
+  const notes = ['b,30%', 'b,60%'].map((text) => edited('rows=a;c&shares=a,70').editRows(english, add(text)).note);
+  assert.deepEqual(notes.map(Boolean), [false, true]);
 });
 
 test('an ordinary key suggests a pattern that includes its kind', () => {

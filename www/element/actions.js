@@ -169,6 +169,10 @@ export function actionsOf(controller) {
     describedRows: () => session.drawn?.describedRows() ?? null,
     /** What an edit of those rows would change. @param {import('../pkg/copartition.js').RowEdit} edit */
     rowEdit: (edit) => evaluator.current().view.editRows(session.speech.language, edit),
+    /** Shows a line until the next change. @param {string} text */
+    notify(text) {
+      controller.notice = text;
+    },
     /** Repaints Load's bars with another share, without a new report. @param {number} row @param {number} percent */
     dragShare(row, percent) {
       if (!evaluator.current().view.dragShare(row, percent)) return;

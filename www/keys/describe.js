@@ -22,10 +22,11 @@ function asksForLoad(actions, report) {
  * @param {{further?: string[], continues?: boolean, isForLoad?: boolean}} [options] `further` is link fields to set with it; see `Change` for the others
  */
 export function editRow(actions, edit, { further = [], continues = false, isForLoad = false } = {}) {
-  const { fields, keys, issue } = actions.rowEdit(edit);
+  const { fields, keys, issue, note } = actions.rowEdit(edit);
   if (issue) return issue;
   const text = [fields, ...further].filter(Boolean).join('&');
   actions.send({ type: 'describe', text, keys, continues, isForLoad }, 'rows');
+  if (note) actions.notify(note);
   return '';
 }
 

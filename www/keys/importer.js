@@ -6,6 +6,7 @@ import { addTopic, selectTopic, topicsOf } from '../panels/topic-order.js';
 import { CandidateColumns } from './candidates.js';
 import { placeOf } from './columns.js';
 import { DataReader } from './reader.js';
+import { unescaped } from './spreadsheet.js';
 
 /** @typedef {import('./read.js').Known} Options */
 /** @typedef {import('./read.js').Shape} Shape */
@@ -57,17 +58,6 @@ const DISPLAYED_BYTES = 20_000;
 const LINE_FEED = 10;
 /** No line of `kafka-get-offsets` is longer. */
 const MAX_OFFSET_BYTES = 300;
-/** The page's export for spreadsheets starts with two byte order marks. */
-const FOR_SHEETS = '\ufeff\ufeff';
-
-/** Undoes the formula escaping of that export. @param {Blob} blob */
-async function unescaped(blob) {
-  const { size } = new Blob([FOR_SHEETS]);
-  const head = new TextDecoder('utf-8', { ignoreBOM: true }).decode(await blob.slice(0, size).arrayBuffer());
-  if (head !== FOR_SHEETS) return blob;
-  const { withoutMarks } = await import('../share/sheet.js');
-  return new Blob([withoutMarks(new Uint8Array(await blob.slice(size).arrayBuffer()))]);
-}
 
 /** Whether a text is in the key list's own syntax: `key` or `key,weight`. @param {string} text @param {Shape} shape @param {Table} table */
 function isTyped(text, { form, header, columns, proposal }, { banners, notes }) {
@@ -196,7 +186,7 @@ export class Importer {
       }
       next.isRedis =
         found.kind === 'redis-keys' && (this.#actions.isExample() || !this.#actions.report()?.keys.distinct);
-      next.blob = found.extracted === undefined ? await unescaped(blob) : new Blob([found.extracted]);
+      next.blob = found.extracted === undefined ? await unescaped(blob, next.name) : new Blob([found.extracted]);
       next.topicName = found.value;
       next.isSheet = sheet !== undefined;
       if (sheet) next.name += `: ${sheet}`;

@@ -180,7 +180,7 @@ export class ShareBox {
     const whole = this.#stage.whole();
     const text = whole?.markdown(fix?.id ?? '') ?? '';
     whole?.free();
-    return (/** @type {string} */ fragment) => `${text}\n[${NAME}](<${this.#address(fragment)}>)\n`;
+    return (/** @type {string} */ fragment) => `${text}\n[${NAME}](<${this.#address(fragment).replace(/[<>\\]/g, encodeURIComponent)}>)\n`;
   }
 
   /** What is drawn, and how it is called. @returns {{chart: string, subject: import('./picture.js').Subject, names: (string | undefined)[]} | null} */

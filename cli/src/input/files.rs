@@ -5,7 +5,7 @@ use std::rc::Rc;
 use copartition::builder::{Defaults, Keys};
 use copartition::input::{HEAD_BYTES, Rows};
 use copartition::redis::recording::{Recorder, Recording};
-use copartition::report::{Origin, Report, report_listing};
+use copartition::report::{Origin, Report, label, report_listing};
 use copartition::say::Voice;
 use copartition::scenario::{Panel, Scenario, Table};
 
@@ -153,6 +153,10 @@ impl Files {
             let values = [("given", &*issue.given), ("n", &words.count(issue.count))];
             let message = words.with(&format!("issue.{}", issue.code), &values, issue.count);
             terminal::warning(&format!("{}: {message}", issue.field));
+            has_warnings = true;
+        }
+        for family in report.redis.tagging.iter().flat_map(|tagging| tagging.unmatched_families()) {
+            terminal::warning(&words.with("families.unmatched", &[("family", &label(family.as_bytes()))], 1));
             has_warnings = true;
         }
         if report.observed.as_ref().is_some_and(|observed| observed.is_incomplete()) {

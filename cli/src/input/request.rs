@@ -201,9 +201,8 @@ impl Request {
                 }
             }
             "ambiguous-client" => return Err(say("issue.ambiguous-client").into()),
-            "counted" | "too-many-topics" | "not-a-pair" | "not-a-rate" | "observed-too-long" | "observed-damaged" => {
-                (say(&format!("issue.{code}")), Vec::new())
-            }
+            "counted" | "too-many-to-tag" | "too-many-topics" | "not-a-pair" | "not-a-rate" | "observed-too-long"
+            | "observed-damaged" => (say(&format!("issue.{code}")), Vec::new()),
             "shares-over-100" => (say("cli.sharesOver100"), Vec::new()),
             "needs-key-list" => (say("cli.needsKeyList"), Vec::new()),
             "rows-not-in-link" | "seen-not-in-link" => (say("cli.noKeys"), Vec::new()),

@@ -128,3 +128,18 @@ fn a_malformed_pattern_or_share_is_an_error() {
     let ended = run("partitions patterns=k<1..5>", Some(b"k\n"));
     assert!(ended.status == 2 && ended.said.contains("cannot generate"), "{}", ended.said);
 }
+
+#[test]
+fn what_changes_a_share_or_voids_a_family_is_said() {
+    let run = |arguments: &str| {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_copartition"));
+        let output = command.args(arguments.split(' ')).args(["--lang", "en"]).output().unwrap();
+        [output.stdout, output.stderr].map(|text| String::from_utf8(text).unwrap())
+    };
+    assert!(run("load -p 6 --share x=40%")[0].contains("add up to 40%"));
+    assert!(!run("load -p 6 --share x=40% --pattern k<1..9>")[0].contains("add up to"));
+    for format in ["--json", "--csv", "--markdown"] {
+        let [_, said] = run(&format!("redis --pattern k:<1..9> --family none:{{<id>}} {format}"));
+        assert!(said.contains("warning: No key matches none:{<id>}."), "{format}: {said}");
+    }
+}

@@ -52,6 +52,15 @@ fn are_totals(table: &SampleTable, meaning: Meaning) -> bool {
     meaning == Meaning::Count && labels.len() <= MAX_LABELS && !lists_things && !is_dated && is_unique(&labels)
 }
 
+/// What the unnamed numbers beside a key are.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Count,
+    /// Read as counts, with a warning.
+    CountOrPartition,
+    Other,
+}
+
 /// The sample in which counts are looked for.
 pub(super) struct Counts<'a> {
     pub(super) form: Form,
@@ -83,48 +92,51 @@ impl Counts<'_> {
             [true, false] => (second, first),
             _ => return None,
         };
-        let is_doubtful = self.is_count(key, number)?;
+        let role = self.role(key, number);
+        if role == Role::Other {
+            return None;
+        }
         columns.get_mut(number)?.is_weight = true;
         let text = |place: usize| self.rows.first()?.get(place)?.clone();
-        is_doubtful.then(|| Doubt {
+        (role == Role::CountOrPartition).then(|| Doubt {
             column: number as u32,
             key: text(key).unwrap_or_default(),
             number: text(number).unwrap_or_default(),
         })
     }
 
-    /// `None` if the numbers are not counts; otherwise, whether they may also be partitions.
-    fn is_count(&self, key: usize, number: usize) -> Option<bool> {
-        let (keys, numbers) = (self.profiles.get(key)?, self.profiles.get(number)?);
+    fn role(&self, key: usize, number: usize) -> Role {
+        let (keys, numbers) = (&self.profiles[key], &self.profiles[number]);
+        let count = |may_be_partition| if may_be_partition { Role::CountOrPartition } else { Role::Count };
         let are_ids =
             values(self.rows, number).all(|text| text.len() > 12 && text.bytes().all(|byte| byte.is_ascii_digit()));
         if numbers.is_time() || are_ids || numbers.meaning != Meaning::Unnamed {
-            return None;
+            return Role::Other;
         }
         // In typed lines, the weight follows a comma.
         let is_typed = self.form == Form::Delimited(b',') && number > key;
-        let Some(whole) = &numbers.integers else { return Some(false) };
+        let Some(whole) = &numbers.integers else { return Role::Count };
         if keys.distinct < keys.non_null {
             let offsets = numbers.is_sorted(|one, other| one < other) && numbers.distinct > 2;
-            return (is_typed && !offsets && !self.are_partitions(key, number)).then_some(false);
+            return if is_typed && !offsets && !self.are_partitions(key, number) { Role::Count } else { Role::Other };
         }
         // The console consumer prints a key, a tab and a value. Counts rarely all have the same four digits or more.
         let digits = |number: &u64| number.checked_ilog10();
         let are_keys = self.form == Form::Delimited(b'\t')
             && whole.iter().all(|number| *number >= 1_000 && digits(number) == whole.first().and_then(digits));
         if number < key && (are_keys || is_index(self.rows, number) || self.are_ids(whole)) {
-            return None;
+            return Role::Other;
         }
         if is_typed {
             // Few distinct values, from 0, are what partitions look like.
-            return Some(whole.len() >= 8 && whole.contains(&0) && 2 * numbers.distinct <= whole.len());
+            return count(whole.len() >= 8 && whole.contains(&0) && 2 * numbers.distinct <= whole.len());
         }
         // A query that counts records lists no zeros.
         if whole.contains(&0) {
-            return None;
+            return Role::Other;
         }
         let sorted = whole.len() > 3 && numbers.is_sorted(|one, other| one >= other);
-        Some(!sorted && whole.iter().all(|number| *number < MOST_PARTITIONS))
+        count(!sorted && whole.iter().all(|number| *number < MOST_PARTITIONS))
     }
 
     /// Whether each key always has the same number, and the numbers are not all equal.

@@ -15,7 +15,7 @@ use crate::{
     report::label,
     scenario::{
         Scenario, Table,
-        tagging::{BareKey, Part},
+        tagging::{BareKey, MAX_TAGGED_KEYS, Part},
     },
 };
 
@@ -41,6 +41,7 @@ pub(crate) use replay::Replay;
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the what-if")]
 pub struct TaggingReport {
     /// Whether the part is in braces: as `redis.tags` says, or else if most keys have a tag and no other is suggested.
     pub is_on: bool,
@@ -98,6 +99,11 @@ pub struct TaggingReport {
 }
 
 impl TaggingReport {
+    /// The entries of the link field `redis.families` that match no key, and so have no effect.
+    pub fn unmatched_families(&self) -> &[String] {
+        &self.unmatched
+    }
+
     /// Whether keys get tags that neither the user nor commands at hand have asked for.
     pub(crate) fn is_unconfirmed(&self) -> bool {
         self.is_on && self.renamed > 0 && !self.is_picked && !self.families.iter().any(FamilyRow::is_confirmed)
@@ -174,13 +180,13 @@ pub(super) struct WhatIf {
 }
 
 impl WhatIf {
-    /// `None` unless the Redis panel is open on literal keys.
+    /// `None` unless the Redis panel is open on literal keys, and they are within the limit.
     pub fn of(scenario: &Scenario, budget: &Budget) -> Resumable<Option<Self>> {
         static PLAN: Job<(Basis, Vec<String>), Arc<Plan>> = Job::with_cache_size(2);
         static ALL_KEYS: Job<Basis, Option<Table>> = Job::with_cache_size(1);
         static REPLAY: Job<(Basis, Rename), Replay> = Job::with_cache_size(2);
         let (rows, options) = (&*scenario.rows, scenario.tagging());
-        if !scenario.lists_literal_keys() || rows.is_empty() {
+        if !scenario.lists_literal_keys() || rows.is_empty() || rows.len() > MAX_TAGGED_KEYS {
             return Ok(None);
         }
         let choices = if options.part.is_some() { &[] } else { scenario.family_choices() };

@@ -32,6 +32,8 @@ pub(crate) struct Entries<'a> {
     pub list: Vec<Entry>,
     /// Whether every literal key is listed, rather than only those with a share.
     pub is_whole: bool,
+    /// Whether other shares were lowered to make room for one.
+    pub has_lowered: bool,
     /// All keys, before the shares apply.
     pub keys: &'a Table,
     literal: &'a Table,
@@ -73,7 +75,7 @@ impl<'a> Entries<'a> {
                 weight: Weight::ONE,
             }));
         }
-        Self { list, is_whole, keys, literal }
+        Self { list, is_whole, has_lowered: false, keys, literal }
     }
 
     pub fn division(&self) -> Division {
@@ -85,7 +87,7 @@ impl<'a> Entries<'a> {
 
     /// Each entry's part of the traffic, from 0 to 1.
     pub fn shares(&self) -> Vec<f64> {
-        let Division { portions, rest_share, rest_weight } = self.division();
+        let Division { portions, rest_share, rest_weight, .. } = self.division();
         let share = |entry: &Entry| match portions.iter().find(|(rows, _)| *rows == entry.rows) {
             Some((_, share)) => *share,
             None => {
@@ -149,6 +151,7 @@ impl<'a> Entries<'a> {
         let others = self.list.iter_mut().enumerate().filter(|(other, _)| *other != at);
         let mut others: Vec<_> = others.filter_map(|(_, entry)| entry.percent.as_mut()).collect();
         let (sum, count) = (others.iter().map(|percent| percent.thousandths()).sum::<u64>(), others.len() as u64);
+        self.has_lowered |= sum > room;
         if sum > room || must_fill {
             for percent in &mut others {
                 let scaled = (percent.thousandths() * room).checked_div(sum).unwrap_or(room / count);

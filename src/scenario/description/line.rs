@@ -13,6 +13,9 @@ use crate::scenario::{
     rows,
 };
 
+/// Why a line is refused if its share could be read in two ways.
+pub(crate) const DECIMAL_COMMA: &str = "decimal-comma";
+
 #[derive(Clone, PartialEq)]
 pub(crate) enum Name {
     /// `None` is the null key.
@@ -30,12 +33,9 @@ pub(crate) struct Line<'a> {
 impl<'a> Line<'a> {
     /// The error is an issue code.
     pub fn parse(line: &'a str) -> Result<Self, &'static str> {
-        let is_number = |text: &str| {
-            text.bytes().any(|byte| byte.is_ascii_digit())
-                && text.bytes().all(|byte| b"0123456789.-+ %".contains(&byte))
-        };
         let tail = line.rsplit_once([',', '\t']).filter(|(_, tail)| is_number(tail));
-        let (text, percent) = match tail.filter(|(_, tail)| tail.trim_end().ends_with('%')) {
+        let (text, percent) = match split_share(line) {
+            Some((text, _)) if has_decimal_comma(text, line) => return Err(DECIMAL_COMMA),
             Some((text, percent)) => (text, Some(read_percent(percent).ok_or("not-a-share")?)),
             None => (line, None),
         };
@@ -50,6 +50,31 @@ impl<'a> Line<'a> {
         };
         Ok(Self { name, text, percent })
     }
+}
+
+fn is_number(text: &str) -> bool {
+    text.bytes().any(|byte| byte.is_ascii_digit()) && text.bytes().all(|byte| b"0123456789.-+ %".contains(&byte))
+}
+
+/// The name and the percentage of `x,40%`, `x=40%` or `x 40%`.
+fn split_share(line: &str) -> Option<(&str, &str)> {
+    let line = line.trim_end().strip_suffix('%')?.trim_end();
+    let at = |separators: &[char]| line.rsplit_once(separators).filter(|(_, number)| is_number(number));
+    let spaced = || at(&['=']).or_else(|| at(&[' '])).map(|(name, number)| (name.trim_end(), number));
+    at(&[',', '\t']).or_else(spaced)
+}
+
+/// Whether the name ends in what may be the whole part of the percentage, as in `x,40,5%`.
+fn has_decimal_comma(name: &str, line: &str) -> bool {
+    let rest = name.trim_end_matches(|sign: char| sign.is_ascii_digit());
+    let has_tight_comma =
+        line[name.len()..].strip_prefix(',').is_some_and(|tail| !tail.starts_with(' ') && !tail.contains('.'));
+    has_tight_comma && (1..=2).contains(&(name.len() - rest.len())) && rest.ends_with([',', '\t', '=', ' '])
+}
+
+/// The line with a point for its decimal comma.
+pub(crate) fn with_decimal_point(line: &str) -> String {
+    line.rsplit_once(',').map_or_else(|| line.into(), |(whole, fraction)| format!("{whole}.{fraction}"))
 }
 
 /// A pattern for many keys like this one: its UUID or last number varies, or else it gets a number.
@@ -75,7 +100,7 @@ pub(crate) fn pattern_like(key: &[u8]) -> Option<Pattern> {
 
 /// A range that includes this number, and keeps its leading zeros.
 fn range_like(digits: &str) -> Option<String> {
-    let number: u64 = digits.parse().ok().filter(|_| digits.len() < MAX_DIGITS)?;
+    let number: u64 = digits.parse().ok().filter(|_| digits.len() <= MAX_DIGITS)?;
     let first = if number > USUAL_COUNT { number } else { number.min(1) };
     let last = first + USUAL_COUNT - 1;
     let width = digits.len();

@@ -168,11 +168,7 @@ fn application(rng: &mut SplitMix64) -> (Vec<Vec<String>>, Vec<Vec<String>>) {
         let client = pick(clients.len());
         let mut send = |command: String| clients[client].push(format!("c{client} {command}"));
         if pick(2) == 0 {
-            send(format!(
-                "EVAL s 1 {}{}",
-                keys[0],
-                keys[1..].iter().map(|key| format!("\nlua GET {key}")).collect::<String>()
-            ));
+            send(format!("EVAL s 1 {}", keys.join("\nlua GET ")));
         } else {
             send(format!("WATCH {}", keys[0]));
             send("MULTI".into());

@@ -5,6 +5,7 @@ use alloc::string::ToString;
 use crate::{
     report::redis::TaggingReport,
     say::{Sentence, Text, Voice, ranges::number_or_dash},
+    scenario::tagging::MAX_TAGGED_KEYS,
 };
 
 /// Whether the groups are each in one slot; `None` if no keys share the part.
@@ -55,6 +56,9 @@ pub(super) fn hot_tag(voice: &Voice) -> Option<Sentence> {
 /// The keys that the grouping leaves out, tags that would change, and new names that are not unique.
 pub(super) fn caveat(voice: &Voice) -> Text {
     let redis = &voice.report.redis;
+    if voice.report.settings.literal_keys && redis.input_keys() as usize > MAX_TAGGED_KEYS {
+        return voice.message("issue.too-many-to-tag");
+    }
     let Some(tagging) = redis.tagging.as_deref() else { return Text::default() };
     let is_asked = tagging.is_picked || tagging.renamed > 0;
     if redis.input_keys() < 2 || (redis.command.is_typed() && !is_asked) {

@@ -26,7 +26,7 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     };
     let values =
         values![n = replay.failing, m = replay.atomic, units = voice.plural_message(units, &[], replay.atomic)];
-    let has_cure = replay.failing > 0 && !tagging.is_on && tagging.families.iter().any(|row| row.is_confirmed());
+    let has_cure = replay.failing > 0 && !tagging.is_on && tagging.families.iter().any(FamilyRow::is_confirmed);
     let rest = Text::join([
         if has_cure { voice.message("replay.fails.rest") } else { Text::default() },
         load(voice, tagging).unwrap_or_default(),
