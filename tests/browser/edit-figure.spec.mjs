@@ -66,7 +66,9 @@ test("a new snippet with the author's values pastes back unchanged", async ({ pa
   }
   await valuesField(dialog).fill('5, 4, 20');
   const snippet = await copied(page);
-  expect(snippet).toMatch(/^<co-partition link="[^"]*&amp;b=5&amp;theme=dark" compact caption legend controls="b=5\|4\|20"/);
+  expect(snippet).toMatch(
+    /^<co-partition link="[^"]*&amp;b=5&amp;theme=dark" compact caption legend controls="b=5\|4\|20"/,
+  );
   const frame = await copied(page, await iframeAction(page, 'copy-frame'));
   const tag = (code) => /controls="[^"]*"/.exec(code)[0] + /link="([^"]*)"/.exec(code)[1].split('&amp;').sort();
 

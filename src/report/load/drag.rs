@@ -69,7 +69,7 @@ impl<'a> Reweighing<'a> {
 
     /// A row's part of the traffic.
     fn share_of(&self, row: usize) -> f64 {
-        let Division { portions, rest_share, rest_weight } = self.division;
+        let Division { portions, rest_share, rest_weight, .. } = self.division;
         match portions.iter().find(|(rows, _)| rows.contains(&row)) {
             Some((rows, share)) => share / rows.len() as f64,
             None => rest_share * self.entries.keys.weight(row).thousandths() as f64 / (*rest_weight).max(1) as f64,
@@ -77,7 +77,7 @@ impl<'a> Reweighing<'a> {
     }
 
     fn shares_by_partition(&self) -> Vec<f64> {
-        let Division { portions, rest_share, rest_weight } = self.division;
+        let Division { portions, rest_share, rest_weight, .. } = self.division;
         let per_weight = rest_share / (*rest_weight).max(1) as f64;
         let mut shares: Vec<_> = self.sums(&(0..self.entries.keys.len())).iter().map(|sum| sum * per_weight).collect();
         for (rows, share) in portions {
