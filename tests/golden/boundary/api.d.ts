@@ -17,7 +17,7 @@ export class Language {
     [Symbol.dispose](): void;
     assignorNames(): AssignorName[];
     assignors(): SaidGroup[];
-    cardImage(link: string, controls: string): string[];
+    cardImage(link: string, controls: string, title: string): string[];
     clientNames(): ClientName[];
     facts(client: string): ClientFacts | undefined;
     hash(client: string): string;
@@ -26,7 +26,7 @@ export class Language {
     parseLine(line: string): ParsedLine;
     partitioners(): SaidGroup[];
     reading(reading: string): SaidReading;
-    snippet(link: string, controls: string, full: string): string;
+    snippet(link: string, controls: string, full: string, title: string): string;
     title(client: string): string;
 }
 
@@ -64,10 +64,29 @@ export class Reader {
     table(): Uint8Array;
 }
 
+export class Recorded {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    get bytes(): Uint8Array;
+    set bytes(value: Uint8Array | number[]);
+    spansSlots: boolean;
+}
+
+export class RecordingReader {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    feed(bytes: Uint8Array | number[]): void;
+    finish(): Recorded;
+    static start(head: Uint8Array | number[]): RecordingReader | undefined;
+}
+
 export class Session {
     free(): void;
     [Symbol.dispose](): void;
     evaluate(link: string, listed: number): View;
+    giveRecording(bytes?: Uint8Array | number[] | null): void;
     give(bytes?: Uint8Array | number[] | null): void;
     keep(): boolean;
     constructor();
@@ -511,6 +530,7 @@ export interface EditedRows {
     fields: string;
     keys: Uint8Array | null;
     issue: string;
+    note: string;
 }
 
 export interface Event {
@@ -1143,6 +1163,7 @@ export interface SaidCaption {
     sign: string;
     chart: SaidChart | null;
     legend: LegendEntry[];
+    marks: LegendEntry[];
 }
 
 export interface SaidChart {
