@@ -255,7 +255,8 @@ export class Controller {
       startOver: () => {
         this.showLesson(null);
         this.actions.send({ type: 'new' }, 'link');
-        this.settled().then(() => this.view && 'focusInput' in this.view && this.view.focusInput());
+        const focus = () => this.view && 'focusInput' in this.view && this.view.focusInput();
+        this.host.addEventListener('cp-ready', focus, { once: true });
       },
     };
     const lesson = (this.#lesson ??= new Lesson(context, signal));
