@@ -40,7 +40,7 @@ test('a change applies from the current second, and Play pauses off screen', asy
   await play.click();
   await (await menu(page, 'rates')).locator('[data-field="a.key"]').selectOption('customer');
   await closeMenu(page);
-  await expect(sentence(page)).toContainText('The backlog drains');
+  await expect(sentence(page)).toContainText('The lag drains');
   await expect(page).toHaveURL(/lag\.history=10,12,4,[^;]*;20,12,12,/);
   await axe(page);
 
