@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 
 import { toMdx } from '../engine.mjs';
-import { act, axe, copiesOnlyAtPress, expect, iframeAction, menu, open, settled, test } from './support.mjs';
+import { act, axe, copiesOnlyAtPress, expect, iframeAction, menu, open, settled, test, paste } from './support.mjs';
 
 const RELEASED = readFileSync(new URL('./released-snippet.html', import.meta.url), 'utf8');
 
@@ -13,17 +13,6 @@ const linkOf = (page) =>
     .first()
     .evaluate(({ link }) => link);
 const valuesField = (dialog) => dialog.getByRole('textbox', { name: 'Values' });
-
-async function paste(page, text, target = page.locator('body')) {
-  await target.evaluate((element, pasted) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', pasted);
-    element.dispatchEvent(
-      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true, composed: true }),
-    );
-  }, text);
-  await settled(page);
-}
 
 async function embed(page) {
   await copiesOnlyAtPress(page);

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
 import { serve } from '../hosts/server.mjs';
-import { act, axe, copiesOnlyAtPress, expect, iframeAction, open, settled, sideways, test } from './support.mjs';
+import { act, axe, copiesOnlyAtPress, expect, iframeAction, open, paste, settled, sideways, test } from './support.mjs';
 
 const click = (selector) => (page) => page.locator(selector).click();
 const example = (id) => [click('[data-menu="examples"]'), click(`.examples-menu [data-preset="${id}"]`)];
@@ -252,14 +252,7 @@ test('a title goes into the snippet and comes back with it, and Copy is always i
   const code = await shownCode(page);
   expect(code).toContain('<p class="cp-title"><b>Do &lt;b&gt;6&lt;/b&gt; &amp; 8 match?</b></p>');
   await page.keyboard.press('Escape');
-  await page.locator('.add').evaluate((input, text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', text);
-    input.dispatchEvent(
-      new ClipboardEvent('paste', { clipboardData, bubbles: true, composed: true, cancelable: true }),
-    );
-  }, code);
-  await settled(page);
+  await paste(page, code);
   await perform(page, EMBED);
   await expect(page.getByLabel('Title (optional)')).toHaveValue(title);
 });

@@ -212,3 +212,14 @@ export async function iframeAction(page, name) {
   if (await act(page, name).isHidden()) await page.locator(".embed-actions summary").click();
   return act(page, name);
 }
+
+export async function paste(page, text, target = page.locator("body")) {
+  await target.evaluate((element, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", pasted);
+    element.dispatchEvent(
+      new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true, composed: true }),
+    );
+  }, text);
+  await settled(page);
+}
