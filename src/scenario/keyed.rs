@@ -94,6 +94,12 @@ impl Side {
         any
     }
 
+    /// Whether the salt could split a key, or give another key its name.
+    fn affects(&self, key: Option<&[u8]>) -> bool {
+        let starts_hot = |key: &[u8]| self.hot.as_ref().is_none_or(|hot| hot.iter().any(|hot| key.starts_with(hot)));
+        self.salt > 1 && key.is_some_and(starts_hot)
+    }
+
     /// Whether a key is the name of a bucket of a hot key.
     fn is_bucket(&self, key: &[u8]) -> bool {
         let Some(hot) = self.hot.as_ref() else { return false };
@@ -302,8 +308,15 @@ fn with_salts(plain: &Table, a: &Side, b: Option<&Side>) -> Table {
     let (mut key_a, mut key_b, mut has_duplicates) = (Vec::new(), Vec::new(), false);
     // All that a key weighs is shared out at once, so that what does not divide is no more than some thousandths.
     let mut table = Table::new(columns.iter().copied());
+    let (can_copy, mut next) = (plain.columns().len() == columns.len(), 0);
     for row in 0..plain.len() {
-        let keys = [plain.cell(row, 0), plain.cell(row, plain.columns().len() - 1)];
+        let key = plain.cell(row, 0);
+        let keys = [key, if plain.has_key_per_topic() { plain.cell(row, 1) } else { key }];
+        if can_copy && !a.affects(keys[0]) && !b.is_some_and(|b| b.affects(keys[1])) {
+            continue;
+        }
+        table.append(plain, next..row);
+        next = row + 1;
         let (buckets_a, buckets_b) = (a.buckets(keys[0]), b.map_or(1, |b| b.buckets(keys[1])));
         // Two rows can be equal only if an unsalted key has the name of a bucket.
         has_duplicates |= keys[0].is_some_and(|key| a.is_bucket(key));
@@ -326,6 +339,7 @@ fn with_salts(plain: &Table, a: &Side, b: Option<&Side>) -> Table {
             table.push(cells.into_iter().take(columns.len()), weight);
         }
     }
+    table.append(plain, next..plain.len());
     if has_duplicates { table.distinct() } else { table }
 }
 

@@ -7,7 +7,7 @@ use alloc::{
     vec,
     vec::Vec,
 };
-use core::cell::OnceCell;
+use core::{cell::OnceCell, ops::Range};
 
 use super::description::Described;
 use super::{
@@ -170,6 +170,17 @@ impl Table {
             self.push_cell(cell);
         }
         self.end_row(weight);
+    }
+
+    /// Appends rows of a table that has as many columns.
+    pub(super) fn append(&mut self, other: &Self, rows: Range<usize>) {
+        let width = other.columns.len();
+        let offset = |row: usize| other.ends[..row * width].last().map_or(0, |end| end & !NULL);
+        let (from, to) = (offset(rows.start), self.cells.len() as u32);
+        self.cells.extend_from_slice(&other.cells[from as usize..offset(rows.end) as usize]);
+        self.ends.extend(other.ends[rows.start * width..rows.end * width].iter().map(|end| end - from + to));
+        self.weights.extend_from_slice(&other.weights[rows]);
+        self.derived = Derived::default();
     }
 
     fn push_cell(&mut self, cell: Option<&[u8]>) {

@@ -350,9 +350,10 @@ export class Controller {
   #update(what) {
     if (what === WORK && this.#evaluate() === AGAIN) return AGAIN;
     if (this.#lacksMessages) return this.#failOnError(this.#loadWords().then(() => AGAIN));
-    const { changed } = this.store;
+    const { changed, preview } = this.store;
     const hasManyKeys = (this.session.report?.keys.distinct ?? 0) > MANY_KEYS;
-    const defersRest = what === WORK && changed.size > 0 && !changed.has('panel') && hasManyKeys;
+    const isEdit = changed.size > 0 ? !changed.has('panel') : Boolean(preview);
+    const defersRest = what === WORK && isEdit && hasManyKeys;
     if (what === SELECT) this.#paintSelection();
     if (what >= PAINT) this.#paint();
     if (what >= PAINT && !defersRest) this.view?.updateRest();
