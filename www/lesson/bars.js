@@ -50,10 +50,10 @@ export function presenterBar(now, choices) {
     'div',
     { class: 'presenter-bar' },
     el('b', {}, stepCount(now)),
-    button('back', {}, ...hint('←', 'lesson.back')),
-    button('next', {}, ...hint('→', 'lesson.advance')),
+    button('back', { class: 'quiet' }, ...hint('←', 'lesson.back')),
+    button('next', { class: 'quiet' }, ...hint('→', 'lesson.advance')),
     el('span', { hidden: choices === 0 }, ...hint(`1–${Math.min(choices, 9)}`, 'lesson.select')),
     el('span', {}, ...hint('B', 'lesson.blank')),
-    button('present', {}, ...hint('Esc', 'lesson.exit')),
+    button('present', { class: 'quiet' }, ...hint('Esc', 'lesson.exit')),
   );
 }

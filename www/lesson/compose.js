@@ -35,13 +35,14 @@ export class Composer {
   #steps = el('div', { class: 'steps-list' });
   #nextHint = el('p', { class: 'explanation' });
   #issue = el('p', { class: 'issue', role: 'alert' });
-  #open = el('span');
+  #file = el('input', { type: 'file', accept: '.json,application/json', hidden: true });
   #buttons = {
     add: action(() => this.#add(this.#draft.steps.at(-1)?.link ?? 'v1:')),
     other: action(() => this.#leave()),
     start: action(() => this.#isValid() && this.#play(this.#text), '', true),
     copy: action((button) => this.#isValid() && this.#copy(button)),
     save: action(() => this.#isValid() && this.#download()),
+    open: action(() => this.#file.click()),
     discard: action(() => this.#discard()),
   };
 
@@ -50,20 +51,20 @@ export class Composer {
     this.#lesson = lesson;
     this.#newChart = newChart;
     this.#tools = tools;
-    const file = el('input', { type: 'file', accept: '.json,application/json' });
+    const file = this.#file;
     file.addEventListener('change', async () => {
       const text = await file.files?.[0]?.text();
       file.value = '';
       // The player reports what is wrong with a file.
       if (text !== undefined) this.#play(text);
     });
-    const { add, other, start, copy, save, discard } = this.#buttons;
+    const { add, other, start, copy, save, open, discard } = this.#buttons;
     this.element = el('section', { class: 'compose' }, this.#heading, this.#hint, this.#title.element, this.#steps);
     this.element.append(
       el('div', { class: 'ways' }, add, other),
       this.#nextHint,
       this.#issue,
-      el('div', { class: 'ways' }, start, copy, save, el('label', { class: 'plain open' }, this.#open, file), discard),
+      el('div', { class: 'ways' }, start, copy, save, open, file, discard),
     );
   }
 
@@ -106,7 +107,6 @@ export class Composer {
     setText(this.#hint, say(this.#isSaved ? 'autosave' : 'hint'));
     setText(this.#nextHint, say('otherHint'));
     setText(this.#issue, issueAt('steps'));
-    setText(this.#open, say('open'));
   }
 
   /** @param {Draft} step */

@@ -13,12 +13,8 @@ function recapItem({ rule, question, guess, choices }, index, words) {
     correct.length > 0 && `${words.text('lesson.is')}: ${words.list(correct)}`,
   ];
   const link = button('open', { class: 'quiet skip', 'data-step': index + 1 }, rule || question);
-  return el(
-    'li',
-    {},
-    link,
-    el('p', { class: 'explanation' }, `${rule && question} ${results.filter(Boolean).join(' · ')}`),
-  );
+  const details = `${rule && question} ${results.filter(Boolean).join(' · ')}`;
+  return el('li', {}, link, el('p', { class: 'explanation' }, details));
 }
 
 /** @param {Words} words @param {import('./states.js').Evaluated[]} steps @param {boolean} isPage */

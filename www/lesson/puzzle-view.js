@@ -23,6 +23,7 @@ import { best, changes, isMet, isSolved, valueIn } from './puzzle.js';
  * @property {Try[]} tries
  * @property {string} solution a solution in words, where it was asked for
  */
+/** @typedef {Open & {changed: Setting[], isDone: boolean}} Attempt */
 
 /** What a value is called. @param {Setting} setting @param {string} value @param {Pick<Open, 'words' | 'offers'>} now */
 function called({ name }, value, { words, offers }) {
@@ -31,50 +32,41 @@ function called({ name }, value, { words, offers }) {
   return name === 'format' ? words.text(`format.${value}`) : value;
 }
 
-/** @param {Open} now @param {Setting} setting @param {number} at */
-function control(now, setting, at) {
-  const {
-    step: { puzzle, link: start },
-    link,
-  } = now;
-  const value = valueIn(setting, link, start);
-  const others = changes(puzzle, link, start).filter((one) => one !== setting);
-  // After one change the others rest until it is undone.
-  const attributes = { 'data-set': at, id: `setting-${at}`, disabled: others.length >= puzzle.most };
-  const { from, to, of } = setting;
-  const made = of
-    ? el(
-        'select',
-        attributes,
-        ...of.map((one) => el('option', { value: one, selected: one === value }, called(setting, one, now))),
-      )
-    : from === undefined
-      ? el('textarea', { ...attributes, rows: 2, spellcheck: 'false' }, value)
-      : el('input', { ...attributes, type: 'range', min: from, max: to ?? from, value });
-  return el(
-    'li',
-    { 'data-changed': value !== valueIn(setting, start, start) },
-    el('label', { for: attributes.id }, puzzle.names[setting.name]),
-    el('output', { for: attributes.id }, from === undefined ? '' : value),
-    made,
-  );
-}
-
 /** @param {Open} now @returns {import('./stage.js').Parts} */
 export function puzzle(now) {
   const { step, report, link } = now;
   const isDone = isSolved(step.puzzle, report, link, step.link);
+  const attempt = { ...now, isDone, changed: changes(step.puzzle, link, step.link) };
+  const settings = step.puzzle.settings.map((setting, index) => control(attempt, setting, index));
   return {
-    prompt: [task(now), solution(now, isDone)],
-    outcome: [goals(now)],
-    controls: [
-      el('ul', { class: 'settings' }, ...step.puzzle.settings.map((setting, at) => control(now, setting, at))),
-    ],
-    navigation: navigation(now, isDone),
+    prompt: [task(attempt), solution(attempt)],
+    outcome: [goals(attempt)],
+    controls: [el('ul', { class: 'settings' }, ...settings)],
+    navigation: navigation(attempt),
   };
 }
 
-/** @param {Open} now */
+/** @param {Attempt} attempt @param {Setting} setting @param {number} index */
+function control(attempt, setting, index) {
+  const [{ step, link, changed }, { name, from, to, of }] = [attempt, setting];
+  const [id, value] = [`setting-${index}`, valueIn(setting, link, step.link)];
+  // At the limit of changes, the other settings are disabled until one is undone.
+  const disabled = changed.filter((one) => one !== setting).length >= step.puzzle.most;
+  const attributes = { 'data-set': index, id, disabled };
+  const options = of?.map((one) =>
+    el('option', { value: one, selected: one === value }, called(setting, one, attempt)),
+  );
+  const input = options
+    ? el('select', attributes, ...options)
+    : from === undefined
+      ? el('textarea', { ...attributes, rows: 2, spellcheck: 'false' }, value)
+      : el('input', { ...attributes, type: 'range', min: from, max: to ?? from, value });
+  const label = el('label', { for: id }, step.puzzle.names[name]);
+  const output = el('output', { for: id }, from === undefined ? '' : value);
+  return el('li', { 'data-changed': changed.includes(setting) }, label, output, input);
+}
+
+/** @param {Attempt} attempt */
 function task({ step, begun, words, tries, report }) {
   return el(
     'div',
@@ -85,50 +77,33 @@ function task({ step, begun, words, tries, report }) {
   );
 }
 
-/** Why the attempt works, or else the solution that was asked for. @param {Open} now @param {boolean} isDone */
-function solution({ step: { puzzle, link: start }, link, report, words, solution }, isDone) {
-  const why = changes(puzzle, link, start).map(({ name }) => filled(puzzle.why[name] ?? '', report, null, words));
+/** Why the attempt works, or else the solution that was asked for. @param {Attempt} attempt */
+function solution({ step, changed, isDone, report, words, solution }) {
+  const why = changed.map(({ name }) => filled(step.puzzle.why[name] ?? '', report, null, words));
   const text = isDone ? [el('b', {}, words.text('lesson.puzzle.solved')), ` ${why.join(' ')}`] : [];
-  return el(
-    'div',
-    { class: 'found solution', role: 'status', 'data-solved': isDone, 'data-answer': isDone || solution !== '' },
-    el('p', {}, ...text),
-    el('p', {}, solution),
-  );
+  const state = { 'data-solved': isDone, 'data-answer': isDone || solution !== '' };
+  return el('div', { class: 'found solution', role: 'status', ...state }, el('p', {}, ...text), el('p', {}, solution));
 }
 
-/** @param {Open} now */
-function goals({ step: { puzzle, link: start }, link, report, words }) {
+/** @param {Attempt} attempt */
+function goals({ step: { puzzle, link: start }, link, changed: { length: n }, report, words }) {
   const items = puzzle.goals.map((goal, at) => {
     const met = isMet(goal, report, link, start);
     const text = (!met && puzzle.unmet?.[at]) || puzzle.says[at];
     const state = el('span', { class: 'hidden' }, ` (${words.text(met ? 'lesson.puzzle.met' : 'lesson.puzzle.open')})`);
     return el('li', { 'data-met': met }, sign(met ? 'on' : 'hot'), filled(text, report, null, words), state);
   });
-  const n = changes(puzzle, link, start).length;
-  const limit = el(
-    'li',
-    {},
-    sign(n <= puzzle.most ? 'on' : 'hot'),
-    words.text('lesson.puzzle.free', { n, m: puzzle.most }, n),
-  );
-  return el('ul', { class: 'goals' }, ...items, limit);
+  const limit = words.text('lesson.puzzle.free', { n, m: puzzle.most }, n);
+  return el('ul', { class: 'goals' }, ...items, el('li', {}, sign(n <= puzzle.most ? 'on' : 'hot'), limit));
 }
 
-/** @param {Open} now @param {boolean} isDone */
-function navigation({ step, link, words, isLast }, isDone) {
+/** @param {Attempt} attempt */
+function navigation({ changed, isDone, words, isLast }) {
+  const next = words.text(isLast ? 'lesson.end' : 'lesson.puzzle.next');
   return [
-    button(
-      'undo',
-      { class: 'quiet', disabled: changes(step.puzzle, link, step.link).length === 0 },
-      words.text('lesson.puzzle.undo'),
-    ),
+    button('undo', { class: 'quiet', disabled: changed.length === 0 }, words.text('lesson.puzzle.undo')),
     button('solve', { class: 'quiet' }, words.text('lesson.puzzle.show')),
-    button(
-      'step',
-      { class: isDone ? 'plain first' : 'plain' },
-      words.text(isLast ? 'lesson.end' : 'lesson.puzzle.next'),
-    ),
+    button('step', { class: isDone ? 'plain first' : 'plain' }, next),
   ];
 }
 
@@ -137,38 +112,20 @@ function scale(tries, target, report, words) {
   const { of, kind } = figure(report, target.figure ?? '');
   const goal = target.below ?? of ?? 0;
   const most = Math.max(...tries.map(({ value }) => value), goal) * 1.05;
-  const place = (/** @type {HTMLElement} */ mark, /** @type {number} */ value) => {
-    mark.style.setProperty('--at', String(value / most));
-    return mark;
+  /** @param {number} value @param {string} text @param {Record<string, string | null>} attributes */
+  const mark = (value, text, attributes) => {
+    const item = el('li', attributes, el('span', {}, text));
+    item.style.setProperty('--at', String(value / most));
+    return item;
   };
-  const last = tries.length - 1;
-  return el(
-    'div',
-    { class: 'tries' },
-    el('h3', {}, words.text('lesson.puzzle.tries')),
-    el(
-      'ol',
-      {},
-      place(
-        el(
-          'li',
-          { class: 'goal' },
-          el('span', {}, `${words.text('lesson.puzzle.goal')} ${written(goal, kind, words)}`),
-        ),
-        goal,
-      ),
-      ...tries.map(({ label, value }, at) =>
-        place(
-          el(
-            'li',
-            { 'aria-current': at === last ? 'true' : null, title: `${label}: ${written(value, kind, words)}` },
-            el('span', {}, at === 0 || at === last ? written(value, kind, words) : ''),
-          ),
-          value,
-        ),
-      ),
-    ),
-  );
+  const marks = tries.map(({ label, value }, index) => {
+    const [text, isLast] = [written(value, kind, words), index === tries.length - 1];
+    const attributes = { 'aria-current': isLast ? 'true' : null, title: `${label}: ${text}` };
+    return mark(value, index === 0 || isLast ? text : '', attributes);
+  });
+  const goalMark = mark(goal, `${words.text('lesson.puzzle.goal')} ${written(goal, kind, words)}`, { class: 'goal' });
+  const heading = el('h3', {}, words.text('lesson.puzzle.tries'));
+  return el('div', { class: 'tries' }, heading, el('ol', {}, goalMark, ...marks));
 }
 
 /** A solution in words, out of all that a single change can do. @param {Pick<Open, 'words' | 'step' | 'offers'>} now @param {import('./puzzle.js').Work} work */

@@ -65,18 +65,8 @@ export class StepEditor {
       (name) => fields[name].element,
     );
     const advanced = el('details', {}, this.#summary, lead, guesses, changes, notes, link);
-    const texts = el(
-      'div',
-      {},
-      this.#value.element,
-      this.#accept,
-      this.#answer,
-      this.#proof.element,
-      question,
-      take,
-      advanced,
-      this.#remove,
-    );
+    const answer = [this.#value.element, this.#accept, this.#answer, this.#proof.element];
+    const texts = el('div', {}, ...answer, question, take, advanced, this.#remove);
     this.element = el('fieldset', {}, this.#legend, el('div', {}, chart, this.#pending, this.#changes), texts);
   }
 
