@@ -1,9 +1,10 @@
 //! One parser per format, and the detection of tool output, whose schema is fixed.
 
+pub(crate) mod access_log;
 pub(crate) mod changes;
 pub(crate) mod console;
 mod consumer_record;
-mod delimited;
+pub(crate) mod delimited;
 pub(crate) mod envelope;
 mod events;
 pub(crate) mod grid;
@@ -24,7 +25,8 @@ use super::model::{Dialect, Form, KeyCoding, Row, Warning};
 type Detector = fn(&[u8], &[&[u8]]) -> Option<Dialect>;
 
 /// The line formats of tools, most specific first.
-pub(crate) const TOOL_FORMATS: [Detector; 4] = [events::detect, consumer_record::detect, kcat::detect, console::detect];
+pub(crate) const TOOL_FORMATS: [Detector; 5] =
+    [events::detect, consumer_record::detect, kcat::detect, console::detect, access_log::detect];
 
 /// The column roles that a tool's format defines.
 #[derive(Default)]

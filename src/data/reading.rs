@@ -37,7 +37,7 @@ pub struct Reading {
     ///
     /// - Kafka tools: `kcat`, `console-consumer`, `rpk`, `redpanda-console`, `akhq`, `kafbat`, `confluent`, `rest-proxy`, `lambda`
     /// - query engines: `psql`, `mysql`, `clickhouse`, `duckdb`, `spark`, `flink`, `ksqldb`, `polars`, `pandas`
-    /// - other tools: `redis-cli`, `uniq`
+    /// - other tools: `redis-cli`, `uniq`, `access-log`
     /// - binary files, which are not read: `workbook`, `compressed`, `columnar`
     pub form: String,
     /// The selected columns, usually only the key's, in the order of [`Choice::columns`]; empty if the input has no columns.

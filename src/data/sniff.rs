@@ -26,7 +26,7 @@ use alloc::vec::Vec;
 
 use super::{
     format::{self, Schema},
-    model::{Form, Options, Shape, UnknownColumn},
+    model::{Choice, Form, Options, Shape, UnknownColumn},
 };
 use ambiguity::Evidence;
 use columns::SampleTable;
@@ -122,10 +122,11 @@ impl Sniffer {
         let tool = schema
             .as_ref()
             .and_then(|schema| schema.tool)
+            .or(layout.dialect.is_access_log.then_some("access-log"))
             .unwrap_or_else(|| tool::of(&head.text, form, &table.columns));
         // What a format says about its key field does not apply to another column.
         let Schema { mut coding, mut warnings, .. } =
-            schema.filter(|schema| roles.choice.columns == [schema.key]).unwrap_or_default();
+            schema.filter(|schema| roles.keys == [schema.key]).unwrap_or_default();
         coding.base64 = options.base64.unwrap_or(coding.base64);
         warnings.retain(|warning| match warning.confirm {
             Some(("key", _)) => options.key.is_none(),
@@ -137,8 +138,9 @@ impl Sniffer {
             form,
             header,
             columns: table.columns.clone(),
-            choice: roles.choice,
+            choice: Choice { columns: roles.keys, weight: roles.weight },
             candidates: roles.candidates,
+            alternatives: roles.alternatives,
             is_key_guessed: roles.is_key_guessed,
             is_table: roles.is_table,
             ids: table.kinds.iter().map(|kind| *kind == kind::Kind::Id).collect(),
@@ -162,6 +164,7 @@ impl Sniffer {
             shape: &shape,
             options,
             runner_up: roles.runner_up,
+            foreign_partition: roles.foreign_partition,
         };
         warnings.extend(evidence.warning());
         Shape { warnings, ..shape }

@@ -80,6 +80,7 @@ impl Reader {
             "base64": shape.coding.base64,
             "keyFormat": table.key_format().map_or("", Format::id),
             "candidates": shape.candidates(),
+            "isKeyGuessed": shape.is_key_guessed,
         }))
     }
 

@@ -84,11 +84,12 @@ impl Sample {
         }
     }
 
-    /// Whether no tool's report looks like this: a column is called `key`, the rows are change events or a commented table
-    /// of ids, or every line is one id of letters and digits.
+    /// Whether no tool's report looks like this: a column is called `key`, the rows are change events, an access log or a
+    /// commented table of ids, or every line is one id of letters and digits.
     pub fn is_conclusive(&self) -> bool {
         self.has_key_column()
             || self.shape.dialect.changes.is_some()
+            || self.shape.dialect.is_access_log
             // A comment such as `# Memory` may look like a tool's report.
             || (self.shape.dialect.comments.is_some() && self.key_meaning() == Meaning::Id && self.shape.sight.is_none())
             || (self.shape.form == Form::Lines
@@ -249,6 +250,11 @@ impl Sample {
             let rows = lines.iter().filter(is_row).filter(|line| !line.starts_with(char::is_whitespace)).count();
             rows > 1 && 10 * rows >= 9 * lines.len() && !self.keys().iter().any(|key| key.contains('='))
         };
+        // Unlike those, a table with such spaces has a header or a column of numbers, and no brackets.
+        let is_padded = self.shape.dialect.is_padded
+            && columns.len() > 2
+            && (*header || columns.iter().any(|column| column.is_number))
+            && !lines.iter().take(2).any(|line| line.contains(['(', '{', '[', '=']));
         match form {
             // With a header the reader's own diagnostics are more useful than a refusal.
             Form::Delimited(_) if *header && self.has_named_key() && choice.weight.is_some() => true,
@@ -258,7 +264,8 @@ impl Sample {
                 *tool != form.id() || (self.key_meaning() == Meaning::Key && !syntax::has_secret(&self.text))
             }
             Form::Replies | Form::CountFirst => true,
-            Form::Delimited(delimiter) => (has_roles && columns.len() > 1) || is_packed(*delimiter),
+            Form::Delimited(delimiter) => (has_roles && columns.len() > 1) || is_packed(*delimiter) || is_padded,
+            Form::Spaces if self.shape.dialect.is_access_log => true,
             Form::Spaces | Form::Gaps => {
                 *tool == "pandas" || (has_roles && (columns.len() <= 4 || *header && self.has_named_key()))
             }

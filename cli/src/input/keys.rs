@@ -75,6 +75,12 @@ pub fn read(
     }
 
     let names = names(&shape);
+    let is_read = |column: &&u32| choice.columns.contains(column) || compared.contains(column);
+    let left = shape.alternatives().iter().filter(|column| !is_read(column));
+    let left: Vec<_> = left.map(|column| label(names[*column as usize].as_bytes())).collect();
+    if !left.is_empty() {
+        terminal::note(&source.about(words.with("cli.notCompared", &[("columns", &left.join(", "))], 1)));
+    }
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
     let rows = Table::from;
     let format = table.key_format();

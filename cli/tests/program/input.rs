@@ -48,6 +48,16 @@ fn warnings_are_errors_only_with_strict() {
 }
 
 #[test]
+fn a_note_names_the_columns_that_were_not_compared() {
+    let input = b"shop,depot\ns-1,leeds\ns-2,hull\ns-1,hull\n";
+    let mapped = run("--strict --a 6 --b 8", Some(input));
+    assert!(mapped.status == 0 && mapped.said.contains("Not compared: depot."), "{}", mapped.said);
+    for args in ["load -p 6", "--key shop"] {
+        assert!(!run(args, Some(input)).said.contains("Not compared"), "{args}");
+    }
+}
+
+#[test]
 fn input_without_a_usable_row_is_an_error() {
     for args in ["--weight count", "a.format=long"] {
         let ended = run(args, Some(b"key,count\na,x\nb,y\n"));

@@ -149,7 +149,8 @@ pub(crate) fn schema(text: &[u8], dialect: &Dialect, rows: &[Row]) -> Option<Sch
     let warning =
         document.map(|text| Warning::new(WarningKind::MaybeValue, text).confirmed_by("key", &(key + 1).to_string()));
     // Small numbers before small objects may be `kcat -f '%p\t%k\n'` on JSON keys.
-    let is_swapped = !is_console && rows.iter().all(|row| matches!(row.as_slice(), [Some(key), Some(value)] if key.parse::<u8>().is_ok() && value.matches(',').count() < 2));
+    let has_tabs = matches!(dialect.form, Form::Record(separator) if separator.as_bytes() == b"\t");
+    let is_swapped = !is_console && has_tabs && rows.iter().all(|row| matches!(row.as_slice(), [Some(key), Some(value)] if key.parse::<u8>().is_ok() && value.matches(',').count() < 2));
     let warning = warning.or_else(|| {
         is_swapped.then(|| Warning::new(WarningKind::KeyColumn, "1").or("key", "2").confirmed_by("key", "1"))
     });

@@ -5,12 +5,68 @@
 
 // Manual: Files | Lines, CSV, copied cells, NDJSON and JSON, in UTF-8 or UTF-16, also as `.gz`
 
+use alloc::vec::Vec;
+
 use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
 
 use crate::data::{
-    model::ROW_LIMIT,
+    model::{Dialect, Form, ROW_LIMIT},
     text::cells::{Cells, Empty},
 };
+
+/// The dialect of delimited lines.
+pub(crate) fn dialect(separator: u8, lines: &[&[u8]]) -> Dialect {
+    let all_rows = |test: fn(usize, &[u8]) -> bool| {
+        let fits = |line: &&[u8]| {
+            let fields: Vec<_> = raw_fields(line, separator).collect();
+            fields.len() > 1 && fields.into_iter().enumerate().all(|(place, field)| test(place, field))
+        };
+        lines.len() > 1 && lines.iter().all(fits)
+    };
+    Dialect {
+        is_padded: b",;".contains(&separator)
+            && all_rows(|place, field| place == 0 || matches!(field, [] | [b' ', ..])),
+        is_all_quoted: all_rows(|_, field| matches!(field.trim_ascii_start(), [b'"', .., b'"'])),
+        ..Form::Delimited(separator).into()
+    }
+}
+
+/// The fields of one line, with their quotes.
+fn raw_fields(line: &[u8], separator: u8) -> impl Iterator<Item = &[u8]> {
+    let (mut is_quoted, mut may_open) = (false, true);
+    line.split(move |&byte| {
+        if byte == b'"' && (is_quoted || may_open) {
+            // A doubled quote closes and opens again.
+            (is_quoted, may_open) = (!is_quoted, true);
+        } else {
+            may_open = byte == separator || may_open && byte == b' ';
+        }
+        byte == separator && !is_quoted
+    })
+}
+
+/// Corrects the cells of a row for what `csv-core` has no option for.
+pub(crate) fn adjust(dialect: &Dialect, row: &[u8], cells: &mut Cells) {
+    if let (Form::Delimited(separator), true) = (dialect.form, dialect.is_padded) {
+        cells.clear();
+        for field in raw_fields(row, separator) {
+            match if cells.count == 0 { field } else { field.trim_ascii_start() } {
+                [b'"', text @ .., b'"'] => {
+                    let parts: Vec<_> = text.split(|byte| *byte == b'"').step_by(2).collect();
+                    cells.push(&parts.join(&b'"'), Empty::Text);
+                }
+                text => cells.push(text, Empty::Null),
+            }
+        }
+    }
+    if dialect.is_all_quoted {
+        for place in 0..cells.empty.len() {
+            if cells.text(place).is_empty() {
+                cells.empty[place] = Empty::Null;
+            }
+        }
+    }
+}
 
 pub(crate) struct Delimited {
     separator: u8,

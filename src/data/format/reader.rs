@@ -10,7 +10,7 @@ use memchr::{memchr, memchr2};
 use super::{
     changes::Changes,
     consumer_record,
-    delimited::Delimited,
+    delimited::{self, Delimited},
     events,
     grid::{Grid, Line},
     json::{self, Json},
@@ -223,7 +223,8 @@ impl Reader {
     /// How the next rows are split if they are plain; `None` if they need the general path.
     fn plain_layout(&self) -> Option<Layout<'_>> {
         match (&self.kind, self.dialect.form, self.width) {
-            _ if self.header || self.dialect.comments.is_some_and(|comments| comments.may_fit) => None,
+            _ if self.header || self.dialect.is_padded => None,
+            _ if self.dialect.comments.is_some_and(|comments| comments.may_fit) => None,
             _ if self.dialect.changes == Some(ChangeFormat::Batches) => None,
             (Kind::Lines | Kind::Raw, ..) => Some(Layout::Fields(Fields { separator: None, count: 1 })),
             (Kind::Json(json, None), Form::Json, _) if json.names.len() == 1 && self.changes.is_none() => {
@@ -348,6 +349,7 @@ impl Reader {
     fn take(&mut self, line: u32, content: &[u8], sink: &mut dyn Sink) {
         let blank = content.trim_ascii().is_empty();
         let mut wrong = None;
+        delimited::adjust(&self.dialect, content, &mut self.cells);
         match &mut self.kind {
             Kind::Delimited(_) if blank && self.cells.count == 1 => return,
             Kind::Delimited(_) if self.cells.is_empty_row() => return sink.pass(line),

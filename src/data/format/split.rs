@@ -3,7 +3,7 @@
 // Manual: Redis | `KEYS`, `SCAN`; `--hotkeys` and other reports are [cluster output](cluster-output.md)
 // Manual: Shell | `sort \| uniq -c`, a key and its count, a list on one line, with or without counts (`north 64, south 14`, a Python dictionary), `kafka-dump-log`
 
-use super::{console, kcat};
+use super::{access_log, console, kcat};
 use crate::{
     data::{
         model::{Dialect, Form},
@@ -15,6 +15,7 @@ use crate::{
 /// Writes the fields of a line; no field where it has not the form.
 pub(crate) fn split(dialect: &Dialect, line: &[u8], cells: &mut Cells) {
     match dialect.form {
+        Form::Spaces if dialect.is_access_log => access_log::split(line, cells),
         Form::Spaces => blanks(line, 1, cells),
         Form::Gaps => blanks(line, 2, cells),
         Form::CountFirst => {

@@ -12,7 +12,7 @@ pub enum Form {
     Binary,
     /// One key per line, not split into fields. Empty lines are skipped, and `NULL`, `null` and `\N` are null keys; compare [`Form::Raw`].
     Lines,
-    /// CSV with this byte as the delimiter. An empty field is null, and `""` is the empty string.
+    /// CSV with this byte as the delimiter. An empty field is null, and `""` is the empty string, unless every field is quoted.
     #[doc(alias = "csv", alias = "tsv")]
     Delimited(u8),
     /// JSON Lines: one object per line.

@@ -23,7 +23,9 @@ pub struct Shape {
     pub(crate) choice: Choice,
     /// The columns that are worth comparing as keys.
     pub(crate) candidates: Vec<u32>,
-    /// Whether neither the user, the format nor its name chose the key column.
+    /// The other columns that could be the key, best first.
+    pub(crate) alternatives: Vec<u32>,
+    /// Whether neither the user, the format nor the names chose the key column.
     pub(crate) is_key_guessed: bool,
     /// Whether the input is a generic table with several columns that could be selected as the key.
     pub(crate) is_table: bool,
@@ -94,6 +96,17 @@ impl Shape {
     /// ```
     pub fn candidates(&self) -> &[u32] {
         &self.candidates
+    }
+
+    /// If the proposed key is a guess, all other columns that could be the key, best first; otherwise empty. The first are among the
+    /// [candidates](Self::candidates).
+    ///
+    /// ```
+    /// let shape = copartition::data::look(b"shipment,price,depot\nSH-1,2.50,leeds\nSH-2,1.25,hull\nSH-3,4.00,leeds\n");
+    /// assert_eq!(shape.alternatives(), [2]);
+    /// ```
+    pub fn alternatives(&self) -> &[u32] {
+        if self.is_key_guessed { &self.alternatives } else { &[] }
     }
 
     /// The columns with each record's key, partition, offset and timestamp; `None` if there is no partition column.
@@ -205,6 +218,12 @@ pub(crate) struct Dialect {
     pub(crate) compact: bool,
     /// Whether each item of a [`Form::List`] ends in a count.
     pub(crate) has_counts: bool,
+    /// Whether a space follows each delimiter, and is no part of the next field.
+    pub(crate) is_padded: bool,
+    /// Whether every field is quoted, so that `""` is the only way to write null.
+    pub(crate) is_all_quoted: bool,
+    /// Whether [`Form::Spaces`] has the fields of a web server's access log.
+    pub(crate) is_access_log: bool,
     /// Set if the start of a delimited table has comment lines.
     pub(crate) comments: Option<Comments>,
     /// Set if the rows are change events.
@@ -243,6 +262,9 @@ impl From<Form> for Dialect {
             path: Vec::new(),
             compact: false,
             has_counts: false,
+            is_padded: false,
+            is_all_quoted: false,
+            is_access_log: false,
             comments: None,
             changes: None,
         }

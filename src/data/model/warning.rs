@@ -61,6 +61,8 @@ pub enum WarningKind {
     KeyAndValue,
     /// Blank keys were read as null, as kcat prints it, but in the console consumer's output they are the empty key.
     BlankKeys,
+    /// A partition column was ignored, because no partitioner puts the guessed key in those partitions.
+    PartitionIgnored,
 }
 
 impl WarningKind {
@@ -93,6 +95,7 @@ impl WarningKind {
         Self::PartitionAsKey,
         Self::KeyAndValue,
         Self::BlankKeys,
+        Self::PartitionIgnored,
     ];
 
     /// The kind's id: its name in kebab case, such as `whole-line`. Its localized message has the id `warning.` followed by this one.
@@ -125,6 +128,7 @@ impl WarningKind {
             Self::PartitionAsKey => "partition-as-key",
             Self::KeyAndValue => "key-and-value",
             Self::BlankKeys => "blank-keys",
+            Self::PartitionIgnored => "partition-ignored",
         }
     }
 }

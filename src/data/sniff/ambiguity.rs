@@ -29,6 +29,7 @@ pub(super) struct Evidence<'a> {
     pub(super) shape: &'a Shape,
     pub(super) options: &'a Options,
     pub(super) runner_up: Option<u32>,
+    pub(super) foreign_partition: Option<u32>,
 }
 
 impl Evidence<'_> {
@@ -56,10 +57,15 @@ impl Evidence<'_> {
             && ["partition", "partition_id"].iter().any(|known| name.eq_ignore_ascii_case(known))
             && self.column(key).all(|text| is_integer(text.as_bytes()));
         let partition = is_partition.then(|| Warning::new(Kind::PartitionAsKey, &name).confirmed_by("key", &name));
+        let foreign = self.foreign_partition.map(|place| {
+            let name = self.table.reference(place);
+            Warning::new(Kind::PartitionIgnored, &name).or("partition", &name).confirmed_by("partition", "none")
+        });
         partition
             .or_else(|| ignored.map(|name| Warning::new(Kind::OtherArrays, name)))
             .or_else(|| self.header())
             .or_else(|| self.format(key))
+            .or(foreign)
             .or(rival)
             .or_else(|| self.base64(key))
             .or_else(|| self.weight(key))
@@ -76,7 +82,11 @@ impl Evidence<'_> {
         let chose_column = options.key.is_some()
             || options.partition.is_some()
             || options.weight.as_ref().is_some_and(|weight| weight != "none");
-        if options.form.is_some() || chose_column || self.layout.first_row == FirstRow::Header {
+        if options.form.is_some()
+            || chose_column
+            || self.layout.first_row == FirstRow::Header
+            || shape.dialect.is_access_log
+        {
             return None;
         }
         let lines = self.head.lines();
@@ -110,7 +120,10 @@ impl Evidence<'_> {
                     .map(|line| warning(Kind::BannerKept, line));
             }
             Form::Delimited(b'\t') => {
-                let quoted = lines.iter().find(|line| key == 0 && line.starts_with(b"\""))?;
+                let is_quoted = |line: &[u8]| {
+                    line.split(|byte| *byte == b'\t').nth(key as usize).is_some_and(|field| field.starts_with(b"\""))
+                };
+                let quoted = lines.iter().find(|line| is_quoted(line))?;
                 return Some(
                     warning(Kind::Quotes, &lossy(quoted))
                         .or("form", if shape.sight.is_some() { "kcat" } else { "record" }),
@@ -119,7 +132,11 @@ impl Evidence<'_> {
             Form::Delimited(_) | Form::Json if self.table.has_events() && shape.sight.is_none() => false,
             // `key,weight` is the documented syntax.
             Form::Delimited(b',') => width != 2 || weight != Some(1) || !lines.iter().all(|line| line.contains(&b',')),
-            Form::Record(separator) => separator.as_bytes() != b"\t" && shape.tool == "record",
+            Form::Record(separator) => {
+                // A space in the separator may belong to the key.
+                let is_key_and_value = self.table.has_documents(width - 1) && !separator.as_bytes().contains(&b' ');
+                separator.as_bytes() != b"\t" && shape.tool == "record" && !is_key_and_value
+            }
             Form::Spaces | Form::Gaps | Form::CountLast => {
                 shape.tool != "pandas" && !(has_offsets && shape.tool == "kcat")
             }

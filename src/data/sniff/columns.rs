@@ -13,7 +13,7 @@ use super::{
 use crate::data::{
     model::{
         Column, Dialect, Form, Row, UnknownColumn,
-        names::{Meaning, Metadata},
+        names::{Hint, Meaning, Metadata},
         values,
     },
     text::{is_integer, is_null, lossy, number::Known, unlabelled},
@@ -115,6 +115,32 @@ impl SampleTable {
         };
         let is_table = self.columns.len() > 2 || self.columns.len() == 2 && !self.columns[0].name.is_empty();
         self.columns.len() > MAX_KEY_PARTS || is_table && self.iter().zip(&self.kinds).any(describes)
+    }
+
+    /// Whether a column has fractions or written times, which no tool prints beside a record's key, partition and offset.
+    pub(super) fn has_readings(&self) -> bool {
+        let mut columns = self.kinds.iter().zip(&self.profiles);
+        columns.any(|(kind, profile)| *kind >= Kind::Measure && profile.integers.is_none())
+    }
+
+    /// Whether a column's values repeat, and are no times, fractions, prose or positions of rows.
+    pub(super) fn has_groups(&self, place: usize) -> bool {
+        // Room `656A` is among the numbers.
+        let is_whole_number = |value: &String| value.bytes().all(|byte| byte.is_ascii_alphanumeric());
+        self.profiles[place].repeats()
+            && match self.kinds[place] {
+                Kind::Id | Kind::Category => true,
+                Kind::Measure => {
+                    Hint::of(&self.columns[place].name) != Hint::Index && values(&self.rows, place).all(is_whole_number)
+                }
+                Kind::Prose | Kind::Time => false,
+            }
+    }
+
+    /// Whether a column holds JSON objects, as the value of a record does.
+    pub(super) fn has_documents(&self, place: usize) -> bool {
+        let is_document = |value: &String| value.trim_start_matches(['[', ' ']).starts_with("{\"");
+        self.profiles[place].non_null > 0 && values(&self.rows, place).all(is_document)
     }
 
     /// Each column with its position and profile.

@@ -9,7 +9,7 @@ use super::{
     sample::Sample,
 };
 use crate::data::{
-    format::{TOOL_FORMATS, console, kcat, split::numbered, values::length},
+    format::{TOOL_FORMATS, access_log, console, delimited, kcat, split::numbered, values::length},
     model::{Dialect, Form, Options, Row, Separator, values},
 };
 
@@ -82,6 +82,8 @@ impl Head {
                 Some(separator) if separator.as_bytes() == [byte] => console::dialect(separator, &lines),
                 _ => form.into(),
             },
+            Form::Delimited(separator) => delimited::dialect(separator, &lines),
+            Form::Spaces => access_log::detect(&self.text, &lines).unwrap_or_else(|| form.into()),
             Form::List => Dialect { has_counts: has_counted_items(&lines), ..form.into() },
             // SCAN replies with a cursor, then the keys in a nested list.
             Form::Replies if lines.get(1).is_some_and(|line| numbered(line).0 > 1) => {
@@ -106,7 +108,7 @@ impl Head {
                 continue;
             }
             let form = Form::Delimited(separator);
-            let sample = self.try_form(form);
+            let sample = self.sample(&self.dialect(form), Vec::new(), FORMAT_ROWS);
             let width = sample.width();
             let alike = sample.alike(width);
             if width > 1 && 2 * alike > sample.rows.len() + sample.bad && alike > best.0 {

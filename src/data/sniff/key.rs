@@ -3,11 +3,19 @@
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 
-use super::{columns::SampleTable, kind::Kind, profile::Profile, weight::Counts};
-use crate::data::model::{
-    Form,
-    names::{Hint, Meaning, is_beside_change, is_credential, is_in_payload},
-    values,
+use super::{
+    columns::SampleTable,
+    kind::Kind,
+    profile::{Profile, is_index},
+    weight::Counts,
+};
+use crate::{
+    data::model::{
+        Form,
+        names::{Hint, Meaning, is_beside_change, is_credential, is_in_payload},
+        values,
+    },
+    order::OrderBy,
 };
 
 /// The most key columns that are compared.
@@ -27,14 +35,21 @@ pub(super) enum Rank {
     /// The input may be sorted by it.
     IdWithFewValues,
     Category,
+    /// It is named like an id, but the input is about only one.
+    ConstantId,
+    /// Whole numbers that repeat, such as rooms.
+    Repeating,
     Constant,
     /// It would be displayed and shared, is mostly null, or is not about the record itself.
     Unsuitable,
     Other(Kind),
+    /// It has no name, and numbers the rows.
+    RowCounter,
     Empty,
 }
 
 pub(super) struct Ranking<'a> {
+    form: Form,
     table: &'a SampleTable,
     /// The columns that have no other role, best first.
     columns: Vec<(u32, Rank)>,
@@ -54,18 +69,24 @@ fn rank(form: Form, table: &SampleTable, index: usize) -> Rank {
     let follows_label = name.is_empty() && index > 0 && profiles[index - 1].non_null > 1;
     let follows_label = follows_label && values(rows, index - 1).all(|text| is_key_label(text));
 
+    let is_unsuitable =
+        !leads && 4 * non_null < rows.len() || is_beside_change(name, columns.iter().map(|other| &*other.name));
+    let is_constant = profile.is_constant() && (*is_whole || kind == Kind::Category);
+    // Among unnamed whole numbers, those that repeat may be partitions.
+    let is_repeating = table.has_groups(index) && !is_unsuitable && (!name.is_empty() || table.has_readings());
+
     let rules = [
         (has_leading_ids || (leads && columns.len() == 2 && !may_be_partition), Rank::Leading),
         (non_null == 0 && !leads && meaning != Meaning::Key, Rank::Empty),
         (is_credential(name), Rank::Unsuitable),
         (is_key_label(name) || follows_label, Rank::Labelled),
         (meaning == Meaning::Key && !is_in_payload(name), Rank::NamedKey),
+        (kind == Kind::Measure && is_repeating, Rank::Repeating),
+        (meaning == Meaning::Unnamed && columns.len() > 2 && non_null > 1 && is_index(rows, index), Rank::RowCounter),
         (kind > Kind::Category, Rank::Other(kind)),
-        (
-            !leads && 4 * non_null < rows.len() || is_beside_change(name, columns.iter().map(|other| &*other.name)),
-            Rank::Unsuitable,
-        ),
-        (profile.is_constant() && (*is_whole || kind == Kind::Category), Rank::Constant),
+        (is_unsuitable, Rank::Unsuitable),
+        (is_constant && Hint::of(name) <= Hint::Entity, Rank::ConstantId),
+        (is_constant, Rank::Constant),
         (kind == Kind::Category, Rank::Category),
         (distinct < FEW_VALUES && non_null > FEW_VALUES * FEW_VALUES, Rank::IdWithFewValues),
     ];
@@ -82,7 +103,7 @@ impl<'a> Ranking<'a> {
             let hint = Hint::of(&column.name);
             (rank, profile.is_constant(), hint, hint > Hint::Entity && profile.is_number)
         });
-        Self { table, columns }
+        Self { form, table, columns }
     }
 
     pub fn best(&self) -> Option<u32> {
@@ -93,11 +114,16 @@ impl<'a> Ranking<'a> {
         self.columns.iter().find(|(place, _)| *place == column).map(|(_, rank)| *rank)
     }
 
-    /// Whether there is a choice, and neither the format nor the key's name makes it.
+    /// Whether the format or a name such as `key` says that the best column is the record key.
+    pub fn is_named_key(&self) -> bool {
+        self.columns.first().is_some_and(|(_, rank)| *rank <= Rank::Leading)
+    }
+
+    /// Whether there is a choice, and neither the format nor the names make it: an id's name does, if no other column could be the key.
     pub fn is_guess(&self) -> bool {
         let [(key, rank), (_, other), ..] = self.columns[..] else { return false };
         let is_named = Hint::of(&self.table.columns[key as usize].name) <= Hint::Entity;
-        rank > Rank::Leading && other != Rank::Empty && !is_named
+        rank > Rank::Leading && other != Rank::Empty && (!is_named || other <= Rank::Repeating)
     }
 
     /// The next best column, if the best has nothing that sets it apart. `metadata` has the columns of a record's partition and offset.
@@ -107,15 +133,21 @@ impl<'a> Ranking<'a> {
         let is_unnamed = |place: u32| table.columns[place as usize].name.is_empty();
         let is_rival = |&&(place, other): &&(u32, Rank)| {
             let (is_free, profile) = (!metadata.contains(&Some(place)), &table.profiles[place as usize]);
+            let is_value = matches!(self.form, Form::Record(_)) && table.has_documents(place as usize);
+            let is_unfit = matches!(other, Rank::Other(Kind::Time) | Rank::RowCounter) || profile.is_constant();
+            if is_value || is_unfit && other > rank && other > Rank::NamedKey {
+                return false;
+            }
             if !is_unnamed(key) {
                 let are_named_key = rank <= Rank::NamedKey && profile.meaning == Meaning::Key && other <= rank;
-                let is_weak = rank >= Rank::Constant && Hint::of(&table.columns[key as usize].name) > Hint::Entity;
+                let is_weak = rank > Rank::Repeating && Hint::of(&table.columns[key as usize].name) > Hint::Entity;
                 return is_free && (are_named_key || is_weak && other != Rank::Empty);
             }
             // Numbers before the key may be ids as well as counts or partitions.
-            let is_weak = table.profiles[key as usize].is_number || rank >= Rank::Constant;
-            let is_settled =
-                metadata == [None; 4] && table.has_events() && matches!(rank, Rank::Id | Rank::IdWithFewValues);
+            let is_weak = table.profiles[key as usize].is_number || rank >= Rank::ConstantId;
+            let is_settled = metadata == [None; 4]
+                && table.has_events()
+                && matches!(rank, Rank::Id | Rank::IdWithFewValues | Rank::Repeating);
             !is_settled
                 && is_unnamed(place)
                 && (place == 0 || is_free && (is_weak || !profile.is_number && other != Rank::Empty))
@@ -123,32 +155,67 @@ impl<'a> Ranking<'a> {
         others.iter().filter(is_rival).map(|(place, _)| *place).min()
     }
 
-    /// The key and the columns that are worth comparing with it, in input order; empty if there are no others.
-    pub fn candidates(&self, key: u32) -> Vec<u32> {
+    /// The columns other than `key` that could be the key, in the order in which they are worth comparing with it.
+    pub fn alternatives(&self, key: u32) -> Vec<u32> {
+        /// Why a column is compared, best reason first.
+        #[derive(PartialEq, Eq, PartialOrd, Ord)]
+        enum Reason {
+            /// Only repeated values keep any records in order, and a flag makes only two groups.
+            Kind {
+                rank: Rank,
+                is_unique: bool,
+                is_flag: bool,
+            },
+            Skew(Reverse<u64>),
+            /// It is constant at the start of a longer input.
+            MayBeSorted,
+        }
         let Self { table, .. } = self;
-        let name = |place: u32| &table.columns[place as usize].name;
-        let has_own_name = |place: u32| {
-            name(place).is_empty() || table.columns.iter().filter(|other| other.name == *name(place)).count() == 1
+        let (has_events, is_guess) = (table.has_events(), self.is_guess());
+        let reason = |&(place, rank): &(u32, Rank)| {
+            let (index, profile) = (place as usize, &table.profiles[place as usize]);
+            let is_named = !table.columns[index].name.is_empty();
+            // Without a header, the columns may be the parts of one key.
+            let is_known = is_named || has_events && table.kinds[index] == Kind::Id;
+            let may_be_weight =
+                matches!(profile.meaning, Meaning::Count | Meaning::Weight) && table.profiles[key as usize].is_unique();
+            let is_suitable = !may_be_weight && (rank <= Rank::Repeating || rank == Rank::Other(Kind::Measure));
+            let reason = match rank {
+                _ if place == key || !self.has_own_name(place) => return None,
+                Rank::ConstantId | Rank::Constant if is_known && !table.is_whole => Reason::MayBeSorted,
+                _ if is_known && rank <= Rank::Category => Reason::Kind {
+                    rank: rank.max(Rank::Id),
+                    is_unique: profile.is_unique(),
+                    is_flag: rank == Rank::Category && profile.distinct <= 2,
+                },
+                _ if is_guess && is_suitable && (is_named || has_events) && table.has_groups(index) => {
+                    Reason::Skew(Reverse(profile.skew()))
+                }
+                _ => return None,
+            };
+            Some((reason, place))
         };
-        let last = if table.is_whole { Rank::Category } else { Rank::Constant };
-        let is_candidate = |&&(place, rank): &&(u32, Rank)| {
-            // Without a header, only an id shows that the input is a table of events.
-            let is_known = !name(place).is_empty() || table.has_events() && table.kinds[place as usize] == Kind::Id;
-            place != key && rank <= last && is_known && has_own_name(place)
-        };
-        let mut others: Vec<_> = self.columns.iter().filter(is_candidate).collect();
-        // Only repeated values keep any records in order.
-        others.sort_by_key(|(place, rank)| {
-            let profile = &table.profiles[*place as usize];
-            (*rank.max(&Rank::Id), profile.is_unique(), Reverse(*rank == Rank::Category && profile.distinct > 2))
-        });
+        let mut others: Vec<_> = self.columns.iter().filter_map(reason).collect();
+        others.order_by(|(one, _), (other, _)| one.cmp(other));
         let mut all = Vec::from([key]);
-        for (place, _) in others {
-            if all.len() < MAX_CANDIDATES && !all.iter().any(|chosen| table.determine_each_other(*chosen, *place)) {
-                all.push(*place);
+        for (_, place) in others {
+            if !all.iter().any(|chosen| table.determine_each_other(*chosen, place)) {
+                all.push(place);
             }
         }
-        all.sort_unstable();
-        if all.len() > 1 && has_own_name(key) && self.rank_of(key).is_some() { all } else { Vec::new() }
+        if self.has_own_name(key) && self.rank_of(key).is_some() { all.split_off(1) } else { Vec::new() }
     }
+
+    fn has_own_name(&self, place: u32) -> bool {
+        let (columns, name) = (&self.table.columns, &self.table.columns[place as usize].name);
+        name.is_empty() || columns.iter().filter(|other| other.name == *name).count() == 1
+    }
+}
+
+/// The key and the first of its alternatives, in input order; empty if it has none.
+pub(super) fn candidates(key: u32, alternatives: &[u32]) -> Vec<u32> {
+    let mut all: Vec<_> = alternatives.iter().copied().take(MAX_CANDIDATES - 1).collect();
+    all.extend((!all.is_empty()).then_some(key));
+    all.sort_unstable();
+    all
 }

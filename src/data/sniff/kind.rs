@@ -4,12 +4,15 @@ use alloc::string::String;
 
 use super::{
     partition::goes_up,
-    profile::{Profile, is_index},
+    profile::{Profile, follows_rows, is_index},
 };
-use crate::data::model::{
-    Row,
-    names::{Hint, Meaning, is_value_like},
-    values,
+use crate::data::{
+    model::{
+        Row,
+        names::{Hint, Meaning, is_value_like},
+        values,
+    },
+    text::time::{is_compact_date, is_date_or_clock, resembles_clock},
 };
 
 /// In the order of their worth as a key.
@@ -27,7 +30,6 @@ pub(super) enum Kind {
 
 /// Unknown words with more values than this name things.
 const MAX_CATEGORIES: usize = 32;
-const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 
 /// The first rule that applies decides. `before` has the kinds of the preceding columns.
 pub(super) fn of(name: &str, rows: &[Row], profiles: &[Profile], before: &[Kind]) -> Kind {
@@ -44,6 +46,9 @@ pub(super) fn of(name: &str, rows: &[Row], profiles: &[Profile], before: &[Kind]
         Hint::Index => Kind::Measure,
         _ if mostly(is_date_or_clock) => Kind::Time,
         Hint::Time => Kind::Time,
+        _ if hint > Hint::Entity && (profile.is_time() || mostly(resembles_clock)) && follows_rows(rows, place) => {
+            Kind::Time
+        }
         _ if is_numeric && mostly(|value| value.bytes().all(|byte| byte.is_ascii_digit())) => {
             of_integers(hint, rows, profiles, before)
         }
@@ -64,6 +69,8 @@ pub(super) fn of(name: &str, rows: &[Row], profiles: &[Profile], before: &[Kind]
 fn of_integers(hint: Hint, rows: &[Row], profiles: &[Profile], before: &[Kind]) -> Kind {
     /// Few measures always have this many digits.
     const ID_DIGITS: usize = 5;
+    /// Numbers of this length that repeat are ids, whatever their name suggests.
+    const LONG_DIGITS: usize = 8;
     let place = before.len();
     let profile = &profiles[place];
     let share = |test: &dyn Fn(usize) -> bool| {
@@ -72,12 +79,17 @@ fn of_integers(hint: Hint, rows: &[Row], profiles: &[Profile], before: &[Kind]) 
     let first_length = values(rows, place).next().map_or(0, String::len);
     let is_long = share(&|length| length >= ID_DIGITS) >= 8;
     let has_fixed_length = share(&|length| length == first_length) >= 9;
+    // Prices repeat too, but are round. A second can have several events, but rarely most rows repeat an earlier time.
+    let is_round = 2 * values(rows, place).filter(|value| value.ends_with("00")).count() > profile.non_null;
+    let repeats = if profile.is_time() { 2 * profile.distinct <= profile.non_null } else { profile.repeats() };
+    let is_date = values(rows, place).all(|value| is_compact_date(value));
     let is_id = match hint {
         Hint::Entity => true,
+        _ if first_length >= LONG_DIGITS && has_fixed_length && repeats && !is_round && !is_date => true,
         Hint::Group if profile.distinct > MAX_CATEGORIES => true,
         Hint::Group | Hint::Category => return Kind::Category,
         Hint::Measure => false,
-        _ if profile.is_time() || values(rows, place).all(|value| is_compact_date(value)) => return Kind::Time,
+        _ if profile.is_time() || is_date => return Kind::Time,
         Hint::Code => profile.distinct > MAX_CATEGORIES || is_long,
         _ if profile.meaning != Meaning::Unnamed => is_long && has_fixed_length,
         _ if profiles.len() > 2 && is_index(rows, place) => false,
@@ -92,8 +104,8 @@ fn of_integers(hint: Hint, rows: &[Row], profiles: &[Profile], before: &[Kind]) 
         _ if before.last() == Some(&Kind::Measure) && goes_up(rows, place as u32 - 1, place as u32) => false,
         // A table without a header starts with what its rows are about.
         _ => {
-            is_long
-                || before.iter().all(|kind| matches!(kind, Kind::Id | Kind::Time)) && profile.distinct > MAX_CATEGORIES
+            let is_at_start = before.iter().skip_while(|kind| **kind == Kind::Time).all(|kind| *kind == Kind::Id);
+            is_long || is_at_start && profile.distinct > MAX_CATEGORIES
         }
     };
     if is_id { Kind::Id } else { Kind::Measure }
@@ -110,39 +122,4 @@ fn is_prose(rows: &[Row], place: usize, profile: &Profile) -> bool {
     let is_document = |value: &&String| value.starts_with('[') || value.len() > MAX_ID_BYTES;
     profile.non_null > 0
         && (words >= 3 * profile.non_null || 2 * values(rows, place).filter(is_document).count() > profile.non_null)
-}
-
-/// `20260131`.
-fn is_compact_date(text: &str) -> bool {
-    let field = |start: usize| text.get(start..start + 2).and_then(|digits| digits.parse::<u8>().ok());
-    text.len() == 8 && matches!([0, 4, 6].map(field), [Some(19 | 20), Some(1..=12), Some(1..=31)])
-}
-
-/// Whether the text is a date or a time of day, in any usual order and with or without a month's name.
-fn is_date_or_clock(text: &str) -> bool {
-    const MAX_BYTES: usize = 48;
-    if text.len() > MAX_BYTES {
-        return false;
-    }
-    let text = text.trim_start_matches('[');
-    let mut numbers = text.split(|sign: char| !sign.is_ascii_digit()).filter(|digits| !digits.is_empty());
-    let is_year = |digits: &str| digits.len() == 4 && (digits.starts_with("19") || digits.starts_with("20"));
-    let (Some(first), second, third) = (numbers.next(), numbers.next(), numbers.next()) else { return false };
-    let is_month =
-        |word: &str| word.get(..3).is_some_and(|start| MONTHS.iter().any(|month| start.eq_ignore_ascii_case(month)));
-    let has_month_name = text.split(|sign: char| !sign.is_ascii_alphabetic()).take(5).any(is_month);
-    if has_month_name
-        && [Some(first), second, third].into_iter().flatten().any(|digits| is_year(digits) || text.contains(':'))
-    {
-        return first.len() <= 2 || is_year(first);
-    }
-    let Some(second) = second.filter(|second| second.len() <= 2 && text.starts_with(first)) else { return false };
-    match (text.as_bytes()[first.len()], third) {
-        (b':', _) => first.len() <= 2 && !text.contains(['a', 'b', 'c', 'd', 'e', 'f']) || text.ends_with('m'),
-        (b'-' | b'/', None) => is_year(first) && text.len() <= "2026-W01".len(),
-        (b'-' | b'/' | b'.', Some(third)) if is_year(first) => third.len() <= 2,
-        (b'-' | b'/' | b'.', Some(third)) if is_year(third) => first.len() <= 2,
-        (b'/', Some(third)) => [first, second, third].iter().all(|digits| digits.len() <= 2),
-        _ => false,
-    }
 }

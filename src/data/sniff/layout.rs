@@ -8,7 +8,7 @@ use super::{
     sample::Sample,
 };
 use crate::data::{
-    format::{changes, envelope::key_field},
+    format::{access_log, changes, envelope::key_field},
     model::{
         ChangeFormat, Dialect, Form, Options, Row,
         names::{is_column_name, is_value_like},
@@ -68,6 +68,7 @@ impl Layout {
         let width = match form {
             _ if form.has_objects() => sample.names.len(),
             Form::Grid => sample.rows.first().map_or(0, Vec::len),
+            Form::Spaces if dialect.is_access_log => access_log::COLUMNS.len(),
             Form::List if dialect.has_counts => 2,
             Form::Raw | Form::Lines | Form::JsonValues | Form::JsonArrayValues | Form::List | Form::Replies => 1,
             Form::JsonMap | Form::CountFirst | Form::CountLast => 2,
@@ -76,6 +77,9 @@ impl Layout {
             _ => sample.width(),
         };
         let (mut rows, mut names) = (sample.rows, sample.names);
+        if dialect.is_access_log {
+            names = access_log::COLUMNS.map(String::from).into();
+        }
         // pandas names neither its index nor its counts, so its header is one field short.
         let mut short = None;
         if let (Form::Spaces | Form::Gaps | Form::CountLast, Some(first)) = (form, rows.first_mut())
@@ -97,7 +101,7 @@ impl Layout {
                 && rows.first().is_some_and(|first| first.contains(given))
         };
         let first_row = match options.header {
-            _ if rows.is_empty() => FirstRow::Data,
+            _ if rows.is_empty() || dialect.is_access_log => FirstRow::Data,
             _ if form == Form::Grid => FirstRow::Header,
             Some(true) if form.may_have_header() || matches!(form, Form::Record(_)) => FirstRow::Header,
             None if form.may_have_header() && form != Form::Raw => {

@@ -1,6 +1,9 @@
 //! Finds the partition, offset and timestamp columns: by their names, or by how their numbers relate.
 
-use alloc::{collections::BTreeMap, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    vec::Vec,
+};
 
 use super::profile::Profile;
 use crate::{
@@ -12,6 +15,8 @@ use crate::{
         },
         text::time::{moment, whole},
     },
+    key::Format,
+    partitioner::{PartitionCount, catalog},
     scenario::MAX_PARTITIONS,
 };
 
@@ -72,6 +77,39 @@ pub(super) fn metadata_columns(
         offset,
         time,
     })
+}
+
+/// Whether a client could have put the sampled keys in their partitions, alone or beside a second one. It errs towards yes.
+pub(super) fn fits_a_partitioner(rows: &[Row], sight: &Sight) -> bool {
+    const MIN_PAIRS: usize = 10;
+    const MAX_PAIRS: usize = 100;
+    /// A sample may lack the last partitions.
+    const MAX_UNSEEN: u32 = 32;
+    let mut pairs = BTreeSet::new();
+    let mut highest = 0;
+    for row in rows {
+        let cell = |place: u32| Some(row.get(place as usize)?.as_ref()?.as_bytes());
+        let partition = cell(sight.partition).and_then(whole).and_then(|number| u32::try_from(number).ok());
+        highest = highest.max(partition.unwrap_or(0));
+        pairs.extend(cell(sight.key).zip(partition).filter(|_| pairs.len() < MAX_PAIRS));
+    }
+    // It must explain two fifths of the pairs that chance leaves.
+    let (all, seen) = (pairs.len() as u64, u64::from(highest) + 1);
+    let is_enough = |explained: usize| 5 * seen * explained as u64 >= all * (2 * seen + 3);
+    let counts = || (1..=MAX_UNSEEN).filter_map(|more| PartitionCount::new(highest.saturating_add(more)));
+    let fits = |format: &Format| {
+        let keys: Vec<_> = pairs.iter().filter_map(|(key, at)| Some((format.bytes(key).ok()?, *at))).collect();
+        catalog::KAFKA.iter().any(|partitioner| {
+            let digests: Vec<_> =
+                keys.iter().filter_map(|(key, at)| Some((partitioner.digest(Some(key)).ok()?, *at))).collect();
+            counts().any(|count| {
+                is_enough(digests.iter().filter(|(digest, at)| partitioner.reduce(*digest, count) == *at).count())
+            })
+        })
+    };
+    pairs.len() < MIN_PAIRS
+        || highest == 0
+        || [Format::Text, Format::Json, Format::Integer, Format::Long].iter().any(fits)
 }
 
 /// Whether within each partition the offset goes up from record to record.

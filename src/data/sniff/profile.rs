@@ -1,6 +1,7 @@
 //! The profile of a sampled column: its type, and how many are distinct. The rules for roles read only this.
 
-use alloc::{collections::BTreeSet, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use core::cmp::Ordering;
 
 use crate::data::{
     model::{
@@ -10,15 +11,18 @@ use crate::data::{
     },
     text::{
         number::{self, Known},
-        time::moment,
+        time::{is_date_or_clock, is_unix_time},
     },
 };
+
+/// Fewer values repeat or rise by chance.
+const MIN_ROWS: usize = 10;
 
 /// What a value looks like.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ValueShape {
     Number,
-    /// A date, with or without a time.
+    /// A date, a time of day, or both.
     Date,
     /// Text with digits or punctuation, such as `SH-40020` or an address.
     Code,
@@ -32,13 +36,9 @@ pub(super) enum ValueShape {
 impl ValueShape {
     pub fn of(text: &str) -> Self {
         const MAX_WORDS: usize = 4;
-        let starts_with_date =
-            matches!(text.as_bytes(), [b'1' | b'2', _, _, _, b'-' | b'/', _, _, b'-' | b'/', _, _, ..]);
         match (text.contains(char::is_uppercase), text.contains(char::is_lowercase)) {
             _ if is_number(text.trim_start_matches('-'), Style::default()) => Self::Number,
-            _ if starts_with_date && (text.len() == "2000-01-01".len() || moment(text.as_bytes()).is_some()) => {
-                Self::Date
-            }
+            _ if is_date_or_clock(text) => Self::Date,
             _ if text.split(' ').nth(MAX_WORDS).is_some() => Self::Prose,
             _ if is_value_like(text) => Self::Code,
             (true, false) => Self::UpperCase,
@@ -65,6 +65,8 @@ pub(super) struct Profile {
     pub is_number: bool,
     pub distinct: usize,
     pub non_null: usize,
+    /// The number of rows with the most frequent value.
+    pub most_frequent: usize,
     /// The values, if all are integers.
     pub integers: Option<Vec<u64>>,
 }
@@ -75,10 +77,15 @@ impl Profile {
             let (weight, _) = number::read(value.as_bytes(), column.style).ok()?;
             (weight.thousandths() % 1_000 == 0).then_some(weight.thousandths() / 1_000)
         };
+        let mut counts = BTreeMap::new();
+        for value in values(rows, place) {
+            *counts.entry(value).or_insert(0) += 1;
+        }
         Self {
             meaning: Meaning::of(&column.name),
             is_number: column.is_number,
-            distinct: values(rows, place).collect::<BTreeSet<_>>().len(),
+            distinct: counts.len(),
+            most_frequent: counts.values().copied().max().unwrap_or(0),
             non_null: values(rows, place).count(),
             integers: values(rows, place).map(integer).collect(),
         }
@@ -92,12 +99,19 @@ impl Profile {
         self.distinct < 2 && self.non_null > 1
     }
 
-    /// Whether the values are seconds, milliseconds or microseconds since 1970, between 2001 and 2065.
+    /// Whether there are several values, and at least one row in ten repeats an earlier one.
+    pub const fn repeats(&self) -> bool {
+        self.distinct > 1 && self.non_null >= MIN_ROWS && 10 * self.distinct <= 9 * self.non_null
+    }
+
+    /// The rows of the most frequent value as a percentage of the mean of all values.
+    pub fn skew(&self) -> u64 {
+        100 * self.most_frequent as u64 * self.distinct as u64 / self.non_null.max(1) as u64
+    }
+
+    /// Whether all values are in the range of Unix time.
     pub fn is_time(&self) -> bool {
-        let is_time = |number: &u64| {
-            [1, 1_000, 1_000_000].iter().any(|unit| (1_000_000_000..3_000_000_000).contains(&(number / unit)))
-        };
-        self.integers.as_ref().is_some_and(|numbers| !numbers.is_empty() && numbers.iter().all(is_time))
+        self.integers.as_ref().is_some_and(|numbers| !numbers.is_empty() && numbers.iter().copied().all(is_unix_time))
     }
 
     pub fn is_sorted(&self, ordered: fn(&u64, &u64) -> bool) -> bool {
@@ -117,6 +131,17 @@ pub(super) fn is_number(value: &str, style: Style) -> bool {
 
 pub(super) fn style(rows: &[Row], place: usize, known: Known) -> Style {
     Style::of(values(rows, place).map(String::as_bytes), known)
+}
+
+/// Whether the numbers in a column's values rise with the rows, or fall, with at most one step in ten the other way.
+pub(super) fn follows_rows(rows: &[Row], place: usize) -> bool {
+    let numbers = |value: &String| -> Vec<u64> {
+        value.split(|sign: char| !sign.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
+    };
+    let all: Vec<_> = values(rows, place).map(numbers).collect();
+    let steps = |order| all.windows(2).filter(|pair| pair[0].cmp(&pair[1]) == order).count();
+    let (up, down) = (steps(Ordering::Less), steps(Ordering::Greater));
+    all.len() >= MIN_ROWS && up + down > 0 && 10 * up.min(down) <= up + down
 }
 
 /// Whether a column numbers its rows from 0 or 1.

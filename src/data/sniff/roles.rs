@@ -4,8 +4,8 @@ use alloc::vec::Vec;
 
 use super::{
     columns::SampleTable,
-    key::Ranking,
-    partition::metadata_columns,
+    key::{Ranking, candidates},
+    partition::{fits_a_partitioner, metadata_columns},
     weight::{self, Counts},
 };
 use crate::{
@@ -44,12 +44,17 @@ impl Chosen {
     }
 }
 
+#[derive(Default)]
 pub(super) struct Roles {
-    pub(super) choice: Choice,
+    pub(super) keys: Vec<u32>,
+    pub(super) weight: Option<u32>,
     pub(super) candidates: Vec<u32>,
+    pub(super) alternatives: Vec<u32>,
     pub(super) is_key_guessed: bool,
     pub(super) is_table: bool,
     pub(super) sight: Option<Sight>,
+    /// A partition column that is ignored, because it seems to be another system's.
+    pub(super) foreign_partition: Option<u32>,
     pub(super) doubt: Option<Doubt>,
     /// Another column that is as plausible a key.
     pub(super) runner_up: Option<u32>,
@@ -78,20 +83,9 @@ pub(super) fn assign(
     let has_nulls = !is_typed;
     // Records that a query engine counted by partition say so in their header.
     if header && matches!(width, 3 | 4) && table.columns.first().is_some_and(|column| is_counted(&column.name)) {
-        let choice = Choice {
-            columns: [0, 1, 3].into_iter().take(width - 1).collect(),
-            weight: if options.weight.is_some() { weight } else { Some(2) },
-        };
-        return Roles {
-            choice,
-            candidates: Vec::new(),
-            is_key_guessed: false,
-            is_table: false,
-            sight: None,
-            doubt: None,
-            runner_up: None,
-            has_nulls,
-        };
+        let keys = [0, 1, 3].into_iter().take(width - 1).collect();
+        let weight = if options.weight.is_some() { weight } else { Some(2) };
+        return Roles { keys, weight, has_nulls, ..Roles::default() };
     }
 
     let fixed_key = chosen.key.or(schema.map(|schema| schema.key));
@@ -109,24 +103,42 @@ pub(super) fn assign(
         _ => metadata_columns(&table.rows, &table.columns, &table.profiles, &taken)
             .filter(|sight| schema.is_none() || !table.columns[sight.partition as usize].name.is_empty()),
     };
+    let is_key_open = fixed_key.is_none() && !dialect.has_counts && !matches!(form, Form::CountFirst | Form::JsonMap);
+    let is_file = matches!(form, Form::Delimited(_) | Form::Json | Form::JsonArray);
+    let is_foreign = |sight: &Sight| {
+        let has_choice = width > sight.columns().iter().flatten().count() + usize::from(reserved.is_some());
+        is_file && is_key_open && has_choice && !ranking.is_named_key() && !fits_a_partitioner(&table.rows, sight)
+    };
+    let foreign = detected_sight.filter(|sight| options.partition.is_none() && is_foreign(sight));
     let sight = if options.partition.is_some() {
         key.zip(chosen.partition).map(|(key, partition)| {
             let alone = Sight { key, partition, offset: None, time: None };
             detected_sight.filter(|sight| sight.partition == partition).unwrap_or(alone)
         })
     } else {
-        detected_sight
+        detected_sight.filter(|_| foreign.is_none())
     };
 
-    let is_key_open = fixed_key.is_none() && !dialect.has_counts && !matches!(form, Form::CountFirst | Form::JsonMap);
     let runner_up = ranking.runner_up(sight.map(|sight| sight.columns()).unwrap_or_default()).filter(|_| is_key_open);
     // Records from a topic already have their key.
     let is_table = schema.is_none() && sight.is_none() && width > 1 + usize::from(reserved.is_some());
-    let candidates = key.filter(|_| is_table).map(|key| ranking.candidates(key)).unwrap_or_default();
+    let alternatives = key.filter(|_| is_table).map(|key| ranking.alternatives(key)).unwrap_or_default();
     let is_key_guessed = is_table && is_key_open && ranking.is_guess();
     let doubt =
         doubt.filter(|doubt| weight == Some(doubt.column) && options.weight.is_none() && options.partition.is_none());
-    Roles { choice, candidates, is_key_guessed, is_table, sight, doubt, runner_up, has_nulls }
+    Roles {
+        keys: choice.columns,
+        weight,
+        candidates: key.map(|key| candidates(key, &alternatives)).unwrap_or_default(),
+        alternatives,
+        is_key_guessed,
+        is_table,
+        sight,
+        foreign_partition: foreign.map(|sight| sight.partition),
+        doubt,
+        runner_up,
+        has_nulls,
+    }
 }
 
 fn mark_weights(dialect: &Dialect, table: &mut SampleTable, schema: Option<&Schema>) -> Option<Doubt> {

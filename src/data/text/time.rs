@@ -1,6 +1,8 @@
-//! Offsets and timestamps.
+//! Offsets, and all that recognizes or parses a date or a time.
 
 use crate::calendar::day;
+
+const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 
 /// A whole number that is nothing but digits.
 pub(crate) fn whole(text: &[u8]) -> Option<u64> {
@@ -53,6 +55,53 @@ const fn milliseconds(time: u64) -> u64 {
         100_000_000_000_000..100_000_000_000_000_000 => time / 1_000,
         _ => time / 1_000_000,
     }
+}
+
+/// `20260131`.
+pub(crate) fn is_compact_date(text: &str) -> bool {
+    let field = |start: usize| text.get(start..start + 2).and_then(|digits| digits.parse::<u8>().ok());
+    text.len() == 8 && matches!([0, 4, 6].map(field), [Some(19 | 20), Some(1..=12), Some(1..=31)])
+}
+
+/// Whether the text is a date or a time of day, in any usual order and with or without a month's name.
+pub(crate) fn is_date_or_clock(text: &str) -> bool {
+    const MAX_BYTES: usize = 48;
+    if text.len() > MAX_BYTES {
+        return false;
+    }
+    let text = text.trim_start_matches('[');
+    let mut numbers = text.split(|sign: char| !sign.is_ascii_digit()).filter(|digits| !digits.is_empty());
+    let is_year = |digits: &str| digits.len() == 4 && (digits.starts_with("19") || digits.starts_with("20"));
+    let (Some(first), second, third) = (numbers.next(), numbers.next(), numbers.next()) else { return false };
+    let is_month =
+        |word: &str| word.get(..3).is_some_and(|start| MONTHS.iter().any(|month| start.eq_ignore_ascii_case(month)));
+    let has_month_name = text.split(|sign: char| !sign.is_ascii_alphabetic()).take(5).any(is_month);
+    if has_month_name
+        && [Some(first), second, third].into_iter().flatten().any(|digits| is_year(digits) || text.contains(':'))
+    {
+        return first.len() <= 2 || is_year(first);
+    }
+    let Some(second) = second.filter(|second| second.len() <= 2 && text.starts_with(first)) else { return false };
+    match (text.as_bytes()[first.len()], third) {
+        (b':', _) => first.len() <= 2 && !text.contains(['a', 'b', 'c', 'd', 'e', 'f']) || text.ends_with('m'),
+        (b'-' | b'/', None) => is_year(first) && text.len() <= "2026-W01".len(),
+        (b'-' | b'/' | b'.', Some(third)) if is_year(first) => third.len() <= 2,
+        (b'-' | b'/' | b'.', Some(third)) if is_year(third) => first.len() <= 2,
+        (b'/', Some(third)) => [first, second, third].iter().all(|digits| digits.len() <= 2),
+        _ => false,
+    }
+}
+
+/// Whether the number is seconds, milliseconds or microseconds since 1970, between 2001 and 2065.
+pub(crate) fn is_unix_time(number: u64) -> bool {
+    [1, 1_000, 1_000_000].iter().any(|unit| (1_000_000_000..3_000_000_000).contains(&(number / unit)))
+}
+
+/// Whether the text could be a time in a format of its own, such as `20260131-8:0:5:37` or `20260131080005`. So could an id.
+pub(crate) fn resembles_clock(text: &str) -> bool {
+    let is_numbers = text.bytes().all(|byte| byte.is_ascii_digit() || b":-_./, TZ".contains(&byte));
+    let has_clock = text.split(':').count() > 2;
+    is_numbers && (has_clock || text.len() >= "2026013108".len() && text.get(..8).is_some_and(is_compact_date))
 }
 
 #[cfg(test)]
