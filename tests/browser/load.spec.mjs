@@ -357,3 +357,19 @@ test("a column without a name is added by its number", { tag: "@full" }, async (
   await expect(sentence(page)).toContainText("by column 3");
   await expect(page.getByRole("radio", { name: /^column 2 200 distinct/ })).toBeVisible();
 });
+
+for (const [where, link] of [["the example", "v1:"], ["an empty scenario", "v1:origin=own"], ["two topics", "v1:origin=own&a=6&b=8&rows=k&panel=consumers"]])
+  test(`a 5 MB table with a guessed key shows its cards without any action, in place of ${where}`, async ({ page }) => {
+    await open(page, link);
+    const row = (n) => `44445297${String(n % 3 ? n % 9973 : 7).padStart(8, "1")},2026-03-04T08:00:00,shop-${n % 499},1.50\n`;
+    await give(page, "cards.csv", `card_number,paid_at,merchant,amount\n${Array.from({ length: 100_000 }, (_, n) => row(n)).join("")}`);
+    await expect(page.locator(".candidate .key")).toHaveText(["card_number", "merchant"], { timeout: 20_000 });
+    await expect(page.getByRole("radio", { name: /^merchant/ })).toBeChecked();
+  });
+
+test("a table with one possible key opens on Load, which names it", async ({ page }) => {
+  await open(page, "v1:");
+  await give(page, "rooms.csv", `at,room,co2\n${Array.from({ length: 90 }, (_, n) => `2026-03-04,${n % 3 ? 410 : 500 + n},${n}.5\n`).join("")}`);
+  await expect(page.getByRole("tab", { name: "Load" })).toHaveAttribute("aria-selected", "true");
+  await expect(sentence(page)).toContainText("Keyed by room");
+});

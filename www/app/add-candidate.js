@@ -9,7 +9,7 @@ import { canCompare } from './candidates.js';
 
 /**
  * The columns that can get a card, each with the name that the scenario would give it.
- * @param {import('../keys/importer.js').Import | null | undefined} current @param {Now} now
+ * @param {import('../keys/import.js').Import | null | undefined} current @param {Now} now
  */
 function otherColumns(current, { report, words }) {
   const { shape, table, candidates } = current ?? {};

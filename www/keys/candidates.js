@@ -1,8 +1,20 @@
 // The columns of a table that are compared as its key. Each is counted in a pass of its own.
 
 import { candidatesIn, withCandidates } from '../base/table.js';
+import { placeOf } from './columns.js';
 
 /** @typedef {{blob: Blob, options: import('./read.js').Known, shape: import('./read.js').Shape, table: import('./read.js').Table, added?: number[]}} Source */
+
+/** Makes the candidate of this name the import's key, without reading it again. @param {import('./import.js').Import} current @param {string} name */
+export function selectCandidate(current, name) {
+  const { shape, table } = current;
+  const place = placeOf(shape, name);
+  if (!shape || !table || place < 0 || shape.proposal.columns.includes(place)) return;
+  const reading = JSON.stringify({ ...JSON.parse(table.reading), key: [{ place, name }] });
+  current.options = { ...current.options, key: `#${place + 1}` };
+  current.shape = { ...shape, proposal: { ...shape.proposal, columns: [place] } };
+  current.table = { ...table, reading, warnings: table.warnings.filter(({ kind }) => kind !== 'key-column') };
+}
 
 export class CandidateColumns {
   #source;

@@ -9,7 +9,7 @@ import { UnrecognisedView } from './unrecognised-view.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {import('../base/engine.js').Offers} Offers */
-/** @typedef {import('./importer.js').Import} Import */
+/** @typedef {import('./import.js').Import} Import */
 
 /** This many line numbers are listed per diagnostic. */
 const LISTED_LINES = 5;

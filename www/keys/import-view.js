@@ -2,9 +2,9 @@
 
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { columnName } from './columns.js';
-import { MAX_COLUMNS } from './importer.js';
+import { MAX_COLUMNS } from './import.js';
 
-/** @typedef {import('./importer.js').Import} Import */
+/** @typedef {import('./import.js').Import} Import */
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {{current: Import, name: string, line: string, topics: {id: string, name: string}[], words: Words}} State */
 

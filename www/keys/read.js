@@ -20,7 +20,7 @@ import init, { Classified, Reader, RecordingReader, headLength } from '../pkg/re
 /** @typedef {{encoding: string, form: string, header: boolean, columns: Column[], proposal: Choice, sight?: Sight}} Shape */
 /** @typedef {Choice & {known?: Known, sight?: Sight}} Wanted */
 /** @typedef {{kind: string, subject: string, count: number, alternative: Record<string, string>[], confirm: Record<string, string>[]}} Warning */
-/** @typedef {{warnings: Warning[], preview: {cells: (string | null)[]}[], banners: number, bannerLines: number[], base64: boolean, keyFormat: string, candidates: number[]}} Review */
+/** @typedef {{warnings: Warning[], preview: {cells: (string | null)[]}[], banners: number, bannerLines: number[], base64: boolean, keyFormat: string, candidates: number[], isKeyGuessed: boolean}} Review */
 /** @typedef {{code: string, count: number, lines: number[]}} Note so many lines, and the numbers of the first twenty */
 /** @typedef {{bytes: number, of: number, rows: number}} Progress */
 

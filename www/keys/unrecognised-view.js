@@ -4,7 +4,7 @@ import { commandNode } from '../ui/command.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { clientFacts } from './client-facts.js';
 
-/** @typedef {import('./importer.js').Unrecognised} Unrecognised */
+/** @typedef {import('./import.js').Unrecognised} Unrecognised */
 
 /** The text with these names marked, in any case and with any punctuation. @param {string} text @param {string[]} names */
 function marked(text, names) {

@@ -1,0 +1,65 @@
+// What is known about one paste, drop or file.
+
+/** @typedef {import('./read.js').Known} Options */
+/** @typedef {import('./read.js').Shape} Shape */
+/** @typedef {import('./read.js').Table} Table */
+/** @typedef {import('../base/engine.js').Report} Report */
+/**
+ * @typedef {object} Unrecognised
+ * @property {boolean} hasSecret
+ * @property {string} message the id of the message that says what the text seems to be
+ * @property {string[]} clients the ids of the clients that it names
+ * @property {boolean} isSensitive whether the text must not be displayed
+ * @property {string} start the part of it that is displayed
+ * @property {string} fields those of the scenario that it covers
+ */
+/**
+ * @typedef {object} Import
+ * @property {Blob} blob
+ * @property {string} name empty for pasted text
+ * @property {Options} options what the user specified
+ * @property {boolean} [isSheet]
+ * @property {boolean} [isRedis] whether the keys look like Redis keys
+ * @property {boolean} [isLines] whether the text became typed lines, perhaps after others
+ * @property {number[]} [extra] the columns that the user keeps in the same rows as the key
+ * @property {number[]} [added] the columns that the user added to the candidate keys
+ * @property {import('./candidates.js').CandidateColumns} [candidates] absent if the rows keep further columns
+ * @property {Shape} [shape]
+ * @property {Table} [table]
+ * @property {string} [topicName] the topic that the records name
+ * @property {string} [key] the key column that the topics were given
+ * @property {{id: string, name: string}} [topic] the topic that the records belong to
+ * @property {Import} [earlier] the sample before this one, while the two can be read as one text
+ * @property {string} [failure] the id of a message
+ * @property {Unrecognised} [unrecognised]
+ * @property {Report | null} [previous] the report from before the rows were applied
+ * @property {string} [fingerprint] of the scenario's keys once the rows were applied
+ */
+
+/** The reader keeps at most this many columns. */
+export const MAX_COLUMNS = 8;
+/** Longer text is handed over as a table, which is quicker than as typed lines. */
+const MAX_TYPED = 2_000_000;
+
+/** Whether a text is in the key list's own syntax: `key` or `key,weight`. @param {string} text @param {Shape} shape @param {Table} table */
+export function isTyped(text, { form, header, columns, proposal }, { banners, notes }) {
+  if (header || banners > 0 || text.length > MAX_TYPED || text.includes('"')) return false;
+  if (notes.some(({ code }) => code === 'null-text')) return false;
+  // Anything but one number after a separator makes the separator part of a key.
+  if (/[,\t](?! *[\d.]+ *$)/m.test(text)) return false;
+  return form === 'lines' || (['comma', 'tab'].includes(form) && columns.length === 2 && proposal.weight === 1);
+}
+
+/** Whether an import is only a list of Kafka keys, which says nothing about topics. @param {Import} next @param {Shape} shape */
+export const isPlain = ({ isRedis }, { columns, proposal }) =>
+  !isRedis && columns.length === 1 && typeof proposal.weight !== 'number';
+
+/** Whether two samples have the same layout, with one record on each line. @param {Import} one @param {Import} other */
+export function canCombine(one, other) {
+  const layout = (/** @type {Import} */ { shape }) =>
+    [shape?.form, shape?.header, ...(shape?.columns.map(({ name }) => name) ?? [])].join();
+  const isPlainText = (/** @type {Import} */ { isSheet, options }) => !isSheet && Object.keys(options).length === 0;
+  return (
+    layout(one) === layout(other) && [one, other].every(isPlainText) && !/array|map|grid/.test(one.shape?.form ?? '')
+  );
+}
