@@ -24,8 +24,10 @@ pub(crate) fn dialect(separator: u8, lines: &[&[u8]]) -> Dialect {
         lines.len() > 1 && lines.iter().all(fits)
     };
     Dialect {
-        is_padded: b",;".contains(&separator)
-            && all_rows(|place, field| place == 0 || matches!(field, [] | [b' ', ..])),
+        is_padded: b",;|".contains(&separator)
+            && all_rows(
+                |place, field| if place == 0 { !field.ends_with(b" ") } else { matches!(field, [] | [b' ', ..]) },
+            ),
         is_all_quoted: all_rows(|_, field| matches!(field.trim_ascii_start(), [b'"', .., b'"'])),
         ..Form::Delimited(separator).into()
     }

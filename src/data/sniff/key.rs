@@ -71,7 +71,9 @@ fn rank(form: Form, table: &SampleTable, index: usize) -> Rank {
 
     let is_unsuitable =
         !leads && 4 * non_null < rows.len() || is_beside_change(name, columns.iter().map(|other| &*other.name));
-    let is_constant = profile.is_constant() && (*is_whole || kind == Kind::Category);
+    // A few stray values do not make a key of a constant label.
+    let is_label = kind == Kind::Category && non_null > 1 && 50 * profile.most_frequent >= 49 * non_null;
+    let is_constant = is_label || profile.is_constant() && *is_whole;
     // Among unnamed whole numbers, those that repeat may be partitions.
     let is_repeating = table.has_groups(index) && !is_unsuitable && (!name.is_empty() || table.has_readings());
 

@@ -118,6 +118,8 @@ fn a_time_a_constant_or_a_row_counter_is_no_key_beside_another_column() {
     let room = |n| format!("2026-03-04 08:00:{:02},{},{n}.5", n % 60, scattered(n, 410, 9));
     assert_eq!(summary(&table("at,room,co2", 60, room)), "room");
     assert_eq!(summary(&table("at,room,co2,remark", 60, |n| room(n) + ",checked")), "room");
+    let remark = |n| if n == 7 { ",Checked" } else { ",checked" };
+    assert_eq!(summary(&table("at,room,co2,remark", 60, |n| room(n) + remark(n))), "room");
     assert_eq!(summary(&table("", 60, |n| format!("{n},{},checked", room(n)))), "3");
     assert_eq!(summary(&table("at,key,lane", 60, |n| format!("2026-03-04,k,l-{}", n % 5))), "key +lane");
 }
