@@ -29,6 +29,8 @@ mod broadcast;
 mod history;
 mod incident;
 mod join;
+#[cfg(feature = "say")]
+mod key_bytes;
 mod log;
 mod related;
 mod sample;
@@ -216,7 +218,7 @@ impl Topic {
         self.producer.evidence.judgement.topics.first().map_or_else(|| Cow::Owned(without_records()), Cow::Borrowed)
     }
 
-    /// Whether more of the sampled records have a null key than a few strays. A join drops them.
+    /// Whether more of the sampled records have a null key than a few strays. They match nothing in a join.
     pub fn lacks_keys(&self) -> bool {
         self.facts().lacks_keys()
     }

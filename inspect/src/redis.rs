@@ -213,11 +213,13 @@ impl Reader<'_> {
         node.load.max_bytes = memory.get("maxmemory").filter(|limit: &u64| *limit > 0);
         node.load.evicted_keys = self.info(connection, "stats")?.get("evicted_keys");
         let keyspace = self.info(connection, "keyspace")?;
-        let databases = keyspace.keys().filter_map(|name| name.strip_prefix("db")?.parse().ok());
-        let others: Vec<u64> = databases.filter(|database| *database != self.database).collect();
+        let databases: Vec<u64> = keyspace.keys().filter_map(|name| name.strip_prefix("db")?.parse().ok()).collect();
+        let has_others = self.database != 0 || databases.iter().any(|database| *database != 0);
+        node.load.has_other_databases = (has_others || !self.denied.contains(&"INFO")).then_some(has_others);
+        let others: Vec<_> = databases.into_iter().filter(|database| *database != self.database).collect();
         add_slot_stats(&slot_stats(connection, &["SLOTSRANGE", "0", "16383"])?, node);
         // `SLOT-STATS` counts the keys of all databases.
-        if node.master.keys_by_slot.is_empty() || self.database != 0 || !others.is_empty() {
+        if node.master.keys_by_slot.is_empty() || has_others {
             node.master.keys_by_slot.clear();
             self.unless_denied("CLUSTER COUNTKEYSINSLOT", count_keys(connection, node))?;
         }

@@ -59,8 +59,8 @@ pub fn read(lines: &[&str]) -> Option<Source> {
     let mut source = Source::new(SourceKind::Config);
     // A sink connector's own `partitioner.class` lays out files.
     if settings.is_sink() {
-        settings.remove_unless_prefixed("partitioner.class", "producer");
-        source.add_note(Note::SinkConnector);
+        let has_own_partitioner = settings.remove_unless_prefixed("partitioner.class", "producer");
+        source.add_note_with(Note::SinkConnector, if has_own_partitioner { &[Some(1)] } else { &[] });
     }
     let library = Library::identify(&settings);
     let product = tool::configured(&settings.text).next().or(library.map(|library| library.client));

@@ -9,7 +9,7 @@ use super::{
     text::{first_word, is_one_of, unquoted},
     unrecognised::TextKind,
 };
-use crate::data::{self, Form, Gatherer, Meaning, SNIFF_LIMIT, Shape, Table, comment};
+use crate::data::{self, Column, Form, Gatherer, Meaning, SNIFF_LIMIT, Shape, Table, comment};
 
 /// The number of lines and of distinct keys that are examined.
 const EXAMINED: usize = 200;
@@ -117,6 +117,9 @@ impl Sample {
         }
         if self.is_about_cluster() {
             return Err(TextKind::AdminOutput);
+        }
+        if self.is_sentence_of_totals() {
+            return Err(TextKind::Prose);
         }
         // Python's `b'…'` is not the key's bytes.
         if self.shape.form == Form::Spaces && self.keys().first().is_some_and(|key| key.starts_with("b'")) {
@@ -226,6 +229,17 @@ impl Sample {
         !names.is_empty()
             && (names.iter().all(is_series) || (time == "Time" && !names.iter().any(is_key)))
             && rows.all(|cells| cells.skip(1).all(is_value))
+    }
+
+    /// Whether every line is one sentence with other numbers, which ends in their unit, as `8120440 in 96 batches` does.
+    fn is_sentence_of_totals(&self) -> bool {
+        let Shape { form, header, columns, .. } = &self.shape;
+        let is_word = |column: &Column| matches!(&column.examples[..], [word] if word.chars().all(char::is_alphabetic));
+        *form == Form::Spaces
+            && !header
+            && columns.len() > 3
+            && columns.last().is_some_and(is_word)
+            && columns.iter().all(|column| column.is_number || is_word(column))
     }
 
     /// Whether the columns describe topics, partitions or groups, and none of them is a key.

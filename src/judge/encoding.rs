@@ -24,7 +24,7 @@ const LONG: usize = size_of::<i64>();
 pub enum Encoding {
     /// No sampled record has a key with any bytes.
     None,
-    /// UTF-8 without control characters.
+    /// UTF-8 without control characters, except a final line ending.
     Text,
     /// Text in quotes or braces.
     Json,
@@ -110,7 +110,10 @@ impl KeyEncoding {
 }
 
 fn is_text(key: &[u8]) -> bool {
-    str::from_utf8(key).is_ok_and(|text| !text.contains(char::is_control))
+    // A line ending that was left on a key does not make it binary.
+    let line = key.strip_suffix(b"\n").unwrap_or(key);
+    let line = line.strip_suffix(b"\r").unwrap_or(line);
+    !line.is_empty() && str::from_utf8(line).is_ok_and(|text| !text.contains(char::is_control))
 }
 
 fn unquoted(key: &[u8]) -> &[u8] {

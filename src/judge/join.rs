@@ -133,7 +133,8 @@ fn compare(a: &Sample, b: &Sample, shared: Shared) -> Option<Cause> {
     match (&a.encoding, &b.encoding) {
         (Encoding::Schema(one), Encoding::Schema(other)) if one != other => Some(Cause::Schemas),
         (one, other)
-            if (one != other || a.json_field() != b.json_field()) && shared.keys <= a.exceptions + b.exceptions =>
+            if (one != other || a.json_field() != b.json_field() || a.white_space() != b.white_space())
+                && shared.keys <= a.exceptions + b.exceptions =>
         {
             Some(Cause::Formats)
         }

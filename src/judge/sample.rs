@@ -144,6 +144,17 @@ impl Sample {
         other.keys.iter().filter(|key| ours.contains(&key.bytes.to_ascii_lowercase())).nth(MIN_TWINS - 1).is_some()
     }
 
+    /// Whether most text keys have white space at their start, at their end, and between the members of a JSON object.
+    pub(super) fn white_space(&self) -> [bool; 3] {
+        let tests: [fn(&[u8]) -> bool; 3] = [
+            |key| key.first().is_some_and(u8::is_ascii_whitespace),
+            |key| key.last().is_some_and(u8::is_ascii_whitespace),
+            |key| key.starts_with(b"{") && key.windows(3).any(|part| part == b"\": "),
+        ];
+        let is_text = matches!(self.encoding, Encoding::Text | Encoding::Json);
+        tests.map(|test| is_text && 2 * self.probes().filter(|key| test(key.bytes)).count() > self.probes().count())
+    }
+
     /// The field that most JSON keys start with. The keys are sorted, so a majority includes the middle one.
     pub(super) fn json_field(&self) -> Option<&[u8]> {
         json_field(self.keys.get(self.keys.len() / 2)?.bytes).filter(|_| self.encoding == Encoding::Json)

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    balance::{Balance, HOT, Subject, balance},
+    balance::{Balance, HOT, Loads, Subject, balance},
     stats::{Stats, at, indexes},
 };
 
@@ -104,7 +104,11 @@ impl Spread {
             () if stats.total - stats.max <= stats.total / 1000 => Self::OnePartition,
             // Partitions that are either equally busy or empty have few keys, and none of them is hot.
             () => parity.map(Self::Alternating).or(plateaus).unwrap_or_else(|| {
-                if hot.is_empty() || is_level(active) { Self::Starved(starved) } else { Self::Hot(hot) }
+                match (hot.is_empty() || is_level(active), starved.is_empty()) {
+                    (false, _) => Self::Hot(hot),
+                    (true, false) => Self::Starved(starved),
+                    (true, true) => Self::FewRecords,
+                }
             }),
         }
     }
@@ -117,6 +121,16 @@ impl Spread {
     pub const fn is_skewed(&self) -> bool {
         matches!(self, Self::OnePartition | Self::Alternating(_) | Self::Hot(_) | Self::Starved(_))
     }
+}
+
+/// Whether the busiest of small partitions is within chance, if keys repeat with this [dispersion](Loads::Sample).
+///
+/// The repeats in a sample of larger partitions say nothing about chance: there, a few busy keys are a lasting skew.
+pub fn is_chance(stats: Stats, dispersion: f64) -> bool {
+    const MAX_MEAN: f64 = 50.0;
+    let (skew, mean) = (stats.skew(), stats.mean());
+    let loads = Loads::Sample { skew, mean, dispersion };
+    mean <= MAX_MEAN && dispersion < mean && balance(loads, Subject::Partitions) == Balance::Undecided
 }
 
 /// Whether a key with this share of the busiest partition accounts for half of what that partition has above the mean.

@@ -13,7 +13,7 @@ pub const MIN_KEYS: u32 = 30;
 /// Fewer records in one partition are a lookup, not a sample.
 const MIN_PINNED_RECORDS: u32 = 5;
 /// A fit is no coincidence if chance gives it less than once in this many tries.
-const MIN_ODDS: u64 = 1_000_000;
+pub const MIN_ODDS: u64 = 1_000_000;
 
 /// A value is `None` or empty if it is unknown.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -78,7 +78,7 @@ impl TopicFacts {
         faults.into_iter().flatten().next()
     }
 
-    /// Whether more records have a null key than a few strays. A join drops them.
+    /// Whether more records have a null key than a few strays. They match nothing in a join.
     pub fn lacks_keys(&self) -> bool {
         const MIN_NULLS: u32 = 5;
         const ONE_IN: u32 = 50;

@@ -17,7 +17,7 @@
 //! - **`stuck`**: a committed offset did not move between two snapshots although records were waiting (`stuck`), or did not move for what
 //!   may be a harmless reason (`still-offset`). `inspect` also finds a group that waits for an `open-transaction`.
 //! - **`commits`**: a partition has a consumer and records, but no committed offset (`never-committed`), or the lag is exactly 1
-//!   nearly everywhere (`lag-of-one`).
+//!   nearly everywhere (`lag-of-one`), or retention has deleted records that the group had not read (`expired`).
 //! - **`producers`**: sampled records match several partitioners (`several-writers`) or one (`sampled-client`).
 //! - **`sampled-keys`**: a sample of the busiest partition shows a `hot-key`, `null-keys`, `empty-keys`, `few-keys`, `sticky-batches` of
 //!   records without a key, or no dominant key (`many-keys`, or `compacted-sample` if compaction may hide one).
@@ -171,6 +171,9 @@ pub struct Diagnosis {
     /// A Redis master that commands can be sent to.
     #[serde(skip)]
     pub(crate) live_master: Option<String>,
+    /// Whether the Redis cluster has keys outside database 0; `None` if that is unknown.
+    #[serde(skip)]
+    pub(crate) has_other_databases: Option<bool>,
     /// What is missing from the output or assumed about it.
     #[serde(skip)]
     pub(crate) caveats: Vec<Caveat>,
@@ -237,6 +240,10 @@ pub(crate) struct Sample {
     pub second_records: u64,
     /// The number of offsets from the first record to the last.
     pub span: Option<u64>,
+    /// The variance that the other keys' repeats give a partition's count, divided by its mean.
+    pub dispersion: f64,
+    /// The partition count of the one identified producer, if that is lower than the topic's.
+    pub earlier_count: Option<u32>,
     /// The client whose partitioner explains the keys, if one is certain.
     pub client: Option<String>,
 }
@@ -282,7 +289,13 @@ impl Case<'_> {
             Some(_) => spread::Keys::Present,
             None => spread::Keys::Unknown,
         };
-        (Spread::of(topic.load(), measure, keys), sample)
+        let is_chance = keys == spread::Keys::Present
+            && sample.as_ref().is_some_and(|sample| spread::is_chance(Stats::of(topic.load()), sample.dispersion));
+        let spread = match Spread::of(topic.load(), measure, keys) {
+            Spread::Hot(_) if is_chance => Spread::FewRecords,
+            spread => spread,
+        };
+        (spread, sample)
     }
 
     /// Whether the topics are known to be joined.
@@ -318,6 +331,7 @@ impl Diagnosis {
             group_type: group.map(|group| group.kind).unwrap_or_default(),
             consumer_library: group.and_then(|group| group.library),
             live_master: redis.masters.iter().map(|master| &master.address).find(|at| redis.is_reachable(at)).cloned(),
+            has_other_databases: redis.has_other_databases(),
             caveats: observations.caveats.clone(),
             inspection: Inspection::read(observed),
             findings,

@@ -64,6 +64,8 @@ pub enum Caveat {
     Note { note: Note, n: u64, m: u64 },
     /// Some offsets of this topic rose and others fell.
     NotComparable { topic: String },
+    /// This topic [is silent](Observations::is_silent).
+    SilentTopic { topic: String },
     /// These partitions of a topic have an unknown value.
     MissingValues { topic: String, partitions: Vec<usize> },
 }
@@ -109,6 +111,9 @@ impl<'a> Observations<'a> {
             .find(|(_, gaps)| !gaps.is_empty());
         out.caveats
             .extend(gaps.map(|(topic, partitions)| Caveat::MissingValues { topic: topic.name.clone(), partitions }));
+        let silent = out.topics.iter().filter(|topic| out.is_silent(topic));
+        let silent: Vec<_> = silent.map(|topic| Caveat::SilentTopic { topic: topic.name.clone() }).collect();
+        out.caveats.extend(silent);
         let stated = Some(u64::from(observed.interval)).filter(|seconds| *seconds > 0);
         out.interval = stated.or_else(|| out.topics.iter().find_map(ObservedTopic::interval));
         out
@@ -116,6 +121,16 @@ impl<'a> Observations<'a> {
 
     pub fn topic(&self, name: &str) -> Option<&ObservedTopic> {
         self.topics.iter().find(|topic| topic.name == name)
+    }
+
+    /// Whether a topic has neither commits nor traffic, although the group has commits elsewhere. A consumer that starts at the end of
+    /// the log has nothing to commit there.
+    pub fn is_silent(&self, topic: &ObservedTopic) -> bool {
+        let has_commits = |topic: &ObservedTopic| Stats::of(&topic.lag).count > 0;
+        !topic.uncommitted.is_empty()
+            && (0..topic.lag.len()).all(|partition| topic.traffic(partition) == Some(0))
+            && !has_commits(topic)
+            && self.topics.iter().any(has_commits)
     }
 
     pub fn has_note(&self, note: Note) -> bool {

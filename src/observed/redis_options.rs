@@ -55,6 +55,7 @@ impl RedisOptions {
         let switch = if self.is_tls { " --tls" } else { "" };
         text.replace("redis-cli -u redis://", &format!("redis-cli{tls}{database} -u {}", self.scheme()))
             .replace("redis-cli --cluster", &format!("redis-cli{switch}{tls} --cluster"))
+            .replace("valkey-cli --cluster", &format!("valkey-cli{switch}{tls} --cluster"))
     }
 }
 

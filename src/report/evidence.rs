@@ -150,6 +150,17 @@ pub struct Found {
     pub coverage: Coverage,
 }
 
+impl Found {
+    /// Whether the newest records include some that only an identified producer with a lower partition count explains.
+    #[cfg(feature = "say")]
+    pub(crate) fn has_stale_producer(&self) -> bool {
+        let Some(newest) = self.course.as_ref().and_then(|course| course.slices.last()) else { return false };
+        let count = self.identified_producers().map(|producer| producer.partitions).max();
+        let mut producers = self.identified_producers().zip(&newest.explained);
+        producers.any(|(producer, records)| Some(producer.partitions) < count && producer.to.is_none() && *records > 0)
+    }
+}
+
 /// A possible producer of observed records: a client, a key format and a partition count.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]

@@ -96,7 +96,11 @@ fn diagnose(scenario: &Scenario, producers_a: Option<&Found>) -> Diagnosis {
             return None;
         }
         let count = PartitionCount::new(topic.partitions?)?;
-        summarize_partition(&scenario.a, records_a, count, partition)
+        let earlier_count = match producers_a.map(|found| found.identified_producers().collect::<Vec<_>>()).as_deref() {
+            Some([only]) if only.partitions < count.get() => Some(only.partitions),
+            _ => None,
+        };
+        Some(Sample { earlier_count, ..summarize_partition(&scenario.a, records_a, count, partition)? })
     };
     let sampled_partitions: OnceCell<BTreeSet<u32>> = OnceCell::new();
     let is_fully_sampled = |topic: &ObservedTopic| {
@@ -165,7 +169,10 @@ fn summarize_partition(topic: &Topic, sampled: &Seen, count: PartitionCount, par
         .reduce(|[lowest, highest], [first, last]| [lowest.min(first), highest.max(last)]);
     let entries_in_all_partitions = sampled.len() as u64;
     let offsets_spanned = offset_range.map(|[first, last]| last.saturating_sub(first) + 1);
+    let others = || sampled.iter().filter(|entry| entry.key != most_frequent.key).map(|entry| f64::from(entry.records));
     Some(Sample {
+        dispersion: others().map(|records| records * records).sum::<f64>() / others().sum::<f64>().max(1.0),
+        earlier_count: None,
         all_keys: entries_in_all_partitions,
         second_records: second_most_records.into(),
         span: offsets_spanned,

@@ -134,7 +134,9 @@ pub(crate) fn answer(report: &Report, panel: Panel) -> Answer {
 /// The panel whose answer stands for this one's. What was observed outranks what was computed.
 pub(crate) fn answering(report: &Report, panel: Panel) -> Panel {
     let has_records = !report.evidence.judgement.topics.is_empty() && report.observations().is_none();
-    if has_records && (model(panel).yields_to_records)(report) { Panel::Producer } else { panel }
+    // Records with only null keys leave a panel nothing to route.
+    let yields = || (model(panel).yields_to_records)(report) || (model(panel).answer)(report) == Answer::NO_KEYS;
+    if has_records && yields() { Panel::Producer } else { panel }
 }
 
 /// A panel's answer if every assumed value is right.

@@ -165,7 +165,7 @@ fn hashes(voice: &Voice) -> String {
     let [hash_a, hash_b] = [a, b].map(|client| names::hash(client, &voice.words));
     if hash_a != hash_b {
         side_by_side(voice, hash_a, hash_b)
-    } else if reduction(a) == reduction(b) {
+    } else if reduction(a) == reduction(b) || resolve(a).zip(resolve(b)).is_some_and(|(a, b)| a.agrees(&b)) {
         hash_a
     } else {
         // "different sign handling": the clients turn the same hash into a partition differently.

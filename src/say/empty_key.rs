@@ -24,5 +24,6 @@ pub(super) fn fix(voice: &Voice) -> Option<SaidFix> {
 fn would_spread_null(voice: &Voice) -> Option<bool> {
     let topic = voice.report.settings.topic(voice.report.topic_with_hot_empty_key()?);
     let placement = resolve(&topic.client).map(|partitioner| partitioner.place(None, partitions(topic.partitions)));
-    Some(!matches!(placement, Some(Placement::At(_))))
+    // Goka's key is always a string.
+    Some(topic.client != "goka" && !matches!(placement, Some(Placement::At(_))))
 }

@@ -12,7 +12,7 @@ use crate::{
         sample::{Mixed, Shared},
         topic::Fault,
     },
-    observed::diagnose::FindingKind,
+    observed::diagnose::{FindingKind, Wording},
     report::{
         evidence::JudgedPair,
         panel::{self, producer},
@@ -39,6 +39,7 @@ pub(super) fn fault(voice: &Voice, fault: Fault, topic: TopicId) -> Sentence {
         Fault::SeveralProducers if sample.split == 0 => ("fact.several", "fact.split.why", 0),
         Fault::SplitKeys if sample.is_scattered => ("fact.split", "fact.scattered.why", sample.split),
         Fault::SeveralProducers | Fault::SplitKeys => ("fact.split", "fact.split.why", sample.split),
+        Fault::EarlierCount(count) if uses_old_count(voice, topic) => ("fact.earlier", "fact.earlier.current", count),
         Fault::EarlierCount(count) => ("fact.earlier", "fact.earlier.why", count),
     };
     let [a, b] = sample.mixed.and_then(|mixed| mixed.schemas).unwrap_or_default().map(|id| id.to_string());
@@ -53,6 +54,12 @@ pub(super) fn fault(voice: &Voice, fault: Fault, topic: TopicId) -> Sentence {
         b = b,
     ];
     Sentence::new(voice.plural_message(lead, &values, number), voice.message_with(rest, &values))
+}
+
+/// Whether two snapshots of offsets show that the producer still writes with a lower partition count. Only topic A's are diagnosed.
+pub(super) fn uses_old_count(voice: &Voice, topic: TopicId) -> bool {
+    let mut findings = voice.report.observed.iter().flat_map(|diagnosis| &diagnosis.findings);
+    topic == TopicId::A && findings.any(|finding| finding.wording == Some(Wording::OldCount))
 }
 
 /// That all keys are in one partition, where that need not be a fault.

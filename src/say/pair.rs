@@ -336,6 +336,7 @@ pub(super) fn advice(voice: &Voice) -> Option<String> {
         _ if has_different_ranges(voice) => "fix.ranges",
         // "A custom partitioner is not simulated. Make it hash the same bytes in the same way."
         _ if !both_are_simulated => "fix.custom",
+        _ if [&settings.a, &settings.b].iter().any(|topic| topic.client == "goka") => "fix.gokaHasher",
         // No setting makes the partitioners agree: "Compute the partition in the producer, or use another client."
         _ => "fix.byHand",
     };

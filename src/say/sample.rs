@@ -10,7 +10,7 @@ use crate::{
         evidence::{Coverage, Weighting},
         panel::producer,
     },
-    scenario::{Panel, Setting, TopicId},
+    scenario::{Panel, Setting},
 };
 
 /// A message about a topic's sample. All such messages share these placeholders:
@@ -53,17 +53,6 @@ const fn weighted_by(weighting: Weighting) -> Option<&'static str> {
     }
 }
 
-/// Whether a topic's partition count is only a lower bound: the user has not set it, and it is the highest sampled partition plus one.
-pub(super) fn is_lower_bound(voice: &Voice, topic: TopicId) -> bool {
-    let settings = &voice.report.settings;
-    let Some(coverage) = voice.report.coverage(topic) else { return false };
-    // The keys reveal the count if a partitioner reproduces their observed partitions at that count.
-    let is_inferred_from_keys = coverage.count.is_some();
-    let is_lowest_possible = coverage.least_count == settings.topic(topic).partitions;
-    let is_set_by_user = !settings.is_assumed(Setting::Partitions(topic).id());
-    !is_set_by_user && is_lowest_possible && !is_inferred_from_keys
-}
-
 /// A key with at least this share of a one-partition sample is named.
 const DOMINANT_SHARE: f64 = 0.5;
 
@@ -99,7 +88,7 @@ pub(super) fn caveats(voice: &Voice) -> Text {
             add("sample.capped");
             add("sample.unweighted");
         }
-        if is_lower_bound(voice, topic.id) {
+        if voice.report.count_is_lower_bound(topic.id) {
             // "The records show only that the partition count of {topic} is at least {m}. …"
             add("sample.leastCount");
         }

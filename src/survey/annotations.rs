@@ -4,6 +4,7 @@ use alloc::{format, rc::Rc, string::String, vec::Vec};
 
 use super::{Topic, tombstones::Tombstones};
 use crate::{
+    judge::join::{Cause, Join},
     observed::inspection::{Address, Annotation, AnnotationKind, Inspection, RATIO_SCALE},
     observed::redis_options::RedisOptions,
     report::label,
@@ -96,7 +97,10 @@ impl Topic {
     /// Why a join with another topic is broken; `None` unless it is.
     pub fn describe_broken_join(&self, other: &Self, words: &Words) -> Option<String> {
         let (join, _) = self.judge_join(other);
-        facts::reason(join).filter(|_| join.is_broken()).map(|id| words.text(id))
+        let reason = words.text(facts::reason(join).filter(|_| join.is_broken())?);
+        let bytes_differ = matches!(join, Join::Broken(Cause::Formats | Cause::Schemas | Cause::Case));
+        let example = bytes_differ.then(|| self.describe_keys(other, words)).flatten();
+        Some(example.into_iter().chain([reason]).collect::<Vec<_>>().join(" "))
     }
 
     /// Whether the topic retains misplaced records that a join of new records does not read.

@@ -242,3 +242,86 @@ fn a_timestamp_is_not_a_schema_header() {
     let of_cloud = |id: u64| [&[0, 0, 1, 0x86, 0xa1, 16][..], format!("user-{id:03}").as_bytes()].concat();
     assert_eq!(encoding(of_cloud), Encoding::Schema(vec![100_001]));
 }
+
+#[test]
+fn a_live_producer_with_an_old_count_is_restarted_and_not_copied() {
+    let advice = |count: fn(u64) -> u32| {
+        let topic = sampled(16, false, users(6000, count));
+        let verdict = Voice::new(&topic.producer, &Words::of(Lang::En)).verdict();
+        format!("{} {:?}", said(&topic), verdict.advice)
+    };
+    let live = advice(|age| if age % 3 == 0 { 12 } else { 16 });
+    assert!(live.contains("still uses 12 partitions, not 16") && live.contains("Restart"), "{live}");
+    let ended = advice(|age| if age > 3000 { 12 } else { 16 });
+    assert!(ended.contains("grew from 12 to 16") && ended.contains("copy the topic"), "{ended}");
+}
+
+/// A topic with a record a minute, whose key is a function of its age.
+fn keyed(is_stream: bool, key: impl Fn(u64) -> Vec<u8>) -> Topic {
+    let record = |age| {
+        let key = key(age);
+        let partition = (murmur2(&key) & 0x7fff_ffff) % 6;
+        (Some(key), partition, age * MINUTE, false)
+    };
+    sampled(6, is_stream, (0..900).map(record))
+}
+
+#[test]
+fn keys_with_other_bytes_are_shown_with_their_difference() {
+    type Key = fn(u64) -> Vec<u8>;
+    let (text, json): (Key, Key) = (|n| format!("u-{n}").into(), |n| format!(r#"{{"id":{n},"t":1}}"#).into());
+    let secret: Key = |n| format!("u:9f8e7d6c5b4a39281706f5e4d3c2b1a{n}").into();
+    let pairs: [(Key, Key, &str); 6] = [
+        (text, |n| format!("u-{n}\r").into(), r"‹u-0› in t, and ‹u-0\r› in t"),
+        (text, |n| format!("\"u-{n}\"").into(), r#"‹u-0› in t, and ‹"u-0"› in t"#),
+        (json, |n| format!(r#"{{"id": {n}, "t": 1}}"#).into(), r#"‹{"id":0,"t":1}› in t, and ‹{"id": 0, "t": 1}›"#),
+        (
+            |n| (n as i32 + 1).to_be_bytes().into(),
+            |n| (n + 1).to_be_bytes().into(),
+            "integer 1 in t, and the 8-byte long 1",
+        ),
+        (text, |n| format!("other-{n} ").into(), "For example, t has ‹u-"),
+        (secret, |n| format!("u:9f8e7d6c5b4a39281706f5e4d3c2b1a{n}\r").into(), r"‹u:9f8e…› in t, and ‹u:9f8e…\r›"),
+    ];
+    let words = Words::of(Lang::En);
+    for (one, other, expected) in pairs {
+        let [a, b] = [one, other].map(|key| keyed(true, key));
+        let reason = a.describe_broken_join(&b, &words).unwrap_or_default();
+        assert!(reason.contains(expected), "{expected}: {reason}");
+        assert!([&a, &b].iter().all(|topic| topic.describe_encoding(&words) != "binary"));
+        assert_eq!(Join::of(&b, &keyed(true, other), true).verdict, JoinVerdict::Aligned, "{expected}");
+    }
+}
+
+#[test]
+fn a_new_schema_id_is_named_beside_the_one_that_the_table_still_has() {
+    let framed = |id: u32, n: u64| [&[0][..], &id.to_be_bytes(), &[16], format!("user-{n:03}").as_bytes()].concat();
+    let stream = keyed(true, |age| framed(if age < 120 { 34 } else { 21 }, age));
+    let reason = stream.describe_broken_join(&keyed(false, |age| framed(21, age)), &Words::of(Lang::En)).unwrap();
+    assert!(reason.contains("schema id 34") && reason.contains("schema id 21"), "{reason}");
+    assert!(!said(&stream).contains("works"));
+    assert_eq!(Join::of(&stream, &keyed(false, |age| framed(34, age)), true).verdict, JoinVerdict::Aligned);
+}
+
+#[test]
+fn small_partitions_with_repeated_keys_are_hot_only_beyond_chance() {
+    let topic = |busiest: u64, quietest: u64| {
+        // Every key has three records, and all partitions but two have five keys.
+        let keys = (0..).map(|n| format!("k-{n}"));
+        let of_partition = |partition| {
+            let count = match partition {
+                7 => busiest / 3,
+                8 => quietest / 3,
+                _ => 5,
+            };
+            keys.clone().filter(move |key| java(key, 200) == partition).take(count as usize)
+        };
+        let records = (0..200).flat_map(of_partition).flat_map(|key| [1, 2, 3].map(|minutes| row(&key, 200, minutes)));
+        sampled(200, true, records)
+    };
+    for quietest in [3, 15] {
+        assert_eq!(said(&topic(36, quietest)), "");
+        let hot = said(&topic(150, quietest));
+        assert!(hot.contains("Partition 7 of t is hot"), "{hot}");
+    }
+}

@@ -1,6 +1,7 @@
 //! The program as people run it: what it prints, and how it ends.
 
 mod arguments;
+mod causes;
 mod cluster_output;
 mod commands;
 mod crossslot;

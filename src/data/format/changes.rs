@@ -5,7 +5,10 @@ use alloc::{string::String, vec::Vec};
 use super::{json::Json, nested::members, values::length};
 use crate::data::{
     model::{ChangeFormat, Code},
-    text::cells::{Cell, Cells, Empty},
+    text::{
+        cells::{Cell, Cells, Empty},
+        find,
+    },
 };
 
 /// Each row of a batch repeats at most this many of the event's other fields.
@@ -82,6 +85,15 @@ impl Changes {
             return read_batch(event, json, cells, row);
         }
         json.value(event, &mut self.parsed)?;
+        let is_placeholder = |(place, &fallback): (usize, &usize)| {
+            fallback != place
+                && self.parsed.get(place) == Cell::Missing
+                && matches!(self.parsed.get(fallback), Cell::Null | Cell::Text(b"" | b"0" | b"false"))
+        };
+        // With PostgreSQL's default replica identity, a delete has real values only in the primary key.
+        if self.fallbacks.iter().enumerate().any(is_placeholder) && find(event, "\"postgresql\"").is_some() {
+            return Ok(false);
+        }
         cells.clear();
         for (place, &fallback) in self.fallbacks.iter().enumerate() {
             match self.parsed.get(if self.parsed.get(place) == Cell::Missing { fallback } else { place }) {

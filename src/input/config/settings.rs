@@ -11,6 +11,7 @@ static NAME: Pattern = Pattern::new(
           | ([A-Za-z][\w.-]*(?:\[["']?[\w.-]+)?) ["'\]]* [\x20\t]* (?:=>|:=|=|:) [\x20\t]*"#,
 );
 static CALL: Pattern = Pattern::new(r"(\w*Partitioner)\(");
+static STRIMZI_CLASS: Pattern = Pattern::new(r#"\bclass: +["']?([\w.]+Connector)\b"#);
 static IDENTIFIER: Pattern = Pattern::new(r"([\w$][\w$.-]*)");
 /// No line without one of these sets or identifies anything that is read.
 static RELEVANT: Pattern = Pattern::new(
@@ -163,7 +164,8 @@ impl Settings {
 
     /// Whether they configure a sink connector. Its class need not say so, but only sinks and mirrors subscribe to topics.
     pub fn is_sink(&self) -> bool {
-        self.last("connector.class").map(str::to_ascii_lowercase).is_some_and(|class| {
+        let of_strimzi = || STRIMZI_CLASS.all(&self.text).next().map(|([class], _)| class);
+        self.last("connector.class").or_else(of_strimzi).map(str::to_ascii_lowercase).is_some_and(|class| {
             let is_source = ["source", "mirror", "debezium"].iter().any(|word| class.contains(word));
             class.contains("sink") || (!is_source && (self.has("topics") || self.has("topics.regex")))
         })
@@ -189,8 +191,11 @@ impl Settings {
         self.all(name).last()?.first()
     }
 
-    pub fn remove_unless_prefixed(&mut self, name: &str, word: &str) {
+    /// Returns whether it removed any.
+    pub fn remove_unless_prefixed(&mut self, name: &str, word: &str) -> bool {
+        let before = self.list.len();
         self.list.retain(|setting| !setting.is(name) || setting.name.contains(word));
+        self.list.len() < before
     }
 }
 

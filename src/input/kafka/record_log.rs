@@ -36,7 +36,7 @@ pub fn read(lines: &[&str]) -> Option<Rows> {
         };
         let [topic] = TOPIC.groups(line).unwrap_or_default();
         has_one_topic &= *first_topic.get_or_insert(topic) == topic;
-        if !matches!(key, "null" | "None" | "nil" | "<nil>") {
+        if !matches!(key, "null" | "None" | "nil" | "<nil>" | "<null>") {
             csv.extend(["\"", &key.replace('"', "\"\""), "\""]);
         }
         csv.extend([",", partition, ",", offset, ",", topic, "\n"]);

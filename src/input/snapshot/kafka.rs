@@ -47,7 +47,7 @@ pub struct Group {
 /// A consumer in a [`Group`].
 #[derive(Clone, Debug, Default)]
 pub struct Member {
-    /// The member id, which is not stored in the link.
+    /// The member id. The link of a watched group has the client id that it starts with.
     pub id: String,
     /// The assigned partitions, each with its topic.
     pub partitions: Vec<(String, usize)>,
@@ -72,6 +72,11 @@ pub(crate) fn watched_group_fields(topics: &[&Topic], group: &Group, commit_seco
     let mut header = describe(group, &members);
     if commit_seconds.is_some() {
         header.add_note_with(Note::CommitInterval, &[commit_seconds]);
+        for (number, member) in (1..).zip(&members) {
+            if let Some(name) = client_id(&member.id) {
+                header.push(Field::ClientId, name, &[Some(number)]);
+            }
+        }
     }
     fields(topics, &header, |source, topic, offsets| {
         let lag = |(end, committed): (&Option<u64>, &Option<u64>)| Some((*end)?.saturating_sub((*committed)?));
@@ -80,6 +85,14 @@ pub(crate) fn watched_group_fields(topics: &[&Topic], group: &Group, commit_seco
             source.push(Field::Owners, &topic.name, &owners(topic, &members));
         }
     })
+}
+
+/// The broker makes a member id of the client id, or of a static member's instance id, and a UUID.
+fn client_id(member: &str) -> Option<&str> {
+    const SUFFIX: usize = "-00000000-0000-0000-0000-000000000000".len();
+    let (name, uuid) = member.split_at_checked(member.len().checked_sub(SUFFIX)?)?;
+    let is_uuid = uuid.matches('-').count() == 5 && uuid.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit());
+    (is_uuid && !name.is_empty()).then_some(name)
 }
 
 /// One source for each reading, which starts as `header`.

@@ -17,9 +17,8 @@ use crate::{
         source::MAX_VALUE,
     },
     redis::{SLOTS, hashed_part, slot, topology},
+    text::secret,
 };
-
-mod secret;
 
 /// The slots that are kept of each master, as in the `CLUSTER SLOT-STATS` command that findings suggest.
 const MAX_SLOTS: usize = 20;
@@ -61,6 +60,8 @@ pub struct MasterLoad {
     pub max_bytes: Option<u64>,
     /// The keys that it has evicted since it started.
     pub evicted_keys: Option<u64>,
+    /// Whether it has keys outside database 0.
+    pub has_other_databases: Option<bool>,
 }
 
 /// The link fields of a cluster. `nodes` is the reply to `CLUSTER NODES`.
@@ -106,6 +107,11 @@ pub fn redis_load_fields(nodes: &str, masters: &[Master], loads: &[MasterLoad]) 
     // Unlike pasted text, the reply lists every node.
     if masters.iter().map(|master| master.slots).sum::<u64>() < SLOTS.into() {
         counts.add_note(Note::UncoveredSlots);
+    }
+    if loads.iter().any(|load| load.has_other_databases == Some(true)) {
+        counts.add_note(Note::SeveralDatabases);
+    } else if loads.iter().all(|load| load.has_other_databases == Some(false)) {
+        counts.add_note(Note::OneDatabase);
     }
     output.sources.push(counts);
     let context = Context { cluster: topology::read(nodes.as_bytes()).0, has_layout: true, ..Context::default() };

@@ -25,6 +25,7 @@ choice! {
         // Rule `commits`
         NeverCommitted = "never-committed",
         LagOfOne = "lag-of-one",
+        Expired = "expired",
         // Rule `producers`
         SeveralPartitioners = "several-writers",
         SampledClient = "sampled-client",
@@ -209,6 +210,18 @@ pub(crate) enum Wording {
     HotSlotInRecording,
     /// `even-slots` from `MONITOR`.
     EvenSlotsInRecording,
+    /// Current traffic misses the partitions beyond the count that the sampled keys fit.
+    OldCount,
+    /// The same for totals, which may be from before partitions were added.
+    OldCountSoFar,
+    /// Many keys are in one partition, and the others are empty.
+    Pinned,
+    /// The consumer commits its other partitions.
+    OwnedUnread,
+    /// The whole group has a short lag that neither grows nor shrinks.
+    SteadyDelay,
+    /// The masters' keys are in proportion to their memory limits.
+    EvenByCapacity,
 }
 
 choice! {

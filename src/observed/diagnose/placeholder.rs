@@ -27,6 +27,14 @@ pub(crate) enum Value {
     Rules(Vec<RuleKind>),
 }
 
+impl Value {
+    /// The first few items.
+    pub fn list(items: impl ExactSizeIterator<Item = String>) -> Self {
+        let more = (items.len() > MAX_LISTED).then(|| "…".into());
+        Self::Text(items.take(MAX_LISTED).chain(more).collect::<Vec<_>>().join(", "))
+    }
+}
+
 /// Values by placeholder name. If a name is set twice, the last value wins.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Placeholders(Vec<(&'static str, Value)>);
@@ -39,10 +47,8 @@ impl Placeholders {
 
     /// Sets the first few items, and their number as `n`.
     pub fn set_list(&mut self, name: &'static str, items: impl ExactSizeIterator<Item = String>) {
-        let count = items.len();
-        let items: Vec<_> = items.take(MAX_LISTED).chain((count > MAX_LISTED).then(|| "…".into())).collect();
-        self.set(COUNT, Value::Count(count as u64));
-        self.set(name, Value::Text(items.join(", ")));
+        self.set(COUNT, Value::Count(items.len() as u64));
+        self.set(name, Value::list(items));
     }
 
     #[cfg(feature = "say")]

@@ -19,6 +19,9 @@ const SLACK: u64 = 5;
 /// The seconds between commits that a healthy consumer may well be set to, whatever the default is.
 pub const RARE_COMMITS: u64 = 60;
 
+/// A lag of this multiple of another stands out.
+pub const OUTLIER: u64 = 10;
+
 /// A partition whose lag is known.
 #[derive(Clone, Copy)]
 pub struct Position<'a> {
@@ -121,6 +124,14 @@ impl<'a> Progress<'a> {
         self.positions.iter().chain(&self.blocked).any(|position| position.has_moved() == Some(true))
     }
 
+    /// The consumers whose offsets moved, in order.
+    pub fn committing(&self) -> Vec<u64> {
+        let moved = self.positions.iter().filter(|position| position.has_moved() == Some(true));
+        let mut consumers: Vec<_> = moved.filter_map(|position| position.consumer).collect();
+        consumers.order_by(Ord::cmp);
+        consumers
+    }
+
     /// Whether a lag is more than the records that are processed but not yet committed.
     pub fn is_backlog(&self, lag: u64, traffic: u64, commit_interval: u64) -> bool {
         let part = match self.interval {
@@ -137,20 +148,27 @@ impl<'a> Progress<'a> {
         })
     }
 
-    /// The positions whose offset did not move, although records were waiting and their consumer had no other backlog to drain.
+    /// The positions whose offset did not move, although records were waiting and their consumer had no comparable backlog to drain.
     ///
     /// A Java consumer returns all fetched records of one partition before it turns to the next.
     pub fn stalled(&self) -> Vec<Position<'a>> {
         let is_draining = |position: &&Position| position.has_moved() == Some(true) && self.has_backlog(position);
-        let mut busy: Vec<_> = self.positions.iter().filter(is_draining).map(|position| position.consumer).collect();
+        let backlog = |position: &Position| position.lag.max(position.change.unwrap_or_default().lag_before);
+        let mut busy: Vec<_> =
+            self.positions.iter().filter(is_draining).map(|one| (one.consumer, backlog(one))).collect();
         busy.order_by(Ord::cmp);
+        // A consumer that keeps restarting has small backlogs, which do not explain a much larger one.
+        let is_waiting_turn = |position: &Position| {
+            let largest = busy[..busy.partition_point(|(consumer, _)| *consumer <= position.consumer)].last();
+            largest.is_some_and(|(consumer, lag)| *consumer == position.consumer && *lag >= position.lag / OUTLIER)
+        };
         let any_moved = self.has_commits();
         let is_stalled = |position: &&Position| {
             // A few records may have arrived since the last commit.
             let was_waiting = |change: Change| change.lag_before > 0 || (any_moved && change.traffic >= MIN_BACKLOG);
             position.has_moved() == Some(false)
                 && position.change.is_some_and(was_waiting)
-                && busy.binary_search(&position.consumer).is_err()
+                && !is_waiting_turn(position)
         };
         self.positions.iter().filter(is_stalled).copied().collect()
     }
@@ -197,10 +215,17 @@ impl<'a> Reader<'a> {
 
     /// The part that is in the topic of the partition with the most lag, by partition.
     pub fn in_worst_topic(&self) -> Self {
-        let worst = self.0.iter().max_by_key(|position| position.lag).map(|position| &position.topic.name);
-        let mut positions: Vec<_> = self.0.iter().filter(|one| Some(&one.topic.name) == worst).copied().collect();
-        positions.order_by_key(|position| position.partition);
-        Self(positions)
+        self.by_topic().into_iter().next().unwrap_or_default()
+    }
+
+    /// The part in each topic, the one with the most lag in a partition first.
+    pub fn by_topic(&self) -> Vec<Self> {
+        let mut positions = self.0.clone();
+        positions.order_by_key(|position| (&position.topic.name, position.partition));
+        let topics = positions.chunk_by(|one, other| one.topic.name == other.topic.name);
+        let mut parts: Vec<_> = topics.map(|positions| Self(positions.into())).collect();
+        parts.order_by_key(|part| core::cmp::Reverse(part.0.iter().map(|position| position.lag).max()));
+        parts
     }
 
     /// A finding with `topic`, the partitions as `list`, their `consumers`, and their `lag` now and `before`.

@@ -13,6 +13,12 @@ pub(crate) enum Remark {
     HotPartitionCauses,
     OnePartitionCauses,
     PartitionZeroCauses,
+    /// The producer ignores keys, which rules out the usual causes.
+    CausesWithoutKeys,
+    EmptyCauses,
+    StarvedCauses,
+    /// The sample has too many keys for their number to be the cause.
+    CausesWithManyKeys,
     RegularStride,
     LagOfHotPartition,
     RoundRobin,
@@ -40,6 +46,10 @@ pub(crate) enum Remark {
     LateRecords,
     AllPartitionsLag,
     OtherPartitionsKeepUp,
+    OtherConsumersKeepUp,
+    OthersUndecided,
+    /// The finding explains why the group is behind.
+    GroupIsBehind,
     OneSnapshot,
     NoTrend,
     AssumedInterval,
@@ -77,6 +87,7 @@ pub(crate) enum Remark {
     OthersEvictLess,
     EvenEvictions,
     PastEvictions,
+    UnequalLimits,
     // Redis keys
     ShareOfTotal,
     ShareOfMaster,
@@ -86,4 +97,18 @@ pub(crate) enum Remark {
     LfuIsLogarithmic,
     LargestPerType,
     OneNodeOnly,
+}
+
+impl Remark {
+    /// Whether it lists causes that a producer which ignores keys rules out.
+    pub const fn blames_keys(self) -> bool {
+        matches!(
+            self,
+            Self::HotPartitionCauses
+                | Self::OnePartitionCauses
+                | Self::PartitionZeroCauses
+                | Self::EmptyCauses
+                | Self::StarvedCauses
+        )
+    }
 }

@@ -181,18 +181,60 @@ fn rank(finding: &Finding) -> Rank {
 
 /// Runs every rule. Returns the findings by [`Rank`], and the worst outcome of each rule that applies.
 pub(super) fn run(case: &Case) -> (Vec<Finding>, Vec<Check>) {
+    let outcomes_of = |rule: &Rule| -> Vec<_> {
+        (rule.check)(case).into_iter().map(|outcome| unread::qualify(case, rule.kind, outcome)).collect()
+    };
+    let mut by_rule: Vec<_> = RULES.iter().map(outcomes_of).collect();
+    lead_with_range_limit(case, &mut by_rule);
     let (mut findings, mut checks) = (Vec::new(), Vec::new());
-    for rule in &RULES {
-        let outcomes: Vec<_> =
-            (rule.check)(case).into_iter().map(|outcome| unread::qualify(case, rule.kind, outcome)).collect();
+    for (rule, outcomes) in RULES.iter().zip(by_rule) {
         checks.extend(outcomes.iter().map(Outcome::kind).min().map(|worst| Check::new(rule.kind, worst)));
         findings.extend(outcomes.into_iter().map(|outcome| outcome.into_finding(rule.panel)));
     }
+    lead_with_lost_records(&mut findings);
     merge_lag_of_one(&mut findings);
     clear_explained_batches(&mut findings);
     summarize(case, &checks, &mut findings);
     let order = crate::order::ascending(findings.iter().map(|finding| rank(finding) as u64));
     (order.into_iter().map(|index| core::mem::take(&mut findings[index as usize])).collect(), checks)
+}
+
+/// If the group is behind and its assignor can use no more consumers, that limit is the problem, and more consumers are no remedy.
+fn lead_with_range_limit(case: &Case, by_rule: &mut [Vec<Outcome>]) {
+    let is_limit =
+        |outcome: &Outcome| matches!(outcome, Outcome::Undecided(limit, _) if limit.kind() == FindingKind::RangeLimit);
+    if !by_rule.iter().flatten().any(is_limit) {
+        return;
+    }
+    let mut behind = None;
+    for outcome in by_rule.iter_mut().flatten() {
+        if let Outcome::Problem(finding, confidence) = outcome
+            && finding.kind() == FindingKind::GroupBehind
+            // No assignor splits a topic's only partition.
+            && !finding.steps.contains(&Step::AddPartitions)
+        {
+            finding.steps.retain(|step| *step != Step::Scale);
+            behind = Some(*confidence);
+        }
+    }
+    let Some(confidence) = behind else { return };
+    for outcome in by_rule.iter_mut().flatten().filter(|outcome| is_limit(outcome)) {
+        if let Outcome::Undecided(limit, step) = outcome {
+            let lag = case.observations.total_lag().unwrap_or(0);
+            let mut finding = core::mem::take(limit).remark(Remark::GroupIsBehind).count("lag", lag);
+            finding.steps.insert(0, step.clone());
+            // The assignor is often inferred.
+            let confidence = if confidence == Confidence::Certain { Confidence::Likely } else { confidence };
+            *outcome = Outcome::Problem(finding, confidence);
+        }
+    }
+}
+
+/// Lost records matter more than the stopped or slow consumer that lost them, and restarting it blindly loses more.
+fn lead_with_lost_records(findings: &mut [Finding]) {
+    if let Some(index) = findings.iter().position(|finding| finding.kind() == FindingKind::Expired) {
+        findings[..=index].rotate_right(1);
+    }
 }
 
 /// A lag of 1 would outrank and hide `range-limit`, which matters more, so it becomes a remark on that finding.

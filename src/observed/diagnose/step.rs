@@ -32,6 +32,12 @@ pub enum Step {
     Config,
     RoundRobin,
     ReuseProducer,
+    /// Make a producer notice the topic's partition count.
+    RefreshCount,
+    /// Let the partitioner choose the partition.
+    RemovePartition,
+    /// Find out why a consumer does not read partitions that it is assigned.
+    ReadAssigned,
     OneClient,
     Rekey,
     MoreKeys,
@@ -41,6 +47,8 @@ pub enum Step {
     Inspect,
     Commit,
     CommitNext,
+    /// Continue after records that retention has deleted.
+    Resume,
     Scale,
     DivideEvenly,
     SpeedUp,
@@ -103,6 +111,9 @@ impl Step {
             Self::Config => "config",
             Self::RoundRobin => "round-robin",
             Self::ReuseProducer => "reuse-producer",
+            Self::RefreshCount => "refresh-count",
+            Self::RemovePartition => "remove-partition",
+            Self::ReadAssigned => "read-assigned",
             Self::OneClient => "one-client",
             Self::Rekey => "rekey",
             Self::MoreKeys => "more-keys",
@@ -112,6 +123,7 @@ impl Step {
             Self::Inspect => "inspect",
             Self::Commit => "commit",
             Self::CommitNext => "commit-next",
+            Self::Resume => "resume",
             Self::Scale => "scale",
             Self::DivideEvenly => "divide-evenly",
             Self::SpeedUp => "speed-up",

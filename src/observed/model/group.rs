@@ -65,6 +65,8 @@ pub struct Group<'a> {
     pub is_complete: bool,
     pub is_rebalancing: bool,
     pub assignor: Option<&'a str>,
+    /// Pairs of a consumer's number, from 1, and its client id.
+    pub client_ids: Vec<(u64, &'a str)>,
 }
 
 impl<'a> Group<'a> {
@@ -94,6 +96,8 @@ impl<'a> Group<'a> {
                 topic.consumers.clear();
             }
         }
+        let client_ids = latest.all(Field::ClientId).into_iter();
+        group.client_ids = client_ids.filter_map(|fact| Some((fact.at(0)?, &*fact.name))).collect();
         group.count_partitions(topics, stated, is_whole);
         Some(group)
     }

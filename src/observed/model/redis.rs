@@ -225,6 +225,12 @@ impl<'a> Redis<'a> {
         out
     }
 
+    /// Whether there are keys outside database 0; `None` if that is unknown.
+    pub fn has_other_databases(&self) -> Option<bool> {
+        let has_several = self.has_note(Note::SeveralDatabases);
+        (has_several || self.has_note(Note::OneDatabase)).then_some(has_several)
+    }
+
     pub fn has_note(&self, note: Note) -> bool {
         self.notes.contains(&note)
     }

@@ -157,6 +157,8 @@ choice! {
         Address = "address",
         /// Name: the kind, topic and subject of an annotation by `inspect`, separated by spaces. Values: its numbers.
         Annotation = "inspect",
+        /// The name is a client id, and the value its consumer's number.
+        ClientId = "client-id",
     }
 }
 
@@ -246,6 +248,10 @@ choice! {
         UnknownRoles = "unknown-roles",
         /// The server replied CROSSSLOT to a command whose keys share a slot.
         CrossSlotReply = "refused",
+        /// Every master has keys only in database 0.
+        OneDatabase = "one-database",
+        /// A master has keys outside database 0, which only Valkey allows in a cluster.
+        SeveralDatabases = "databases",
     }
 }
 
@@ -257,7 +263,13 @@ impl Note {
     pub(crate) const fn is_caveat(self) -> bool {
         !matches!(
             self,
-            Self::Rebalancing | Self::UncoveredSlots | Self::Repaired | Self::UnknownRoles | Self::CrossSlotReply
+            Self::Rebalancing
+                | Self::UncoveredSlots
+                | Self::Repaired
+                | Self::UnknownRoles
+                | Self::CrossSlotReply
+                | Self::OneDatabase
+                | Self::SeveralDatabases
         )
     }
 }

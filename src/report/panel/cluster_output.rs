@@ -87,6 +87,8 @@ pub(crate) fn command(step: &Step, finding: &Finding, diagnosis: &Diagnosis) -> 
         (FindingKind::UnevenMemory | FindingKind::UnevenTraffic, ("address", Value::Text(address))) => Some(&**address),
         _ => None,
     });
+    // redis-cli migrates only database 0, and the server then deletes the slot's other keys.
+    let mover = if diagnosis.has_other_databases == Some(true) { "valkey-cli" } else { "redis-cli" };
     Some(match step {
         Step::Sample(partition) => sample(&topic, Some(&partition.to_string())),
         Step::SampleAll => sample(&topic, None),
@@ -131,11 +133,11 @@ pub(crate) fn command(step: &Step, finding: &Finding, diagnosis: &Diagnosis) -> 
         // Not `CLUSTER INFO`: this lists every master with its slots and keys.
         Step::ClusterInfo => format!("redis-cli --cluster check {live_master}"),
         Step::ClusterNodes => redis_cli(diagnosis.live_master.as_deref(), "CLUSTER NODES"),
-        Step::FixSlots => format!("redis-cli --cluster fix {live_master}"),
+        Step::FixSlots => format!("{mover} --cluster fix {live_master}"),
         Step::Rebalance => {
-            format!("redis-cli --cluster rebalance {live_master} --cluster-use-empty-masters --cluster-simulate")
+            format!("{mover} --cluster rebalance {live_master} --cluster-use-empty-masters --cluster-simulate")
         }
-        Step::Reshard => format!("redis-cli --cluster reshard {live_master}"),
+        Step::Reshard => format!("{mover} --cluster reshard {live_master}"),
         Step::SlotStats(address) => redis_cli(address.as_deref(), "CLUSTER SLOT-STATS ORDERBY key-count LIMIT 20"),
         Step::ScanTags(address) => {
             redis_cli(address.as_deref(), "--scan -i 0.01 | grep -o '{[^}]*}' | sort | uniq -c | sort -rn | head")
@@ -149,6 +151,9 @@ pub(crate) fn command(step: &Step, finding: &Finding, diagnosis: &Diagnosis) -> 
         // Advice only, with no command to run.
         Step::RoundRobin
         | Step::ReuseProducer
+        | Step::RefreshCount
+        | Step::RemovePartition
+        | Step::ReadAssigned
         | Step::OneClient
         | Step::Rekey
         | Step::MoreKeys
@@ -158,6 +163,7 @@ pub(crate) fn command(step: &Step, finding: &Finding, diagnosis: &Diagnosis) -> 
         | Step::Inspect
         | Step::Commit
         | Step::CommitNext
+        | Step::Resume
         | Step::Scale
         | Step::DivideEvenly
         | Step::SpeedUp

@@ -9,7 +9,7 @@ use crate::{
         is_computed,
         kind::{CheckKind, VerdictKind},
     },
-    scenario::{Join, Setting},
+    scenario::{Join, Setting, TopicId},
 };
 
 pub(super) const MODEL: PanelModel = PanelModel {
@@ -69,10 +69,12 @@ pub(crate) fn answer(report: &Report) -> MappingAnswer {
     }
 }
 
-/// Whether sampled records overrule the verdict or, without a join, are not where the settings put them.
+/// Whether sampled records overrule the verdict or, without a join, are not where the settings put them, or
+/// are all on the first of an unknown number of partitions.
 pub(super) fn yields_to_records(report: &Report) -> bool {
     let is_refuted = report.evidence.judgement.contradicts_settings || super::producer::fault(report).is_some();
-    report.verdict.is_overruled() || (answer(report) == MappingAnswer::Placed && is_refuted)
+    let is_all_on_first = report.settings.a.partitions == 1 && report.count_is_lower_bound(TopicId::A);
+    report.verdict.is_overruled() || (answer(report) == MappingAnswer::Placed && (is_refuted || is_all_on_first))
 }
 
 /// The settings of the compared topics. `need` is what their producers are needed for, if those decide whether a join works.

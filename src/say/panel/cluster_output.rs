@@ -95,7 +95,7 @@ fn headline_of(voice: &Voice, diagnosis: &Diagnosis, finding: &Finding) -> Text 
         let topic = labels::topic(voice, finding.topic.as_ref().unwrap_or(&diagnosis.topic));
         return voice.message_with("observed.hot-keys", &values![keys = key_names::brief(voice, &keys), topic = topic]);
     }
-    Template::of_finding(voice, diagnosis, finding).fill(findings::messages(finding).headline)
+    Template::of_finding(voice, diagnosis, finding).fill(&findings::messages(finding, &voice.words).headline)
 }
 
 /// The hot keys, if a sample of the whole topic shows more of them than the one in the finding's partition.
@@ -116,7 +116,12 @@ fn fixes(voice: &Voice) -> Vec<SaidFix> {
         let is_command = command.is_some();
         let [title, body, note] = salt_of_several_keys(voice, step, &finding).unwrap_or_else(|| {
             let body = command.unwrap_or_else(|| template.fill_optional(messages.instructions).plain());
-            [template.fill(messages.title).plain(), body, template.fill_optional(messages.note).plain()]
+            let notes = [steps::database_warning(step, diagnosis.has_other_databases), messages.note];
+            [
+                template.fill(messages.title).plain(),
+                body,
+                Text::join(notes.map(|id| template.fill_optional(id))).plain(),
+            ]
         });
         let fix = SaidFix::step(format!("observed-{}", step.id()), title, body, note);
         SaidFix { is_line: is_command, rank, ..fix }

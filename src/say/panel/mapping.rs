@@ -20,7 +20,7 @@ use crate::{
         legend::{Legend, Swatch},
         names, pair,
         preview::{Preview, Unit},
-        sample, topics,
+        topics,
     },
     scenario::{Setting, TopicId},
 };
@@ -125,7 +125,7 @@ fn single_topic(voice: &Voice) -> Sentence {
     let used_partitions = topic.partitions - load.a.empty_partitions();
     let values = values![n = load.a.keys, used = used_partitions, m = topic.partitions];
     let first_key_with_partition = keys.rows.iter().find(|row| row.key.is_some() && row.a.is_some());
-    let partition_count_is_unknown = sample::is_lower_bound(voice, TopicId::A);
+    let partition_count_is_unknown = voice.report.count_is_lower_bound(TopicId::A);
     let lead = if partition_count_is_unknown {
         // "The sample does not show the partition count."
         voice.message("single.unknownCount")

@@ -69,3 +69,15 @@ fn each_row_of_a_canal_batch_is_a_record() {
     assert_eq!(values(&events.join("\n"), "table"), "orders=3");
     assert_eq!(values(&batch, "data.id"), "1=1 2=1");
 }
+
+#[test]
+fn a_delete_from_postgresql_has_only_its_primary_key() {
+    let events = [
+        r#"{"before":null,"after":{"id":8,"shop":5},"source":{"connector":"postgresql"},"op":"c"}"#,
+        r#"{"before":{"id":7,"shop":0},"after":null,"source":{"connector":"postgresql"},"op":"d"}"#,
+    ]
+    .join("\n");
+    let count = |events: &str, key| values(events, key).split(' ').count();
+    assert_eq!([count(&events, "after.id"), count(&events, "after.shop")], [2, 1]);
+    assert_eq!(count(&events.replace("postgresql", "mysql"), "after.shop"), 2);
+}

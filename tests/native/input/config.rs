@@ -93,7 +93,7 @@ fn a_setting_means_what_its_library_makes_of_it() {
         (format!("{JAVA}\nsend(new ProducerRecord<>(\"o\", key(a, b), \"x, y\"));"), "client+java"),
         (
             r#"{"connector.class":"S3_SINK","partitioner.class":"DefaultPartitioner"}"#.into(),
-            "config;note+sink-connector;library",
+            "config;note+sink-connector+1;library",
         ),
         (
             "using Confluent.Kafka;\nc.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeSticky;"

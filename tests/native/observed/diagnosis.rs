@@ -12,7 +12,9 @@ use copartition::{
 use simulator::{HEALTHY, Incident, SICK};
 
 mod causes;
+mod facts;
 mod groups;
+mod live;
 mod simulator;
 mod unread;
 

@@ -103,7 +103,9 @@ fn both_languages_say_the_same_things_with_the_same_values() {
         if !name.starts_with("issue.") {
             assert_eq!(ours, theirs, "{name}");
         }
-        assert!(texts(&id[name]).iter().all(|text| !text.is_empty()), "{name}");
+        // `inspect` leaves out the notes that are only about pasting.
+        let is_empty = |entry: &Value| texts(entry).iter().any(|text| text.is_empty());
+        assert_eq!(is_empty(&id[name]), name.ends_with(".note@inspect") && is_empty(entry), "{name}");
     }
 }
 

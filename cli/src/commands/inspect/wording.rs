@@ -97,7 +97,7 @@ pub fn topics(topics: &[Topic], words: &Words) -> SaidTable {
             topic.offsets.name.clone(),
             words.count(topic.partitions() as u32),
             partitioner(topic, words),
-            encoding(&topic.sample.encoding, words),
+            topic.describe_encoding(words),
             words.ratio(topic.skew().filter(|_| topic.has_measurable_skew())),
             u32::try_from(topic.retained())
                 .map_or_else(|_| topic.retained().to_string(), |records| words.count(records)),
@@ -113,20 +113,6 @@ fn partitioner(topic: &Topic, words: &Words) -> String {
     let mut names: Vec<_> = topic.producers().iter().map(|producer| names::title(&producer.client, words)).collect();
     names.dedup();
     if names.is_empty() { words.text("cli.inspect.unknown") } else { names.join(", ") }
-}
-
-fn encoding(encoding: &Encoding, words: &Words) -> String {
-    match encoding {
-        Encoding::None => "–".into(),
-        Encoding::Text => words.text("cli.inspect.keys.text"),
-        Encoding::Json => "JSON".into(),
-        Encoding::Long => words.text("cli.inspect.keys.long"),
-        Encoding::Binary => words.text("cli.inspect.keys.binary"),
-        Encoding::Schema(ids) => {
-            let ids: Vec<_> = ids.iter().map(u32::to_string).collect();
-            words.with("cli.inspect.keys.schema", &[("ids", &ids.join(", "))], 1)
-        }
-    }
 }
 
 /// The headlines of a topic's problems, and its warnings.
@@ -188,7 +174,10 @@ pub fn method(topics: &[Topic], limit: u64, Cluster { group, has_policies, .. }:
         group.as_ref().filter(|group| group.members.is_none()).map(|_| "cli.inspect.noMembers"),
         (!has_policies).then_some("cli.inspect.noPolicy"),
     ];
-    let values =
-        [("n", &*words.count(records)), ("limit", &words.count(limit as u32)), ("seconds", &seconds.to_string())];
+    let values = [
+        ("n", &*words.count(records)),
+        ("limit", &words.count(limit as u32)),
+        ("period", &words.duration(seconds as f64)),
+    ];
     ids.into_iter().flatten().map(|id| words.with(id, &values, records)).collect::<Vec<_>>().join(" ")
 }

@@ -13,6 +13,10 @@ fn check(case: &Case) -> Vec<Outcome> {
     let Some(assignment) = case.assignment.as_ref().filter(|assignment| assignment.can_simulate) else {
         return Vec::new();
     };
+    let active = assignment.topics.iter().filter(|topic| !case.observations.is_silent(topic)).count();
+    if active < 2 && !case.is_joined() {
+        return Vec::new();
+    }
     let now = &assignment.now;
     let finding = Finding::new(FindingKind::PartitionsSplit).count("split", now.split).count("numbers", now.numbers);
     // No assignor can put two topics on a consumer that subscribes to one.

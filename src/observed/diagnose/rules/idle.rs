@@ -3,6 +3,7 @@
 //! - `idle-members`: Some consumers have no partition, and no consumer has several.
 //! - `idle-by-assignor`: Some consumers have no partition, while others have several. Range is blamed only if it gives that assignment.
 //! - `range-limit`: The output omits idle consumers, and range could use no more than are listed although there are more partitions.
+//!   It is the problem if the group is behind.
 
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 

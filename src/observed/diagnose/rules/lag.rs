@@ -15,7 +15,7 @@ use crate::observed::{
     Note,
     diagnose::{
         capacity,
-        progress::{Position, Progress, Reader, floor},
+        progress::{OUTLIER, Position, Progress, Reader, floor},
         spread::hot_from,
     },
     model::ObservedTopic,
@@ -25,7 +25,6 @@ use crate::order::OrderBy;
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Lag, panel: FindingPanel::Consumers, check };
 
-const OUTLIER: f64 = 10.0;
 const MAX_CHANCE: f64 = 0.01;
 /// Lags per partition, each with the part of the end offsets from which it is a backlog. As five seconds of traffic, they would
 /// need a topic that is both very busy and very young.
@@ -65,14 +64,15 @@ fn standing_out<'a>(mut readers: Vec<Reader<'a>>, topic: &ObservedTopic) -> Opti
         ways += libm::log((others + 1.0) / (index + 1) as f64);
         let ratio = (pair[0].lag() as f64 / pair[1].lag().max(1) as f64).min(part(&pair[0]) / part(&pair[1]));
         // Each of the others would have had to commit within the last 1 ÷ ratio of its interval.
-        if ratio >= OUTLIER && ways - others * libm::log(ratio) <= libm::log(MAX_CHANCE) {
+        if ratio >= OUTLIER as f64 && ways - others * libm::log(ratio) <= libm::log(MAX_CHANCE) {
             return Some(Reader::join(&readers[..=index]));
         }
     }
     None
 }
 
-fn outlier(case: &Case, positions: &[Position]) -> Option<Outcome> {
+/// The positions of one topic whose lag stands out.
+pub(super) fn high_lags<'a>(positions: &[Position<'a>]) -> Option<Reader<'a>> {
     let topic = positions.first()?.topic;
     let consumers = Reader::by_consumer(positions.iter().copied());
     let units = if consumers.len() > 1 {
@@ -82,8 +82,11 @@ fn outlier(case: &Case, positions: &[Position]) -> Option<Outcome> {
     };
     let lagging = standing_out(units, topic)?;
     let most = lagging.0.iter().map(|position| position.lag).max()?;
-    let high =
-        Reader(lagging.0.iter().filter(|one| one.lag >= floor(topic).min(most).max(most / 100)).copied().collect());
+    Some(Reader(lagging.0.iter().filter(|one| one.lag >= floor(topic).min(most).max(most / 100)).copied().collect()))
+}
+
+pub(super) fn outlier(case: &Case, positions: &[Position]) -> Option<Outcome> {
+    let (topic, high) = (positions.first()?.topic, high_lags(positions)?);
     let (load, limit) = (topic.load(), hot_from(topic.load()));
     let hot = Reader(high.0.iter().filter(|position| at(load, position.partition) >= Some(limit)).copied().collect());
     if hot.lag() * 2 > high.lag() {

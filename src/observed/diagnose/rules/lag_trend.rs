@@ -4,22 +4,22 @@
 //!
 //! - `slow-consumer`, `hot-lag`: Some consumers have a backlog that is not shrinking. On hot partitions it is `hot-lag`.
 //! - `uneven-share`: Exactly the consumers with an extra partition have a backlog, although they are no slower than the rest.
-//! - `group-behind`: Three quarters of the consumers have a backlog that is not shrinking.
+//! - `group-behind`: Three quarters of the consumers have a backlog that is not shrinking, and no partition stands out.
 //! - `catching-up`: Every backlog shrank by a tenth of the traffic or more. Partitions whose consumers are unknown count as one backlog
 //!   if their total shrank.
 //! - `lag-undecided`: The lag would be normal if the snapshots were only seconds apart.
-//! - `keeps-up`: No consumer has a backlog.
+//! - `keeps-up`: No consumer has a backlog. It is a risk if all have a steady one of up to two minutes of traffic.
 
-use alloc::{vec, vec::Vec};
+use alloc::{format, vec, vec::Vec};
 
 use super::{
-    Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value, Wording,
+    Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value, Wording, lag,
 };
 use crate::observed::{
     GroupType,
     diagnose::{
         capacity,
-        progress::{Change, MIN_BACKLOG, Progress, RARE_COMMITS, Reader},
+        progress::{Change, MIN_BACKLOG, Position, Progress, RARE_COMMITS, Reader},
         spread::{Spread, hot_from},
     },
     stats::{Stats, at},
@@ -30,6 +30,8 @@ pub(super) const RULE: Rule = Rule { kind: RuleKind::LagTrend, panel: FindingPan
 
 /// With snapshots a minute apart, commits move the lag by less than one in this many records of the traffic.
 const NOISE_ONE_IN: u64 = 10;
+/// A steady lag of up to this many seconds of traffic may be a delay by design.
+const MAX_DELAY: u64 = 120;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Trend {
@@ -63,6 +65,13 @@ fn has_shrunk(reader: &Reader) -> bool {
     reader.lag().saturating_add(traffic / NOISE_ONE_IN) < lag_before
 }
 
+/// Whether a reader processes as many records as arrive, a short time after they do.
+fn is_delayed(progress: &Progress, reader: &Reader) -> bool {
+    let (lag, Change { lag_before, traffic }) = (reader.lag(), reader.change());
+    let is_short = |interval: u64| lag.saturating_mul(interval) <= traffic.saturating_mul(MAX_DELAY);
+    lag.abs_diff(lag_before) <= traffic / NOISE_ONE_IN / 2 && progress.interval.is_some_and(is_short)
+}
+
 fn check(case: &Case) -> Vec<Outcome> {
     let progress = Progress::of(case.observations);
     // The stuck rule reports these consumers.
@@ -85,10 +94,25 @@ fn check(case: &Case) -> Vec<Outcome> {
         catching_up.push(&unowned);
     }
     let all = Reader::join(&readers);
-    let outcome = if !behind.is_empty() {
+    let undecided = Reader::join(unclear.iter().copied());
+    let outcome = if !behind.is_empty()
+        && stalled.is_empty()
+        && readers.iter().all(|one| is_delayed(&progress, one))
+        && behind.len() == readers.len()
+    {
+        let finding = totals(&all, FindingKind::KeepsUp).worded(Wording::SteadyDelay).step(Step::Again);
+        Outcome::Risk(finding.set("seconds", Value::Seconds(seconds_of(&progress, &all).unwrap_or(0.0))))
+    } else if !behind.is_empty() {
         let lagging = Reader::join(behind.iter().copied());
-        with_doubts(falls_behind(case, &readers, &behind), &progress, &lagging, &unowned)
-            .map(|finding| in_seconds(finding, &progress, &lagging.in_worst_topic()))
+        let group =
+            Lagging { readers: &readers, behind: &behind, undecided: &undecided, has_stalled: !stalled.is_empty() };
+        let is_behind = |part: &Reader| progress.is_backlog(part.lag(), part.change().traffic, part.commit_interval());
+        let topics = lagging.by_topic().into_iter().enumerate().filter(|(rank, part)| *rank == 0 || is_behind(part));
+        let outcomes = topics.map(|(_, part)| {
+            with_doubts(falls_behind(case, &group, &part), &progress, &lagging, &unowned)
+                .map(|finding| in_seconds(finding, &progress, &part))
+        });
+        return outcomes.collect();
     } else if !catching_up.is_empty() {
         // The group has caught up when its slowest consumer has.
         let intervals = catching_up.iter().map(|one| one.lag() as f64 / (one.change().lag_before - one.lag()) as f64);
@@ -103,6 +127,13 @@ fn check(case: &Case) -> Vec<Outcome> {
             finding.step(Step::Again)
         })
     } else if !unclear.is_empty() {
+        // The second snapshot refutes nothing, so what one alone shows still holds.
+        let is_undecided = |part: &&Reader| undecided.0.iter().any(|one| one.topic.name == part.0[0].topic.name);
+        let outliers: Vec<_> =
+            all.by_topic().iter().filter(is_undecided).filter_map(|part| lag::outlier(case, &part.0)).collect();
+        if !outliers.is_empty() {
+            return outliers;
+        }
         let finding = totals(&all, FindingKind::LagUndecided)
             .worded(Wording::LagUndecidedInTwoSnapshots)
             .count("commit", progress.commit_interval);
@@ -138,19 +169,34 @@ fn totals(all: &Reader, kind: FindingKind) -> Finding {
     Finding::new(kind).count("lag", all.lag()).count("before", change.lag_before).count("traffic", change.traffic)
 }
 
+/// A reader's lag in seconds of its traffic.
+fn seconds_of(progress: &Progress, reader: &Reader) -> Option<f64> {
+    let traffic = Some(reader.change().traffic).filter(|traffic| *traffic > 0)?;
+    Some(reader.lag() as f64 / traffic as f64 * progress.interval? as f64)
+}
+
 fn in_seconds(finding: Finding, progress: &Progress, reader: &Reader) -> Finding {
-    match (progress.interval, reader.change().traffic) {
-        (Some(interval), traffic @ 1..) => finding
-            .remark(Remark::LagInSeconds)
-            .set("seconds", Value::Seconds(reader.lag() as f64 / traffic as f64 * interval as f64)),
-        _ => finding,
+    match seconds_of(progress, reader) {
+        Some(seconds) => finding.remark(Remark::LagInSeconds).set("seconds", Value::Seconds(seconds)),
+        None => finding,
     }
 }
 
-fn falls_behind(case: &Case, readers: &[Reader], behind: &[&Reader]) -> Outcome {
-    let (all, lagging) = (Reader::join(readers), Reader::join(behind.iter().copied()));
+/// A group in which some readers fall behind.
+struct Lagging<'a> {
+    readers: &'a [Reader<'a>],
+    behind: &'a [&'a Reader<'a>],
+    /// The partitions whose trend is unclear.
+    undecided: &'a Reader<'a>,
+    /// Whether the stuck rule reports other partitions.
+    has_stalled: bool,
+}
+
+/// `part` has the positions of the lagging readers in one topic.
+fn falls_behind(case: &Case, group: &Lagging, part: &Reader) -> Outcome {
+    let Lagging { readers, behind, has_stalled, .. } = *group;
+    let all = Reader::join(readers);
     let confidence = if case.observations.interval.is_some() { Confidence::Certain } else { Confidence::Likely };
-    let part = lagging.in_worst_topic();
     let topic = part.0[0].topic;
     let total = Stats::of(&topic.lag).total;
     let trend =
@@ -170,50 +216,59 @@ fn falls_behind(case: &Case, readers: &[Reader], behind: &[&Reader]) -> Outcome 
     }
     if Stats::of(&topic.lag).count == 1 && topic.lag.len() > 1 {
         return Outcome::Problem(
-            part.finding(FindingKind::PartitionLag).remark(trend(&part)).step(Step::Describe),
+            part.finding(FindingKind::PartitionLag).remark(trend(part)).step(Step::Describe),
             confidence,
         );
     }
     let positions: Vec<_> = all.0.iter().filter(|position| position.topic.name == topic.name).copied().collect();
-    if let Some((finding, confidence)) = capacity::uneven_share(case, &positions, &part) {
-        return Outcome::Problem(finding.remark(trend(&part)), confidence);
+    if let Some((finding, confidence)) = capacity::uneven_share(case, &positions, part).filter(|_| !has_stalled) {
+        return Outcome::Problem(finding.remark(trend(part)), confidence);
     }
     let is_whole_group = behind.len() * 4 >= readers.len() * 3;
     if capacity::has_one_partition(case, topic) {
         let kind = if is_whole_group { FindingKind::GroupBehind } else { FindingKind::SlowConsumer };
-        return Outcome::Problem(capacity::on_only_partition(part.finding(kind).remark(trend(&part))), confidence);
+        return Outcome::Problem(capacity::on_only_partition(part.finding(kind).remark(trend(part))), confidence);
     }
-    if is_whole_group {
+    let high = lag::high_lags(&positions).filter(|_| is_whole_group);
+    if is_whole_group && high.is_none() {
         let group = case.observations.group.as_ref();
         let is_full = group.is_some_and(|group| {
             group.kind != GroupType::Share && (group.idle > Some(0) || Stats::of(&group.held).max == 1)
         });
-        let finding = part.finding(FindingKind::GroupBehind).count("total", total).remark(trend(&part));
+        let finding = part.finding(FindingKind::GroupBehind).count("total", total).remark(trend(part));
         return Outcome::Problem(finding.step(if is_full { Step::SpeedUp } else { Step::Scale }), confidence);
     }
     let mean = |reader: &Reader, count: usize| reader.change().traffic as f64 / count as f64;
-    let ratio = mean(&lagging, behind.len()) / mean(&all, readers.len()).max(1.0);
+    let ratio = mean(&Reader::join(behind.iter().copied()), behind.len()) / mean(&all, readers.len()).max(1.0);
     // The consumer's other partitions may be idle.
-    let part = Reader(part.0.iter().filter(|position| position.lag > 0).copied().collect());
-    let finding = part
-        .finding(FindingKind::SlowConsumer)
-        .worded(Wording::SlowConsumerInTwoSnapshots)
-        .count("total", total)
-        .set("ratio", Value::Ratio(ratio));
-    let finding =
-        finding.remark(trend(&part)).remark(if ratio >= UNEVEN { Remark::MoreTraffic } else { Remark::NormalLoad });
-    Outcome::Problem(finding.step(Step::Inspect), confidence)
+    let named = high.unwrap_or_else(|| Reader(part.0.iter().filter(|position| position.lag > 0).copied().collect()));
+    let finding = named.finding(FindingKind::SlowConsumer).count("total", total).set("ratio", Value::Ratio(ratio));
+    // An offset that did not move waits for its turn, or is stuck.
+    let is_moving = named.0.iter().max_by_key(|position| position.lag).and_then(Position::has_moved) == Some(true);
+    let finding = if is_moving { finding.worded(Wording::SlowConsumerInTwoSnapshots) } else { finding };
+    let finding = about_others(finding, group).remark(trend(&named));
+    let finding = finding.remark(if ratio >= UNEVEN { Remark::MoreTraffic } else { Remark::NormalLoad });
+    Outcome::Problem(finding.step(Step::Inspect), if is_moving { confidence } else { Confidence::Likely })
+}
+
+/// Says that the other consumers keep up only if that was seen.
+fn about_others(finding: Finding, Lagging { readers, behind, undecided, has_stalled }: &Lagging) -> Finding {
+    if undecided.0.is_empty() {
+        return finding.remark_if(behind.len() < readers.len() && !has_stalled, Remark::OtherConsumersKeepUp);
+    }
+    let names = undecided.0.iter().map(|position| format!("{}-{}", position.topic.name, position.partition));
+    let finding = finding.set("others", Value::list(names)).count("otherLag", undecided.lag());
+    finding.remark(Remark::OthersUndecided)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::RULE;
+    use super::{RULE, format};
 
     /// Each partition has its own consumer, and gets 6,000 records between the snapshots.
     fn lags(before: &str, after: &str, seconds: Option<u32>) -> alloc::string::String {
-        let [first, second] =
-            [0, seconds.unwrap_or(0)].map(|time| alloc::format!("source+group;time++{time};owner+t+1,2,3"));
-        RULE.on(&alloc::format!(
+        let [first, second] = [0, seconds.unwrap_or(0)].map(|time| format!("source+group;time++{time};owner+t+1,2,3"));
+        RULE.on(&format!(
             "{first};end+t+90000,90000,90000;lag+t+{before};{second};end+t+96000,96000,96000;lag+t+{after}"
         ))
     }
@@ -224,6 +279,13 @@ mod tests {
         assert_eq!(lags("10,20,5000", "490,300,9000", None), "problem slow-consumer");
         assert_eq!(lags("5000,5000,5000", "9000,8000,9000", None), "problem group-behind");
         assert_eq!(lags("9000,8000,9000", "5000,5000,20", None), "risk catching-up");
+    }
+
+    #[test]
+    fn a_short_steady_lag_keeps_pace() {
+        assert_eq!(lags("2000,2000,2000", "2010,1990,2000", Some(60)), "risk keeps-up");
+        assert_eq!(lags("2000,2000,2000", "2900,2900,2900", Some(60)), "problem group-behind");
+        assert_eq!(lags("80000,80000,80000", "80000,80000,80000", Some(60)), "problem group-behind");
     }
 
     #[test]

@@ -3,7 +3,8 @@
 //! - `hot-partition`: A partition has at least 1.5× the mean, and more than chance or sticky batches explain.
 //! - `one-partition`: One partition has at least 99.9% of the load.
 //! - `alternating`: Every second partition has at most 1% of the busiest.
-//! - `empty-partitions`, `starved-partitions`: Some partitions have no records, or at most a tenth of the mean.
+//! - `empty-partitions`, `starved-partitions`: Some partitions have no records, or at most a tenth of the mean. If the sampled keys
+//!   fit the count without them, the producer is named as the cause.
 //! - `added-later`: End offsets form two plateaus, the second at most two thirds of the first, and no sampled key explains that.
 //! - `uneven-batches`, `few-records`: Sticky batches of 250 records, or chance, would explain the differences. So do even
 //!   totals if some partitions were quiet between two snapshots.
@@ -13,7 +14,10 @@
 
 use alloc::{string::String, vec, vec::Vec};
 
-use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Wording};
+use super::{
+    Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Wording,
+    sampled_keys::FEW_KEYS,
+};
 use crate::{
     judge::balance::MILD,
     observed::{
@@ -28,6 +32,9 @@ use crate::{
 };
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Load, panel: FindingPanel::Load, check };
+
+/// Fewer records in one partition may come from as many producers.
+const MIN_TURNS: u64 = 20;
 
 fn check(case: &Case) -> Vec<Outcome> {
     case.observations.topics.iter().filter_map(|topic| check_topic(case, topic)).collect()
@@ -44,7 +51,18 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
     let finding = finding.stats(stats).unit(metric.unit()).count("m", stats.count).count("all", values.len() as u64);
     let client = case.observations.config.as_ref().and_then(|config| config.client).map(String::from);
     let client = client.or_else(|| (case.context.client)(topic));
-    let spread = case.spread(topic).0;
+    let rule = client.as_deref().and_then(resolve).map(|client| client.rule);
+    let (spread, sample) = case.spread(topic);
+    let takes_turns = matches!(rule, Some(partitioner::Rule::IgnoresKey(Placement::RoundRobin)));
+    let spread = match spread {
+        // Round robin fills no batch first.
+        Spread::FewRecords | Spread::Batches if takes_turns && stats.max == stats.total && stats.total >= MIN_TURNS => {
+            Spread::OnePartition
+        }
+        spread => spread,
+    };
+    let ignores_keys = matches!(rule, Some(partitioner::Rule::IgnoresKey(_)));
+    let earlier = sample.as_ref().and_then(|sample| sample.earlier_count).map(|count| count as usize);
     let is_gapped = stats.count < values.len() as u64 && spread != Spread::Partial;
     let outcome = match spread {
         Spread::Single => {
@@ -68,12 +86,15 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
             finding.with_kind(FindingKind::UnevenBatches).suspected(),
             Step::Sample(stats.top as u32),
         ),
+        Spread::Starved(unused) if earlier.is_some_and(|count| unused.iter().copied().eq(count..values.len())) => {
+            old_count(&finding, &unused, metric == Metric::Recent)
+        }
         Spread::OnePartition | Spread::Starved(_) if was_quiet(case, topic) => {
             let quiet = indexes(values.len(), &|index| values[index] == Some(0));
             let finding = finding.with_kind(FindingKind::UnevenBatches).worded(Wording::QuietWithEvenTotals);
             Outcome::Undecided(finding.numbers("list", &quiet).suspected(), Step::Sample(stats.top as u32))
         }
-        Spread::OnePartition => one_partition(&finding, stats, client.as_deref()),
+        Spread::OnePartition => one_partition(&finding, stats, takes_turns),
         Spread::Alternating(parity) => {
             let finding = finding
                 .with_kind(FindingKind::Alternating)
@@ -98,11 +119,20 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
             let has_records = partitions.iter().any(|index| at(&topic.records, *index) > values[*index]);
             let finding =
                 if metric == Metric::Recent && has_records { finding.worded(Wording::Quiet) } else { finding };
-            Outcome::Problem(finding.step(Step::SampleAll), Confidence::Certain)
+            let has_many_keys = sample.as_ref().is_some_and(|sample| sample.all_keys > FEW_KEYS * stats.count);
+            let causes = match most {
+                _ if has_many_keys => Remark::CausesWithManyKeys,
+                0 => Remark::EmptyCauses,
+                _ => Remark::StarvedCauses,
+            };
+            Outcome::Problem(finding.remark(causes).step(Step::SampleAll), Confidence::Certain)
         }
         Spread::Even => Outcome::Clear(even(&finding, topic)),
     };
-    Some(outcome.map(|finding| {
+    Some(outcome.map(|mut finding| {
+        for remark in finding.remarks.iter_mut().filter(|remark| ignores_keys && remark.blames_keys()) {
+            *remark = Remark::CausesWithoutKeys;
+        }
         finding
             .remark_if(is_gapped, Remark::ListedPartitionsOnly)
             .remark_if(metric != Metric::Recent && !topic.recent.is_empty(), Remark::LittleRecentTraffic)
@@ -119,10 +149,21 @@ fn was_quiet(case: &Case, topic: &ObservedTopic) -> bool {
         && Spread::of(&topic.records, Measure::Records, Keys::Unknown) == Spread::Even
 }
 
-fn one_partition(finding: &Finding, stats: Stats, client: Option<&str>) -> Outcome {
+/// `unused` are the partitions beyond the count that the sampled keys fit.
+fn old_count(finding: &Finding, unused: &[usize], is_current: bool) -> Outcome {
+    let finding = finding.with_kind(FindingKind::EmptyPartitions).numbers("list", unused);
+    let finding = finding.count("earlier", unused[0] as u64);
+    if is_current {
+        Outcome::Problem(finding.worded(Wording::OldCount).step(Step::RefreshCount), Confidence::Certain)
+    } else {
+        let finding = finding.worded(Wording::OldCountSoFar).steps([Step::Snapshot, Step::RefreshCount]);
+        Outcome::Problem(finding, Confidence::Certain)
+    }
+}
+
+fn one_partition(finding: &Finding, stats: Stats, takes_turns: bool) -> Outcome {
     let finding = finding.with_kind(FindingKind::OnePartition);
-    let rule = client.and_then(resolve).map(|client| client.rule);
-    if stats.top == 0 && matches!(rule, Some(partitioner::Rule::IgnoresKey(Placement::RoundRobin))) {
+    if stats.top == 0 && takes_turns {
         return Outcome::Problem(
             finding.remark(Remark::RoundRobinRestarts).step(Step::ReuseProducer),
             Confidence::Likely,

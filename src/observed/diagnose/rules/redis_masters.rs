@@ -5,7 +5,7 @@
 //! - `uneven-memory`, `uneven-traffic`: A master has 1.25× the mean, and 10 MB or 100 commands per second above it.
 //! - `full-master`: A master uses 90% of its `maxmemory` and has evicted keys while others have room or evict far less, or it uses 98% and
 //!   evicts nothing. A cache whose masters all evict alike is no problem.
-//! - `even-masters`: No master has 1.25× the mean number of keys.
+//! - `even-masters`: No master has 1.25× the mean number of keys, or its share by `maxmemory`.
 //! - `layout`: The output has too few keys or masters to judge their balance, or the cluster's state comes first.
 
 use alloc::{vec, vec::Vec};
@@ -14,7 +14,7 @@ use super::{
     Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, RowKind, Rule, RuleKind, Step, Style, View,
     Wording,
 };
-use crate::judge::balance::{Balance, HOT, Subject, balance};
+use crate::judge::balance::{Balance, HOT, Subject, UNEVEN, balance};
 use crate::observed::{
     Note, Unit,
     diagnose::{ObservedMaster, rules::cluster_state::is_settled},
@@ -62,7 +62,12 @@ fn check(case: &Case) -> Vec<Outcome> {
     let subject = Subject::Masters { mean_keys: by_keys.mean() };
     let of_keys = balance(stats.into(), subject);
     let (is_uneven, is_settled) = (of_keys == Balance::Uneven, is_settled(case) && !redis.has_note(Note::MasterLimit));
-    let outcome = if is_uneven && by_slots.count < masters.len() as u64 {
+    let has_unequal_limits = loads.iter().all(|load| load.max_bytes.is_some())
+        && loads.windows(2).any(|pair| pair[0].max_bytes != pair[1].max_bytes);
+    let fits_limits = |values: &[Option<u64>]| has_unequal_limits && is_in_proportion(values, &loads);
+    let outcome = if is_uneven && is_settled && by_keys.total > 0 && fits_limits(&keys) {
+        Outcome::Clear(finding.worded(Wording::EvenByCapacity))
+    } else if is_uneven && by_slots.count < masters.len() as u64 {
         Outcome::Problem(finding.with_kind(FindingKind::UnevenKeys).step(Step::ClusterInfo), Confidence::Certain)
     } else if is_uneven && stats.skew() >= slot_skew * EXPLAINED {
         let address = Some(top.address.clone()).filter(|address| redis.is_reachable(address));
@@ -74,7 +79,8 @@ fn check(case: &Case) -> Vec<Outcome> {
         };
         Outcome::Problem(finding.with_kind(FindingKind::UnevenMasters).steps(steps), Confidence::Likely)
     } else if is_uneven && is_settled {
-        Outcome::Problem(finding.with_kind(FindingKind::UnevenSlots).step(Step::Rebalance), Confidence::Certain)
+        let finding = finding.with_kind(FindingKind::UnevenSlots).remark_if(has_unequal_limits, Remark::UnequalLimits);
+        Outcome::Problem(finding.step(Step::Rebalance), Confidence::Certain)
     } else if !is_settled || by_keys.total == 0 || masters.len() == 1 || of_keys != Balance::Even {
         Outcome::Undecided(for_nodes(finding.with_kind(FindingKind::Layout), Wording::ListedNodes), Step::ClusterInfo)
     } else if is_measured {
@@ -95,6 +101,7 @@ fn check(case: &Case) -> Vec<Outcome> {
         let stats = Stats::of(&values);
         let is_hot = stats.count == masters.len() as u64
             && stats.max as f64 - stats.mean() >= min_excess
+            && !(kind == FindingKind::UnevenMemory && fits_limits(&values))
             && balance(stats.into(), subject) == Balance::Uneven;
         view.values(unit.clone(), if is_hot { Style::BarsHotFrom(stats.max) } else { Style::TableOnly }, &values);
         if is_hot {
@@ -107,6 +114,14 @@ fn check(case: &Case) -> Vec<Outcome> {
     }
     view.values(Unit::Slots, Style::Bars, &slots);
     outcomes.into_iter().map(|outcome| outcome.map(|finding| finding.view(view.clone()))).collect()
+}
+
+/// Whether no master has much more than the share that its memory limit gives it.
+fn is_in_proportion(values: &[Option<u64>], loads: &[Load]) -> bool {
+    let limits: Vec<_> = loads.iter().map(|load| load.max_bytes).collect();
+    let per_byte = Stats::of(values).total as f64 / Stats::of(&limits).total as f64;
+    let fits = |(value, limit): (u64, u64)| (value as f64) < UNEVEN * per_byte * limit as f64;
+    values.iter().zip(limits).all(|(value, limit)| value.zip(limit).is_some_and(fits))
 }
 
 /// Whether a master has a memory limit, and uses this percentage of it.

@@ -3,24 +3,26 @@
 //! - `hot-key`, `null-keys`, `empty-keys`: One key, the null key or the empty key accounts for half of what the busiest partition has
 //!   above the mean.
 //! - `few-keys`: The busiest partition has at most 10 keys, and none is busier than the keys elsewhere.
-//! - `many-keys`: No key stands out in a hot partition.
+//! - `many-keys`: No key stands out in a hot partition. If it has everything, and no hash would put its keys there, the producer sets it.
 //! - `compacted-sample`: No key stands out, but compaction may have removed the hot key's records.
 //! - `sticky-batches`: The records have no key, and the differences are within a few batches.
 
 use alloc::vec::Vec;
 
-use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value};
-use crate::judge::balance::HOT;
+use super::{
+    Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value, Wording,
+};
+use crate::judge::{balance::HOT, topic::MIN_ODDS};
 use crate::observed::{
     diagnose::{Sample, spread::Spread},
-    model::ObservedTopic,
+    model::{Metric, ObservedTopic},
     stats::Stats,
 };
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::SampledKeys, panel: FindingPanel::Load, check };
 
 /// With more keys in a partition, hashing evens them out.
-const FEW_KEYS: u64 = 10;
+pub(super) const FEW_KEYS: u64 = 10;
 /// Transaction markers take up to half of the offsets. Fewer records than one in this many are compaction.
 const COMPACTED_ONE_IN: u64 = 3;
 
@@ -29,11 +31,24 @@ fn check(case: &Case) -> Vec<Outcome> {
         (Spread::Batches | Spread::FewRecords, Some(Sample { key: None, .. })) => Some(Outcome::Clear(
             Finding::new(FindingKind::StickyBatches).about(&topic.name).stats(Stats::of(topic.load())),
         )),
+        (Spread::OnePartition, Some(sample)) if is_pinned(topic, &sample) => Some(pinned(topic, &sample)),
         (Spread::Hot(_) | Spread::OnePartition, Some(sample)) => Some(explain(topic, &sample)),
         (Spread::Starved(_), Some(sample)) if has_few_keys(topic, &sample) => Some(explain(topic, &sample)),
         _ => None,
     });
     outcomes.collect()
+}
+
+/// Whether too many keys share a partition for a hash to have put them there.
+fn is_pinned(topic: &ObservedTopic, sample: &Sample) -> bool {
+    sample.client.is_none() && (topic.load().len() as u64).saturating_pow(sample.keys as u32) > MIN_ODDS
+}
+
+fn pinned(topic: &ObservedTopic, sample: &Sample) -> Outcome {
+    let stats = Stats::of(topic.load());
+    let finding = Finding::new(FindingKind::ManyKeys).worded(Wording::Pinned).about(&topic.name).stats(stats);
+    let finding = finding.count("keys", sample.keys).count("m", topic.load().len() as u64);
+    Outcome::Problem(finding.step(Step::RemovePartition), Confidence::Certain)
 }
 
 fn has_few_keys(topic: &ObservedTopic, sample: &Sample) -> bool {
@@ -57,13 +72,16 @@ fn explain(topic: &ObservedTopic, sample: &Sample) -> Outcome {
         .set("client", Value::Clients(Vec::from_iter(sample.client.clone())));
     let is_cause = sample.explains_excess(topic);
     let is_compacted = topic.is_compacted || sample.span > Some(COMPACTED_ONE_IN * sample.records);
+    // As sure as the skew itself, which end offsets may have from the past.
+    let is_current = topic.metric() == Metric::Recent || !topic.is_lifetime || stats.max == stats.total;
+    let confidence = if is_current { Confidence::Certain } else { Confidence::Likely };
     match &sample.key {
         _ if is_compacted && (!is_cause || sample.key_records == 1) => Outcome::Problem(
             finding.with_kind(FindingKind::CompactedSample).step(Step::SampleLive(stats.top as u32)),
             Confidence::Likely,
         ),
         Some(_) if sample.is_key_empty && is_cause => {
-            Outcome::Problem(finding.with_kind(FindingKind::EmptyKeys).step(Step::SendNull), Confidence::Likely)
+            Outcome::Problem(finding.with_kind(FindingKind::EmptyKeys).step(Step::SendNull), confidence)
         }
         Some(_) if has_few_keys(topic, sample) => Outcome::Problem(
             finding.with_kind(FindingKind::FewKeys).count("n", sample.all_keys).step(Step::MoreKeys),
@@ -75,11 +93,9 @@ fn explain(topic: &ObservedTopic, sample: &Sample) -> Outcome {
                 .key("key", key)
                 .remark_if(sample.client.is_none(), Remark::NoMatchingClient);
             let steps = [Step::Rekey, Step::Salt].into_iter().chain(sample.client.is_none().then_some(Step::SampleAll));
-            Outcome::Problem(finding.steps(steps), Confidence::Likely)
+            Outcome::Problem(finding.steps(steps), confidence)
         }
-        None if is_cause => {
-            Outcome::Problem(finding.with_kind(FindingKind::NullKeys).step(Step::SetKey), Confidence::Likely)
-        }
+        None if is_cause => Outcome::Problem(finding.with_kind(FindingKind::NullKeys).step(Step::SetKey), confidence),
         _ => Outcome::Problem(finding.step(Step::SampleAll), Confidence::Possible),
     }
 }

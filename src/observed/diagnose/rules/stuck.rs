@@ -1,7 +1,7 @@
 //! Whether committed offsets move between two snapshots.
 //!
-//! - `stuck`: Records were waiting, the offset did not move, and its consumer was not draining another backlog. Any lag counts. It is
-//!   certain only if that consumer commits other partitions, and `inspect` found no open transaction.
+//! - `stuck`: Records were waiting, the offset did not move, and its consumer was not draining a backlog of a tenth
+//!   of its size. Any lag counts. It is certain only if that consumer commits other partitions, and `inspect` found no open transaction.
 //! - `still-offset`: An offset did not move, but the lag is 1, or the snapshots are within one commit interval. For a consumer that was
 //!   not seen to commit, that is a minute, unless the lag is more than a minute of traffic.
 //! - `open-transaction`: The committed offset is the last stable offset, which only `inspect` reads, and is before the end. It is a risk
@@ -10,22 +10,17 @@
 use alloc::vec::Vec;
 
 use super::{Case, Confidence, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step};
-use crate::{
-    observed::diagnose::progress::{Position, Progress, RARE_COMMITS, Reader},
-    order::OrderBy,
-};
+use crate::observed::diagnose::progress::{Position, Progress, RARE_COMMITS, Reader};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Stuck, panel: FindingPanel::Consumers, check };
 
 fn check(case: &Case) -> Vec<Outcome> {
     let progress = Progress::of(case.observations);
-    [still_offsets(&progress), open_transaction(&progress)].into_iter().flatten().collect()
+    still_offsets(&progress).into_iter().chain(open_transaction(&progress)).collect()
 }
 
-fn still_offsets(progress: &Progress) -> Option<Outcome> {
-    let moved = progress.positions.iter().filter(|position| position.has_moved() == Some(true));
-    let mut committing: Vec<_> = moved.filter_map(|position| position.consumer).collect();
-    committing.order_by(Ord::cmp);
+fn still_offsets(progress: &Progress) -> Vec<Outcome> {
+    let committing = progress.committing();
     // Each consumer has its own commit interval, so the commits of the others prove nothing.
     let commits = |position: &Position| position.consumer.is_some_and(|one| committing.binary_search(&one).is_ok());
     let allowed = |position: &Position| {
@@ -41,14 +36,18 @@ fn still_offsets(progress: &Progress) -> Option<Outcome> {
         |position: &Position| position.lag != 1 && progress.interval.is_none_or(|seconds| seconds > allowed(position));
     let (stalled, still): (Vec<_>, Vec<_>) = progress.stalled().into_iter().partition(is_overdue);
     if stalled.is_empty() {
-        let commit = still.iter().map(allowed).max()?;
-        let finding = Reader(still).finding(FindingKind::StillOffset).count("commit", commit);
-        return Some(Outcome::Undecided(finding.suspected(), Step::Again));
+        let Some(commit) = still.iter().map(allowed).max() else { return Vec::new() };
+        let finding = |part: &Reader| part.finding(FindingKind::StillOffset).count("commit", commit).suspected();
+        return Reader(still).by_topic().iter().map(|part| Outcome::Undecided(finding(part), Step::Again)).collect();
     }
-    let stalled = Reader(stalled);
-    let named = stalled.in_worst_topic().0;
+    Reader(stalled).by_topic().iter().map(|part| stuck(progress, part, part.0.iter().any(commits))).collect()
+}
+
+/// `commits_elsewhere` is whether a consumer of the `stalled` partitions committed others.
+fn stuck(progress: &Progress, stalled: &Reader, commits_elsewhere: bool) -> Outcome {
+    let named = &stalled.0;
     let was_waiting = named.iter().any(|position| position.change.is_some_and(|change| change.lag_before > 0));
-    let may_commit_rarely = !named.iter().any(commits);
+    let may_commit_rarely = !commits_elsewhere;
     let may_be_transaction = named.iter().all(|position| position.is_at_transaction().is_none());
     let may_be_empty = !progress.has_commits() && stalled.0.iter().all(|position| position.consumer.is_none());
     let finding = stalled
@@ -61,7 +60,7 @@ fn still_offsets(progress: &Progress) -> Option<Outcome> {
         .step(Step::Inspect)
         .steps(may_commit_rarely.then_some(Step::Again));
     let is_certain = was_waiting && !may_commit_rarely && !may_be_transaction;
-    Some(Outcome::Problem(finding, if is_certain { Confidence::Certain } else { Confidence::Likely }))
+    Outcome::Problem(finding, if is_certain { Confidence::Certain } else { Confidence::Likely })
 }
 
 fn open_transaction(progress: &Progress) -> Option<Outcome> {
@@ -89,6 +88,11 @@ mod tests {
     #[test]
     fn a_consumer_that_drains_another_partition_is_not_stuck() {
         assert_eq!(RULE.on(&snapshots([("9000,9000", "8000,8000"), ("9500,9500", "8500,600")])), "");
+    }
+
+    #[test]
+    fn a_small_backlog_from_restarts_does_not_excuse_a_large_one() {
+        assert_eq!(RULE.on(&snapshots([("90000,90000", "80000,900"), ("90500,90500", "80500,600")])), "problem stuck");
     }
 
     #[test]

@@ -25,10 +25,15 @@ pub(super) fn text(voice: &Voice, diagnosis: &Diagnosis, caveat: &Caveat) -> Opt
         Caveat::Note { note, n, m } => {
             placeholders.set("n", Value::Count(*n));
             placeholders.set("m", Value::Count(*m));
-            (note_message(*note)?, &diagnosis.topic)
+            let has_file_partitioner = *note == Note::SinkConnector && *n > 0;
+            (
+                if has_file_partitioner { "observed.caveat.sink-partitioner" } else { note_message(*note)? },
+                &diagnosis.topic,
+            )
         }
         // "Some offsets of {topic} rose and others fell between the snapshots, so only the last is used."
         Caveat::NotComparable { topic } => ("observed.caveat.not-comparable", topic),
+        Caveat::SilentTopic { topic } => ("observed.caveat.silent", topic),
         Caveat::MissingValues { topic, partitions } => {
             placeholders.set_list("list", partitions.iter().map(ToString::to_string));
             // "Values for partitions {list} of {topic} are missing: they count as unknown, not zero."
@@ -78,7 +83,13 @@ const fn note_message(note: Note) -> Option<&'static str> {
         Note::ValuesDropped => "observed.caveat.values-dropped",
         Note::OneNode => "observed.caveat.one-node",
         // These are evidence for a finding instead. Keep this list the same as that in `Note::is_caveat`.
-        Note::Rebalancing | Note::UncoveredSlots | Note::Repaired | Note::UnknownRoles | Note::CrossSlotReply => {
+        Note::Rebalancing
+        | Note::UncoveredSlots
+        | Note::Repaired
+        | Note::UnknownRoles
+        | Note::CrossSlotReply
+        | Note::OneDatabase
+        | Note::SeveralDatabases => {
             return None;
         }
     })

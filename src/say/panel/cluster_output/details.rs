@@ -32,7 +32,9 @@ impl Details {
             .into_iter()
             .map(describe)
             .chain(producers::how_it_partitions(voice, finding))
-            .chain(split_first_sentence(&template.fill_optional(findings::messages(finding).explanation)))
+            .chain(split_first_sentence(
+                &template.fill_optional(findings::messages(finding, &voice.words).explanation.as_deref()),
+            ))
             .chain(others.into_iter().map(describe))
             .filter(|text| !text.is_empty());
         let sentence = texts.next().unwrap_or_default();

@@ -39,6 +39,15 @@ const fn select(assignor: Assignor, group: GroupType) -> &'static str {
     }
 }
 
+/// For a step that moves slots, what that does to keys outside database 0.
+pub(super) const fn database_warning(step: &Step, has_other_databases: Option<bool>) -> Option<&'static str> {
+    match (step, has_other_databases) {
+        (Step::FixSlots | Step::Rebalance | Step::Reshard, Some(true)) => Some("observed.step.databases.note"),
+        (Step::FixSlots | Step::Rebalance | Step::Reshard, None) => Some("observed.step.databases.unknown"),
+        _ => None,
+    }
+}
+
 pub(super) const fn messages(step: &Step, group: GroupType) -> StepMessages {
     match step {
         Step::Sample(..) => command("observed.step.sample").with_note("observed.step.sample.note"),
@@ -60,6 +69,10 @@ pub(super) const fn messages(step: &Step, group: GroupType) -> StepMessages {
         Step::Config => command("observed.step.config").with_note("observed.step.config.note"),
         Step::RoundRobin => advice("observed.step.round-robin", "observed.step.round-robin.how"),
         Step::ReuseProducer => advice("observed.step.reuse-producer", "observed.step.reuse-producer.how"),
+        Step::RefreshCount => advice("observed.step.refresh-count", "observed.step.refresh-count.how")
+            .with_note("observed.step.refresh-count.note"),
+        Step::RemovePartition => advice("observed.step.remove-partition", "observed.step.remove-partition.how"),
+        Step::ReadAssigned => advice("observed.step.read-assigned", "observed.step.read-assigned.how"),
         Step::OneClient => advice("observed.step.one-client", "observed.step.one-client.how")
             .with_note("observed.step.one-client.note"),
         Step::Rekey => advice("observed.step.rekey", "observed.step.rekey.how").with_note("observed.step.rekey.note"),
@@ -76,6 +89,7 @@ pub(super) const fn messages(step: &Step, group: GroupType) -> StepMessages {
         }
         Step::Commit => advice("observed.step.commit", "observed.step.commit.how"),
         Step::CommitNext => advice("observed.step.commit-next", "observed.step.commit-next.how"),
+        Step::Resume => advice("observed.step.resume", "observed.step.resume.how"),
         Step::Scale => advice("observed.step.scale", "observed.step.scale.how"),
         Step::DivideEvenly => advice("observed.step.divide-evenly", "observed.step.divide-evenly.how"),
         Step::SpeedUp => advice("observed.step.speed-up", "observed.step.speed-up.how"),

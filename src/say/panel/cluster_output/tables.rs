@@ -121,7 +121,10 @@ fn numbers_consumers_from_zero(words: &Words) -> bool {
 fn row_name(words: &Words, view: &View, row: usize) -> String {
     if view.row_kind == RowKind::Consumer && numbers_consumers_from_zero(words) {
         // The consumers are listed in order, so a row's index is its consumer's number from 0.
-        row.to_string()
+        match view.client_ids.get(row).filter(|id| !id.is_empty()) {
+            Some(id) => format!("{row} ({id})"),
+            None => row.to_string(),
+        }
     } else {
         view.labels[row].clone()
     }

@@ -1,7 +1,7 @@
 //! Fills messages with the values of a *finding*, which is a conclusion from pasted cluster output, or of a *caveat*, which says what is
 //! missing from that output or assumed about it.
 
-use alloc::{string::String, vec::Vec};
+use alloc::vec::Vec;
 
 use super::{findings, labels};
 use crate::{
@@ -18,8 +18,6 @@ const MAX_KEY_LENGTH: usize = 60;
 /// [`Words`] chooses a message's singular or plural form by a count. These stand-ins select a form without being shown.
 const SINGULAR: u32 = 1;
 const PLURAL: u32 = 0;
-const SECONDS_PER_MINUTE: f64 = 60.0;
-const SECONDS_PER_HOUR: f64 = 3600.0;
 
 /// Formatted placeholder values, for any message about one finding or caveat.
 pub(super) struct Template<'a> {
@@ -61,7 +59,7 @@ fn format_value(words: &Words, value: &Value) -> words::Value {
         Value::Count(count) => words.weight(*count as f64),
         Value::Share(share) => words.share(Some(*share)),
         Value::Ratio(ratio) => words.ratio(Some(*ratio)),
-        Value::Seconds(seconds) => duration(words, *seconds),
+        Value::Seconds(seconds) => words.duration(*seconds),
         Value::Text(text) => text.clone(),
         Value::Key(key) => return Text::key(&truncate(key, MAX_KEY_LENGTH)).into(),
         Value::Unit(unit) => labels::unit(words, unit),
@@ -74,16 +72,4 @@ fn format_value(words: &Words, value: &Value) -> words::Value {
             .join(", "),
     };
     text.into()
-}
-
-/// A time, rounded up, in the largest unit of which it has at least two.
-fn duration(words: &Words, seconds: f64) -> String {
-    let (id, value) = if seconds >= 2.0 * SECONDS_PER_HOUR {
-        ("observed.hours", seconds / SECONDS_PER_HOUR)
-    } else if seconds >= 2.0 * SECONDS_PER_MINUTE {
-        ("observed.minutes", seconds / SECONDS_PER_MINUTE)
-    } else {
-        ("observed.seconds", seconds)
-    };
-    words.with(id, &[("value", &words.weight(libm::ceil(value)))], PLURAL)
 }

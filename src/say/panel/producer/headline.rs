@@ -109,9 +109,10 @@ fn about_topic(voice: &Voice, SampledTopic { topic, identification }: SampledTop
             voice.count_if_any("producer.misfits", identification.unexplained),
         ),
         // The lead names only two producers, and the shares list them all.
-        Producers::Several(first, second) => {
-            Sentence::new(two_producers(voice, &name, first, second), producer_shares(voice, topic, identification))
-        }
+        Producers::Several(first, second) => Sentence::new(
+            two_producers(voice, &name, [first, second], identification),
+            producer_shares(voice, topic, identification),
+        ),
     }
 }
 
@@ -193,14 +194,14 @@ fn describe_deciding_key(voice: &Voice, key: &Telling) -> Text {
 }
 
 /// Two producers of one topic: one client before and after a resize, one client after another, or two at once.
-fn two_producers(voice: &Voice, topic: &str, first: &Candidate, second: &Candidate) -> Text {
+fn two_producers(voice: &Voice, topic: &str, [first, second]: [&Candidate; 2], identification: &Found) -> Text {
     let differ_only_in_partition_count = first.client == second.client && first.format == second.format;
     if differ_only_in_partition_count {
         // Kafka can only add partitions, so the smaller count is the older one.
         let old_count = first.partitions.min(second.partitions);
         let new_count = first.partitions.max(second.partitions);
-        // "{topic} grew from {n} to {m} partitions, and its existing records were not moved."
-        return voice.message_with("producer.raised", &values![topic = topic, n = old_count, m = new_count]);
+        let id = if identification.has_stale_producer() { "producer.stale" } else { "producer.raised" };
+        return voice.message_with(id, &values![topic = topic, n = old_count, m = new_count]);
     }
     // `from` is set on a producer that replaced the other: it is the position of its first record.
     let (earlier, later) = if first.from.is_some() { (second, first) } else { (first, second) };
@@ -209,13 +210,10 @@ fn two_producers(voice: &Voice, topic: &str, first: &Candidate, second: &Candida
     let bounds = earlier.to.as_ref().and_then(|end| end.time).zip(switchover.and_then(|start| start.time));
     let switchover_time = bounds.map(|(last, first)| time::between(&voice.words, last, Some(first)));
     let id = if switchover_time.is_some() {
-        // "The producer of {topic} changed from {a} to {b} {time}."
         "producer.since"
     } else if switchover.is_some() {
-        // "The producer of {topic} changed from {a} to {b}."
         "producer.then"
     } else {
-        // "{a} and {b} both write to {topic}."
         "producer.both"
     };
     let time = switchover_time.unwrap_or_default();
@@ -224,7 +222,9 @@ fn two_producers(voice: &Voice, topic: &str, first: &Candidate, second: &Candida
         if first.client == second.client {
             format!("{client} ({})", names::format_name(producer.format, &voice.words))
         } else {
-            client
+            // Records show a hash, which many clients have.
+            let hash = names::hash(&producer.client, &voice.words);
+            voice.message_with("producer.asIn", &values![hash = hash, client = client]).plain()
         }
     });
     voice.message_with(id, &values![topic = topic, a = a, b = b, time = time])

@@ -8,7 +8,7 @@ use crate::{
         topic::{Fault, TopicFacts},
     },
     report::panel::producer::{ProducerAnswer, answer},
-    say::Voice,
+    say::{Voice, facts},
     scenario::TopicId,
 };
 
@@ -37,7 +37,10 @@ fn of_fault(voice: &Voice, fault: Fault, topic: TopicId) -> Option<&'static str>
         Fault::Pinned(_) => "nextStep.pinned",
         Fault::SplitKeys => "nextStep.split",
         Fault::SeveralProducers if !differ_only_in_count(voice, topic) => "nextStep.several",
-        Fault::SeveralProducers | Fault::EarlierCount(_) => "nextStep.grown",
+        Fault::SeveralProducers if voice.report.evidence_of(topic)?.has_stale_producer() => "nextStep.stale",
+        Fault::SeveralProducers => "nextStep.grown",
+        Fault::EarlierCount(_) if facts::uses_old_count(voice, topic) => "nextStep.stale",
+        Fault::EarlierCount(_) => "nextStep.earlier",
     })
 }
 

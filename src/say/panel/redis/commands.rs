@@ -285,6 +285,9 @@ fn reply_message(row: &CommandRow) -> &'static str {
         // "… MOVED aborts the transaction."
         Reason::Moved if row.splits_transaction => "reply.moved.transaction",
         Reason::Moved => "reply.moved",
+        Reason::NotInCluster if ["SELECT", "MOVE", "database"].iter().any(|word| row.text.contains(word)) => {
+            "reply.other-database"
+        }
         Reason::NotInCluster => "reply.not-in-cluster",
         Reason::InvalidArguments => "reply.invalid-arguments",
     }

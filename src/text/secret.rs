@@ -1,4 +1,4 @@
-//! Shortens the parts of a hash tag that may be a session token or an API key.
+//! Shortens the parts of a key or hash tag that may be a session token or an API key.
 
 use alloc::{string::String, vec::Vec};
 
@@ -12,7 +12,7 @@ const MIN_CHANGES: usize = 4;
 const SHOWN: usize = 4;
 
 /// The tag with only the start of each part, between colons, that looks random.
-pub(super) fn shortened(tag: &str) -> String {
+pub(crate) fn shortened(tag: &str) -> String {
     let part =
         |part: &str| if looks_random(part) { part.chars().take(SHOWN).chain(['…']).collect() } else { part.into() };
     tag.split(':').map(part).collect::<Vec<String>>().join(":")
