@@ -89,7 +89,9 @@ export function assignRecords(actions, current, id) {
   send({ type: 'records', topic: side, records: current.table.seen, name: current.topicName ?? '' }, 'seen');
   // A sample explains the observed hot partition, which Load shows.
   const { observed, settings } = report() ?? {};
-  const isHot = observed?.findings.some(({ id }) => ['hot-partition', 'one-partition', 'empty-partitions'].includes(id));
+  const isHot = observed?.findings.some(({ id }) =>
+    ['hot-partition', 'one-partition', 'empty-partitions'].includes(id),
+  );
   open(actions, isHot && !settings?.exampleKeys ? 'load' : 'producer');
   current.topic = { id: side, name: topic.name };
   current.earlier = undefined;
