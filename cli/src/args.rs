@@ -28,13 +28,13 @@ const DEFAULT_ROWS: usize = 20;
 const EXAMPLES: &str = "\
 Examples:
   copartition key user-42 -p 12 --client java
-  copartition join orders:6:java payments:8:sarama --keys ids.csv
-  copartition load tenants.csv -p 12 --client librdkafka
+  copartition join orders:6:java payments:8:sarama --keys customers.csv
+  copartition load tenant-traffic.csv -p 12 --client librdkafka
   copartition load -p 12 --client java --pattern 'order-<1..2000000>'
   copartition consumers orders:4 payments:4 -n 8
-  copartition resize 12 18 --keys ids.csv
+  copartition resize 12 18 --keys customers.csv
   copartition redis MGET cart:1 user:1
-  copartition redis --keys scan.txt --tag auto
+  copartition redis --keys shop-keys.txt --tag auto
 
 A topic is NAME:COUNT[:CLIENT] or a count. For flags: copartition COMMAND -h";
 

@@ -5,7 +5,7 @@ use copartition::scenario::{Weight, plan::parse_rate};
 const EXAMPLES: &str = "\
 Examples:
   A new topic, keyed by tenant:
-    copartition plan tenants.csv --consumers 8 --stable-keys
+    copartition plan tenant-traffic.csv --consumers 8 --stable-keys
   An existing topic with 12 partitions:
     copartition plan orders.csv --consumers 8 --partitions 12 \\
       --rate 5000 --capacity 1000";

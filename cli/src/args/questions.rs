@@ -106,7 +106,7 @@ pub struct KeyFiles {
 Examples:
   copartition join orders:6 payments:8
   copartition join 6 8 --client java
-  copartition join orders:6:java payments:6:sarama --keys ids.csv
+  copartition join orders:6:java payments:6:sarama --keys customers.csv
   copartition join orders:12:java payments:12:kcat --expect aligned")]
 pub struct Join {
     /// Two or more topics, with their partition counts and producer libraries (see `copartition list clients`), or only their counts
@@ -133,8 +133,8 @@ pub struct Join {
 #[derive(Args)]
 #[command(after_help = "\
 Examples:
-  copartition load tenants.csv -p 12 --client librdkafka
-  copartition load tenants.csv tenants:12:librdkafka --on 7
+  copartition load tenant-traffic.csv -p 12 --client librdkafka
+  copartition load tenant-traffic.csv tenants:12:librdkafka --on 7
   copartition load -p 12 --client java --pattern 'tenant-<1..500>' \\
     --share globex=40%
   copartition load orders.csv -p 12 --client java --key region --max-skew 1.5")]
@@ -196,7 +196,7 @@ pub struct Consumers {
 #[command(after_help = "\
 Examples:
   copartition resize 12 18
-  copartition resize orders:12:sarama 24 --keys ids.csv
+  copartition resize orders:12:sarama 24 --keys customers.csv
   copartition resize 12 18 --pattern 'order-<1..100000>'")]
 pub struct Resize {
     /// The current partition count, or the topic as NAME:COUNT[:CLIENT]
@@ -221,7 +221,7 @@ pub struct Resize {
 #[command(after_help = "\
 Examples:
   copartition redis MGET cart:1 user:1
-  copartition redis --keys scan.txt --tag auto
+  copartition redis --keys shop-keys.txt --tag auto
   copartition redis --pattern 'cart:<1..5000>' --masters 6")]
 pub struct Redis {
     /// A command with its arguments. Put -- before it if an argument starts with a hyphen
