@@ -23,7 +23,7 @@ for (const [first, second, width] of [
     await expect(page.locator('.producer section')).toBeVisible();
     await paste(page, second);
     await act(page, 'assign').last().click();
-    await expect(sentence(page)).toContainText('changed from Java to librdkafka');
+    await expect(sentence(page)).toContainText('changed from murmur2 (as in Java) to crc32 (as in librdkafka)');
     await expect(page.getByText('A join misses 53 of 60 keys').first()).toBeVisible();
     await panel(page, 'mapping');
     const { answer, verdict } = await page.locator('co-partition').evaluate(({ report }) => report);

@@ -64,6 +64,9 @@ test("a key is added, several when several lines are pasted, and a table when it
   const box = page.locator('textarea[data-field="rows"]');
   await box.selectText();
   await paste(box, "symbol\tuser\tweight\nBBCA\tu1\t10\nTLKM\tu2\t5\n");
+  // Its key is a guess, so it opens beside the other candidates.
+  await expect(page.getByRole("tab", { name: "Load" })).toHaveAttribute("aria-selected", "true");
+  await page.getByRole("tab", { name: "Mapping" }).click();
   await expect.poll(() => column(page, "mapping", "key")).toEqual(["BBCA", "TLKM"]);
   // The text is that of the table, and lines in place of it are read like a file too.
   await expect(box).toHaveValue(/^symbol,/);
