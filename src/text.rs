@@ -4,8 +4,6 @@ pub(crate) mod distinct;
 #[cfg(feature = "chart")]
 pub(crate) mod labels;
 pub(crate) mod number;
-#[cfg(feature = "data")]
-pub(crate) mod secret;
 pub(crate) mod shorten;
 pub(crate) mod topic_names;
 

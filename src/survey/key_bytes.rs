@@ -15,7 +15,8 @@ use crate::{
     },
     key::Format,
     say::Words,
-    text::{secret::shortened, shorten::cut},
+    secret::shortened,
+    text::shorten::cut,
 };
 
 /// A longer key is shortened in the middle, in terminal columns.

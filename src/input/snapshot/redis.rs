@@ -17,7 +17,7 @@ use crate::{
         source::MAX_VALUE,
     },
     redis::{SLOTS, hashed_part, slot, topology},
-    text::secret,
+    secret,
 };
 
 /// The slots that are kept of each master, as in the `CLUSTER SLOT-STATS` command that findings suggest.

@@ -2,7 +2,7 @@
 //!
 //! Every number has 32 bits, little-endian. A text or a list is its length, followed by its items.
 
-use alloc::{string::String, vec::Vec};
+use alloc::vec::Vec;
 
 use super::{Recording, Unit};
 
@@ -37,7 +37,7 @@ impl Recording {
         let unknown_commands = number(bytes)?;
         let keys: Vec<_> = (0..number(bytes)?).map(|_| text(bytes)).collect::<Option<_>>()?;
         let units = (0..number(bytes)?).map(|_| {
-            let command = String::from_utf8(text(bytes)?).ok()?;
+            let command = alloc::string::String::from_utf8(text(bytes)?).ok()?;
             let used = (0..number(bytes)?).map(|_| number(bytes).filter(|key| (*key as usize) < keys.len()));
             Some(Unit { command, keys: used.collect::<Option<_>>()? })
         });

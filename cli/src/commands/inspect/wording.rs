@@ -1,5 +1,7 @@
 //! The sentences and the table that only an inspection has.
 
+use std::time::Duration;
+
 use copartition::report::Report;
 use copartition::say::{SaidColumn, SaidRow, SaidTable, Text, Voice, Words, names};
 use copartition::survey::{Annotations, Encoding, Join, JoinVerdict, Topic};
@@ -177,7 +179,7 @@ pub fn method(topics: &[Topic], limit: u64, Cluster { group, has_policies, .. }:
     let values = [
         ("n", &*words.count(records)),
         ("limit", &words.count(limit as u32)),
-        ("period", &words.duration(seconds as f64)),
+        ("period", &words.duration(Duration::from_secs(seconds).as_secs_f64())),
     ];
     ids.into_iter().flatten().map(|id| words.with(id, &values, records)).collect::<Vec<_>>().join(" ")
 }

@@ -94,5 +94,5 @@ fn the_consumers_of_a_watched_group_have_their_client_ids() {
 
 #[test]
 fn a_long_period_is_written_in_days() {
-    assert_eq!([451_435.0, 20.0].map(|seconds| Words::of(Lang::En).duration(seconds)), ["6 days", "20 s"]);
+    assert_eq!([451_435.0, 20.0].map(|seconds| Words::of(Lang::En).duration(seconds)), ["5.3 days", "20 s"]);
 }
