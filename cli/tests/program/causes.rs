@@ -18,11 +18,7 @@ fn the_answer_has_the_cause_and_nothing_that_is_refuted() {
         ("fixed-partition.txt fixed-partition-sample.txt", "whatever the key", "Confidence: low"),
         ("old-count.txt old-count-later.txt old-count-sample.txt", "Restart the producer", "too few distinct"),
         ("old-count.txt old-count-later.txt old-count-sample.txt panel=producer", "Restart that producer", "copy"),
-        (
-            "old-count.txt old-count-sample.txt panel=load",
-            "Either partitions were just added",
-            "Current traffic misses",
-        ),
+        ("old-count.txt old-count-sample.txt panel=load", "a producer that still uses 3", "Current traffic misses"),
         ("product-named.txt", "The partitioner of my-topic changed from murmur2", "The producer of"),
         ("others-fine.txt others-fine-later.txt", "logs-5", "Other consumers are not"),
         ("owned-unread.txt owned-unread-later.txt", "assign() with a subset", "just started"),
