@@ -13,7 +13,7 @@ import { PLAN_VIEWS } from './tabs.js';
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/controller.js').Context} Context */
 /** @typedef {import('../ui/controls.js').Edit} Edit */
-/** @typedef {{element: HTMLElement, update: (now: Now, draft: Now['draft'], issue: Now['issue']) => void, further?: HTMLElement, split?: (holder: HTMLElement | null) => void}} Bar `split` moves some controls into `further`, and that into a holder, or back */
+/** @typedef {{element: HTMLElement, update: (now: Now, draft: Now['draft'], issue: Now['issue']) => void, isEmpty?: (now: Now) => boolean, further?: HTMLElement, split?: (holder: HTMLElement | null) => void}} Bar `split` moves some controls into `further`, and that into a holder, or back */
 
 /** Puts some controls behind a button. @param {string} name @param {Element[]} controls @param {AbortSignal} signal */
 const folded = (name, controls, signal) =>
@@ -119,7 +119,7 @@ export class Controls {
     if (this.#make[shown] && !this.#made[shown])
       this.#plan.rates.after((this.#made[shown] = this.#make[shown]()).element);
     for (const [id, bar] of Object.entries(this.#made)) {
-      bar.element.hidden = id !== shown;
+      bar.element.hidden = id !== shown || Boolean(bar.isEmpty?.(now));
       if (bar.further) bar.further.hidden = id !== shown;
       if (id === shown) bar.update(now, draft, issue);
     }

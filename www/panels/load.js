@@ -5,6 +5,9 @@ import { el, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { showKeyColumn } from './keyed-by.js';
 
+/** @param {import('../element/now.js').Now['report']} report */
+const hasKeyColumns = ({ settings, keys }) => settings.columns.length >= 2 && !keys.counted;
+
 /** The switch between the topics, and the key column of the selected one. */
 export class LoadBar {
   /** @type {'a' | 'b'} */
@@ -28,13 +31,17 @@ export class LoadBar {
     this.element = el('div', { class: 'groupbar' }, this.topicRow, this.keyRow);
   }
 
+  /** Whether there is nothing to choose. @param {import('../element/now.js').Now} now */
+  isEmpty({ report }) {
+    return !hasKeyColumns(report) && (report.settings.topics === 1 || !report.load.candidates);
+  }
+
   /** @param {import('../element/now.js').Now} now */
   update({ report, words, issue, topicLabel }) {
-    const { load, settings, keys } = report;
+    const { load, settings } = report;
     this.#topic = load.of;
     this.topicRow.hidden = settings.topics === 1;
-    this.keyRow.hidden = settings.columns.length < 2 || Boolean(keys.counted);
-    this.element.hidden = this.keyRow.hidden && (this.topicRow.hidden || !load.candidates);
+    this.keyRow.hidden = !hasKeyColumns(report);
     setText(this.label, words.text('load.of'));
     this.of.update(load.of, words.text('load.ofLabel'), (id) => topicLabel(settings[id === 'a' ? 'a' : 'b'].name));
     setText(this.keyLabel, words.text('load.keyColumn'));
