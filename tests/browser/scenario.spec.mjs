@@ -117,7 +117,7 @@ test(
       ['key', 'add', 'user-42', { a: '12' }, 'user-42 goes to partition 4'],
       ['join', 'a', '6', { b: '8' }, '6 vs 8 partitions break the join'],
       ['idle', 'a', '4', { members: '6' }, '2 of 6 consumers are idle.'],
-      ['change', 'a', '12', { change: '18' }, 'about 66.7% of keys move'],
+      ['change', 'a', '12', { change: '18' }, 'would move about 66.7% of keys'],
       ['load', 'add', KEYS, { a: '6' }, 'Hot key: ada'],
       ['plan', 'members', '4', {}, 'Use 4 partitions.'],
       ['redis', 'redis.command', 'MGET a b', {}, 'CROSSSLOT'],
