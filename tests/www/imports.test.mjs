@@ -41,7 +41,7 @@ const WWW = {
 const WWW_EXCEPTIONS = ['share/box.js imports lesson'];
 
 /** Modules that import no other, or only each other. */
-const HELPERS = ['cache', 'calendar', 'choice', 'order', 'panic_hook', 'rng', 'scan', 'text', 'tone'];
+const HELPERS = ['cache', 'calendar', 'choice', 'order', 'panic_hook', 'rng', 'scan', 'secret', 'text', 'tone'];
 const CORE = [
   ...HELPERS,
   'percent',
