@@ -28,6 +28,7 @@ pub(crate) enum Remark {
     SampledEmptyKey,
     MatchingClient,
     NoMatchingClient,
+    MaybeCustomPartitioner,
     KeyFormat,
     // Lag
     TotalLag,

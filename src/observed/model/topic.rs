@@ -138,6 +138,15 @@ impl ObservedTopic {
         Some(self.snapshots[0].time?.abs_diff(self.snapshots[1].time?)).filter(|seconds| *seconds > 0)
     }
 
+    /// Whether a snapshot was taken before the latest one, given that their end offsets are equal. Without new records, lag only falls.
+    fn precedes(&self, lag: &[Option<u64>], time: Option<u64>) -> bool {
+        if let Some((time, latest)) = time.zip(self.snapshots[1].time) {
+            return time < latest;
+        }
+        let mut pairs = self.lag.iter().zip(lag).filter_map(|(latest, lag)| latest.zip(*lag));
+        pairs.clone().any(|(latest, lag)| lag > latest) && pairs.all(|(latest, lag)| lag >= latest)
+    }
+
     /// Adds the facts of one source. Returns `false` if some end offsets rose and others fell.
     pub(super) fn add(&mut self, facts: &[&Fact], time: Option<u64>) -> bool {
         let get =
@@ -154,7 +163,7 @@ impl ObservedTopic {
             let pairs: Vec<_> = (0..ends.len()).map(|index| at(&self.records, index).zip(ends[index])).collect();
             let grew = pairs.iter().flatten().any(|(old, new)| new > old);
             let shrank = pairs.iter().flatten().any(|(old, new)| new < old);
-            (is_older, is_comparable) = (shrank && !grew, !(grew && shrank));
+            (is_older, is_comparable) = (!grew && (shrank || self.precedes(&lag, time)), !(grew && shrank));
             // Offsets that are all zero are the earliest ones, not an earlier snapshot.
             let has_records = Stats::of(&ends).total > 0 && Stats::of(&self.records).total > 0;
             self.recent.clear();

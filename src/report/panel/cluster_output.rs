@@ -49,13 +49,15 @@ pub(crate) fn other_problems(diagnosis: &Diagnosis, panel: Panel) -> Vec<&Findin
 /// Whether a finding about a topic's load is redundant.
 ///
 /// A finding that names a cause, such as a hot key, comes before one that names only the symptom, a hot partition, and already states the
-/// skew. So of a topic's load findings, only those of the same kind as the first are worth listing.
+/// skew. So of a topic's load findings, only those of the same kind as the first are worth listing. Too few keys are a cause that names no
+/// partition, so the symptom is still listed.
 fn is_redundant(diagnosis: &Diagnosis, finding: &Finding) -> bool {
     if finding.panel() != FindingPanel::Load {
         return false;
     }
     let is_about_same_load = |other: &&Finding| other.panel() == FindingPanel::Load && other.topic == finding.topic;
-    diagnosis.findings.iter().find(is_about_same_load).is_some_and(|first| first.kind() != finding.kind())
+    let first = diagnosis.findings.iter().find(is_about_same_load).map(Finding::kind);
+    first.is_some_and(|first| first != finding.kind() && first != FindingKind::FewKeys)
 }
 
 /// A name as a shell argument, or a placeholder if the output does not have it.

@@ -261,7 +261,7 @@ fn a_lower_bound_of_the_partition_count_is_not_taken_for_the_count() {
     let sample = "rows=tenant-beta;tenant-lima&a.seen=tenant-beta+1;tenant-lima+1&a=2";
     let lead = |assumed: &str| say(&own(&format!("{sample}&assumed={assumed}"))).sentence.lead.plain();
     assert_eq!(lead("a,a.client"), "The sample does not show the partition count.");
-    assert!(lead("a.client").starts_with("2 keys go to"));
+    assert_eq!(lead("a.client"), "Both keys go to partition 1.");
 }
 
 #[test]

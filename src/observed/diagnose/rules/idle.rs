@@ -48,6 +48,7 @@ fn check(case: &Case) -> Vec<Outcome> {
         return vec![Outcome::Undecided(
             finding
                 .with_kind(FindingKind::RangeLimit)
+                .count("n", members as u64)
                 .remark_if(group.assignor.is_none(), Remark::AssumesRange)
                 .steps(spread)
                 .suspected(),

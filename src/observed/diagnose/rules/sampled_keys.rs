@@ -96,7 +96,10 @@ fn explain(topic: &ObservedTopic, sample: &Sample) -> Outcome {
             Outcome::Problem(finding.steps(steps), confidence)
         }
         None if is_cause => Outcome::Problem(finding.with_kind(FindingKind::NullKeys).step(Step::SetKey), confidence),
-        _ => Outcome::Problem(finding.step(Step::SampleAll), Confidence::Possible),
+        _ => Outcome::Problem(
+            finding.remark_if(is_pinned(topic, sample), Remark::MaybeCustomPartitioner).step(Step::SampleAll),
+            Confidence::Possible,
+        ),
     }
 }
 
