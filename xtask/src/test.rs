@@ -80,6 +80,7 @@ const ALONE: &[Step] = &[
     step("published", Scope::Full, |_| published()).needs(|_| tools::headless_chromium().map(drop)),
     step("fuzz", Scope::Full, |_| fuzz::check()).needs(|_| tools::program("c++", "g++")),
     step("bench", Scope::Full, |_| bench::check()),
+    step("facts", Scope::Full, |_| facts()).needs(|_| tools::inspect()),
     step("redis", Scope::Full, |_| redis()).needs(|_| tools::redis()),
     step("kcat", Scope::Full, |_| kcat()).needs(|_| tools::kcat()),
     step("clients", Scope::Full, |_| fixes_with_clients()).needs(|_| tools::python()),
@@ -163,6 +164,11 @@ pub const NATIVE: &str = "--workspace --exclude xtask --features copartition-cli
 
 fn native_tests() -> Command {
     cargo(&format!("test --locked {NATIVE}"))
+}
+
+/// The judged incidents, with their facts in every order.
+fn facts() -> Result {
+    project::run(native_tests().args(["--test", "program", "--", "--ignored", "facts::"]))
 }
 
 /// The core and `inspect` against Redis Clusters of their own.

@@ -1,6 +1,6 @@
 //! Incidents whose cause is in the given facts: it leads the answer, and further true facts never take it away.
 
-use super::{command, finish};
+use super::{command, facts::orders, finish};
 
 /// Both streams.
 fn answer(args: &str) -> String {
@@ -36,16 +36,6 @@ fn the_answer_has_the_cause_and_nothing_that_is_refuted() {
         let answer = answer(args);
         assert!(answer.contains(expected) && !answer.contains(never), "{args}\n{answer}");
     }
-}
-
-/// Every way to give some of the facts, one after another.
-fn orders<'a>(facts: &[&'a str]) -> Vec<Vec<&'a str>> {
-    let starting_with = |index: usize| {
-        let rest = [&facts[..index], &facts[index + 1..]].concat();
-        let longer = orders(&rest).into_iter().map(move |order| [&[facts[index]], &order[..]].concat());
-        [vec![facts[index]]].into_iter().chain(longer)
-    };
-    (0..facts.len()).flat_map(starting_with).collect()
 }
 
 #[test]

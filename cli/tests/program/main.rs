@@ -8,6 +8,7 @@ mod crossslot;
 mod described;
 #[cfg(unix)]
 mod docs;
+mod facts;
 mod filter;
 mod input;
 #[cfg(feature = "inspect")]
