@@ -123,7 +123,7 @@ export class ImportStatus {
       this.#render();
       imports.onChange();
     };
-    this.importer = new Importer(actions, onChange, signal);
+    this.importer = new Importer(actions, imports.reader, onChange, signal);
     for (const part of [this.summary, this.source, this.warnings, this.review, this.unrecognised.element])
       part.addEventListener('click', (event) => this.#click(event), { signal });
     this.review.addEventListener('keydown', ({ key }) => key === 'Escape' && this.#closeReview(), { signal });

@@ -6,7 +6,6 @@ import { placeOf } from './columns.js';
 import { applyLines, applyTable, assignRecords, assignToNewTopic, topicsIn } from './import-apply.js';
 import { combined, inContext, readEdited, readTable, unrecognisedOf, withOptions } from './import-read.js';
 import { canCombine, isTyped } from './import.js';
-import { DataReader } from './reader.js';
 import { unescaped } from './spreadsheet.js';
 
 /** @typedef {import('./read.js').Known} Options */
@@ -27,7 +26,7 @@ const fingerprintOf = ({ link, settings }) =>
 export class Importer {
   #actions;
   #onChange;
-  #reader = new DataReader();
+  #reader;
   /** @type {AbortController | null} */
   #job = null;
   /** Cancels the counting of candidates; `null` unless they are being counted. @type {AbortController | null} */
@@ -38,14 +37,14 @@ export class Importer {
   /** `null` unless a read is running. @type {import('./read.js').Progress | null} */
   progress = null;
 
-  /** @param {Actions} actions @param {() => void} onChange @param {AbortSignal} signal */
-  constructor(actions, onChange, signal) {
+  /** @param {Actions} actions @param {import('./reader.js').DataReader} reader @param {() => void} onChange @param {AbortSignal} signal */
+  constructor(actions, reader, onChange, signal) {
     this.#actions = actions;
+    this.#reader = reader;
     this.#onChange = onChange;
     signal.addEventListener('abort', () => {
       this.#job?.abort();
       this.#counting?.abort();
-      this.#reader.close();
     });
   }
 

@@ -4,6 +4,7 @@ import { fromFragment } from '../base/link.js';
 import { siteOf } from '../share/address.js';
 import { el, patch } from '../ui/dom.js';
 import { pastedFigure } from './pasted-figure.js';
+import { DataReader } from './reader.js';
 
 /** @typedef {import('./importer.js').Importer} Importer */
 
@@ -16,6 +17,7 @@ export class Imports {
   #now = null;
   /** Counts requests, so that a later one cancels one that is still waiting. */
   #turn = 0;
+  reader = new DataReader();
   /** Below the input: the progress, or a failure while there is no answer to show it beside. */
   summary = el('section', { class: 'datain', hidden: true, role: 'group' });
   /** The file's name, which opens the import view. */
@@ -30,6 +32,7 @@ export class Imports {
   constructor(actions, signal) {
     this.#actions = actions;
     this.#signal = signal;
+    signal.addEventListener('abort', () => this.reader.close());
   }
 
   /** `undefined` until the first import. */
@@ -40,7 +43,11 @@ export class Imports {
   /** Rejects if a file cannot be loaded; the next call tries again. */
   async #load() {
     if (this.#status) return this.#status.importer;
+    // The worker compiles its module while the importer loads.
+    this.reader.start();
     const loading = Promise.all([import('./import-status.js'), this.#actions.loadAllWords()]);
+    // If the network is down, the next call tries the worker again too.
+    loading.catch(() => this.reader.close());
     const [{ ImportStatus }] = await this.#actions.pending(loading);
     this.#status ??= new ImportStatus(this, this.#actions, this.#signal);
     if (this.#now) this.#status.update(this.#now);

@@ -42,6 +42,11 @@ export class DataReader {
   #waiting = new Map();
   #last = 0;
 
+  /** Starts the worker, unless it has been started. */
+  start() {
+    return (this.#worker ??= this.#start());
+  }
+
   /**
    * What is in a file that comes packed, or the file itself.
    * @param {Blob} blob
@@ -105,8 +110,7 @@ export class DataReader {
    */
   async #ask(type, blob, wanted, { progress, signal }) {
     signal?.throwIfAborted();
-    this.#worker ??= this.#start();
-    const worker = await this.#worker;
+    const worker = await this.start();
     signal?.throwIfAborted();
     if (!worker) return null;
     const id = ++this.#last;
