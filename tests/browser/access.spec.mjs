@@ -437,8 +437,8 @@ for (const width of [320, 1280]) {
             // A count in a sentence is as high as its line; the hand reaches it from four pixels around. A heading only takes the focus of a button that went.
             if (element.matches(".scrub, h2")) continue;
             if (!element.matches("button, input, select, textarea, summary, canvas, [role='option'], [tabindex]")) continue;
-            // A head is pressed as a whole, and a checkbox with its label.
-            const { width, height } = (element.closest('th, label:has([type="checkbox"])') ?? element).getBoundingClientRect();
+            // A head is pressed as a whole, and a checkbox or radio button with its label.
+            const { width, height } = (element.closest('th, label:has([type="checkbox"], [type="radio"])') ?? element).getBoundingClientRect();
             if (width < 24 || height < 24) found.push(`${element.localName}.${element.className}: ${width} × ${height}`);
           }
         }

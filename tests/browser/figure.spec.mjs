@@ -61,7 +61,7 @@ async function expectSame(page, html, name) {
   if (figure.reason !== shown.reason) figure.reason = figure.reason.replace(COUNTS, "");
   // The command line words a resize as a condition, and the page with "would".
   shown.lead = shown.lead.replace(/^(?:Growing|Shrinking) (to \d+) would move (.*)\.$/, "$1: $2");
-  figure.lead = figure.lead.replace(/^If you go from \d+ partitions (to \d+), (.*) move\.$/, "$1: $2");
+  figure.lead = figure.lead.replace(/^If you go from \d+ partitions (to \d+), (?:then )?(.*) move\.$/, "$1: $2");
   // Below the bars of many keys, the page ends with the partition that it follows, and a figure with all keys.
   const followed = shown.reason.search(/ ?(In|Di) partition \d+ (of|pada) .* (match(es)?|selaras)\.$/);
   if (followed >= 0) for (const one of [shown, figure]) one.reason = one.reason.slice(0, followed);

@@ -2,7 +2,7 @@
 
 import { deflateSync } from "node:zlib";
 
-import { act, copiesOnlyAtPress, disclose, expect, field, menu, open, panel, preset, sentence, settled, table, test, typeKeys } from "./support.mjs";
+import { act, closeMenu, copiesOnlyAtPress, disclose, expect, field, menu, open, panel, preset, sentence, settled, table, test, typeKeys } from "./support.mjs";
 
 const hash = (page) => new URL(page.url()).hash;
 const link = (page) => page.locator("co-partition").evaluate((element) => element.link);
@@ -143,7 +143,9 @@ test("data too long for a link survives a reload, and Back to other data", { tag
   await open(page, OWN);
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
   await expect(sentence(page)).toContainText("8,290 of 16,778 keys match", { timeout: 20_000 });
-  await expect(page.getByRole("button", { name: "Share" })).toHaveAccessibleDescription(/limit of 40,000 characters/);
+  await menu(page, "share");
+  await expect(act(page, "copy-link")).toHaveAccessibleDescription(/limit of 40,000 characters/);
+  await closeMenu(page);
   await expect(note(page)).toHaveText("Keys not in the link; kept on reload");
   const rows = await table(page, "mapping");
   await page.clock.fastForward(REST);
