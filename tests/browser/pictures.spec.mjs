@@ -139,6 +139,8 @@ for (const width of Object.keys(HEIGHTS).map(Number)) {
       await page.setViewportSize({ width, height: HEIGHTS[width] });
       await open(page, `v1:theme=${theme}`, false);
       const empty = await context.newPage();
+      // In the whole browser, a tab in the background may get no animation frames.
+      await page.bringToFront();
       const kept = read();
       const colours = tokens(theme);
       if (BLESS) kept.colours[theme] = colours;
