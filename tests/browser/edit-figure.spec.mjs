@@ -128,3 +128,12 @@ test("a table's candidate keys are the control, as far as they fit in a link", a
   await embed(page);
   expect(await copied(page)).toContain('controls="a.key"');
 });
+
+test('the dialog closes when a file that was being read replaces its scenario', async ({ page }) => {
+  await open(page, '', false);
+  const dialog = await embed(page);
+  const file = { name: 'keys.txt', mimeType: 'text/plain', buffer: Buffer.from('medan\nbali\n') };
+  await page.locator('input[type="file"]').first().setInputFiles(file);
+  await expect(dialog).toHaveCount(0);
+  expect(await linkOf(page)).toContain('medan');
+});

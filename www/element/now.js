@@ -102,7 +102,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     caption: captioned ? view.caption(language) : null,
     heading: host.heading.trim(),
     hasLegend: host.legend,
-    labels: labelsOf(view, language),
+    labels: labelsOf(session),
     fullLink: /^https?:/.test(host.getAttribute('full') ?? '')
       ? `${host.getAttribute('full')?.split('#')[0]}#${report.link}`
       : null,
@@ -142,10 +142,14 @@ function withValues(sortable) {
   return { ...table, rows: table.rows.map((row, index) => ({ ...row, values: values[index] })) };
 }
 
-/** The labels that a live figure shares with its snippet. @param {import('../base/engine.js').View} view @param {import('../pkg/copartition.js').Language} language */
-const labelsOf = (view, language) => ({
-  control: (/** @type {string} */ field) => view.controlLabel(language, field),
-  values: (/** @type {string} */ field) => view.usualValues(language, field),
-  value: (/** @type {string} */ field, /** @type {string} */ value) => view.valueName(language, field, value),
-  rails: (/** @type {string} */ controlled) => view.railDetails(language, controlled),
+/**
+ * The labels that a live figure shares with its snippet. They come from the current view, because an earlier one is freed.
+ * @param {import('../base/session.js').Session} session
+ */
+const labelsOf = (session) => ({
+  control: (/** @type {string} */ field) => session.view?.controlLabel(session.speech.language, field),
+  values: (/** @type {string} */ field) => session.view?.usualValues(session.speech.language, field) ?? [],
+  value: (/** @type {string} */ field, /** @type {string} */ value) =>
+    session.view?.valueName(session.speech.language, field, value) ?? value,
+  rails: (/** @type {string} */ controlled) => session.view?.railDetails(session.speech.language, controlled) ?? [],
 });

@@ -100,8 +100,13 @@ export class EmbedDialog {
       ({ key, defaultPrevented }) => key === 'Escape' && defaultPrevented && dialog.close(),
     );
     close.addEventListener('click', () => dialog.close());
-    // Back and Forward change the scenario behind the dialog.
-    addEventListener('popstate', () => dialog.close(), { signal: this.#closed.signal });
+    // Back, Forward and a file that was still being read change the scenario behind the dialog.
+    const { signal } = this.#closed;
+    addEventListener('popstate', () => dialog.close(), { signal });
+    const { host } = /** @type {ShadowRoot} */ (frame.getRootNode());
+    host.addEventListener('cp-change', () => this.#stage.shown().report.link !== report.link && dialog.close(), {
+      signal,
+    });
     dialog.addEventListener('close', () => {
       this.#closed.abort();
       dialog.remove();
@@ -110,7 +115,7 @@ export class EmbedDialog {
     // Closing the Share menu first focuses its button, to which the dialog then returns.
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
     const change = () => this.#choose(form.chosen());
-    const form = embedForm(this.#stage, this.#shown, await choices(), change, this.#closed.signal);
+    const form = embedForm(this.#stage, this.#shown, await choices(), change, signal);
     body.append(this.#options(report.linkComplete ? form : null));
     if (!report.linkComplete) this.#confirm({ attributes: {}, fields: [] });
     dialog.showModal();
