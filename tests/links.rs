@@ -263,7 +263,7 @@ fn the_contract_lists_the_fields_of_the_code() {
 #[test]
 fn the_limits_of_the_contract_are_those_of_the_code() {
     let contract = file("docs/links.md");
-    let script = file("www/element/link.js");
+    let script = file("www/base/link.js");
     let number = |name: &str| -> usize {
         let value = script.split(&format!("const {name} = ")).nth(1).unwrap().split(';').next().unwrap();
         value.replace('_', "").parse().unwrap()

@@ -1,1 +1,3 @@
-../base/link.js
+// The released path of this module.
+
+export * from '../base/link.js';

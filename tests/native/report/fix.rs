@@ -2,6 +2,7 @@
 
 mod kafka;
 mod property;
+#[cfg(unix)]
 mod real_clients;
 mod redis;
 mod support;
