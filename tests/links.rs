@@ -109,6 +109,11 @@ fn links_of_fe844d6d_open_whole_and_survive_being_shared_again() {
     assert_links_open_whole("fe844d6d", 25);
 }
 
+#[test]
+fn links_of_75685204_open_whole_and_survive_being_shared_again() {
+    assert_links_open_whole("75685204", 11);
+}
+
 /// Some facts show only in findings, which are not held, so the report cannot prove that they were read.
 fn assert_cluster_output_keeps_every_fact(release: &str) {
     let facts = |link: &str| -> BTreeSet<String> {
@@ -139,6 +144,11 @@ fn cluster_output_of_cae56ab5_keeps_every_fact() {
 #[test]
 fn cluster_output_of_fe844d6d_keeps_every_fact() {
     assert_cluster_output_keeps_every_fact("fe844d6d");
+}
+
+#[test]
+fn cluster_output_of_75685204_keeps_every_fact() {
+    assert_cluster_output_keeps_every_fact("75685204");
 }
 
 #[test]

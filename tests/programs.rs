@@ -42,6 +42,9 @@ mod partitioner;
 #[cfg(feature = "report")]
 #[path = "programs/plan.rs"]
 mod plan;
+#[cfg(feature = "report")]
+#[path = "programs/recording.rs"]
+mod recording;
 #[cfg(feature = "say")]
 #[path = "programs/records.rs"]
 mod records;
@@ -59,6 +62,9 @@ mod signatures;
 #[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_2e7c920.rs"]
 mod signatures_2e7c920;
+#[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/signatures_75685204.rs"]
+mod signatures_75685204;
 #[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_cae56ab5.rs"]
 mod signatures_cae56ab5;
@@ -83,6 +89,9 @@ mod survey;
 #[cfg(feature = "svg")]
 #[path = "programs/svg.rs"]
 mod svg;
+#[cfg(feature = "svg")]
+#[path = "programs/titled.rs"]
+mod titled;
 #[path = "programs/topics.rs"]
 mod topics;
 #[cfg(all(feature = "data", feature = "svg"))]

@@ -56,6 +56,15 @@ test('a released MDX figure is read', () => {
   assert.deepEqual(read(mdx), { link: 'v1:rows=BBCA;UNVR', figure: { size: 'captioned', controls: 'b=6|8' } });
 });
 
+// The attributes and flags of 75685204. They are input, and are never generated again.
+test('a released titled figure is read', () => {
+  for (const text of [
+    '<co-partition link="v1:a=4" controls="b=4|9" compact="" caption="" legend="" heading="4 &lt; 9"></co-partition>',
+    '<iframe src="embed.html#compact&amp;caption&amp;legend&amp;heading=4%20%3C%209&amp;controls=b%3D4%7C9&amp;v1:a=4">',
+  ])
+    assert.deepEqual(read(text), { link: 'v1:a=4', figure: { ...figure, heading: '4 < 9' } });
+});
+
 test('presets, lessons and compressed links are read', () => {
   assert.deepEqual(read('<co-partition preset=hot-region panel=load theme="dark">'), {
     link: 'hot-region&panel=load&theme=dark',

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { valueOf } from '../../www/base/fields.js';
 import { courseOf, coursesOf } from '../../www/lesson/course.js';
-import { placeIn, scenariosOf } from '../../www/lesson/place.js';
+import { guessIn, placeIn, scenariosOf } from '../../www/lesson/place.js';
 
 test('a step number opens the same step', () => {
   const { lessons, puzzles } = JSON.parse(readFileSync(new URL('../../www/lesson/lessons.json', import.meta.url)));
@@ -98,4 +98,25 @@ test('a lesson of fe844d6d keeps the change that proves its answer', async () =>
   const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
   const provenCount = (one) => valueOf(scenariosOf(one, 'v1:', one.proof)[one.proof], 'b');
   assert.deepEqual(steps.map(provenCount), ['6', '8']);
+});
+
+test('`lesson.choice` of 75685204 selects the same option, where `lesson.guess` selects none', () => {
+  const { lessons, steps } = JSON.parse(readFileSync(new URL('../../www/lesson/lessons.json', import.meta.url)));
+  const matching = ['0-3', '4-6', '7-9', '{alignment.keys}'];
+  for (const [lesson, number, options] of [
+    ['partitions', 2, ['0-20%', '20-100%']],
+    ['partitions', 3, matching],
+    ['partitions', 5, matching],
+    ['partitions', 8, ['0-33%', '33-60%', '60-100%']],
+    ['partitions', 9, ['0-3', '4-6', '7-9', '{consumers.keys}']],
+    ['partitions', 11, ['0', '1-350', '351-650', '651-1000']],
+    ['six-against-eight', 1, matching],
+    ['six-against-eight', 3, matching],
+    ['sizing', 1, ['0-60%', '60-100%']],
+  ]) {
+    const step = steps[lessons[lesson][number - 1]];
+    const guess = (field) => guessIn(step, placeIn(`v1:lesson=${lesson}&lesson.step=${number}&${field}`));
+    const chosen = options.map((_, index) => step.guesses[guess(`lesson.choice=${index + 1}`) - 1]);
+    assert.deepEqual([chosen, guess('lesson.guess=2')], [options, 0], `${lesson} ${number}`);
+  }
 });

@@ -3,6 +3,7 @@
 //! What d94ca61 and d84342d8 added follows it, recorded in the same way.
 //! So does what cae56ab5 added. Its calls name the key, the weight and the hash tag, since guesses are not held.
 //! So does what fe844d6d added. Its calls also name every key family, and their shares need no scaling.
+//! So does what 75685204 added.
 
 use std::fs;
 
@@ -123,5 +124,17 @@ fn an_mdx_figure_is_one_file_with_the_element() {
     assert!(mdx.starts_with('{') && mdx.ends_with("}\n"));
     for part in ["\"<co-partition ", r#" link=\"v1:\""#, r#" controls=\"b=6|8\""#, " compact", " caption"] {
         assert!(mdx.contains(part), "{part}");
+    }
+}
+
+#[test]
+fn a_title_is_the_heading_of_a_captioned_figure_with_a_legend() {
+    let folder = tempfile::tempdir().unwrap();
+    let ended = finish(command("figure six-against-eight --title 6<8 --out").arg(folder.path()), None);
+    assert_eq!(ended.status, 0, "{}", ended.said);
+    let html = fs::read_to_string(folder.path().join("six-against-eight.html")).unwrap();
+    let (element, _) = html.split_once('>').unwrap();
+    for part in ["<co-partition ", " heading=\"6&lt;8\"", " legend", " compact", " caption"] {
+        assert!(element.contains(part), "{part} in {element}");
     }
 }
