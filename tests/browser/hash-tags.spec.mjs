@@ -26,7 +26,7 @@ async function pasteKeys(page, keys = KEYS) {
 }
 
 for (const [width, tag] of [
-  [390, []],
+  [390, '@smoke'],
   [1280, '@full'],
 ])
   test(`pasted keys get tags, then another part, at ${width} px`, { tag }, async ({ page }) => {
@@ -107,7 +107,7 @@ for (const reducedMotion of ['no-preference', 'reduce'])
     expect(pictures > 2).toBe(reducedMotion !== 'reduce');
   });
 
-test('the pasted keys do the same in embeds on another origin', async ({ page }) => {
+test('the pasted keys do the same in embeds on another origin', { tag: '@smoke' }, async ({ page }) => {
   await pasteKeys(page);
   const link = await page.locator('co-partition').evaluate((element) => element.link);
   const [site, other] = [new URL(page.url()).origin, new URL(process.env.COPARTITION_SOURCE).origin];
@@ -139,18 +139,22 @@ test('an embed leaves out the controls that would change nothing', async ({ page
   await expect(page.locator('[data-control]')).toHaveCount(1);
 });
 
-test("a bare id joins the example's pairs, and a complete key is hashed as typed", async ({ page }) => {
-  await open(page, 'crossslot', false);
-  const add = (key) =>
-    field(page, 'add')
-      .fill(key)
-      .then(() => page.keyboard.press('Enter'));
-  await add('MAPL');
-  await expect(sentence(page)).toContainText('market:MAPL');
-  await add('shop:eu:cart:17');
-  await expect(page.locator('.keylist li').last()).toHaveText(/^shop:eu:cart:17.*6284$/);
-  await expect(page.locator('.keylist .name')).toHaveText(['MAPL', 'shop:eu:cart:17']);
-});
+test(
+  "a bare id joins the example's pairs, and a complete key is hashed as typed",
+  { tag: '@smoke' },
+  async ({ page }) => {
+    await open(page, 'crossslot', false);
+    const add = (key) =>
+      field(page, 'add')
+        .fill(key)
+        .then(() => page.keyboard.press('Enter'));
+    await add('MAPL');
+    await expect(sentence(page)).toContainText('market:MAPL');
+    await add('shop:eu:cart:17');
+    await expect(page.locator('.keylist li').last()).toHaveText(/^shop:eu:cart:17.*6284$/);
+    await expect(page.locator('.keylist .name')).toHaveText(['MAPL', 'shop:eu:cart:17']);
+  },
+);
 
 test('a finer part is not advised if the suggested tags overload a master', async ({ page }) => {
   const lists = ['wait', 'active', 'meta', 'id', ...Array.from({ length: 40 }, (_, job) => job + 1)];

@@ -6,7 +6,7 @@ use crate::Result;
 use crate::build::Build;
 use crate::project::{self, command, root};
 use crate::tools;
-use crate::{build, dist};
+use crate::{build, dist, needs};
 
 /// Compiles the benchmarks without running them. Bundling the scripts finds a module or an export that no longer exists.
 pub fn check() -> Result {
@@ -21,11 +21,10 @@ pub fn check() -> Result {
 /// Builds the site, brings the other programs, and has all of them timed. They have a
 /// package of their own: who only runs the tests need not fetch them.
 pub fn run() -> Result {
+    let programs = [needs::NODE, needs::WASM_TARGET, needs::CHROME, needs::PYTHON, needs::KCAT, needs::TIME];
+    needs::require(&[needs::INSPECT, &programs].concat())?;
     let (node, chromium, duckdb) = (tools::node()?, tools::chromium()?, tools::duckdb()?);
     tools::packages()?;
-    tools::inspect()?;
-    tools::kcat()?;
-    tools::program("time", "time")?;
     build::site(Build::Published)?;
     dist::packages(Build::Published)?;
     check()?;

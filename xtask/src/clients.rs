@@ -14,9 +14,6 @@ const CONDA_SERVERS: [&str; 2] = ["redis-server=8.8.0", "valkey-server=9.1.0"];
 
 /// Installs the clients that `tests/native/report/fix/real_clients.rs` runs, and returns their folder.
 pub fn install() -> Result<PathBuf> {
-    tools::redis()?;
-    tools::kcat()?;
-    tools::python()?;
     let folder = root().join("target/clients");
     let (python, node) = (folder.join("python"), folder.join("node"));
     fs::create_dir_all(&node)?;
@@ -30,7 +27,6 @@ pub fn install() -> Result<PathBuf> {
 
 /// A value of `PATH` for each `redis-server` to test: the system's, and conda-forge's if micromamba is installed.
 pub fn redis_paths() -> Result<Vec<OsString>> {
-    tools::redis()?;
     let system = env::var_os("PATH").unwrap_or_default();
     let mut paths = vec![system.clone()];
     let Some(micromamba) = tools::on_path("micromamba") else {

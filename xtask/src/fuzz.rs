@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::time::{Duration, SystemTime};
 
-use crate::Result;
 use crate::project::{self, cargo, command, root, wipe};
+use crate::{Result, needs};
 
 /// Each with the files that it starts from; of a list each line is one.
 const PARSERS: [(&str, &str); 9] = [
@@ -41,7 +41,7 @@ pub fn check() -> Result {
 /// Runs each parser for its part of the minutes; the first input that breaks one is kept, and named at the end of its run.
 pub fn run(minutes: &str) -> Result {
     let minutes: u64 = minutes.parse().map_err(|_| format!("`{minutes}` is no number of minutes"))?;
-    crate::tools::program("c++", "g++")?;
+    needs::require(&[needs::COMPILERS])?;
     let target = project::output(command("rustc").arg("--print=host-tuple"))?;
     let folder = root().join("target/fuzz");
     let mut build = cargo("build --release --manifest-path tests/fuzz/Cargo.toml --target-dir target/fuzz");

@@ -6,9 +6,11 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::Result;
+use crate::browser;
 use crate::build;
 use crate::dist;
 use crate::figure;
+use crate::needs::{self, Need};
 use crate::project::{Scope, command, copy, root, run, wipe};
 use crate::tools;
 
@@ -29,10 +31,9 @@ const PROJECTS: [(&str, &str); 10] = [
     ("vue", "dist"),
 ];
 
-/// Checks for the site generators of the full run.
-pub fn check_tools(scope: Scope) -> Result {
-    let generators = [tools::hugo, tools::mdbook, tools::jekyll, tools::jupyter];
-    generators.iter().filter(|_| scope == Scope::Full).try_for_each(|find| find().map(drop))
+/// A browser, and for the full run the site generators.
+pub fn needs(scope: Scope) -> Vec<Need> {
+    [&browser::needs(scope)[..], if scope == Scope::Full { needs::SITE_GENERATORS } else { &[] }].concat()
 }
 
 /// Makes them out of what is in `dist`: the plain ones, and for the full run also those that are made with other programs.
@@ -48,7 +49,7 @@ pub fn build(scope: Scope) -> Result {
         let element = if name == "script" { dist::npm_folder() } else { site.clone() };
         copy(&element, &public.join(name).join("copartition"), &[])?;
     }
-    if scope == Scope::Quick {
+    if scope != Scope::Full {
         return Ok(());
     }
 
@@ -65,7 +66,7 @@ pub fn build(scope: Scope) -> Result {
     }
     let out = public.join("hugo");
     fs::write(work.join("hugo/content/posts/snippet.md"), format!("---\ntitle: A snippet\n---\n\n{}", snippet.html))?;
-    run(command(tools::hugo()?)
+    run(command("hugo")
         .args(["--quiet", "--minify", "--source"])
         .arg(work.join("hugo"))
         .arg("--destination")
@@ -117,9 +118,9 @@ fn alone(examples: &Path, site: &Path, hosts: &Path, snippet: &Snippet) -> Resul
         copy(site, &work.join(name).join("copartition"), &[])?;
     }
     let jekyll = ["build", "--quiet", "--disable-disk-cache", "--destination"];
-    run(command(tools::jekyll()?).args(jekyll).arg(alone.join("jekyll")).current_dir(work.join("jekyll")))?;
+    run(command("jekyll").args(jekyll).arg(alone.join("jekyll")).current_dir(work.join("jekyll")))?;
     let notebook = "nbconvert --log-level ERROR --execute --to html --output index keys.ipynb".split(' ');
-    run(command(tools::jupyter()?).args(notebook).current_dir(work.join("notebook")))?;
+    run(command("jupyter").args(notebook).current_dir(work.join("notebook")))?;
     copy(&work.join("notebook"), &alone.join("notebook"), &[])?;
     Ok(())
 }

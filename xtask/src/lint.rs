@@ -1,7 +1,7 @@
 //! The checks of `cargo xtask lint`.
 
+use crate::native::{INSPECT, PACKAGES};
 use crate::project::{self, cargo, output};
-use crate::test::NATIVE;
 use crate::{Result, build, tools};
 
 /// What the core may depend on. Nothing else, so that it can go wherever its numbers are wanted.
@@ -11,7 +11,7 @@ const CORE: [&str; 9] =
 /// Lints the native crates, the browser bindings and xtask. Each uses the target folder of the same build, and its macros.
 pub fn clippy() -> Result {
     for mut clippy in [
-        cargo(&format!("clippy --locked --all-targets {NATIVE}")),
+        cargo(&format!("clippy --locked --all-targets {PACKAGES} {INSPECT}")),
         build::for_wasm("clippy", "copartition", "wasm,reader,replay", build::QUICK)?,
         cargo(&format!("clippy --all-targets {}", build::HELPERS)),
     ] {

@@ -4,14 +4,13 @@ use std::fs;
 
 use crate::Result;
 use crate::project::{cargo, command, root, run};
-use crate::tools;
+use crate::{needs, tools};
 
 const PYTHON: &[&str] = &["confluent-kafka", "kafka-python", "aiokafka"];
 
 /// Installs them, runs them, and compares. What differs is a failure that names the client, the key and both partitions.
 pub fn compare() -> Result {
-    tools::python()?;
-    tools::node()?;
+    needs::require(&[needs::PYTHON, needs::NODE])?;
     let folder = root().join("target/newest");
     let (python, node) = (folder.join("python"), folder.join("node"));
     fs::create_dir_all(folder.join("clients"))?;

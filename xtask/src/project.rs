@@ -9,10 +9,14 @@ use std::process::{Command, Stdio};
 
 use crate::Result;
 
-/// How much is checked: what finds most mistakes in minutes, or all there is.
+/// Which tests run.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Scope {
+    /// `test`, which needs only Rust, Node.js and a browser.
     Quick,
+    /// `test rest`: what CI adds to that, on the same build.
+    Rest,
+    /// `test full`: everything, on the published build.
     Full,
 }
 

@@ -5,14 +5,14 @@ use std::fs;
 use crate::Result;
 use crate::dist;
 use crate::project::{self, command, output, root, run};
-use crate::tools;
+use crate::{needs, tools};
 
 /// The latest release, whose Rust API must keep working.
-const BASELINE: &str = "fe844d6d";
+const BASELINE: &str = "75685204";
 
 /// Compares the libraries with [`BASELINE`]. As a minor release, since a new 0.x version would be allowed to break anything.
 pub fn check_compatibility() -> Result {
-    tools::inspect()?;
+    needs::require(needs::INSPECT)?;
     let program = tools::semver_checks()?;
     let check = |arguments: &str| {
         let common = ["semver-checks", "--release-type", "minor", "--baseline-rev", BASELINE];
@@ -26,9 +26,8 @@ pub fn check_compatibility() -> Result {
 pub fn run_dry(options: &[&str]) -> Result {
     let version = project::version()?;
     let missing = missing(&version)?;
-    tools::inspect()?;
+    needs::require(&[needs::INSPECT, &[needs::NODE, needs::WASM_TARGET, needs::TAR]].concat())?;
     tools::packages()?;
-    tools::program("tar", "tar")?;
     check_compatibility()?;
     dist::all(options)?;
     dist::archive()?;

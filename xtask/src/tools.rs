@@ -1,11 +1,10 @@
-//! Programs that cargo does not bring. They are installed where that can be done unasked (Debian, as root);
-//! elsewhere one line says what to install.
+//! Finds the programs that Cargo does not bring, and fetches those that a package registry has.
 
 use std::env;
+use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::OnceLock;
 use std::time::SystemTime;
 
 use crate::Result;
@@ -28,10 +27,7 @@ pub fn wasm_sysroot() -> Result<PathBuf> {
 
 /// Node; npm comes with it.
 pub fn node() -> Result<PathBuf> {
-    if on_path("node").is_none() || npm().is_none() {
-        install("Node.js with npm", &["nodejs", "npm"])?;
-    }
-    on_path("node").ok_or_else(|| "Node.js is still missing after its installation".into())
+    on_path("node").ok_or_else(|| "Node.js is missing".into())
 }
 
 /// npm, which is a batch file on Windows.
@@ -46,7 +42,6 @@ pub fn packages() -> Result {
 
 /// The same in another folder.
 pub fn packages_in(folder: &Path) -> Result {
-    node()?;
     let modified = |file: &str| -> Option<SystemTime> { fs::metadata(folder.join(file)).ok()?.modified().ok() };
     // npm writes this file last.
     if modified("node_modules/.package-lock.json") > modified("package-lock.json") {
@@ -62,95 +57,50 @@ pub fn from_npm(script: &str) -> Result<Command> {
     Ok(program)
 }
 
-/// The browser of the tests: the variable `CHROMIUM`, or the first of the usual names.
+/// The browser of the tests: the one that `CHROMIUM` names, or the first that is installed.
 pub fn chromium() -> Result<PathBuf> {
-    const NAMES: [&str; 3] = ["chromium", "chromium-browser", "google-chrome"];
-    let found = || NAMES.into_iter().find_map(on_path);
-    if let Some(path) = env::var_os("CHROMIUM") {
-        return Ok(path.into());
-    }
-    if let Some(path) = found() {
-        return Ok(path);
-    }
-    install("Chromium", &["chromium", "fonts-dejavu-core"])?;
-    found().ok_or_else(|| "Chromium is still missing after its installation".into())
+    const NAMES: [&str; 5] =
+        ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "microsoft-edge"];
+    let candidates: Vec<_> = match env::var("CHROMIUM") {
+        Ok(name) => on_path(&name).into_iter().chain([name.into()]).collect(),
+        Err(_) => NAMES.into_iter().filter_map(on_path).chain(browser_paths(env::consts::OS, env::var_os)).collect(),
+    };
+    let found = candidates.into_iter().find(|path| path.is_file());
+    Ok(std::path::absolute(found.ok_or("no browser was found: set CHROMIUM to the path of Chrome or Edge")?)?)
 }
 
-/// Chromium's headless shell, which runs the browser tests in two thirds of the time; where it cannot be had, the whole browser.
+/// Where macOS and Windows keep browsers, which are not on the path there.
+fn browser_paths(os: &str, variable: impl Fn(&'static str) -> Option<OsString>) -> Vec<PathBuf> {
+    let folder = |name| variable(name).map(PathBuf::from);
+    let (folders, programs) = match os {
+        "macos" => (
+            vec![Some("/".into()), folder("HOME")],
+            ["Google Chrome", "Chromium", "Microsoft Edge"]
+                .map(|app| format!("Applications/{app}.app/Contents/MacOS/{app}")),
+        ),
+        "windows" => (
+            ["ProgramFiles", "ProgramFiles(x86)", "LocalAppData"].map(folder).to_vec(),
+            [("Google/Chrome", "chrome"), ("Chromium", "chrome"), ("Microsoft/Edge", "msedge")]
+                .map(|(app, program)| format!("{app}/Application/{program}.exe")),
+        ),
+        _ => return Vec::new(),
+    };
+    programs.iter().flat_map(|program| folders.iter().flatten().map(move |folder| folder.join(program))).collect()
+}
+
+pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
+/// Chromium's headless shell, which runs the browser tests in two thirds of the time, or else the whole browser.
 pub fn headless_chromium() -> Result<PathBuf> {
-    const SHELL: &str = "chromium-headless-shell";
-    if env::var_os("CHROMIUM").is_some() {
-        return chromium();
-    }
-    if on_path(SHELL).is_none() {
-        // Optional: `chromium` reports what is missing.
-        let _ = install("Chromium's headless shell", &[SHELL, "fonts-dejavu-core"]);
-    }
-    on_path(SHELL).map_or_else(chromium, Ok)
+    on_path(HEADLESS_SHELL).filter(|_| env::var_os("CHROMIUM").is_none()).map_or_else(chromium, Ok)
 }
 
-/// Common system fonts, and their Debian packages.
-pub const FONTS: [(&str, &str); 2] = [("Noto Sans", "fonts-noto-core"), ("Roboto", "fonts-roboto-unhinted")];
-
-/// The [`FONTS`].
-pub fn fonts() -> Result {
-    program("fc-list", "fontconfig")?;
-    FONTS.into_iter().try_for_each(|(family, package)| {
-        if output(command("fc-list").arg(family))?.is_empty() { install(family, &[package]) } else { Ok(()) }
-    })
-}
-
-/// The server and the client of Redis.
-pub fn redis() -> Result {
-    let missing = || ["redis-server", "redis-cli"].into_iter().any(|name| on_path(name).is_none());
-    if missing() {
-        install("Redis", &["redis-server"])?;
-    }
-    if missing() { Err("Redis is still missing after its installation".into()) } else { Ok(()) }
-}
-
-/// What building librdkafka needs, for the CLI's `inspect` feature.
-pub fn inspect() -> Result {
-    let unix = [("cc", "gcc"), ("c++", "g++"), ("make", "make"), ("pkg-config", "pkg-config")];
-    for (name, package) in unix.into_iter().filter(|_| cfg!(unix)).chain([("cmake", "cmake")]) {
-        program(name, package)?;
-    }
-    if cfg!(target_os = "linux") && output(command("pkg-config").args(["--exists", "openssl"])).is_err() {
-        install("OpenSSL", &["libssl-dev"])?;
-    }
-    Ok(())
-}
-
-/// A program on the path, and the Debian package that has it.
-pub fn program(name: &str, package: &str) -> Result {
-    if on_path(name).is_none() { install(name, &[package]) } else { Ok(()) }
-}
-
-/// kcat, which includes librdkafka's mock cluster.
-pub fn kcat() -> Result {
-    program("kcat", "kcat")
-}
-
-/// Python, with its module for virtual environments.
-pub fn python() -> Result {
-    let has_venv = output(command("python3").args(["-c", "import ensurepip"])).is_ok();
-    if has_venv { Ok(()) } else { install("Python with venv", &["python3-venv"]) }
-}
-
-/// Hugo.
-pub fn hugo() -> Result<PathBuf> {
-    if on_path("hugo").is_none() {
-        install("Hugo", &["hugo"])?;
-    }
-    on_path("hugo").ok_or_else(|| "Hugo is still missing after its installation".into())
-}
+/// Common system fonts.
+pub const FONTS: [&str; 2] = ["Noto Sans", "Roboto"];
 
 /// A Python with query engines, for the recipes of `docs/any-size.md`; Spark needs Java beside it.
 pub fn engines() -> Result<PathBuf> {
     const PACKAGES: [&str; 5] = ["pyspark==4.3.0", "pandas==3.1.2", "chdb==4.5.1", DUCKDB, "polars==2.2.0"];
-    if on_path("java").is_none() {
-        install("Java", &["default-jre-headless"])?;
-    }
     python_with(&PACKAGES)
 }
 
@@ -167,36 +117,10 @@ fn python_with(packages: &[&str]) -> Result<PathBuf> {
     let folder = root().join("target/engines");
     let python = folder.join("bin/python");
     if !python.is_file() {
-        self::python()?;
         run(command("python3").args(["-m", "venv"]).arg(&folder))?;
     }
     run(command(&python).args(["-m", "pip", "install", "--quiet"]).args(packages))?;
     Ok(python)
-}
-
-/// Firefox, and the engine of Safari, which needs a screen.
-pub fn browsers() -> Result {
-    let missing = || ["firefox-esr", "WebKitWebDriver", "xvfb-run"].into_iter().any(|name| on_path(name).is_none());
-    if missing() {
-        install("Firefox or WebKit", &["firefox-esr", "webkit2gtk-driver", "xvfb", "xauth"])?;
-    }
-    if missing() { Err("Firefox or WebKit is still missing after its installation".into()) } else { Ok(()) }
-}
-
-/// Jekyll.
-pub fn jekyll() -> Result<PathBuf> {
-    if on_path("jekyll").is_none() {
-        install("Jekyll", &["jekyll"])?;
-    }
-    on_path("jekyll").ok_or_else(|| "Jekyll is still missing after its installation".into())
-}
-
-/// Jupyter, with what runs a notebook and makes a page of it.
-pub fn jupyter() -> Result<PathBuf> {
-    if on_path("jupyter-nbconvert").is_none() {
-        install("Jupyter", &["jupyter-nbconvert", "python3-ipykernel"])?;
-    }
-    on_path("jupyter").ok_or_else(|| "Jupyter is still missing after its installation".into())
 }
 
 /// mdBook of one version, compiled once: neither Debian nor npm has it, and what others have packed nobody has looked at.
@@ -229,15 +153,22 @@ pub fn on_path(name: &str) -> Option<PathBuf> {
     env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(&file)).find(|path| path.is_file())
 }
 
-pub fn install(what: &str, packages: &[&str]) -> Result {
-    static UPDATED: OnceLock<()> = OnceLock::new();
-    if on_path("apt-get").is_none() || output(command("id").arg("-u"))? != "0" {
-        return Err(format!("{what} is missing: please install it (Debian: {})", packages.join(" ")).into());
+#[cfg(test)]
+mod tests {
+    use std::path::PathBuf;
+
+    use super::browser_paths;
+
+    #[test]
+    fn chrome_and_edge_are_looked_for_where_macos_and_windows_install_them() {
+        for (os, path) in [
+            ("macos", "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"),
+            ("macos", "HOME/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge"),
+            ("windows", "LocalAppData/Google/Chrome/Application/chrome.exe"),
+            ("windows", "ProgramFiles(x86)/Microsoft/Edge/Application/msedge.exe"),
+        ] {
+            assert!(browser_paths(os, |name| Some(name.into())).contains(&PathBuf::from(path)), "{path}");
+        }
+        assert!(browser_paths("windows", |_| None).is_empty());
     }
-    let apt =
-        |arguments: &[&str]| run(command("apt-get").arg("-q").args(arguments).env("DEBIAN_FRONTEND", "noninteractive"));
-    if UPDATED.set(()).is_ok() {
-        apt(&["update"])?;
-    }
-    apt(&[&["install", "-y", "--no-install-recommends"], packages].concat())
 }
