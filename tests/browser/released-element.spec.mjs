@@ -551,7 +551,7 @@ test("the full page shows a child in the slot `examples`", async ({ page }) => {
 
 // What 75685204 added, as docs/embed.md describes it.
 
-test("`legend` and `heading` are attributes, properties, parts and iframe flags", async ({ page }) => {
+test("`legend` and `heading` are attributes, properties and iframe flags", async ({ page }) => {
   await article(page, {
     figure: `${RECORD_EVENTS}<co-partition compact caption legend heading="6 &lt; 8"></co-partition>
       <iframe title="titled" width="100%" height="520" src="embed.html#compact&amp;caption&amp;legend&amp;heading=6%20%3C%208&amp;v1:"></iframe>`,
@@ -559,10 +559,11 @@ test("`legend` and `heading` are attributes, properties, parts and iframe flags"
   await ready(page);
   for (const figure of [page.locator("co-partition"), page.frameLocator("iframe").locator("co-partition")]) {
     await expect(part(figure, "heading")).toHaveText("6 < 8");
-    await expect(part(figure, "legend")).toBeVisible();
+    const withLegend = await part(figure, "caption").textContent();
     expect(await figure.evaluate(({ legend, heading }) => [legend, heading])).toEqual([true, "6 < 8"]);
     await figure.evaluate((element) => void Object.assign(element, { legend: false, heading: "Orders" }));
     await expect(part(figure, "heading")).toHaveText("Orders");
     await expect(figure).not.toHaveAttribute("legend");
+    expect((await part(figure, "caption").textContent()).length).toBeLessThan(withLegend.length);
   }
 });
