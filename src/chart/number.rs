@@ -55,6 +55,11 @@ pub fn keys(keys: u32, labels: &Labels) -> String {
     fill(if keys == 1 { labels.keys_one() } else { labels.keys_many() }, &count(keys, labels))
 }
 
+/// `3 keys`, and `×3` for less room. A bare number would read as a key or a partition.
+pub fn key_counts(number: u32, labels: &Labels) -> [String; 2] {
+    [keys(number, labels), ["×", &count(number, labels)].concat()]
+}
+
 /// The number of keys in a pair of partitions, or that pair's share of the records if the input has only record counts.
 pub fn cell_amount(report: &Report, cell: &Cell, labels: &Labels) -> String {
     if report.keys.has_only_record_counts() {

@@ -39,7 +39,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States, extras: &
             Content::Family(family) => families::draw(pen, &plot, row, family, report, states),
             Content::Pinned(key) => groups::draw_pinned(pen, &plot.axis, row, key, states),
             Content::HotTag(tag) => groups::draw_hot_tag(pen, &plot.axis, row.rect, tag),
-            Content::More(count) => rows::draw_more(pen, row.rect, count),
+            Content::Count { shown, all } => rows::draw_count(pen, row.rect, shown, all),
         }
     }
     ghosts::draw(pen, &plot, report);

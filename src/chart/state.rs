@@ -1,4 +1,4 @@
-//! The interaction state of each mark: hovered, focused, pinned (clicked) or dimmed.
+//! The interaction state of each mark: hovered, focused or pinned (clicked).
 //!
 //! A [`Pick`] is a selectable element, such as a key, a partition or a consumer. Selecting one also highlights its keys, in every chart.
 //!
@@ -19,8 +19,6 @@ use crate::{
 /// A mark's emphasis, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum State {
-    /// Something else is pinned.
-    Dim,
     Plain,
     Pinned,
     /// Hovered or focused.
@@ -97,7 +95,7 @@ pub(super) struct States<'a> {
     draft: Option<&'a KeyRow>,
     /// The keys that the user typed into an example.
     typed: Vec<&'a KeyRow>,
-    /// The key that the why strip follows. It has a background, and dims nothing.
+    /// The key that the why strip follows. It has a background.
     pub explained: Option<&'a KeyRow>,
     /// The number of adjacent partitions that the report aggregates into one row or column. It is 1 unless the topics are very large.
     group_size: u32,
@@ -107,7 +105,8 @@ impl<'a> States<'a> {
     pub fn new(report: &'a Report, look: &'a Look, extras: &Extras<'a>) -> Self {
         let group_size = report.alignment.group.max(1);
         let select = |pick: &'a Option<Pick>| Selection::new(pick.as_ref(), report, group_size);
-        let typed = extras.typed.iter().filter_map(|id| report.keys.rows.iter().find(|row| row.id == *id)).collect();
+        let in_example = report.typed.iter().filter(|_| !report.settings.is_own);
+        let typed = in_example.filter_map(|id| report.keys.rows.iter().find(|row| row.id == *id)).collect();
         Self {
             report,
             hover: select(&look.hover),
@@ -123,12 +122,10 @@ impl<'a> States<'a> {
     fn state(&self, covers_mark: impl Fn(&Selection) -> bool) -> State {
         if covers_mark(&self.hover) || covers_mark(&self.focus) {
             State::Hover
-        } else if !self.has_pinned_keys() {
-            State::Plain
-        } else if covers_mark(&self.pin) {
+        } else if self.has_pinned_keys() && covers_mark(&self.pin) {
             State::Pinned
         } else {
-            State::Dim
+            State::Plain
         }
     }
 
@@ -169,9 +166,8 @@ impl<'a> States<'a> {
         self.state(|selection| selection.has_pair(a, b, self.group_size))
     }
 
-    /// Whether the pin covers any key. Only then are the other marks dimmed. Among many keys, a partition dims nothing: it would hide
-    /// the answer.
-    pub fn has_pinned_keys(&self) -> bool {
+    /// Whether the pin highlights any key. Among many keys, a partition highlights none.
+    fn has_pinned_keys(&self) -> bool {
         let is_among_many = matches!(self.pin.pick, Some(Pick::Partition { .. })) && !self.report.mapping.has_few_keys;
         !self.pin.keys.is_empty() && !is_among_many
     }
@@ -191,7 +187,7 @@ impl<'a> States<'a> {
         match state {
             State::Hover => self.hover.is_pair() || self.focus.is_pair(),
             State::Pinned => self.pin.is_pair(),
-            State::Dim | State::Plain => false,
+            State::Plain => false,
         }
     }
 

@@ -161,9 +161,10 @@ fn few_keys_can_be_counted_in_small_charts() {
 #[test]
 fn a_typed_key_is_bold_in_mapping_and_ink_in_load() {
     for keys in [12, 40, 1_000] {
-        let case = Case::new("", Some(keys));
+        let mut case = Case::new("", Some(keys));
         let key = case.report.keys.rows.iter().rfind(|key| key.a != key.b).expect("a mismatch");
-        let marks = |chart| case.marks(Drawing::Full(chart), PAGE, &Extras { typed: &[key.id], ..Extras::default() });
+        case.report.typed.push(key.id);
+        let marks = |chart| case.plain(Drawing::Full(chart), PAGE);
         assert!(
             font_of(&marks(Chart::Mapping), key.key.as_deref().expect("a key")) == Some(Font::STRONG_KEY),
             "{keys}"
@@ -172,19 +173,66 @@ fn a_typed_key_is_bold_in_mapping_and_ink_in_load() {
     }
 }
 
-#[test]
-fn typed_keys_are_labelled_before_those_of_the_example() {
-    let typed_keys = ["alice", "bob", "carol", "dave", "erin"];
+/// The example's keys, and these typed ones.
+fn typed_into_example(fields: &str, keys: &[String]) -> Case {
     let example = "BBCA,24;BBRI,18;TLKM,14;BMRI,12;ASII,8;GOTO,8;ANTM,6;UNVR,4;ICBP,3;INDF,3";
-    for counts in ["a=6&b=8", "a=6&b=6", "a=4&b=6", "a=6&b=4"] {
-        let case = Case::new(&format!("{counts}&rows={example};{}", typed_keys.join(";")), None);
-        let rows = case.report.keys.rows.iter().filter(|row| typed_keys.contains(&row.key.as_deref().unwrap()));
-        let typed: Vec<_> = rows.map(|row| row.id).collect();
-        let marks =
-            case.marks(Drawing::Full(Chart::Mapping), [664.0, 400.0], &Extras { typed: &typed, ..Extras::default() });
-        for key in typed_keys {
-            assert!(font_of(&marks, key) == Some(Font::STRONG_KEY), "{key} with {counts}");
+    let mut case = Case::new(&format!("{fields}&rows={example};{}", keys.join(";")), None);
+    case.report.typed = (10..).take(keys.len()).collect();
+    case
+}
+
+fn texts(marks: &[Mark]) -> Vec<&str> {
+    marks.iter().filter_map(|mark| if let Mark::Text { text, .. } = mark { Some(&**text) } else { None }).collect()
+}
+
+#[test]
+fn any_five_typed_keys_are_named_among_those_of_the_example() {
+    for (counts, seed) in ["a=6&b=8", "a=6&b=6", "a=4&b=6", "a=12&b=8"].into_iter().cycle().zip(0..200) {
+        let keys: Vec<_> = (0..5).map(|index| format!("u{}", 5 * seed + index)).collect();
+        let case = typed_into_example(counts, &keys);
+        for chart in [Chart::Mapping, Chart::Slots] {
+            for size in [PAGE, [358.0, 200.0]] {
+                let marks = case.plain(Drawing::Full(chart), size);
+                let is_named = |key: &String| font_of(&marks, key) == Some(Font::STRONG_KEY);
+                assert!(keys.iter().all(is_named), "{keys:?} in {chart:?} at {size:?} with {counts}");
+            }
         }
+    }
+}
+
+#[test]
+fn the_slot_chart_counts_its_rows_and_the_matrix_marks_its_counts() {
+    let case = typed_into_example("", &["alice", "bob", "carol", "dave", "erin"].map(String::from));
+    for size in [PAGE, PHONE] {
+        let marks = case.plain(Drawing::Full(Chart::Slots), size);
+        let rows = case.report.redis.rows.iter().filter(|row| texts(&marks).contains(&&*row.key)).count();
+        assert!(texts(&marks).contains(&&*format!("{rows} of 15 shown")), "{:?}", texts(&marks));
+    }
+    assert!(texts(&case.plain(Drawing::Full(Chart::Matrix), PAGE)).contains(&"bob +2"));
+    assert!(texts(&case.plain(Drawing::Full(Chart::Matrix), PHONE)).contains(&"×3"));
+}
+
+#[test]
+fn a_pin_leaves_the_other_keys_their_colour() {
+    for (chart, fields) in [(Chart::Mapping, "b=6"), (Chart::Slots, "tags=on")] {
+        let mut case = Case::new(fields, None);
+        let blue_dots = |case: &Case| {
+            let marks = case.plain(Drawing::Full(chart), PAGE);
+            marks.iter().filter(|mark| matches!(mark, Mark::Circle { color, .. } if *color == Theme::LIGHT.on)).count()
+        };
+        let unpinned = blue_dots(&case);
+        case.look.pin = Some(Pick::Key { id: 0 });
+        assert_eq!((unpinned, blue_dots(&case)), (20, 20), "{chart:?}");
+    }
+}
+
+#[test]
+fn only_the_row_of_a_tag_that_overloads_a_master_loses_its_blue_sign() {
+    for (weight, expected) in [(70, 4), (1, 5)] {
+        let case =
+            Case::new(&format!("panel=redis&tags=on&rows=jakarta,{weight};bandung;surabaya;medan;makassar"), None);
+        let is_blue_sign = |mark: &&Mark| matches!(mark, Mark::Circle { center, color, .. } if *color == Theme::LIGHT.on && center.0 > PAGE[0] - 20.0);
+        assert_eq!(case.plain(Drawing::Full(Chart::Slots), PAGE).iter().filter(is_blue_sign).count(), expected);
     }
 }
 

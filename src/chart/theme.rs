@@ -32,7 +32,7 @@ pub struct Theme {
     pub sunken: Rgb,
     /// The colour of thin lines.
     pub line: Rgb,
-    /// The colour of stronger thin lines, and of dimmed elements.
+    /// The colour of stronger thin lines, and of secondary elements.
     pub line2: Rgb,
     /// Outlines of interactive elements, and neutral bars.
     pub edge: Rgb,

@@ -197,6 +197,7 @@ fn shared_sections(
         origins: Origins::default(),
         assumed_rates: Vec::new(),
         pending: Vec::new(),
+        typed: Vec::new(),
         pending_checks: Vec::new(),
         #[cfg(feature = "chart")]
         counterpart: None,

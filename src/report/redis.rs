@@ -173,13 +173,16 @@ impl super::Report {
     }
 
     /// The keys or pairs that have a row of their own in the slot chart. Beside groups, only those of a short list do.
+    /// Typed keys come first.
     pub(crate) fn charted_keys(&self) -> impl Iterator<Item = &RedisRow> {
         let (redis, groups) = (&self.redis, self.charted_groups());
         let has_key_rows = (groups.is_empty() && self.charted_families().is_empty()) || redis.pairs == redis.drawn;
         let limit = if has_key_rows { MAX_DRAWN - usize::from(self.ungrouped_hot_tag().is_some()) } else { 0 };
         let is_grouped = move |id| groups.iter().flat_map(|group| &group.members).any(|member| member.id == id);
         let keys = redis.tagging.as_ref().map_or(&redis.rows, |tagging| &tagging.sample);
-        keys.iter().take(limit).filter(move |key| !is_grouped(key.id))
+        let typed = redis.rows.iter().filter(|key| self.typed.contains(&key.id));
+        let others = keys.iter().filter(|key| !self.typed.contains(&key.id));
+        typed.chain(others).take(limit).filter(move |key| !is_grouped(key.id))
     }
 
     /// The hash tag that the answer calls hot, unless it is one of [`Self::charted_groups`].

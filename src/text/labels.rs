@@ -208,6 +208,7 @@ labels! {
     traffic_share = "trafficShare",
     today = "today",
     hot_from = "hotFrom",
+    shown_of = "shownOf",
     slots_many = "slotsMany",
     inside = "inside",
     inside_range = "insideRange",

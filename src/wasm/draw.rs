@@ -59,9 +59,6 @@ pub struct DrawOptions {
     /// The line that is being typed. Its key is drawn, but not counted.
     #[tsify(optional)]
     pub draft: Option<String>,
-    /// The ids of the keys that the user typed into an example.
-    #[tsify(optional)]
-    pub typed: Option<Vec<u32>>,
     /// The id of the key that the why strip follows while none is selected.
     #[tsify(optional)]
     pub explained: Option<u32>,
@@ -135,7 +132,6 @@ impl View {
             goal,
             goal_label,
             draft,
-            typed,
             explained,
             traceless,
             captioned,
@@ -145,12 +141,10 @@ impl View {
         } = options;
         let mut backend = Canvas::new(canvas, width, height, ratio).ok_or_else(|| JsError::new("no 2d context"))?;
         let draft = draft.and_then(|line| self.report.draft(&self.scenario, line.as_bytes()));
-        let typed = typed.unwrap_or_default();
         let extras = Extras {
             goal: goal.zip(goal_label.as_deref()),
             time,
             draft: draft.as_ref(),
-            typed: &typed,
             explained,
             is_traceless: traceless == Some(true),
             is_captioned: captioned == Some(true),

@@ -15,11 +15,12 @@ import { privacy } from './start.js';
 const pageOf = (url) => url.replace(/(index\.html)?([?#].*)?$/, '');
 
 /** @param {import('../keys/listing.js').Listing} listing @param {Now} now */
-function drawerLabel({ isFiltered, keys: listed, total }, { state, report: { keys, observed }, words }) {
+function drawerLabel({ isFiltered, keys: listed, total }, { state, typed, report: { keys, observed }, words }) {
   if (isFiltered) return words.text(keys.byRow ? 'list.rowsOf' : 'list.keysOf', { n: listed, total }, total);
   const n = keys.distinct;
   if (n === 0) return words.text(observed ? 'observed.control.sources' : 'page.ownKeys');
-  return words.text(state.scenario.example ? 'page.exampleKeys' : 'page.keyCount', { n }, n);
+  const own = state.scenario.example ? typed.length : n;
+  return words.text(own === 0 ? 'page.exampleKeys' : 'page.keyCount', { n: own }, own);
 }
 
 /** @param {Now} now */

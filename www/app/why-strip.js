@@ -100,7 +100,7 @@ export class WhyStrip {
   }
 
   #fit() {
-    const wanted = `${this.element.clientWidth} ${this.#title.offsetWidth} ${this.#steps.textContent}`;
+    const wanted = `${this.#steps.clientWidth} ${this.#title.offsetWidth} ${this.#steps.textContent}`;
     if (wanted === this.#fitted) return;
     this.#fitted = wanted;
     for (const omitted of OMISSIONS) {

@@ -162,16 +162,16 @@ export class Charts {
     return theme === 'light' || theme === 'dark' ? theme === 'dark' : room.isDark;
   }
 
-  /** The key that is being typed, and those that were typed into an example.   */
+  /** The key that is being typed. */
   get #userKeys() {
     const { session, store, evaluator } = this.#context;
     // A fix can change the keys, and so the id of the pinned one.
     if (session.preview) return { pin: undefined };
     if (!this.#hasCompanions) return {};
     const typed = store.scenario.example ? evaluator.typed : [];
-    // The newest is pinned for its headline. It is already bold, so it need not dim the others.
+    // The newest is pinned for its headline. It is already bold, and a tooltip would cover other keys.
     const isNewestPinned = this.#look.pin === `key:${typed[0]}`;
-    return { draft: store.draft, typed, ...(isNewestPinned && { pin: undefined }) };
+    return { draft: store.draft, ...(isNewestPinned && { pin: undefined }) };
   }
 
   get #hasCompanions() {

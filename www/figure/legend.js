@@ -27,8 +27,8 @@ export class Legend {
   }
 
   /** @param {import('../element/now.js').Now} now */
-  update({ said, state, typed, report, words, controls, still }) {
-    const marksTyped = typed.length > 0 && state.scenario.example && said.charts[0]?.id === 'load';
+  update({ said, typed, report, words, controls, still }) {
+    const marksTyped = typed.length > 0 && !report.settings.isOwn && said.charts[0]?.id === 'load';
     const legend = marksTyped ? [...said.legend, { swatch: 'typed', text: words.text('page.legend.typed') }] : said.legend;
     const isObserved = report.observed?.shown ?? false;
     const { panel, by, join, topics } = report.settings;

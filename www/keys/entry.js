@@ -307,7 +307,9 @@ export class Entry {
     if (!this.#now) return;
     const { report, words } = this.#now;
     const find = this.#isNarrow ? 'page.input.short' : 'page.input.find';
-    const usual = totalOf(report) > FEW ? find : 'page.input';
+    // A phone's header has no room to say what the page is for.
+    const add = this.#isNarrow ? 'page.input.purpose' : 'page.input';
+    const usual = totalOf(report) > FEW ? find : add;
     // A phone has no room for the hints below the input.
     const hint = totalOf(report) === 0 ? 'page.input.pattern' : isDescribed(report) ? 'page.hint.busy' : usual;
     const showsHint = report.settings.panel === 'load' && this.#isNarrow && !this.#isStart;

@@ -2,7 +2,7 @@
 //! other keys, and a dashed outline for records that the producer assigns at random. Only hot keys, a hot partition and the buckets of
 //! the heaviest salted key are coloured. Keys that were typed into an example are in ink.
 //!
-//! With few keys, the remainder is striped and a selection dims all other keys. With many, the bars are plain and a selection is outlined.
+//! With few keys, the remainder is striped and selected keys are dark. With many, the bars are plain and a selection is outlined.
 //!
 //! Lengths are in CSS pixels.
 
@@ -16,7 +16,6 @@ use crate::{
         hit::{Layer, Shape},
         pen::Pen,
         state::{State, States},
-        theme::Rgb,
     },
     report::{
         Pick, Report,
@@ -61,7 +60,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, report: &Report, states: &States)
             bars.draw_expected_tick(pen, index, bar);
         }
     }
-    if plot.pitch < MIN_DISTINCT_WIDTH && !bars.is_dimmed() {
+    if plot.pitch < MIN_DISTINCT_WIDTH {
         bars.widen_hot_part(pen);
     }
     if bars.is_plain {
@@ -139,10 +138,6 @@ impl Bars<'_> {
         }
     }
 
-    fn is_dimmed(&self) -> bool {
-        !self.is_plain && self.states.has_pinned_keys()
-    }
-
     /// In a plain bar, a key is highlighted only if it is itself selected, and not for its partition.
     fn key_state(&self, id: u32) -> State {
         if self.is_plain && !self.states.is_selected(&Pick::Key { id }) { State::Plain } else { self.states.key(id) }
@@ -168,11 +163,6 @@ impl Bars<'_> {
         is_thin || pen.look.forced.is_some()
     }
 
-    /// A hot partition keeps a tint while another key is pinned.
-    fn dim_color(&self, pen: &Pen, index: usize) -> Rgb {
-        if self.is_hot_partition(index) && pen.look.forced.is_none() { pen.theme.off_mid } else { pen.theme.line }
-    }
-
     /// Returns whether the segment has the key's name.
     fn draw_segment(&self, pen: &mut Pen, slot: Rect, index: usize, piece: &Piece) -> bool {
         let (theme, state) = (pen.theme, self.key_state(piece.id));
@@ -181,9 +171,7 @@ impl Bars<'_> {
         } else {
             self.states.is_typed(piece.id) || (self.is_plain && state.is_highlighted())
         };
-        let (background, text_color) = if state == State::Dim {
-            (self.dim_color(pen, index), theme.ink2)
-        } else if self.plot.hot_key(piece.id).is_some() {
+        let (background, text_color) = if self.plot.hot_key(piece.id).is_some() {
             (theme.off, theme.text_on_off)
         } else if is_ink {
             (theme.ink, theme.surface)
@@ -204,7 +192,8 @@ impl Bars<'_> {
             pen.fill_rect(rect, background);
             return false;
         }
-        if state == State::Hover {
+        // A pinned hot key keeps its colour, so it needs the outline too.
+        if state == State::Hover || (state == State::Pinned && background == theme.off && !self.is_plain) {
             pen.fill_rect(rect.outset(HIGHLIGHT_OUTSET), theme.ink);
             pen.fill_rect(rect.outset(HIGHLIGHT_GAP), theme.surface);
         }
@@ -226,9 +215,7 @@ impl Bars<'_> {
                 theme.ink,
             );
         }
-        let color = if self.is_dimmed() && !is_highlighted {
-            self.dim_color(pen, index)
-        } else if self.is_hot_partition(index) {
+        let color = if self.is_hot_partition(index) {
             theme.off
         } else if (pen.is_small || self.is_plain) && !self.needs_strong_color(pen) {
             theme.line2

@@ -46,7 +46,7 @@ const MIN_MARKED_STROKE: f64 = 2.5;
 const NARROW_STROKE_SCALE: f64 = 0.8;
 const HIGHLIGHT_EXTRA_STROKE: f64 = 1.0;
 const TYPED_STROKE: f64 = 3.0;
-/// For the band behind the line of the key that the why strip follows.
+/// For the band behind a pinned line, and that of the key that the why strip follows.
 const GLOW_STROKE: f64 = 12.0;
 /// For the lines of a small chart, and those of an example beside typed keys.
 const THIN_STROKE: f64 = 1.0;
@@ -82,7 +82,8 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     // A ghost marks the partition that a key had in the previous report.
     let ghosts = ghosts::apply_transition(pen, &mut key_lines, states);
 
-    if let Some(line) = key_lines.iter().find(|line| !lanes.is_small && states.is_explained(line.key.id)) {
+    let has_glow = |line: &&Line| line.state == State::Pinned || states.is_explained(line.key.id);
+    for line in key_lines.iter().filter(has_glow).filter(|_| !lanes.is_small) {
         draw_glow(pen, &lanes, line);
     }
     ghosts::draw_trails(pen, &lanes, &key_lines, &ghosts);
@@ -101,6 +102,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     for overflow in &overflows {
         draw_overflow(pen, &lanes, overflow);
     }
+    labels::name_typed_keys(pen, &lanes, report, &key_lines);
     let occupied = overlay::Occupied::by_lines(&key_lines);
     key_lines.retain(|line| !line.is_yours());
     add_hit_regions(pen, &lanes, &key_lines);
@@ -149,10 +151,6 @@ fn outcome_color(pen: &Pen, line: &Line) -> Rgb {
     }
 }
 
-fn line_color(pen: &Pen, line: &Line) -> Rgb {
-    if line.state == State::Dim { pen.theme.line2 } else { outcome_color(pen, line) }
-}
-
 fn draw_glow(pen: &mut Pen, lanes: &Lanes, line: &Line) {
     let [from, to] = line.ends(lanes);
     if line.stub_side().is_none() {
@@ -162,7 +160,7 @@ fn draw_glow(pen: &mut Pen, lanes: &Lanes, line: &Line) {
 }
 
 fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {
-    let color = line_color(pen, line);
+    let color = outcome_color(pen, line);
     let ends = line.ends(lanes);
     let [from, to] = ends;
     let is_horizontal = from.1.to_bits() == to.1.to_bits();
@@ -185,7 +183,7 @@ fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {
 
 /// A line starts with a dot. It ends with a larger dot for a match, or a diamond for a mismatch.
 fn draw_end_markers(pen: &mut Pen, lanes: &Lanes, line: &Line) {
-    let (color, halo, scale) = (line_color(pen, line), pen.theme.surface, mark_scale(lanes));
+    let (color, halo, scale) = (outcome_color(pen, line), pen.theme.surface, mark_scale(lanes));
     let ends = line.ends(lanes);
     let mut dot = |center: Point, radius: f64| {
         pen.circle(center, (radius + CIRCLE_HALO) * scale, halo);
@@ -206,7 +204,6 @@ fn draw_end_markers(pen: &mut Pen, lanes: &Lanes, line: &Line) {
 fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     let (theme, is_highlighted) = (pen.theme, line.state.is_highlighted());
     let (font, color) = match line.state {
-        State::Dim => (Font::KEY, theme.ink3),
         _ if line.is_yours() => (Font::STRONG_KEY, theme.ink),
         State::Plain if line.emphasis == Emphasis::Example => {
             (Font::KEY, if line.is_match() { theme.on } else { theme.ink2 })
@@ -236,10 +233,9 @@ fn draw_overflow(pen: &mut Pen, lanes: &Lanes, overflow: &Overflow) {
     let (color, labels) = (pen.theme.ink3, &pen.look.labels);
     let text = if !overflow.is_only_row {
         fill(labels.more(), &number::count(overflow.key_count, labels))
-    } else if lanes.is_narrow {
-        number::count(overflow.key_count, labels)
     } else {
-        number::keys(overflow.key_count, labels)
+        let [long, short] = number::key_counts(overflow.key_count, labels);
+        if Font::LABEL.words_fit(&long, lanes.label_width()) { long } else { short }
     };
     lanes.text_at_rail(pen, overflow.side, overflow.y, Font::LABEL, color, &text);
 }

@@ -238,7 +238,6 @@ fn draw_keys(
         let pick = Pick::Key { id: word.key_id };
         let region = Rect::new(x - GAP / 2.0, y, word.width + GAP, LINE_HEIGHT);
         let (font, color) = match states.key(word.key_id) {
-            State::Dim => (Font::KEY, theme.ink3),
             State::Plain if states.is_typed(word.key_id) => (Font::STRONG_KEY, theme.ink),
             State::Plain if report.keys.distinct > 1 => (Font::KEY, theme.ink),
             // Highlighted, or the topic's only key.

@@ -26,10 +26,10 @@ use crate::{
         scene::Font,
         share::{bar_share, share_heading},
         side::Side,
-        state::{State, States},
+        state::States,
     },
     copartition::Cell,
-    report::{MAX_LINES, Pick, Report, TopicLoad},
+    report::{KeyRow, MAX_LINES, Pick, Report, TopicLoad},
     text::{Labels, shorten},
 };
 
@@ -57,6 +57,8 @@ const CELL_GAP: f64 = 2.0;
 const TEXT_PADDING: f64 = 4.0;
 /// A key is not shortened to fewer characters. Its cell shows a count instead.
 const MIN_KEY_CHARS: usize = 9;
+/// The user recognizes a key of their own by less.
+const MIN_TYPED_KEY_CHARS: usize = 4;
 const DIAGONAL_STROKE: f64 = 1.5;
 const HIGHLIGHT_STROKE: f64 = 2.0;
 
@@ -132,7 +134,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
         draw_partition_numbers(pen, &grid);
         draw_totals(pen, &grid, report, states);
     }
-    draw_empty_grid(pen, &grid, states);
+    draw_empty_grid(pen, &grid);
     draw_ghosts(pen, &grid, cells);
     draw_cells(pen, &grid, report, states);
     if !pen.is_small {
@@ -154,15 +156,14 @@ fn diagonal_stroke(pen: &Pen) -> f64 {
     if pen.is_small { 1.0 } else { DIAGONAL_STROKE }
 }
 
-fn draw_empty_grid(pen: &mut Pen, grid: &Grid, states: &States) {
+fn draw_empty_grid(pen: &mut Pen, grid: &Grid) {
     let theme = pen.theme;
     for row in 0..grid.rows {
         for column in 0..grid.columns {
             let rect = grid.cell(row, column);
             if row == column {
-                let is_dim = states.pair(row, column) == State::Dim;
                 pen.fill_rect(rect, theme.surface);
-                pen.outline(rect, diagonal_stroke(pen), if is_dim { theme.line2 } else { theme.on });
+                pen.outline(rect, diagonal_stroke(pen), theme.on);
             } else {
                 pen.fill_rect(rect, theme.chrome);
             }
@@ -190,9 +191,7 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
         pen.is_small && report.alignment.compared_keys() <= MAX_LINES && !report.keys.has_only_record_counts();
     for cell in cells {
         let (rect, state, is_match) = (grid.cell(cell.a, cell.b), states.pair(cell.a, cell.b), cell.a == cell.b);
-        let (background, border) = if state == State::Dim {
-            (if pen.is_small && !is_countable { theme.line } else { theme.chrome }, theme.line2)
-        } else if is_match {
+        let (background, border) = if is_match {
             (if is_countable { theme.on_tint } else { theme.on_mid }, theme.on)
         } else if share(cell) >= min_heavy_share && !is_countable {
             (theme.off_mid, theme.off)
@@ -216,12 +215,12 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
         } else if !pen.is_small
             && let Some((text, font)) = cell_text(grid, report, states, cell, &pen.look.labels)
         {
-            pen.text_centered(rect.center(), font, if state == State::Dim { theme.ink3 } else { theme.ink }, &text);
+            pen.text_centered(rect.center(), font, theme.ink, &text);
         }
     }
 }
 
-/// The first of these that fits: the cell's only key, `3 keys`, or `3`. If the input has only record counts, it is a percentage.
+/// The first of these that fits: a typed key as `bob +2`, the cell's only key, `3 keys`, or `×3`. If the input has only record counts, it is a percentage.
 fn cell_text(grid: &Grid, report: &Report, states: &States, cell: &Cell, labels: &Labels) -> Option<(String, Font)> {
     if !grid.has_room_for_text() {
         return None;
@@ -229,21 +228,31 @@ fn cell_text(grid: &Grid, report: &Report, states: &States, cell: &Cell, labels:
     let width = grid.column_pitch - CELL_GAP - TEXT_PADDING;
     let max_chars = Font::KEY.columns_in(width);
     let are_keys_known = !report.keys.has_only_record_counts();
+    let mut keys = report.keys.rows.iter().filter(|row| row.a == Some(cell.a) && row.b == Some(cell.b));
+    let name = |row: &KeyRow, room: usize, min_chars: usize| {
+        let key = row.key.as_deref().filter(|key| !key.is_empty() && room >= shorten::columns(key).min(min_chars))?;
+        Some(key_labels::fit(report, key, room))
+    };
+    if !report.typed.is_empty()
+        && let Some(row) = keys.clone().find(|row| report.typed.contains(&row.id))
+    {
+        let others =
+            if cell.keys > 1 { format!(" +{}", number::count(cell.keys as u32 - 1, labels)) } else { String::new() };
+        if let Some(name) = name(row, max_chars.saturating_sub(others.len()), MIN_TYPED_KEY_CHARS) {
+            return Some((name + &others, if states.is_typed(row.id) { Font::STRONG_KEY } else { Font::KEY }));
+        }
+    }
     if are_keys_known
         && cell.keys == 1
-        && let Some(row) = report.keys.rows.iter().find(|row| row.a == Some(cell.a) && row.b == Some(cell.b))
-        && let Some(key) = row.key.as_deref().filter(|key| !key.is_empty())
-        && max_chars >= shorten::columns(key).min(MIN_KEY_CHARS)
+        && let Some(name) = keys.next().and_then(|row| name(row, max_chars, MIN_KEY_CHARS))
     {
-        return Some((
-            key_labels::fit(report, key, max_chars),
-            if states.is_typed(row.id) { Font::STRONG_KEY } else { Font::KEY },
-        ));
+        return Some((name, Font::KEY));
     }
-    let mut texts = vec![number::cell_amount(report, cell, labels)];
-    if are_keys_known {
-        texts.push(number::count(cell.keys as u32, labels));
-    }
+    let texts = if are_keys_known {
+        number::key_counts(cell.keys as u32, labels).into()
+    } else {
+        vec![number::cell_amount(report, cell, labels)]
+    };
     let text = texts.into_iter().find(|text| Font::STRONG.text_width(text) <= width)?;
     Some((text, Font::STRONG))
 }

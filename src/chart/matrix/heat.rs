@@ -230,7 +230,6 @@ fn draw_dots(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
 fn cell_color(theme: &Theme, cell: &Cell, relative_share: f64, state: State) -> Rgb {
     let (pale, full) = if cell.a == cell.b { (theme.on_mid, theme.on) } else { (theme.off_mid, theme.off) };
     match state {
-        State::Dim => theme.line2,
         State::Pinned | State::Hover => full,
         State::Plain => {
             let intensity = MIN_INTENSITY + (1.0 - MIN_INTENSITY) * relative_share;

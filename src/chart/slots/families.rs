@@ -17,7 +17,7 @@ pub(super) fn draw(pen: &mut Pen, plot: &Plot, row: &Row, family: &FamilyRow, re
     draw_label(pen, plot, row, family, report);
     let Some(group) = &family.group else { return groups::draw_result(pen, row.rect, "", Sign::Unsure) };
     let is_known = family.is_confirmed() || (family.is_sure() && group.slot.is_none());
-    let sign = if is_known { Sign::of(group) } else { Sign::Unsure };
+    let sign = Sign::of(group.slot, report).unless_guessed(!is_known);
     groups::draw_result(pen, row.rect, &groups::slots(pen, group), sign);
     groups::draw_keys(pen, &plot.axis, row, group, states);
 }

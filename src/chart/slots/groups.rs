@@ -26,6 +26,7 @@ use crate::{
     order::OrderBy,
     report::{
         Pick, RedisRow, Report,
+        panel::redis::hot_slot,
         redis::{GroupMember, HotTag, KeyGroup},
     },
     text::{distinct, labels::fill, shorten::cut},
@@ -46,7 +47,7 @@ pub(super) fn draw(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, repo
     draw_name(pen, row.rect.center_y(), &name(axis, group, report));
     let is_guess =
         group.slot.is_some() && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.is_unconfirmed());
-    draw_result(pen, row.rect, &slots(pen, group), if is_guess { Sign::Unsure } else { Sign::of(group) });
+    draw_result(pen, row.rect, &slots(pen, group), Sign::of(group.slot, report).unless_guessed(is_guess));
     draw_keys(pen, axis, row, group, states);
 }
 
@@ -55,13 +56,34 @@ pub(super) fn draw(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, repo
 pub(super) enum Sign {
     OneSlot,
     Split,
+    /// The keys share a slot, which overloads its master.
+    Hot,
     /// The keys may not belong together.
     Unsure,
 }
 
 impl Sign {
-    pub fn of(group: &KeyGroup) -> Self {
-        if group.slot.is_some() { Self::OneSlot } else { Self::Split }
+    /// The sign of keys that share this slot, or that share none.
+    pub fn of(slot: Option<u16>, report: &Report) -> Self {
+        match slot {
+            None => Self::Split,
+            Some(_) if slot == hot_slot(report) => Self::Hot,
+            Some(_) => Self::OneSlot,
+        }
+    }
+
+    /// A tag overloads its master even if the grouping is a guess.
+    pub fn unless_guessed(self, is_guess: bool) -> Self {
+        if is_guess && self != Self::Hot { Self::Unsure } else { self }
+    }
+
+    pub fn draw(self, pen: &mut Pen, (x, y): Point) {
+        match self {
+            Self::OneSlot => pen.match_icon((x, y), ICON_RADIUS),
+            Self::Split => pen.mismatch_icon((x, y), ICON_RADIUS + 1.0),
+            Self::Hot => pen.triangle((x, y + ICON_RADIUS), 2.0 * ICON_RADIUS, pen.theme.off),
+            Self::Unsure => pen.random_icon((x, y), pen.theme.ink2),
+        }
     }
 }
 
@@ -174,7 +196,7 @@ fn draw_in_one_slot(pen: &mut Pen, axis: &Axis, row: &Row, group: &KeyGroup, slo
 
 pub(super) fn draw_hot_tag(pen: &mut Pen, axis: &Axis, rect: Rect, tag: &HotTag) {
     draw_name(pen, rect.center_y(), &cut(&tag.tag, axis.label_columns()));
-    draw_result(pen, rect, &tag.slot.to_string(), Sign::OneSlot);
+    draw_result(pen, rect, &tag.slot.to_string(), Sign::Hot);
     if axis.is_visible(tag.slot) {
         draw_disc(pen, axis, rect, tag.slot, tag.keys);
     }
@@ -234,11 +256,7 @@ pub(super) fn draw_result(pen: &mut Pen, rect: Rect, slots: &str, sign: Sign) {
     if !pen.is_narrow() {
         pen.text_right((icon_x - ICON_RADIUS - GAP, y), Font::LABEL, theme.ink2, slots);
     }
-    match sign {
-        Sign::OneSlot => pen.match_icon((icon_x, y), ICON_RADIUS),
-        Sign::Split => pen.mismatch_icon((icon_x, y), ICON_RADIUS + 1.0),
-        Sign::Unsure => pen.random_icon((icon_x, y), theme.ink2),
-    }
+    sign.draw(pen, (icon_x, y));
 }
 
 /// Draws a disc with the number of keys in it, or beside it if that is too long. Returns the disc's bounds.

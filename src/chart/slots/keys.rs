@@ -6,6 +6,7 @@
 use alloc::{string::ToString, vec::Vec};
 
 use super::{
+    groups::Sign,
     layout::{Axis, LABEL_X, Plot, SLOT_NUMBER_PADDING},
     prefixes,
     slide::Slide,
@@ -26,8 +27,6 @@ use crate::{
 /// From the chart's right edge to the centre of a row's icon.
 const ICON_OFFSET: f64 = 14.0;
 const NARROW_ICON_OFFSET: f64 = 12.0;
-const MATCH_ICON_RADIUS: f64 = 7.0;
-const MISMATCH_ICON_RADIUS: f64 = 8.0;
 
 /// The background-coloured rim that separates a marker from the lines behind it.
 const HALO: f64 = 1.5;
@@ -61,8 +60,8 @@ pub(super) fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &St
         }
         pen.hits.add_rect(pick, rect, Layer::Back, place.number);
 
-        let font = if state.is_highlighted() { Font::STRONG_KEY } else { Font::KEY };
-        let color = if state == State::Dim { theme.ink3 } else { theme.ink };
+        let font = if state.is_highlighted() || states.is_typed(row.id) { Font::STRONG_KEY } else { Font::KEY };
+        let color = theme.ink;
         pen.text_left(
             (LABEL_X, rect.center_y()),
             font,
@@ -72,21 +71,15 @@ pub(super) fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &St
         if let [key] = &row.keys[..] {
             pen.text_right((rect.right() - SLOT_NUMBER_PADDING, rect.center_y()), font, color, &key.slot.to_string());
         } else {
-            draw_icon(pen, rect, row, state);
+            draw_icon(pen, rect, row, report);
         }
     }
 }
 
 /// Shows in the right margin whether a row's keys share a slot.
-fn draw_icon(pen: &mut Pen, rect: Rect, row: &RedisRow, state: State) {
+fn draw_icon(pen: &mut Pen, rect: Rect, row: &RedisRow, report: &Report) {
     let center = (rect.right() - if pen.is_narrow() { NARROW_ICON_OFFSET } else { ICON_OFFSET }, marker_y(rect));
-    let is_one_slot = row.together;
-    match (state, is_one_slot) {
-        (State::Dim, true) => pen.circle(center, MATCH_ICON_RADIUS, pen.theme.line2),
-        (State::Dim, false) => pen.diamond(center, MISMATCH_ICON_RADIUS, pen.theme.line2),
-        (_, true) => pen.match_icon(center, MATCH_ICON_RADIUS),
-        (_, false) => pen.mismatch_icon(center, MISMATCH_ICON_RADIUS),
-    }
+    Sign::of(row.keys.first().filter(|_| row.together).map(|key| key.slot), report).draw(pen, center);
 }
 
 /// Marks a row's slots. If toggling hash tags would separate its keys, adds faint squares; if it would unite them, adds a ring.
@@ -95,11 +88,10 @@ pub(super) fn draw_slots(pen: &mut Pen, axis: &Axis, rect: Rect, row: &RedisRow,
     if let Some(slide) = Slide::of_keys(pen, row) {
         return slide.draw(pen, axis, y, 0.0);
     }
-    if prefixes::draw(pen, axis, rect, row, report, state) {
+    if prefixes::draw(pen, axis, rect, row, report) {
         return;
     }
-    let [ink, match_color, mismatch_color] =
-        if state == State::Dim { [theme.line2; 3] } else { [theme.ink, theme.on, theme.off] };
+    let [ink, match_color, mismatch_color] = [theme.ink, theme.on, theme.off];
     let background = if state.is_highlighted() { theme.sunken } else { theme.surface };
     let slots: Vec<u16> = row.keys.iter().map(|key| key.slot).collect();
     if slots.len() == 1 {

@@ -99,7 +99,8 @@ impl<'a> Plot<'a> {
         let families = report.charted_families();
         let groups: Vec<_> = report.charted_groups().into_iter().map(Content::Group).collect();
         // Rows without a group still need the right margin.
-        let mut axis = Axis::beside(pen, report, if groups.is_empty() { &[Content::More(0)] } else { &groups });
+        let mut axis =
+            Axis::beside(pen, report, if groups.is_empty() { &[Content::Count { shown: 0, all: 0 }] } else { &groups });
         let family_label = if left > 0.0 { FamilyLabel::None } else { FamilyLabel::Group };
         if family_label == FamilyLabel::None {
             axis.left = left;
@@ -166,7 +167,7 @@ impl Axis {
                 Content::Group(group) => columns(&group.name) + "{}".len(),
                 Content::Family(family) => columns(&family.template),
                 Content::HotTag(tag) => columns(&tag.tag),
-                Content::Key(_) | Content::Pinned(_) | Content::More(_) => key_columns,
+                Content::Key(_) | Content::Pinned(_) | Content::Count { .. } => key_columns,
             });
             margin_right = margin_right.max(match row {
                 Content::Key(_) if report.settings.literal_keys => SLOT_NUMBER_MARGIN_RIGHT,

@@ -8,7 +8,6 @@ use crate::{
         geometry::{Rect, curve_with},
         pen::Pen,
         scene::Font,
-        state::State,
     },
     report::{RedisRow, Report, label},
     text::shorten::cut,
@@ -22,7 +21,7 @@ const MAX_LABEL_COLUMNS: usize = 12;
 const CURVE_SEGMENTS: usize = 14;
 
 /// Returns `false` without drawing if the row is of another kind, too low, or outside the zoomed range.
-pub(super) fn draw(pen: &mut Pen, axis: &Axis, rect: Rect, row: &RedisRow, report: &Report, state: State) -> bool {
+pub(super) fn draw(pen: &mut Pen, axis: &Axis, rect: Rect, row: &RedisRow, report: &Report) -> bool {
     let (Some(prefixes), [key, _], &[a, b]) = (report.redis_prefixes(), &row.keys[..], &row.other_slots[..]) else {
         return false;
     };
@@ -50,7 +49,7 @@ pub(super) fn draw(pen: &mut Pen, axis: &Axis, rect: Rect, row: &RedisRow, repor
             pen.text_left((left, y), Font::LABEL, theme.ink3, &text);
         }
     }
-    pen.circle(disc, DISC_RADIUS, if state == State::Dim { theme.line2 } else { theme.on });
+    pen.circle(disc, DISC_RADIUS, theme.on);
     pen.text_centered(disc, Font::STRONG, theme.text_on_on, "2");
     true
 }

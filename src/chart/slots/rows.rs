@@ -26,8 +26,11 @@ pub(super) enum Content<'a> {
     /// A key family, drawn as its heaviest group.
     Family(&'a FamilyRow),
     HotTag(&'a HotTag),
-    /// The number of keys, groups or families without a row.
-    More(u32),
+    /// The last row, if some keys, groups or families have none.
+    Count {
+        shown: u32,
+        all: u32,
+    },
 }
 
 impl Content<'_> {
@@ -45,7 +48,7 @@ impl Content<'_> {
             Self::Key(key) | Self::Pinned(key) => key.id == id,
             Self::Group(group) => group.members.iter().any(|member| member.id == id),
             Self::Family(family) => family.group.as_ref().is_some_and(|group| Self::Group(group).has_key(id)),
-            Self::HotTag(_) | Self::More(_) => false,
+            Self::HotTag(_) | Self::Count { .. } => false,
         }
     }
 }
@@ -78,21 +81,25 @@ pub(super) fn select<'a>(
     pin: Option<Pick>,
 ) -> Vec<Content<'a>> {
     let redis = &report.redis;
-    let (listed, overflows) = (rows.len(), rows.len() > capacity);
+    let unlisted = match (&redis.tagging, report.charted_groups().len() as u32) {
+        _ if !report.charted_families().is_empty() => 0,
+        (Some(tagging), groups @ 1..) => tagging.groups - groups,
+        _ => redis.input_keys().saturating_sub(report.charted_keys().count() as u32),
+    };
+    // A hot tag is none of the keys or groups.
+    let count = |rows: &[Content]| {
+        rows.iter().filter(|row| !matches!(row, Content::Pinned(_) | Content::HotTag(_))).count() as u32
+    };
+    let (all, overflows) = (count(&rows) + unlisted, unlisted > 0 || rows.len() > capacity);
     let capacity = capacity.saturating_sub(overflows.into()).max(1);
     rows.truncate(capacity);
     if let Some(key) = pinned_without_row(report, &rows, pin) {
         rows.truncate(capacity - 1);
         rows.push(if report.charted_groups().is_empty() { Content::Key(key) } else { Content::Pinned(key) });
     }
-    let shown = rows.iter().filter(|row| !matches!(row, Content::Pinned(_))).count();
-    if overflows && listed > shown {
-        let unlisted = match (&redis.tagging, report.charted_groups().len() as u32) {
-            _ if !report.charted_families().is_empty() => 0,
-            (Some(tagging), groups @ 1..) => tagging.groups - groups,
-            _ => redis.input_keys().saturating_sub(report.charted_keys().count() as u32),
-        };
-        rows.push(Content::More((listed - shown) as u32 + unlisted));
+    let shown = count(&rows);
+    if shown < all {
+        rows.push(Content::Count { shown, all });
     }
     rows
 }
@@ -118,9 +125,9 @@ pub(super) fn stack<'a>(contents: &[Content<'a>], area: Rect, max_height_per_key
     (1..).zip(contents).map(place).collect()
 }
 
-pub(super) fn draw_more(pen: &mut Pen, rect: Rect, count: u32) {
+pub(super) fn draw_count(pen: &mut Pen, rect: Rect, shown: u32, all: u32) {
     let labels = &pen.look.labels;
-    let text = fill(labels.more_values(), &number::count(count, labels));
+    let text = fill(labels.shown_of(), &number::count(shown, labels)).replace("{m}", &number::count(all, labels));
     pen.fill_rect(rect, pen.theme.surface);
     pen.text_left((LABEL_X, rect.center_y()), Font::LABEL, pen.theme.ink3, &text);
 }

@@ -328,3 +328,17 @@ pub(crate) fn hot_master(report: &Report) -> Option<u16> {
     let busiest = report.redis.masters.iter().rev().max_by(|one, other| one.weight.total_cmp(&other.weight))?;
     is_hot.then_some(busiest.master)
 }
+
+/// The slot whose hash tag overloads that master, if one alone does.
+#[cfg(feature = "chart")]
+pub(crate) fn hot_slot(report: &Report) -> Option<u16> {
+    let redis = &report.redis;
+    match answer(report) {
+        RedisAnswer::LiteralKeys(Balance::HotTag) => redis.hot_tags.first().map(|tag| tag.slot),
+        RedisAnswer::PatternsOverloadMaster => {
+            let slot = redis.slots.first().filter(|slot| slot.master == hot_master(report))?;
+            (1.0 + slot.share? / fair_share(redis) >= judge::UNEVEN).then_some(slot.slot)
+        }
+        _ => None,
+    }
+}

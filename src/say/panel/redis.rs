@@ -165,9 +165,9 @@ fn shown_tables(voice: &Voice) -> &'static [&'static str] {
     }
 }
 
-/// The number of rows in the chart: one per input key, up to a limit.
-fn chart_row_count(report: &Report) -> u32 {
-    report.redis.drawn
+/// The message that says which keys have a row. How many do depends on the chart's height, so its last row counts them.
+fn selection(report: &Report) -> &'static str {
+    if report.typed.is_empty() { "legend.heaviest" } else { "legend.typedFirst" }
 }
 
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
@@ -189,7 +189,7 @@ fn literal_keys_legend(voice: &Voice) -> Vec<LegendEntry> {
     match &redis.tagging {
         _ if !report.charted_families().is_empty() => legend.entry(Swatch::None, "legend.families"),
         Some(tagging) if !groups.is_empty() => legend.truncated("legend.groups", groups.len() as u32, tagging.groups),
-        _ => legend.truncated("legend.heaviest", key_rows, redis.input_keys()),
+        _ => legend.truncated(selection(report), key_rows, redis.input_keys()),
     }
     .finish()
 }
@@ -197,10 +197,9 @@ fn literal_keys_legend(voice: &Voice) -> Vec<LegendEntry> {
 /// The chart has one row per pair. Squares mark the slots of its keys without hash tags, and a ring their common slot with hash tags.
 fn patterns_legend(voice: &Voice) -> Vec<LegendEntry> {
     let Report { settings, redis, .. } = voice.report;
-    let charted_pairs = chart_row_count(voice.report);
     // Whether a row's keys share a slot now, and whether they would with hash tags toggled.
     let has_row = |now: bool, toggled: bool| {
-        let mut rows = redis.rows.iter().take(charted_pairs as usize);
+        let mut rows = voice.report.charted_keys();
         rows.any(|row| row.together == now && row.other_slots.windows(2).all(|pair| pair[0] == pair[1]) == toggled)
     };
     let has_split = has_row(false, false) || has_row(false, true);
@@ -232,7 +231,7 @@ fn patterns_legend(voice: &Voice) -> Vec<LegendEntry> {
             Swatch::Ring,
             if settings.tags { "legend.ringUntagged" } else { "legend.ringOff" },
         )
-        .truncated("legend.heaviest", charted_pairs, redis.input_keys())
+        .truncated(selection(voice.report), redis.drawn, redis.input_keys())
         .finish()
 }
 

@@ -13,7 +13,7 @@ use crate::{
         pen::{GHOST_STROKE, Pen},
         scene::{Anchor, Font},
         side::Side,
-        state::{State, States},
+        state::States,
     },
     text::labels::fill,
 };
@@ -63,14 +63,14 @@ pub(super) fn apply_transition(pen: &Pen, key_lines: &mut [Line], states: &State
     ghosts
 }
 
-/// The ghosts of the keys that are not dimmed, each with its line.
-fn visible<'a>(ghosts: &'a [Ghost], key_lines: &'a [Line<'a>]) -> impl Iterator<Item = (&'a Ghost, &'a Line<'a>)> {
-    ghosts.iter().map(|ghost| (ghost, &key_lines[ghost.line_index])).filter(|(_, line)| line.state != State::Dim)
+/// Each ghost with its line.
+fn with_lines<'a>(ghosts: &'a [Ghost], key_lines: &'a [Line<'a>]) -> impl Iterator<Item = (&'a Ghost, &'a Line<'a>)> {
+    ghosts.iter().map(|ghost| (ghost, &key_lines[ghost.line_index]))
 }
 
 /// Draws a dotted curve from each ring to the key's end in the other topic, or to its other ring if both ends moved.
 pub(super) fn draw_trails(pen: &mut Pen, lanes: &Lanes, key_lines: &[Line], ghosts: &[Ghost]) {
-    for (ghost, line) in visible(ghosts, key_lines) {
+    for (ghost, line) in with_lines(ghosts, key_lines) {
         let far_side = ghost.side.opposite();
         let far_end = match ghosts.iter().find(|far| far.line_index == ghost.line_index && far.side == far_side) {
             // Both ends moved. Their rings share one trail, which side B's ghost draws.
@@ -86,7 +86,7 @@ pub(super) fn draw_trails(pen: &mut Pen, lanes: &Lanes, key_lines: &[Line], ghos
 /// Draws the rings, with labels such as `was 3`.
 pub(super) fn draw_rings(pen: &mut Pen, lanes: &Lanes, key_lines: &[Line], ghosts: &[Ghost]) {
     let (color, background) = (pen.theme.ink2, pen.theme.surface);
-    for (ghost, line) in visible(ghosts, key_lines) {
+    for (ghost, line) in with_lines(ghosts, key_lines) {
         let (x, y) = ring_center(pen, lanes, ghosts, ghost);
         pen.ring((x, y), RING_RADIUS, GHOST_STROKE, color, background);
         if ghosts.len() <= MAX_LABELLED || line.state.is_highlighted() {

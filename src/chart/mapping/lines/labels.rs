@@ -5,12 +5,16 @@ use alloc::vec::Vec;
 use super::layout::Line;
 use crate::{
     chart::{
+        geometry::{Rect, curve},
         mapping::lanes::Lanes,
-        placement::{capacity, spread},
+        marked::{MarkedKey, PILL_HEIGHT, Role},
+        pen::Pen,
+        placement::{Space, capacity, spread},
         scene::to_units,
         side::Side,
     },
     order::OrderBy,
+    report::Report,
 };
 
 const CALLOUT_PITCH: f64 = 15.0;
@@ -18,6 +22,9 @@ const CALLOUT_PITCH: f64 = 15.0;
 const MAX_FILL: f64 = 0.6;
 /// This many keys get a callout even if that fills the rail.
 const FEW_KEYS: usize = 10;
+/// Only the newest typed keys are named between the rails, since their pills cover lines.
+const MAX_PILLS: usize = 6;
+const PILL_GAP: f64 = 6.0;
 
 /// Divides labels between matching and other keys in proportion to their numbers.
 #[derive(Default)]
@@ -61,4 +68,26 @@ fn choose(key_lines: &[Line], side: Side, room: usize) -> Vec<usize> {
     let named_matches = Quota::default().take(labels, matches.len(), others.len());
     named.extend(matches[..named_matches].iter().chain(&mismatches[..labels - named_matches]));
     named
+}
+
+/// Puts a pill on the line of each typed key that has no label at either rail.
+pub(super) fn name_typed_keys(pen: &mut Pen, lanes: &Lanes, report: &Report, key_lines: &[Line]) {
+    let [left, right] = Side::BOTH.map(|side| lanes.rail_x(side) + side.inward() * PILL_GAP);
+    let mut space = Space::new(Rect::new(left, 0.0, right - left, lanes.height()));
+    let is_named =
+        |line: &Line| Side::BOTH.into_iter().any(|side| line.has_label[side] && line.partitions[side].is_some());
+    let typed = report.typed.iter().take(MAX_PILLS).filter_map(|id| key_lines.iter().find(|line| line.key.id == *id));
+    for line in typed.filter(|line| !lanes.is_small && !is_named(line)) {
+        let pill =
+            MarkedKey { report, key: line.key, role: Role::Typed }.pill(Side::A, (right - left) / 2.0 - PILL_GAP);
+        let [from, to] = line.ends(lanes);
+        let points = curve(from, to);
+        // A crowded line has further pills above and below it.
+        let centers = [0.0, -1.0, 1.0, -2.0, 2.0]
+            .into_iter()
+            .flat_map(|rows| points.iter().map(move |(x, y)| (*x, y + rows * (PILL_HEIGHT + 1.0))));
+        if let Some(place) = space.claim(centers.map(|center| Rect::centered(center, pill.width(), PILL_HEIGHT))) {
+            pill.draw(pen, place.center());
+        }
+    }
 }
