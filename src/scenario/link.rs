@@ -65,7 +65,7 @@ mod edit;
 mod field;
 mod observed;
 mod table;
-mod topics;
+pub(super) mod topics;
 mod value;
 mod write;
 

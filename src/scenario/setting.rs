@@ -3,7 +3,10 @@
 use alloc::borrow::Cow;
 use serde::{Serialize, Serializer};
 
-use super::{Consumers, DEFAULT_PATTERNS, DEFAULT_SCHEMA, Panel, Scenario, TopicId, topic_id::FieldNames};
+use super::{
+    Consumers, DEFAULT_PATTERNS, DEFAULT_SCHEMA, Keyed, Panel, Scenario, Topic, TopicId, link::topics::SECOND_TOPIC,
+    topic_id::FieldNames,
+};
 
 static CLIENT_FIELDS: FieldNames = FieldNames::new(".client");
 static FORMAT_FIELDS: FieldNames = FieldNames::new(".format");
@@ -145,6 +148,18 @@ impl Scenario {
 
     pub(crate) const fn is_as_given(&self) -> bool {
         self.later().is_as_given
+    }
+
+    /// Whether the page supplied the second of two topics, and the user has set nothing in it.
+    pub(crate) fn has_untouched_second_topic(&self) -> bool {
+        let Topic { name, pattern, null_share, keyed, .. } = &self.b;
+        self.is_as_given()
+            && self.topic_count() == 2
+            && [Setting::Partitions, Setting::Client].iter().all(|setting| self.assumes(setting(TopicId::B)))
+            && (self.b.format == self.a.format || self.assumes(Setting::Format(TopicId::B)))
+            && (*keyed == self.a.keyed || *keyed == Keyed::default())
+            && (&**name, &**pattern, *null_share) == (SECOND_TOPIC, &*Topic::default_for(TopicId::B).pattern, 0)
+            && self.load_of_b != Some(true)
     }
 
     /// Two values have a meaning while they are unset, which they keep.

@@ -3,7 +3,7 @@
 import { setAttribute } from '../ui/dom.js';
 
 /** @param {Event} event */
-const isInField = (event) =>
+export const isInField = (event) =>
   event
     .composedPath()
     .some(

@@ -15,8 +15,10 @@ export class Imports {
   #status = null;
   /** @type {import('../element/now.js').Now | null} */
   #now = null;
-  /** Counts requests, so that a later one cancels one that is still waiting. */
+  /** Counts the calls of `clear`, which cancels the requests that are still waiting. */
   #turn = 0;
+  /** The last paste that has not been applied yet. @type {Promise<void> | null} */
+  #pasting = null;
   reader = new DataReader();
   /** Below the input: the progress, or a failure while there is no answer to show it beside. */
   summary = el('section', { class: 'datain', hidden: true, role: 'group' });
@@ -56,10 +58,10 @@ export class Imports {
 
   /** Uses the importer once it has loaded, or says that it has not. @param {(importer: Importer) => unknown} use */
   async run(use) {
-    const turn = (this.#turn += 1);
+    const turn = this.#turn;
     const importer = this.importer ?? (await this.#load().catch(() => null));
     if (turn !== this.#turn) return;
-    if (importer) use(importer);
+    if (importer) await use(importer);
     else this.#showFailure(this.#now?.words.text('data.failed'));
   }
 
@@ -89,11 +91,26 @@ export class Imports {
   async receive(...input) {
     const [source] = input;
     const pasted = typeof source === 'string' && this.figureIn(source);
-    if (!pasted) return this.run((importer) => importer.receive(...input));
+    const read = () => this.run((importer) => importer.receive(...input));
+    if (!pasted) return typeof source === 'string' ? this.#enqueue(read) : read();
     this.clear();
     const turn = this.#turn;
     const unpacked = await this.#actions.pending(fromFragment(pasted.link));
     if (turn === this.#turn) this.#actions.openPasted(unpacked, pasted.figure);
+  }
+
+  /** Reads a paste after the one before it, which a new read would cancel. @param {() => Promise<void>} read */
+  async #enqueue(read) {
+    const turn = this.#turn;
+    const resume = async () => {
+      if (turn !== this.#turn || this.#signal.aborted) return;
+      // How a paste is read depends on the report of the previous one.
+      this.#actions.current();
+      await read();
+    };
+    const pasting = (this.#pasting = this.#actions.pending(this.#pasting?.then(resume, resume) ?? read()));
+    await pasting;
+    if (this.#pasting === pasting) this.#pasting = null;
   }
 
   /** Stops reading and forgets the source. The scenario keeps its keys. */

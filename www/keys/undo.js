@@ -1,5 +1,8 @@
 // Ctrl+Z. A browser has one undo history for all text fields, and moves the focus to the field that a step belongs to.
 
+import { stopTyping } from '../ui/controls.js';
+import { isInField } from './anywhere.js';
+
 /** The history action that a key press asks for, if any. @param {KeyboardEvent} event */
 function actionOf({ key, ctrlKey, metaKey, altKey, shiftKey }) {
   if (altKey || !(ctrlKey || metaKey)) return null;
@@ -8,7 +11,7 @@ function actionOf({ key, ctrlKey, metaKey, altKey, shiftKey }) {
 }
 
 /**
- * In the empty key input, Ctrl+Z undoes a step of the scenario. In any field, it leaves the other fields alone.
+ * Ctrl+Z undoes a step of the scenario, except in text that is being edited. There it leaves the other fields alone.
  * @param {HTMLInputElement} input
  * @param {HTMLElement} frame
  * @param {import('../element/actions.js').Actions} actions
@@ -17,15 +20,21 @@ function actionOf({ key, ctrlKey, metaKey, altKey, shiftKey }) {
 export function acceptUndo(input, frame, actions, signal) {
   const moveInHistory = (/** @type {KeyboardEvent} */ event) => {
     const type = actionOf(event);
+    const [target] = /** @type {Element[]} */ (event.composedPath());
+    const isStepper = target.matches('.stepper input:not(dialog *)');
+    const isEditingText = target === input ? input.value !== '' : isInField(event) && !isStepper;
     // With no step to redo, the browser may still have typed text to bring back.
-    if (!type || input.value !== '' || (type === 'redo' && !actions.canRedo())) return;
+    if (!type || isEditingText || (type === 'redo' && !actions.canRedo())) return;
     event.preventDefault();
+    stopTyping(/** @type {ShadowRoot} */ (frame.getRootNode()));
     actions.send({ type }, 'link');
   };
   const keepFocus = (/** @type {InputEvent} */ event) => {
     const { activeElement } = /** @type {Document | ShadowRoot} */ (frame.getRootNode());
     if (event.inputType.startsWith('history') && event.target !== activeElement) event.preventDefault();
   };
-  input.addEventListener('keydown', moveInHistory, { signal });
+  // Safari does not focus a clicked button.
+  const area = actions.isPage() ? document.documentElement : frame;
+  area.addEventListener('keydown', moveInHistory, { signal, capture: true });
   frame.addEventListener('beforeinput', keepFocus, { signal });
 }

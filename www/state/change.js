@@ -62,11 +62,6 @@ const rewound = (scenario) =>
     ? scenario
     : scenarios.withLinkText(scenario, `${scenarios.STEP}=`);
 
-/** Whether the pinned key is the one that was last typed into an example. @param {Scenario} scenario */
-const pinsTypedKey = (scenario) =>
-  Boolean(scenario.example && scenario.typed[0]) &&
-  valueOf(scenarios.linkOf(scenario), 'pin') === keyOf(scenario.typed[0]);
-
 /** Remembers that the user has set a field of an example. @param {Scenario} scenario @param {string} field @returns {Scenario} */
 function marked(scenario, field) {
   const { example } = scenario;
@@ -76,16 +71,8 @@ function marked(scenario, field) {
 /** Another story or key starts a replay anew, and any other setting keeps its place. @param {Scenario} scenario @param {Extract<Change, {type: 'edit'}>} change */
 function edit(scenario, { field, text, place }) {
   if (field === 'story' || field === 'pin') return scenarios.edited(rewound(scenario), field, text);
-  // Load marks the typed keys, but its sentence is about the load.
-  if (field === 'panel' && text === 'load' && pinsTypedKey(scenario))
-    return scenarios.withFields(scenario, [
-      ['pin', ''],
-      [field, text],
-    ]);
   const held = place && !NAVIGATION.includes(field) ? scenarios.withLinkText(scenario, place) : scenario;
-  // Load's headline is about the busiest topic, which must not be one that the user never asked for.
-  const opensLoad = field === 'panel' && text === 'load';
-  return marked(scenarios.edited(opensLoad ? withoutSpareTopic(held) : held, field, text), field);
+  return marked(scenarios.edited(held, field, text), field);
 }
 
 /** The same for fields in link syntax. @param {Scenario} scenario @param {Extract<Change, {type: 'append'}>} change */

@@ -18,7 +18,7 @@ impl Report {
 
     /// Whether a topic's busiest partition is hot. A small or partial sample has no verdict.
     pub(crate) fn is_skewed(&self, topic: TopicId) -> bool {
-        matches!(answer(self), LoadAnswer::Measured(_))
+        matches!(answer(self), LoadAnswer::Measured(skew) if skew != Skew::Even)
             && self.load.topic(topic).skew().is_some_and(|skew| skew != Skew::Even)
     }
 
@@ -38,9 +38,9 @@ impl Report {
         self.is_skewed(topic) && self.load.topic(topic).has_hot_key()
     }
 
-    /// Whether a topic's whole busiest partition is coloured: it is hot without a hot key, and the other topic is no more skewed.
+    /// Whether a topic's whole busiest partition is coloured: it is hot without a hot key, and as skewed as the topic of the answer.
     pub(crate) fn colors_hot_partition(&self, topic: TopicId) -> bool {
-        let (load, other) = (self.load.topic(topic), self.load.topic(topic.other()));
-        self.is_skewed(topic) && !load.has_hot_key() && load.max_over_mean >= other.max_over_mean
+        let (load, answered) = (self.load.topic(topic), self.load.topic(self.load.hotter_topic().unwrap_or(topic)));
+        self.is_skewed(topic) && !load.has_hot_key() && load.max_over_mean == answered.max_over_mean
     }
 }

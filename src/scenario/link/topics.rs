@@ -20,7 +20,7 @@ use crate::{
 /// The default name of a scenario's only topic, which is not the example's.
 pub(crate) const ONLY_TOPIC: &str = "my-topic";
 /// The default name of topic B in the user's own scenario.
-pub(super) const SECOND_TOPIC: &str = "topic-2";
+pub(in crate::scenario) const SECOND_TOPIC: &str = "topic-2";
 
 /// Parses the fields in order, and holds those that depend on later fields.
 #[derive(Default)]

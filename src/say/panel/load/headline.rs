@@ -8,13 +8,13 @@ use alloc::string::{String, ToString};
 use crate::{
     partitioner::{PartitionCount, Reduction, Rule, catalog::resolve, key_groups},
     report::{
-        PartitionRow, TopicLoad, TopicSettings,
+        PartitionRow, Report, TopicLoad, TopicSettings,
         evidence::Weighting,
         is_computed,
         kind::Skew,
         panel::load::{LoadAnswer, answer},
     },
-    say::{Sentence, Text, Voice, empty_key, headline, key_names, sample, voice::Topic},
+    say::{Sentence, Text, Voice, empty_key, fields, headline, key_names, sample, voice::Topic},
     scenario::TopicId,
 };
 
@@ -54,6 +54,11 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
                 )
             }),
     };
+    // A key that is typed into an example is pinned without a click, which must not hide the cause.
+    let Report { typed, settings, .. } = voice.report;
+    if !settings.is_own && settings.pin.is_some() && typed.first() == settings.pin.as_ref() {
+        return sentence.with_settings(fields::partition_counts(voice));
+    }
     // Adds the editable partition counts, and describes the key that the user has selected, if any.
     super::with_neighbours(voice, headline::with_counts_and_pin(voice, sentence))
 }
