@@ -1,7 +1,8 @@
 //! The two guards of a report that takes assumed values as given, as the page and its figures do for a list of keys.
 //!
 //! Such a report has an answer and fixes whatever is assumed. The values that it would otherwise [wait for](super::assumption) are
-//! *pending*. While there are any, a join's all-clear stays open. And no command changes a topic on a count that is only assumed.
+//! *pending*. A join's all-clear names the pending counts and clients, and stays open while any other value is pending. And no command
+//! changes a topic on a count that is only assumed.
 
 use alloc::vec::Vec;
 use core::mem;
@@ -28,15 +29,27 @@ impl Report {
         self.origins.taken = taken;
     }
 
-    /// Whether the answer says that a join works, while a pending value could reverse that.
+    /// The pending values that keep an all-clear open. Without keys, all do.
+    #[cfg(feature = "say")]
+    pub(crate) fn open_values(&self) -> Vec<Setting> {
+        let is_named = |setting: &Setting| matches!(setting, Setting::Partitions(_) | Setting::Client(_));
+        self.pending.iter().copied().filter(|setting| self.has_no_records() || !is_named(setting)).collect()
+    }
+
+    #[cfg(feature = "say")]
     pub(crate) fn has_open_all_clear(&self) -> bool {
+        self.has_all_clear() && !self.open_values().is_empty()
+    }
+
+    /// Whether the answer says that a join works.
+    pub(crate) fn has_all_clear(&self) -> bool {
         let all_clears: [Answer; 4] = [
             MappingAnswer::Verdict(VerdictKind::Aligned).into(),
             MappingAnswer::Verdict(VerdictKind::NotNeeded).into(),
             ConsumersAnswer::KeysTogether.into(),
             RecordsAnswer::LookupsHit.into(),
         ];
-        !self.pending.is_empty() && self.settings.is_joined() && all_clears.contains(&self.answer)
+        self.settings.is_joined() && all_clears.contains(&self.answer)
     }
 
     /// Replaces each command that alters or creates a topic on an assumed count, or an assumed rate, with the one that shows the counts.

@@ -53,8 +53,10 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     report.missing = unset.missing().into_iter().map(Setting::id).collect();
     report.unconfirmed = unset.unconfirmed().into_iter().map(Setting::id).collect();
     report.find_pending();
-    if report.has_open_all_clear() {
-        report.client_pairs = client_pairs::report(scenario, &report, &report.pending);
+    if report.has_all_clear() {
+        let mut compared = report.pending.clone();
+        compared.retain(|setting| !matches!(setting, Setting::Partitions(_)));
+        report.client_pairs = client_pairs::report(scenario, &report, &compared);
     }
     // A fix that is based on placeholder settings, or on a biased sample, would mislead.
     if !report.missing.is_empty() || panel::needs_wider_sample(&report, open_panel) {

@@ -155,7 +155,7 @@ pub(super) fn topic_names(voice: &Voice, topics: &[TopicId]) -> String {
 }
 
 /// An assumed value as a phrase, such as "the Java client".
-fn value(voice: &Voice, Dependency { setting, need }: Dependency) -> String {
+pub(super) fn value(voice: &Voice, Dependency { setting, need }: Dependency) -> String {
     let Voice { report, words, .. } = voice;
     let topic = report.topic_summary(setting.topic().unwrap_or_default());
     let text = match setting {

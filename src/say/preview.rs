@@ -26,7 +26,7 @@ pub(super) fn headline(voice: &Voice, after: &Report, fix_name: String) -> Sente
         rest = problems;
     } else if !conditions.is_empty() && preview.is_about_join() {
         rest = conditional::explanation(&applied, &conditions).unwrap_or(rest);
-    } else if let Some(deciding) = all_clear::explanation(&applied) {
+    } else if let Some(deciding) = all_clear::explanation(&applied).filter(|_| !applied.report.pending.is_empty()) {
         rest = deciding;
     }
     Sentence::new(conditional::assuming(&applied, &conditions, lead), rest)

@@ -1,5 +1,5 @@
 //! The sign before a result, for every view: `on`, `luck`, `off` for a mismatch, `hot` for another problem, `random` if the result is open
-//! or conditional, `neutral` for a join's all-clear that rests on an assumed value, and empty for a lookup.
+//! or conditional, `neutral` for a join's all-clear that is still open, and empty for a lookup.
 
 use super::Voice;
 use crate::{

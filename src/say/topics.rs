@@ -30,7 +30,8 @@ pub(super) fn headline(voice: &Voice, pair: Sentence) -> Sentence {
 pub(super) fn caveat(voice: &Voice, pair: impl FnOnce(&Voice) -> Sentence) -> Text {
     // Apart from the headline's condition, they would read as facts.
     let is_conditional = [Answer::MISSING_VALUE, Answer::UNCONFIRMED].contains(&voice.report.answer);
-    if is_conditional || voice.report.has_open_all_clear() || lead(voice).is_none() {
+    let rests_on_assumption = voice.report.has_all_clear() && !voice.report.pending.is_empty();
+    if is_conditional || rests_on_assumption || lead(voice).is_none() {
         return Text::default();
     }
     Text::join(details(voice, pair(voice)).into_iter().skip(1))

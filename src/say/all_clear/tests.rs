@@ -35,14 +35,39 @@ fn a_problem_has_its_sign_and_its_fixes() {
 }
 
 #[test]
-fn an_open_all_clear_is_neutral_in_every_tab_and_names_what_decides_it() {
+fn matching_topics_have_the_blue_sign_and_the_reason_in_every_tab() {
+    let reason = "Both have 6 partitions, text keys and Java’s partitioner.";
     for panel in ["mapping", "alignment", "trace", "consumers", "records"] {
         let (sign, line) = answer(&format!("b=6&assumed=a,a.client,b.client&panel={panel}"));
-        assert_eq!(sign, "neutral", "{panel}");
-        assert!(line.ends_with("That rests on the assumed partition count of my-topic."), "{panel}: {line}");
+        let expected = format!("{reason} With librdkafka writing one topic, no key would match.");
+        assert!(sign == "on" && line.ends_with(&expected), "{panel}: {sign} {line}");
     }
+    assert_eq!(answer("b=6"), ("on", reason.into()));
+    assert!(answer("b=6&b.client=kafka-python&assumed=a").1.ends_with("text keys and the same partitioner."));
+    assert!(answer("b=6&t3=6&topics=3&assumed=a").1.starts_with("All have 6 partitions"));
+    assert!(answer("b=6&a.salt=4&b.salt=4&assumed=a").1.contains("the same bucket"));
+}
+
+#[test]
+fn load_states_its_result_for_a_few_keys() {
+    let lead = |fields: &str| voice(&as_given(&format!("panel=load&topics=1&{fields}"))).sentence().lead.plain();
+    assert_eq!(lead(""), "Partition 2 gets 2 of 5 keys, and two get none.");
+    assert_eq!(lead("rows=alice;bob"), "2 partitions get one key each, and 4 partitions get none.");
+    assert_eq!(lead("rows=alice"), "Partition 3 gets the only key.");
+}
+
+#[test]
+fn load_is_about_the_first_topic_until_the_second_is_touched() {
+    let topic = |fields: &str| as_given(&format!("panel=load&assumed=a,a.client,b,b.client&{fields}")).load.hotter;
+    assert_eq!(["", "a=6"].map(topic), [Some("a"); 2]);
+    assert_eq!(["b=8", "b.client=java", "b.name=payments", "load.of=b"].map(topic), [Some("b"); 4]);
+    assert!(answer("panel=load").1.ends_with(" in topic-2."));
+}
+
+#[test]
+fn an_open_all_clear_is_neutral_and_names_what_decides_it() {
     for (fields, named) in [
-        ("assumed=a.client,b.client", "With librdkafka writing one topic, no key would match."),
+        ("rows=&assumed=a", "partition count of my-topic"),
         ("a.format=avro-string&b.format=avro-string&assumed=a.client", "schema ids"),
         ("assumed=members,a.client&panel=consumers", "number of consumers"),
     ] {
@@ -57,7 +82,7 @@ fn a_preview_of_an_all_clear_names_what_decides_it() {
     let [before, after] = ["assumed=a,b", "a=8&assumed=b"].map(as_given);
     let preview = voice(&before).preview(&after, "more-partitions-a");
     assert_eq!(preview.lead.plain(), "With this fix, all 5 keys would match.");
-    assert!(preview.rest.plain().starts_with("That rests on the assumed partition count of "));
+    assert!(preview.rest.plain().starts_with("Both have 8 partitions"));
 }
 
 #[test]

@@ -40,7 +40,7 @@ pub(super) fn result(voice: &Voice) -> Text {
     let alignment = &voice.report.alignment;
     let counts_mismatches =
         voice.panel == Panel::Mapping && line.is_some() && alignment.matching_keys() < alignment.compared_keys();
-    if let Some(deciding) = all_clear::explanation(voice) {
+    if let Some(deciding) = all_clear::explanation(voice).filter(|_| !voice.report.pending.is_empty()) {
         return Text::join([line.unwrap_or_else(|| voice.sentence().lead), deciding]);
     }
     if line.is_none() && voice.is_conditional && is_editable(voice) {

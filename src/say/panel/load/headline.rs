@@ -27,22 +27,20 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         // There are keys here, so `NoKeys` means that none has both traffic and a known partition.
         LoadAnswer::NoKeys | LoadAnswer::Spread => no_fixed_load(voice),
         LoadAnswer::SmallSample if !hotter.load.is_unique => {
-            inconclusive_sample(voice, hotter.load, "say.load.small-sample", "say.load.small-sample.repeats")
+            inconclusive_sample(voice, hotter, "say.load.small-sample", "say.load.small-sample.repeats")
         }
         LoadAnswer::SmallSample if has_record_ids(voice, hotter.load) => {
-            inconclusive_sample(voice, hotter.load, "say.load.unique", "say.load.unique.rest")
+            inconclusive_sample(voice, hotter, "say.load.unique", "say.load.unique.rest")
         }
+        LoadAnswer::SmallSample if voice.report.is_as_given() => few_keys(voice, hotter),
         // "This sample is too small to judge the load. Every key occurs once, so the busiest partition's {share} is chance."
         LoadAnswer::SmallSample => {
-            inconclusive_sample(voice, hotter.load, "say.load.small-sample", "say.load.small-sample.rest")
+            inconclusive_sample(voice, hotter, "say.load.small-sample", "say.load.small-sample.rest")
         }
         // "All {n} keys are on partition {partition}, so they were probably read from it alone. … {key} has {keyShare} of these records."
-        LoadAnswer::OnePartitionSample => inconclusive_sample(
-            voice,
-            hotter.load,
-            "say.load.one-partition-sample",
-            "say.load.one-partition-sample.rest",
-        ),
+        LoadAnswer::OnePartitionSample => {
+            inconclusive_sample(voice, hotter, "say.load.one-partition-sample", "say.load.one-partition-sample.rest")
+        }
         LoadAnswer::Measured(skew) if voice.report.topic_with_hot_empty_key().is_some() => {
             Sentence::new(lead(voice, hotter, skew), empty_key::explanation(voice))
         }
@@ -125,9 +123,36 @@ fn no_fixed_load(voice: &Voice) -> Sentence {
     }
 }
 
-/// The headline for a sample that cannot show the topic's skew. `lead_id` and `rest_id` are the ids of its two messages.
-fn inconclusive_sample(voice: &Voice, load: &TopicLoad, lead_id: &str, rest_id: &str) -> Sentence {
+/// Where a few keys without weights go, and that this is chance.
+fn few_keys(voice: &Voice, Topic { settings, load, .. }: Topic) -> Sentence {
+    let (most, empty) = (busiest_row(load).map_or(0, |row| row.keys), load.empty_partitions());
     let values = values![
+        partition = busiest_number(load),
+        m = most,
+        n = load.keys,
+        inTopic = in_topic(voice, settings),
+        empty = voice.count_if_any("say.load.few.empty", empty),
+    ];
+    let (lead, rest) = match (load.keys, most) {
+        (1, _) => ("say.load.few.onlyKey", "say.load.few.onlyKey.rest"),
+        (_, 1) => ("say.load.few.apart", "say.load.few.rest"),
+        _ => ("say.load.few", "say.load.few.rest"),
+    };
+    Sentence::new(voice.message_with(lead, &values), voice.message_with(rest, &values))
+}
+
+/// Names the topic that a phrase is about, after a space; empty if there is only one.
+fn in_topic(voice: &Voice, topic: &TopicSettings) -> Text {
+    if voice.report.is_single() {
+        return Text::default();
+    }
+    voice.message_with("say.load.inTopic", &values![topic = voice.topic_name(topic)])
+}
+
+/// The headline for a sample that cannot show the topic's skew. `lead_id` and `rest_id` are the ids of its two messages.
+fn inconclusive_sample(voice: &Voice, Topic { settings, load, .. }: Topic, lead_id: &str, rest_id: &str) -> Sentence {
+    let values = values![
+        inTopic = in_topic(voice, settings),
         n = load.keys,
         partition = busiest_number(load),
         share = voice.percent(load.busiest_share),
@@ -154,7 +179,15 @@ fn lead(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text 
     let hot_share = load.hot_keys.iter().map(|hot| hot.share).reduce(|sum, share| sum + share);
     let share = hot_share.filter(|_| !has_one_partition).or(load.busiest_share);
     let key = key_names::brief(voice, &load.hot_key_names());
-    voice.message_with(id, &values![n = busiest_number(load), key = key, share = voice.percent(share)])
+    voice.message_with(
+        id,
+        &values![
+            n = busiest_number(load),
+            key = key,
+            share = voice.percent(share),
+            inTopic = in_topic(voice, settings)
+        ],
+    )
 }
 
 /// The cause of the skew, with the numbers that show it. A topic with a measured skew always has a busiest partition.
@@ -162,7 +195,7 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
     // Some clients send all null keys to one partition.
     let null_keys_are_on_busiest = load.null_keys().partition == load.busiest;
     if null_keys_are_on_busiest {
-        return null_keys_on_busiest(voice, load);
+        return null_keys_on_busiest(voice, settings, load);
     }
     let ratio = voice.words.ratio(load.max_over_mean);
     if let (Skew::HotPartition, Some(text)) = (skew, uneven_key_groups(voice, settings, &ratio)) {
@@ -198,6 +231,7 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
     };
     let values = values![
         topic = voice.topic_name(settings),
+        inTopic = in_topic(voice, settings),
         partition = busiest_number(load),
         ratio = ratio,
         key = voice.words.short_key(load.busiest_key.as_deref()),
@@ -225,11 +259,15 @@ fn uneven_key_groups(voice: &Voice, topic: &TopicSettings, ratio: &str) -> Optio
 }
 
 /// How much of the busiest partition's load has a null key: "Null keys account for {n} of its total weight of {m}."
-fn null_keys_on_busiest(voice: &Voice, load: &TopicLoad) -> Text {
+fn null_keys_on_busiest(voice: &Voice, settings: &TopicSettings, load: &TopicLoad) -> Text {
     let Some(row) = busiest_row(load) else { return Text::default() };
     voice.message_with(
         "say.load.noKey",
-        &values![n = voice.words.weight(load.null_keys().weight), m = voice.words.weight(row.weight)],
+        &values![
+            n = voice.words.weight(load.null_keys().weight),
+            m = voice.words.weight(row.weight),
+            inTopic = in_topic(voice, settings)
+        ],
     )
 }
 
