@@ -1,7 +1,7 @@
 // What can be taken along: a link, code for another page, Markdown, a picture, a table.
 
 import { isAlone } from '../base/files.js';
-import { givenAway } from '../base/link.js';
+import { toFragment } from '../base/link.js';
 import { withStep } from '../lesson/draft.js';
 import { stepFor } from '../lesson/values.js';
 import { Choice, copyInto, freshId } from '../ui/controls.js';
@@ -9,6 +9,7 @@ import { el, setAttribute, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { pageAddress, presetPage, shortAddress, siteOf } from './address.js';
 import { AT_ONCE, csv } from './csv.js';
+import { disclosure, settingsLink } from './disclosure.js';
 import { fileName, maySave, save } from './files.js';
 import { pngBlob, svgText } from './picture.js';
 import { storyOf } from './storyboard.js';
@@ -48,6 +49,7 @@ export class ShareBox {
       this.#copy(made, stage.fragment().then(text(this.#shown)));
     this.buttons = {
       link: button('copy-link', copies(({ report, presets }) => (fragment) => presetPage(report.link, presets) ?? this.#address(fragment))),
+      settings: button('copy-settings', (made) => this.#copy(made, toFragment(settingsLink(this.#shown.report)).then((fragment) => this.#address(fragment)))),
       embed: button('embed', () => this.#embed()),
       markdown: button('copy-markdown', copies((now) => this.#markdown(now))),
       svg: button('save-svg', () => this.#saveSvg()),
@@ -71,7 +73,7 @@ export class ShareBox {
     this.byHand = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
     this.image = el('img', { hidden: true });
     this.heads = { offline: el('h3'), link: el('h3'), embed: el('h3'), markdown: el('h3'), picture: el('h3'), animation: el('h3'), lesson: el('h3'), table: el('h3') };
-    const { link, embed, markdown, svg, png, gif, lesson, exact, sheet } = this.buttons;
+    const { link, settings, embed, markdown, svg, png, gif, lesson, exact, sheet } = this.buttons;
     this.offline = el('a', { download: '' });
     const row = (/** @type {HTMLElement} */ head, /** @type {Node[]} */ ...parts) => el('div', { class: 'sharerow' }, head, el('div', {}, ...parts));
     this.picture = row(this.heads.picture, this.chart, svg, png, this.scale.element);
@@ -79,7 +81,7 @@ export class ShareBox {
     this.lesson = row(this.heads.lesson, lesson);
     this.whole = row(this.heads.offline, this.offline);
     this.element = el('div', {}, this.warning,
-      row(this.heads.link, link, this.typed), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture, this.animation,
+      row(this.heads.link, link, settings, this.typed), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture, this.animation,
       row(this.heads.table, this.table, exact, sheet), this.lesson, this.whole,
       this.said, this.byHand, this.image);
   }
@@ -95,8 +97,10 @@ export class ShareBox {
       setAttribute(head, 'aria-level', now.controls === 'all' ? 2 : null);
     }
     for (const [id, button] of Object.entries(this.buttons)) setText(button, say(id));
-    const what = words.list(givenAway(report.link, now.presets).map((id) => words.text(`gives.${id}`)));
-    setText(this.typed, [now.preview ? say('withoutFix') : '', what && words.text('share.typed', { what })].filter(Boolean).join(' '));
+    const contents = disclosure(now);
+    this.buttons.settings.hidden = contents === '';
+    setAttribute(this.buttons.settings, 'title', say('settingsHint'));
+    setText(this.typed, [now.preview ? say('withoutFix') : '', contents].filter(Boolean).join(' '));
     this.typed.hidden = this.typed.textContent === '';
     setText(this.warning, now.linkWarning);
     this.warning.hidden = report.linkComplete;

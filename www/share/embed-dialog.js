@@ -3,7 +3,7 @@
 import { choices, engine } from '../base/engine.js';
 import { replaceFields, splitLink, valueOf, withoutFields } from '../base/fields.js';
 import { CAPTIONED, roomOf } from '../base/heights.js';
-import { givenAway, toFragment } from '../base/link.js';
+import { toFragment } from '../base/link.js';
 import { freshId } from '../ui/controls.js';
 import { copy } from '../ui/copy.js';
 import { el, setText } from '../ui/dom.js';
@@ -17,6 +17,7 @@ import {
   scriptCode,
   siteOf,
 } from './address.js';
+import { disclosure } from './disclosure.js';
 import { assumedLine, confirmation } from './embed-assumed.js';
 import { choiceRow, embedForm } from './embed-form.js';
 import { needsEngine } from './embed-idea.js';
@@ -193,9 +194,8 @@ export class EmbedDialog {
 
   /** What the exported code gives away. */
   #disclosure() {
-    const { words, report, presets } = this.#shown;
-    const what = words.list(givenAway(report.link, presets).map((id) => words.text(`gives.${id}`)));
-    const text = report.linkComplete ? what && words.text('share.typed', { what }) : words.text('embed.incomplete');
+    const { words, report } = this.#shown;
+    const text = report.linkComplete ? disclosure(this.#shown) : words.text('embed.incomplete');
     return el('p', {}, text);
   }
 
