@@ -192,6 +192,7 @@ fn shared_sections(
         trace: if context.has_keys() { trace::report(scenario, placements, owners) } else { None },
         yours: yours::report(scenario, owners),
         settings: settings::report(scenario, &link, placements.pinned_row),
+        repeats_in_scan: scenario.repeats_in_scan(),
         // `evaluate` and `conclude` fill in these.
         client_pairs: None,
         missing: Vec::new(),

@@ -60,11 +60,47 @@ fn is_conditional(voice: &Voice) -> bool {
     let is_suggested_resize = !report.is_as_given()
         && report.records.as_ref().is_some_and(|records| records.resize.is_some() && records.is_count_suggested);
     // Keys in different slots are normal, and their grouping is only a guess.
-    let is_guess = answer.id == "placed" && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.split > 0);
+    let is_guess = matches!(answer.id, "placed" | "even-masters")
+        && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.split > 0);
     [Answer::MISSING_VALUE, Answer::UNCONFIRMED].contains(&answer) || is_suggested_resize || is_guess
 }
 
 fn traced_key_matches(voice: &Voice) -> bool {
     let trace = voice.report.trace.as_ref().filter(|_| voice.panel == Panel::Trace);
     trace.is_some_and(|trace| trace.a.partition.is_some() && trace.a.partition == trace.b.partition)
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::{format, string::String, vec::Vec};
+
+    use super::{Voice, of_result};
+    use crate::{
+        report::report,
+        say::Words,
+        scenario::{Lang, link},
+    };
+
+    /// The sign and the headline of a scan with 300 keys in each family, and further lines.
+    fn scan(families: &[&str], further: &str) -> (&'static str, String) {
+        let keys: Vec<_> =
+            (100..400).flat_map(|id| families.iter().map(move |name| format!("user:{id}:{name}\n"))).collect();
+        let (scenario, issues) = link::read("v1:topics=1&panel=redis", Some((keys.concat() + further).as_bytes()));
+        let report = report(&scenario, issues);
+        let voice = Voice::new(&report, &Words::of(Lang::En));
+        (of_result(&voice), voice.sentence().lead.plain() + &voice.sentence().rest.plain())
+    }
+
+    #[test]
+    fn a_scan_whose_groups_would_fail_has_no_blue_sign() {
+        let (sign, text) = scan(&["cart", "profile"], "");
+        assert!(sign == "random" && text.contains("CROSSSLOT"), "{sign} {text}");
+        assert_eq!(scan(&["cart"], "").0, "on");
+    }
+
+    #[test]
+    fn a_repeated_line_is_no_traffic_but_a_weight_is() {
+        assert_eq!(scan(&["cart"], "user:100:cart"), scan(&["cart"], ""));
+        assert!(scan(&["cart"], "user:100:cart,2").1.contains("of the traffic"));
+    }
 }

@@ -57,6 +57,12 @@ impl View {
         self.report.load.salt_curve.as_ref().map_or(0, |curve| curve.busiest.len())
     }
 
+    /// The best number of buckets for a previewed salt, if a partition is hot with every number.
+    #[wasm_bindgen(getter, js_name = leastHotSalt)]
+    pub fn least_hot_salt(&self) -> Option<u32> {
+        self.report.least_hot_salt()
+    }
+
     /// The headline of a preview. `after` is another view, with the fix of this id applied.
     pub fn preview(&self, language: &Language, after: &Self, fix: &str) -> Result<Ts<Sentence>, JsError> {
         self.voice(language).preview(&after.report, fix).into_ts().map_err(JsError::from)

@@ -28,6 +28,7 @@ export class SaltSlider {
   #input = el('input', { type: 'range', min: MIN_BUCKETS, step: 1 });
   #recommended = button('recommended', '', { class: 'link' });
   #end = el('span');
+  #staysHot = el('p', { class: 'stays-hot' });
 
   /** @param {import('../element/controller.js').Context} context */
   constructor({ actions, charts, signal }) {
@@ -40,7 +41,7 @@ export class SaltSlider {
     };
     this.#chart = new ChartView('salt', stage, signal);
     const scale = el('div', { class: 'scale' }, this.#recommended, this.#end);
-    this.element = el('div', { class: 'salt-slider' }, this.#chart.element, this.#input, scale);
+    this.element = el('div', { class: 'salt-slider' }, this.#chart.element, this.#input, scale, this.#staysHot);
     const extend = (/** @type {KeyboardEvent} */ { key }) => {
       if (RAISING_KEYS.includes(key) && this.#input.valueAsNumber === this.#range) this.#range = this.#maxBuckets;
     };
@@ -71,9 +72,10 @@ export class SaltSlider {
     const recommended = bucketsIn(fix.set);
     const buckets = bucketsIn(state.overlay?.kind === 'preview' ? state.overlay.fields : fix.set);
     this.#maxBuckets = preview?.maxSaltBuckets ?? 0;
+    const lowest = preview?.leastHotSalt ?? 0;
     // A range that shrank again would move the slider away from the pointer.
     const isLong =
-      Math.max(recommended, buckets) > SHORT_RANGE || (fix.id === this.#fix?.id && this.#range > SHORT_RANGE);
+      Math.max(recommended, buckets, lowest) > SHORT_RANGE || (fix.id === this.#fix?.id && this.#range > SHORT_RANGE);
     this.#range = isLong ? this.#maxBuckets : Math.min(this.#maxBuckets, SHORT_RANGE);
     this.#fix = fix;
     this.#input.value = String(buckets);
@@ -83,6 +85,8 @@ export class SaltSlider {
     setAttribute(this.#input, 'aria-valuetext', `${words.text('page.salt.buckets', { n: buckets })}, ${result}`);
     setText(this.#recommended, words.text('page.salt.recommended', { n: recommended }));
     setText(this.#end, words.text('page.salt.buckets', { n: this.#range }));
+    this.#staysHot.hidden = lowest === 0;
+    setText(this.#staysHot, words.text('page.salt.staysHot', { n: lowest }));
     this.#chart.label(words.text('page.salt.chart', { n: this.#range }), true);
   }
 

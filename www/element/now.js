@@ -13,7 +13,8 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {Said['sentence']} sentence
  * @property {import('../pkg/copartition.js').Way[]} ways the fixes in display order
  * @property {number} maxSaltBuckets 0 unless the fix is a salt
- * @property {boolean} isNeutral whether it is a join's all-clear that rests on an assumed value
+ * @property {number} leastHotSalt the best number of buckets if a partition is hot with every number, or else 0
+ * @property {boolean} isNeutral whether it is a join's all-clear that is still open
  * @property {boolean} isBefore whether the side without the fix is selected
  * @property {{report: Report, said: Said}} drawn the selected side
  */
@@ -125,6 +126,7 @@ function previewOf({ view, preview, drawn, showsBefore, speech: { language } }, 
     sentence: view.preview(language, preview, fix),
     ways: view.ways(language, preview),
     maxSaltBuckets: preview.maxSaltBuckets,
+    leastHotSalt: preview.leastHotSalt ?? 0,
     isNeutral: preview.sign(language) === 'neutral',
     isBefore: showsBefore,
     drawn: { report: showsBefore ? drawn.shownReport() : report, said: drawn.say(language) },

@@ -15,6 +15,7 @@ use crate::{
 };
 
 const BAR_FRACTION: f64 = 0.78;
+const MARKER_SIZE: f64 = 7.0;
 const LABEL_GAP: f64 = 4.0;
 
 /// Draws the first `count` bars, in equal parts of the width.
@@ -24,23 +25,32 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, count: u32) {
     let (chosen, limit) = (report.settings.topic(curve.topic).salt, HOT * report.load.topic(curve.topic).fair_share);
     let peak = curve.busiest.iter().copied().fold(limit, f64::max);
     let (pitch, y) = (width / f64::from(count), |share: f64| (height * (1.0 - share / peak)).round().min(height - 1.0));
+    let lowest = report.least_hot_salt();
     let mut space = Space::new(Rect::new(0.0, 0.0, width, height));
     for (buckets, &share) in (1..=count).zip(&curve.busiest) {
         let center = pitch * (f64::from(buckets) - 0.5);
         let bar = Rect::snapped(center - pitch * BAR_FRACTION / 2.0, y(share), pitch * BAR_FRACTION, height - y(share));
         space.reserve(bar);
-        if buckets == chosen {
-            pen.fill_rect(bar, if share < limit { theme.on } else { theme.ink });
-        } else {
-            pen.fill_rect(bar, theme.line2);
-            pen.fill_rect(Rect { height: y(limit) - bar.y, ..bar }, theme.off);
+        let color = match (share >= limit, buckets == chosen) {
+            (true, true) => theme.off,
+            (true, false) if pen.look.forced.is_none() => theme.off_mid,
+            (false, true) => theme.on,
+            _ => theme.line2,
+        };
+        pen.fill_rect(bar, color);
+        if Some(buckets) == lowest {
+            let marker =
+                Rect::centered((center, (bar.y - MARKER_SIZE).max(MARKER_SIZE / 2.0)), MARKER_SIZE, MARKER_SIZE);
+            space.reserve(marker);
+            pen.diamond(marker.center(), MARKER_SIZE / 2.0, theme.ink);
         }
     }
     pen.dashed_hline(0.0, width, y(limit) + 0.5, 1.0, theme.ink, MEAN_DASH);
 
     let mut write = |text: String, x: f64, y: f64| {
         let width = Font::LABEL.words_width(&text);
-        if let Some(place) = space.claim([space.line_at((x + width / 2.0, y), width)]) {
+        let places = [y, y - 1.5 * MARKER_SIZE].map(|y| space.line_at((x + width / 2.0, y), width));
+        if let Some(place) = space.claim(places) {
             pen.text_centered(place.center(), Font::LABEL, theme.ink2, &text);
         }
     };

@@ -55,12 +55,13 @@ pub(super) fn draw(pen: &mut Pen, axis: &Axis, height: f64, report: &Report) {
     for bar in spans.iter().filter(|span| is_hot(span)).map(bar) {
         pen.fill_rect(Rect { width: bar.width.max(MIN_HOT_WIDTH), ..bar }, theme.off);
     }
-    draw_scale(pen, axis, height, report);
+    let mean_y = (report.redis.masters.len() > 1).then(|| (height * (1.0 - fair_share(&report.redis))).floor() + 0.5);
+    draw_scale(pen, axis, height, mean_y, report);
     for span in spans.iter().filter(|span| span.is_widest && span.master.share.is_some()) {
         let (bar, texts) = (bar(span), texts(span.master, &report.redis, &pen.look.labels));
-        draw_label(pen, bar, &texts, is_hot(span));
+        draw_label(pen, bar, &texts, is_hot(span), mean_y);
         if let Some((bar, share)) = today(span) {
-            today::draw_label(pen, bar, share);
+            today::draw_label(pen, bar, share, mean_y);
         }
     }
     pen.rect(axis.left, height, axis.right - axis.left, 1.0, theme.ink);
@@ -73,7 +74,7 @@ fn full_bar(span: &Span, share: f64, full_height: f64) -> Rect {
     Rect::new(span.x + gap, full_height - height, span.width - 2.0 * gap, height)
 }
 
-fn draw_scale(pen: &mut Pen, axis: &Axis, height: f64, report: &Report) {
+fn draw_scale(pen: &mut Pen, axis: &Axis, height: f64, mean_y: Option<f64>, report: &Report) {
     let (theme, labels, x) = (pen.theme, &pen.look.labels, axis.left - LABEL_GAP);
     let (long, short) = if report.redis.is_weighted() {
         (labels.all_traffic(), labels.traffic())
@@ -82,8 +83,7 @@ fn draw_scale(pen: &mut Pen, axis: &Axis, height: f64, report: &Report) {
     };
     let top = if Font::LABEL.words_fit(long, x - 2.0 * LABEL_GAP) { long } else { short };
     pen.text_right((x, LINE_HEIGHT / 2.0), Font::LABEL, theme.ink3, top);
-    if report.redis.masters.len() > 1 {
-        let y = (height * (1.0 - fair_share(&report.redis))).floor() + 0.5;
+    if let Some(y) = mean_y {
         pen.dashed_hline(axis.left, axis.right, y, 1.0, theme.ink, MEAN_DASH);
         let label_y = clamp(y, 1.5 * LINE_HEIGHT, height - LINE_HEIGHT / 2.0);
         pen.text_right((x, label_y), Font::LABEL, theme.ink3, labels.fair());
@@ -102,31 +102,55 @@ fn texts(master: &MasterRow, redis: &RedisReport, labels: &Labels) -> Vec<String
     if redis.what_if().is_some() { vec![both, share] } else { vec![both, keys, share] }
 }
 
+/// The top of a bar's label: inside the bar or else above it, where the mean line does not cross it.
+pub(super) fn label_top(bar: Rect, (width, height): (f64, f64), mean_y: Option<f64>) -> f64 {
+    let padding = ((bar.height - height) / 2.0).min(4.0).floor();
+    let inside = [bar.bottom() - height - padding, bar.y + padding, bar.bottom() - height, bar.y];
+    let above = [bar.y, mean_y.unwrap_or(0.0).floor().min(bar.y)].map(|bottom| (bottom - height - 1.0).max(0.0));
+    let mut tops = inside.into_iter().filter(|_| bar.height >= height && width <= bar.width).chain(above);
+    tops.find(|top| !mean_y.is_some_and(|y| (*top..top + height).contains(&y))).unwrap_or(0.0)
+}
+
 /// Writes the first text that fits in a bar, or above a low one. A hot bar has its sign even if none fits.
-fn draw_label(pen: &mut Pen, bar: Rect, texts: &[String], is_hot: bool) {
+fn draw_label(pen: &mut Pen, bar: Rect, texts: &[String], is_hot: bool, mean_y: Option<f64>) {
     let theme = pen.theme;
     let is_large = is_hot && bar.height >= 3.0 * LINE_HEIGHT && bar.width >= Font::LARGE.width(20);
     let (font, height) = if is_large { (Font::LARGE, 2.0 * LINE_HEIGHT) } else { (Font::STRONG, LINE_HEIGHT) };
     let sign_width = if is_hot { SIGN_SIZE + 2.0 } else { 0.0 };
     let text = texts.iter().find(|text| font.text_width(text) + sign_width <= bar.width);
     let width = sign_width + text.map_or(0.0, |text| font.text_width(text));
-    let is_inside = bar.height >= height && width <= bar.width;
-    let padding = ((bar.height - height) / 2.0).min(4.0).floor();
-    let (top, background, color) = match (is_inside, is_hot) {
-        (true, true) => (bar.y + padding, theme.off, theme.text_on_off),
-        (true, false) => {
-            let color = if pen.look.forced.is_some() { theme.surface } else { theme.ink };
-            (bar.bottom() - height - padding, theme.line2, color)
-        }
-        (false, _) => ((bar.y - height - 1.0).max(0.0), theme.chrome, if is_hot { theme.off } else { theme.ink2 }),
+    let top = label_top(bar, (width, height), mean_y);
+    let color = match (top >= bar.y && width <= bar.width, is_hot) {
+        (true, true) => theme.text_on_off,
+        (true, false) if pen.look.forced.is_some() => theme.surface,
+        (true, false) => theme.ink,
+        (false, true) => theme.off,
+        (false, false) => theme.ink2,
     };
     let label = Rect::new(bar.center_x() - width / 2.0, top, width, height);
     if let Some(text) = text {
-        // Interrupts the line at the mean.
-        pen.fill_rect(label, background);
         pen.text_centered((label.center_x() + sign_width / 2.0, label.center_y()), font, color, text);
     }
     if is_hot {
         pen.triangle((label.x + sign_width / 2.0, label.center_y() + SIGN_SIZE / 2.0), SIGN_SIZE, color);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{LINE_HEIGHT, Rect, label_top};
+
+    #[test]
+    fn a_label_is_crossed_by_neither_the_mean_line_nor_the_top_of_its_bar() {
+        for (full, masters) in [40, 60, 110].into_iter().flat_map(|full| [2.0, 3.0, 6.0].map(|masters| (full, masters)))
+        {
+            let mean_y = (f64::from(full) * (1.0 - 1.0 / masters)).floor() + 0.5;
+            for y in (0..full).map(f64::from) {
+                let top = label_top(Rect::new(0.0, y, 80.0, f64::from(full) - y), (30.0, LINE_HEIGHT), Some(mean_y));
+                // Digits leave two pixels of their line free.
+                let is_crossed = |line: f64| top + 2.0 < line && line < top + LINE_HEIGHT - 2.0;
+                assert!(!is_crossed(mean_y) && !is_crossed(y), "{y} of {full} with {masters} masters");
+            }
+        }
     }
 }

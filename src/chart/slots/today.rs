@@ -1,6 +1,6 @@
 //! In a what-if, each master's load bar has a second one to its left: the load under the keys' present names.
 
-use super::layout::Span;
+use super::{layout::Span, load::label_top};
 use crate::{
     chart::{geometry::Rect, number, pen::Pen, scene::Font},
     report::Report,
@@ -18,18 +18,15 @@ pub(super) fn share(span: &Span, report: &Report) -> Option<f64> {
 }
 
 /// Labels a bar, inside it or above a low one.
-pub(super) fn draw_label(pen: &mut Pen, bar: Rect, share: f64) {
+pub(super) fn draw_label(pen: &mut Pen, bar: Rect, share: f64, mean_y: Option<f64>) {
     let (theme, labels) = (pen.theme, &pen.look.labels);
     let percent = number::percent(share, labels);
     let texts = [fill(labels.today(), &percent), percent];
     let Some(text) = texts.iter().find(|text| Font::LABEL.words_fit(text, bar.width)) else { return };
-    let is_inside = bar.height >= LINE_HEIGHT;
-    let padding = ((bar.height - LINE_HEIGHT) / 2.0).min(4.0).floor();
-    let top = if is_inside { bar.bottom() - padding } else { bar.y - 1.0 } - LINE_HEIGHT;
     let width = Font::LABEL.words_width(text);
-    let label = Rect::new(bar.center_x() - width / 2.0, top, width, LINE_HEIGHT);
-    // Interrupts the line at the mean.
-    pen.fill_rect(label, if is_inside { theme.line } else { theme.chrome });
+    let label =
+        Rect::new(bar.center_x() - width / 2.0, label_top(bar, (width, LINE_HEIGHT), mean_y), width, LINE_HEIGHT);
+    let is_inside = label.y >= bar.y;
     let color = if is_inside && pen.look.forced.is_some() { theme.surface } else { theme.ink2 };
     pen.text_centered(label.center(), Font::LABEL, color, text);
 }

@@ -1,6 +1,6 @@
 //! Where the Load chart is shown, and what it and its legend mark as hot. That follows the Load panel's answer, whichever panel is open and whatever is assumed.
 
-use super::HotKey;
+use super::{HOT, HotKey};
 use crate::{
     report::{
         Report,
@@ -42,5 +42,20 @@ impl Report {
     pub(crate) fn colors_hot_partition(&self, topic: TopicId) -> bool {
         let (load, answered) = (self.load.topic(topic), self.load.topic(self.load.hotter_topic().unwrap_or(topic)));
         self.is_skewed(topic) && !load.has_hot_key() && load.max_over_mean == answered.max_over_mean
+    }
+
+    /// In the preview of a salt, the share from which the slider calls a partition hot, if one is. Every such bar is coloured.
+    pub(crate) fn exceeded_salt_limit(&self, topic: TopicId) -> Option<f64> {
+        let load = self.load.topic(topic);
+        let is_exceeded = load.partitions_per_bar() == 1 && load.max_over_mean >= Some(HOT);
+        self.load.salt_curve.as_ref().filter(|curve| curve.topic == topic && is_exceeded).map(|_| HOT * load.fair_share)
+    }
+
+    /// The number of buckets with the lowest busiest partition, if that is hot with every number.
+    #[cfg(feature = "chart")]
+    pub(crate) fn least_hot_salt(&self) -> Option<u32> {
+        let curve = self.load.salt_curve.as_ref()?;
+        let (buckets, share) = (1..).zip(&curve.busiest).min_by(|one, other| one.1.total_cmp(other.1))?;
+        (*share >= HOT * self.load.topic(curve.topic).fair_share).then_some(buckets)
     }
 }

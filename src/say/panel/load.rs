@@ -97,6 +97,7 @@ pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let has_hot_key = topics.iter().any(|topic| voice.report.colors_hot_key(topic.id))
         || hot_candidates().any(|candidate| candidate.load.has_hot_key());
     let has_hot_partition = topics.iter().any(|topic| voice.report.colors_hot_partition(topic.id))
+        || topics.iter().any(|topic| voice.report.exceeded_salt_limit(topic.id).is_some())
         || hot_candidates().any(|candidate| !candidate.load.has_hot_key());
     let has_salt = topics.iter().any(|topic| topic.settings.salt > 0);
     let has_generated_keys = !voice.report.settings.workload.is_empty();

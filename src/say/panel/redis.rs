@@ -40,7 +40,14 @@ mod tables;
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
     caveat: |voice| {
-        Text::join([replay::caveat(voice), headline::caveat(voice), groups::caveat(voice), families::caveat(voice)])
+        let repeats = voice.count_if_any("literal.repeats", voice.report.repeats_in_scan);
+        Text::join([
+            replay::caveat(voice),
+            headline::caveat(voice),
+            groups::caveat(voice),
+            families::caveat(voice),
+            repeats,
+        ])
     },
     fixes,
     checks: checks::all,
