@@ -31,7 +31,7 @@ pub(crate) struct Dependency {
 }
 
 impl Need {
-    pub(super) const fn of(self, setting: Setting) -> Dependency {
+    pub(crate) const fn of(self, setting: Setting) -> Dependency {
         Dependency { setting, need: self }
     }
 }

@@ -11,7 +11,7 @@ test('the page, the default figure and a caption show the same sign', async ({ p
   });
   const signs = page.locator('[part=verdict] .sign, .headline-sign .sign, [part=caption] .sign');
   for (const [link, sign] of [
-    ['v1:origin=own&a=6&b=6&join=keyed&assumed=a.client,b.client&rows=maple;birch;cedar', 'neutral'],
+    ['v1:origin=own&a=6&b=6&join=keyed&a.format=avro-string&b.format=avro-string&rows=maple;birch;cedar', 'neutral'],
     ['v1:b=6', 'on'],
     ['v1:panel=redis', 'off'],
     ['v1:topics=1&a=3&panel=load&rows=jakarta,700;bandung,100;medan,100;bali,100', 'hot'],

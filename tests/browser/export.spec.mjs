@@ -398,10 +398,10 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
 test("the link is the page's, and says what was typed into it", { tag: "@full" }, async ({ page, baseURL }) => {
   await open(page, "v1:b=6");
   await openBox(page);
-  await expect(share(page)).not.toContainText("typed keys");
+  await expect(share(page)).not.toContainText("embed code contain");
   expect(await copied(page, act(page, "copy-link"))).toBe(`${baseURL}#v1:b=6`);
   await go(page, "v1:b=6&rows=secret;other");
-  await expect(share(page)).toContainText("The link and embed code include typed keys.");
+  await expect(share(page)).toContainText(/embed code contain \d+ keys?\./);
   expect(await copied(page, act(page, "copy-link"))).toBe(`${baseURL}#v1:b=6&rows=secret;other`);
   await go(page, "v1:b=6&rows=secret;other&lang=id");
   await expect(share(page)).toContainText("Link dan kodenya memuat key yang diketik.");

@@ -200,7 +200,7 @@ test("what is still in a link without its keys is named in the Share menu", asyn
   await act(page, "edit").click();
   await page.locator(".keylist li").first().click();
   const share = await menu(page, "share");
-  await expect(share).toContainText("The link and embed code include the pinned key.");
+  await expect(share).toContainText("The link, the Markdown and the embed code contain the pinned key.");
   await expect(share).toContainText("The link does not include the keys");
   await expect(note(page)).toHaveText("Keys not in the link; kept on reload");
   await expect(note(page)).toBeVisible();
@@ -208,7 +208,7 @@ test("what is still in a link without its keys is named in the Share menu", asyn
     element.edit("redis.command", "GET secret");
     element.edit("redis.layout", "10.0.0.1:6379@16379 master - 0 0 1 connected 0-16383");
   });
-  await expect(share).toContainText("The link and embed code include Redis commands, the pinned key, and cluster addresses.");
+  await expect(share).toContainText("The link, the Markdown and the embed code contain Redis commands, the pinned key, and cluster addresses.");
   await page.locator("co-partition").evaluate((element) => element.edit("lang", "id"));
   await expect(share).toContainText("Link dan kodenya memuat perintah Redis, key tersemat, dan alamat cluster.");
   await expect(note(page)).toHaveText("Key tidak di link; aman saat reload");
@@ -317,10 +317,10 @@ test("the Share menu says when typed keys are in the link, and when it is long",
   await preset(page, "hot-region");
   const share = await menu(page, "share");
   await expect(act(page, "copy-link")).toBeVisible();
-  await expect(share).not.toContainText("typed keys");
+  await expect(share).not.toContainText("embed code contain");
   await typeKeys(page, "secret,1\n");
   await menu(page, "share");
-  await expect(share).toContainText("The link and embed code include typed keys.");
+  await expect(share).toContainText(/embed code contain \d+ keys?\./);
   await expect(note(page)).toBeEmpty();
   await typeKeys(page, users(900).join("\n"));
   await menu(page, "share");

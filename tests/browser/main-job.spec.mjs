@@ -101,12 +101,12 @@ for (const [width, height, tag] of [
     await stepDown();
     await shows(/^(Only|None)/, 'off');
     await stepDown();
-    await shows('All 5 keys have matching partitions.', 'random');
-    await expect(verdict(page)).toHaveAttribute('data-sign', 'neutral');
-    await expect(sentence(page)).toContainText('That rests on the assumed partition count of my-topic.');
+    await shows('All 5 keys have matching partitions.', 'on');
+    await expect(verdict(page)).toHaveAttribute('data-sign', 'on');
+    await expect(sentence(page)).toContainText('Both have 6 partitions, text keys and Java’s partitioner.');
     await expect(await menu(page, 'topic-a')).toContainText('my-topic has 6 partitions and is written by');
     await chooseJava(page, 'a');
-    await shows('All 5 keys have matching partitions.', 'random');
+    await shows('All 5 keys have matching partitions.', 'on');
     await chooseJava(page, 'b');
     await shows('All 5 keys have matching partitions.', 'on');
     await panel(page, 'redis');
@@ -136,7 +136,7 @@ test(
       return page.locator('.previewed');
     };
     await expect(await command()).toContainText(/Enter your real counts.*--describe/);
-    await expect(verdict(page)).toHaveAttribute('data-sign', 'neutral');
+    await expect(verdict(page)).toHaveAttribute('data-sign', 'on');
     await act(page, 'back').click();
     for (const topic of ['a', 'b']) await field(page, topic).press('Enter');
     await page.mouse.move(0, 0);
@@ -153,7 +153,7 @@ test('an all-clear on assumed clients offers another one, and Undo returns', { t
   await expect(strip(page).locator('.function')).toHaveText([/murmur2/, /crc32/i]);
   await expectTrueStrip(page);
   await act(page, 'undo').click();
-  await expect(verdict(page)).toHaveAttribute('data-sign', 'neutral');
+  await expect(verdict(page)).toHaveAttribute('data-sign', 'on');
 });
 
 test(

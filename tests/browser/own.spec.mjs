@@ -145,8 +145,12 @@ test('a resize preview draws the change that its headline names', async ({ page 
   await expect(partitions).toHaveText(asked);
 });
 
-test('a replay with unknown clients has no all-clear sign', async ({ page }) => {
-  await open(page, `${OWN['unknown clients']}&panel=records&records.step=3`, false);
+test('a replay with an unknown schema id has no all-clear sign', async ({ page }) => {
+  await open(
+    page,
+    `${OWN['unknown clients']}&a.format=avro-string&b.format=avro-string&panel=records&records.step=3`,
+    false,
+  );
   const sign = page.locator('.verdict');
   await expect(sign).toHaveAttribute('data-sign', 'neutral');
   await go(page, `${OWN['40 UUIDs']}&b.client=java&assignor=range&panel=records&records.step=3`);

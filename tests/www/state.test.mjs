@@ -103,21 +103,17 @@ test('a count that the user set stays given when its topic moves', () => {
   assert.deepEqual([a.partitions, assumed.includes('a'), assumed.includes('b')], [18, false, true]);
 });
 
-test('the second topic of New gives way to weights and to Load, unless it was used', () => {
-  const renewed = (...edits) => new Page().do({ type: 'new' }).do(edit('a', '4'), ...edits);
-  const plain = { ...lines(FIVE, ''), isPlain: true };
-  for (const steps of [[lines('globex,40\nacme,10\n', '')], [plain, edit('panel', 'load')]]) {
-    const after = (page) => steps.reduce((next, step) => next.do(step), page);
-    const { report, said } = after(renewed());
-    assert.deepEqual([report.settings.topics, report.settings.a.partitions, report.issues], [1, 4, []]);
-    assert.doesNotMatch(JSON.stringify(said.sentence) + report.link, /topic-2|b\.client/);
-    for (const use of ['b=8', 'b.client=java', 'b.name=payments', 'b.salt=4', 'join=keyed'])
-      assert.equal(after(renewed(edit(...use.split('=')))).report.settings.topics, 2, use);
-  }
-  const page = renewed().do(plain);
-  assert.equal(page.report.settings.topics, 2);
-  page.do(edit('panel', 'load')).do({ type: 'append', text: 'topics=2&b.name=topic-2&join=none' });
-  assert.equal(page.do(edit('panel', 'mapping')).do(edit('panel', 'load')).report.settings.topics, 2);
+test('the second topic of New gives way to weights, unless it was used', () => {
+  const weighted = (...edits) =>
+    new Page()
+      .do({ type: 'new' })
+      .do(edit('a', '4'), ...edits)
+      .do(lines('globex,40\nacme,10\n', ''));
+  const { report, said } = weighted();
+  assert.deepEqual([report.settings.topics, report.settings.a.partitions, report.issues], [1, 4, []]);
+  assert.doesNotMatch(JSON.stringify(said.sentence) + report.link, /topic-2|b\.client/);
+  for (const use of ['b=8', 'b.client=java', 'b.name=payments', 'b.salt=4', 'join=keyed'])
+    assert.equal(weighted(edit(...use.split('='))).report.settings.topics, 2, use);
 });
 
 test('a typed list can be split only while it is among the keys', () => {

@@ -1,0 +1,124 @@
+// What the paths to five keys need a browser for. tests/www/paths.test.mjs visits their tabs in any order.
+
+import { expect, field, menu, open, panel, paste, sentence, settled, test } from './support.mjs';
+
+const KEYS = ['alice', 'bob', 'carol', 'dave', 'erin'];
+const reportOf = (page) => page.locator('co-partition').evaluate((element) => element.report);
+
+async function typeAll(page) {
+  for (const key of KEYS) {
+    await field(page, 'add').fill(key);
+    await page.keyboard.press('Enter');
+  }
+  await settled(page);
+}
+
+/** Runs in the page. Gives each canvas the texts of its last drawing, which starts by getting the context. */
+function recordTexts() {
+  const [{ getContext }, { fillText }] = [HTMLCanvasElement.prototype, CanvasRenderingContext2D.prototype];
+  HTMLCanvasElement.prototype.getContext = function (...options) {
+    this.texts = [];
+    return getContext.apply(this, options);
+  };
+  CanvasRenderingContext2D.prototype.fillText = function (text, ...position) {
+    this.canvas.texts.push(text);
+    fillText.call(this, text, ...position);
+  };
+}
+
+for (const viewport of [
+  { width: 390, height: 664 },
+  { width: 1280, height: 720 },
+])
+  test(`Mapping and Redis name five typed keys among the example's at ${viewport.width} px`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.addInitScript(recordTexts);
+    await open(page, '', false);
+    const namesAll = async (chart) => {
+      await settled(page);
+      const texts = await page.locator(`canvas[data-chart="${chart}"]`).evaluate((canvas) => canvas.texts);
+      expect(texts).toEqual(expect.arrayContaining(KEYS));
+      const strip = page.getByRole('group', { name: 'Why' }).locator('p');
+      expect(await strip.evaluate((steps) => steps.scrollWidth - steps.clientWidth)).toBe(0);
+    };
+    await typeAll(page);
+    await namesAll('mapping');
+    const headline = await sentence(page).textContent();
+    await panel(page, 'redis');
+    await namesAll('slots');
+    await page.getByRole('switch', { name: 'Hash tags' }).click();
+    await namesAll('slots');
+    await panel(page, 'load');
+    await expect(sentence(page)).toContainText('the average load');
+    await panel(page, 'mapping');
+    await expect(sentence(page)).toHaveText(headline);
+    if (viewport.width > 600) return;
+    await expect(page.getByRole('button', { name: 'Your 5 keys' })).toBeVisible();
+    await expect(page.getByPlaceholder('Kafka')).toBeVisible();
+  });
+
+test('Ctrl+Z undoes a stepper and a switch, but only the text of a key that is being typed', async ({ page }) => {
+  await open(page, '', false);
+  const count = field(page, 'b');
+  const edits = [
+    () => page.locator('[data-topic="b"] .step').first().click(),
+    () => count.press('ArrowDown'),
+    () => count.fill('7'),
+  ];
+  for (const edit of edits) {
+    await edit();
+    await expect.poll(async () => (await reportOf(page)).settings.b.partitions).toBe(7);
+    await page.keyboard.press('Control+z');
+    await expect(count).toHaveValue('8');
+  }
+  await panel(page, 'redis');
+  const tags = page.getByRole('switch', { name: 'Hash tags' });
+  await tags.click();
+  await expect(tags).toBeChecked();
+  await page.keyboard.press('Control+z');
+  await expect(tags).not.toBeChecked();
+  await page.keyboard.press('Control+Shift+z');
+  await field(page, 'add').pressSequentially('x');
+  await page.keyboard.press('Control+z');
+  await settled(page);
+  await expect(tags).toBeChecked();
+});
+
+test('two pastes arrive although the importer is still loading', async ({ page }) => {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route('**/pkg/en.json', (route) => released.then(() => route.continue()));
+  await open(page, '', false);
+  await field(page, 'add').evaluate((input) => {
+    for (const text of ['alice\nbob\ncarol', 'dave\nerin']) {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', text);
+      input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }));
+    }
+  });
+  release();
+  await settled(page);
+  expect((await reportOf(page)).keys.rows.map(({ key }) => key)).toEqual(KEYS);
+});
+
+test('Share counts the keys of a table, and copies its settings without them', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await open(page, '', false);
+  await paste(page, `customer_id,count\n${KEYS.map((key, index) => `${key},${index + 1}`).join('\n')}`);
+  const share = await menu(page, 'share');
+  await expect(share).toContainText('The link, the Markdown and the embed code contain 5 keys.');
+  await share.getByRole('button', { name: 'Copy settings only' }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/columns=customer_id&rows=$/);
+});
+
+test('a slider says if no salt ends the warning', async ({ page }) => {
+  for (const [partitions, visible] of [
+    [4, false],
+    [48, true],
+  ]) {
+    await open(page, `v1:origin=own&topics=1&a=${partitions}&patterns=t<1..500>&shares=globex,70&panel=load`, false);
+    await page.getByRole('button', { name: 'Preview', exact: true }).click();
+    await expect(page.getByRole('slider', { name: 'Salt buckets' })).toBeVisible();
+    await expect(page.getByText(/^No number ends the warning/)).toBeVisible({ visible });
+  }
+});
