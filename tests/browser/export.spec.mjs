@@ -404,7 +404,7 @@ test("the link is the page's, and says what was typed into it", { tag: "@full" }
   await expect(share(page)).toContainText(/embed code contain \d+ keys?\./);
   expect(await copied(page, act(page, "copy-link"))).toBe(`${baseURL}#v1:b=6&rows=secret;other`);
   await go(page, "v1:b=6&rows=secret;other&lang=id");
-  await expect(share(page)).toContainText("Link dan kodenya memuat key yang diketik.");
+  await expect(share(page)).toContainText(/kode sematan memuat \d+ key\./);
   await expect(opener(page)).toHaveText("Bagikan");
 });
 

@@ -210,7 +210,7 @@ test("what is still in a link without its keys is named in the Share menu", asyn
   });
   await expect(share).toContainText("The link, the Markdown and the embed code contain Redis commands, the pinned key, and cluster addresses.");
   await page.locator("co-partition").evaluate((element) => element.edit("lang", "id"));
-  await expect(share).toContainText("Link dan kodenya memuat perintah Redis, key tersemat, dan alamat cluster.");
+  await expect(share).toContainText("Link, Markdown, dan kode sematan memuat perintah Redis, key tersemat, dan alamat cluster.");
   await expect(note(page)).toHaveText("Key tidak di link; aman saat reload");
 });
 
@@ -265,7 +265,7 @@ test("of links that come at once the last one holds, and an edit after it counts
     element.setAttribute("link", `${one}&panel=load`);
     document.querySelector("main").prepend(element);
   }, one);
-  await expect(page.locator("co-partition").first().locator(".says")).toContainText("66.7% is chance");
+  await expect(page.locator("co-partition").first().locator(".says")).toContainText("66.7% in market-updates is chance");
   expect(await page.locator("co-partition").first().evaluate((element) => element.link)).toBe("v1:b=6&rows=a;b;c&panel=load");
 });
 

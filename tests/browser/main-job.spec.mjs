@@ -136,7 +136,7 @@ test(
       return page.locator('.previewed');
     };
     await expect(await command()).toContainText(/Enter your real counts.*--describe/);
-    await expect(verdict(page)).toHaveAttribute('data-sign', 'on');
+    await expect(sentence(page)).toContainText('Both have 8 partitions');
     await act(page, 'back').click();
     for (const topic of ['a', 'b']) await field(page, topic).press('Enter');
     await page.mouse.move(0, 0);

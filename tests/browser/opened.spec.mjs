@@ -32,7 +32,7 @@ test('the page says what the terminal said, and keeps samples that do not fit in
 
 test('Share says when the link holds sampled keys', async ({ page }) => {
   await open(page, 'v1:origin=own&b.seen=maple+1', false);
-  await expect(await menu(page, 'share')).toContainText('include sampled keys');
+  await expect(await menu(page, 'share')).toContainText('contain sampled keys');
 });
 
 test('the findings and the address of inspect are in the page, and Share names the address', async ({ page }) => {

@@ -10,7 +10,7 @@ import { english } from './said.mjs';
 
 const LINKS = readFileSync(new URL('../fixtures/say/links.txt', import.meta.url), 'utf8').match(/v1:[^\t\n]*/g);
 const SUGGESTED_RESIZE = 'v1:origin=own&topics=1&a=6&panel=records&rows=maple;birch;cedar';
-const OPEN_ALL_CLEAR = 'v1:origin=own&join=keyed&b=6&rows=maple;birch&assumed=b';
+const OPEN_ALL_CLEAR = 'v1:origin=own&join=keyed&b=6&rows=maple;birch&a.format=avro-string&b.format=avro-string';
 const isConditional = (text) => /^(If|Assuming) /.test(plain(text));
 
 function said(link) {

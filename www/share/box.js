@@ -81,7 +81,7 @@ export class ShareBox {
     this.lesson = row(this.heads.lesson, lesson);
     this.whole = row(this.heads.offline, this.offline);
     this.element = el('div', {}, this.warning,
-      row(this.heads.link, link, settings, this.typed), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture, this.animation,
+      row(this.heads.link, link, this.typed, settings), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture, this.animation,
       row(this.heads.table, this.table, exact, sheet), this.lesson, this.whole,
       this.said, this.byHand, this.image);
   }

@@ -231,11 +231,11 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
 /// `+3` below a lane's key labels, or `4 keys` in place of them.
 fn draw_overflow(pen: &mut Pen, lanes: &Lanes, overflow: &Overflow) {
     let (color, labels) = (pen.theme.ink3, &pen.look.labels);
-    let text = if !overflow.is_only_row {
-        fill(labels.more(), &number::count(overflow.key_count, labels))
-    } else {
+    let text = if overflow.is_only_row {
         let [long, short] = number::key_counts(overflow.key_count, labels);
         if Font::LABEL.words_fit(&long, lanes.label_width()) { long } else { short }
+    } else {
+        fill(labels.more(), &number::count(overflow.key_count, labels))
     };
     lanes.text_at_rail(pen, overflow.side, overflow.y, Font::LABEL, color, &text);
 }

@@ -9,7 +9,7 @@ use crate::{
         Pick, RedisRow, Report,
         redis::{FamilyRow, HotTag, KeyGroup, MAX_DRAWN},
     },
-    text::labels::fill,
+    text::labels::fill_all,
 };
 
 pub(super) const MIN_HEIGHT: f64 = 16.0;
@@ -127,7 +127,8 @@ pub(super) fn stack<'a>(contents: &[Content<'a>], area: Rect, max_height_per_key
 
 pub(super) fn draw_count(pen: &mut Pen, rect: Rect, shown: u32, all: u32) {
     let labels = &pen.look.labels;
-    let text = fill(labels.shown_of(), &number::count(shown, labels)).replace("{m}", &number::count(all, labels));
+    let [shown, all] = [shown, all].map(|count| number::count(count, labels));
+    let text = fill_all(labels.shown_of(), &[("n", &shown), ("m", &all)]);
     pen.fill_rect(rect, pen.theme.surface);
     pen.text_left((LABEL_X, rect.center_y()), Font::LABEL, pen.theme.ink3, &text);
 }

@@ -154,6 +154,7 @@ export class View {
     valueName(language: Language, field: string, value: string): string;
     ways(language: Language, after: View): Way[];
     why(language: Language, draft: string, key?: number | null): SaidWhy | undefined;
+    readonly leastHotSalt: number | undefined;
     readonly maxSaltBuckets: number;
     readonly takesAssumed: boolean;
 }
@@ -518,7 +519,6 @@ export interface DrawOptions {
     goal?: number;
     goalLabel?: string;
     draft?: string;
-    typed?: number[];
     explained?: number;
     traceless?: boolean;
     captioned?: boolean;

@@ -32,7 +32,9 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         LoadAnswer::SmallSample if has_record_ids(voice, hotter.load) => {
             inconclusive_sample(voice, hotter, "say.load.unique", "say.load.unique.rest")
         }
-        LoadAnswer::SmallSample if voice.report.is_as_given() => few_keys(voice, hotter),
+        LoadAnswer::SmallSample if voice.report.is_as_given() && voice.report.settings.is_own => {
+            few_keys(voice, hotter)
+        }
         // "This sample is too small to judge the load. Every key occurs once, so the busiest partition's {share} is chance."
         LoadAnswer::SmallSample => {
             inconclusive_sample(voice, hotter, "say.load.small-sample", "say.load.small-sample.rest")
