@@ -1,11 +1,11 @@
 //! A plotters backend for an HTML canvas.
 //!
-//! It wraps plotters-canvas for the canvas handle and the error type, but renders the marks itself. plotters-canvas ignores the device
-//! pixel ratio, blurs edges between pixels, measures text in the DOM, and formats a colour with a floating-point alpha for every mark.
+//! plotters-canvas draws every shape. Its coordinates are integers, so this adapter scales the context to *subpixels*, which are eighths
+//! of a device pixel, and snaps rectangles to whole device pixels. It draws only text, which the library cannot put on a baseline, and
+//! the heat map's pixels itself.
 
 use alloc::{format, string::String, vec, vec::Vec};
 
-use js_sys::Array;
 use plotters_backend::{
     BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind, FontFamily,
     FontStyle, text_anchor::HPos,
@@ -16,11 +16,9 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
 use super::{
     MONO, SANS,
-    scene::{TEXT_SCALE, UNIT, fast_round},
-    surface::{Heat, Surface, each_dash},
+    scene::{ShapeStyle, TEXT_SCALE, UNIT, fast_round},
+    surface::{Heat, Surface},
 };
-
-mod strings;
 
 type Error = <CanvasBackend as DrawingBackend>::ErrorType;
 type DrawResult = Result<(), DrawingErrorKind<Error>>;
@@ -28,8 +26,6 @@ type DrawResult = Result<(), DrawingErrorKind<Error>>;
 /// Rectangles up to this thick, in CSS pixels, are snapped to device pixels as a whole, so that equal strokes stay equal.
 /// The edges of thicker ones are snapped separately.
 const MAX_THIN_STROKE: f64 = 3.0;
-/// With fewer dashes, separate rectangles are faster than a dashed stroke.
-const MIN_STROKED_DASHES: i32 = 8;
 
 /// A plotters backend that renders on an HTML canvas, in units of 1/8 CSS pixel.
 pub struct Canvas {
@@ -39,18 +35,8 @@ pub struct Canvas {
     size: (f64, f64),
     /// Device pixels in a CSS pixel.
     ratio: f64,
-    state: ContextState,
-}
-
-/// The properties last set on the context, so that unchanged ones are not set again. Colours are RGBA.
-#[derive(Default)]
-struct ContextState {
-    fill: Option<[u8; 4]>,
-    stroke: Option<[u8; 4]>,
-    /// In backend units.
-    width: Option<u32>,
+    /// The context's font. Setting one is slow.
     font: Option<CssFont>,
-    align: Option<&'static str>,
 }
 
 impl Canvas {
@@ -59,52 +45,29 @@ impl Canvas {
     /// The canvas's backing store must have that size multiplied by `ratio`. Returns `None` if the canvas has no 2D context.
     pub fn new(canvas: HtmlCanvasElement, width: f64, height: f64, ratio: f64) -> Option<Self> {
         let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-        // `strings` caches JavaScript strings, and has the context's property setters that take them.
-        strings::with_cached("alphabetic", |line| context.unchecked_ref::<strings::Context>().baseline(line));
-        // Cannot fail for numeric arguments.
-        let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
+        context.set_text_baseline("alphabetic");
+        context.set_line_join("round");
+        context.set_transform(1.0 / UNIT, 0.0, 0.0, 1.0 / UNIT, 0.0, 0.0).ok()?;
         let inner = CanvasBackend::with_canvas_object(canvas)?;
-        Some(Self { inner, context, size: (width, height), ratio, state: ContextState::default() })
+        Some(Self { inner, context, size: (width, height), ratio, font: None })
     }
 
-    fn string_context(&self) -> &strings::Context {
-        self.context.unchecked_ref()
+    /// Converts points from backend units to subpixels.
+    fn to_subpixels(&self) -> impl Fn(BackendCoord) -> BackendCoord + use<> {
+        let ratio = self.ratio;
+        move |(x, y)| [x, y].map(|units| fast_round(f64::from(units) * ratio) as i32).into()
     }
 
-    fn set_fill(&mut self, color: BackendColor) {
-        let color = rgba(color);
-        if self.state.fill != Some(color) {
-            strings::with_cached(&css(color), |color| self.string_context().fill(color));
-            self.state.fill = Some(color);
-        }
+    fn scaled_length(&self, units: u32) -> u32 {
+        fast_round(f64::from(units) * self.ratio) as u32
     }
 
-    fn set_stroke(&mut self, color: BackendColor, width: u32) {
-        let color = rgba(color);
-        if self.state.stroke != Some(color) {
-            strings::with_cached(&css(color), |color| self.string_context().stroke(color));
-            self.state.stroke = Some(color);
-        }
-        // The line join never changes, so it is set only for the first stroke, when there is no width yet.
-        if self.state.width.is_none() {
-            strings::with_cached("round", |join| self.string_context().join(join));
-        }
-        if self.state.width != Some(width) {
-            self.context.set_line_width(f64::from(width) / UNIT);
-            self.state.width = Some(width);
-        }
+    fn scaled_style(&self, style: &impl BackendStyle) -> ShapeStyle {
+        ShapeStyle { color: style.color(), width: self.scaled_length(style.stroke_width()) }
     }
 
-    /// Begins a path through these points. On an empty path, `line_to` acts as `move_to`.
-    fn begin_path(&self, path: impl IntoIterator<Item = BackendCoord>) {
-        self.context.begin_path();
-        for (x, y) in path {
-            self.context.line_to(f64::from(x) / UNIT, f64::from(y) / UNIT);
-        }
-    }
-
-    /// Snaps two opposite edges, in backend units, to device pixels. Returns CSS pixels.
-    fn snap(&self, from: i32, to: i32) -> (f64, f64) {
+    /// Snaps two opposite edges, in backend units, to device pixels. Returns subpixels.
+    fn snap(&self, from: i32, to: i32) -> (i32, i32) {
         let scale = self.ratio / UNIT;
         let (from, to) = (f64::from(from.min(to)) * scale, f64::from(from.max(to)) * scale);
         let (start, end) = if to - from <= MAX_THIN_STROKE * self.ratio {
@@ -114,7 +77,7 @@ impl Canvas {
         } else {
             (fast_round(from), fast_round(to))
         };
-        (start / self.ratio, end / self.ratio)
+        ((start * UNIT) as i32, (end * UNIT) as i32)
     }
 }
 
@@ -134,9 +97,8 @@ impl DrawingBackend for Canvas {
     }
 
     fn draw_pixel(&mut self, (x, y): BackendCoord, color: BackendColor) -> DrawResult {
-        self.set_fill(color);
-        self.context.fill_rect(f64::from(x) / UNIT, f64::from(y) / UNIT, 1.0 / UNIT, 1.0 / UNIT);
-        Ok(())
+        let [from, to] = [(x, y), (x + 1, y + 1)].map(self.to_subpixels());
+        self.inner.draw_rect(from, to, &color, true)
     }
 
     fn draw_line<S: BackendStyle>(&mut self, from: BackendCoord, to: BackendCoord, style: &S) -> DrawResult {
@@ -153,32 +115,16 @@ impl DrawingBackend for Canvas {
         if !fill {
             return self.draw_path([from, (to.0, from.1), to, (from.0, to.1), from], style);
         }
-        self.set_fill(style.color());
         let ((left, right), (top, bottom)) = (self.snap(from.0, to.0), self.snap(from.1, to.1));
-        self.context.fill_rect(left, top, right - left, bottom - top);
-        Ok(())
+        self.inner.draw_rect((left, top), (right, bottom), style, true)
     }
 
     fn draw_path<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(&mut self, path: I, style: &S) -> DrawResult {
-        self.set_stroke(style.color(), style.stroke_width());
-        self.begin_path(path);
-        self.context.stroke();
-        Ok(())
+        self.inner.draw_path(path.into_iter().map(self.to_subpixels()), &self.scaled_style(style))
     }
 
     fn draw_circle<S: BackendStyle>(&mut self, center: BackendCoord, radius: u32, style: &S, fill: bool) -> DrawResult {
-        self.context.begin_path();
-        let [x, y, radius] = [f64::from(center.0), f64::from(center.1), f64::from(radius)].map(|units| units / UNIT);
-        // Fails for a negative radius only.
-        let _ = self.context.arc(x, y, radius, 0.0, core::f64::consts::TAU);
-        if fill {
-            self.set_fill(style.color());
-            self.context.fill();
-        } else {
-            self.set_stroke(style.color(), style.stroke_width());
-            self.context.stroke();
-        }
-        Ok(())
+        self.inner.draw_circle(self.to_subpixels()(center), self.scaled_length(radius), &self.scaled_style(style), fill)
     }
 
     fn fill_polygon<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(
@@ -186,34 +132,30 @@ impl DrawingBackend for Canvas {
         path: I,
         style: &S,
     ) -> DrawResult {
-        self.set_fill(style.color());
-        self.begin_path(path);
-        self.context.fill();
-        Ok(())
+        self.inner.fill_polygon(path.into_iter().map(self.to_subpixels()), style)
     }
 
     fn draw_text<S: BackendTextStyle>(&mut self, text: &str, style: &S, (x, y): BackendCoord) -> DrawResult {
-        self.set_fill(style.color());
         let font = CssFont {
             // The scene multiplies font sizes by `TEXT_SCALE`, which only plotters' SVG backend needs.
             size: (style.size() / TEXT_SCALE / UNIT).round() as u32,
             is_bold: matches!(style.style(), FontStyle::Bold),
             is_monospace: matches!(style.family(), FontFamily::Monospace),
         };
-        if self.state.font != Some(font) {
-            strings::with_cached(&font.shorthand(), |font| self.string_context().font(font));
-            self.state.font = Some(font);
+        if self.font.replace(font) != Some(font) {
+            self.context.set_font(&font.shorthand());
         }
-        let align = match style.anchor().h_pos {
+        self.context.set_fill_style_str(&css(style.color()));
+        self.context.set_text_align(match style.anchor().h_pos {
             HPos::Left => "left",
             HPos::Right => "right",
             HPos::Center => "center",
-        };
-        if self.state.align != Some(align) {
-            strings::with_cached(align, |align| self.string_context().align(align));
-            self.state.align = Some(align);
-        }
-        strings::with_cached(text, |text| self.string_context().write(text, f64::from(x) / UNIT, f64::from(y) / UNIT));
+        });
+        // Text is drawn in CSS pixels, since a font's hinting and spacing depend on its size. Neither call fails for numbers.
+        self.context.save();
+        let _ = self.context.scale(UNIT * self.ratio, UNIT * self.ratio);
+        let _ = self.context.fill_text(text, f64::from(x) / UNIT, f64::from(y) / UNIT);
+        self.context.restore();
         Ok(())
     }
 
@@ -230,27 +172,6 @@ impl DrawingBackend for Canvas {
 }
 
 impl Surface for Canvas {
-    fn dashes(&mut self, from: BackendCoord, to: BackendCoord, dash: [i32; 2], color: BackendColor) -> DrawResult {
-        let dash_pixels = dash.map(|length| f64::from(length) / UNIT);
-        // A dashed stroke would blur if its dashes end between device pixels.
-        if to.0 - from.0 < MIN_STROKED_DASHES * (dash[0] + dash[1])
-            || dash_pixels.iter().any(|length| (length * self.ratio).fract() > 0.0)
-        {
-            return each_dash(self, from, to, dash, color);
-        }
-        let ((left, right), (top, bottom)) = (self.snap(from.0, to.0), self.snap(from.1, to.1));
-        self.set_stroke(color, ((bottom - top) * UNIT).round() as u32);
-        self.context.begin_path();
-        for x in [left, right] {
-            self.context.line_to(x, f64::midpoint(top, bottom));
-        }
-        // Neither call can fail for numeric arguments.
-        let _ = self.context.set_line_dash(&Array::of2(&dash_pixels[0].into(), &dash_pixels[1].into()));
-        self.context.stroke();
-        let _ = self.context.set_line_dash(&Array::new());
-        Ok(())
-    }
-
     fn heat(&mut self, heat: &Heat) -> DrawResult {
         let scale = self.ratio / UNIT;
         let [left, top] = [heat.place.0, heat.place.1].map(|at| (f64::from(at) * scale).round());
@@ -293,14 +214,9 @@ fn rasterize(heat: &Heat, width: f64, height: f64) -> Vec<u8> {
     pixels
 }
 
-fn rgba(color: BackendColor) -> [u8; 4] {
-    let (red, green, blue) = color.rgb;
-    [red, green, blue, fast_round(color.alpha * 255.0) as u8]
-}
-
 /// `#b9420aff`
-fn css(color: [u8; 4]) -> String {
-    ["#", &crate::hash::hex(&color)].concat()
+fn css(BackendColor { rgb: (red, green, blue), alpha }: BackendColor) -> String {
+    ["#", &crate::hash::hex(&[red, green, blue, fast_round(alpha * 255.0) as u8])].concat()
 }
 
 #[derive(Clone, Copy, PartialEq)]

@@ -174,10 +174,10 @@ pub(super) fn render<DB: Surface>(scene: &Scene, backend: &mut DB) -> Result<(),
     Ok(())
 }
 
-struct ShapeStyle {
-    color: BackendColor,
+pub(super) struct ShapeStyle {
+    pub color: BackendColor,
     /// The stroke width in backend units.
-    width: u32,
+    pub width: u32,
 }
 
 impl ShapeStyle {

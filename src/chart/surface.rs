@@ -24,20 +24,10 @@ pub trait Surface: DrawingBackend {
         dash: [i32; 2],
         color: BackendColor,
     ) -> Result<(), DrawingErrorKind<Self::ErrorType>> {
-        each_dash(self, from, to, dash, color)
+        let [length, gap] = dash;
+        let mut starts = (from.0..to.0).step_by((length + gap).max(1) as usize);
+        starts.try_for_each(|x| self.draw_rect((x, from.1), (to.0.min(x + length), to.1), &color, true))
     }
-}
-
-/// Implements [`Surface::dashes`] with one rectangle per dash.
-pub(super) fn each_dash<DB: DrawingBackend>(
-    backend: &mut DB,
-    from: BackendCoord,
-    to: BackendCoord,
-    [length, gap]: [i32; 2],
-    color: BackendColor,
-) -> Result<(), DrawingErrorKind<DB::ErrorType>> {
-    let mut starts = (from.0..to.0).step_by((length + gap).max(1) as usize);
-    starts.try_for_each(|x| backend.draw_rect((x, from.1), (to.0.min(x + length), to.1), &color, true))
 }
 
 /// A heat map for [`Surface::heat`]: a low-resolution bitmap that is scaled up to fill a rectangle.
