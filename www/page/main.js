@@ -61,9 +61,9 @@ async function follow() {
   const words = await loadWords(valueOf(link, 'lang') || root.lang).catch(() => null);
   if (!words) return;
   if (link !== element.link) return follow();
-  root.lang = words.lang;
+  // Setting `lang` restyles the whole page, even if its value stays.
+  for (const part of [root, ...document.querySelectorAll('header')]) setAttribute(part, 'lang', words.lang);
   document.title = words.text('page.title');
-  document.querySelector('header')?.setAttribute('lang', words.lang);
   for (const text of document.querySelectorAll('[data-words]'))
     setText(text, words.text(text.getAttribute('data-words') ?? ''));
   // The single-file page has none of these links.

@@ -61,8 +61,9 @@ export function patch(holder, parts) {
  * @param {string | number | boolean | null} value
  */
 export function setAttribute(element, name, value) {
+  const text = value === true ? '' : String(value);
   if (value === null || value === false) element.removeAttribute(name);
-  else if (element.getAttribute(name) !== String(value)) element.setAttribute(name, value === true ? '' : String(value));
+  else if (element.getAttribute(name) !== text) element.setAttribute(name, text);
 }
 
 /** @type {Map<string, CSSStyleSheet>} */
