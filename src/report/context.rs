@@ -32,6 +32,8 @@ pub(super) struct Options {
     /// The page of keys to list, as ranks by traffic from 0; `None` for the first `max_rows` keys.
     pub keys: Option<Range<usize>>,
     pub detail: Detail,
+    /// Whether the sections of closed panels are only previews, for a reader who sees one panel.
+    pub previews_closed_panels: bool,
 }
 
 impl Options {
@@ -44,7 +46,13 @@ impl Options {
             COMPLETE_LISTING => (MAX_ROWS, Detail::Complete),
             _ => (listed, Detail::Export),
         };
-        Self { max_rows, keys: None, detail }
+        Self { max_rows, keys: None, detail, previews_closed_panels: false }
+    }
+
+    /// The options for the section of a panel that is not open.
+    pub fn for_closed_panels(&self) -> Self {
+        const PREVIEW_ROWS: usize = 48;
+        if self.previews_closed_panels { Self::listing(self.max_rows.min(PREVIEW_ROWS)) } else { self.clone() }
     }
 
     /// Whether the expensive extras, such as simulating each fix and comparing assignors, also run on large inputs.

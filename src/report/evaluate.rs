@@ -135,13 +135,15 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
     let is_small = scenario.rows.len() <= MANY;
     let wants_every_section = options.detail == Detail::Complete;
     let includes_other_panels = wants_every_section || is_small;
+    let closed_options = options.for_closed_panels();
+    let closed = Context { placements: Placements::new(scenario, budget)?, options: &closed_options, ..context };
     // A panel's own `analyze` hook runs its jobs now, and returns a closure that adds their results to the report.
     let mut panel_sections = Vec::new();
     for &id in Panel::ALL {
         let model = panel::model(id);
         let is_open = id == scenario.view.panel;
         if is_open || (includes_other_panels && model.is_in_every_report) {
-            panel_sections.extend((model.analyze)(&context)?);
+            panel_sections.extend((model.analyze)(if is_open { &context } else { &closed })?);
         }
     }
     let mut report = shared_sections(&context, assignor_comparison.as_deref(), issues.into())?;

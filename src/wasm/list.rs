@@ -6,7 +6,10 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::View;
-use crate::report::list::window::{KeyQuery, KeyWindow};
+use crate::report::{
+    KeyRow,
+    list::window::{KeyQuery, KeyWindow},
+};
 
 #[wasm_bindgen]
 impl View {
@@ -25,6 +28,13 @@ impl View {
         let report = Rc::make_mut(&mut self.report);
         report.conceal(&self.revealed);
         self.revealed = report.reveal(&self.scenario, ids);
+    }
+
+    /// A listed or revealed key.
+    #[wasm_bindgen(js_name = keyRow)]
+    pub fn key_row(&self, id: u32) -> Result<Option<Ts<KeyRow>>, JsError> {
+        let row = self.report.shown().keys.rows.iter().find(|row| row.id == id);
+        row.map(|row| row.into_ts().map_err(JsError::from)).transpose()
     }
 
     /// The label of a listed or revealed key.

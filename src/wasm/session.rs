@@ -75,13 +75,14 @@ impl Session {
 
     /// Runs one slice of a large evaluation, with a work budget of about `rows` rows.
     ///
-    /// Returns `true` once the report is ready, so that `evaluate` with the same `link` and `listed` returns immediately.
+    /// Returns `true` once the report is ready, so that `evaluate` with the same `link` and `listed` returns immediately. In such
+    /// a view, only `View.report` completes the sections of closed panels.
     pub fn prepare(&mut self, link: &str, rows: u32, listed: u32) -> bool {
         let Ok(mut attempt) = self.attempt(link, &Budget::new(rows.max(1) as usize)) else { return false };
         let completed = self.assumes_rates.then(|| assumed_rates::complete(&attempt.scenario)).flatten();
         let scenario = completed.as_ref().unwrap_or(&attempt.scenario);
-        attempt.report =
-            report::attempt(scenario, &attempt.issues, rows as usize, listed as usize).map(|report| (listed, report));
+        attempt.report = report::attempt_open_panel(scenario, &attempt.issues, rows as usize, listed as usize)
+            .map(|report| (listed, report));
         // Else what was set before such a table came would be taken for a change of it.
         if attempt.scenario.data.counted().is_none() {
             self.before = Some(Rc::clone(&attempt.scenario));
@@ -92,11 +93,17 @@ impl Session {
     /// Evaluates the scenario of a link. The report's lists have at most `listed` rows.
     pub fn evaluate(&mut self, link: &str, listed: u32) -> View {
         let Attempt { scenario, issues, report, .. } = Budget::unlimited(|budget| self.attempt(link, budget));
-        let report = with_rates(&scenario, self.assumes_rates, |complete| match report {
-            Some((rows, report)) if rows == listed => report,
-            _ => report::report_listing(complete, issues.clone(), listed as usize),
+        let prepared = report.filter(|(rows, _)| *rows == listed).map(|(_, report)| report);
+        // A large scenario has no sections of closed panels.
+        let previews_closed_panels = prepared.is_some() && scenario.rows.len() <= report::MANY;
+        let report = with_rates(&scenario, self.assumes_rates, |complete| {
+            prepared.unwrap_or_else(|| report::report_listing(complete, issues.clone(), listed as usize))
         });
-        self.view(scenario, report, Request { issues, listed: listed as usize, ..Request::default() })
+        self.view(
+            scenario,
+            report,
+            Request { issues, listed: listed as usize, previews_closed_panels, ..Request::default() },
+        )
     }
 
     fn view(&mut self, scenario: Rc<Scenario>, report: Report, request: Request) -> View {

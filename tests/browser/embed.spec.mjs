@@ -210,3 +210,13 @@ test("a matrix of 256 by 256 is one blit", { tag: "@full" }, async ({ page }) =>
   expect(putImageData).toBe(setTransform);
   expect((fillRect + stroke + fill) / setTransform).toBeLessThan(600);
 });
+
+test("at rest, the report has every row and the sections of closed panels, also in a static figure", async ({ page }) => {
+  const link = "v1:patterns=user-%3C1..600%3E";
+  await article(page, { figure: `<co-partition compact link="${link}"></co-partition><co-partition compact static link="${link}"></co-partition>` });
+  for (const figure of await page.locator("co-partition").all()) {
+    await figure.scrollIntoViewIfNeeded();
+    const sizes = () => figure.evaluate(({ report }) => report && [report.keys.rows.length, report.redis.rows.length, report.agreement.classes.length > 0]);
+    await expect.poll(sizes).toEqual([600, 600, true]);
+  }
+});

@@ -383,10 +383,11 @@ export class App {
   /** Input has paused. @param {Now | null} now the report with longer tables, if there is one */
   complete(now) {
     if (!now) return;
+    const isNewReport = now.report !== this.#parts.now?.report;
     this.#parts.now = now;
     // Other keys to partition by may be known only now.
     this.#showFix(now);
-    this.updateRest();
+    if (isNewReport || this.#details.open) this.updateRest();
   }
 
   draw() {

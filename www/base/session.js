@@ -87,7 +87,7 @@ export class Session {
 
   /** The report that programs get, in which no assumed value counts as given. It is computed on first use. */
   get released() {
-    return (this.#released ??= this.view?.takesAssumed ? this.view.report() : this.report);
+    return (this.#released ??= this.view?.report() ?? this.report);
   }
 
   /** A copy of that for the host page. With one topic, the parts about topic B are `null`. */
@@ -192,6 +192,19 @@ export class Session {
     this.#preparing = 0;
     this.#link = link;
     return report;
+  }
+
+  /**
+   * Gives tables, charts and text the long lists of the evaluated scenario. `report` keeps its short ones, since converting the rows takes
+   * longer than computing them.
+   * @param {string} link @param {Data} data @param {(view: View) => void} adjust
+   */
+  lengthen(link, data, adjust) {
+    const view = this.#hand(data).evaluate(this.#short(link), ALL_ROWS);
+    adjust(view);
+    this.before.follow(view, this.#view, null);
+    this.#view = view;
+    this.#released = null;
   }
 
   /** Evaluates a preview next to the scenario; an empty link ends it. @param {string} link @param {string} [unfixed] what Before shows, if not the scenario */

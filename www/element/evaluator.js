@@ -11,6 +11,8 @@ import { Working } from './working.js';
 
 /** The fields that rename Redis keys, which then slide to their new slots. */
 const TAG_FIELDS = ['tags', 'redis.tags', 'redis.part', 'redis.families'];
+/** The panels whose views get all long lists from the engine, as tables and charts, and none from the report. */
+const ENGINE_LISTED = ['mapping', 'alignment', 'load', 'redis'];
 
 /** Whether the open chart animates a change: Load's bars and Mapping's lines do. @param {import('../base/engine.js').Report} report */
 function hasTravellingMarks(report) {
@@ -89,7 +91,8 @@ export class Evaluator {
       (settings.panel === 'load' && load.choices.length === 0);
     if (!isLate && ![keys, alignment, load, consumers, redis].some(({ more }) => more)) return false;
     if (!this.#prepare(this.#store.asked(), ALL_ROWS, () => (this.#isStopped = true))) return AGAIN;
-    this.#evaluate(ALL_ROWS);
+    if (isLate || !ENGINE_LISTED.includes(settings.panel)) this.#evaluate(ALL_ROWS);
+    else this.#session.lengthen(this.#store.asked(), this.#store.scenario.data, (view) => this.#adjust(view));
     return true;
   }
 
@@ -116,6 +119,14 @@ export class Evaluator {
     return isReady;
   }
 
+  /** Adds what the link does not say. @param {import('../base/engine.js').View} view */
+  #adjust(view) {
+    const store = this.#store;
+    this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
+    if (store.isPage || store.lessonScale !== null) view.omitDefaultComparison();
+    if (store.lessonScale !== null) view.setLoadScale(store.lessonScale);
+  }
+
   /** @param {number} listed rows per table */
   #evaluate(listed) {
     const store = this.#store;
@@ -126,11 +137,7 @@ export class Evaluator {
     if (slides) this.#session.before.settle();
     const motion = (/** @type {import('../base/engine.js').Report} */ report) =>
       !moves ? null : slides || hasTravellingMarks(report) ? 'travels' : 'moves';
-    const report = this.#session.evaluate(asked, data, listed, motion, (view) => {
-      this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
-      if (store.isPage || store.lessonScale !== null) view.omitDefaultComparison();
-      if (store.lessonScale !== null) view.setLoadScale(store.lessonScale);
-    });
+    const report = this.#session.evaluate(asked, data, listed, motion, (view) => this.#adjust(view));
     const implied = detect ? this.#session.view?.editsForRecords(detect.side, detect.name) : undefined;
     store.dispatch({ type: 'settle', asked, report, implied, presets: store.presets });
     store.secureRecords(report, this.#session.view);

@@ -27,6 +27,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {(key?: number) => string} sign the one before the headline, or before the sentence about a key; may be empty
  * @property {Preview | null} preview
  * @property {(id: string) => import('../base/engine.js').Table | undefined} table
+ * @property {(id: number) => Report['keys']['rows'][number] | undefined} keyRow also of a key that only a table lists
  * @property {(pick: Pick) => string} describe what a mark means
  * @property {(fix: string) => string[]} risks the main one first
  * @property {() => string | undefined} goal what the fixes are for
@@ -78,6 +79,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     sign: (key) => session.view?.sign(session.speech.language, key) ?? '',
     preview: store.preview && previewOf(session, store.preview.fix),
     table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS)),
+    keyRow: (id) => session.view?.keyRow(id),
     describe: (pick) => session.describe(pick),
     risks: (id) => session.view?.risks(session.speech.language, id) ?? [],
     goal: () => session.view?.goal(session.speech.language),

@@ -27,6 +27,8 @@ export class Tables {
   #measures = el('div', { class: 'measures' });
   #own = el('div', { class: 'owntables' });
   #notes = new Notes();
+  /** @type {Now['keyRow']} */
+  #keyRow = () => undefined;
   element = el('section', { class: 'side', part: 'tables', id: freshId() });
 
   /** @param {import('./table-view.js').TableStage} stage @param {AbortSignal} signal */
@@ -59,6 +61,7 @@ export class Tables {
   update(now, extra = []) {
     const { report, said, words, still, table } = now;
     const { panel } = report.settings;
+    this.#keyRow = now.keyRow;
     setAttribute(this.element, 'data-side', panel);
     setAttribute(this.element, 'aria-label', `${words.text('table.title')}: ${words.text(`tabs.${panel}`)}`);
     showContent(this.#measures, measures(now));
@@ -87,8 +90,9 @@ export class Tables {
    * @param {import('../base/engine.js').Report} report @param {Pick | null} pick
    * @param {Set<number>} ids the keys that the pick covers @param {Pick | null} pinned
    */
-  mark({ keys, alignment: { group } }, pick, ids, pinned) {
-    const key = keys.rows.find((row) => row.id === keyOf(pick));
+  mark({ alignment: { group } }, pick, ids, pinned) {
+    const id = keyOf(pick);
+    const key = id === null ? undefined : this.#keyRow(id);
     const isInCell = (/** @type {number | null} */ partition, /** @type {string} */ first) =>
       partition !== null && Math.floor(partition / group) === Math.floor(Number(first) / group);
     const isMarked = (/** @type {Pick} */ row) => {
