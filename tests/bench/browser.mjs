@@ -10,6 +10,7 @@ import { fileTimes } from './files.mjs';
 import { firstPaints } from './paint.mjs';
 import { plan } from './plan.mjs';
 import { replay } from './records.mjs';
+import { steps } from './step.mjs';
 import { tasks } from './tasks.mjs';
 
 const ORIGIN = 'http://localhost';
@@ -43,6 +44,7 @@ export async function browser() {
     paints: (rounds) => firstPaints(chrome, rounds),
     files: (rounds) => fileTimes(chrome, rounds),
     editing: () => editing(chrome),
+    steps: () => steps(chrome),
     plan: () => plan(chrome),
     replay: () => replay(chrome),
     tasks: () => tasks(chrome),

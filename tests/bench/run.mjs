@@ -46,7 +46,7 @@ const [planner, replay] = [{}, {}];
 const [panels, editing] = [[], {}];
 try {
   console.log('Edits ...');
-  Object.assign(editing, await page.editing());
+  Object.assign(editing, await page.editing(), { steps: await page.steps() });
   console.log('The planner ...');
   Object.assign(planner, await page.plan());
   console.log('A replay ...');
@@ -193,6 +193,8 @@ ${table(['action', '100,000 keys', '1,000,000 keys'], listRows)}
 A pattern of a million keys, typed on the landing page:
 
 ${table(['action', 'ms', 'budget, ms'], patternRows)}
+
+A step of the partition count, including the work after input has paused, takes ${number(editing.steps[0].processor)} ms of the main thread's processor time with ten keys, and ${number(editing.steps[1].processor)} ms with 1,000.
 
 A step of a salt's slider beside 100,000 keys, with the whole report and both charts, takes ${number(editing.salt.median)} ms (${number(editing.salt.max)}). The budget is 50 ms.
 
