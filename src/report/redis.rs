@@ -254,7 +254,10 @@ pub(super) fn report(
         slots_used: current.load.slots_used(),
         hot_tags: by_strategy.hot_tags(&current.load, &owners),
         command: if *rename == Rename::Keep {
-            command_report(redis, &cluster, &owners, command_example)
+            match placements {
+                Some(placements) => cached_command_report(redis, &cluster, &owners, command_example, placements)?,
+                None => command_report(redis, &cluster, &owners, None),
+            }
         } else {
             renamed_command_report(redis, &cluster, &owners, rename)
         },
@@ -287,6 +290,20 @@ fn command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, example: Op
         report.set_missing_tagged_command(&command::mget(&tagged_keys));
     }
     report
+}
+
+/// No Kafka setting changes the simulated commands.
+fn cached_command_report(
+    redis: &Redis,
+    cluster: &Cluster,
+    owners: &Owners,
+    example: Option<&Placed>,
+    placements: &Placements,
+) -> Resumable<CommandReport> {
+    static COMMANDS: Job<(Redis, Option<u32>), CommandReport> = Job::with_cache_size(2);
+    let at = (placements.rows.cache(), (redis.clone(), example.map(|key| key.id)));
+    let report = COMMANDS.once(at, placements.budget, 0, || Ok(command_report(redis, cluster, owners, example)))?;
+    Ok(Rc::unwrap_or_clone(report))
 }
 
 /// The Redis keys with the input key as their hash tag; `None` unless they are split now and that tag puts them in one slot.
