@@ -5,7 +5,7 @@
 use alloc::vec::Vec;
 
 use super::geometry::{Point, Rect, clamp};
-use crate::report::Pick;
+use crate::report::{Pick, yours::YourKey};
 
 /// The maximum distance from the edge of a line at which the pointer hits it, in CSS pixels.
 const LINE_TOLERANCE: f64 = 8.0;
@@ -86,7 +86,10 @@ impl Hits {
 
     /// Adds a region for the pointer and the keyboard. Regions must be added in reading order.
     pub(super) fn add(&mut self, pick: Pick, shape: Shape, layer: Layer, keyboard_row: u32) {
-        self.regions.push(Region { pick, shape, layer, keyboard_row: Some(keyboard_row) });
+        // The reader's key cannot be selected.
+        if pick != (Pick::Key { id: YourKey::ID }) {
+            self.regions.push(Region { pick, shape, layer, keyboard_row: Some(keyboard_row) });
+        }
     }
 
     /// [Adds](Self::add) a rectangular region.

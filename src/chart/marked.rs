@@ -31,7 +31,7 @@ pub(super) enum Role {
     Typed,
     /// It is hovered, focused or pinned.
     Selected,
-    /// It is being typed, and is not in the report.
+    /// It is being typed or is the reader's key, and counts in no total.
     Draft,
 }
 

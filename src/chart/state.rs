@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     order::ascending,
-    report::{KeyRow, Pick, Report},
+    report::{KeyRow, Pick, Report, yours::YourKey},
     scenario::TopicId,
 };
 
@@ -91,7 +91,7 @@ pub(super) struct States<'a> {
     hover: Selection<'a>,
     focus: Selection<'a>,
     pin: Selection<'a>,
-    /// The key being typed.
+    /// The key being typed, or else the reader's key.
     draft: Option<&'a KeyRow>,
     /// The keys that the user typed into an example.
     typed: Vec<&'a KeyRow>,
@@ -112,7 +112,7 @@ impl<'a> States<'a> {
             hover: select(&look.hover),
             focus: select(&look.focus),
             pin: select(&look.pin),
-            draft: extras.draft,
+            draft: extras.draft.or(report.yours.as_ref().map(|yours| &yours.row)),
             typed,
             explained: report.keys.rows.iter().find(|row| Some(row.id) == extras.explained),
             group_size,
@@ -156,9 +156,9 @@ impl<'a> States<'a> {
         !self.typed.is_empty()
     }
 
-    /// The state of the key with this id.
+    /// The state of the key with this id. The reader's key is always highlighted.
     pub fn key(&self, id: u32) -> State {
-        self.state(|selection| selection.has_key(id))
+        if id == YourKey::ID { State::Hover } else { self.state(|selection| selection.has_key(id)) }
     }
 
     /// The state of the keys that are in partition `a` of topic A and partition `b` of topic B.

@@ -142,7 +142,8 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
     for &id in Panel::ALL {
         let model = panel::model(id);
         let is_open = id == scenario.view.panel;
-        if is_open || (includes_other_panels && model.is_in_every_report) {
+        let tags_your_key = id == Panel::Redis && scenario.yours.is_some();
+        if is_open || tags_your_key || (includes_other_panels && model.is_in_every_report) {
             panel_sections.extend((model.analyze)(if is_open { &context } else { &closed })?);
         }
     }
@@ -150,6 +151,7 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
     for add_section in panel_sections {
         add_section(&mut report);
     }
+    yours::add_slots(scenario, &mut report);
     Ok(report)
 }
 

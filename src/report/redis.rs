@@ -390,6 +390,13 @@ fn renamed_command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, ren
 }
 
 impl RedisReport {
+    /// The row that a key would have among the scenario's.
+    pub(super) fn row_of(&self, scenario: &Scenario, id: u32, key: &[u8]) -> RedisRow {
+        let redis = &*scenario.effective_redis();
+        let rename = self.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
+        row(redis, &Owners(redis.cluster().owners()), id, [key; 2], rename)
+    }
+
     /// The hash-tag what-if, if it renames any key.
     pub(crate) fn what_if(&self) -> Option<&TaggingReport> {
         self.tagging.as_deref().filter(|tagging| tagging.renamed > 0)
@@ -474,12 +481,16 @@ impl Owners {
 
 /// The report's row for the Redis keys that are built from one input key.
 fn input_key_row(redis: &Redis, owners: &Owners, key: &Placed, rename: &Rename) -> RedisRow {
+    row(redis, owners, key.id, [key.key, key.key_b], rename)
+}
+
+fn row(redis: &Redis, owners: &Owners, id: u32, key: [&[u8]; 2], rename: &Rename) -> RedisRow {
     let tagging = Tagging::current(redis);
-    let current = RelatedKeys::new(redis, key, tagging);
-    let toggled = RelatedKeys::new(redis, key, tagging.toggled());
+    let current = RelatedKeys::of(redis, key, tagging);
+    let toggled = RelatedKeys::of(redis, key, tagging.toggled());
     RedisRow {
-        id: key.id,
-        key: label(key.key),
+        id,
+        key: label(key[0]),
         keys: current.keys.iter().map(|key| RedisKey::new(&rename.apply(key), owners)).collect(),
         other_slots: toggled.slots.iter().map(|slot| slot.get()).collect(),
         other_keys: toggled.keys.iter().map(|key| label(key)).collect(),

@@ -4,7 +4,7 @@ use alloc::{boxed::Box, string::String};
 use serde::Serialize;
 
 use super::{
-    KeyRow,
+    KeyRow, RedisRow, Report,
     consumers::{Owners, owner},
     kind::PlacementKind,
     label,
@@ -12,8 +12,7 @@ use super::{
 };
 use crate::{
     partitioner::{PartitionCount, Placement},
-    redis,
-    scenario::{Redis, Scenario, Topic},
+    scenario::{Scenario, Topic},
 };
 
 /// Where [`Scenario::yours`] goes if it is the whole record key in both topics, without a salt.
@@ -42,7 +41,7 @@ pub struct YourKey {
     pub resized: Option<u32>,
     /// Whether that change moves it.
     pub moves: Option<bool>,
-    /// Its Redis slot in the first key pattern.
+    /// Its Redis slot in the first key pattern, with the hash tag that a listed key would get.
     pub slot_a: Option<u16>,
     /// Its Redis slot in the second key pattern, if there is one.
     pub slot_b: Option<u16>,
@@ -51,6 +50,9 @@ pub struct YourKey {
     /// The key in the form that charts draw.
     #[serde(skip)]
     pub(crate) row: KeyRow,
+    /// Its Redis keys, with the patterns and hash tags of the scenario's keys.
+    #[serde(skip)]
+    pub(crate) redis: Option<RedisRow>,
 }
 
 impl YourKey {
@@ -62,6 +64,23 @@ pub(super) fn report(scenario: &Scenario, owners: &Owners) -> Option<Box<YourKey
     Some(Box::new(route(scenario, scenario.yours.as_deref()?, owners)))
 }
 
+/// Adds the slots, which depend on the hash tags that the Redis section has chosen.
+pub(super) fn add_slots(scenario: &Scenario, report: &mut Report) {
+    let (Some(yours), Some(key)) = (&mut report.yours, &scenario.yours) else { return };
+    let row = report.redis.row_of(scenario, YourKey::ID, key);
+    [yours.slot_a, yours.slot_b] = [0, 1].map(|index| row.keys.get(index).map(|key| key.slot));
+    yours.same_slot = are_equal(yours.slot_a, yours.slot_b);
+    yours.redis = Some(row);
+}
+
+#[cfg(feature = "say")]
+impl Report {
+    pub(crate) fn your_redis_row(&self) -> Option<&RedisRow> {
+        self.yours.as_ref()?.redis.as_ref()
+    }
+}
+
+/// The key's partitions and consumers, without its slots.
 pub(super) fn route(scenario: &Scenario, key: &[u8], [owners_a, owners_b]: &Owners) -> YourKey {
     let placements = [&scenario.a, &scenario.b].map(|topic| place(topic, key, topic.partitions));
     let [a, b] = placements.map(|placement| placement.and_then(fixed_partition));
@@ -69,9 +88,6 @@ pub(super) fn route(scenario: &Scenario, key: &[u8], [owners_a, owners_b]: &Owne
     let (consumer_a, consumer_b) = (owner(owners_a, a), owner(owners_b, b));
     let (changed_topic, new_count) = scenario.changed();
     let resized = place(changed_topic, key, new_count).and_then(fixed_partition);
-    let cluster = scenario.effective_redis();
-    let mut slots = cluster.patterns().map(|pattern| redis::slot(&Redis::fill(pattern, key, cluster.tags)).get());
-    let (slot_a, slot_b) = (slots.next(), slots.next());
     let matches = are_equal(a, b).filter(|_| !scenario.single);
     let row = KeyRow {
         id: YourKey::ID,
@@ -99,9 +115,10 @@ pub(super) fn route(scenario: &Scenario, key: &[u8], [owners_a, owners_b]: &Owne
         same_consumer: are_equal(consumer_a, consumer_b).filter(|_| !scenario.single),
         resized,
         moves: are_equal(scenario.change.topic().select(a, b), resized).map(|stays| !stays),
-        slot_a,
-        slot_b,
-        same_slot: are_equal(slot_a, slot_b),
+        slot_a: None,
+        slot_b: None,
+        same_slot: None,
+        redis: None,
         row,
     }
 }

@@ -14,12 +14,13 @@ use crate::{report::simple_chart::SimpleChart, scenario::Panel};
 #[cfg(feature = "svg")]
 mod labels;
 mod line;
+mod yours;
 
 /// The content of a captioned figure.
 #[derive(Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct SaidCaption {
-    /// The result, as one sentence.
+    /// The result, and where the reader's key goes.
     pub line: Text,
     /// The name of the sign before it.
     pub sign: &'static str,
@@ -48,7 +49,8 @@ impl SaidCaption {
             (None, _) => (voice.legend(), Vec::new()),
         };
         let marks = marks.into_iter().filter(|entry| entry.swatch != Swatch::Selectable.id()).collect();
-        Self { line: line::result(voice), sign: sign::of_result(voice), chart, legend, marks }
+        let line = Text::join([line::result(voice)].into_iter().chain(yours::sentence(voice)));
+        Self { line, sign: sign::of_result(voice), chart, legend, marks }
     }
 }
 

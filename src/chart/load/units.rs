@@ -12,6 +12,7 @@ use crate::{
     chart::{
         geometry::Rect,
         hit::Layer,
+        marked::Role,
         pen::{MEAN_DASH, Pen},
         scene::Font,
         side::Side,
@@ -57,6 +58,7 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
     let mark_gap = if pitch_x.min(pitch_y) > SMALL_MARK_PITCH { 2.0 } else { 1.0 };
     let mean_x = left + pitch_x * units.mean / f64::from(STACK) - mark_gap / 2.0;
     let marked_color = if report.load.a.has_hot_key() { theme.off } else { theme.ink };
+    let yours = states.marked_keys().into_iter().find(|marked| marked.role == Role::Draft);
 
     if !is_titled {
         pen.text_left((0.0, TITLE_HEIGHT / 2.0), Font::STRONG, theme.ink, &title(&format!("0–{}", count - 1)));
@@ -81,7 +83,7 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         // The count steps over the line of the mean.
         let x = if (x - GAP / 2.0..x + total_width + GAP / 2.0).contains(&mean_x) { mean_x + GAP } else { x };
         pen.text_left((x, marks.center_y()), Font::LARGE, theme.ink, &total);
-        let (keys_x, y) = if is_titled {
+        let (mut keys_x, y) = if is_titled {
             (title_width, row.y + TITLE_HEIGHT / 2.0)
         } else {
             ((x + total_width).max(mean_x) + GAP, marks.center_y())
@@ -89,6 +91,11 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         let name = if is_titled { title(&number.to_string()) } else { number.to_string() };
         let name_color = if is_titled { theme.ink } else { theme.ink2 };
         pen.text_left((0.0, y), Font::STRONG, name_color, &name);
+        if let Some(yours) = yours.filter(|yours| yours.key.a == Some(number)) {
+            let pill = yours.pill(Side::A, width / 2.0);
+            pill.draw(pen, (keys_x + pill.width() / 2.0, y));
+            keys_x += pill.width() + GAP;
+        }
         if let Some(keys) = keys_label(pen, partition, width - keys_x) {
             pen.text_left((keys_x, y), Font::KEY, theme.ink3, &keys);
         }

@@ -148,8 +148,7 @@ impl Lanes {
         if is_narrow {
             lanes.gutter = (chart_width * NARROW_MIN_GUTTER_FRACTION).floor();
         }
-        let yours = if report.yours.is_some() { pen.look.labels.yours().chars().count() } else { 0 };
-        let longest_key = key_labels::widest(report, MAX_KEY_COLUMNS).max(yours);
+        let longest_key = key_labels::widest(report, MAX_KEY_COLUMNS);
         if is_narrow && longest_key > lanes.max_key_chars() && lane_height >= MIN_HEIGHT_FOR_HEADER {
             lanes.header_height = HEADER_HEIGHT;
         }

@@ -41,7 +41,7 @@ const MAX_STROKE: f64 = 6.0;
 /// Without weights, a thick line would only say that there are few keys.
 const MAX_UNWEIGHTED_STROKE: f64 = 2.0;
 const MAX_STUB_STROKE: f64 = 3.0;
-/// For the reader's key, and a key that is drawn over the others.
+/// For a key that is drawn over the others.
 const MIN_MARKED_STROKE: f64 = 2.5;
 const NARROW_STROKE_SCALE: f64 = 0.8;
 const HIGHLIGHT_EXTRA_STROKE: f64 = 1.0;
@@ -104,7 +104,6 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     }
     labels::name_typed_keys(pen, &lanes, report, &key_lines);
     let occupied = overlay::Occupied::by_lines(&key_lines);
-    key_lines.retain(|line| !line.is_yours());
     add_hit_regions(pen, &lanes, &key_lines);
     draw_tooltips(pen, &lanes, report, &key_lines, states);
     overlay::draw(pen, &lanes, report, states, occupied);
@@ -119,9 +118,6 @@ fn stroke_width(lanes: &Lanes, report: &Report, line: &Line) -> f64 {
     let mut stroke = (BASE_STROKE + STROKE_PER_PERCENT * share * 100.0).min(max_stroke);
     if lanes.is_narrow {
         stroke *= NARROW_STROKE_SCALE;
-    }
-    if line.is_yours() {
-        stroke = stroke.max(MIN_MARKED_STROKE);
     }
     if line.emphasis == Emphasis::Typed {
         stroke = TYPED_STROKE;
@@ -204,7 +200,6 @@ fn draw_end_markers(pen: &mut Pen, lanes: &Lanes, line: &Line) {
 fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     let (theme, is_highlighted) = (pen.theme, line.state.is_highlighted());
     let (font, color) = match line.state {
-        _ if line.is_yours() => (Font::STRONG_KEY, theme.ink),
         State::Plain if line.emphasis == Emphasis::Example => {
             (Font::KEY, if line.is_match() { theme.on } else { theme.ink2 })
         }
@@ -216,7 +211,7 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     let color = if is_empty_key && !is_highlighted { theme.ink3 } else { color };
     for side in Side::BOTH {
         if line.has_label[side] && line.partitions[side].is_some() {
-            let key = if line.is_yours() { pen.look.labels.yours() } else { key_labels::in_topic(line.key, side) };
+            let key = key_labels::in_topic(line.key, side);
             let label = key_labels::fit(report, key, lanes.max_key_chars());
             lanes.text_at_rail(pen, side, line.label_y(side), font, color, &label);
         }

@@ -106,7 +106,7 @@ impl<'a> Plot<'a> {
             axis.left = left;
         }
         let pinned = rows::pinned_without_row(report, &groups, pen.look.pin).map(Content::Pinned);
-        let last = pinned.or_else(|| report.ungrouped_hot_tag().map(Content::HotTag));
+        let last = pinned.or_else(|| rows::yours(report)).or_else(|| report.ungrouped_hot_tag().map(Content::HotTag));
         let contents = families.iter().map(Content::Family).zip(extras.lanes.iter().copied());
         let rows = (1..)
             .zip(contents.chain(last.map(|content| (content, [bottom, pen.look.height]))))
@@ -160,7 +160,8 @@ impl Axis {
     fn beside(pen: &Pen, report: &Report, rows: &[Content]) -> Self {
         let (width, is_narrow) = (pen.look.width, pen.is_narrow());
         let (mut widest, mut margin_right) = (0, LABEL_X);
-        let key_columns = key_labels::widest(report, Font::KEY.columns_in(width));
+        let your_columns = report.your_redis_row().map_or(0, |row| columns(&row.key));
+        let key_columns = key_labels::widest(report, Font::KEY.columns_in(width)).max(your_columns);
         for row in rows {
             // A group has room for braces, so that the axis stays in place when hash tags are toggled.
             widest = widest.max(match row {

@@ -2,7 +2,7 @@
 //!
 //! Lengths are in CSS pixels.
 
-use alloc::{format, string::ToString};
+use alloc::{format, string::ToString, vec::Vec};
 
 use super::{
     callouts::fit,
@@ -36,7 +36,8 @@ const SLOT_WIDTH: f64 = 47.0;
 const MAX_NAMES_FRACTION: f64 = 0.48;
 
 pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States) {
-    let (theme, width, rows) = (pen.theme, pen.look.width, &report.redis.rows);
+    let (theme, width) = (pen.theme, pen.look.width);
+    let rows: Vec<_> = report.your_redis_row().into_iter().chain(&report.redis.rows).collect();
     // Every name has room for braces, so that the axis stays in place when hash tags are toggled.
     let length = |key: &RedisKey| columns(&key.hashed) + (columns(&key.before) + columns(&key.after)).max("{}".len());
     let longest = rows.iter().flat_map(|row| &row.keys).map(length).max().unwrap_or(0);

@@ -8,6 +8,7 @@ use crate::{
     report::{
         Pick, RedisRow, Report,
         redis::{FamilyRow, HotTag, KeyGroup, MAX_DRAWN},
+        yours::YourKey,
     },
     text::labels::fill_all,
 };
@@ -70,7 +71,12 @@ pub(super) fn candidates(report: &Report) -> Vec<Content<'_>> {
     }
     rows.extend(report.charted_keys().map(Content::Key));
     rows.truncate(MAX_DRAWN);
-    rows
+    yours(report).into_iter().chain(rows).collect()
+}
+
+/// The row of the reader's key. A complete key is written beside its slot, with its tag.
+pub(super) fn yours(report: &Report) -> Option<Content<'_>> {
+    report.your_redis_row().map(if report.settings.literal_keys { Content::Pinned } else { Content::Key })
 }
 
 /// As many of `rows` as `capacity` allows, always with the pinned key.
@@ -88,7 +94,9 @@ pub(super) fn select<'a>(
     };
     // A hot tag is none of the keys or groups.
     let count = |rows: &[Content]| {
-        rows.iter().filter(|row| !matches!(row, Content::Pinned(_) | Content::HotTag(_))).count() as u32
+        rows.iter()
+            .filter(|row| !matches!(row, Content::Pinned(_) | Content::HotTag(_)) && !row.has_key(YourKey::ID))
+            .count() as u32
     };
     let (all, overflows) = (count(&rows) + unlisted, unlisted > 0 || rows.len() > capacity);
     let capacity = capacity.saturating_sub(overflows.into()).max(1);

@@ -47,3 +47,12 @@ fn a_replay_follows_it_like_a_pinned_key() {
         assert_eq!(yours, pinned);
     }
 }
+
+#[test]
+fn a_complete_key_gets_the_tag_of_its_family() {
+    for (tags, name) in [("off", "cart:99"), ("on", "cart:{99}")] {
+        let rows = "cart:17;user:17:profile;cart:23;user:23:profile";
+        let report = open(&format!("v1:origin=own&panel=redis&redis.tags={tags}&rows={rows}&yours=cart:99"));
+        assert_eq!(report.yours.unwrap().slot_a, Some(copartition::redis::slot(name.as_bytes()).get()));
+    }
+}

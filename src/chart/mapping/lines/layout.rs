@@ -127,9 +127,8 @@ pub(super) struct Overflow {
 
 /// Returns a line for each key that has a partition in either topic, heaviest first, and the overflow rows.
 pub(super) fn lay_out<'a>(lanes: &Lanes, report: &'a Report, states: &States) -> (Vec<Line<'a>>, Vec<Overflow>) {
-    // The reader's key and typed keys are first, so that they have a label in a full lane.
-    let yours = report.yours.iter().map(|yours| &yours.row);
-    let keys = yours.chain(&report.keys.rows).filter(|key| key.a.is_some() || key.b.is_some());
+    // Typed keys are first, so that they have a label in a full lane.
+    let keys = report.keys.rows.iter().filter(|key| key.a.is_some() || key.b.is_some());
     let mut key_lines: Vec<_> = keys.map(|key| Line::new(key, states)).collect();
     key_lines.order_by_key(|line| line.emphasis == Emphasis::Example);
     let mut overflows = Vec::new();

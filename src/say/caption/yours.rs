@@ -1,0 +1,59 @@
+//! The sentence about the reader's key in a figure's result line.
+
+use alloc::string::ToString;
+
+use crate::{
+    report::{kind::PlacementKind, redis::RedisKey, yours::YourKey},
+    say::{Text, Voice},
+    scenario::Panel,
+};
+
+pub(super) fn sentence(voice: &Voice) -> Option<Text> {
+    let report = voice.report;
+    let yours = report.yours.as_deref().filter(|_| report.missing.is_empty() && report.observations().is_none())?;
+    match voice.panel {
+        Panel::Mapping | Panel::Alignment | Panel::Load => Some(partitions(voice, yours)),
+        Panel::Redis => slots(voice, &report.your_redis_row()?.keys),
+        _ => None,
+    }
+}
+
+fn partitions(voice: &Voice, yours: &YourKey) -> Text {
+    let (settings, key) = (&voice.report.settings, voice.words.short_key(Some(&yours.key)));
+    let (Some(a), Some(b)) = (yours.a, yours.b) else {
+        let (topic, way) =
+            if yours.a.is_none() { (&settings.a, yours.row.way_a) } else { (&settings.b, yours.row.way_b) };
+        let id = if way == PlacementKind::Skipped.id() { "caption.yours.rejected" } else { "caption.yours.unplaced" };
+        return voice.message_with(id, &values![key = key, topic = voice.topic_name(topic)]);
+    };
+    let values = values![
+        key = key,
+        a = a.to_string(),
+        b = b.to_string(),
+        topicA = voice.topic_name(&settings.a),
+        topicB = voice.topic_name(&settings.b),
+    ];
+    let place = voice.message_with(
+        if voice.report.is_single() { "caption.yours.partition" } else { "caption.mapping.key" },
+        &values,
+    );
+    if settings.a.salt.max(settings.b.salt) > 1 {
+        voice.message_with("caption.yours.unsalted", &values![sentence = place])
+    } else {
+        place
+    }
+}
+
+/// About the first two keys.
+fn slots(voice: &Voice, keys: &[RedisKey]) -> Option<Text> {
+    let name = |key: &RedisKey| voice.words.short_key(Some(&[&*key.before, &key.hashed, &key.after].concat()));
+    let (id, first, second) = match keys {
+        [] => return None,
+        [only] => ("caption.yours.slot", only, only),
+        [first, second, ..] if first.slot == second.slot => ("caption.yours.sameSlot", first, second),
+        [first, second, ..] => ("caption.yours.slots", first, second),
+    };
+    let values =
+        values![key = name(first), other = name(second), a = first.slot.to_string(), b = second.slot.to_string()];
+    Some(voice.message_with(id, &values))
+}
