@@ -67,7 +67,7 @@ export const isPacked = (fragment) => /^v\d+z:/.test(readable(fragment));
  * @param {string} fragment
  */
 export function readable(fragment) {
-  const link = fragment.trim().replace(/^#+/, '');
+  const link = withoutSecret(fragment).trim().replace(/^#+/, '');
   if (!/^v\d+z?%3a/i.test(link)) return link;
   const all = !link.includes('=');
   return link.replace(/%([2-7][0-9a-f])/gi, (sign, digits) => {
@@ -173,3 +173,6 @@ async function through(stream, bytes, piece, most) {
   }
   return { bytes: all, end };
 }
+
+/** A fragment without what WordPress appends to an embedded address. @param {string} fragment */
+export const withoutSecret = (fragment) => fragment.replace(/(^|#)\?secret=.*/s, '');

@@ -27,7 +27,7 @@ export const kindOf = (path) => (SHARES.test(path.trim()) ? 'share' : RATIOS.tes
 /** A number, formatted for its kind. @param {number} value @param {Kind} kind @param {Words} words */
 export function written(value, kind, words) {
   if (kind === 'share') return words.share(value, 1);
-  return kind === 'ratio' ? `${words.number(Math.round(value * 100) / 100)}×` : words.number(value);
+  return kind === 'ratio' ? words.ratio(value) : words.number(value);
 }
 
 /**

@@ -117,6 +117,11 @@ export class Words {
     return names.length < 2 ? names.join('') : new Intl.ListFormat(this.lang).format(names);
   }
 
+  /** A multiple of the mean, rounded as the engine does: 1.025 is 1.03. @param {number} value */
+  ratio(value) {
+    return `${value.toLocaleString(this.lang, { maximumFractionDigits: 2 })}×`;
+  }
+
   /** A number to a thousandth. @param {number} value */
   number(value) {
     if (Number.isInteger(value) && value >= 0 && value < 1000) return String(value);

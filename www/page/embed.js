@@ -1,6 +1,7 @@
 // One figure in a frame of its own, in a page of others: it takes its flags from the address, tells the page around it how
 // high it is, and listens to that page alone.
 
+import { withoutSecret } from '../base/link.js';
 import { CoPartition } from '../co-partition.js';
 import { setAttribute } from '../ui/dom.js';
 
@@ -14,9 +15,10 @@ const SETTABLE = ['link', 'preset', 'lesson', 'panel', 'lang', 'theme', 'step'];
 
 /** The options and the link of a fragment such as `#compact&controls=b&v1:a=3`. Frames that differ only there share one download. */
 function fromFragment() {
-  const [, options = '', link = location.hash.slice(1)] = /^#(?!v\d)(.*?)(?:&(v\d+z?:.*))?$/.exec(location.hash) ?? [];
+  const hash = withoutSecret(location.hash);
+  const [, options = '', link = hash.slice(1)] = /^#(?!v\d)(.*?)(?:&(v\d+z?:.*))?$/.exec(hash) ?? [];
   const hasOptions = [...FLAGS, 'tell'].includes(options.split(/[=&]/)[0]);
-  return hasOptions ? { options, link: link === options ? '' : link } : { options: '', link: location.hash.slice(1) };
+  return hasOptions ? { options, link: link === options ? '' : link } : { options: '', link: hash.slice(1) };
 }
 
 const flags = new URLSearchParams(`${fromFragment().options}&${location.search.slice(1)}`);

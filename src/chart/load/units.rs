@@ -35,9 +35,11 @@ const ROW_GAP_FRACTION: f64 = 0.14;
 const GAP: f64 = 8.0;
 /// Smaller marks have a thinner gap between them.
 const SMALL_MARK_PITCH: f64 = 7.0;
-const MAX_MARK_PITCH: f64 = 28.0;
-/// The number of marks above one another.
-const STACK: u32 = 4;
+/// For a mark that is not stacked.
+const MAX_MARK_WIDTH: f64 = 112.0;
+/// The most marks above one another. A few records are not stacked, so that they form bars.
+const MAX_STACK: u32 = 4;
+const RECORDS_PER_LAYER: u32 = 25;
 
 pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let Some(units) = &report.load.units else { return };
@@ -51,12 +53,13 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
     let row_height = ((height - top) / f64::from(count)).floor().min(MAX_ROW_HEIGHT);
     let title_width = (Font::STRONG.text_width(&title(&(count - 1).to_string())) + GAP).ceil();
     let room = row_height * (1.0 - ROW_GAP_FRACTION) - title_height;
-    let pitch_y = (room / f64::from(STACK)).floor().max(2.0);
-    let pitch_x = ((width - NUMBER_WIDTH - MARGIN_RIGHT) / f64::from(units.total.div_ceil(STACK)))
+    let stack = units.total.div_ceil(RECORDS_PER_LAYER).clamp(1, MAX_STACK);
+    let pitch_y = (room / f64::from(stack)).floor().max(2.0);
+    let pitch_x = ((width - NUMBER_WIDTH - MARGIN_RIGHT) / f64::from(units.total.div_ceil(stack)))
         .floor()
-        .clamp(2.0, MAX_MARK_PITCH);
+        .clamp(2.0, MAX_MARK_WIDTH / f64::from(stack));
     let mark_gap = if pitch_x.min(pitch_y) > SMALL_MARK_PITCH { 2.0 } else { 1.0 };
-    let mean_x = left + pitch_x * units.mean / f64::from(STACK) - mark_gap / 2.0;
+    let mean_x = left + pitch_x * units.mean / f64::from(stack) - mark_gap / 2.0;
     let marked_color = if report.load.a.has_hot_key() { theme.off } else { theme.ink };
     let yours = states.marked_keys().into_iter().find(|marked| marked.role == Role::Draft);
 
@@ -65,14 +68,14 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
     }
     for (number, partition) in (0..).zip(&units.partitions) {
         let row = Rect::new(0.0, top + row_height * f64::from(number), width, row_height);
-        let marks_width = pitch_x * f64::from(partition.records.div_ceil(STACK));
-        let marks = Rect::new(left, row.y + title_height, marks_width, pitch_y * f64::from(STACK));
+        let marks_width = pitch_x * f64::from(partition.records.div_ceil(stack));
+        let marks = Rect::new(left, row.y + title_height, marks_width, pitch_y * f64::from(stack));
         let pick = Side::A.pick_range(number, number);
         if states.is_selected(&pick) {
             pen.fill_rect(row, theme.sunken);
         }
         for record in 0..partition.records {
-            let (x, y) = (left + pitch_x * f64::from(record / STACK), marks.y + pitch_y * f64::from(record % STACK));
+            let (x, y) = (left + pitch_x * f64::from(record / stack), marks.y + pitch_y * f64::from(record % stack));
             let color = if record < partition.marked { marked_color } else { theme.line2 };
             pen.rect(x, y, pitch_x - mark_gap, pitch_y - mark_gap, color);
         }
