@@ -4,7 +4,10 @@ import { drawnIn } from '../base/drawn.js';
 import { isBlank } from '../base/origin.js';
 import { Parts } from '../figure/parts.js';
 import { showContent } from '../figure/tables.js';
+import { acceptInFields } from '../keys/any-field.js';
+import { acceptAnywhere } from '../keys/anywhere.js';
 import { Entry } from '../keys/entry.js';
+import { Imports } from '../keys/imports.js';
 import { partsOf } from '../panels/panels.js';
 import { TopicBar } from '../panels/topic-bar.js';
 import { Zoom } from '../panels/zoom.js';
@@ -31,6 +34,9 @@ import { Toolbar } from './toolbar.js';
 import { TopicCards, showsCards } from './topic-cards.js';
 import { WhyStrip } from './why-strip.js';
 
+// It is made of the same parts, so it is in the same download.
+export { Playground } from './playground.js';
+
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../base/engine.js').Pick} Pick */
 
@@ -42,6 +48,7 @@ export class App {
   #context;
   #parts;
   #toolbar;
+  #imports;
   #entry;
   #start;
   #sidebar;
@@ -86,18 +93,21 @@ export class App {
       this.#tabs.follow(panel);
       actions.edit('panel', panel);
     };
-    this.#entry = new Entry(context, this.element);
+    const imports = (this.#imports = new Imports(actions, signal));
+    this.#entry = new Entry(context, this.element, imports);
+    acceptAnywhere(this.element, actions.isPage(), (source) => imports.receive(source), signal);
+    acceptInFields(this.element, imports, signal);
     this.#toolbar = new Toolbar(context, parts.share, startOver);
     this.#start = new Start(context, this.#entry, startOver);
     this.#sidebar = new Sidebar(context, { edit, entry: this.#entry, command });
     this.#tabs = new Tabs(edit, this.#view, signal);
-    this.#answer = new Answer(context, parts.sentence, this.#entry.imports.source);
+    this.#answer = new Answer(context, parts.sentence, this.#imports.source);
     this.#topics = new TopicBar(context, edit, new JoinControls(context, edit));
     this.#cards = new TopicCards(context, edit, () => this.#topics.focus());
     this.#controls = new Controls(context, parts.plan, command);
     this.#previewBar = new PreviewBar(context);
     this.#candidates = new Candidates(context);
-    this.#addCandidate = new AddCandidate(this.#entry.imports, this.#candidates, signal);
+    this.#addCandidate = new AddCandidate(this.#imports, this.#candidates, signal);
     this.#companions = new Companions(context, openPanel);
     this.#families = new RedisFamilies(context);
     parts.area.lanes = (canvas) => this.#families.lanes(canvas);
@@ -138,8 +148,8 @@ export class App {
     legend.element.after(this.#addCandidate.element);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
-    const messages = [this.#entry.imports.warnings, notice.element];
-    this.#firstScreen.follow([this.#entry.imports.summary, ...messages], this.#context.signal);
+    const messages = [this.#imports.warnings, notice.element];
+    this.#firstScreen.follow([this.#imports.summary, ...messages], this.#context.signal);
     const screenful = el(
       'div',
       { class: 'screenful' },
@@ -155,7 +165,7 @@ export class App {
   }
 
   #layOutPage() {
-    const { imports } = this.#entry;
+    const imports = this.#imports;
     this.element.append(
       this.#toolbar.element,
       this.#start.head,
@@ -171,7 +181,7 @@ export class App {
   }
 
   get columnReader() {
-    return this.#entry.imports.importer?.columnReader ?? null;
+    return this.#imports.importer?.columnReader ?? null;
   }
 
   focusInput() {
@@ -179,7 +189,7 @@ export class App {
   }
 
   #startOver() {
-    this.#entry.imports.clear();
+    this.#imports.clear();
     this.#sidebar.keys.closeEditor();
     this.#details.show(null);
     this.#start.isLeft = false;

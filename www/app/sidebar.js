@@ -44,7 +44,8 @@ export class Sidebar {
 
   /**
    * @param {import('../element/controller.js').Context} context
-   * @param {{edit: import('../ui/controls.js').Edit, entry: import('../keys/entry.js').Entry, command: () => import('./redis-command.js').RedisCommand}} parts
+   * @param {{edit: import('../ui/controls.js').Edit, entry: import('../keys/entry.js').Entry, command?: () => import('./redis-command.js').RedisCommand}} parts
+   * Without `command`, it has only the keys.
    */
   constructor(context, { edit, entry, command }) {
     const { actions, signal } = context;
@@ -60,10 +61,11 @@ export class Sidebar {
     };
     this.keys = new KeyList(context, entry, { keepTyped, reveal: () => this.#open(true), onListed });
     this.#join = new JoinControls(context, edit);
-    this.#makeRedis = () => new RedisRows(context, command());
+    this.#makeRedis = command && (() => new RedisRows(context, command()));
     this.#drawer = button('drawer', 'sheet', () => this.#open(this.#drawer.ariaExpanded !== 'true'), signal);
     this.#file = button('link under', 'file', () => entry.chooseFile(), signal);
-    const body = el('div', { class: 'sheet-body' }, this.#file, this.#join.element, this.keys.element, this.#footer);
+    const content = command ? [this.#file, this.#join.element, this.keys.element, this.#footer] : [this.keys.element];
+    const body = el('div', { class: 'sheet-body' }, ...content);
     this.element = el('div', { class: 'sheet', part: 'keys' }, this.#drawer, body);
     this.#open(false);
     const escape = (/** @type {KeyboardEvent} */ { key, defaultPrevented, target }) => {
@@ -94,6 +96,7 @@ export class Sidebar {
   update(now) {
     const isRedis = showsSlots(now.report);
     this.keys.update(drawnIn(now));
+    if (!this.#makeRedis) return;
     if (isRedis && !this.#redis) this.#footer.before((this.#redis = this.#makeRedis()).element);
     if (this.#redis) this.#redis.element.hidden = !isRedis;
     this.#join.element.hidden = isRedis;

@@ -1,5 +1,6 @@
 // The tabs, and on a phone the menu of those that do not fit.
 
+import { MAIN_PANELS } from '../base/form.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { Menu, button } from '../ui/menu.js';
 
@@ -12,11 +13,13 @@ export const PLAN_VIEWS = ['plan', 'change', 'lag'];
 /** @param {string} panel */
 const tabOf = (panel) => (PLAN_VIEWS.includes(panel) ? 'plan' : panel);
 
-/** Trace opens from a key, Producer needs records with partitions, and Alignment two topics. @param {Now['report']} report */
-function offered({ settings, evidence }) {
+/** Trace opens from a key, Producer needs records with partitions, and Alignment two topics. @param {Now} now */
+function offered({ report: { settings, evidence }, controls }) {
   /** @type {Record<string, boolean>} */
   const applies = { trace: false, producer: Boolean(evidence.a ?? evidence.b), alignment: settings.topics > 1 };
-  return TABS.filter((id) => id === settings.panel || (applies[id] ?? true));
+  return (controls === 'playground' ? MAIN_PANELS : TABS).filter(
+    (id) => id === settings.panel || (applies[id] ?? true),
+  );
 }
 
 export class Tabs {
@@ -48,10 +51,10 @@ export class Tabs {
     this.#list.addEventListener('keydown', (event) => this.#key(event, edit), { signal });
     const build = (/** @type {Menu} */ menu) => {
       const items = TABS.map((id) => button('item', `open-${id}`, () => (menu.close(), edit('panel', id)), signal));
-      const update = (/** @type {Now} */ { report, words }) =>
+      const update = (/** @type {Now} */ now) =>
         TABS.forEach((id, index) => {
-          setText(items[index], words.text(`tabs.${id}`));
-          items[index].hidden = !offered(report).includes(id);
+          setText(items[index], now.words.text(`tabs.${id}`));
+          items[index].hidden = !offered(now).includes(id);
         });
       return { element: el('div', {}, ...items), update };
     };
@@ -84,7 +87,7 @@ export class Tabs {
   /** @param {Now} now */
   update(now) {
     const { report, words } = now;
-    const ids = offered(report);
+    const ids = offered(now);
     this.#selected = tabOf(report.settings.panel);
     setAttribute(this.#list, 'aria-label', words.text('tabs.label'));
     for (const [id, tab] of this.#tabs) {
@@ -98,6 +101,7 @@ export class Tabs {
     }
     if (this.#awaited === report.settings.panel) this.#tabs.get(this.#selected)?.focus();
     this.#awaited = '';
+    this.#more.element.hidden = now.controls === 'playground';
     this.#more.update(now, words.text('page.more'));
   }
 }

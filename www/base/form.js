@@ -1,15 +1,17 @@
-// The form that an element's attributes ask for: the full page, a figure, or a compact figure with or without a caption, and which controls it has.
+// The form that an element's attributes ask for: the full page, a playground, a figure, or a compact figure with or without a caption, and which controls it has.
 
 import { CONTROLS } from './field-table.js';
 
 /** The link fields that `controls` can list; figure/fields.js builds their controls. */
 export const CONTROL_FIELDS = Object.keys(CONTROLS);
-const LEVELS = ['all', 'basic', 'none'];
+const LEVELS = ['all', 'playground', 'basic', 'none'];
+/** The panels of the main job, which are all that a playground has. */
+export const MAIN_PANELS = ['mapping', 'alignment', 'load', 'redis'];
 
 /**
  * @typedef {object} Form
- * @property {'app' | 'figure' | 'compact' | 'captioned'} kind
- * @property {string} level the built-in controls: `all`, `basic` or `none`
+ * @property {'app' | 'playground' | 'figure' | 'compact' | 'captioned'} kind
+ * @property {string} level the built-in controls: `all`, `playground`, `basic` or `none`
  * @property {string[]} fields the listed fields, which replace the built-in controls
  * @property {Record<string, string[]>} options the values that are listed for a field, as in `b=6|8`
  * @property {string[]} unknown the listed names that are no such field
@@ -26,7 +28,7 @@ export function formOf({ controls, isCompact, hasCaption, isStatic }) {
   const usual = isCompact || fields.length > 0 ? 'none' : 'basic';
   const level = isStatic ? 'none' : isLevel && controls ? controls : usual;
   const small = hasCaption ? 'captioned' : 'compact';
-  const kind = level === 'all' ? 'app' : isCompact ? small : 'figure';
+  const kind = level === 'all' ? 'app' : level === 'playground' ? level : isCompact ? small : 'figure';
   return { kind, level, fields, options, unknown: names.filter((name) => !isField(name)) };
 }
 

@@ -26,6 +26,8 @@ export const HEIGHTS = {
 export const COMPACT = { usual: [420, 420, 420, 420], records: [590, 590, 590, 540] };
 /** The height of a compact figure with a caption, for every panel and width. */
 export const CAPTIONED = 460;
+/** The height of a playground, for every panel and width. */
+export const PLAYGROUND = 780;
 /** The form of the full page, whose height depends on its keys: at least so much. */
 export const WHOLE = 640;
 

@@ -223,7 +223,7 @@ export function actionsOf(controller) {
     },
     loadAllWords: () => controller.loadAllWords(),
     /** Whether the element is the whole page, so that a paste or drop anywhere is meant for it. */
-    isPage: () => host.matches('body > main > :only-child'),
+    isPage: () => !store.isPlayground && host.matches('body > main > :only-child'),
     isExample: () => Boolean(store.scenario.example),
     canRedo: () => store.state.future.length > 0,
     /** Whether the user has selected a tab of the example. */

@@ -175,8 +175,8 @@ export class Charts {
   }
 
   get #hasCompanions() {
-    const { host, session } = this.#context;
-    return host.controls === 'all' && ['mapping', 'alignment', 'load'].includes(session.report?.settings.panel ?? '');
+    const { store, session } = this.#context;
+    return store.isPage && ['mapping', 'alignment', 'load'].includes(session.report?.settings.panel ?? '');
   }
 
   /** The goal line that a puzzle sets on its figure. */

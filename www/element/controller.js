@@ -47,7 +47,7 @@ export class Controller {
   #failure = null;
   /** Resolves once the element's distance from the screen is known. @type {Promise<void> | null} */
   #placed = null;
-  /** What is built, or being built: `app`, `figure`, `compact`, `captioned` or `lesson`. */
+  /** What is built, or being built: `app`, `playground`, `figure`, `compact`, `captioned` or `lesson`. */
   #kind = '';
   /** @type {import('../lesson/lesson.js').Lesson | null} */
   #lesson = null;
@@ -60,7 +60,7 @@ export class Controller {
   );
   session = new Session(() => this.loop.ask(DRAW));
   pointer = new Pointer();
-  /** @type {import('../figure/frame.js').Frame | Compact | Captioned | import('../app/app.js').App | null} */
+  /** @type {import('../figure/frame.js').Frame | Compact | Captioned | import('../app/app.js').App | import('../app/app.js').Playground | null} */
   view = null;
   notice = '';
   /** Whether the requested language failed to load. */
@@ -271,7 +271,7 @@ export class Controller {
 
   /** Builds the first figure in short tasks. A change in between starts it again. @param {AbortSignal} signal */
   async #start(signal) {
-    const app = this.#kind === 'app' ? outOf('app/app.js', import('../app/app.js')) : null;
+    const app = ['app', 'playground'].includes(this.#kind) ? outOf('app/app.js', import('../app/app.js')) : null;
     const standard = this.#kind === 'figure' ? outOf('figure/frame.js', import('../figure/frame.js')) : null;
     const loading = [
       this.session.start(),
@@ -288,7 +288,8 @@ export class Controller {
       return notice;
     };
     const context = { choices: offered, actions: this.actions, charts: this.charts, working, signal };
-    const View = module?.App ?? frame?.Frame ?? (this.#kind === 'compact' ? Compact : Captioned);
+    const Page = this.#kind === 'app' ? module?.App : module?.Playground;
+    const View = Page ?? frame?.Frame ?? (this.#kind === 'compact' ? Compact : Captioned);
     const view = (this.view ??= new View(context));
     /** @type {(() => unknown)[]} */
     const steps = [

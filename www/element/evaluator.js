@@ -2,6 +2,7 @@
 
 import { STILL } from '../base/field-table.js';
 import { bytesOf, topicOf } from '../base/fields.js';
+import { MAIN_PANELS } from '../base/form.js';
 import { hasFewKeys } from '../base/few-keys.js';
 import { ALL_ROWS, FIRST_ROWS } from '../base/session.js';
 import { betterOrder } from '../state/pairing.js';
@@ -11,9 +12,6 @@ import { Working } from './working.js';
 
 /** The fields that rename Redis keys, which then slide to their new slots. */
 const TAG_FIELDS = ['tags', 'redis.tags', 'redis.part', 'redis.families'];
-/** The panels whose views get all long lists from the engine, as tables and charts, and none from the report. */
-const ENGINE_LISTED = ['mapping', 'alignment', 'load', 'redis'];
-
 /** Whether the open chart animates a change: Load's bars and Mapping's lines do. @param {import('../base/engine.js').Report} report */
 function hasTravellingMarks(report) {
   const { panel, topics } = report.settings;
@@ -91,7 +89,8 @@ export class Evaluator {
       (settings.panel === 'load' && load.choices.length === 0);
     if (!isLate && ![keys, alignment, load, consumers, redis].some(({ more }) => more)) return false;
     if (!this.#prepare(this.#store.asked(), ALL_ROWS, () => (this.#isStopped = true))) return AGAIN;
-    if (isLate || !ENGINE_LISTED.includes(settings.panel)) this.#evaluate(ALL_ROWS);
+    // The views of the main panels get their long lists from the engine, and none from the report.
+    if (isLate || !MAIN_PANELS.includes(settings.panel)) this.#evaluate(ALL_ROWS);
     else this.#session.lengthen(this.#store.asked(), this.#store.scenario.data, (view) => this.#adjust(view));
     return true;
   }

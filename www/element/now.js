@@ -44,7 +44,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {(field: string) => string} issue what is wrong with a field
  * @property {string} notice a message of the element's own
  * @property {string | null} before the headline of the scenario that is kept for comparison
- * @property {string} controls `all`, `basic` or `none`
+ * @property {string} controls `all`, `playground`, `basic` or `none`
  * @property {string[]} fields the link fields that have a control instead; `controls` is then `none`
  * @property {Record<string, string[]>} options the values that `controls` lists for a field
  * @property {boolean} captioned whether the figure has a caption

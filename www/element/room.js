@@ -1,6 +1,6 @@
 // The place of a figure on its page: the room that is kept for it, what stands there until it comes, and whether it is near the screen.
 
-import { CAPTIONED, COMPACT, HEIGHTS, WHOLE, WIDTHS } from '../base/heights.js';
+import { CAPTIONED, COMPACT, HEIGHTS, PLAYGROUND, WHOLE, WIDTHS } from '../base/heights.js';
 import { el } from '../ui/dom.js';
 import { hasDarkBackdrop } from './backdrop.js';
 
@@ -102,7 +102,7 @@ export class Room {
     const figure = (HEIGHTS[panel] ?? HEIGHTS.mapping)[level === 'none' ? 'none' : 'basic'];
     const compact = panel === 'lesson' ? figure : (COMPACT[panel] ?? COMPACT.usual);
     const captioned = panel === 'lesson' ? figure : WIDTHS.concat(0).fill(CAPTIONED);
-    const heights = { app: WIDTHS.concat(0).fill(WHOLE), figure, compact, captioned }[kind];
+    const heights = { app: WIDTHS.concat(0).fill(WHOLE), playground: WIDTHS.concat(0).fill(PLAYGROUND), figure, compact, captioned }[kind];
     heights.forEach((height, place) => this.#element.style.setProperty(`--room${place}`, `${height}px`));
   }
 

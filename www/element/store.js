@@ -1,6 +1,7 @@
 // Holds an element's state, and combines it with the attributes that the host page has set.
 
 import { valueOf } from '../base/fields.js';
+import { MAIN_PANELS, formIn } from '../base/form.js';
 import { fromFragment, isPacked, readable } from '../base/link.js';
 import { together } from '../state/given.js';
 import { COMMAND, EMPTY, fromLink, linkOf, typedKeys, withFields } from '../state/scenario.js';
@@ -44,9 +45,13 @@ export class Store {
     return active(this.state);
   }
 
-  /** Whether the element is the full page, and not a figure. */
+  /** Whether the element answers as the full page does, and not as a figure. */
   get isPage() {
-    return this.#host.getAttribute('controls') === 'all';
+    return this.#host.getAttribute('controls') === 'all' || this.isPlayground;
+  }
+
+  get isPlayground() {
+    return formIn(this.#host).kind === 'playground';
   }
 
   get preview() {
@@ -127,7 +132,9 @@ export class Store {
       return value === null ? [] : [/** @type {Field} */ ([name, name === 'lang' ? this.language : value])];
     });
     if (this.carriedKey !== '') attributes.push(['yours', this.carriedKey]);
-    return linkOf(withFields({ ...this.scenario, link: this.#link }, fields), attributes);
+    const link = linkOf(withFields({ ...this.scenario, link: this.#link }, fields), attributes);
+    const lacksTab = this.isPlayground && !MAIN_PANELS.includes(valueOf(link, 'panel') || this.panel);
+    return lacksTab ? `${link}&panel=mapping` : link;
   }
 
   /** The keys as text, as they were typed if they were. @param {View | null} view */

@@ -23,11 +23,11 @@ export class Foot {
     this.element = el('div', { class: 'foot', part: 'footer' }, this.numbers, this.reset, this.full);
   }
 
-  /** @param {Words} words @param {string | null} full @param {boolean} touched */
-  update(words, full, touched) {
+  /** @param {Words} words @param {string | null} full @param {boolean} touched @param {string} [label] the id of the first button's text */
+  update(words, full, touched, label = 'foot.numbers') {
     setText(this.reset, words.text('keys.reset'));
     this.reset.hidden = !touched;
-    setText(this.numbers, words.text('foot.numbers'));
+    setText(this.numbers, words.text(label));
     setText(this.full, words.text('foot.full'));
     setAttribute(this.full, 'href', full);
     this.full.hidden = full === null;

@@ -140,7 +140,8 @@ export class Parts {
       'data-dark': now.dark,
       'data-panel': report.settings.panel,
       'data-single': report.settings.topics === 1,
-      'data-controls': controls,
+      // A playground has the styles of the page.
+      'data-controls': controls === 'playground' ? 'all' : controls,
       'data-still': now.still,
       'data-observed': report.observed?.shown ?? false,
     };

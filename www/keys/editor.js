@@ -41,7 +41,7 @@ export class KeyEditor {
   #skipped = [];
   text = el('textarea', { rows: 12, spellcheck: 'false', autocomplete: 'off', wrap: 'off', 'data-field': 'rows' });
 
-  /** @param {import('../element/controller.js').Context} context @param {import('./imports.js').Imports} imports */
+  /** @param {import('../element/controller.js').Context} context @param {import('./entry.js').Receiver} imports */
   constructor({ choices, actions, signal }, imports) {
     this.#actions = actions;
     this.#imports = imports;

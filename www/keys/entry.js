@@ -5,10 +5,7 @@ import { isBare, prefixesOf } from '../base/prefixes.js';
 import { IssueText } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
-import { acceptInFields } from './any-field.js';
-import { acceptAnywhere } from './anywhere.js';
 import { addRow, isDescribed } from './describe.js';
-import { Imports } from './imports.js';
 import { FEW, totalOf } from './listing.js';
 import { Offer } from './offer.js';
 import { columnsOf } from './places.js';
@@ -17,6 +14,7 @@ import { isKeys, listedKeys, needsClassifying } from './typed.js';
 import { acceptUndo } from './undo.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
+/** What takes any text other than a key. @typedef {Pick<import('./imports.js').Imports, 'summary' | 'importer' | 'receive' | 'run' | 'warmUp' | 'update'> & {detect: import('./typed.js').Detect}} Receiver */
 
 /** Below this width in pixels, the input has the shorter placeholder. */
 const NARROW = 240;
@@ -65,10 +63,10 @@ export class Entry {
     'data-field': 'add',
   });
 
-  /** @param {import('../element/controller.js').Context} context @param {HTMLElement} frame where pastes and drops are accepted */
-  constructor({ actions, signal }, frame) {
+  /** @param {import('../element/controller.js').Context} context @param {HTMLElement} frame where Ctrl+Z is accepted @param {Receiver} imports */
+  constructor({ actions, signal }, frame, imports) {
     this.#actions = actions;
-    const imports = (this.imports = new Imports(actions, signal));
+    this.imports = imports;
     this.#choose = button('link', 'file', () => this.chooseFile(), signal);
     this.#split = button('plain', 'split', () => this.#splitList(), signal);
     const type = (/** @type {string} */ text) => {
@@ -91,12 +89,12 @@ export class Entry {
 
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
-      if (this.input.value !== '') this.#enter(this.input.value);
+      if (this.input.value !== '') this.enter(this.input.value);
     };
     const escape = (/** @type {KeyboardEvent} */ { key, isComposing }) => {
       if (key !== 'Escape' || isComposing) return;
       if (this.input.value === '') actions.deselect();
-      else this.#clear();
+      else this.clear();
     };
     const resized = new ResizeObserver(([{ contentRect }]) => {
       this.#isNarrow = contentRect.width < NARROW;
@@ -121,9 +119,6 @@ export class Entry {
     this.input.addEventListener('keydown', escape, { signal });
     this.input.addEventListener('paste', paste, { signal });
     this.#file.addEventListener('change', openFile, { signal });
-    const receive = (/** @type {File | string} */ source) => imports.receive(source);
-    acceptAnywhere(frame, actions.isPage(), receive, signal);
-    acceptInFields(frame, imports, signal);
     acceptUndo(this.input, frame, actions, signal);
   }
 
@@ -178,7 +173,7 @@ export class Entry {
     const parsed = this.#actions.parseLine(line);
     const further = isCompleteKey(line, report) ? ['redis.keys=literal'] : [];
     const issue = parsed?.kind === 'invalid' ? parsed.issue : addRow(this.#actions, line, further);
-    if (!issue && this.input.value === typed) this.#clear();
+    if (!issue && this.input.value === typed) this.clear();
     this.#showIssue(issue);
     return !issue;
   }
@@ -201,7 +196,7 @@ export class Entry {
   }
 
   /** Pins a known key. An unknown one is added, or only looked up if the keys are a file's. @param {string} text */
-  #enter(text) {
+  enter(text) {
     if (this.#description) return void this.#submit(text, () => this.#describe(text, text));
     const { report } = this.#actions.current();
     const found = this.#actions.keys({ text, selection: '', first: [], from: 0, to: 0, columns: text.length });
@@ -209,7 +204,7 @@ export class Entry {
     if (known !== null) {
       this.#actions.keepPinned(`key:${known}`);
       // Among many keys, the filter keeps the pinned one in sight.
-      if (totalOf(report) <= FEW) this.#clear();
+      if (totalOf(report) <= FEW) this.clear();
       else this.#actions.draft('');
     } else if (this.search.isLookup) {
       const lookUp = () => this.#announceUnknown(text, found?.draft ?? null);
@@ -217,7 +212,7 @@ export class Entry {
       else this.#submit(text, lookUp);
     } else {
       this.#submit(text, () => this.#add(text));
-      this.#clear();
+      this.clear();
     }
     // The next key replaces what stays.
     this.input.select();
@@ -238,11 +233,11 @@ export class Entry {
   addTyped() {
     const line = this.input.value;
     this.#submit(line, () => this.#add(line));
-    this.#clear();
+    this.clear();
     this.input.focus();
   }
 
-  #clear() {
+  clear() {
     this.input.value = '';
     this.#draft();
   }
@@ -258,7 +253,7 @@ export class Entry {
     const lines = this.#listed;
     if (this.input.value !== '') this.#add(this.input.value);
     this.#actions.send({ type: 'split', lines, keys: this.#actions.text() }, 'rows');
-    this.#clear();
+    this.clear();
     this.input.focus();
   }
 
@@ -267,7 +262,7 @@ export class Entry {
     const { imports } = this;
     const isUnclear = needsClassifying(line) && listedKeys(line).length === 0;
     if (!isUnclear || (await isKeys(line, (text) => imports.detect(text)))) return onKey();
-    if (this.input.value === line) this.#clear();
+    if (this.input.value === line) this.clear();
     imports.receive(line);
   }
 
@@ -298,14 +293,15 @@ export class Entry {
     const { words } = now;
     [this.#now, this.#isStart] = [now, isStart];
     setText(this.#choose, words.text('data.file'));
-    setAttribute(this.input, 'aria-label', words.text('keys.add'));
+    setAttribute(this.input, 'aria-label', words.text(now.controls === 'playground' ? 'playground.input' : 'keys.add'));
     this.#showPlaceholder();
     this.imports.update(now);
   }
 
   #showPlaceholder() {
     if (!this.#now) return;
-    const { report, words } = this.#now;
+    const { report, words, controls } = this.#now;
+    if (controls === 'playground') return setAttribute(this.input, 'placeholder', words.text('playground.input'));
     const find = this.#isNarrow ? 'page.input.short' : 'page.input.find';
     // A phone's header has no room to say what the page is for.
     const add = this.#isNarrow ? 'page.input.purpose' : 'page.input';
@@ -340,7 +336,7 @@ export class Entry {
     const hasHelp = example ? typed.length > 0 : !this.#isStart && !this.search.isLookup && !now.report.observed;
     this.#offer.update(like, hasHelp, words);
     // Tab goes from the input to the offer.
-    this.#choose.hidden = like !== '';
+    this.#choose.hidden = like !== '' || now.controls === 'playground';
     setText(this.#hint, words.text(this.#hintId(listing, now), { n: total }));
     const key = known !== null && text ? listing.rows(0, 1)[0] : draft;
     this.#places.update(key ?? null, columnsOf(now), now);

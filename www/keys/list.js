@@ -106,7 +106,7 @@ export class KeyList {
     this.#header.element.prepend(this.#chip);
     this.#header.element.append(this.#side);
     this.#list = new Listbox(context);
-    this.#described = new DescribedList(context, () => this.#edit.focus());
+    this.#described = new DescribedList(context, () => this.#fallback.focus());
     const only = button('link under', 'adopt', keepTyped, signal);
     const [head, list] = [header(only), new Listbox(context)];
     this.#example = { only, head, list, element: el('div', { class: 'example-keys' }, head.element, list.element) };
@@ -137,9 +137,14 @@ export class KeyList {
     signal.addEventListener('abort', () => resized.disconnect());
   }
 
+  /** What takes the focus from a row that goes away. A playground has no editor. */
+  get #fallback() {
+    return this.#now?.controls === 'playground' ? this.#entry.input : this.#edit;
+  }
+
   #clearSelection() {
     // The chip goes away.
-    (this.#list.element.hidden || this.#ownRows(this.#now)?.isWhole ? this.#edit : this.#list.element).focus();
+    (this.#list.element.hidden || this.#ownRows(this.#now)?.isWhole ? this.#fallback : this.#list.element).focus();
     this.#actions.deselect();
   }
 
@@ -242,7 +247,8 @@ export class KeyList {
     setText(this.#edit, words.text(this.isEditing ? 'page.done' : 'page.edit'));
     this.#side.hidden = !preview || this.isEditing;
     setText(this.#side, words.text(preview?.isBefore ? 'page.preview.keysBefore' : 'page.preview.keysAfter'));
-    this.#edit.hidden = !this.#side.hidden || (!this.#chip.hidden && listing.length > 0);
+    this.#edit.hidden =
+      now.controls === 'playground' || !this.#side.hidden || (!this.#chip.hidden && listing.length > 0);
   }
 
   /** @param {Listing} listing @param {Now} now @param {boolean} isSplit @param {OwnRows | null} own */

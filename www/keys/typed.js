@@ -1,5 +1,7 @@
 // Classifies typed lines as pasted text is classified, so that a command or a credential does not become a key.
 
+/** @typedef {(text: string) => Promise<{kind: string, extracted?: unknown}>} Detect */
+
 /** Spaces, a command, an assignment, a label or a URL with credentials. Anything else is a key, and needs no reader. */
 const MAY_BE_OTHER = /(\S+ +){2}\S|^([A-Z]{3,}|auth) \S|[^=]=[^=]|: |":|:\/\/\S*[@:]|CROSSSLOT/;
 /** A directive with a password, such as `requirepass`, in any case and with any spacing. */
@@ -10,7 +12,7 @@ const MAY_BE_REDIS = /^\s*([a-z][a-z.-]+|[A-Z][A-Z.]+)\s+\S|\d> |\.\w+\(["'[]|^(
 const TESTED = 2000;
 
 /** @param {string} text */
-const isNoListItem = (text) => [MAY_BE_OTHER, PASSWORD].some((pattern) => pattern.test(text.slice(0, TESTED)));
+export const isNoListItem = (text) => [MAY_BE_OTHER, PASSWORD].some((pattern) => pattern.test(text.slice(0, TESTED)));
 
 /** @param {string} text */
 export const needsClassifying = (text) => isNoListItem(text) || MAY_BE_REDIS.test(text.slice(0, TESTED));
@@ -28,7 +30,7 @@ export function listedKeys(line) {
 
 /**
  * Whether a text is keys. If the reader cannot be loaded, it is not taken for any.
- * @param {string} text @param {(text: string) => Promise<import('./read.js').Detected>} detect
+ * @param {string} text @param {Detect} detect
  */
 export async function isKeys(text, detect) {
   const found = await detect(text).catch(() => null);

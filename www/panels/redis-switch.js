@@ -11,8 +11,8 @@ export class RedisSwitch {
   #count;
   #masters;
 
-  /** @param {import('../element/controller.js').Context} context @param {HTMLElement} tagged shows what the tags enclose */
-  constructor({ actions, signal }, tagged) {
+  /** @param {import('../element/controller.js').Context} context @param {HTMLElement[]} tagged show what the tags enclose */
+  constructor({ actions, signal }, ...tagged) {
     const toggle = () => {
       const { report } = actions.current();
       const { field, isOn } = tagSwitch(report);
@@ -22,7 +22,7 @@ export class RedisSwitch {
     };
     this.#switch = button('switch', 'tags', toggle, signal);
     this.#switch.role = 'switch';
-    this.#tags = el('div', { class: 'tagging' }, this.#switch, tagged);
+    this.#tags = el('div', { class: 'tagging' }, this.#switch, ...tagged);
     this.#count = new Count('masters', actions.edit, signal);
     this.#masters = el('div', { class: 'masters' }, this.#count.stepper);
     this.element = el('div', { class: 'redis-bar' }, this.#tags, this.#masters, this.#count.issue.element);
