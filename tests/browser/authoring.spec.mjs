@@ -1,6 +1,18 @@
 // What an author makes by clicking: a lesson, and the form of an embedded figure.
 
-import { act, axe, copiesOnlyAtPress, expect, iframeAction, menu, open, panel, settled, test } from './support.mjs';
+import {
+  act,
+  axe,
+  copiesOnlyAtPress,
+  embedPasted,
+  expect,
+  iframeAction,
+  menu,
+  open,
+  panel,
+  settled,
+  test,
+} from './support.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name });
 
@@ -75,10 +87,8 @@ test('a draft from 2e7c920 opens whole', async ({ page }) => {
 test('the embed dialog lists assumed values, and previews a size and controls', async ({ page }) => {
   await open(page, 'v1:rows=x;y&assumed=b', false);
   await copiesOnlyAtPress(page);
-  await menu(page, 'share');
-  await act(page, 'embed').click();
+  await embedPasted(page, 'compact');
   const dialog = page.getByRole('dialog');
-  await button(dialog, 'Compact').click();
   await expect(dialog).toContainText('as facts: 8 partitions for notifications.');
   await button(dialog, 'Choose').click();
   await dialog.getByRole('checkbox', { name: 'market-updates', exact: true }).uncheck();

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 
 import { article } from "./article.mjs";
-import { axe, closeMenu, disclose, expect, go, menu, iframeAction, open, panel, settled, test, typeKeys } from "./support.mjs";
+import { axe, closeMenu, disclose, embedPasted, expect, go, iframeAction, menu, open, panel, settled, test, typeKeys } from "./support.mjs";
 
 const share = (page) => page.locator(".share");
 const opener = (page) => page.locator('[data-menu="share"]');
@@ -348,13 +348,12 @@ test("Markdown for a ticket has the fix that is shown, its lines and what it cos
 /** Both partitions of a row, as cells of Markdown. */
 const row = async (page, at) => (await page.locator('[data-table="mapping"] tbody tr').nth(at).locator(".number").allTextContents()).slice(0, 2).join(" | ");
 
-test("code for another page is valid, and opens the same scenario", async ({ page, baseURL, problems }) => {
+test("code for another page is valid, and opens the same scenario", async ({ page, problems }) => {
   await open(page, 'v1:a=5&rows=%22%3E%3Cscript%3E;x%26y;BBCA,24&theme=dark');
   await openBox(page);
   const sentence = await page.evaluate(() => document.querySelector("co-partition").sentence);
   const link = await page.evaluate(() => document.querySelector("co-partition").link);
-  await act(page, "embed").click();
-  await page.getByRole("button", { name: "Standard" }).click();
+  await embedPasted(page);
   const code = await copied(page, act(page, "copy-element"));
   const frame = await copied(page, await iframeAction(page, "copy-frame"));
   await page.keyboard.press("Escape");
@@ -379,7 +378,7 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
   expect(found.counts).toEqual([1, 3, 2]);
   expect(sentence).toContain(found.text);
   expect(found.room).toBeGreaterThan(400);
-  expect(found).toMatchObject({ script: `${baseURL}co-partition-define.js`, link, src: `${baseURL}embed.html#${link}` });
+  expect(found).toMatchObject({ script: "copartition/co-partition-define.js", link, src: `copartition/embed.html#${link}` });
   expect(found.title).toBe(`Copartition: ${await page.locator(".says strong > span").last().textContent()}`);
   expect(found.height).toBeGreaterThan(400);
   await page.evaluate((link) => {
@@ -504,13 +503,12 @@ for (const [width, lang] of [[320, "id"], [360, "en"], [768, "id"], [1280, "en"]
     await axe(page, "co-partition");
   });
 
-test("a whole figure for an article is copied, with a word about addresses that only this computer has", { tag: "@full" }, async ({ page }) => {
+test("a whole figure for an article is copied, with a word about the files that it needs", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:pin=UNVR");
   await openBox(page);
-  await act(page, "embed").click();
-  await page.getByRole("button", { name: "Standard" }).click();
+  await embedPasted(page);
   const code = await copied(page, act(page, "copy-element"));
-  await expect(page.getByRole("dialog")).toContainText("URLs point to this computer");
+  await expect(page.getByRole("dialog")).toContainText("needs the copartition folder");
   expect(code.trimEnd().split("\n").every((line) => line.trim() !== "")).toBe(true);
   // Where no script runs it says and shows what the page does.
   const [sentence, keys] = await page.locator("co-partition").first().evaluate((element) => [element.sentence, element.report.keys.rows.length]);
@@ -543,14 +541,14 @@ test("where the site has a page for each preset, its address is copied, as long 
 test("the embed preview follows theme and width, and the iframe fits a phone without its script", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:panel=load&rows=eu,7;us,2;asia,1");
   await openBox(page);
-  await act(page, "embed").click();
+  await embedPasted(page);
   const dialog = page.getByRole("dialog");
-  for (const name of ["Standard", "Dark", "Phone"]) await dialog.getByRole("button", { name }).click();
+  for (const name of ["Dark", "Phone"]) await dialog.getByRole("button", { name }).click();
   await expect(dialog.locator(".frame[data-dark]")).toHaveCSS("width", "328px");
   const [iframe] = (await copied(page, await iframeAction(page, "copy-frame"))).split("\n");
   await axe(page, "co-partition");
   await page.setViewportSize({ width: 390, height: 800 });
-  await article(page, { figure: iframe });
+  await article(page, { figure: iframe.replace("copartition/", "") });
   const figure = page.frameLocator("iframe").locator(".frame[data-dark]");
   await expect(figure).toBeVisible();
   expect(await figure.evaluate(() => document.body.offsetHeight - innerHeight)).toBeLessThanOrEqual(0);

@@ -4,13 +4,25 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
 import { serve } from '../hosts/server.mjs';
-import { act, axe, copiesOnlyAtPress, expect, iframeAction, open, paste, settled, sideways, test } from './support.mjs';
+import {
+  act,
+  axe,
+  copiesOnlyAtPress,
+  downloadFiles,
+  expect,
+  iframeAction,
+  open,
+  paste,
+  settled,
+  sideways,
+  test,
+} from './support.mjs';
 
 const click = (selector) => (page) => page.locator(selector).click();
 const example = (id) => [click('[data-menu="examples"]'), click(`.examples-menu [data-preset="${id}"]`)];
 const foldedExample = (id) => example(id).toSpliced(1, 0, click('.examples-menu summary'));
 const EMBED = [click('[data-menu="share"]'), click('[data-act="embed"]')];
-const readerTypes = (page) => page.getByLabel('The reader types a key').click();
+const readerTypes = (page) => page.getByLabel('Readers can type a key').click();
 const kafkajs = (page) => page.locator('select[data-field="assignor"]:visible').selectOption('kafkajs');
 
 /** The clicks and selections that set up each figure of essay/figures.html. */
@@ -155,7 +167,7 @@ for (const kind of ['copy-element', 'copy-frame', 'download'])
     `${kind} shows its result on another origin`,
     { tag: kind === 'copy-frame' ? [] : '@full' },
     async ({ page, browser }, info) => {
-      const site = await serve(process.env.SITE ?? 'www', { headers: { 'access-control-allow-origin': '*' } });
+      const site = await serve(process.env.SITE ?? 'www');
       await page.goto(`${site.address}/#v1:panel=redis`);
       await perform(page, EMBED);
       const saving = kind === 'download' && page.waitForEvent('download');
@@ -165,6 +177,7 @@ for (const kind of ['copy-element', 'copy-frame', 'download'])
       await act(page, kind).click();
       const file = await saving;
       if (file) await file.saveAs(info.outputPath(file.suggestedFilename()));
+      else await downloadFiles(page, info.outputPath());
       // An unbundled site has no engine to put in a file.
       const isStatic = file && (await page.getByText('The file will be static').isVisible());
       const blog = await serve(info.outputPath(), { page: `<meta charset="utf-8">${await shownCode(page)}` });

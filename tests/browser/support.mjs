@@ -1,6 +1,8 @@
 // What every browser test starts from: a page that must not complain, and a look at its accessibility.
 
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { unzipSync } from "fflate";
 import { createRequire } from "node:module";
 
 import { test as base, expect } from "@playwright/test";
@@ -222,4 +224,22 @@ export async function paste(page, text, target = page.locator("body")) {
     );
   }, text);
   await settled(page);
+}
+
+/** Opens the embed dialog with a size that it offers only for a pasted figure: Standard, or Compact with the attribute `compact`. */
+export async function embedPasted(page, attributes = "") {
+  await expect(page.locator("co-partition .frame")).toBeVisible();
+  const link = await page.locator("co-partition").evaluate((element) => element.link);
+  await paste(page, `<co-partition link="${link.replaceAll("&", "&amp;")}" ${attributes}></co-partition>`);
+  await menu(page, "share");
+  await act(page, "embed").click();
+}
+
+/** Unzips the embed dialog's files into a folder. */
+export async function downloadFiles(page, folder) {
+  const [download] = await Promise.all([page.waitForEvent("download"), act(page, "download-files").click()]);
+  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(await download.path())))) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), bytes);
+  }
 }

@@ -2,7 +2,7 @@
 
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import { expect, menu, test } from '../browser/support.mjs';
+import { embedPasted, expect, test } from '../browser/support.mjs';
 import { serve } from './server.mjs';
 
 const dist = new URL('../../dist/', import.meta.url);
@@ -17,9 +17,7 @@ for (const source of ['site', 'single-file page']) {
     const server = await serve(fileURLToPath(new URL('site', dist)));
     const url = source === 'site' ? server.address : new URL('copartition.html', dist);
     await page.goto(`${url}#v1:a=4&b=4&rows=eu;us;${encodeURIComponent(KEY)}`);
-    await menu(page, 'share');
-    await page.locator('[data-act="embed"]').click();
-    await page.getByRole('button', { name: 'Standard' }).click();
+    await embedPasted(page);
     await page.locator('.embed-options button[data-value="iframes"]').click();
     const [download] = await Promise.all([
       page.waitForEvent('download'),

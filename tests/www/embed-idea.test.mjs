@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { formOf } from '../../www/base/form.js';
-import { captionedEmbed, controlChoices } from '../../www/share/embed-idea.js';
+import { isPublic } from '../../www/share/address.js';
+import { captionedEmbed, controlChoices, withYourKey } from '../../www/share/embed-idea.js';
 import { Session, choices } from '../engine.mjs';
 
 const limits = choices();
@@ -42,13 +43,29 @@ test('Load shows only the topic that the reader changes', () => {
   assert.deepEqual([settings.topics, load.of, issues], [1, 'a', []]);
 });
 
-test("the reader's key starts as the selected one, and goes to a slot in Redis", () => {
-  assert.deepEqual(embedOf('v1:rows=x;a%26b&pin=a%26b', 'yours').fields, [
-    'panel=trace',
-    'trace.view=route',
-    'yours=a%26b',
-  ]);
-  assert.ok(embedOf('crossslot', 'yours').fields.includes('trace.view=slot'));
+test("the reader's key joins the control in the author's panel", () => {
+  const typed = (link) => withYourKey(embedOf(link), reportOf(link));
+  assert.deepEqual([typed('crossslot').attributes.controls, typed('crossslot').fields], ['tags yours', []]);
+  assert.deepEqual(typed('v1:rows=x;a%26b&pin=a%26b&panel=trace').fields, ['yours=a%26b']);
+});
+
+test('only an address that readers can reach is public', () => {
+  const hosts = [
+    '127.0.0.1',
+    '[::1]',
+    'localhost',
+    '10.0.0.5',
+    '172.31.0.1',
+    '192.168.1.2',
+    '[fd00::1]',
+    'laptop',
+    'laptop.local',
+  ];
+  const reachable = ['example.org', '10.example.org', '172.32.0.1', '[2001:db8::1]'];
+  assert.deepEqual(
+    [...hosts, ...reachable].filter((host) => isPublic(`http://${host}:8080/`)),
+    reachable,
+  );
 });
 
 test('the element has every offered control, and the engine accepts the preselected values', () => {

@@ -116,6 +116,10 @@ export class Entry {
     };
     form.addEventListener('submit', submit, { signal });
     this.input.addEventListener('input', () => this.#draft(), { signal });
+    // A sandboxed iframe submits no form.
+    this.input.addEventListener('keydown', (event) => event.key === 'Enter' && !event.isComposing && submit(event), {
+      signal,
+    });
     this.input.addEventListener('keydown', escape, { signal });
     this.input.addEventListener('paste', paste, { signal });
     this.#file.addEventListener('change', openFile, { signal });

@@ -12,7 +12,7 @@ const html = (text) => text.replace(/[&<>"{]/g, (character) => ENTITIES[characte
 /** Attributes as HTML, each after a space. @param {Record<string, string>} attributes */
 export const attributesCode = (attributes) => Object.entries(attributes).map(([name, value]) => (value ? ` ${name}="${html(value)}"` : ` ${name}`)).join('');
 
-/** Where the README puts the folder, for a page that came from no server. */
+/** Where the README puts the folder, for a page without a public address. */
 const NO_SITE = 'copartition/';
 
 /**
@@ -23,6 +23,12 @@ export const siteOf = (full) => (full !== null && /^https?:/.test(full) ? new UR
 
 /** Whether only this computer can open an address. @param {string | null} site */
 export const isLocal = (site) => site !== null && /^(localhost|.+\.localhost|127\..+|\[::1\])$/.test(new URL(site).hostname);
+
+/** Private and link-local addresses, and names that only a local network resolves. */
+const PRIVATE_HOST = /^((0|10|127|169\.254|192\.168|172\.(1[6-9]|2\d|3[01])|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7]))(\.\d+)+|\[(f[cd]|fe[89ab]).*|[^.[]+|.+\.(local|lan|internal|home\.arpa))$/;
+
+/** Whether the readers of an article can reach an address. @param {string | null} site */
+export const isPublic = (site) => site !== null && !isLocal(site) && !PRIVATE_HOST.test(new URL(site).hostname);
 
 /** A site as people write it. @param {string} site */
 export const shortAddress = (site) => site.replace(/^https?:\/\//, '').replace(/\/$/, '');

@@ -7,7 +7,7 @@ import { settingOf } from '../base/settings.js';
 import { freshId } from '../ui/controls.js';
 import { el } from '../ui/dom.js';
 import { columnFields, largestColumn } from './embed-columns.js';
-import { MAX_STATES, captionedEmbed, controlChoices, listedValues } from './embed-idea.js';
+import { MAX_STATES, captionedEmbed, controlChoices, listedValues, showsYourKey, withYourKey } from './embed-idea.js';
 import { valuesEditor } from './embed-values.js';
 
 /** @typedef {import('./embed-idea.js').Embed} Embed */
@@ -30,6 +30,7 @@ export class OneControl {
   /** An editor keeps its values while another control is selected. @type {Map<string, ReturnType<typeof valuesEditor>>} */
   #editors = new Map();
   #slot = el('div');
+  #yours = el('input', { type: 'checkbox' });
 
   /**
    * @param {import('./share.js').Sharing} stage @param {import('./share.js').Shown} now @param {import('../base/engine.js').Choices} choices
@@ -47,7 +48,8 @@ export class OneControl {
     // It is not preselected, since it publishes further columns.
     if (this.#readColumns) offered.splice(1, 0, `${report.load.of}.key`);
     // Several controls stay together, as one choice.
-    const selected = pasted ? effectiveFields(pasted.fields, report).join(' ') || 'none' : offered[0];
+    const fields = pasted?.fields.filter((field) => field !== 'yours');
+    const selected = fields ? effectiveFields(fields, report).join(' ') || 'none' : offered[0];
     if (!offered.includes(selected)) offered.unshift(selected);
     const name = freshId();
     this.#radios = offered.map((value) => el('input', { type: 'radio', name, value, checked: value === selected }));
@@ -58,8 +60,11 @@ export class OneControl {
       el('b', { id: name }, words.text('embed.control')),
       ...this.#radios.map((radio) => el('label', {}, radio, labelOf(radio.value))),
     );
+    this.#yours.checked = pasted ? pasted.fields.includes('yours') : selected === 'none' && showsYourKey(report);
+    const hidden = !showsYourKey(report) && !this.#yours.checked;
+    const yours = el('div', { class: 'embed-fields', hidden }, el('label', {}, this.#yours, words.text('embed.yours')));
     // Without a form, Chromium keeps removed radio buttons in the shadow root's group, and with them the whole dialog.
-    this.element = el('form', {}, group, this.#slot);
+    this.element = el('form', {}, yours, group, this.#slot);
     this.element.addEventListener('submit', (event) => event.preventDefault());
     this.element.addEventListener('input', onChange);
   }
@@ -68,7 +73,6 @@ export class OneControl {
   #label(field) {
     const now = this.#now;
     if (field === 'none') return now.words.text('embed.none');
-    if (field === 'yours') return now.words.text('embed.yours');
     return COUNTS.includes(field) ? countOf(field, now).label : settingOf(field, now, this.#choices).caption;
   }
 
@@ -93,6 +97,12 @@ export class OneControl {
 
   /** The figure, or the message about what prevents it. @returns {Promise<Embed | string>} */
   async embed() {
+    const embed = await this.#withControl();
+    return typeof embed !== 'string' && this.#yours.checked ? withYourKey(embed, this.#now.report) : embed;
+  }
+
+  /** @returns {Promise<Embed | string>} */
+  async #withControl() {
     const { report, words, labels } = this.#now;
     const control = this.#radios.find(({ checked }) => checked)?.value ?? 'none';
     const values = this.#values(control);

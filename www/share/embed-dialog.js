@@ -2,7 +2,7 @@
 
 import { choices, engine } from '../base/engine.js';
 import { replaceFields, splitLink, valueOf, withoutFields } from '../base/fields.js';
-import { CAPTIONED, roomOf } from '../base/heights.js';
+import { CAPTIONED, PLAYGROUND, roomOf } from '../base/heights.js';
 import { toFragment } from '../base/link.js';
 import { freshId } from '../ui/controls.js';
 import { copy } from '../ui/copy.js';
@@ -12,13 +12,14 @@ import {
   figureCode,
   frameCode,
   iframeTag,
-  isLocal,
+  isPublic,
   pageAddress,
   scriptCode,
   siteOf,
 } from './address.js';
 import { disclosure } from './disclosure.js';
 import { assumedLine, confirmation } from './embed-assumed.js';
+import { ARCHIVE, engineWarning, hasArchive, loadArchive } from './embed-files.js';
 import { choiceRow, embedForm } from './embed-form.js';
 import { needsEngine } from './embed-idea.js';
 import { cardImage, cardPng, imageCode } from './embed-image.js';
@@ -34,6 +35,10 @@ const CHART_WIDTHS = { narrow: NARROW, wide: 608 };
 /** Events that the figure behind the dialog, or its page, would take for its own. */
 const CONTAINED_EVENTS = ['cp-ready', 'cp-render', 'cp-change', 'cp-pin', 'cp-error', 'keydown', 'drop'];
 
+/** The height of a figure that has the same one at every width; otherwise 0. @param {import('./embed-idea.js').Attributes} attributes */
+const fixedHeight = (attributes) =>
+  attributes.controls === 'playground' ? PLAYGROUND : 'caption' in attributes ? CAPTIONED : 0;
+
 const titleOf = (/** @type {string} */ lead) => `${NAME}: ${inLine(lead)}`;
 
 /** Built for the scenario that is shown, and discarded when it closes. */
@@ -41,6 +46,10 @@ export class EmbedDialog {
   #stage;
   #shown;
   #site;
+  /** The site, if readers can reach it. Otherwise the code has relative addresses. */
+  #publicSite;
+  /** @type {Promise<string> | undefined} */
+  #engineWarning;
   #preview;
   /** @type {string} */
   #theme;
@@ -75,6 +84,7 @@ export class EmbedDialog {
     this.#stage = { ...stage, whole: () => stage.whole(this.#confirming) };
     const { report, frame, words, state } = (this.#shown = stage.shown());
     this.#site = siteOf(stage.full());
+    this.#publicSite = isPublic(this.#site) ? this.#site : null;
     this.#scenario = report.link;
     this.#theme = state.scenario.figure?.theme ?? report.settings.theme;
     this.#height = Promise.resolve(roomOf(report.settings.panel));
@@ -137,7 +147,7 @@ export class EmbedDialog {
     const link = replaceFields(this.#shown.report.link, fields);
     const { assumed, fields: confirming } = confirmation(link, states, peek);
     // The reader sets the control's field.
-    const others = assumed.filter((field) => states.length === 0 || field !== controls.split('=', 1)[0]);
+    const others = assumed.filter((field) => states.length === 0 || field !== controls.split(/[= ]/, 1)[0]);
     setText(this.#assumed, assumedLine(others, this.#shown));
     this.#confirming = confirming;
     return replaceFields(confirming ? peek(`${link}&${confirming}`).report.link : link, table);
@@ -159,7 +169,7 @@ export class EmbedDialog {
     const preview = this.#preview;
     const measure = () => {
       preview.show(this.#link, attributes);
-      return 'caption' in attributes ? CAPTIONED : preview.measure();
+      return fixedHeight(attributes) || preview.measure();
     };
     // One measurement at a time, since each resizes the preview.
     await (this.#height = this.#height.then(measure));
@@ -248,18 +258,36 @@ export class EmbedDialog {
   #forHtml() {
     const { words, report } = this.#shown;
     const isOptional = !needsEngine(this.#attributes, report);
-    // Only the built site has the archive.
-    const hasArchive = this.#isLive && this.#site && document.querySelector('meta[name="copartition-file"]');
     return [
       isOptional ? el('label', {}, this.#live, words.text('embed.live')) : '',
       this.#action(this.#isLive ? 'element' : 'snippet', 'copy-element', () => this.#copy(this.#elementCode())),
-      hasArchive
-        ? this.#otherHosting(
-            el('a', { href: `${this.#site}copartition.zip`, download: '' }, words.text('embed.files')),
-            el('p', { class: 'hint' }, words.text('embed.filesHint', { site: this.#site ?? '' })),
-          )
-        : '',
+      ...(this.#isLive ? this.#hosting() : []),
     ];
+  }
+
+  /** Without a public site, the files are the second step. */
+  #hosting() {
+    if (!this.#publicSite) return [this.#filesAction(), this.#warning()];
+    return hasArchive(this.#site) ? [this.#otherHosting(this.#filesAction())] : [];
+  }
+
+  #filesAction() {
+    const { words } = this.#shown;
+    if (!hasArchive(this.#site)) return el('p', { class: 'hint' }, words.text('embed.noSite'));
+    const download = async () => {
+      this.#status.textContent = words.text('embed.preparing');
+      const archive = await loadArchive(this.#site);
+      if (archive) save(archive, ARCHIVE);
+      const next = this.#publicSite ? 'embed.replaceSite' : 'embed.filesSaved';
+      this.#status.textContent = words.text(archive ? next : 'embed.noArchive', { site: this.#site ?? '' });
+    };
+    return this.#action('files', 'download-files', download);
+  }
+
+  #warning() {
+    const line = el('p', { class: 'embed-warning', 'aria-live': 'polite' });
+    (this.#engineWarning ??= engineWarning(this.#shown.words)).then((text) => setText(line, text));
+    return line;
   }
 
   /** An iframe needs a public site, or else a file to upload. */
@@ -267,7 +295,9 @@ export class EmbedDialog {
     const download = this.#downloadAction();
     if (!this.#shown.report.linkComplete) return [download];
     const frame = this.#action('frame', 'copy-frame', () => this.#copy(this.#frameCode()));
-    return this.#full ? [frame, this.#otherHosting(download)] : [download, this.#otherHosting(frame)];
+    return this.#full
+      ? [frame, this.#otherHosting(download)]
+      : [download, this.#warning(), this.#otherHosting(frame, this.#filesAction())];
   }
 
   /** @param {HTMLElement[]} content */
@@ -283,7 +313,7 @@ export class EmbedDialog {
 
   /** The address of the full page, if it is public. */
   get #full() {
-    return this.#site && !isLocal(this.#site) ? (this.#stage.full()?.split('#')[0] ?? null) : null;
+    return this.#publicSite ? (this.#stage.full()?.split('#')[0] ?? null) : null;
   }
 
   /** @param {string} label a message ID @param {string[]} values @param {string} initial @param {(value: string) => void} onChange */
@@ -330,16 +360,15 @@ export class EmbedDialog {
     return `v1:${[...new Set(fields)].join('&')}`;
   }
 
-  /** A captioned figure has the same height at every width. */
   get #resizeScript() {
-    return 'caption' in this.#attributes ? '' : RESIZE_SCRIPT;
+    return fixedHeight(this.#attributes) ? '' : RESIZE_SCRIPT;
   }
 
   async #frameCode() {
     const link = await toFragment(this.#link);
     return (
       frameCode({
-        site: this.#site,
+        site: this.#publicSite,
         link,
         attributes: this.#attributes,
         title: titleOf((await this.#fallback()).lead),
@@ -356,14 +385,18 @@ export class EmbedDialog {
     if (!report.linkComplete) return figure;
     // A snippet has its own height.
     const room =
-      'caption' in this.#attributes ? '' : `display: flow-root; min-height: ${this.#preview.heights.at(-1)}px`;
+      'caption' in this.#attributes
+        ? ''
+        : `display: flow-root; min-height: ${fixedHeight(this.#attributes) || this.#preview.heights.at(-1)}px`;
     const attributes = { ...this.#attributes, ...(this.#full && { full: this.#full }), ...(room && { style: room }) };
-    return (this.#isLive ? scriptCode(this.#site) : '') + figureCode(await toFragment(this.#link), attributes, figure);
+    return (
+      (this.#isLive ? scriptCode(this.#publicSite) : '') + figureCode(await toFragment(this.#link), attributes, figure)
+    );
   }
 
   /** @param {import('./embed-static.js').Charts} charts */
   async #fallback(charts = () => '') {
-    return 'caption' in this.#attributes
+    return fixedHeight(this.#attributes)
       ? captionedFallback(this.#stage, this.#link, this.#attributes, this.#full ?? '')
       : panelFallback(this.#stage, 'compact' in this.#attributes, charts);
   }
@@ -371,13 +404,9 @@ export class EmbedDialog {
   /** @param {Promise<string>} code */
   async #copy(code) {
     const { words } = this.#shown;
-    const site = this.#site;
     const isCopied = await copy(code);
-    const warning = this.#isLive && (site === null ? 'embed.noSite' : isLocal(site) && 'share.local');
-    this.#showResult(
-      words.text(isCopied ? warning || 'page.copied' : 'share.byHand', { site: site ?? '' }),
-      await code,
-    );
+    const copied = this.#isLive && !this.#publicSite ? 'embed.needsFiles' : 'page.copied';
+    this.#showResult(words.text(isCopied ? copied : 'share.byHand'), await code);
     if (isCopied) return;
     this.#code.focus();
     this.#code.select();

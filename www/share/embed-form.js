@@ -5,6 +5,7 @@ import { settingOf } from '../base/settings.js';
 import { Choice } from '../ui/controls.js';
 import { el } from '../ui/dom.js';
 import { OneControl, withOptions } from './embed-control.js';
+import { playgroundEmbed } from './embed-idea.js';
 
 /** A phone shows about half of this. */
 const MAX_TITLE_LENGTH = 80;
@@ -69,7 +70,9 @@ function severalControls(now, choices, pasted, onChange, signal) {
 export function embedForm(stage, now, choices, onChange, signal) {
   const { figure } = now.state.scenario;
   /** @type {string} */
-  let size = figure?.size ?? 'captioned';
+  let size = figure?.controls === 'playground' ? 'playground' : (figure?.size ?? 'captioned');
+  // Compact and Standard are offered only for a figure that has that size.
+  const offered = [...new Set(['captioned', 'playground', size])];
   const pasted = figure && formOf({ controls: figure.controls, isCompact: size !== 'standard', isStatic: false });
   const one = new OneControl(stage, now, choices, size === 'captioned' ? pasted : null, onChange);
   const several = severalControls(now, choices, size === 'captioned' ? null : pasted, onChange, signal);
@@ -85,14 +88,17 @@ export function embedForm(stage, now, choices, onChange, signal) {
   /** @returns {Promise<Embed | string>} */
   async function chosen() {
     if (size === 'captioned') return titled(await one.embed());
+    if (size === 'playground') return playgroundEmbed(now.report);
     const controls = several.value();
     // The default is left out: `none` for a compact figure, and `basic` otherwise.
     const isDefault = controls === (size === 'compact' ? 'none' : 'basic');
     return { attributes: { ...(size === 'compact' && { compact: '' }), ...(!isDefault && { controls }) }, fields: [] };
   }
+  const hint = el('p', { class: 'hint' }, now.words.text('embed.playgroundHint'));
   const showSize = () => {
     one.element.hidden = title.hidden = size !== 'captioned';
-    several.element.hidden = size === 'captioned';
+    several.element.hidden = size === 'captioned' || size === 'playground';
+    hint.hidden = size !== 'playground';
   };
   const setSize = (/** @type {string} */ to) => {
     size = to;
@@ -100,6 +106,6 @@ export function embedForm(stage, now, choices, onChange, signal) {
     onChange();
   };
   showSize();
-  const sizes = choiceRow(now.words, 'embed.size', ['captioned', 'compact', 'standard'], size, setSize, signal);
-  return { title, rows: [sizes, one.element, several.element], chosen };
+  const sizes = choiceRow(now.words, 'embed.size', offered, size, setSize, signal);
+  return { title, rows: [sizes, hint, one.element, several.element], chosen };
 }

@@ -1,7 +1,7 @@
 // Chooses the one control of a captioned figure, the values that it lists, and the link fields that it needs.
 
 import { linkField, valueOf } from '../base/fields.js';
-import { effectiveFields, offeredFields } from '../base/form.js';
+import { MAIN_PANELS, effectiveFields, offeredFields } from '../base/form.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** The element's attributes, which are also an iframe's parameters. @typedef {{compact?: '', caption?: '', legend?: '', heading?: string, controls?: string}} Attributes */
@@ -51,7 +51,7 @@ function leadingFields(report) {
       return [...differing, settings.topics === 1 ? 'a' : 'b'];
     case 'trace':
       if (isAboutSlots(report)) return ['tags'];
-      return [...differing, trace?.view === 'hash' && trace.a.hashing ? 'trace.compare' : 'yours'];
+      return [...differing, trace?.view === 'hash' && trace.a.hashing ? 'trace.compare' : 'none'];
     case 'consumers':
       return verdict.id === 'parted-consumers' || settings.assignor !== 'range' ? ['assignor'] : differing;
     case 'load':
@@ -78,11 +78,7 @@ export function controlChoices(report) {
     if (panel === 'load') return field.startsWith(report.load.of);
     return panel !== 'trace' || !isAboutSlots(report);
   });
-  // The Redis chart does not draw the reader's key.
-  return effectiveFields(
-    [...leadingFields(report), ...others, ...(panel === 'redis' ? [] : ['yours']), 'none'],
-    report,
-  );
+  return effectiveFields([...leadingFields(report), ...others, 'none'], report);
 }
 
 /**
@@ -115,13 +111,9 @@ export function listedValues(field, { settings, verdict }, maxPartitions) {
   return fixed ? distinct([settings.assignor, fixed]) : [];
 }
 
-/** @param {string} control @param {Report} report */
-function linkFields(control, report) {
-  const { link, settings, load, trace } = report;
-  if (control === 'yours') {
-    const key = valueOf(link, 'yours') || trace?.key || ANY_KEY;
-    return ['panel=trace', `trace.view=${isAboutSlots(report) ? 'slot' : 'route'}`, linkField('yours', key)];
-  }
+/** @param {Report} report */
+function linkFields(report) {
+  const { link, settings, load } = report;
   // The result line counts keys, so the chart does too.
   if (settings.panel === 'mapping' && settings.topics > 1 && !valueOf(link, 'by') && !report.keys.counted)
     return ['by=keys'];
@@ -150,6 +142,23 @@ export function captionedEmbed(control, report, limits, values = listedValues(co
   const controls = values.length > 1 ? `${control}=${values.join('|')}` : control;
   return {
     attributes: { compact: '', caption: '', legend: '', ...(control !== 'none' && { controls }) },
-    fields: linkFields(control, report),
+    fields: linkFields(report),
   };
 }
+
+/** Whether the open panel shows the reader's key. @param {Report} report */
+export const showsYourKey = ({ settings, observed }) =>
+  [...MAIN_PANELS, 'trace'].includes(settings.panel) && !observed?.shown;
+
+/** Adds an input for the reader's key. Trace shows no other key, so there it starts as the traced one. @param {Embed} embed @param {Report} report @returns {Embed} */
+export function withYourKey(embed, { link, settings, trace }) {
+  const controls = `${embed.attributes.controls ?? ''} yours`.trim();
+  const key = settings.panel === 'trace' ? [linkField('yours', valueOf(link, 'yours') || trace?.key || ANY_KEY)] : [];
+  return { ...embed, attributes: { ...embed.attributes, controls }, fields: [...embed.fields, ...key] };
+}
+
+/** @param {Report} report @returns {Embed} */
+export const playgroundEmbed = ({ settings }) => ({
+  attributes: { controls: 'playground' },
+  fields: MAIN_PANELS.includes(settings.panel) ? [] : ['panel=mapping'],
+});

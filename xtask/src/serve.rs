@@ -20,6 +20,8 @@ const TEXT: &str = "text/plain; charset=utf-8";
 const PORTS: std::ops::Range<u16> = 8080..8180;
 /// What the embed dialog requests for *Download HTML*. Other servers ignore the query.
 const BUNDLED: &str = "/embed.html?bundled";
+/// What it requests for *Download the files*.
+const ARCHIVE: &str = "/copartition.zip";
 
 pub fn run(options: &[&str]) -> Result {
     let Options { port, build, dev, folder } = Options::parse(options)?;
@@ -54,14 +56,14 @@ fn wait_for_extra_modules() {
     }
 }
 
-/// The bundled `embed.html`, if `folder` is the unbundled `www` and bundling succeeds. Built per request, so it follows edits.
-fn bundled(folder: &Path) -> Option<Vec<u8>> {
+/// A file of the bundled site, if `folder` is the unbundled `www` and bundling succeeds. Built per request, so it follows edits.
+fn bundled(folder: &Path, name: &str) -> Option<Vec<u8>> {
     static BUNDLING: Mutex<()> = Mutex::new(());
     if root().join("www").canonicalize().ok()? != folder {
         return None;
     }
     let _alone = lock(&BUNDLING);
-    dist::figure_page().inspect_err(|error| eprintln!("xtask: Download HTML will save a static file: {error:#}")).ok()
+    dist::site_file(name).inspect_err(|error| eprintln!("xtask: {name} was not bundled: {error:#}")).ok()
 }
 
 struct Options {
@@ -144,13 +146,18 @@ fn answer(mut stream: &TcpStream, root: &Path) -> io::Result<()> {
     let (method, target) = first.split_once(' ').unwrap_or_default();
     let target = target.split(' ').next().unwrap_or_default();
     watch::catch_up();
-    if ["/pkg/workbook", "/pkg/animation"].iter().any(|module| target.starts_with(module)) {
+    if ["/pkg/workbook", "/pkg/animation", ARCHIVE].iter().any(|module| target.starts_with(module)) {
         wait_for_extra_modules();
     }
     let file = || {
+        if [BUNDLED, ARCHIVE].contains(&target)
+            && let Some(name) = target[1..].split('?').next()
+            && let Some(body) = bundled(root, name)
+        {
+            return Some((content_type(Path::new(name)), body));
+        }
         let file = resolve(root, target)?;
-        let page = if target == BUNDLED { bundled(root) } else { None };
-        Some((content_type(&file), page.or_else(|| fs::read(&file).ok())?))
+        Some((content_type(&file), fs::read(&file).ok()?))
     };
     let (status, kind, body) = match method {
         "GET" | "HEAD" => match file() {
