@@ -2,6 +2,7 @@
 //
 // What it promises to pages of others is in released-element.spec.mjs.
 
+import { article } from "./article.mjs";
 import { axe, expect, field, open, settled, test, typeKeys } from "./support.mjs";
 
 /** Puts another element at the end of the page. */

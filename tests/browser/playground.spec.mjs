@@ -82,7 +82,7 @@ test(
       await figure.getByRole('tab', { name: 'Redis' }).click();
       await says(/CROSSSLOT/);
       await figure.getByRole('switch').click();
-      await says(/all 15/i);
+      await says('Every pair', 'market:{42}');
       await expect(figure.getByRole('tab')).toHaveCount(4);
       expect(await sideways(page)).toBe(0);
       const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));

@@ -45,7 +45,7 @@ test('Load shows only the topic that the reader changes', () => {
 
 test("the reader's key joins the control in the author's panel", () => {
   const typed = (link) => withYourKey(embedOf(link), reportOf(link));
-  assert.deepEqual([typed('crossslot').attributes.controls, typed('crossslot').fields], ['tags yours', []]);
+  assert.deepEqual([typed('crossslot').attributes.controls, typed('crossslot').fields], ['yours tags', []]);
   assert.deepEqual(typed('v1:rows=x;a%26b&pin=a%26b&panel=trace').fields, ['yours=a%26b']);
 });
 

@@ -98,7 +98,7 @@ export class App {
     acceptAnywhere(this.element, actions.isPage(), (source) => imports.receive(source), signal);
     acceptInFields(this.element, imports, signal);
     this.#toolbar = new Toolbar(context, parts.share, startOver);
-    this.#start = new Start(context, this.#entry, startOver);
+    this.#start = new Start(context, this.#entry, imports, startOver);
     this.#sidebar = new Sidebar(context, { edit, entry: this.#entry, command });
     this.#tabs = new Tabs(edit, this.#view, signal);
     this.#answer = new Answer(context, parts.sentence, this.#imports.source);

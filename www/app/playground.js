@@ -88,6 +88,8 @@ export class Playground {
       el('div', { class: 'under-chart' }, legend.element, this.#assumed),
     );
     const main = el('div', { class: 'main' }, this.#tabs.element, this.#view, this.#foot.element);
+    // An article's landmarks are its own.
+    for (const part of [this.#answer, this.#sidebar.keys, tables]) part.element.role = 'group';
     this.element.toggleAttribute('data-playground', true);
     this.element.append(this.#entry.element, this.#sidebar.element, main, this.announcer.element);
   }

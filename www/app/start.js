@@ -35,10 +35,9 @@ export class Start {
   head = el('div', { class: 'start-head' });
   questions = el('div', { class: 'start-questions' });
 
-  /** @param {import('../element/controller.js').Context} context @param {import('../keys/entry.js').Entry} entry @param {() => void} startOver */
-  constructor(context, entry, startOver) {
+  /** @param {import('../element/controller.js').Context} context @param {import('../keys/entry.js').Entry} entry @param {import('../keys/imports.js').Imports} imports @param {() => void} startOver */
+  constructor(context, entry, imports, startOver) {
     const { actions, signal } = context;
-    const { imports } = entry;
     const open = (/** @type {import('../state/scenario.js').Field[]} */ fields) => {
       imports.clear();
       this.isLeft = true;

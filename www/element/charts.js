@@ -13,7 +13,7 @@ import { Pairs } from './pairs.js';
  * @property {{isStopped: boolean, ask: (what: number) => void}} loop
  * @property {{isDark: boolean, forcedColours: import('./room.js').Room['forcedColours']}} room
  * @property {import('../base/pointer.js').Pointer} pointer
- * @property {{draft: string, scenario: import('../state/scenario.js').Scenario}} store
+ * @property {{isPage: boolean, draft: string, scenario: import('../state/scenario.js').Scenario}} store
  * @property {{typed: number[]}} evaluator
  */
 

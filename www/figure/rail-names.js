@@ -7,7 +7,7 @@ import { badge, el } from '../ui/dom.js';
 export function railNames({ report, labels, fields }) {
   const { a, b } = shownIn(report).settings;
   const names = labels
-    .rails(fields[0] ?? '')
+    .rails(fields.find((field) => field !== 'yours') ?? '')
     .map((detail, side) =>
       el('p', {}, report.change ? '' : badge('AB'[side]), el('b', {}, [a, b][side].name), el('span', {}, detail)),
     );

@@ -147,7 +147,9 @@ export class EmbedDialog {
     const link = replaceFields(this.#shown.report.link, fields);
     const { assumed, fields: confirming } = confirmation(link, states, peek);
     // The reader sets the control's field.
-    const others = assumed.filter((field) => states.length === 0 || field !== controls.split(/[= ]/, 1)[0]);
+    const others = assumed.filter(
+      (field) => states.length === 0 || !controls.split('=', 1)[0].split(' ').includes(field),
+    );
     setText(this.#assumed, assumedLine(others, this.#shown));
     this.#confirming = confirming;
     return replaceFields(confirming ? peek(`${link}&${confirming}`).report.link : link, table);

@@ -152,7 +152,7 @@ export const showsYourKey = ({ settings, observed }) =>
 
 /** Adds an input for the reader's key. Trace shows no other key, so there it starts as the traced one. @param {Embed} embed @param {Report} report @returns {Embed} */
 export function withYourKey(embed, { link, settings, trace }) {
-  const controls = `${embed.attributes.controls ?? ''} yours`.trim();
+  const controls = `yours ${embed.attributes.controls ?? ''}`.trim();
   const key = settings.panel === 'trace' ? [linkField('yours', valueOf(link, 'yours') || trace?.key || ANY_KEY)] : [];
   return { ...embed, attributes: { ...embed.attributes, controls }, fields: [...embed.fields, ...key] };
 }
