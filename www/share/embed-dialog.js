@@ -137,8 +137,9 @@ export class EmbedDialog {
       preview.resize((this.#width = name)),
     );
     width.append(el('span', { class: 'hint' }, words.text('embed.previewHint')));
-    await change();
+    // The preview can be measured only in the document.
     body.prepend(el('div', { class: 'embed-stage' }, width, preview.element));
+    await change();
   }
 
   /** Lists the assumed values that a figure depends on, and returns its link, which has them as given. @param {import('./embed-idea.js').Embed} embed */
