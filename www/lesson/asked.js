@@ -10,6 +10,7 @@ import { at, formatted, kindOf, written } from '../base/paths.js';
  * @property {string} text
  * @property {number} [from] the least that it takes for right
  * @property {number} [to] the most
+ * @property {boolean} [isAbove] whether `from` itself belongs to the guess before
  * @property {string} [is] an id, or with `!` before it any other
  */
 
@@ -69,7 +70,8 @@ export function guessesFor(lines, figure, words) {
   if (lines?.length) return lines.map((line) => guess(line, words));
   if (figure.kind === 'ratio') return RATIOS.map((from, index) => {
     const to = RATIOS[index + 1] ?? Infinity;
-    return { from, to, text: to < Infinity ? ranged(from, to, 'ratio', words) : words.text('lesson.over', { n: written(from, 'ratio', words) }) };
+    if (to === Infinity) return { from, to, isAbove: true, text: words.text('lesson.over', { n: written(from, 'ratio', words) }) };
+    return adjoining({ from, to, text: ranged(from, to, 'ratio', words) }, index);
   });
   const whole = figure.kind === 'share' ? 100 : figure.of ?? 0;
   const each = figure.kind === 'share' ? whole / PARTS : Math.ceil((whole + 1) / PARTS);
@@ -79,12 +81,15 @@ export function guessesFor(lines, figure, words) {
     const to = Math.min(figure.kind === 'share' ? from + each : from + each - 1, whole);
     made.push(guess(figure.kind === 'share' ? `${from}-${to}%` : `${from}-${to}`, words));
   }
-  return made;
+  return figure.kind === 'share' ? made.map(adjoining) : made;
 }
 
+/** A range that starts above the end of the one before. @param {Guess} range @param {number} index @returns {Guess} */
+const adjoining = (range, index) => (index === 0 ? range : { ...range, isAbove: true, text: `> ${range.text}` });
+
 /** Whether a guess is right. @param {Guess} guess @param {Figure} figure */
-export function isRight({ from = 0, to = 0, is }, { value }) {
+export function isRight({ from = 0, to = 0, is, isAbove }, { value }) {
   if (is !== undefined) return is.startsWith('!') ? String(value) !== is.slice(1) : String(value) === is;
   const values = Array.isArray(value) ? value : [value];
-  return values.some((one) => typeof one === 'number' && from <= one && one <= to);
+  return values.some((one) => typeof one === 'number' && (isAbove ? from < one : from <= one) && one <= to);
 }

@@ -29,9 +29,17 @@ export class Attempts {
 
   /** Has the engine look for a solution. */
   solve() {
-    if (!this.#now) return;
-    this.#solution = solved(this.#now, (link) => this.#lesson.evaluate(link));
-    this.#lesson.stage.update(puzzle({ ...this.#now, tries: this.#tries, solution: this.#solution }));
+    if (this.#now) this.#tell(this.#now, solved(this.#now, (link) => this.#lesson.evaluate(link)));
+  }
+
+  hint() {
+    if (this.#now) this.#tell(this.#now, this.#now.step.puzzle.hint);
+  }
+
+  /** @param {Open} now @param {string} solution */
+  #tell(now, solution) {
+    this.#solution = solution;
+    this.#lesson.stage.update(puzzle({ ...now, tries: this.#tries, solution }));
   }
 
   /** Takes what a field is set to, if it is one of the puzzle. @param {HTMLInputElement} field */

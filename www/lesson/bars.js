@@ -1,6 +1,6 @@
 // The bars around a lesson: the header, and the presenter's footer.
 
-import { el } from '../ui/dom.js';
+import { el, sign } from '../ui/dom.js';
 import { button } from './button.js';
 import { NEW } from './course.js';
 
@@ -10,7 +10,7 @@ import { NEW } from './course.js';
 export function header(now, isPage, lessons) {
   const { words, course } = now;
   const title = course.title || words.text('lesson.choose');
-  const position = [el('span', { class: 'count' }, stepCount(now)), progress(now)];
+  const position = [stepMenu(now, el('span', { class: 'count' }, stepCount(now))), progress(now)];
   if (!isPage) return [el('b', {}, title), ...position];
   const key = el('kbd', { 'aria-hidden': 'true' }, 'P');
   return [
@@ -25,6 +25,19 @@ export function header(now, isPage, lessons) {
 /** @param {Now} now */
 const stepCount = ({ words, place, course: { steps } }) =>
   place.step > steps.length ? '' : words.text('lesson.step', { n: place.step, m: steps.length });
+
+/** A transparent menu of the steps lies over their count. @param {Now} now @param {HTMLElement} count */
+function stepMenu({ words, place, course: { steps } }, count) {
+  if (place.step > steps.length) return el('span', { class: 'step-menu' }, count);
+  const names = steps.map(
+    ({ subject, question }, index) => `${index + 1}. ${subject ?? question.replace(/\{[\w.]+\}/g, '…')}`,
+  );
+  const options = [...names, words.text('lesson.recap')].map((name, index) =>
+    el('option', { value: index + 1, selected: index + 1 === place.step }, name),
+  );
+  const menu = el('select', { 'data-do': 'jump', 'aria-label': words.text('lesson.jump') }, ...options);
+  return el('label', { class: 'step-menu' }, count, sign('down'), menu);
+}
 
 /** @param {Now} now */
 function progress({ place, course: { steps } }) {
@@ -49,11 +62,12 @@ export function presenterBar(now, choices) {
   return el(
     'div',
     { class: 'presenter-bar' },
-    el('b', {}, stepCount(now)),
+    stepMenu(now, el('b', {}, stepCount(now))),
     button('back', { class: 'quiet' }, ...hint('←', 'lesson.back')),
     button('next', { class: 'quiet' }, ...hint('→', 'lesson.advance')),
     el('span', { hidden: choices === 0 }, ...hint(`1–${Math.min(choices, 9)}`, 'lesson.select')),
     el('span', {}, ...hint('B', 'lesson.blank')),
+    button('join', { class: 'quiet' }, ...hint('Q', 'lesson.join')),
     button('present', { class: 'quiet' }, ...hint('Esc', 'lesson.exit')),
   );
 }

@@ -1,4 +1,6 @@
-// The code that leads a phone to a step: made by the engine, and only where the page knows its public address.
+// The code that leads a phone to a step: made by the engine, and only where the page knows an address that others can open.
+
+import { isLocal, siteOf } from '../share/address.js';
 
 const SVG = 'http://www.w3.org/2000/svg';
 /** Light modules around the code, as readers need them. */
@@ -6,21 +8,24 @@ const MARGIN = 4;
 /** From so many characters on a code is too fine to be read across a room. */
 const MOST = 420;
 
-/** The one place where the public address of the page is set: `<meta name="copartition-address" content="https://…">`. */
-export function publicAddress() {
-  const address = /** @type {HTMLMetaElement | null} */ (document.querySelector('meta[name="copartition-address"]'))?.content.trim() ?? '';
-  return /^https?:\/\//.test(address) && URL.canParse(address) ? address.replace(/#.*/s, '') : null;
+/** @param {string} name */
+export const metaContent = (name) => document.querySelector(`meta[name="copartition-${name}"]`)?.getAttribute('content')?.trim() ?? '';
+
+/** The address in `<meta name="copartition-address">`, or else that of the full page unless only this computer can open it. @param {boolean} isPage */
+export function publicAddress(isPage) {
+  const address = metaContent('address');
+  if (/^https?:\/\//.test(address) && URL.canParse(address)) return address.replace(/#.*/s, '');
+  const own = location.href.replace(/(index\.html)?([?#].*)?$/s, '');
+  return isPage && siteOf(own) !== null && !isLocal(own) ? own : null;
 }
 
 /**
  * @param {import('../base/engine.js').Engine | null} engine
- * @param {string} link of a step
+ * @param {string} text an address
  * @param {string} label
  */
-export function codeOf(engine, link, label) {
-  const address = publicAddress();
-  const text = `${address}#${link}`;
-  if (!engine || address === null || text.length > MOST) return null;
+export function codeOf(engine, text, label) {
+  if (!engine || text.length > MOST) return null;
   const modules = engine.qrCode(text);
   const width = Math.sqrt(modules.length);
   if (width === 0) return null;

@@ -6,7 +6,7 @@ import { el, setText } from '../ui/dom.js';
 import { OWN, flaws } from './course.js';
 import { parseDraft, restoreDraft, saveDraft } from './draft.js';
 import { FormField, action } from './form-field.js';
-import { ASKING } from './place.js';
+import { START } from './place.js';
 import { StepEditor } from './step-editor.js';
 import { stepFor } from './values.js';
 
@@ -161,7 +161,7 @@ export class Composer {
 
   /** @param {string} own */
   #play(own) {
-    this.#lesson.go({ lesson: OWN, own, step: 1, ...ASKING });
+    this.#lesson.go({ lesson: OWN, own, ...START });
   }
 
   /** @param {HTMLButtonElement} button */

@@ -5,8 +5,14 @@ import { load } from '../base/files.js';
 import { panelsOf } from './values.js';
 
 /** @typedef {{set: import('./place.js').Fields, type: string | null, text: string}} Change fields that are set together, or one that a person types */
+/** @typedef {{title: string, text: string}} Intro */
+/** @typedef {{text: string, change: number}} Explanation a text, and the change whose chart it is about */
 /**
  * @typedef {object} Step
+ * @property {Intro[]} intros the terms that it needs; an earlier step may have the same
+ * @property {Explanation | null} why
+ * @property {Explanation | null} fix
+ * @property {string} [subject] its name in the menu of steps
  * @property {string} link the scenario that it asks about
  * @property {string} lead
  * @property {string} question
@@ -72,25 +78,35 @@ export async function courses(lang) {
 
 /** @param {any} all what the steps are @param {any} said their words @returns {Map<string, Course>} */
 export function coursesOf(all, said) {
-  const step = (/** @type {string} */ name, /** @type {string | undefined} */ opening) => {
-    const [does, says] = [all.steps[name], { ...said.steps[name], ...(opening && { lead: opening }) }];
+  const step = (/** @type {string} */ name, /** @type {string[] | undefined} */ opening) => {
+    const [does, says] = [all.steps[name], said.steps[name]];
+    const intros = (opening ?? does.intros ?? []).map((/** @type {string} */ id) => said.intros[id]);
+    const [why, fix] = ['why', 'fix'].map((part) => ({ text: says[part], change: does[part] }));
     const guesses = does.guesses?.map((/** @type {string} */ guess, /** @type {number} */ at) => (says.guesses?.[at] ? `${guess} = ${says.guesses[at]}` : guess));
-    return { ...stepOf({ ...does, ...says, guesses, texts: says.changes, changes: does.changes }), start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
+    return { ...stepOf({ ...does, ...says, guesses, why, fix, texts: says.changes, changes: does.changes }), intros, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
-    const { goals: says, unmet, why, ...texts } = said.puzzles[name];
-    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, says, unmet, why, names: said.puzzles.settings } };
+    const { goals: says, unmet, why, hint, caution, settings, ...texts } = said.puzzles[name];
+    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, says, unmet, why, hint, caution, names: settings ?? said.puzzles.settings } };
   });
   return new Map([
-    ...Object.entries(all.lessons).map(([name, steps]) => /** @type {[string, Course]} */ ([name, { name, title: said.lessons[name], steps: steps.map((/** @type {string} */ id, /** @type {number} */ at) => step(id, at === 0 ? said.openings[name] : undefined)) }])),
+    ...Object.entries(all.lessons).map(([name, steps]) => /** @type {[string, Course]} */ ([name, { name, title: said.lessons[name], steps: steps.map((/** @type {string} */ id, /** @type {number} */ at) => step(id, at === 0 ? all.openings[name] : undefined)) }])),
     [PUZZLES, { name: PUZZLES, title: said.puzzles.title, steps: puzzles }],
   ]);
 }
 
+/** A string, or the `text` of an object; empty for any other value. @param {any} given @returns {string} */
+const textIn = (given) => [given, given?.text].find((text) => typeof text === 'string') ?? '';
+
 /** @param {any} given @returns {Step} */
-export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, proof = 0, guesses = [], changes = [], texts = [], take = '', notes = [] }) {
+export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, proof = 0, guesses = [], changes = [], texts = [], take = '', notes = [], intro, why, fix }) {
   const changeNumber = (/** @type {unknown} */ given, least = 0) => Math.min(Math.max(Math.trunc(Number(given)) || 0, least), changes.length);
+  /** Older files may have these fields with any value. @param {any} given @param {number} usual @returns {Explanation | null} */
+  const explanation = (given, usual) => (textIn(given) ? { text: textIn(given), change: changeNumber(given.change) || usual } : null);
   return {
+    intros: textIn(intro) ? [{ title: textIn(intro.title), text: textIn(intro) }] : [],
+    why: explanation(why, changeNumber(proof, changeNumber(bet))),
+    fix: explanation(fix, changes.length),
     link, lead, question, figure, result, answer, shows, guesses, take,
     bet: changeNumber(bet),
     proof: changeNumber(proof, changeNumber(bet)),

@@ -4,8 +4,11 @@ import { siteOf } from '../share/address.js';
 import { el } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { articleCode } from './article.js';
-import { codeOf } from './code.js';
-import { ASKING, linkOf, sameFields } from './place.js';
+import { codeOf, metaContent, publicAddress } from './code.js';
+import { OWN } from './course.js';
+import { introduces } from './moves.js';
+import { joinSlide } from './pages.js';
+import { ASKING, START, linkOf, sameFields } from './place.js';
 import { solved } from './puzzle-view.js';
 import { sheet } from './sheet.js';
 import { evaluateStep } from './states.js';
@@ -25,14 +28,36 @@ export class Handout {
     this.#host = host;
   }
 
-  /** A code that leads to a step's question. @param {number} step @param {string} [scenario] where it is another than the step's own */
-  code(step, scenario) {
-    const { course, place } = this.#lesson;
+  /** A code that leads to a step's question. @param {number} step @param {boolean} inRoom @param {string} [scenario] where it is another than the step's own */
+  code(step, inRoom, scenario) {
+    const { course } = this.#lesson;
     const { engine, words } = this.#session;
     const own = course?.steps[step - 1]?.link ?? 'v1:';
     // What the step says anyway would only make the code finer.
     const said = scenario === undefined || sameFields(own, scenario) ? 'v1:' : scenario;
-    return codeOf(engine, linkOf({ ...place, ...ASKING, step, presents: false }, said, this.#host.link), words?.text('lesson.code', { n: step }) ?? '');
+    return this.#address ? codeOf(engine, this.#addressOf({ ...ASKING, step, inRoom }, said), words?.text('lesson.code', { n: step }) ?? '') : null;
+  }
+
+  /** Only the full page opens the link in its address. */
+  get #address() {
+    return publicAddress(this.#host.controls === 'all' && this.#host.matches('body > main > :only-child'));
+  }
+
+  /** @param {Partial<import('./place.js').Place>} to */
+  #addressOf(to, scenario = 'v1:') {
+    return `${this.#address}#${linkOf({ ...this.#lesson.place, ...to, presents: false }, scenario, this.#host.link)}`;
+  }
+
+  /** @param {import('./bars.js').Now} now */
+  joinSlide({ words, course }) {
+    const slide = { words, title: course.title || words.text('lesson.choose') };
+    if (!this.#address) return joinSlide({ ...slide, text: 'lesson.join.local' });
+    // `cargo xtask workshop` names the lesson to which /join redirects.
+    const short = metaContent('join') === course.name && new URL('join', this.#address).href;
+    const code = codeOf(this.#session.engine, short || this.#addressOf({ ...START, inRoom: true }), words.text('lesson.join.code'));
+    if (!code) return joinSlide({ ...slide, text: 'lesson.join.long' });
+    if (course.name === OWN) return joinSlide({ ...slide, code, text: 'lesson.join.scan' });
+    return joinSlide({ ...slide, code, text: 'lesson.join.open', address: short || `${this.#address}#v1:lesson=${course.name}&view=room` });
   }
 
   /** Puts the lesson on paper. */
@@ -44,17 +69,22 @@ export class Handout {
       const evaluated = evaluateStep(step, 'v1:', engine);
       const { puzzle } = step;
       const solution = puzzle ? solved({ ...engine, step: { ...step, puzzle } }, engine.evaluate) : plain(evaluated.answer.headline);
-      return { ...evaluated, solution, chart: this.#concealedChart(evaluated.concealed), code: this.code(index + 1) };
+      const intros = introduces(course.steps, index + 1) ? evaluated.intros : [];
+      return { ...evaluated, intros, solution, chart: this.#concealedChart(evaluated.concealed), code: this.code(index + 1, false) };
     });
     element.append(sheet(course.title, steps, engine.words));
   }
 
   /** @param {string} link */
   #concealedChart(link) {
-    const labels = this.#session.words?.labels(this.#lesson.evaluate(link)) ?? '';
+    const report = this.#lesson.evaluate(link);
+    const labels = this.#session.words?.labels(report) ?? '';
     const canvas = el('canvas', { width: CHART.width * CHART.ratio, height: CHART.height * CHART.ratio });
     this.#session.view?.draw('concealed', canvas, { ...CHART, labels, dark: false, gone: -1 });
-    return canvas;
+    // The other charts name their topics themselves.
+    const { panel, topics, a, b } = report.settings;
+    const names = panel === 'mapping' && topics > 1 && report.mapping.form === 'lines' ? [a, b] : [];
+    return el('figure', {}, el('figcaption', {}, ...names.map(({ name }) => el('b', {}, name))), canvas);
   }
 
   /** The code that puts the lesson into an article, with its first question for readers without scripts. */

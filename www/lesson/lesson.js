@@ -16,9 +16,11 @@ import { Attempts } from './attempts.js';
 import { header, presenterBar } from './bars.js';
 import { publicAddress } from './code.js';
 import { NEW, PUZZLES, Unreadable, courseOf, courses } from './course.js';
+import { Guesses } from './guesses.js';
 import { Handout } from './handout.js';
+import { backward, forward, introduces } from './moves.js';
 import { recap, refusal } from './pages.js';
-import { ASKING, guessed, linkOf, placeIn } from './place.js';
+import { ASKING, START, guessed, linkOf, placeIn } from './place.js';
 import { question } from './question.js';
 import { Remote } from './remote.js';
 import { Stage } from './stage.js';
@@ -61,8 +63,11 @@ export class Lesson {
   #place = placeIn('v1:');
   /** @type {import('./states.js').Evaluated | null} */
   #shown = null;
-  /** The student's guesses in this lesson, by step, for the recap. @type {Map<number, number>} */
-  #guesses = new Map();
+  #guesses = new Guesses('', false);
+  /** The introductions that were shown. @type {Set<import('./course.js').Intro>} */
+  #introduced = new Set();
+  /** Whether the presenter has called up the join slide. */
+  #asksToJoin = false;
   /** counts what was asked for: the latest wins */
   #turn = 0;
   /** Whether the next render follows a move to another question or to its answer, and so takes the focus. */
@@ -82,7 +87,9 @@ export class Lesson {
     this.element.addEventListener('click', (event) => this.#press(event), { signal });
     this.element.addEventListener('input', ({ target }) => this.#input(/** @type {HTMLInputElement} */ (target)), { signal });
     this.element.addEventListener('change', ({ target }) => {
-      if (target instanceof HTMLSelectElement && target.dataset.do === 'choose') this.go({ lesson: target.value, own: '', step: 1, ...ASKING });
+      if (!(target instanceof HTMLSelectElement)) return;
+      if (target.dataset.do === 'choose') this.go({ lesson: target.value, own: '', ...START });
+      if (target.dataset.do === 'jump') this.#jump(Number(target.value));
     }, { signal });
     this.remote = new Remote(this, context.host, signal);
     const resized = new ResizeObserver(() => this.#scale());
@@ -117,6 +124,14 @@ export class Lesson {
     return this.#context.host.controls === 'all';
   }
 
+  get #showsJoin() {
+    return this.#isWhole && this.#place.presents && (this.#asksToJoin || this.#place.page === 'start');
+  }
+
+  get #takesGuess() {
+    return this.#shown !== null && !this.#shown.current && !this.#shown.intro && !this.#showsJoin;
+  }
+
   /** Follows the link. */
   async show() {
     const turn = (this.#turn += 1);
@@ -137,13 +152,13 @@ export class Lesson {
     if (turn !== this.#turn || asked !== store.asked()) return;
     this.#session.words = words;
     setWords(words);
-    if (place.lesson !== this.#place.lesson || place.own !== this.#place.own) this.#guesses.clear();
+    if (place.lesson + place.own !== this.#guesses.lesson) this.#guesses = new Guesses(place.lesson + place.own, this.#isWhole);
     this.#place = place;
     this.#course = course;
     this.#shown = null;
     const engine = (this.engine = { words, choices: offered, offers: this.#session.speech.offers, evaluate: (link) => this.evaluate(link), describe: (link) => this.#describe(link) });
     const theme = ['light', 'dark'].find((id) => id === valueOf(asked, 'theme')) ?? 'auto';
-    for (const [name, value] of Object.entries({ lang: words.lang, 'data-dark': theme === 'auto' ? isDark() : theme === 'dark', 'data-whole': this.#isWhole, 'data-presents': place.presents }))
+    for (const [name, value] of Object.entries({ lang: words.lang, 'data-dark': theme === 'auto' ? isDark() : theme === 'dark', 'data-whole': this.#isWhole, 'data-presents': place.presents, 'data-letters': place.presents || place.inRoom }))
       setAttribute(this.element, name, value);
     this.#scale();
     try {
@@ -152,7 +167,7 @@ export class Lesson {
     } catch (error) {
       this.#refuse(error, words, [...all.values()]);
     }
-    const heading = this.floor.querySelector('.outcome h2') ?? this.floor.querySelector('h2');
+    const heading = this.floor.querySelector('.told, .outcome h2') ?? this.floor.querySelector('h2');
     if (this.#movesFocus && heading instanceof HTMLElement) heading.focus({ preventScroll: true });
     this.#movesFocus = false;
   }
@@ -165,9 +180,11 @@ export class Lesson {
     if (Composer) this.#compose(Composer, now, theme);
     else if (step) this.#teach(now, step, asked, theme);
     else this.#showPage(recap(words, course.steps.map((one, index) => evaluateStep(one, linkOf(this.#answered(index + 1), 'v1:', ''), now)), this.#isWhole));
-    const code = place.presents && step ? this.#handout.code(place.step, this.#shown?.start) : null;
-    const choices = this.#shown?.current ? 0 : this.#shown?.choices.length ?? 0;
+    if (this.#showsJoin) this.#showPage(this.#handout.joinSlide(now));
+    const code = place.presents && step && !this.#showsJoin ? this.#handout.code(place.step, true, this.#shown?.start) : null;
+    const choices = !this.#takesGuess ? 0 : this.#shown?.choices.length ?? 0;
     patch(this.foot, place.presents ? [presenterBar(now, choices), code ?? ''] : []);
+    for (const menu of this.foot.querySelectorAll('select')) menu.value = String(place.step);
   }
 
   /** @param {Open} now @param {import('./course.js').Step} step @param {string} asked @param {string} theme */
@@ -180,6 +197,7 @@ export class Lesson {
     this.#context.store.dispatch({ type: 'lesson', link: linkOf(place, current?.scenario ?? start, asked) });
     if (shown.value.value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
     if (guess) this.#guesses.set(place.step, guess);
+    if (shown.intro && !this.#showsJoin) this.#introduced.add(step.intros[shown.intros.indexOf(shown.intro)]);
     const position = { isFirst: place.step === 1, isLast: place.step === course.steps.length };
     const begun = step.puzzle && this.evaluate(step.link);
     const parts = begun
@@ -196,7 +214,7 @@ export class Lesson {
   /** The answer of a step, with the guess that the student made there. @param {number} number from 1 @returns {Place} */
   #answered(number) {
     const step = this.#course?.steps[number - 1];
-    return { ...this.#place, step: number, ...(step && !step.puzzle ? guessed(step, this.#guesses.get(number) ?? 0) : ASKING) };
+    return { ...this.#place, step: number, ...(step && !step.puzzle ? guessed(step, this.#guesses.get(number)) : ASKING) };
   }
 
   /** Shows something other than a step. @param {HTMLElement} page */
@@ -253,11 +271,12 @@ export class Lesson {
     this.#context.navigate(linkOf(place, scenario, this.#context.store.asked()), field);
   }
 
-  /** Goes to another place. @param {Partial<Place>} to */
-  go(to) {
+  /** Goes to another place. @param {Partial<Place>} to @param {boolean} [movesFocus] */
+  go(to, movesFocus = true) {
+    this.#asksToJoin = false;
     const place = { ...this.#place, ...to };
     const step = place.lesson === this.#place.lesson ? this.#course?.steps[place.step - 1] : undefined;
-    this.#movesFocus = Object.keys(to).some((name) => name !== 'change') || Boolean(this.#shown?.current?.isGuess);
+    this.#movesFocus = movesFocus;
     if (!step || !this.engine) return this.#change(place, 'v1:');
     const shown = place.step === this.#place.step ? this.#shown : null;
     const scenario = shown?.states.find(({ change }) => change > 0 && change === place.change)?.scenario ?? shown?.start ?? 'v1:';
@@ -278,39 +297,48 @@ export class Lesson {
   /** The address of a place, to be handed on. @param {Partial<Place>} to */
   async address(to) {
     const link = linkOf({ ...placeIn('v1:'), ...to }, 'v1:', this.#context.store.asked());
-    return `${publicAddress() ?? location.href.replace(/#.*/s, '')}#${await toFragment(link)}`;
+    return `${publicAddress(false) ?? location.href.replace(/#.*/s, '')}#${await toFragment(link)}`;
   }
 
-  /** The state after or before the one that is shown. @param {1 | -1} by */
-  #adjacent(by) {
-    return this.#shown?.current && this.#shown.states[this.#shown.states.indexOf(this.#shown.current) + by];
-  }
-
-  /** One on: the answer, each change, the next question. */
-  next() {
-    const [{ step }, next] = [this, this.#adjacent(1)];
-    if (!step) return;
-    if (!this.#shown?.current) this.go(guessed(step, 0));
-    else if (next) this.go({ change: next.change });
-    else this.#leap(1);
+  /** One page on. The main button skips the optional changes. */
+  next(skipsOptional = false) {
+    if (this.#showsJoin) return this.toggleJoin();
+    if (!this.step || !this.#shown) return;
+    const move = forward(this.step, this.#shown, skipsOptional);
+    if (move) this.go(move);
+    else this.#nextStep();
   }
 
   /** One back. */
   back() {
-    const previous = this.#adjacent(-1);
-    if (previous) this.go({ change: previous.change });
-    else if (this.#shown?.current && !this.step?.puzzle) this.go(ASKING);
-    else if (this.#place.step > 1) this.go(this.#answered(this.#place.step - 1));
+    if (this.#asksToJoin) return this.toggleJoin();
+    const { step: number } = this.#place;
+    const move = this.step && this.#shown && backward(this.step, this.#shown, introduces(this.#course?.steps ?? [], number));
+    if (move) this.go(move);
+    else if (number > 1) this.go(this.#answered(number - 1));
   }
 
-  /** To the question of another step. @param {number} by */
-  #leap(by) {
-    this.go({ step: this.#place.step + by, ...ASKING });
+  #nextStep() {
+    const step = this.#place.step + 1;
+    this.go({ ...ASKING, step, page: introduces(this.#course?.steps ?? [], step) ? 'intro' : '' });
+  }
+
+  /** Goes to any step, by way of an introduction that was not shown yet. @param {number} step */
+  #jump(step) {
+    const needsIntro = this.#course?.steps[step - 1]?.intros.some((intro) => !this.#introduced.has(intro));
+    this.go({ ...ASKING, step, page: needsIntro ? 'intro' : '' });
+  }
+
+  /** Shows the join slide over a presentation, or leaves it. */
+  toggleJoin() {
+    const asks = !this.#showsJoin;
+    this.go(this.#place.page === 'start' ? { page: 'intro' } : {});
+    this.#asksToJoin = asks;
   }
 
   /** @param {number} at from 1 */
   guess(at) {
-    if (this.step && !this.#shown?.current && this.#shown?.choices[at - 1]) this.go(guessed(this.step, at));
+    if (this.step && this.#takesGuess && this.#shown?.choices[at - 1]) this.go({ ...guessed(this.step, at), page: this.#place.inRoom ? 'held' : '' });
   }
 
   /** Whether the screen is blank, so that the room looks at who speaks. */
@@ -337,23 +365,26 @@ export class Lesson {
     if (this.isBlank) return this.blank(false);
     // A click advances the presentation, except in a puzzle, where it would discard the attempt.
     const isOnControl = target instanceof Element && target.closest('button, label, .cycle, .drawn[data-panel="records"]');
-    if (this.#place.presents && !isOnControl && !this.step?.puzzle) return this.next();
+    if (this.#place.presents && !isOnControl && (!this.step?.puzzle || this.#showsJoin)) return this.next();
     const pressed = /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest('[data-do], [data-guess]') : null);
     /** @type {Record<string, () => void>} */
     const acts = {
       guess: () => this.guess(Number(pressed?.dataset.guess)),
-      change: () => this.go({ change: Number(pressed?.dataset.change) }),
+      change: () => this.go({ change: Number(pressed?.dataset.change), page: '' }, false),
+      main: () => this.next(true),
       next: () => this.next(),
       back: () => this.back(),
-      step: () => this.#leap(1),
+      step: () => this.#nextStep(),
       open: () => this.go(this.#answered(Number(pressed?.dataset.step))),
       own: () => this.#context.startOver(),
-      first: () => this.go({ step: 1, ...ASKING }),
+      first: () => this.go(START),
       present: () => this.present(),
       close: () => this.close(),
       print: () => print(),
       article: () => copyInto(/** @type {HTMLElement} */ (pressed), /** @type {Words} */ (this.#session.words), () => this.#handout.article()),
       puzzles: () => this.go({ lesson: PUZZLES, own: '', step: 1, ...ASKING }),
+      hint: () => this.#attempts.hint(),
+      join: () => this.toggleJoin(),
       solve: () => this.#attempts.solve(),
       undo: () => this.try(this.step?.link ?? 'v1:'),
     };

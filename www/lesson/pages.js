@@ -1,12 +1,14 @@
-// What a lesson shows instead of a step: its recap, or why it cannot be read.
+// What a lesson shows instead of a step: the join slide, its recap, or why it cannot be read.
 
+import { shortAddress } from '../share/address.js';
 import { el, sign } from '../ui/dom.js';
 import { button } from './button.js';
+import { explanation, marked } from './prose.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
 
-/** A step's rule, which leads back to it, over the student's guess and the answer. @param {import('./states.js').Evaluated} step @param {number} index @param {Words} words */
-function recapItem({ rule, question, guess, choices }, index, words) {
+/** A step's rule, which leads back to it, over its fix, the student's guess and the answer. @param {import('./states.js').Evaluated} step @param {number} index @param {Words} words */
+function recapItem({ rule, question, guess, choices, path }, index, words) {
   const correct = choices.filter(({ isCorrect }) => isCorrect).map(({ text }) => text);
   const results = [
     guess && choices[guess - 1] && `${words.text('lesson.guesses')}: ${choices[guess - 1].text}`,
@@ -14,7 +16,10 @@ function recapItem({ rule, question, guess, choices }, index, words) {
   ];
   const link = button('open', { class: 'quiet skip', 'data-step': index + 1 }, rule || question);
   const details = `${rule && question} ${results.filter(Boolean).join(' · ')}`;
-  return el('li', {}, link, el('p', { class: 'explanation' }, details));
+  const fix = path
+    .filter(({ page }) => page === 'fix')
+    .map((state) => el('p', { class: 'explanation' }, ...explanation(state, words)));
+  return el('li', {}, link, ...fix, el('p', { class: 'explanation' }, details));
 }
 
 /** @param {Words} words @param {import('./states.js').Evaluated[]} steps @param {boolean} isPage */
@@ -43,4 +48,15 @@ export function refusal(errors, words) {
   );
   const heading = el('h2', { tabindex: -1 }, words.text('lesson.bad'));
   return el('section', { role: 'alert' }, heading, el('ul', {}, ...items));
+}
+
+/** How the room opens the lesson, or what the presenter must do first. @param {{words: Words, title: string, text: string, code?: SVGElement, address?: string}} slide `text` is a message's id */
+export function joinSlide({ words, title, text, code, address = '' }) {
+  const texts = [
+    el('h2', { tabindex: -1 }, title),
+    el('p', {}, ...marked(words.text(text))),
+    el('code', { class: 'address' }, shortAddress(address)),
+    el('small', {}, words.text('lesson.join.again')),
+  ];
+  return el('section', { class: 'join-slide' }, code ?? '', el('div', {}, ...texts));
 }

@@ -10,13 +10,17 @@ import { encodeValue, fieldsIn, hasField, linkWith, topicIds, valueOf } from '..
  * @property {number | null} guess from 1, or 0 where the answer was asked for without one; null before that
  * @property {number | null} choice the same, in a step whose options were revised
  * @property {number} change how many of the step's changes were made
+ * @property {string} page `start` of the lesson; `intro`, `intro2`…; `held` for a guess that waits; `why` or `fix`; or else empty
+ * @property {boolean} inRoom whether a student follows a presenter
  * @property {boolean} presents whether it is shown to a room
  * @property {string} own a lesson of one's own, as text
  */
 /** @typedef {import('../base/fields.js').Fields} Fields */
 
-/** A step's beginning. */
-export const ASKING = { guess: null, choice: null, change: 0 };
+/** A step's question. */
+export const ASKING = { guess: null, choice: null, change: 0, page: '' };
+/** A lesson's first page: the join slide, an introduction or the question. */
+export const START = { ...ASKING, step: 1, page: 'start' };
 /** Fields that are about the lesson, or about who looks at it: no part of what a step shows. */
 const BESIDE = /^(lesson(\..+)?|view|lang|theme)$/;
 
@@ -32,22 +36,25 @@ export function placeIn(link) {
     guess: hasField(link, ['lesson.guess']) ? whole(of('lesson.guess'), 0) : null,
     choice: hasField(link, ['lesson.choice']) ? whole(of('lesson.choice'), 0) : null,
     change: whole(of('lesson.change'), 0),
+    page: of('lesson.page') || (hasField(link, ['lesson.step', 'lesson.guess', 'lesson.choice']) ? '' : 'start'),
+    inRoom: of('view') === 'room',
     presents: of('view') === 'present',
     own: of('lesson.text'),
   };
 }
 
 /** The link of a place; language and theme are those of the link before. @param {Place} place @param {string} scenario a link @param {string} before */
-export function linkOf({ lesson, step, guess, choice, change, presents, own }, scenario, before) {
+export function linkOf({ lesson, step, guess, choice, change, page, inRoom, presents, own }, scenario, before) {
   const kept = [...fieldsIn(before)].filter(([name]) => name === 'lang' || name === 'theme');
   const said = [
     ...(lesson ? [['lesson', lesson]] : []),
     ...(own ? [['lesson.text', own]] : []),
-    ...(step > 1 ? [['lesson.step', String(step)]] : []),
+    ...(step > 1 || (page === '' && guess === null && choice === null) ? [['lesson.step', String(step)]] : []),
     ...(guess === null ? [] : [['lesson.guess', String(guess)]]),
     ...(choice === null ? [] : [['lesson.choice', String(choice)]]),
     ...(change > 0 ? [['lesson.change', String(change)]] : []),
-    ...(presents ? [['view', 'present']] : []),
+    ...(page && page !== 'start' ? [['lesson.page', page]] : []),
+    ...(presents || inRoom ? [['view', presents ? 'present' : 'room']] : []),
   ].map(([name, value]) => /** @type {[string, string]} */ ([name, encodeValue(value)]));
   return linkWith(new Map([...said, ...scenarioIn(scenario), ...kept]));
 }

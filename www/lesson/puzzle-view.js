@@ -21,7 +21,7 @@ import { best, changes, isMet, isSolved, valueIn } from './puzzle.js';
  * @property {Report} begun the report of the start
  * @property {import('../base/engine.js').Offers} offers
  * @property {Try[]} tries
- * @property {string} solution a solution in words, where it was asked for
+ * @property {string} solution the hint or a solution in words, where it was asked for
  */
 /** @typedef {Open & {changed: Setting[], isDone: boolean}} Attempt */
 
@@ -80,9 +80,16 @@ function task({ step, begun, words, tries, report }) {
 /** Why the attempt works, or else the solution that was asked for. @param {Attempt} attempt */
 function solution({ step, changed, isDone, report, words, solution }) {
   const why = changed.map(({ name }) => filled(step.puzzle.why[name] ?? '', report, null, words));
+  const { best: wanted, caution = '' } = step.puzzle;
+  if (wanted && !String(figure(report, wanted.figure).value).includes(wanted.has)) why.push(caution);
   const text = isDone ? [el('b', {}, words.text('lesson.puzzle.solved')), ` ${why.join(' ')}`] : [];
   const state = { 'data-solved': isDone, 'data-answer': isDone || solution !== '' };
-  return el('div', { class: 'found solution', role: 'status', ...state }, el('p', {}, ...text), el('p', {}, solution));
+  return el(
+    'div',
+    { class: 'found solution', role: 'status', ...state },
+    el('p', {}, ...text),
+    el('p', {}, isDone && solution === step.puzzle.hint ? '' : solution),
+  );
 }
 
 /** @param {Attempt} attempt */
@@ -98,11 +105,15 @@ function goals({ step: { puzzle, link: start }, link, changed: { length: n }, re
 }
 
 /** @param {Attempt} attempt */
-function navigation({ changed, isDone, words, isLast }) {
+function navigation({ changed, isDone, words, isLast, solution }) {
   const next = words.text(isLast ? 'lesson.end' : 'lesson.puzzle.next');
   return [
     button('undo', { class: 'quiet', disabled: changed.length === 0 }, words.text('lesson.puzzle.undo')),
-    button('solve', { class: 'quiet' }, words.text('lesson.puzzle.show')),
+    button(
+      solution ? 'solve' : 'hint',
+      { class: 'quiet' },
+      words.text(solution ? 'lesson.puzzle.show' : 'lesson.puzzle.hint'),
+    ),
     button('step', { class: isDone ? 'plain first' : 'plain' }, next),
   ];
 }
@@ -128,8 +139,13 @@ function scale(tries, target, report, words) {
   return el('div', { class: 'tries' }, heading, el('ol', {}, goalMark, ...marks));
 }
 
-/** A solution in words, out of all that a single change can do. @param {Pick<Open, 'words' | 'step' | 'offers'>} now @param {import('./puzzle.js').Work} work */
+/** A solution in words: the stored one, or the best of all that a single change can do. @param {Pick<Open, 'words' | 'step' | 'offers'>} now @param {import('./puzzle.js').Work} work */
 export function solved({ words, step: { puzzle, link }, offers }, work) {
+  const stored = puzzle.solution?.map((value, index) => {
+    const setting = puzzle.settings[index];
+    return `${puzzle.names[setting.name]}: ${called(setting, value, { words, offers })}`;
+  });
+  if (stored) return words.text('lesson.puzzle.several', { settings: stored.join('; ') });
   const found = best(puzzle, link, work);
   if (!found) return words.text('lesson.puzzle.none');
   const named = {

@@ -9,7 +9,7 @@ import { scenarioIn } from './place.js';
  * @typedef {object} Goal
  * @property {string} [figure] what it is about
  * @property {number} [below]
- * @property {string} [is]
+ * @property {string | boolean} [is]
  * @property {boolean} [all] whether it is the whole of what it is of
  * @property {string} [keeps] a field whose text stays the same, braces aside
  */
@@ -24,7 +24,8 @@ import { scenarioIn } from './place.js';
  * @property {string[]} [candidates] values of a free-text setting for the solver to try
  */
 /**
- * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], names: Record<string, string>, why: Record<string, string>, formerRows?: string}} Puzzle
+ * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], names: Record<string, string>, why: Record<string, string>, formerRows?: string, hint: string, solution?: string[], best?: {figure: string, has: string}, caution?: string}} Puzzle
+ * `solution` has each setting's value, if it takes several changes. `caution` is said of a solution whose value at `best.figure` lacks `best.has`.
  * `unmet` replaces a goal's text until it is met. `why` explains a solution, by the name of its setting. `formerRows` are the keys in released links, which the puzzle's own replace.
  */
 /** @typedef {(link: string) => Report} Work */

@@ -1,9 +1,11 @@
-// The parts of a step with a question. Each takes the same room before and after the guess.
+// The pages of a step with a question. The question and its answer take the same room.
 
 import { choices } from '../ui/choices.js';
 import { el, sign } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 import { button } from './button.js';
+import { explanation, marked } from './prose.js';
+import { nextOnPath } from './states.js';
 
 /** @typedef {import('./states.js').Evaluated & {words: import('../base/words.js').Words, isFirst: boolean, isLast: boolean}} Now */
 
@@ -11,23 +13,53 @@ const MAX_TYPED_LENGTH = 60;
 
 /** @param {Now} now @returns {import('./stage.js').Parts} */
 export function question(now) {
-  const { current, words } = now;
+  const { current, intro, words } = now;
+  if (intro) return introduction(intro, now);
+  if (now.isHeld) return heldGuess(now);
+  const told = current?.page && el('p', { class: 'told', tabindex: -1 }, ...explanation(current, words));
   const ask = [el('p', { class: 'lead' }, now.lead), el('h2', { tabindex: -1 }, now.question)];
   return {
-    prompt: [el('div', { class: 'ask' }, ...ask), found(now)],
+    prompt: told
+      ? [el('p', { class: 'lead rule' }, now.rule || now.question), told]
+      : [el('div', { class: 'ask' }, ...ask), found(now)],
     outcome: current
       ? [...(current.sign ? [sign(current.sign)] : []), el('h2', { tabindex: -1 }, ...nodes(current.headline))]
       : [sign('random'), el('p', {}, words.text('figure.guess'))],
-    controls: [answerChoices(now)],
+    controls: told ? [] : [answerChoices(now)],
     navigation: navigation(now),
     cycle: current?.cycle,
+  };
+}
+
+/** @param {Now['intros'][number]} intro @param {Now} now @returns {import('./stage.js').Parts} */
+function introduction(intro, { intros, isFirst, words }) {
+  const title = el('h2', { tabindex: -1 }, intro.title || words.text('lesson.intro'));
+  const paragraphs = intro.text.split('\n').map((line) => el('p', {}, ...marked(line)));
+  const next = intro === intros.at(-1) ? (isFirst ? 'lesson.firstQuestion' : 'lesson.toQuestion') : 'lesson.advance';
+  return {
+    prompt: [el('div', { class: 'ask intro' }, title, ...paragraphs)],
+    outcome: [],
+    controls: [],
+    navigation: [backButton(words.text('lesson.back'), isFirst && intro === intros[0]), mainButton(words.text(next))],
+  };
+}
+
+/** The guess, large enough to be seen across a room. @param {Now} now @returns {import('./stage.js').Parts} */
+function heldGuess({ question, guess, choices: options, words }) {
+  const index = Number(guess) - 1;
+  const letter = String.fromCharCode('A'.charCodeAt(0) + index);
+  return {
+    prompt: [el('h2', {}, question)],
+    outcome: [el('h2', { class: 'held', tabindex: -1 }, el('b', {}, letter), ' ', options[index].text)],
+    controls: [el('p', { class: 'hold' }, words.text('lesson.hold'))],
+    navigation: [backButton(words.text('lesson.changeGuess'), false), mainButton(words.text('lesson.show'))],
   };
 }
 
 /** The rule and the states to try, which appear with the answer. In one column they replace the question. @param {Now} now */
 function found({ rule, question, assumed, inputs, states, current, words }) {
   const typed = { type: 'text', autocomplete: 'off', spellcheck: 'false', maxlength: MAX_TYPED_LENGTH };
-  const listed = states.filter(({ change }) => inputs.every((input) => input.change !== change));
+  const listed = states.filter(({ change, page }) => !page && inputs.every((input) => input.change !== change));
   const segments = listed.map(({ change, label }) =>
     button('change', { 'data-change': change, 'aria-pressed': String(change === current?.change) }, label),
   );
@@ -45,27 +77,30 @@ function found({ rule, question, assumed, inputs, states, current, words }) {
   );
 }
 
-/** The correct choice is marked only under the chart that shows it. @param {Now} now */
-function answerChoices({ words, guess, current, choices: options }) {
+/** The correct choice is marked only under the chart that shows it, with any typed key. @param {Now} now */
+function answerChoices({ words, guess, current, inputs, choices: options }) {
+  const isTyped = inputs.some(({ change }) => change === current?.change);
   const all = options.map(({ text, isCorrect }, index) => ({
     text,
     isChosen: index + 1 === guess,
-    isCorrect: isCorrect && Boolean(current?.isAnswer),
+    isCorrect: isCorrect && (current?.isAnswer || isTyped),
   }));
   const label = words.text('lesson.guesses');
   const tags = { correct: `✓ ${words.text('lesson.is')}`, chosen: label };
   return choices(all, { label, isRevealed: current !== null, tags });
 }
 
+/** @param {string} text @param {boolean} disabled */
+const backButton = (text, disabled) => button('back', { class: 'quiet', disabled }, sign('left'), text);
+/** @param {string} text */
+const mainButton = (text) => button('main', { class: 'plain first' }, text);
+
 /** @param {Now} now */
-function navigation({ words, current, isFirst, isLast }) {
-  const back = button(
-    'back',
-    { class: 'quiet', disabled: isFirst && !current },
-    sign('left'),
-    words.text('lesson.back'),
-  );
+function navigation(now) {
+  const { words, current, intros, isFirst, isLast } = now;
+  const back = backButton(words.text('lesson.back'), isFirst && !current && intros.length === 0);
   if (!current) return [back, button('next', { class: 'quiet skip' }, words.text('lesson.skip'))];
-  const [action, text] = current.isGuess ? ['next', 'lesson.show'] : ['step', isLast ? 'lesson.end' : 'lesson.next'];
-  return [back, button(action, { class: 'plain first' }, words.text(text))];
+  const next = nextOnPath(now);
+  const within = next && { '': 'lesson.show', why: 'lesson.toWhy', fix: 'lesson.toFix' }[next.page];
+  return [back, mainButton(words.text(within ?? (isLast ? 'lesson.end' : 'lesson.next')))];
 }

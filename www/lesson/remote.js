@@ -45,6 +45,7 @@ export class Remote {
     else if (NEXT.includes(key)) lesson.next();
     else if (BACK.includes(key)) lesson.back();
     else if (['p', 'P'].includes(key)) lesson.present();
+    else if (['q', 'Q'].includes(key) && lesson.place.presents) lesson.toggleJoin();
     else if (key === 'Escape' && lesson.place.presents) lesson.present(false);
     else return false;
     return true;

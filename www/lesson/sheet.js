@@ -1,9 +1,10 @@
 // A lesson on paper: a worksheet without answers, a page of rules, and speaker notes with the answers.
 
 import { el } from '../ui/dom.js';
+import { explanation, marked } from './prose.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
-/** @typedef {import('./states.js').Evaluated & {solution: string, chart: HTMLCanvasElement, code: SVGElement | null}} Printed */
+/** @typedef {import('./states.js').Evaluated & {solution: string, chart: HTMLElement, code: SVGElement | null}} Printed */
 
 /** @param {string} title @param {Printed[]} steps @param {Words} words */
 export function sheet(title, steps, words) {
@@ -17,8 +18,9 @@ export function sheet(title, steps, words) {
 }
 
 /** @param {Printed} step @param {Words} words */
-function exercise({ lead, question, choices, chart, code }, words) {
+function exercise({ intros, lead, question, choices, chart, code }, words) {
   const texts = [
+    ...intros.map(({ text }) => el('p', {}, ...marked(text))),
     el('p', {}, lead),
     el('h3', {}, question),
     el('ul', {}, ...choices.map(({ text }) => el('li', {}, text))),
@@ -28,11 +30,16 @@ function exercise({ lead, question, choices, chart, code }, words) {
 }
 
 /** @param {Printed} step @param {Words} words */
-function speakerNotes({ question, choices, solution, notes }, words) {
+function speakerNotes({ question, choices, solution, notes, path }, words) {
   // The headline often starts with the correct choice.
   const isStated = (/** @type {string} */ text) => solution.startsWith(`${text}. `) || solution.startsWith(`${text} `);
   const correct = choices.filter(({ text, isCorrect }) => isCorrect && !isStated(text));
   const label = [`✓ ${words.text('lesson.is')}:`, ...correct.map(({ text }) => `${text}.`)].join(' ');
   const answer = el('p', {}, el('b', {}, label), ` ${solution}`);
-  return el('li', {}, el('div', {}, el('h3', {}, question), answer, ...notes.map((note) => el('p', {}, note))));
+  const told = path.filter(({ page }) => page).map((state) => el('p', {}, ...explanation(state, words)));
+  return el(
+    'li',
+    {},
+    el('div', {}, el('h3', {}, question), answer, ...notes.map((note) => el('p', {}, note)), ...told),
+  );
 }

@@ -25,6 +25,7 @@ export class Stage {
   #newFigure;
   /** @type {import('../co-partition.js').CoPartition | null} */
   #figure = null;
+  #link = '';
   #cycle = new Cycle();
   #prompt = el('div', { class: 'prompt' });
   #drawn = el('div', { class: 'drawn' }, this.#cycle.element);
@@ -52,6 +53,9 @@ export class Stage {
   show(parts, { link, theme, isConcealed, scale, goal }, words) {
     this.element.hidden = false;
     this.update(parts);
+    // A figure plays only its first replay by itself.
+    if (valueOf(link, 'panel') === 'records' && link !== this.#link) this.#removeFigure();
+    this.#link = link;
     const figure = (this.#figure ??= this.#newFigure());
     setAttribute(figure, 'data-lesson-scale', scale);
     setAttribute(figure, 'data-load-goal', goal ?? null);
@@ -67,6 +71,10 @@ export class Stage {
   hide() {
     this.element.hidden = true;
     this.update({ prompt: [], outcome: [], controls: [], navigation: [] });
+    this.#removeFigure();
+  }
+
+  #removeFigure() {
     this.#figure?.remove();
     this.#figure = null;
   }

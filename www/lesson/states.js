@@ -22,6 +22,8 @@ import { valueAt } from './values.js';
 /**
  * @typedef {object} State
  * @property {number} change its number in a link; 0 is the student's guess if that is run, and otherwise the step's own scenario
+ * @property {'' | 'why' | 'fix'} page
+ * @property {string} text the why or the fix
  * @property {string} scenario
  * @property {string} link the chart's
  * @property {string} label
@@ -33,6 +35,8 @@ import { valueAt } from './values.js';
  * @property {number[] | null} cycle two partition counts, whose cycle of remainders replaces the chart
  */
 /** @typedef {ReturnType<typeof evaluateStep>} Evaluated */
+
+const EXPLANATIONS = /** @type {const} */ (['why', 'fix']);
 
 /** @param {Step} step @param {string} link the place in the step, and any fields that replace the step's own @param {Engine} engine */
 export function evaluateStep(step, link, engine) {
@@ -48,6 +52,8 @@ export function evaluateStep(step, link, engine) {
   /** @param {number} change @returns {State} */
   const stateOf = (change) => ({
     change,
+    page: '',
+    text: '',
     scenario: scenarios[change],
     link: chartLink(step, links[change]),
     label: labelOf(step, change, reports, engine),
@@ -60,7 +66,20 @@ export function evaluateStep(step, link, engine) {
   const repeatsGuess = (/** @type {number} */ change) =>
     tried && changedFields(tried.report.link, reports[change].link).length === 0;
   const changes = offeredChanges(step, named).filter((change) => change === named || !repeatsGuess(change));
-  const states = [...(tried ? [tried.state] : []), ...changes.map(stateOf)];
+  const [answer, ...others] = changes.map(stateOf);
+  const explained = EXPLANATIONS.flatMap((page) => {
+    const { text = '', change = 0 } = step[page] ?? {};
+    return text ? [{ ...stateOf(change), page, text: fill(text, reports[change]), isAnswer: false }] : [];
+  });
+  const path = [...(tried ? [tried.state] : []), answer, ...explained];
+  const states = [...path, ...others.filter(({ change }) => explained.every((state) => state.change !== change))];
+  const intros = step.intros.map(({ title, text }, index) => ({
+    page: `intro${index > 0 ? index + 1 : ''}`,
+    title: fill(title),
+    text: fill(text),
+  }));
+  const isHeld = place.page === 'held' && chosen !== undefined;
+  const linked = explained.find(({ page }) => page === place.page) ?? states.find(({ change }) => change === named);
   const settings = unsetText(unset, { ...engine, report: reports[0] }, engine.choices);
   const assumed = settings && words.text('lesson.assumes', { settings });
   return {
@@ -71,8 +90,13 @@ export function evaluateStep(step, link, engine) {
     /** The scenario before any change, and the chart that is concealed until the guess. */
     start: scenarios[0],
     concealed: chartLink(step, links[step.bet]),
-    current: guess === null && !step.puzzle ? null : (states.find(({ change }) => change === named) ?? states[0]),
-    answer: states[tried ? 1 : 0],
+    current: (guess === null && !step.puzzle) || isHeld ? null : (linked ?? states[0]),
+    intro: guess === null ? intros.find(({ page }) => page === place.page || place.page === 'start') : undefined,
+    /** The states that the main button walks through. `states` continues with the optional ones. */
+    path,
+    intros,
+    isHeld,
+    answer,
     inputs: step.changes.flatMap(({ type, text }, index) =>
       type ? [{ change: index + 1, label: text, text: named === index + 1 ? valueOf(link, type) : '' }] : [],
     ),
@@ -86,11 +110,11 @@ export function evaluateStep(step, link, engine) {
   };
 }
 
-/** The answer, its cycle, and the other changes. A typed or retired one is there only while it is shown. @param {Step} step @param {number} shown */
-function offeredChanges({ proof, cycle, retired, changes }, shown) {
+/** The answer and the other changes. A typed or retired one is there only while it is shown. @param {Step} step @param {number} shown */
+function offeredChanges({ proof, retired, changes }, shown) {
   const all = changes.map((_, index) => index + 1);
   const offered = all.filter((change) => !changes[change - 1].type && change !== retired);
-  return [...new Set([proof, ...(cycle ? [cycle] : []), ...offered, ...(shown > 0 ? [shown] : [])])];
+  return [...new Set([proof, ...offered, ...(shown > 0 ? [shown] : [])])];
 }
 
 /** @param {Step} step @param {string} scenario */
@@ -140,6 +164,8 @@ function guessState(step, { text, edit }, asked, { words, evaluate, describe }) 
   /** @type {State} */
   const state = {
     change: 0,
+    page: '',
+    text: '',
     scenario,
     link,
     label,
@@ -204,3 +230,7 @@ function outcomeOf(step, change, { link, reports, choices }, { words, describe }
     isExplained ? [...lead, ' ', ...rest] : [],
   );
 }
+
+/** Where the main button leads within the step. An optional state continues as the answer does. @param {Evaluated} step @returns {State | undefined} */
+export const nextOnPath = ({ path, current, answer }) =>
+  path[path.indexOf(current && path.includes(current) ? current : answer) + 1];

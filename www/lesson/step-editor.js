@@ -15,7 +15,7 @@ import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
 /** @typedef {import('../base/engine.js').Report} Report */
 /**
  * A step as a lesson file has it. Fields without a control are kept as they are.
- * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], notes?: string[], texts?: string[], bet?: number, proof?: number, take?: string}} Draft
+ * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], notes?: string[], texts?: string[], bet?: number, proof?: number, why?: {change?: number}, fix?: {change?: number}, take?: string}} Draft
  */
 /** @typedef {import('./states.js').Engine & {theme: string}} Tools */
 
@@ -160,7 +160,10 @@ export class StepEditor {
   /** Offers each state as the one that shows the answer. @param {import('./states.js').Evaluated & {step: import('./course.js').Step}} evaluated */
   #showProof({ step, states, choices }) {
     const { words } = this.#tools();
-    const later = states.filter(({ change }) => change > step.bet).sort((one, other) => one.change - other.change);
+    const distinct = new Map(states.map((state) => [state.change, state]));
+    const later = [...distinct.values()]
+      .filter(({ change }) => change > step.bet)
+      .sort((one, other) => one.change - other.change);
     const options = [{ change: 0, label: words.text('lesson.make.proof.own') }, ...later];
     this.#proof.input.replaceChildren(...options.map(({ change, label }) => el('option', { value: change }, label)));
     const runsGuess = choices.some(({ edit }) => edit);
@@ -174,6 +177,10 @@ export class StepEditor {
     const step = this.#step;
     for (const list of [step.changes, step.texts]) list?.splice(index, 1);
     if (step.bet && step.bet > index) step.bet -= 1;
+    for (const told of [step.why, step.fix]) {
+      if (told?.change === index + 1) delete told.change;
+      else if (told?.change && told.change > index) told.change -= 1;
+    }
     if (step.proof === index + 1) delete step.proof;
     else if (step.proof && step.proof > index) step.proof -= 1;
     this.#onEdit(true);

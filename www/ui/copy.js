@@ -7,6 +7,7 @@
  */
 export async function copy(text) {
   const coming = Promise.resolve(text);
+  if (!navigator.clipboard) return coming.then(copyByCommand, () => false);
   try {
     const blob = coming.then((text) => new Blob([text], { type: 'text/plain' }));
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
@@ -15,4 +16,16 @@ export async function copy(text) {
     // A browser that takes no promise, or no item.
     return coming.then((text) => navigator.clipboard.writeText(text)).then(() => true, () => false);
   }
+}
+
+/** A page on plain HTTP has no clipboard API. @param {string} text */
+function copyByCommand(text) {
+  const fill = (/** @type {ClipboardEvent} */ event) => {
+    event.clipboardData?.setData('text/plain', text);
+    event.preventDefault();
+  };
+  document.addEventListener('copy', fill);
+  const isCopied = document.execCommand('copy');
+  document.removeEventListener('copy', fill);
+  return isCopied;
 }

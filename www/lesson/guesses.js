@@ -1,0 +1,36 @@
+// A student's guesses by step, for the recap. The page keeps them in session storage, so that they survive a reload.
+
+const KEY = 'copartition-guesses';
+
+export class Guesses {
+  #isStored;
+  /** @type {Record<number, number>} */
+  #byStep = {};
+
+  /** @param {string} lesson identifies it @param {boolean} isStored */
+  constructor(lesson, isStored) {
+    this.lesson = lesson;
+    this.#isStored = isStored;
+    try {
+      const stored = isStored && JSON.parse(sessionStorage.getItem(KEY) ?? '{}');
+      if (stored.lesson === lesson) this.#byStep = { ...stored.byStep };
+    } catch {
+      this.#isStored = false;
+    }
+  }
+
+  /** 0 if there was none. @param {number} step */
+  get(step) {
+    return this.#byStep[step] ?? 0;
+  }
+
+  /** @param {number} step @param {number} guess */
+  set(step, guess) {
+    this.#byStep[step] = guess;
+    try {
+      if (this.#isStored) sessionStorage.setItem(KEY, JSON.stringify({ lesson: this.lesson, byStep: this.#byStep }));
+    } catch {
+      this.#isStored = false;
+    }
+  }
+}

@@ -1,0 +1,33 @@
+// Where the main button and the presenter's keys lead within a step. `null` leaves the step.
+
+import { ASKING, guessed } from './place.js';
+import { nextOnPath } from './states.js';
+
+/** @typedef {import('./course.js').Step} Step */
+/** @typedef {import('./states.js').Evaluated} Evaluated */
+/** @typedef {Partial<import('./place.js').Place> | null} Move */
+
+/** @param {import('./states.js').State | undefined} state @returns {Move} */
+const toState = (state) => (state ? { change: state.change, page: state.page } : null);
+
+/** @param {Step} step @param {Evaluated} shown @param {boolean} skipsOptional @returns {Move} */
+export function forward(step, shown, skipsOptional) {
+  const { intro, intros, current, states } = shown;
+  if (intro) return { page: intros[intros.indexOf(intro) + 1]?.page ?? '' };
+  if (!current) return guessed(step, shown.guess ?? 0);
+  return toState(skipsOptional ? nextOnPath(shown) : states[states.indexOf(current) + 1]);
+}
+
+/** @param {Step} step @param {Evaluated} shown @param {boolean} hasIntro whether the step is the first with its introduction @returns {Move} */
+export function backward(step, { intro, intros, current, states, guess }, hasIntro) {
+  if (step.puzzle) return null;
+  if (guess !== null) return (current && toState(states[states.indexOf(current) - 1])) ?? ASKING;
+  const previous = intro ? intros[intros.indexOf(intro) - 1] : hasIntro && intros.at(-1);
+  return previous ? { page: previous.page } : null;
+}
+
+/** Whether a step has an introduction that no earlier one has. @param {Step[]} steps @param {number} number from 1 */
+export function introduces(steps, number) {
+  const earlier = steps.slice(0, number - 1).flatMap(({ intros }) => intros);
+  return steps[number - 1]?.intros.some((intro) => !earlier.includes(intro)) ?? false;
+}
