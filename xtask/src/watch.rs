@@ -42,7 +42,7 @@ pub fn catch_up() {
 }
 
 /// The files at or below `path`, with their modification times.
-fn snapshot(path: &Path) -> Snapshot {
+pub fn snapshot(path: &Path) -> Snapshot {
     match fs::read_dir(path) {
         Ok(entries) => entries.flatten().flat_map(|entry| snapshot(&entry.path())).collect(),
         Err(_) => vec![(path.to_owned(), fs::metadata(path).and_then(|file| file.modified()).ok())],

@@ -1,0 +1,172 @@
+// The server of `cargo xtask workshop`, on loopback. Chromium maps a name to it, so that the page is on plain HTTP as in a room.
+
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
+
+import jsQR from 'jsqr';
+
+import config from '../../playwright.config.mjs';
+import { hostsOf, readLesson, serve } from '../../xtask/workshop/server.mjs';
+import { axe, expect, settled, test as base } from './support.mjs';
+
+const SITE = process.env.SITE ?? 'www';
+const read = (name) => JSON.parse(readFileSync(`www/lesson/${name}.json`, 'utf8'));
+
+const test = base.extend({
+  workshop: async ({ problems: _ }, use, info) => {
+    let server;
+    await use(async (given) => {
+      const lesson = await readLesson(given);
+      server = await serve({ site: SITE, folder: info.outputPath('site'), lesson, host: '127.0.0.1', port: 0 });
+      return server.address().port;
+    });
+    server?.close().closeAllConnections();
+  },
+});
+const { launchOptions } = config.use;
+test.use({
+  reducedMotion: 'reduce',
+  launchOptions: {
+    ...launchOptions,
+    args: [...launchOptions.args, '--no-proxy-server', '--host-resolver-rules=MAP laptop.test 127.0.0.1'],
+  },
+});
+
+/** Decodes a screenshot of the QR code. */
+async function scan(page) {
+  const png = (await page.locator('.code').screenshot({ scale: 'css' })).toString('base64');
+  const size = 250;
+  const pixels = await page.evaluate(
+    async ([png, size]) => {
+      const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
+      await image.decode();
+      const context = new OffscreenCanvas(size, size).getContext('2d');
+      context.drawImage(image, 0, 0, size, size);
+      return context.getImageData(0, 0, size, size).data.join();
+    },
+    [png, size],
+  );
+  return jsQR(Uint8ClampedArray.from(pixels.split(',')), size, size)?.data;
+}
+
+for (const lang of ['en', 'id'])
+  test(
+    `a phone scans the join slide, and the main button shows every why and fix in ${lang}`,
+    { tag: lang === 'en' ? [] : '@full' },
+    async ({ page, workshop }) => {
+      test.setTimeout(400_000);
+      const origin = `http://laptop.test:${await workshop('partitions')}`;
+      await page.addInitScript((lang) => Object.defineProperty(navigator, 'languages', { value: [lang] }), lang);
+      await page.goto(`${origin}/?from=slides#v1:lesson=partitions&view=present`);
+      expect((await page.locator('.code').boundingBox()).height).toBeGreaterThan(page.viewportSize().height / 2);
+      const address = await scan(page);
+      expect(address).toBe(`${origin}/join`);
+      await page.setViewportSize({ width: 390, height: 664 });
+      await page.goto(address);
+      await expect(page.locator('.intro')).toBeVisible();
+
+      const seen = [];
+      while (!(await page.locator('.lesson .end').isVisible())) {
+        seen.push(...(await page.locator('.intro h2, .told, .held b').allTextContents()));
+        const overflows = await page
+          .locator('.prompt, .outcome')
+          .evaluateAll((parts) => parts.map((part) => part.scrollHeight - part.clientHeight));
+        expect(Math.max(...overflows), seen.at(-1)).toBeLessThanOrEqual(1);
+        const next = page.locator('[data-guess="2"]:enabled, .ways .first');
+        await expect(next).toBeInViewport({ ratio: 0.99 });
+        await next.click();
+        await settled(page);
+      }
+      const [{ lessons, steps }, said] = [read('lessons'), read(lang)];
+      const introduced = new Set();
+      const longestPart = (text) =>
+        text
+          .replace(/[*`]/g, '')
+          .split(/\{.*?\}/)
+          .sort((a, b) => b.length - a.length)[0];
+      const expected = lessons.partitions.flatMap((id) => {
+        const intros = steps[id].intros.filter((intro) => !introduced.has(intro) && introduced.add(intro));
+        return [
+          ...intros.map((intro) => said.intros[intro].title),
+          'B',
+          said.steps[id].why,
+          said.steps[id].fix ?? [],
+        ].flat();
+      });
+      expect(seen).toEqual(expected.map((text) => expect.stringContaining(longestPart(text))));
+      const recap = await page.locator('.end ol').textContent();
+      await expect(page).toHaveURL(/step=13&view=room/);
+      await page.reload();
+      await expect(page.locator('.end ol')).toHaveText(recap);
+      await page.locator('[data-do="article"]').click();
+      await expect(page.locator('[data-done]')).toHaveAttribute('data-done', /^(Copied|Tersalin|Disalin)/);
+      expect(await page.evaluate(() => 'clipboard' in navigator)).toBe(false);
+    },
+  );
+
+test('thirty phones get a lesson file and the engine at once, and nothing outside the copy', async ({
+  page,
+  workshop,
+}, info) => {
+  const file = info.outputPath('talk.json');
+  const lesson = JSON.stringify({ steps: [{ link: 'v1:', question: 'Ours?', lead: 'long '.repeat(90) }] });
+  writeFileSync(file, lesson);
+  const port = await workshop(file);
+  const request = (path) =>
+    new Promise((resolve, reject) => {
+      const onResponse = async (response) =>
+        resolve([
+          response.statusCode,
+          response.headers['content-encoding'],
+          Buffer.concat(await response.toArray()).length,
+        ]);
+      get({ host: '127.0.0.1', port, path, headers: { 'accept-encoding': 'gzip' } }, onResponse).on('error', reject);
+    });
+  const engine = [200, 'gzip', readFileSync(info.outputPath('site/pkg/copartition_bg.wasm.gz')).length];
+  expect(await Promise.all(Array.from({ length: 30 }, () => request('/pkg/copartition_bg.wasm')))).toEqual(
+    Array(30).fill(engine),
+  );
+  for (const path of ['/../talk.json', '/%2e%2e/talk.json', '/pkg/..%2f..%2ftalk.json', '/..\\talk.json', '/%'])
+    expect((await request(path))[0], path).toBe(404);
+  expect(existsSync(`${SITE}/workshop.json`)).toBe(false);
+  await expect(readLesson('package.json')).rejects.toThrow('not a valid lesson');
+
+  const origin = `http://laptop.test:${port}`;
+  await page.goto(`${origin}/join`);
+  await expect(page.locator('.ask h2')).toHaveText('Ours?');
+  await page.goto(`${origin}/#v1:lesson=own&view=present&lesson.text=${encodeURIComponent(lesson)}`);
+  await expect(page.locator('.join-slide')).toContainText('too long for a QR code');
+  await page.goto(`${origin}/?from=slides#v1:lesson=sizing&view=present`);
+  expect(await scan(page)).toBe(`${origin}/#v1:lesson=sizing&view=room`);
+});
+
+test('on loopback the join slide says what to do, and a jump shows the introduction that it needs', async ({
+  page,
+}) => {
+  await page.goto('/#v1:lesson=partitions&view=present');
+  await expect(page.locator('.join-slide')).toContainText('run cargo xtask workshop');
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.intro h2')).toHaveText('Your app sends stock prices');
+  const steps = page.getByRole('combobox', { name: 'Go to a step' });
+  await steps.selectOption('7');
+  await expect(page.locator('.intro h2')).toHaveText('A shop with one big city');
+  await steps.selectOption('8');
+  await expect(page.locator('.lead')).toContainText('Salting');
+  await axe(page, 'co-partition');
+  await page.keyboard.press('q');
+  await expect(page.locator('.join-slide')).toBeVisible();
+  await page.keyboard.press('q');
+  await expect(page.locator('.lead')).toContainText('Salting');
+});
+
+test("the room's address is that of a physical interface", () => {
+  const on = (address, internal = false) => [{ family: 'IPv4', address, internal }];
+  const interfaces = {
+    lo: on('127.0.0.1', true),
+    docker0: on('172.17.0.1'),
+    en5: on('169.254.3.4'),
+    wlan0: on('192.168.1.7'),
+  };
+  expect(hostsOf('0.0.0.0', interfaces)).toEqual(['192.168.1.7', '172.17.0.1']);
+  expect(hostsOf('::1', interfaces)).toEqual(['[::1]']);
+});

@@ -1,0 +1,75 @@
+// Serves a copy of the site with one lesson, compressed, and `/join`, which redirects to that lesson.
+
+import { once } from 'node:events';
+import { cp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
+
+import sirv from 'sirv';
+
+import { written } from '../../www/lesson/course.js';
+
+/** `name` is its name in a link, and `text` the content of its file. @typedef {{name: string, text?: string}} Lesson */
+
+const COMPRESSIBLE = /\.(html|css|js|json|svg|wasm)$/;
+
+/** Throws if the page could not read it. @param {string} given the name of a built-in lesson, or a path @returns {Promise<Lesson>} */
+export async function readLesson(given) {
+  const { lessons } = JSON.parse(await readFile(new URL('../../www/lesson/lessons.json', import.meta.url), 'utf8'));
+  const names = [...Object.keys(lessons), 'puzzles'];
+  if (names.includes(given)) return { name: given };
+  const bytes = await readFile(given).catch(() => null);
+  if (!bytes) throw new Error(`${given} is neither a readable file nor one of: ${names.join(', ')}`);
+  try {
+    return written(new TextDecoder().decode(bytes), 'workshop.json');
+  } catch (error) {
+    throw new Error(`${given} is not a valid lesson (${/** @type {Error} */ (error).message})`, { cause: error });
+  }
+}
+
+/** Browsers accept no Brotli over plain HTTP. @param {string} site @param {string} folder @param {Lesson} lesson */
+async function prepare(site, folder, { name, text }) {
+  await rm(folder, { recursive: true, force: true });
+  await cp(site, folder, { recursive: true });
+  if (text) await writeFile(join(folder, name), text);
+  // The room uses this server, whatever public address the site was built for.
+  const index = join(folder, 'index.html');
+  const html = await readFile(index, 'utf8');
+  await writeFile(
+    index,
+    html.replace(/<meta name="copartition-address"[^>]*>/, `<meta name="copartition-join" content="${name}">`),
+  );
+  const files = (await readdir(folder, { recursive: true })).filter((file) => COMPRESSIBLE.test(file));
+  const compress = async (/** @type {string} */ file) =>
+    writeFile(`${file}.gz`, await promisify(gzip)(await readFile(file)));
+  await Promise.all(files.map((file) => compress(join(folder, file))));
+}
+
+/** @param {{site: string, folder: string, lesson: Lesson, host: string, port: number}} options `folder` is replaced by the copy */
+export async function serve({ site, folder, lesson, host, port }) {
+  // If another workshop has the port, its copy must stay.
+  const server = createServer().listen(port, host);
+  await once(server, 'listening');
+  const ready = prepare(site, folder, lesson).then(() => sirv(folder, { gzip: true, etag: true, maxAge: 0 }));
+  server.on('request', async (request, response) => {
+    const isJoin = /^\/join\/?(\?|$)/i.test(request.url ?? '');
+    if (isJoin) response.writeHead(302, { location: `/#v1:lesson=${lesson.name}&view=room` }).end();
+    else (await ready)(request, response);
+  });
+  await ready;
+  return server;
+}
+
+/** The hosts under which a server on `host` is reached, the likeliest first. @param {string} host @param {ReturnType<typeof import('node:os').networkInterfaces>} interfaces */
+export function hostsOf(host, interfaces) {
+  if (!['0.0.0.0', '::'].includes(host)) return [host.includes(':') ? `[${host}]` : host];
+  const isVirtual = (/** @type {string} */ name) =>
+    Number(/^(docker|br-|bridge|veth|virbr|vmnet|vbox|u?tun|tap|wg|tailscale)/i.test(name));
+  return Object.entries(interfaces)
+    .sort(([one], [other]) => isVirtual(one) - isVirtual(other))
+    .flatMap(([, addresses = []]) => addresses)
+    .filter(({ family, internal, address }) => family === 'IPv4' && !internal && !address.startsWith('169.254.'))
+    .map(({ address }) => address);
+}
