@@ -61,10 +61,10 @@ for (const lang of ["en", "id"]) {
           await expect(page.locator("[data-answer]")).toHaveCount(0);
         }
         expect(found.at(-1), `${id} has a right guess`).toBe(true);
-        const toChange = await page.locator(".states button").count() - 1;
-        for (let change = 0; change < toChange; change += 1) await press(page, [" ", "ArrowRight"][change % 2]);
         await expect(page.locator(".found .take")).toContainText(right[id].take.split("}").at(-1));
-        await press(page, "PageDown");
+        await press(page, " ");
+        await expect(page.locator(".told")).toBeFocused();
+        while (await page.locator("[data-guess]:enabled, .lesson .end").count() === 0) await press(page, "ArrowRight");
       }
       expect(found).toContain(false);
       await expect(page.locator(".end li")).toHaveCount(lessons[name].length);
@@ -141,7 +141,7 @@ test("an explanation wraps beside the chart", async ({ page }) => {
 
 test("step 3 shows why with the cycle of 24, which a slider scrubs", async ({ page }) => {
   await open(page, `${place("partitions", 3, "en")}&lesson.guess=0`);
-  await page.getByRole("button", { name: "Show why" }).click();
+  await page.getByRole("button", { name: "Why?" }).click();
   await expect(page.locator(".outcome h2")).toHaveText("6 of every 24 hashes get the same partition.");
   await expect(page.locator(".cycle td[data-same]")).toHaveCount(12);
   await page.getByRole("slider", { name: "Hash" }).fill("31");
@@ -165,12 +165,13 @@ test("the chart runs a wrong guess first, and the rule and the mark wait for the
 test("the recap has each guess, leads back to its step, and opens the key input", async ({ page }) => {
   await open(page, place("six-against-eight", 3, "en"));
   await press(page, "2");
-  await page.getByRole("button", { name: "Finish" }).click();
+  for (const name of ["Why?", "Fix it", "Finish"]) await page.getByRole("button", { name }).click();
+  await expect(page.locator(".end li").last()).toContainText("The fix. Set partitioner=");
   await expect(page.locator(".end li").last()).toContainText("Your guess: 4 to 6 · Answer: 0 to 3");
   await axe(page, "co-partition");
   await page.getByRole("button", { name: "The partitioners must match too." }).click();
   await expect(page.getByRole("button", { name: "4 to 6 Your guess" })).toBeVisible();
-  await page.getByRole("button", { name: "Finish" }).click();
+  await page.getByRole("combobox", { name: "Go to a step" }).selectOption("Recap");
   await page.getByRole("button", { name: "Try your own keys" }).click();
   await expect(page.locator(".add")).toBeFocused();
   expect(await page.locator("co-partition").evaluate((one) => one.report.keys.distinct)).toBe(0);
@@ -188,7 +189,7 @@ test("an author chooses the state that proves the answer", async ({ page }) => {
 test("a draining backlog opens halfway, wherever the previous step was left", { tag: "@full" }, async ({ page }) => {
   await open(page, `${place("sizing", 2, "en")}&lesson.guess=0`);
   await page.getByRole("slider").fill("0");
-  await page.getByRole("button", { name: "Next question" }).click();
+  for (const name of ["Why?", "Next question"]) await page.getByRole("button", { name }).click();
   await page.getByRole("button", { name: "It drains gradually" }).click();
   await expect(page.getByRole("slider")).toHaveValue("47");
 });
@@ -236,6 +237,7 @@ test("people can put their own name in as the key", async ({ page }) => {
   await expect(page.locator(".outcome h2")).toContainText("Siti, 7 & <b> goes to partition");
   await expect(page.locator(".drawn .route-steps")).toContainText("S53i69t74i69");
   await expect(page.getByLabel("Your name as the key")).toBeFocused();
+  await expect(page.locator("[data-correct]")).toHaveCount(1);
 });
 
 test("to a room everything is large, and only what belongs there", { tag: "@full" }, async ({ page }) => {
@@ -296,7 +298,7 @@ test("a puzzle says by itself when it is solved", { tag: "@smoke" }, async ({ pa
     await expect(page.locator("[data-solved]")).toHaveCount(solved);
   }
   await expect(page.getByLabel("key format", { exact: true })).toBeDisabled();
-  await page.getByRole("button", { name: "Show a solution" }).click();
+  for (const name of ["Hint", "Show a solution"]) await page.getByRole("button", { name }).click();
   await expect(page.locator(".solution")).toContainText("customer, which gives 40%");
   await page.getByRole("button", { name: "Undo" }).click();
   await page.getByLabel("key column", { exact: true }).selectOption("customer");
@@ -307,6 +309,8 @@ test("a puzzle says by itself when it is solved", { tag: "@smoke" }, async ({ pa
   await page.getByRole("button", { name: "Next puzzle" }).click();
   await page.getByLabel("command", { exact: true }).fill("MSET a 1 a 2");
   await expect(page.locator("[data-solved]")).toHaveCount(0);
+  await page.getByLabel("command", { exact: true }).fill("MSET order{:}jakarta 1 payment{:}jakarta 2");
+  await expect(page.locator(".solution")).toContainText("puts every key in one slot");
   await page.getByLabel("command", { exact: true }).fill("MSET order:{jakarta} 1 payment:{jakarta} 2");
   await expect(page.locator("[data-solved]")).toHaveCount(1);
   await axe(page, "co-partition");
@@ -379,6 +383,10 @@ test("in an article a lesson asks in its place, and leaves the page its keys", a
   await open(page, "/post.html");
   const height = () => page.locator("#after").evaluate((after) => after.offsetTop);
   const before = await height();
+  for (const title of ["The key chooses", "Each alert", "How many of"]) {
+    await page.locator(".ways .first").click();
+    await expect(page.locator(".ask h2")).toContainText(title);
+  }
   await page.locator("[data-guess]").nth(2).click();
   await expect(page.locator(".outcome h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
   await settled(page);
@@ -390,7 +398,7 @@ test("in an article a lesson asks in its place, and leaves the page its keys", a
   await axe(page, "co-partition");
 
   await open(page, "/embed.html?lesson=six-against-eight&lang=id");
-  await expect(page.locator(".ask h2")).toHaveText("Berapa dari 10 key tetap bernomor sama?");
+  await expect(page.locator(".ask h2")).toHaveText("Aplikasi Anda mengirim harga saham");
 });
 
 test("lessons fit every screen and every reader", { tag: "@full" }, async ({ page }) => {
@@ -417,7 +425,7 @@ test("once the page is open, lessons and panels need no network", { tag: "@sourc
   await act(page, "lessons").click();
   await expect(page.locator(".ask h2")).toBeVisible();
   await press(page, "PageDown");
-  await expect(page.locator(".outcome h2")).toContainText("leaves 0");
+  await expect(page.locator(".ask h2")).toHaveText("Which partition do they go to?");
   await page.goBack();
   await page.goBack();
   await page.getByRole("button", { name: "Share" }).click();
@@ -436,6 +444,8 @@ test("a presentation shows the givens and choices, advances on click and has an 
   await page.mouse.click(900, 300);
   await expect(page.locator("[data-correct]:visible")).toContainText("Always the same one");
   await page.mouse.click(900, 300);
+  await expect(page.locator(".told")).toBeVisible();
+  await page.mouse.click(900, 300);
   await expect(page.getByRole("img", { name: "BBCA (24%)" })).toBeVisible();
   await page.getByRole("button", { name: "Exit presentation" }).click();
   await expect(page.locator(".lesson .count:visible")).toHaveText("Step 2 of 12");
@@ -446,7 +456,8 @@ test("less traffic for a key visibly changes the figure of step 6", { tag: "@ful
   await open(page, `${place("partitions", 6, "en")}&lesson.guess=0`);
   const picture = () => page.locator("canvas:visible").first().evaluate((canvas) => canvas.toDataURL());
   const before = await picture();
-  await press(page, "PageDown");
+  await page.getByRole("button", { name: "A quiet" }).click();
+  await settled(page);
   expect(await picture() === before).toBe(false);
 });
 
@@ -487,7 +498,7 @@ for (const name of ["own", "talk.json"]) {
 
 test("step 11 has its chart on the way back from its replay", async ({ page }) => {
   await open(page, `${place("partitions", 11, "en")}&lesson.guess=0&lesson.change=3`);
-  await expect(page.locator(".states [aria-pressed=true]")).toHaveText("Replay the resize");
+  await expect(page.locator(".told")).toContainText("old records wait");
   await press(page, "PageUp");
   await expect(page.locator('canvas[data-chart="mapping"]')).toBeVisible();
 });

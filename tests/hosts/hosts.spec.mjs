@@ -393,6 +393,7 @@ test("copartition.html teaches without a network, and the folder beside it says 
   const { element, outside } = await openFile(page);
   await drawn(element);
   await (await menu(page, "examples")).locator('[data-act="lessons"]').click();
+  await page.getByRole("button", { name: "First question" }).click();
   await expect(page.locator(".ask h2")).toHaveText("Which partition do they go to?");
   await page.keyboard.press("3");
   await expect(page.locator("[data-correct]")).toHaveAttribute("aria-pressed", "true");

@@ -97,10 +97,15 @@ for (const { lang, words, courses: all, open: openIn } of languages)
         }
       });
 
-test('the sentences about collisions hold', () => {
+test('the sentences about collisions and round robin hold', () => {
   const { steps } = courses.get('partitions');
   const crowd = ({ keys, load }) => keys.rows.filter(({ a }) => a === load.a.busiest).map(({ key }) => key);
-  assert.equal(crowd(open(steps[1]).reports[0]).length, 3);
+  assert.deepEqual(crowd(open(steps[1]).reports[0]), open(steps[1]).path[1].text.match(/[A-Z]{4}/g));
+  const { rows } = open(steps[8]).reports[0].consumers;
+  const dealt = ['a', 'b'].flatMap((topic) =>
+    [0, 1, 2, 3, 4, 5].map((partition) => rows.findIndex((row) => row[topic].includes(partition))),
+  );
+  assert.deepEqual(numbersIn(steps[8].why.text).map(Number), dealt);
   assert.equal(crowd(open(steps[7]).reports[1]).filter((key) => key.startsWith('jakarta')).length, 2);
 });
 
@@ -129,7 +134,7 @@ const SOLVED = [
   ({ keys, redis }) => keys.distinct === 2 && redis.slotsUsed === 1,
 ];
 
-for (const [index, step] of courses.get('puzzles').steps.entries())
+for (const [index, step] of courses.get('puzzles').steps.slice(0, SOLVED.length).entries())
   test(`the chart of puzzle ${index + 1} shows the goal only once it is solved`, () => {
     const links = [step.link, best(step.puzzle, step.link, evaluate).link];
     assert.deepEqual(
@@ -152,7 +157,7 @@ test('released links to the changes of step 4 open the same counts, and a remote
   const countAt = (fields) => opened(step, `v1:${fields}`).chart.settings.b.partitions;
   const places = ['', 'lesson.guess=1&lesson.change=1&b=12', 'lesson.guess=1&lesson.change=2&b=6'];
   assert.deepEqual(places.map(countAt), [8, 12, 6]);
-  assert.deepEqual(changesOf(step), [2, 1]);
+  assert.deepEqual(changesOf(step), [2, 1, 3]);
 });
 
 test('a custom step opens on its proof, or else on the state that it asks about', () => {

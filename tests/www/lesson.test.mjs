@@ -25,12 +25,15 @@ function shown(step, { words, open }, link = "v1:") {
 }
 
 const stepsOf = (name) => languages.flatMap((all) => all.courses.get(name).steps.map((step, at) => ({ ...all, step, name: `${all.lang}, ${name} ${at + 1}` })));
+const ONE_CHANGE = stepsOf("puzzles").filter(({ step }) => step.puzzle.most === 1);
 
 test("every step can be read by the engine, and each of its texts is whole", () => {
   for (const { step, name, ...all } of ["partitions", "six-against-eight", "sizing", "puzzles"].flatMap(stepsOf)) {
     const { reports, say } = shown(step, all);
     for (const { issues } of reports) assert.deepEqual(issues, [], name);
     const texts = [step.lead, step.question, step.take, step.start ?? "", ...step.notes, ...step.guesses].map((text) => say(text)).concat(step.changes.map(({ text }, change) => say(text, change + 1)));
+    const { intros, path } = all.open(step);
+    texts.push(...[...intros, ...path].map(({ text }) => text.replaceAll("{BBCA}", "")));
     for (const text of texts) assert.doesNotMatch(text, /[{}]|undefined|null/, name);
     assert.ok(say(step.question).length > 10, name);
   }
@@ -53,14 +56,14 @@ test("the hour teaches what it says it does", () => {
     ["Always the same one", "", ""],
     ["Clearly more", "54%", "41.8%", "30%", "19%"],
     ["0 to 3", "1 of 10", "2 of 10", "10 of 10", "1 of 10"],
-    ["6", "6", "3 of 10", "10 of 10"],
+    ["6", "6", "3 of 10", "10 of 10", "10 of 10"],
     ["0 to 3", "0 of 10", "10 of 10"],
-    ["No", "", "34.3%"],
-    ["60 to 100%", "70%", "70%", "70%"],
+    ["No", "", "34.3%", "100%"],
+    ["60 to 100%", "70%", "70%", "70%", "10%"],
     ["Under a third", "20.1%", "42%", "20.1%"],
     ["0 to 3", "0 of 10", "10 of 10", "10 of 10", "0 of 10"],
     ["3", "3 of 9", "0 of 6", "6 of 12"],
-    ["About half", "501 of 1,000", "859 of 1,000", "667 of 1,000", ""],
+    ["About half", "501 of 1,000", "859 of 1,000", "667 of 1,000", "", ""],
     ["No", "", "", ""],
   ]);
 });
@@ -98,11 +101,11 @@ test("a place of the report is its own and nothing inherited", () => {
 });
 
 test("a link holds the place, and the scenario of the step beside it", () => {
-  const place = { lesson: "partitions", step: 3, guess: 2, choice: null, change: 1, presents: true, own: "" };
+  const place = { lesson: "partitions", step: 3, guess: 2, choice: null, change: 1, page: "", inRoom: false, presents: true, own: "" };
   const link = linkOf(place, "v1:b=7", "v1:lang=id&theme=dark&a=3");
   assert.equal(link, "v1:lesson=partitions&lesson.step=3&lesson.guess=2&lesson.change=1&view=present&b=7&lang=id&theme=dark");
   assert.deepEqual(placeIn(link), place);
-  assert.deepEqual(placeIn("v1:lesson.step=x&lesson=a%2"), { lesson: "a%2", step: 1, guess: null, choice: null, change: 0, presents: false, own: "" });
+  assert.deepEqual(placeIn("v1:lesson.step=x&lesson=a%2"), { lesson: "a%2", step: 1, guess: null, choice: null, change: 0, page: "", inRoom: false, presents: false, own: "" });
   assert.equal(work(link).settings.b.partitions, 7);
   assert.deepEqual(work(link).issues, []);
 });
@@ -114,7 +117,7 @@ test("what a change has set does not change what was asked", () => {
 });
 
 test("each puzzle is open at first, and one change solves it", () => {
-  for (const { step: { puzzle, link }, name } of stepsOf("puzzles")) {
+  for (const { step: { puzzle, link }, name } of ONE_CHANGE) {
     assert.ok(!isSolved(puzzle, work(link), link, link), name);
     const found = best(puzzle, link, work);
     assert.ok(found && isSolved(puzzle, work(found.link), found.link, link), name);
@@ -154,7 +157,7 @@ test("a link with two topics keeps both in a step that has one", () => {
   const counts = (step, link, change) => scenariosOf(steps[step - 1], link, change).map(work).map(({ settings }) => `${settings.topics}: ${settings.a.partitions} ${settings.b.partitions}`);
   assert.equal(counts(1, "v1:", 0)[0], "1: 6 6");
   assert.equal(counts(1, "v1:b=9&rows=BBCA&panel=trace", 0)[0], "2: 6 9");
-  assert.deepEqual(counts(7, "v1:a=12&b=12", 1), ["2: 6 6", "2: 12 12", "2: 100 100"]);
+  assert.deepEqual(counts(7, "v1:a=12&b=12", 1), ["2: 6 6", "2: 12 12", "2: 100 100", "2: 12 12"]);
 });
 
 test("the cycle has the numbers of the report", () => {
@@ -174,8 +177,8 @@ test("step 3 offers no state that answers step 4, but a released link still open
   assert.deepEqual(counts("v1:lesson.guess=1&lesson.change=2&b=6"), [8, 8, 7, 6]);
 });
 
-test("every built-in question has three speaker notes, and a file's notes are optional", () => {
-  for (const { step, name } of ["partitions", "sizing"].flatMap(stepsOf)) assert.equal(step.notes.length, 3, name);
+test("every built-in question has a why and two speaker notes, and a file's notes are optional", () => {
+  for (const { step, name } of ["partitions", "sizing"].flatMap(stepsOf)) assert.deepEqual([step.notes.length, Boolean(step.why)], [2, true], name);
   const notesOf = (notes) => written(JSON.stringify({ steps: [{ link: "v1:", question: "?", notes }] }), "own").steps[0].notes;
   assert.deepEqual([undefined, "One", ["A", "B"], { any: 1 }].map(notesOf), [[], ["One"], ["A", "B"], []]);
 });
@@ -237,7 +240,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "redis: No. They are in slots 9301 and 7647, so it is refused.",
     "plan: No. Here the busiest consumer goes from 60% to 76%.",
     "lag: No. Lag grows by 216 records/s.",
-    "lag: It drains gradually. The lag drains in 33 s.",
+    "lag: New records spread out at once, and the old ones drain gradually.",
   ]);
   assert.match(revealed(steps[11], 2).text, /85%/);
   assert.equal(revealed(steps[5], 1).text, "mapping: 34.3% of the traffic has matching partitions.");
@@ -266,7 +269,7 @@ test("a shared step with unset values lists them, and has a chart and an answer"
 });
 
 test("every solution of a puzzle has an explanation", () => {
-  for (const { step: { puzzle, link }, name, words } of stepsOf("puzzles")) for (const setting of puzzle.settings) {
+  for (const { step: { puzzle, link }, name, words } of ONE_CHANGE) for (const setting of puzzle.settings) {
     const found = best({ ...puzzle, settings: [setting] }, link, work);
     assert.equal(setting.name in puzzle.why, found !== null, `${name}, ${setting.name}`);
     if (found) assert.doesNotMatch(filled(puzzle.why[setting.name], work(found.link), null, words), /[{}]/);
@@ -283,4 +286,31 @@ test("a released link to a salted solution is still solved", () => {
 test("literal Redis keys are asked about their slots, since they form no pairs", () => {
   const step = ownStep(stepFor(work("v1:origin=own&masters=3&rows={u}a;{u}b;c&panel=redis"), english.words));
   assert.equal(told(shown(step, english).wanted, english.words), "2 of 3");
+});
+
+test("a value at the border of two generated options is in one of them", () => {
+  for (const [kind, values] of [["share", [0, 0.25, 0.5, 1]], ["ratio", [1, 1.25, 2]]]) for (const value of values) {
+    const asked = { value, of: null, kind };
+    assert.equal(guessesFor([], asked, english.words).filter((one) => isRight(one, asked)).length, 1, `${kind} ${value}`);
+  }
+  assert.equal(number(41 / 40, "ratio", english.words), "1.03×");
+});
+
+test("a file's intro, why and fix are pages of its step, unless they have another type", () => {
+  const pages = (fields) => {
+    const { intros, path } = english.open(ownStep({ link: "v1:", changes: ["b=7", "b=6"], ...fields }));
+    return [...intros.map(({ text }) => text), ...path.map(({ page, change }) => page + change)];
+  };
+  assert.deepEqual(pages({ intro: "Terms", why: "Because", fix: "So" }), ["Terms", "0", "why0", "fix2"]);
+  assert.deepEqual(pages({ fix: { text: "So", change: 1 } }), ["0", "fix1"]);
+  assert.deepEqual(pages({ intro: 3, why: ["x"], fix: null }), ["0"]);
+});
+
+test("the join is repaired by its three stored changes, and by no two of them", () => {
+  const { puzzle, link } = english.courses.get("puzzles").steps[3];
+  for (const omitted of [-1, 0, 1, 2]) {
+    const tried = puzzle.settings.reduce((tried, setting, at) => (at === omitted ? tried : changed(tried, setting, puzzle.solution[at])), link);
+    const report = work(tried);
+    assert.deepEqual([isSolved(puzzle, report, tried, link), report.alignment.keysTogether === 1000], [omitted < 0, omitted < 0]);
+  }
 });
