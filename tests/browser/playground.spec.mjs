@@ -119,6 +119,17 @@ test('two playgrounds are independent, and leave the article alone', async ({ pa
   await expect.poll(() => linkOf(one)).toBe('v1:');
 });
 
+test("among an author's own ids, a typed key is explained and the hash tags have an effect", async ({ page }) => {
+  await article(page, {
+    figure: PLAYGROUND.replace('controls', 'link="v1:origin=own&amp;join=keyed&amp;rows=mango;kiwi" controls'),
+  });
+  await type(page, 'durian');
+  for (const part of ['.says', '.why']) await expect(page.locator(part)).toContainText('durian');
+  await page.getByRole('tab', { name: 'Redis' }).click();
+  await page.getByRole('switch').click();
+  await expect(page.locator('.says')).toContainText('cart:{durian}');
+});
+
 test('a playground works as a downloaded file in an iframe', { tag: '@full' }, async ({ page }, info) => {
   await choosePlayground(page);
   const [file] = await Promise.all([page.waitForEvent('download'), (await iframeAction(page, 'download')).click()]);
@@ -167,7 +178,7 @@ test("every main chart names the reader's key, and the result says where it goes
     const totals = await figure.locator('.result').textContent();
     await page.evaluate(() => (window.drawn = ''));
     await figure.getByRole('textbox').fill('user-40');
-    await expect(figure.locator('.result')).toHaveText(`${totals} ${result}`);
+    await expect(figure.locator('.result')).toContainText(`${totals} ${result}`);
     expect(await page.evaluate(() => window.drawn), fields).toContain('user-40');
   }
 });

@@ -15,9 +15,13 @@ import { privacy } from './start.js';
 const pageOf = (url) => url.replace(/(index\.html)?([?#].*)?$/, '');
 
 /** @param {import('../keys/listing.js').Listing} listing @param {Now} now */
-function drawerLabel({ isFiltered, keys: listed, total }, { state, typed, report: { keys, observed }, words }) {
+function drawerLabel(
+  { isFiltered, keys: listed, total },
+  { state, typed, report: { keys, observed }, words, controls },
+) {
   if (isFiltered) return words.text(keys.byRow ? 'list.rowsOf' : 'list.keysOf', { n: listed, total }, total);
   const n = keys.distinct;
+  if (controls === 'playground') return words.text('list.keys', { n }, n);
   if (n === 0) return words.text(observed ? 'observed.control.sources' : 'page.ownKeys');
   const own = state.scenario.example ? typed.length : n;
   return words.text(own === 0 ? 'page.exampleKeys' : 'page.keyCount', { n: own }, own);

@@ -38,7 +38,12 @@ export class Store {
 
   /** @param {import('../state/state.js').Action} action */
   dispatch(action) {
-    this.state = update(this.state, { at: performance.now(), isPage: this.isPage, ...action });
+    this.state = update(this.state, {
+      at: performance.now(),
+      isPage: this.isPage,
+      isPlayground: this.isPlayground,
+      ...action,
+    });
   }
 
   get scenario() {

@@ -119,7 +119,8 @@ export class Fields {
       element: el('div', { 'data-control': field }, caption, control.element),
       update: (/** @type {Now} */ now) => {
         const label = control.update(now);
-        setText(caption, (now.captioned && now.fields.length === 1 && now.labels.control(field)) || label);
+        const isOnlySetting = now.fields.every((other) => other === field || other === 'yours');
+        setText(caption, (now.captioned && isOnlySetting && now.labels.control(field)) || label);
       },
     };
   }

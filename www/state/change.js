@@ -25,7 +25,7 @@ import * as scenarios from './scenario.js';
  *   | {type: 'ask', fields: Field[]}
  *   | {type: 'adopt', isForLoad?: boolean}
  *   | {type: 'keep-command', keys: Uint8Array}
- *   | {type: 'add', line: string, keys: string}
+ *   | {type: 'add', line: string, keys: string, isPlayground?: boolean}
  *   | {type: 'split', lines: string[], keys: string}
  *   | {type: 'weigh', keys: Uint8Array}
  *   | {type: 'describe', text: string, keys: Uint8Array | null, continues: boolean, isForLoad: boolean}
@@ -86,13 +86,13 @@ function append(scenario, { text, place }) {
 /** Appends lines to a text, whose last line may lack its end. @param {string} text @param {string} lines */
 const followedBy = (text, lines) => (text === '' || text.endsWith('\n') ? text : `${text}\n`) + lines;
 
-/** A typed key joins an example, where it is pinned. @param {Scenario} scenario @param {string} line @param {string} keys */
-function add(scenario, line, keys) {
+/** A typed key is pinned among the keys of an example or an author. @param {Scenario} scenario @param {string} line @param {string} keys */
+function add(scenario, line, keys, isPlayground = false) {
   const next = {
     ...scenarios.withKeys(scenario, followedBy(keys, `${line}\n`)),
     typed: [line, ...scenario.typed],
   };
-  return scenario.example ? scenarios.withLinkText(rewound(next), linkField('pin', keyOf(line))) : next;
+  return scenario.example || isPlayground ? scenarios.withLinkText(rewound(next), linkField('pin', keyOf(line))) : next;
 }
 
 /** Keeps the lines that were typed one by one in step with a change of all keys. @param {Scenario} scenario @returns {Scenario} */
@@ -213,7 +213,7 @@ function applied(scenario, change) {
     case 'split':
       return split(scenario, change);
     case 'add':
-      return add(scenario, change.line, change.keys);
+      return add(scenario, change.line, change.keys, change.isPlayground);
     case 'weigh':
       return scenarios.withKeys(scenario, change.keys);
     case 'describe':

@@ -38,9 +38,9 @@ import {
  *   | {type: 'pair', link: string, order: number[]}
  *   | {type: 'seek', step: number}
  *   | {type: 'lesson', link: string}
- *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number, isPage?: boolean}} Action
+ *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number, isPage?: boolean, isPlayground?: boolean}} Action
  * `at` is the time in milliseconds. `restore` is a link from outside, and `revert` abandons a change that cannot be computed.
- * `isPage` says that the element is the full page, which gives bare ids their prefixes.
+ * `isPage` says that the element is the full page, which gives bare ids their prefixes. With `isPlayground`, the author's keys count as typed.
  * `pair` is the page's own choice of two topics to compare, and no undo step.
  * `extend` adds candidate key columns to an imported table, wherever the history has it.
  */
@@ -79,11 +79,12 @@ function commit(state, scenario, field, at) {
   return { scenario, overlay: null, past, future: [], step: { field, at, isOpen: true } };
 }
 
-/** @param {State} state @param {Change & {at?: number, isPage?: boolean}} change @returns {State} */
+/** @param {State} state @param {Change & {at?: number, isPage?: boolean, isPlayground?: boolean}} change @returns {State} */
 function change(state, change) {
   const next = changed(active(state), change);
   if (state.overlay?.kind === 'lesson') return { ...state, overlay: { kind: 'lesson', scenario: next } };
-  const scenario = change.isPage ? withPrefixes(state.scenario, next, change) : next;
+  const before = change.isPlayground ? { ...state.scenario, hasTypedKeys: true } : state.scenario;
+  const scenario = change.isPage ? withPrefixes(before, next, change) : next;
   if (change.type === 'edit' && PREFERENCES.includes(change.field)) return { ...state, scenario, overlay: null };
   if (change.type === 'describe' && change.continues && state.step)
     return commit({ ...state, step: { ...state.step, isOpen: true } }, scenario, '', change.at ?? 0);

@@ -12,7 +12,8 @@ pub(super) fn sentence(voice: &Voice) -> Option<Text> {
     let report = voice.report;
     let yours = report.yours.as_deref().filter(|_| report.missing.is_empty() && report.observations().is_none())?;
     match voice.panel {
-        Panel::Mapping | Panel::Alignment | Panel::Load => Some(partitions(voice, yours)),
+        Panel::Mapping | Panel::Alignment => Some(partitions(voice, yours)),
+        Panel::Load => Some(Text::join([partitions(voice, yours), voice.message("caption.yours.uncounted")])),
         Panel::Redis => slots(voice, &report.your_redis_row()?.keys),
         _ => None,
     }
