@@ -306,6 +306,11 @@ test("a file's intro, why and fix are pages of its step, unless they have anothe
   assert.deepEqual(pages({ intro: 3, why: ["x"], fix: null }), ["0"]);
 });
 
+test("every option of a puzzle is a value of its field", () => {
+  for (const { puzzle, link } of english.courses.get("puzzles").steps) for (const setting of puzzle.settings)
+    for (const value of setting.of ?? []) assert.deepEqual(work(changed(link, setting, value)).issues, [], value);
+});
+
 test("the join is repaired by its three stored changes, and by no two of them", () => {
   const { puzzle, link } = english.courses.get("puzzles").steps[3];
   for (const omitted of [-1, 0, 1, 2]) {

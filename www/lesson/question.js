@@ -59,7 +59,9 @@ function heldGuess({ question, guess, choices: options, words }) {
 /** The rule and the states to try, which appear with the answer. In one column they replace the question. @param {Now} now */
 function found({ rule, question, assumed, inputs, states, current, words }) {
   const typed = { type: 'text', autocomplete: 'off', spellcheck: 'false', maxlength: MAX_TYPED_LENGTH };
-  const listed = states.filter(({ change, page }) => !page && inputs.every((input) => input.change !== change));
+  const listed = states.filter(
+    ({ change, page, isGuess }) => !page && !isGuess && inputs.every((input) => input.change !== change),
+  );
   const segments = listed.map(({ change, label }) =>
     button('change', { 'data-change': change, 'aria-pressed': String(change === current?.change) }, label),
   );
