@@ -35,6 +35,8 @@ pub(crate) mod redact;
 #[cfg(feature = "report")]
 pub(crate) mod script;
 pub mod server;
+#[cfg(feature = "report")]
+pub(crate) mod split;
 pub mod tag;
 pub mod topology;
 pub mod typed;

@@ -61,7 +61,12 @@ pub fn sniff(head: &[u8], options: &Options) -> Result<Shape, UnknownColumn> {
     } else {
         Chosen::of(options, &sniffer.table, sniffer.schema.as_ref())?
     };
-    Ok(sniffer.finish(options, chosen))
+    let shape = sniffer.finish(options, chosen);
+    let is_guessed = options.form.is_none() && options.key.is_none();
+    if options.is_redis && is_guessed && shape.form == Form::Delimited(b'|') && !shape.header {
+        return sniff(head, &Options { form: Form::from_id("lines"), ..options.clone() });
+    }
+    Ok(shape)
 }
 
 /// Detects the format of a file of keys, and its key, weight and partition columns, from its start: [`sniff()`] without options.

@@ -90,15 +90,31 @@ pub fn is_key_scan(text: &str) -> bool {
         && 2 * head().filter(|line| line.contains(':')).count() > head().count()
 }
 
-/// Whether the text is a scan with several kinds of keys, such as `cart:17` and `user:17:profile`. A topic's keys are of one kind.
+/// How much a list of keys looks like a scan of Redis.
 #[cfg(any(test, all(feature = "reader", target_arch = "wasm32")))]
-pub fn has_key_families(text: &str) -> bool {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Families {
+    /// A topic's keys are of one kind.
+    One,
+    /// They differ only in their first word, which may be a type or a tenant: `acme:17` and `globex:23`.
+    ByPrefix,
+    /// Such as `cart:17` and `user:17:profile`.
+    Several,
+}
+
+#[cfg(any(test, all(feature = "reader", target_arch = "wasm32")))]
+pub fn key_families(text: &str) -> Families {
     let mut sizes = alloc::collections::BTreeMap::<Vec<_>, u32>::new();
     for line in text.lines().filter(|line| line.contains(':')) {
         let words = line.split(':').map(|part| if part.contains(|c: char| c.is_ascii_digit()) { "" } else { part });
         *sizes.entry(words.collect()).or_default() += 1;
     }
-    is_key_scan(text) && sizes.iter().filter(|(words, size)| **size > 1 && !words.concat().is_empty()).count() > 1
+    sizes.retain(|words, size| *size > 1 && !words.concat().is_empty());
+    if sizes.len() < 2 || !is_key_scan(text) {
+        return Families::One;
+    }
+    let differs_later = sizes.keys().zip(sizes.keys().skip(1)).any(|(one, other)| one[1..] != other[1..]);
+    if differs_later { Families::Several } else { Families::ByPrefix }
 }
 
 /// Whether the text follows a command that lists keys, or enough of its lines are keys with a hash tag.
@@ -116,13 +132,14 @@ pub fn has_redis_keys(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::has_key_families;
+    use super::{Families, key_families};
 
     #[test]
     fn a_scan_has_several_families_and_a_topic_one() {
-        assert!(has_key_families("cart:17\nuser:17:profile\ncart:23\nuser:23:profile\n"));
+        assert_eq!(key_families("cart:17\nuser:17:profile\ncart:23\nuser:23:profile\n"), Families::Several);
+        assert_eq!(key_families("acme:1\nacme:2\nglobex:3\nglobex:4\n"), Families::ByPrefix);
         for keys in ["user:1\nuser:2\nuser:3\n", "alice\nbob\n", "12:30\n12:31\n1:2:3\n1:2:4\n"] {
-            assert!(!has_key_families(keys), "{keys}");
+            assert_eq!(key_families(keys), Families::One, "{keys}");
         }
     }
 }

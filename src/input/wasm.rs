@@ -4,7 +4,10 @@ use alloc::{string::String, vec::Vec};
 
 use wasm_bindgen::prelude::*;
 
-use super::{HEAD_BYTES, Input, MAX_BYTES, Rows, classify, mentioned_clients};
+use super::{
+    HEAD_BYTES, Input, MAX_BYTES, Rows, classify, mentioned_clients,
+    redis::{Families, key_families},
+};
 use crate::redis::recording::{Recorder, Recording};
 
 /// An [`Input`] for JavaScript.
@@ -12,7 +15,7 @@ use crate::redis::recording::{Recorder, Recording};
 pub struct Classified {
     input: Input,
     clients: Vec<&'static str>,
-    has_families: bool,
+    families: Families,
 }
 
 #[wasm_bindgen]
@@ -26,7 +29,7 @@ impl Classified {
             Vec::new()
         };
         let head = String::from_utf8_lossy(&bytes[..bytes.len().min(HEAD_BYTES)]);
-        Self { input, clients, has_families: super::redis::has_key_families(&head) }
+        Self { input, clients, families: key_families(&head) }
     }
 
     #[wasm_bindgen(js_name = headBytes)]
@@ -47,7 +50,7 @@ impl Classified {
     pub fn kind(&self) -> String {
         String::from(match self.input {
             Input::Keys(Rows { is_redis: true, .. }) => "redis-keys",
-            Input::Keys(_) if self.has_families => "redis-keys",
+            Input::Keys(_) if self.families == Families::Several => "redis-keys",
             Input::Keys(_) => "keys",
             Input::Records(_) => "records",
             Input::ClusterOutput(_) => "cluster-output",
@@ -55,6 +58,12 @@ impl Classified {
             Input::RedisCommand(_) => "redis-command",
             Input::Unrecognised(_) => "unrecognised",
         })
+    }
+
+    /// Whether the keys could be for Kafka or for Redis.
+    #[wasm_bindgen(js_name = mayBeRedis)]
+    pub fn may_be_redis(&self) -> bool {
+        self.families == Families::ByPrefix
     }
 
     /// The link fields, the topic of records, or the id of the message about unrecognised text.
@@ -98,7 +107,10 @@ impl RecordingReader {
 
     pub fn finish(self) -> Recorded {
         let recording = self.0.finish();
-        Recorded { bytes: recording.to_bytes(), spans_slots: recording.spans_slots() }
+        Recorded {
+            bytes: recording.to_bytes(),
+            needs_changes: recording.spans_slots() || !recording.obstacles.is_empty(),
+        }
     }
 }
 
@@ -106,6 +118,7 @@ impl RecordingReader {
 #[wasm_bindgen(getter_with_clone)]
 pub struct Recorded {
     pub bytes: Vec<u8>,
-    #[wasm_bindgen(js_name = spansSlots)]
-    pub spans_slots: bool,
+    /// Whether a unit spans slots or there is an obstacle. Any other recording is about its load.
+    #[wasm_bindgen(js_name = needsChanges)]
+    pub needs_changes: bool,
 }

@@ -14,6 +14,15 @@ pub fn exceeds_mean(weight: u64, total: u64, partitions: u32) -> bool {
     weight.saturating_mul(partitions.into()) > total
 }
 
+/// Fewer Redis commands say nothing about load.
+pub const MIN_COMMANDS: u64 = 20;
+
+/// Whether the first of a Redis node's busiest keys has a fifth of the traffic, and three times that of most others.
+pub fn dominates(busiest: &[Option<u64>], total: u64) -> bool {
+    let max = busiest.first().copied().flatten().unwrap_or(0);
+    (busiest.len() == 1 || max >= 3 * super::stats::lower_quartile(busiest)) && max * 5 >= total
+}
+
 /// Whether there are several keys, and the heaviest has little more than their mean.
 pub fn are_equally_busy(heaviest: u64, total: u64, keys: u32) -> bool {
     keys > 1 && (heaviest as f64) * f64::from(keys) < UNEVEN * total as f64

@@ -17,7 +17,7 @@
 #![doc(alias = "reply")]
 
 mod reason;
-mod refusal;
+pub(super) mod refusal;
 mod route;
 
 use alloc::{string::String, vec::Vec};

@@ -163,6 +163,8 @@ pub(crate) fn typed_behind_prompt(line: &[u8]) -> Option<&[u8]> {
 /// A line of `MONITOR`: the time, the database and the client, and the words in quotes.
 pub(crate) fn monitored(line: &[u8]) -> Option<Vec<Vec<u8>>> {
     let line = line.trim_ascii();
+    // Over telnet, each line is a simple string.
+    let line = line.strip_prefix(b"+").unwrap_or(line);
     let digits = line.iter().take_while(|byte| byte.is_ascii_digit() || **byte == b'.').count();
     let rest = line.get(digits..)?.strip_prefix(b" [")?;
     let end = rest.windows(3).position(|part| part == b"] \"")?;

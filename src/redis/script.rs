@@ -72,6 +72,18 @@ pub(crate) fn with_values_in_argv(words: &[Vec<u8>]) -> Option<Vec<Vec<u8>>> {
     Some(moved)
 }
 
+/// Whether a command runs a script or a function.
+pub(crate) fn is_call(name: &[u8]) -> bool {
+    let name = name.to_ascii_lowercase();
+    name.starts_with(b"eval") || name.starts_with(b"fcall")
+}
+
+/// Whether an item of `KEYS` is a bare number. Beside named keys, it is probably an argument.
+pub(crate) fn is_number(key: &[u8]) -> bool {
+    let mut parts = key.strip_prefix(b"-").unwrap_or(key).splitn(2, |byte| *byte == b'.');
+    parts.all(|digits| !digits.is_empty() && digits.iter().all(u8::is_ascii_digit))
+}
+
 const fn is_in_name(sign: char) -> bool {
     sign.is_ascii_alphanumeric() || sign == '_'
 }

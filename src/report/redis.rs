@@ -42,7 +42,6 @@ pub use difference::DifferenceRow;
 pub(crate) use families::Reason as FamilyReason;
 pub use load::{MasterRow, SlotRow, TagRow};
 use slots::{SlotTable, SlotsByStrategy, Tagging};
-#[cfg(feature = "say")]
 pub(crate) use tagging::Replay;
 pub use tagging::{FamilyChoice, FamilyPart, FamilyRow, GroupMember, KeyGroup, KeyPart, TaggingReport};
 use tagging::{Rename, WhatIf};

@@ -6,7 +6,7 @@ import { axe, expect, open, settled, test } from './support.mjs';
 
 const RECORDING = readFileSync(new URL('../../docs/samples/monitor.txt', import.meta.url));
 const SCAN = 'cart:2001\ncart:2002\nwallet:2001\nwallet:2002\nuser:2001:profile\nuser:2002:profile\n';
-const RUNS = 'With these tags, all 6 transactions and scripts in this recording run.';
+const RUNS = 'With these tags, each of the 6 transactions and scripts in this recording has its keys in one slot.';
 
 const says = (page) => page.locator('.says');
 const report = (page) => page.locator('co-partition').evaluate((element) => element.report);
@@ -50,4 +50,30 @@ test('on Redis, keys are not cut at a bar', async ({ page }) => {
   await open(page, 'v1:panel=redis', false);
   await drop(page, 'a|17|x\nb|17|y\na|18|x\nb|18|y\n');
   await expect.poll(async () => (await report(page)).redis.rows.map(({ key }) => key)).toContain('a|17|x');
+});
+
+const fixture = (name) => readFileSync(new URL(`../fixtures/recordings/page-${name}.txt`, import.meta.url));
+
+test('further recordings join the first, and a hot key is named', async ({ page }) => {
+  await open(page, '', false);
+  for (const [name, said] of [
+    ['first', 'each of the 30'],
+    ['second', 'each of the 60'],
+    ['hot-key', 'user:7 is hot'],
+  ]) {
+    await drop(page, fixture(name));
+    await expect(says(page)).toContainText(said);
+  }
+  expect((await report(page)).keys.distinct).toBe(123);
+});
+
+test('keys that could be for Kafka stay on the open tab, with an offer of Redis', async ({ page }) => {
+  await open(page, '', false);
+  await drop(page, fixture('kafka-keys'));
+  const offer = page.getByRole('button', { name: 'Show their slots' });
+  await expect(offer).toBeVisible();
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('Mapping');
+  await offer.click();
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('Redis');
+  await expect(offer).toBeHidden();
 });

@@ -225,6 +225,7 @@ export function actionsOf(controller) {
     /** Whether the element is the whole page, so that a paste or drop anywhere is meant for it. */
     isPage: () => !store.isPlayground && host.matches('body > main > :only-child'),
     isExample: () => Boolean(store.scenario.example),
+    recording: () => store.scenario.data.recording,
     canRedo: () => store.state.future.length > 0,
     /** Whether the user has selected a tab of the example. */
     hasChosenPanel: () => Boolean(store.scenario.example?.edited.includes('panel')),

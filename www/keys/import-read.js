@@ -37,12 +37,8 @@ export async function unrecognisedOf(blob, { value: message, clients, hasSecret 
  * @param {{signal: AbortSignal, progress: (progress: import('./read.js').Progress) => void}} job
  */
 export async function readTable(reader, next, isRedis, job) {
-  let shape = await reader.look(next.blob, next.options, job.signal);
-  // `|` is a common separator inside Redis keys.
-  if (isRedis && shape.form === 'bar' && !shape.header && !next.options.form) {
-    next.options = { ...next.options, form: 'lines' };
-    shape = await reader.look(next.blob, next.options, job.signal);
-  }
+  if (isRedis) next.options = { ...next.options, redis: true };
+  const shape = await reader.look(next.blob, next.options, job.signal);
   const [{ columns: keys, weight }, { sight }] = [shape.proposal, shape];
   const others = [...shape.columns.keys()].filter((place) => place !== weight && place !== sight?.partition);
   const extra = others

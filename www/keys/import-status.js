@@ -61,6 +61,10 @@ function warningLine({ kind, subject, count, alternative, confirm }, words) {
   );
 }
 
+/** @param {Words} words */
+const redisOffer = (words) =>
+  el('p', {}, el('span', {}, words.text('import.mayBeRedis')), button('open-redis', words.text('import.openRedis')));
+
 /** The diagnostics of the rows that were read, in one paragraph. @param {Import} current @param {Words} words */
 function notesLine({ table }, words) {
   // If no row was read, the first is the failure.
@@ -152,6 +156,7 @@ export class ImportStatus {
     else if (act === 'assign') this.importer.assign(pressed.value);
     else if (act === 'assign-new') this.importer.assignToNewTopic();
     else if (act === 'combine') this.importer.combine();
+    else if (act === 'open-redis') this.#actions.edit('panel', 'redis');
     else if (act === 'review') this.#openReview();
     else if (act === 'done') this.#closeReview();
     else this.importer.clear();
@@ -206,6 +211,7 @@ export class ImportStatus {
     patch(this.warnings, [
       ...failed(),
       ...notesLine(current, words),
+      ...(current.mayBeRedis && !progress ? [redisOffer(words)] : []),
       ...(warning ? [warningLine(warning, words)] : []),
       ...(table?.seen && !current.topic ? [this.#topicQuestion(current, words)] : []),
     ]);

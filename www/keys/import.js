@@ -19,6 +19,7 @@
  * @property {string} name empty for pasted text
  * @property {Options} options what the user specified
  * @property {boolean} [isSheet]
+ * @property {boolean} [mayBeRedis] whether to offer the Redis tab for them
  * @property {boolean} [isRedis] whether the keys look like Redis keys
  * @property {boolean} [isLines] whether the text became typed lines, perhaps after others
  * @property {number[]} [extra] the columns that the user keeps in the same rows as the key

@@ -34,6 +34,8 @@ export class Importer {
   /** @type {Import | null} */
   #import = null;
   #fingerprint = '';
+  /** The text of each recording that a scenario in the history has. @type {WeakMap<Uint8Array, Blob>} */
+  #recordings = new WeakMap();
   /** `null` unless a read is running. @type {import('./read.js').Progress | null} */
   progress = null;
 
@@ -101,15 +103,7 @@ export class Importer {
         Object.assign(next, { blob, unrecognised: await unrecognisedOf(blob, found, this.#actions.report()) });
         return;
       }
-      // A recording that a cluster would run is about its load.
-      if (found.recording?.spansSlots) {
-        this.#actions.send(
-          { type: 'paste-recording', recording: found.recording.bytes, keepsKeys: this.#hasRedisKeys },
-          'link',
-        );
-        this.#import = null;
-        return;
-      }
+      if (found.recording && (await this.#addRecording(blob, found.recording, signal))) return;
       if (OUTPUT.includes(found.kind)) {
         this.#actions.send({ type: 'paste-output', text: found.value }, 'link');
         this.#import = null;
@@ -117,6 +111,7 @@ export class Importer {
       }
       next.isRedis =
         found.kind === 'redis-keys' && (this.#actions.isExample() || !this.#actions.report()?.keys.distinct);
+      next.mayBeRedis = found.mayBeRedis && !next.isRedis && !this.#isOnRedis;
       next.blob = found.extracted === undefined ? await unescaped(blob, next.name) : new Blob([found.extracted]);
       next.topicName = found.value;
       next.isSheet = sheet !== undefined;
@@ -130,9 +125,26 @@ export class Importer {
       applyLines(this.#actions, read, source, into === 'list');
       // Typed lines may omit their weight, and the key list reports their errors itself.
       const isMixed = table.rowsUnread > 0 || (shape.form === 'lines' && /[,\t]/.test(source));
-      if (table.warnings.length === 0 || isMixed) this.#import = null;
+      if ((table.warnings.length === 0 && !next.mayBeRedis) || isMixed) this.#import = null;
     });
     return isText ? this.#actions.pending(done) : done;
+  }
+
+  /**
+   * Lets a recording decide the hash tags, together with the scenario's earlier ones. Returns `false` for one that is only about load.
+   * @param {Blob} blob @param {{bytes: Uint8Array, needsChanges: boolean}} alone @param {AbortSignal} signal
+   */
+  async #addRecording(blob, alone, signal) {
+    const current = this.#actions.recording();
+    const earlier = current && this.#recordings.get(current);
+    const text = earlier ? new Blob([earlier, '\n', blob]) : blob;
+    const all = earlier ? (await this.#reader.detect(text, signal)).recording : alone;
+    signal.throwIfAborted();
+    if (!all?.needsChanges) return false;
+    this.#recordings.set(all.bytes, text);
+    this.#actions.send({ type: 'paste-recording', recording: all.bytes, keepsKeys: this.#hasRedisKeys }, 'link');
+    this.#import = null;
+    return true;
   }
 
   /** Reads the same source again. @param {Options} changes @param {number[]} [extra] the columns to keep besides the key */
@@ -213,6 +225,7 @@ export class Importer {
     if (!last || last.previous === report) return;
     this.#fingerprint = fingerprintOf(report);
     if (last.previous !== undefined) [last.fingerprint, last.previous] = [this.#fingerprint, undefined];
+    last.mayBeRedis &&= !this.#isOnRedis;
     this.#followCandidates(report);
     const { topic, shape } = last;
     if (!topic) return;

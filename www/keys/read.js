@@ -8,6 +8,7 @@ import init, { Classified, Reader, RecordingReader, headLength } from '../pkg/re
  * @typedef {object} Known
  * @property {string} [form] an id of a form, such as `comma`
  * @property {boolean | string} [header] whether the first row has the names of the columns
+ * @property {boolean} [redis] whether the keys are for Redis
  * @property {string} [key] a column, by name or as `#2`
  * @property {string} [weight] a column, or `none`
  * @property {string} [partition] a column, or `none`
@@ -154,12 +155,13 @@ export async function read(blob, { columns, weight, sight, known = {} }, slice, 
 
 /**
  * @typedef {object} Detected
- * @property {{bytes: Uint8Array, spansSlots: boolean}} [recording] for the output of `MONITOR`
+ * @property {{bytes: Uint8Array, needsChanges: boolean}} [recording] for the output of `MONITOR`
  * @property {string} kind `keys`, `redis-keys`, `records`, `cluster-output`, `configuration`, `redis-command` or `unrecognised`
  * @property {string} value the link fields, the topic of records, or the id of the message about unrecognised text
  * @property {string} [extracted] the text to read in place of the input
  * @property {string[]} clients the ids of the clients that unrecognised text names
  * @property {boolean} hasSecret
+ * @property {boolean} mayBeRedis whether keys could be for Kafka or for Redis
  */
 
 /** Classifies an input. @param {Blob} blob @returns {Promise<Detected>} */
@@ -167,12 +169,12 @@ export async function detect(blob) {
   await start();
   const classify = async (/** @type {number} */ size) => new Classified(new Uint8Array(await blob.slice(0, size).arrayBuffer()));
   let input = await classify(Classified.headBytes());
-  const recording = input.kind() === 'cluster-output' ? await readRecording(blob) : undefined;
-  if (blob.size > Classified.headBytes() && input.needsRest() && !recording?.spansSlots) {
+  const recording = await readRecording(blob);
+  if (blob.size > Classified.headBytes() && input.needsRest() && !recording?.needsChanges) {
     input.free();
     input = await classify(Classified.maxBytes() + 1);
   }
-  const detected = { kind: input.kind(), value: input.value(), extracted: input.extracted(), clients: input.clients(), hasSecret: input.hasSecret(), recording };
+  const detected = { kind: input.kind(), value: input.value(), extracted: input.extracted(), clients: input.clients(), hasSecret: input.hasSecret(), mayBeRedis: input.mayBeRedis(), recording };
   input.free();
   return detected;
 }
@@ -184,7 +186,7 @@ async function readRecording(blob) {
   const pieces = blob.stream().getReader();
   for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) reader.feed(piece.value);
   const recorded = reader.finish();
-  const { bytes, spansSlots } = recorded;
+  const { bytes, needsChanges } = recorded;
   recorded.free();
-  return { bytes, spansSlots };
+  return { bytes, needsChanges };
 }

@@ -89,8 +89,9 @@ const SITE: &[Step] = &[
 /// The steps that build what a spec file opens.
 const BEFORE_SPECS: [&str; 3] = ["npm", "build", "dist"];
 
-/// Run after the others, one at a time: they have timeouts or install packages.
+/// Run after the others, one at a time: they need both builds, have timeouts or install packages.
 const ALONE: &[Step] = &[
+    step("parity", QUICK, |_| parity()).needs(|_| vec![NODE]),
     step("published", FULL, |_| published()).needs(|_| browser::needs(Scope::Quick)),
     step("fuzz", FULL, |_| fuzz::check()).needs(|_| vec![needs::COMPILERS]),
     step("bench", FULL, |_| bench::check()).needs(|_| vec![NODE]),
@@ -211,6 +212,12 @@ fn node(folders: &[&str]) -> Result {
         files.extend(test_files(Path::new(folder))?);
     }
     project::run(command(tools::node()?).args(["--test", "--test-reporter=spec"]).args(files))
+}
+
+/// Compares the page's reader with the CLI that the step `native` has built.
+fn parity() -> Result {
+    let program = env::current_exe()?.with_file_name("copartition").with_extension(env::consts::EXE_EXTENSION);
+    project::run(command(tools::node()?).args(["--test", "tests/parity/reader.test.mjs"]).env("COPARTITION", program))
 }
 
 /// What only the published build can show: its download sizes, and that it still works after wasm-opt.

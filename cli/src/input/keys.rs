@@ -141,18 +141,8 @@ fn select_columns(head: &[u8], mut options: Options, is_first: bool, request: &R
             with_names(&request.words, said, &nearest(&error.given, plain(error.columns)))
         })
     };
+    options.is_redis = request.builder.settings().view.panel == Panel::Redis;
     let mut shape = sniff(&options)?;
-    // `|` is a common separator inside Redis keys.
-    let is_redis = request.builder.settings().view.panel == Panel::Redis;
-    if is_redis
-        && options.form.is_none()
-        && options.key.is_none()
-        && shape.form == Form::Delimited(b'|')
-        && !shape.header
-    {
-        options.form = Form::from_id("lines");
-        shape = sniff(&options)?;
-    }
     let proposal = shape.proposal();
     // Several proposed columns are the partitions of a table of counts.
     if !is_first || proposal.columns.len() > 1 {

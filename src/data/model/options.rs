@@ -25,6 +25,8 @@ pub struct Options {
     pub partition: Option<String>,
     /// Whether to decode keys from base64; `None` decodes them only if the input's format is known to encode them.
     pub base64: Option<bool>,
+    /// Whether the keys are for Redis, where `|` is a common separator inside a key.
+    pub is_redis: bool,
 }
 
 impl Options {
@@ -40,6 +42,7 @@ impl Options {
             "weight" => self.weight = Some(value.into()),
             "partition" => self.partition = Some(value.into()),
             "base64" => self.base64 = value.parse().ok(),
+            "redis" => self.is_redis = value == "true",
             _ => {}
         }
     }

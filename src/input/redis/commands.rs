@@ -23,7 +23,9 @@ use crate::{
         answer::{Connection, Reason},
         cluster::Cluster,
         command::{Found, find},
-        pasted, redact, script, slot, typed,
+        pasted,
+        recording::Recording,
+        redact, script, slot, typed,
     },
 };
 
@@ -100,6 +102,11 @@ fn shows_undeclared_key(lines: &[&str]) -> bool {
     commands.iter().filter_map(|line| line.words.as_deref()).any(|words| script::undeclared_key(words).is_some())
 }
 
+/// Whether a command has keys in several slots, which no redirect cures.
+fn shows_cross_slot(lines: &[&str]) -> bool {
+    Recording::of_commands(commands_in(&lines.join("\n"), true, false).into_iter()).spans_slots()
+}
+
 fn is_database_error(error: &Source) -> bool {
     error.name(Field::Error) == ClusterError::OtherDatabase.id()
 }
@@ -110,8 +117,9 @@ pub fn read(lines: &[&str], errors: &mut Vec<Source>, output: &mut Output) -> bo
     let lines = &joined.iter().map(String::as_str).collect::<Vec<_>>();
     // Prose also says "same slot".
     let is_error = lines.iter().any(|line| {
-        pasted::is_crossslot(line.as_bytes())
-            && mentions(&[line], "CROSSSLOT|rror|xception|ERR|must|should|hash to the same")
+        errors::is_predis_crossslot(line)
+            || (pasted::is_crossslot(line.as_bytes())
+                && mentions(&[line], "CROSSSLOT|rror|xception|ERR|must|should|hash to the same"))
     });
     let is_transaction = mentions(lines, "MULTI|multi")
         && lines
@@ -129,7 +137,8 @@ pub fn read(lines: &[&str], errors: &mut Vec<Source>, output: &mut Output) -> bo
     let (lines, unread) =
         lines.split_at(if is_certain || has_failed { lines.len() } else { lines.len().min(MAX_TYPED_LINES) });
     if !(is_certain
-        || ((has_failed || is_typed(lines)) && (errors.iter().all(is_database_error) || shows_undeclared_key(lines))))
+        || ((has_failed || is_typed(lines))
+            && (errors.iter().all(is_database_error) || shows_undeclared_key(lines) || shows_cross_slot(lines))))
     {
         return false;
     }
@@ -147,7 +156,7 @@ pub fn read(lines: &[&str], errors: &mut Vec<Source>, output: &mut Output) -> bo
         slots.extend(command.positions(words).into_iter().filter_map(|index| Some(slot(words.get(index as usize)?))));
         spans_slots |= slots[start..].windows(2).any(|pair| pair[0] != pair[1]);
         is_newer |= command.newer;
-        has_eval |= command.name.starts_with("eval") || command.name.starts_with("fcall");
+        has_eval |= script::is_call(&words[0]);
         // The arguments of `CLUSTER KEYSLOT` are read as keys.
         has_keyless |= command.name != "keyslot" && is_certain_without_keys(&command, words);
         if is_log {

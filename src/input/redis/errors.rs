@@ -2,13 +2,17 @@
 
 // Manual: MOVED, ASK, TRYAGAIN, CLUSTERDOWN, "too many redirections" and "non local key" errors | the cause and the next step
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
 use super::state::is_masked;
 use crate::{
     input::{pattern::Pattern, text::number},
     observed::{Field, Source, SourceKind, source::ClusterError},
-    redis::SLOTS,
+    redis::{
+        SLOTS,
+        command::{Found, find},
+        split::Split,
+    },
 };
 
 /// The server's reply, or redis-py's, Jedis's and redis-rs's error for it.
@@ -58,15 +62,40 @@ pub fn read(lines: &[&str]) -> Vec<Source> {
 /// redis-cli moves a slot's keys with `MIGRATE`.
 static RESHARD: Pattern = Pattern::new(r"--cluster (?:reshard|rebalance|fix)|Moving slot \d+ from");
 static TRANSACTION: Pattern = Pattern::new(r"\b(?:EXEC|MULTI)\b|\.multi\b");
-/// `DEL`, `EXISTS` and `TOUCH` are also words, so they count only in capitals.
-static SPLITTABLE: Pattern = Pattern::new(r"\b((?i:mget|mset)|UNLINK|DEL|EXISTS|TOUCH)\b");
+/// Predis also refuses commands without keys in these words.
+static PREDIS: Pattern = Pattern::new(r"Cannot use '(\w+)' with redis-cluster");
+
+fn takes_several_keys(name: &str) -> bool {
+    // The number 2 serves as a key and as a count of keys.
+    let words = [name, "2", "2", "2", "2"].map(Vec::from);
+    Split::of(name.as_bytes()).is_some()
+        || matches!(find(&words), Found::Command(command) if command.positions(&words).len() > 1)
+}
+
+pub fn is_predis_crossslot(line: &str) -> bool {
+    PREDIS.groups(line).is_some_and(|[name]| takes_several_keys(name))
+}
+
+/// The multi-key command that a text names. A script's text can name others, so one that cannot be split comes first.
+fn named_command(lines: &[&str]) -> Option<String> {
+    /// These count only in capitals or in quotes.
+    const WORDS: [&str; 8] = ["copy", "del", "eval", "exists", "rename", "touch", "unlink", "watch"];
+    let tokens: BTreeSet<_> =
+        lines.iter().flat_map(|line| line.split(|c: char| !c.is_alphanumeric() && !matches!(c, '_' | '\''))).collect();
+    let is_prose =
+        |token: &&str| token.contains(char::is_lowercase) && WORDS.iter().any(|word| token.eq_ignore_ascii_case(word));
+    let names = tokens.into_iter().filter(|token| !is_prose(token)).map(|token| token.trim_matches('\''));
+    let names = names.filter(|name| !name.contains(char::is_numeric) && takes_several_keys(name));
+    names.min_by_key(|name| Split::of(name.as_bytes()).is_some()).map(str::to_ascii_uppercase)
+}
 
 /// A CROSSSLOT error without keys, with the command if the text names it.
 pub fn cross_slot(lines: &[&str]) -> Source {
     let named = |pattern: &Pattern, name: &str| lines.iter().any(|line| pattern.is_match(line)).then(|| name.into());
-    let splittable = || lines.iter().find_map(|line| SPLITTABLE.groups(line)).map(|[name]| name.to_ascii_uppercase());
     let mut source = Source::new(SourceKind::CrossSlot);
-    if let Some(command) = named(&RESHARD, "MIGRATE").or_else(|| named(&TRANSACTION, "EXEC")).or_else(splittable) {
+    if let Some(command) =
+        named(&RESHARD, "MIGRATE").or_else(|| named(&TRANSACTION, "EXEC")).or_else(|| named_command(lines))
+    {
         source.push(Field::Command, &command, &[]);
     }
     source

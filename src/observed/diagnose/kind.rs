@@ -183,6 +183,7 @@ pub(crate) enum Wording {
     CrossSlotElsewhere,
     /// `crossslot` where the text names the command, but no keys.
     CrossSlotSplittable,
+    CrossSlotAtomic,
     CrossSlotInTransaction,
     CrossSlotInReshard,
     /// `moved` and `ask` without an address.

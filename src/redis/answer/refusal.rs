@@ -202,7 +202,7 @@ fn of_copy(server: Server, words: &[Vec<u8>]) -> &'static str {
 }
 
 /// Since 7.2 patterns may be used whose keys are all in the slot of the key that is sorted; `#`, the element itself, counts as one at first.
-fn of_sort(server: Server, words: &[Vec<u8>]) -> &'static str {
+pub(in crate::redis) fn of_sort(server: Server, words: &[Vec<u8>]) -> &'static str {
     const BY: [&str; 2] = [
         "BY option of SORT denied in Cluster mode.",
         "BY option of SORT denied in Cluster mode when keys formed by the pattern may be in different slots.",

@@ -86,6 +86,8 @@ pub(crate) enum RedisAnswer {
     GuessedGroups,
     /// The only tags that would help hold too many keys to add without asking.
     AsksForPart,
+    /// A cluster would refuse commands of the recording, whatever their hash tags.
+    HasObstacle,
 }
 
 impl From<RedisAnswer> for Answer {
@@ -98,7 +100,7 @@ impl From<RedisAnswer> for Answer {
             RedisAnswer::CommandSpansSlots | RedisAnswer::PatternsSpanSlots | RedisAnswer::GroupsSpanSlots => {
                 Self::problem("crossslot")
             }
-            RedisAnswer::CommandRejected => Self::problem("refused"),
+            RedisAnswer::CommandRejected | RedisAnswer::HasObstacle => Self::problem("refused"),
             RedisAnswer::NeedsKeys => Self::NEEDS_KEYS,
             RedisAnswer::NoKeys => Self::NO_KEYS,
             RedisAnswer::PatternsShareSlot | RedisAnswer::GroupsShareSlot => Self::good("one-slot"),
@@ -303,10 +305,11 @@ fn literal_keys(redis: &RedisReport) -> RedisAnswer {
     let replay = redis.tagging.as_ref().and_then(|tagging| tagging.replay.as_ref());
     match (balance(redis), judged) {
         _ if replay.is_some_and(|replay| replay.failing > 0) => RedisAnswer::GroupsSpanSlots,
-        (balance @ (Balance::Uneven | Balance::HotTag), _) => RedisAnswer::LiteralKeys(balance),
-        _ if replay.is_some_and(|replay| replay.to_split.is_empty() && replay.unknown_commands == 0) => {
-            RedisAnswer::GroupsShareSlot
+        _ if replay.iter().flat_map(|replay| &replay.obstacles).any(|obstacle| obstacle.kind.is_failure()) => {
+            RedisAnswer::HasObstacle
         }
+        (balance @ (Balance::Uneven | Balance::HotTag), _) => RedisAnswer::LiteralKeys(balance),
+        _ if replay.is_some_and(redis::Replay::is_clear) => RedisAnswer::GroupsShareSlot,
         _ if replay.is_some() => RedisAnswer::GuessedGroups,
         (_, Some(tagging)) if tagging.split > 0 => RedisAnswer::GroupsSpanSlots,
         (_, Some(tagging)) if asks || tagging.guess().is_some() || tagging.is_unconfirmed() => {

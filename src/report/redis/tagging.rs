@@ -174,7 +174,7 @@ pub(super) struct WhatIf {
     groups: Rc<Groups>,
     renamed: Rc<Renamed>,
     today: Rc<Renamed>,
-    replay: Option<Rc<Replay>>,
+    replay: Option<Replay>,
     is_on: bool,
     pub rename: Rename,
 }
@@ -183,8 +183,6 @@ impl WhatIf {
     /// `None` unless the Redis panel is open on literal keys, and they are within the limit.
     pub fn of(scenario: &Scenario, budget: &Budget) -> Resumable<Option<Self>> {
         static PLAN: Job<(Basis, Vec<String>), Arc<Plan>> = Job::with_cache_size(2);
-        static ALL_KEYS: Job<Basis, Option<Table>> = Job::with_cache_size(1);
-        static REPLAY: Job<(Basis, Rename), Replay> = Job::with_cache_size(2);
         let (rows, options) = (&*scenario.rows, scenario.tagging());
         if !scenario.lists_literal_keys() || rows.is_empty() || rows.len() > MAX_TAGGED_KEYS {
             return Ok(None);
@@ -192,9 +190,8 @@ impl WhatIf {
         let choices = if options.part.is_some() { &[] } else { scenario.family_choices() };
         let basis = Basis::of(scenario);
         let compute = || {
-            let extended = ALL_KEYS.once((rows.cache(), basis.clone()), budget, 0, || Ok(basis.extend(rows)))?;
-            let keys = Option::as_ref(&extended).unwrap_or(rows);
-            Ok(Arc::new(Plan::of(Profile::of(keys, budget)?, keys, basis.clone(), choices)))
+            let keys = basis.all_keys(&scenario.rows, budget)?;
+            Ok(Arc::new(Plan::of(Profile::of(&keys, budget)?, &keys, basis.clone(), choices, budget)?))
         };
         let plan = Arc::clone(&*PLAN.once((rows.cache(), (basis.clone(), choices.into())), budget, 0, compute)?);
         let are_tagged = match options.part {
@@ -214,10 +211,8 @@ impl WhatIf {
         let groups = Groups::of(rows, &selector, listing.as_deref(), budget)?;
         let today = Renamed::of(rows, &groups, (&selector, &Rename::Keep), budget)?;
         let renamed = Renamed::of(rows, &groups, (&selector, &rename), budget)?;
-        let replay = scenario.recording().map(|recording| {
-            REPLAY.once((rows.cache(), (basis, rename.clone())), budget, 0, || Ok(Replay::of(recording, &rename)))
-        });
-        let replay = replay.transpose()?;
+        let replay =
+            scenario.recording().map(|recording| Replay::of(recording, rows, &plan, &rename, budget)).transpose()?;
         Ok(Some(Self { plan, listing, groups, renamed, today, replay, is_on, rename }))
     }
 
@@ -266,7 +261,7 @@ impl WhatIf {
             unmatched: plan.unmatched.clone(),
             shares_today: Vec::new(),
             rename: self.rename.clone(),
-            replay: self.replay.as_deref().cloned(),
+            replay: self.replay.clone(),
             is_from_names: plan.basis == Basis::Names,
             linked_families: self.replay.is_some().then(|| plan.linked_families()),
             sample: Vec::new(),

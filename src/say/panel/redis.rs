@@ -8,6 +8,7 @@ use alloc::{string::String, vec::Vec};
 
 use super::PanelText;
 use crate::{
+    redis::{script, split::Split},
     report::{
         self, CommandRow, Pick, Report,
         kind::ClientOutcome,
@@ -41,7 +42,11 @@ pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
     caveat: |voice| {
         let repeats = voice.count_if_any("literal.repeats", voice.report.repeats_in_scan);
+        // Without a fix, this is the advice.
+        let command = &voice.report.redis.command;
+        let has_other_cure = reads_per_slot(command) && !command.fixes.is_empty();
         Text::join([
+            if has_other_cure { voice.message("fix.perSlot") } else { Text::default() },
             replay::caveat(voice),
             headline::caveat(voice),
             groups::caveat(voice),
@@ -111,6 +116,7 @@ fn advice(voice: &Voice) -> Option<String> {
         | RedisAnswer::GroupsShareSlot
         | RedisAnswer::GuessedGroups
         | RedisAnswer::AsksForPart
+        | RedisAnswer::HasObstacle
         | RedisAnswer::LiteralKeys(Balance::TooFewKeys | Balance::Even) => return None,
         // "Pass every key in KEYS"
         RedisAnswer::UndeclaredKey => "fix.undeclared",
@@ -135,10 +141,16 @@ fn rejected_command_advice(commands: &CommandReport) -> Option<&'static str> {
     let tag_keys_or_split_command = "fix.noEntity";
     // "This needs all its keys in one slot and cannot be split. Give them the same hash tag …"
     let tag_keys = "fix.noEntity.atomic";
+    let is_number =
+        |key: &crate::report::redis::RedisKey| key.before.is_empty() && script::is_number(key.hashed.as_bytes());
     let can_be_sent_per_key = commands.is_combinable;
     let message = if !commands.spans_slots() {
         // Slots are not the problem: correct the command as the server's reply says.
         "fix.refused"
+    } else if rejected.script && commands.keys.iter().any(is_number) && !commands.keys.iter().all(is_number) {
+        "fix.script.number"
+    } else if reads_per_slot(commands) {
+        "fix.perSlot"
     } else if rejected.script && has_bare_argument(rejected) {
         "fix.script.argument"
     } else if rejected.script {
@@ -153,6 +165,13 @@ fn rejected_command_advice(commands: &CommandReport) -> Option<&'static str> {
         tag_keys
     };
     Some(message)
+}
+
+/// Whether the rejected command reads channels or streams in several slots.
+fn reads_per_slot(commands: &CommandReport) -> bool {
+    let name = commands.first_rejected().and_then(|row| row.words.first());
+    commands.spans_slots()
+        && name.is_some_and(|name| Split::of([&*name.before, &name.hashed].concat().as_bytes()) == Some(Split::Reads))
 }
 
 /// Whether a script's `KEYS` has a tagged key beside a single word or token, which no application would name a key.

@@ -81,7 +81,7 @@ fn a_transaction_links_its_own_clients_keys_and_an_mget_is_split() {
     );
     assert!(
         headline(&report).starts_with(
-            "With these tags, all 2 transactions and scripts in this recording run. Send MGET once per slot"
+            "With these tags, each of the 2 transactions and scripts in this recording has its keys in one slot. Send MGET once per slot"
         )
     );
     let notes = Voice::new(&report, &Words::of(Lang::En)).table("redis-families").unwrap();
@@ -117,7 +117,7 @@ fn beside_a_scan_the_commands_decide_and_the_scan_gives_the_load() {
     }
     let report = evaluate(record(&CHECKOUTS), scan, "");
     assert_eq!(new_names(&report), "cart:{31} cart:{40} product:31 product:40 wallet:{31}");
-    assert!(headline(&report).starts_with("With these tags, all 2"));
+    assert!(headline(&report).starts_with("With these tags, each of the 2"));
 }
 
 #[test]
@@ -240,4 +240,42 @@ fn a_typed_transaction_decides_too_and_names_alone_earn_no_all_clear() {
         .map(|fields| report(&format!("&patterns=cart:<100..399>;wallet:<100..399>{fields}")).answer);
     assert_eq!((guessed.id, chosen.id, chosen.tone), ("one-slot", "one-slot", "on"));
     assert_ne!(guessed.tone, "on");
+}
+
+#[test]
+fn each_obstacle_prevents_the_all_clear_and_its_twin_does_not() {
+    for (said, with, without) in [
+        ("probably rejected", "a MULTI;a GET u:1;a MULTI", "a MULTI;a GET u:1;a RESET;a MULTI"),
+        ("database other than 0", "a COPY {u}a {u}b DB 2", "a COPY {u}a {u}b DB 0"),
+        ("declares no keys", "a EVAL s 0;lua GET u:1", "a EVAL s 1 u:1;lua GET u:1"),
+        ("to ARGV", "a EVAL s 2 u:1 5000;lua GET u:1", "a EVAL s 2 u:{5000} 5000;lua GET 5000"),
+        ("empty string", "a EVAL s 2  u:1", "a EVAL s 1 u:1 "),
+        ("a cluster denies", "a SORT u:1 BY w:*", "a SORT u:1 BY nosort"),
+        ("only newer clusters", "a SORT u:{1} BY w:{1}:*", "a SORT u:{1}"),
+        ("Unix socket", "unix:s MULTI;unix:s GET u:1;unix:s GET p:2;unix:s EXEC", "unix:s GET u:1"),
+        ("follows no call", "a GET u:1;lua GET p:2", "lua GET p:2;a GET u:1"),
+    ] {
+        let [with, without] = [with, without].map(|lines| tagged(&lines.split(';').collect::<Vec<_>>()));
+        assert!(headline(&with).contains(said) && with.answer.tone != "on", "{said}: {}", headline(&with));
+        assert!(!headline(&without).contains(said), "{said}: {}", headline(&without));
+        assert!(names(&with).iter().all(|(key, name)| key == name), "{said}: {}", new_names(&with));
+    }
+}
+
+#[test]
+fn only_a_transaction_without_watch_may_drop_multi() {
+    let lines = ["a WATCH page:1", "a MULTI", "a GET page:1", "a GET page:2", "a EXEC"];
+    assert_eq!(
+        [&lines[..], &lines[1..]].map(|lines| headline(&tagged(lines)).contains("without MULTI")),
+        [false, true]
+    );
+    assert_eq!(new_names(&tagged(&lines[1..4])), "page:1 page:2");
+}
+
+#[test]
+fn one_unit_outside_the_sample_changes_the_tag() {
+    let mut lines: Vec<_> = (1000..4000).map(|id| format!("a RENAME app:draft:{id} app:post:{id}")).collect();
+    assert_eq!(names(&tagged(&lines))["app:post:1000"], "app:post:{1000}");
+    lines.push("a RENAME app:draft:1000 app:post:1001".into());
+    assert_eq!(names(&tagged(&lines))["app:post:1000"], "{app}:post:1000");
 }

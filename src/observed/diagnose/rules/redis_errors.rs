@@ -10,7 +10,10 @@
 use alloc::vec::Vec;
 
 use super::{Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Rule, RuleKind, Step, Wording};
-use crate::observed::model::redis::{Error, Redirect};
+use crate::{
+    observed::model::redis::{Error, Redirect},
+    redis::split::Split,
+};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::RedisErrors, panel: FindingPanel::Redis, check };
 
@@ -22,7 +25,12 @@ fn check(case: &Case) -> Vec<Outcome> {
         }
         Error::CrossSlot("EXEC") => Finding::new(FindingKind::CrossSlot).worded(Wording::CrossSlotInTransaction),
         Error::CrossSlot(name) => {
-            Finding::new(FindingKind::CrossSlot).worded(Wording::CrossSlotSplittable).text("code", name)
+            let wording = if Split::of(name.as_bytes()).is_some() {
+                Wording::CrossSlotSplittable
+            } else {
+                Wording::CrossSlotAtomic
+            };
+            Finding::new(FindingKind::CrossSlot).worded(wording).text("code", name)
         }
         Error::CrossSlotReply => {
             Finding::new(FindingKind::CrossSlot).worded(Wording::CrossSlotElsewhere).step(Step::Rejected)

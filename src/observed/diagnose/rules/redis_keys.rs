@@ -12,6 +12,7 @@ use super::{
     View,
 };
 use crate::{
+    judge::keys,
     observed::{
         Unit,
         model::redis::{Ranking, Scan, ScanKind},
@@ -37,7 +38,7 @@ fn check(case: &Case) -> Vec<Outcome> {
 /// The least total of a metric from which shares mean something.
 pub(super) fn least_total(unit: &Unit) -> u64 {
     match unit {
-        Unit::Commands => 20,
+        Unit::Commands => keys::MIN_COMMANDS,
         Unit::Keys => 100,
         Unit::Bytes => BIG_BYTES / 10,
         Unit::LfuCounter => 0,
@@ -70,7 +71,7 @@ fn is_hot(ranking: &Ranking) -> bool {
     if ranking.unit == Unit::LfuCounter {
         return max >= HOT_COUNTER && (is_alone || max == MAX_COUNTER || max >= 2 * quartile);
     }
-    (is_alone || max >= 3 * quartile) && total(ranking) >= least_total(&ranking.unit) && max * 5 >= total(ranking)
+    total(ranking) >= least_total(&ranking.unit) && keys::dominates(&values(ranking), total(ranking))
 }
 
 fn check_scan(scan: &Scan) -> Outcome {

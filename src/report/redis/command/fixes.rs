@@ -6,7 +6,9 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{COMMAND_FIELD, Parsed, batches};
 use crate::{
-    redis::{Slot, client::Client, hashed_range, redact, script, server::Server, slot, tag::around_key, typed},
+    redis::{
+        Slot, client::Client, hashed_range, redact, script, server::Server, slot, split::Split, tag::around_key, typed,
+    },
     report::{
         fix::{Fix, FixKind, Requirement, Risk, Target},
         redis::families,
@@ -25,7 +27,10 @@ pub(super) fn propose(typed_commands: &[Parsed], client: Option<&Client>, server
         return Vec::new();
     }
     // A hash tag would change a value that is passed in `KEYS`.
-    if typed_commands.iter().any(|command| script::with_values_in_argv(&command.words).is_some()) {
+    if typed_commands
+        .iter()
+        .any(|command| script::with_values_in_argv(&command.words).is_some() || has_number_in_keys(command))
+    {
         return argv_fix(typed_commands, server).into_iter().collect();
     }
     let with_tags = bullmq_fix(typed_commands).or_else(|| hash_tag_fix(FixKind::HashTags, typed_commands));
@@ -36,6 +41,12 @@ pub(super) fn propose(typed_commands: &[Parsed], client: Option<&Client>, server
         tags.rank = split.rank + 1;
     }
     fixes
+}
+
+fn has_number_in_keys(command: &Parsed) -> bool {
+    script::is_call(&command.words[0])
+        && command.key_bytes().any(script::is_number)
+        && !command.key_bytes().all(script::is_number)
 }
 
 /// Whether the tag is an attribute, such as a status, and no id: the keys differ before it, and have numbers of their own after it.
@@ -222,17 +233,12 @@ fn bullmq_fix(typed_commands: &[Parsed]) -> Option<Fix> {
     Some(fix)
 }
 
-/// Commands that treat each key independently, with the number of words per key.
-const SPLITTABLE: [(&str, usize); 6] =
-    [("mget", 1), ("mset", 2), ("del", 1), ("unlink", 1), ("exists", 1), ("touch", 1)];
-
 /// Set operations whose result the application can compute from the sets.
 const COMBINABLE: [&str; 6] = ["sunion", "sinter", "sdiff", "zunion", "zinter", "zdiff"];
 
 /// Whether the batch is one command that could be sent once per key, with the application combining the replies. Only atomicity is lost.
 pub(super) fn is_combinable(batch: &[Parsed]) -> bool {
-    let mut names = SPLITTABLE.into_iter().map(|(name, _)| name).chain(COMBINABLE);
-    matches!(batch, [command] if names.any(|name| command.is_named(name)))
+    matches!(batch, [command] if Split::of(&command.words[0]).is_some() || COMBINABLE.iter().any(|name| command.is_named(name)))
 }
 
 /// Sends one command per slot. `None` if a batch that spans slots cannot be split, or if the client library already splits it.
@@ -266,9 +272,9 @@ fn split_fix(typed_commands: &[Parsed], client: Option<&Client>) -> Option<Fix> 
     Some(fix)
 }
 
-/// One command for each slot, in the order of their first keys. `None` unless the command is [`SPLITTABLE`] and no key lacks its value.
+/// One command for each slot, in the order of their first keys. `None` unless the command has only keys and values, and no key lacks its value.
 fn split_by_slot(command: &Parsed) -> Option<Vec<Words>> {
-    let (_, words_per_key) = SPLITTABLE.into_iter().find(|(name, _)| command.is_named(name))?;
+    let Split::Arguments(words_per_key) = Split::of(command.words.first()?)? else { return None };
     let (name, arguments) = command.words.split_at_checked(1)?;
     if !arguments.len().is_multiple_of(words_per_key) {
         return None;

@@ -1,10 +1,16 @@
 //! What says which keys are used together.
 
-use alloc::{collections::BTreeSet, string::String, sync::Arc, vec::Vec};
+use alloc::{rc::Rc, string::String, sync::Arc, vec, vec::Vec};
+use core::ops::Range;
 
-use super::key_at;
+use super::{COST_PER_KEY, key_at};
 use crate::{
-    redis::{lookup, recording::Recording},
+    cache::{Budget, Job, Resumable},
+    redis::{
+        lookup,
+        recording::{Recording, Unit},
+        split::Split,
+    },
     scenario::{Scenario, Table, Weight},
 };
 
@@ -31,23 +37,42 @@ impl Basis {
         let is_asked = scenario.tagging().is_on == Some(true) || scenario.command_rows().is_none();
         let lines = scenario.redis.command.as_deref().filter(|_| is_asked).map(lookup::commands).unwrap_or_default();
         let typed = Recording::of_commands(lines.into_iter().filter_map(|line| line.words));
-        if typed.units.iter().any(|unit| !unit.is_splittable()) { Self::Typed(Arc::new(typed)) } else { Self::Names }
+        let has_split_fix = |unit: &Unit| matches!(Split::of(unit.command.as_bytes()), Some(Split::Arguments(_)));
+        if typed.units.iter().any(|unit| !has_split_fix(unit)) { Self::Typed(Arc::new(typed)) } else { Self::Names }
     }
 
-    /// The listed keys and those that only the commands have; `None` if there are none of those.
-    pub fn extend(&self, rows: &Table) -> Option<Table> {
-        let (Self::Recording(recording) | Self::Typed(recording)) = self else { return None };
-        let listed = || (0..rows.len()).filter_map(|row| key_at(rows, row));
-        let mut missing: BTreeSet<_> = recording.keys().collect();
-        for key in listed() {
-            missing.remove(&*key);
+    /// The listed keys, and those that only the commands have.
+    pub fn all_keys(&self, rows: &Rc<Table>, budget: &Budget) -> Resumable<Rc<Table>> {
+        /// The rows that remain, and whether each key of the commands is listed.
+        static LISTED: Job<Basis, (Range<usize>, Vec<bool>)> = Job::with_cache_size(1);
+        static EXTENDED: Job<Basis, (Range<usize>, Rc<Table>)> = Job::with_cache_size(1);
+        let (Self::Recording(recording) | Self::Typed(recording)) = self else { return Ok(Rc::clone(rows)) };
+        let keys = &recording.keys;
+        let start = || Ok((0..rows.len(), vec![false; keys.len()]));
+        let (_, is_listed) = &*LISTED.run((rows.cache(), self.clone()), budget, start, |(remaining, is_listed)| {
+            budget.scan(remaining, COST_PER_KEY, |range| {
+                for key in range.filter_map(|row| key_at(rows, row)) {
+                    if let Ok(index) = keys.binary_search_by(|other| other[..].cmp(&key)) {
+                        is_listed[index] = true;
+                    }
+                }
+            })
+        })?;
+        if !is_listed.contains(&false) {
+            return Ok(Rc::clone(rows));
         }
-        (!missing.is_empty()).then(|| {
-            let mut all = Table::new([""]);
-            for key in listed().chain(missing.into_iter().map(Into::into)) {
-                all.push([Some(&*key)], Weight::ONE);
-            }
-            all
-        })
+        let nth = |at: usize| match at.checked_sub(rows.len()) {
+            None => key_at(rows, at),
+            Some(index) => (!is_listed[index]).then(|| keys[index][..].into()),
+        };
+        let start = || Ok((0..rows.len() + keys.len(), Rc::new(Table::new([""]))));
+        let extended = EXTENDED.run((rows.cache(), self.clone()), budget, start, |(remaining, all)| {
+            budget.scan(remaining, 1, |range| {
+                for key in range.filter_map(nth) {
+                    Rc::make_mut(all).push([Some(&*key)], Weight::ONE);
+                }
+            })
+        })?;
+        Ok(Rc::clone(&extended.1))
     }
 }

@@ -4,19 +4,21 @@ use alloc::{borrow::Cow, string::String, sync::Arc, vec::Vec};
 use core::{fmt, ops::Range};
 
 use super::{
-    Basis,
+    Basis, COST_PER_KEY,
     choice::{Choice, Wish},
     entities::{Family, Located, Profile, Variable},
     key_at,
     rules::Rules,
 };
 use crate::{
+    cache::{Budget, Job, Resumable},
     report::redis::counter::Counter,
     scenario::{Table, tagging::BareKey},
 };
 
 mod derive;
 mod rows;
+mod search;
 mod stored;
 
 pub(crate) use rows::Row;
@@ -91,11 +93,13 @@ struct Decision {
     prefix: Option<String>,
     /// The command that the reason is about; may be empty.
     command: String,
+    /// Whether only [batches](crate::redis::recording::Unit::is_batch) need the tag.
+    is_for_batches: bool,
 }
 
 impl Decision {
     const fn alone(reason: Reason) -> Self {
-        Self { reason, tag: None, subject: None, prefix: None, command: String::new() }
+        Self { reason, tag: None, subject: None, prefix: None, command: String::new(), is_for_batches: false }
     }
 }
 
@@ -205,42 +209,67 @@ impl Tag {
 
 impl Plan {
     /// `keys` are those of the profile.
-    pub fn of(profile: Arc<Profile>, keys: &Table, basis: Basis, choices: &[String]) -> Self {
+    pub fn of(
+        profile: Arc<Profile>,
+        keys: &Table,
+        basis: Basis,
+        choices: &[String],
+        budget: &Budget,
+    ) -> Resumable<Self> {
         let derived = match &basis {
-            Basis::Names => return Self::new(profile, choices),
-            Basis::Recording(recording) => derive::decisions(&profile, recording, |unit| !unit.is_splittable()),
-            Basis::Typed(commands) => derive::decisions(&profile, commands, |_| true),
+            Basis::Names => return Ok(Self::new(profile, choices)),
+            Basis::Recording(commands) | Basis::Typed(commands) => {
+                derive::decisions(&profile, keys, commands, &basis, budget)?
+            }
             Basis::Stored(entries) => stored::decisions(&profile, entries),
         };
         let (affixes, choices) = (Affixes::of_entities(&profile), choices.into());
         let mut plan =
             Self { profile, choices, basis, derived: Vec::new(), affixes, decisions: derived, unmatched: Vec::new() };
-        plan.drop_colliding_sets(keys);
+        plan.drop_colliding_sets(keys, budget)?;
         plan.derived = plan.decisions.clone();
         plan.apply_choices();
-        plan
+        Ok(plan)
     }
 
     /// Only a key that has a tag can have another key's new name.
-    fn drop_colliding_sets(&mut self, keys: &Table) {
+    fn drop_colliding_sets(&mut self, keys: &Table, budget: &Budget) -> Resumable<()> {
+        struct Progress {
+            remaining: Range<usize>,
+            names: Counter,
+            /// The set of the first key with each name.
+            owners: Vec<Option<Subject>>,
+            colliding: Vec<Option<Subject>>,
+        }
+        static COLLISIONS: Job<Basis, Progress> = Job::with_cache_size(1);
         if !self.profile.families.iter().any(|family| family.has_tags) {
-            return;
+            return Ok(());
         }
-        let (mut names, mut owners, mut colliding) = (Counter::for_keys(keys.len()), Vec::new(), Vec::new());
-        for key in (0..keys.len()).filter_map(|row| key_at(keys, row)) {
-            let tag = self.find(&key).filter(|tag| tag.range.len() < key.len());
-            let subject = tag.as_ref().and_then(|tag| self.decisions[usize::from(tag.family)].subject);
-            let name = tag.map_or(Cow::Borrowed(&*key), |tag| tag.apply(&key).into());
-            match owners.get(names.add(&name, 0) as usize) {
-                Some(owner) => colliding.extend(
-                    [*owner, subject]
-                        .into_iter()
-                        .filter(|one| one.is_some() && !colliding.contains(one))
-                        .collect::<Vec<_>>(),
-                ),
-                None => owners.push(subject),
-            }
-        }
+        let start = || {
+            Ok(Progress {
+                remaining: 0..keys.len(),
+                names: Counter::for_keys(keys.len()),
+                owners: Vec::new(),
+                colliding: Vec::new(),
+            })
+        };
+        let resume = |Progress { remaining, names, owners, colliding }: &mut Progress| {
+            budget.scan(remaining, COST_PER_KEY, |range| {
+                for key in range.filter_map(|row| key_at(keys, row)) {
+                    let tag = self.find(&key).filter(|tag| tag.range.len() < key.len());
+                    let subject = tag.as_ref().and_then(|tag| self.decisions[usize::from(tag.family)].subject);
+                    let name = tag.map_or(Cow::Borrowed(&*key), |tag| tag.apply(&key).into());
+                    let Some(owner) = owners.get(names.add(&name, 0) as usize) else {
+                        owners.push(subject);
+                        continue;
+                    };
+                    for set in [*owner, subject] {
+                        colliding.extend((set.is_some() && !colliding.contains(&set)).then_some(set));
+                    }
+                }
+            })
+        };
+        let Progress { colliding, .. } = &*COLLISIONS.run((keys.cache(), self.basis.clone()), budget, start, resume)?;
         for decision in self
             .decisions
             .iter_mut()
@@ -248,6 +277,7 @@ impl Plan {
         {
             *decision = Decision { subject: decision.subject, ..Decision::alone(Reason::Taken) };
         }
+        Ok(())
     }
 
     /// Guesses from the keys' names.
@@ -345,6 +375,13 @@ impl Plan {
 
     pub fn adds_tags(&self) -> bool {
         self.decisions.iter().any(|decision| decision.reason.adds_tag())
+    }
+
+    /// Whether keys get one constant tag only because of transactions that batch commands.
+    pub fn may_drop_multi(&self) -> bool {
+        self.decisions
+            .iter()
+            .any(|decision| decision.is_for_batches && matches!(decision.reason, Reason::OneTag | Reason::Prefixed))
     }
 
     pub fn has_choice(&self) -> bool {

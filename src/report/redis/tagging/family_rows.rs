@@ -24,8 +24,6 @@ const MAX_ROWS: usize = 24;
 /// However many rows get a tag, up to this many of those that are left alone are listed.
 const MIN_ROWS_LEFT_ALONE: usize = 6;
 const MAX_OTHERS: usize = 6;
-/// Families that commands link are named by their whole templates.
-const MAX_OTHER_TEMPLATES: usize = 3;
 /// The load of each choice takes a pass over all keys, so further choices have none.
 const MAX_LOADS: usize = 6;
 
@@ -174,7 +172,8 @@ impl Listing {
         group: &dyn Fn(u32) -> KeyGroup,
     ) -> Vec<FamilyRow> {
         let mut loads = self.loads.iter().map(|(_, weights)| busiest_master(weights, owners));
-        let max_others = if self.plan.basis == Basis::Names { MAX_OTHERS } else { MAX_OTHER_TEMPLATES };
+        // A command fails unless all its families are renamed.
+        let max_others = if self.plan.basis == Basis::Names { MAX_OTHERS } else { usize::MAX };
         let describe = |(row, &(count, heaviest)): (&Row, &(u32, Option<u32>))| {
             let members = heaviest.iter().flat_map(|index| &groups.members[index]);
             let is_of_row = |key: &[u8]| self.plan.find(key).is_some_and(|tag| row.families.contains(&tag.family));

@@ -27,7 +27,7 @@ impl Selector {
 
     /// Whether a tag of this length is added to a key. Braces around a whole key do not move it, so they are not suggested.
     pub(super) const fn adds(&self, tag_length: usize, key: &[u8]) -> bool {
-        matches!(self, Self::Part(_)) || tag_length < key.len()
+        matches!(self, Self::Part(_)) || tag_length < key.len() || key.is_empty()
     }
 }
 

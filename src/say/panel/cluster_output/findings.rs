@@ -44,6 +44,7 @@ const fn names(wording: Wording) -> [&'static str; 2] {
         Wording::Unlisted => ["unlisted"; 2],
         Wording::CrossSlotElsewhere => ["crossslot-elsewhere"; 2],
         Wording::PartlyRead => ["partly-read"; 2],
+        Wording::CrossSlotAtomic => ["crossslot-splittable", "crossslot-atomic"],
         Wording::CrossSlotSplittable => ["crossslot-splittable"; 2],
         Wording::CrossSlotInTransaction => ["crossslot-transaction"; 2],
         Wording::CrossSlotInReshard => ["crossslot-reshard"; 2],

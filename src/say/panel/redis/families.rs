@@ -103,6 +103,7 @@ fn note(voice: &Voice, row: &FamilyRow) -> Text {
         FamilyReason::Prefixed => "families.note.prefixed",
         FamilyReason::Works => "families.note.works",
         FamilyReason::Split => "families.note.split",
+        FamilyReason::Unlinked if super::replay::lacks_units(voice) => "families.note.unseen",
         FamilyReason::Unlinked => "families.note.unlinked",
     };
     let size = values![keys = voice.plural_message("families.keys", &values![n = row.keys], row.keys), n = row.groups];

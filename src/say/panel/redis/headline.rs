@@ -52,6 +52,7 @@ fn result(voice: &Voice) -> Sentence {
     match answer(voice.report) {
         RedisAnswer::GroupsSpanSlots | RedisAnswer::GroupsShareSlot => groups::headline(voice).unwrap_or_default(),
         RedisAnswer::GuessedGroups | RedisAnswer::AsksForPart => families::headline(voice).unwrap_or_default(),
+        RedisAnswer::HasObstacle => replay::headline(voice).unwrap_or_default(),
         RedisAnswer::NoKeys | RedisAnswer::NeedsKeys => headline::no_keys(voice),
         RedisAnswer::CommandsAccepted => all_accepted(voice, &redis.command.rows),
         RedisAnswer::CommandsSkipped if redis.command.more == 0 => {

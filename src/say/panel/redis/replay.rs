@@ -1,7 +1,11 @@
 //! The text about a recording that is replayed under the keys' new names.
 
+use alloc::{format, vec::Vec};
+
 use crate::{
+    redis::recording::Obstacle,
     report::{
+        label,
         panel::redis::{Balance, RedisAnswer, answer},
         redis::{FamilyReason, FamilyRow, Replay, TaggingReport},
     },
@@ -27,12 +31,37 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     let values =
         values![n = replay.failing, m = replay.atomic, units = voice.plural_message(units, &[], replay.atomic)];
     let has_cure = replay.failing > 0 && !tagging.is_on && tagging.families.iter().any(FamilyRow::is_confirmed);
-    let rest = Text::join([
-        if has_cure { voice.message("replay.fails.rest") } else { Text::default() },
-        load(voice, tagging).unwrap_or_default(),
-        to_split(voice, replay),
-    ]);
-    Some(Sentence::new(voice.plural_message(id, &values, replay.atomic), rest))
+    let has_new_names = tagging.renamed > 0;
+    let message_if = |applies: bool, id| applies.then(|| voice.message(id));
+    let mut sentences: Vec<_> = replay.obstacles.iter().flat_map(|found| obstacle(voice, found)).collect();
+    let proof = voice.plural_message(id, &values, replay.atomic);
+    if replay.failing > 0 {
+        sentences.splice(..0, [proof].into_iter().chain(message_if(has_cure, "replay.fails.rest")));
+    } else if replay.atomic > 0 || sentences.is_empty() {
+        sentences.push(proof);
+    }
+    sentences.extend(message_if(replay.may_drop_multi, "replay.dropMulti"));
+    sentences.extend(load(voice, tagging));
+    sentences.extend(message_if(replay.builds_names && has_new_names, "replay.buildsNames"));
+    sentences.push(to_split(voice, replay));
+    sentences.extend(replay.hot_key.as_ref().map(|(key, share)| {
+        voice.message_with(
+            "replay.hotKey",
+            &values![key = voice.words.short_key(Some(key)), share = voice.percent(Some(*share))],
+        )
+    }));
+    Some(Sentence::new(sentences.remove(0), Text::join(sentences)))
+}
+
+/// What it is, and its cure.
+fn obstacle(voice: &Voice, Obstacle { kind, count, example }: &Obstacle) -> [Text; 2] {
+    let values = values![n = *count, key = voice.words.short_key(Some(&label(example)))];
+    ["", ".cure"].map(|part| voice.plural_message(&format!("obstacle.{}{part}", kind.id()), &values, *count))
+}
+
+/// Whether commands may link keys that the recording does not show together.
+pub(super) fn lacks_units(voice: &Voice) -> bool {
+    replayed(voice).is_some_and(|(_, replay)| replay.obstacles.iter().any(|obstacle| obstacle.kind.hides_units()))
 }
 
 /// What the tags cost: the share of the fullest master, if one tag holds a whole set or the masters are uneven.
@@ -61,6 +90,10 @@ fn to_split(voice: &Voice, replay: &Replay) -> Text {
 }
 
 pub(super) fn caveat(voice: &Voice) -> Text {
-    let Some((_, replay)) = replayed(voice) else { return Text::default() };
-    Text::join([voice.message("replay.rarePaths"), voice.count_if_any("replay.unknown", replay.unknown_commands)])
+    let Some((tagging, replay)) = replayed(voice) else { return Text::default() };
+    let may_be_of_cluster = tagging.renamed == 0 && replay.failing == 0 && replay.is_clear();
+    Text::join([
+        voice.message(if may_be_of_cluster { "replay.ofCluster" } else { "replay.rarePaths" }),
+        voice.count_if_any("replay.unknown", replay.unknown_commands),
+    ])
 }
