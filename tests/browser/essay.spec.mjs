@@ -51,7 +51,10 @@ for (const [name, width, colorScheme, tag] of [
       expect([await sideways(page), engines.length]).toEqual([0, 1]);
       // Whatever sets or follows a figure is in its stage.
       await expect(page.locator('.prose [for]')).toHaveCount(0);
-      const stages = await page.locator('.stage').evaluateAll((all) => all.map((one) => one.offsetHeight));
+      // The playground has a fixed height of its own, which its spec checks.
+      const stages = await page
+        .locator('.stage:not(:has(#playground))')
+        .evaluateAll((all) => all.map((one) => one.offsetHeight));
       expect(Math.max(...stages)).toBeLessThanOrEqual(SCREEN_HEIGHT);
       await axe(page);
     },
