@@ -127,6 +127,13 @@ impl Input {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn classify(bytes: &[u8]) -> Input {
+    classify_with_client_ids(bytes, &mut String::new())
+}
+
+/// Like [`classify`], and appends the client ids of any consumers to `client_ids`, since link fields omit them.
+///
+/// Pass that text to `Voice::with_client_ids`. Its format may change, so do not store it.
+pub fn classify_with_client_ids(bytes: &[u8], client_ids: &mut String) -> Input {
     // The most common large input needs neither the key reader nor a pattern, which take a while to start.
     if bytes.len() <= HEAD_BYTES && keys::is_long_list_of_ids(bytes) {
         return Input::Keys(Rows::default());
@@ -171,6 +178,7 @@ pub fn classify(bytes: &[u8]) -> Input {
         return Input::Records(rows);
     }
     if let Some(output) = output {
+        crate::observed::client_ids::write(&output.sources, client_ids);
         return output.into_input(is_cut);
     }
     if let Some(keys) = redis::keyslot_arguments(&cleaned.texts()) {

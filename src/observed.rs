@@ -16,6 +16,7 @@
 //! assert_eq!(report(&scenario, issues).answer.id, "hot-partition");
 //! ```
 
+pub(crate) mod client_ids;
 pub mod diagnose;
 #[cfg(feature = "data")]
 pub mod import;

@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use wasm_bindgen::prelude::*;
 
 use super::{
-    HEAD_BYTES, Input, MAX_BYTES, Rows, classify, mentioned_clients,
+    HEAD_BYTES, Input, MAX_BYTES, Rows, classify_with_client_ids, mentioned_clients,
     redis::{Families, key_families},
 };
 use crate::redis::recording::{Recorder, Recording};
@@ -16,20 +16,23 @@ pub struct Classified {
     input: Input,
     clients: Vec<&'static str>,
     families: Families,
+    #[wasm_bindgen(readonly, getter_with_clone, js_name = clientIds)]
+    pub client_ids: String,
 }
 
 #[wasm_bindgen]
 impl Classified {
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8]) -> Self {
-        let input = classify(bytes);
+        let mut client_ids = String::new();
+        let input = classify_with_client_ids(bytes, &mut client_ids);
         let clients = if matches!(input, Input::Unrecognised(text) if !text.is_redis) {
             mentioned_clients(bytes)
         } else {
             Vec::new()
         };
         let head = String::from_utf8_lossy(&bytes[..bytes.len().min(HEAD_BYTES)]);
-        Self { input, clients, families: key_families(&head) }
+        Self { input, clients, families: key_families(&head), client_ids }
     }
 
     #[wasm_bindgen(js_name = headBytes)]

@@ -168,6 +168,12 @@ pub struct Diagnosis {
     pub(crate) group_type: GroupType,
     #[serde(skip)]
     pub(crate) consumer_library: Option<ConsumerLibrary>,
+    /// By consumer, the client id that `inspect` read; empty where it is unknown.
+    #[serde(skip)]
+    pub(crate) client_ids: Vec<String>,
+    /// Selects the pasted client ids that apply.
+    #[serde(skip)]
+    pub(crate) fingerprint: Option<String>,
     /// A Redis master that commands can be sent to.
     #[serde(skip)]
     pub(crate) live_master: Option<String>,
@@ -330,6 +336,8 @@ impl Diagnosis {
             assignors: case.assignment.iter().flat_map(|assignment| &assignment.matching).map(|one| one.id()).collect(),
             group_type: group.map(|group| group.kind).unwrap_or_default(),
             consumer_library: group.and_then(|group| group.library),
+            client_ids: group.map(|group| group.client_ids.clone()).unwrap_or_default(),
+            fingerprint: group.and_then(|group| group.fingerprint.clone()),
             live_master: redis.masters.iter().map(|master| &master.address).find(|at| redis.is_reachable(at)).cloned(),
             has_other_databases: redis.has_other_databases(),
             caveats: observations.caveats.clone(),

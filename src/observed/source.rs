@@ -52,6 +52,8 @@ pub struct Observed {
 pub(crate) struct Source {
     pub kind: SourceKind,
     pub facts: Vec<Fact>,
+    /// By consumer, as pasted. A link does not store them.
+    pub client_ids: Vec<String>,
 }
 
 /// One statement of a source. Its [`Field`] says what the name and the values mean.
@@ -75,7 +77,7 @@ impl Fact {
 
 impl Source {
     pub fn new(kind: SourceKind) -> Self {
-        Self { kind, facts: Vec::new() }
+        Self { kind, ..Self::default() }
     }
 
     pub fn push(&mut self, field: Field, name: &str, values: &[Option<u64>]) {

@@ -2,7 +2,7 @@
 
 #[cfg(feature = "chart")]
 use alloc::borrow::ToOwned;
-use alloc::string::String;
+use alloc::{string::String, vec::Vec};
 
 use super::{Text, Words, names, words::Value};
 #[cfg(feature = "chart")]
@@ -34,6 +34,8 @@ pub struct Voice<'a> {
     pub(super) is_in_page: bool,
     /// The partition that the Mapping chart follows, if the text accompanies a chart in which the user selects one.
     pub(super) followed: Option<Source>,
+    /// By consumer of the diagnosed group; empty where it is unknown.
+    pub(super) client_ids: Vec<String>,
 }
 
 /// The parts of a report that describe topic A or B.
@@ -75,6 +77,7 @@ impl<'a> Voice<'a> {
             is_conditional: false,
             is_in_page: false,
             followed: None,
+            client_ids: report.observed.as_ref().map(|diagnosis| diagnosis.client_ids.clone()).unwrap_or_default(),
         }
     }
 
@@ -92,6 +95,16 @@ impl<'a> Voice<'a> {
     #[must_use]
     pub fn conditional(self) -> Self {
         Self { is_conditional: true, ..self }
+    }
+
+    /// Names the consumers of pasted output by the client ids that `input::classify_with_client_ids` collected.
+    ///
+    /// Ids can contain host names, so omit this for text that will be shared.
+    #[must_use]
+    pub fn with_client_ids(self, client_ids: &str) -> Self {
+        let fingerprint = self.report.observed.as_ref().and_then(|diagnosis| diagnosis.fingerprint.as_ref());
+        let pasted = fingerprint.and_then(|fingerprint| crate::observed::client_ids::read(client_ids, fingerprint));
+        Self { client_ids: pasted.unwrap_or(self.client_ids), ..self }
     }
 
     /// A formatter that also uses the messages with this suffix.

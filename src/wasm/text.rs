@@ -25,8 +25,13 @@ impl View {
 
     /// Like `say`, for the full page, where the user can select a partition. It omits `assumedLine`.
     #[wasm_bindgen(js_name = sayInPage)]
-    pub fn say_in_page(&self, language: &Language) -> Result<Ts<Said>, JsError> {
-        self.voice(language).in_page().all().into_ts().map_err(JsError::from)
+    pub fn say_in_page(&self, language: &Language, client_ids: Option<String>) -> Result<Ts<Said>, JsError> {
+        self.voice(language)
+            .with_client_ids(&client_ids.unwrap_or_default())
+            .in_page()
+            .all()
+            .into_ts()
+            .map_err(JsError::from)
     }
 
     /// The headline of the panel with this id, with its counts, as plain text.
@@ -122,8 +127,10 @@ impl View {
         id: &str,
         from: u32,
         to: u32,
+        client_ids: Option<String>,
     ) -> Result<Option<Ts<SortableTable>>, JsError> {
-        let table = self.voice(language).sortable_table(id, from as usize..to as usize);
+        let voice = self.voice(language).with_client_ids(&client_ids.unwrap_or_default());
+        let table = voice.sortable_table(id, from as usize..to as usize);
         table.map(|table| table.into_ts().map_err(JsError::from)).transpose()
     }
 }

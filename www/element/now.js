@@ -67,8 +67,8 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
   if (!report || !view || !words) return null;
   const { language, offers } = session.speech;
   const { panel, topics } = report.settings;
-  const { drafts, issue } = store.scenario;
-  const said = store.isPage ? view.sayInPage(language) : view.say(language);
+  const { drafts, issue, clientIds } = store.scenario;
+  const said = store.isPage ? view.sayInPage(language, clientIds) : view.say(language);
   const { kind, level, fields, options } = formIn(host);
   const captioned = kind === 'captioned';
   return {
@@ -78,7 +78,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     assumedLine: store.isPage ? (session.preview ?? view).assumedLine(language) : '',
     sign: (key) => session.view?.sign(session.speech.language, key) ?? '',
     preview: store.preview && previewOf(session, store.preview.fix),
-    table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS)),
+    table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS, clientIds)),
     keyRow: (id) => session.view?.keyRow(id),
     describe: (pick) => session.describe(pick),
     risks: (id) => session.view?.risks(session.speech.language, id) ?? [],

@@ -105,7 +105,7 @@ export class Importer {
       }
       if (found.recording && (await this.#addRecording(blob, found.recording, signal))) return;
       if (OUTPUT.includes(found.kind)) {
-        this.#actions.send({ type: 'paste-output', text: found.value }, 'link');
+        this.#actions.send({ type: 'paste-output', text: found.value, clientIds: found.clientIds }, 'link');
         this.#import = null;
         return;
       }

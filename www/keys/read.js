@@ -160,6 +160,7 @@ export async function read(blob, { columns, weight, sight, known = {} }, slice, 
  * @property {string} value the link fields, the topic of records, or the id of the message about unrecognised text
  * @property {string} [extracted] the text to read in place of the input
  * @property {string[]} clients the ids of the clients that unrecognised text names
+ * @property {string} clientIds those of the consumers in cluster output, for the engine
  * @property {boolean} hasSecret
  * @property {boolean} mayBeRedis whether keys could be for Kafka or for Redis
  */
@@ -174,7 +175,7 @@ export async function detect(blob) {
     input.free();
     input = await classify(Classified.maxBytes() + 1);
   }
-  const detected = { kind: input.kind(), value: input.value(), extracted: input.extracted(), clients: input.clients(), hasSecret: input.hasSecret(), mayBeRedis: input.mayBeRedis(), recording };
+  const detected = { kind: input.kind(), value: input.value(), extracted: input.extracted(), clients: input.clients(), clientIds: input.clientIds, hasSecret: input.hasSecret(), mayBeRedis: input.mayBeRedis(), recording };
   input.free();
   return detected;
 }

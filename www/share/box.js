@@ -208,7 +208,8 @@ export class ShareBox {
           caption: caption(id, title, report, words),
           source: [NAME, site && shortAddress(site), preset && words.text(`presets.${preset.id}`)].filter(Boolean).join(' · '),
         },
-        description: this.#shown.text,
+        // The explanation may name pasted client ids.
+        description: this.#shown.state.scenario.clientIds ? lead : this.#shown.text,
         colours: { surface: colour('surface'), ink: colour('ink'), ink2: colour('ink2'), ink3: colour('ink3') },
       },
     };

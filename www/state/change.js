@@ -32,7 +32,7 @@ import * as scenarios from './scenario.js';
  *   | {type: 'type', keys: Uint8Array | string}
  *   | {type: 'paste-lines', lines: string, keys: string | null, isPlain?: boolean}
  *   | {type: 'paste-table', table: Uint8Array, key: string | null, format: string, hasRecords: boolean, counted?: string, isPlain?: boolean}
- *   | {type: 'paste-output', text: string}
+ *   | {type: 'paste-output', text: string, clientIds?: string}
  *   | {type: 'paste-recording', recording: Uint8Array, keepsKeys: boolean}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
  * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
@@ -227,7 +227,11 @@ function applied(scenario, change) {
     case 'paste-recording':
       return pasteRecording(scenario, change);
     case 'paste-output':
-      return { ...scenarios.withLinkText(withoutTopics(scenario), change.text), pairing: 'open' };
+      return {
+        ...scenarios.withLinkText(withoutTopics(scenario), change.text),
+        pairing: 'open',
+        clientIds: (scenario.clientIds ?? '') + (change.clientIds ?? ''),
+      };
     case 'records': {
       const { topic: side, records, name } = change;
       const next = scenarios.withRecords(scenario, side, records);

@@ -49,6 +49,7 @@ import { settledPairing } from './pairing.js';
  * @property {string} link canonical once the engine has read it
  * @property {Field[]} drafts edits that the engine has not read yet, or has rejected or redacted
  * @property {Data} data
+ * @property {string} [clientIds] those of pasted consumers, which no link or export has
  * @property {string[]} typed the lines that the user added one by one, newest first
  * @property {boolean} hasTypedKeys whether the keys were typed in the page, and came from no file or link
  * @property {Uint8Array | null} aside the keys that a generated workload replaced

@@ -127,6 +127,7 @@ impl Answer {
             rows: output.row_limit(),
             hints: &hints::for_answer(request, scenario, report),
             has_bars: request.is_question,
+            client_ids: if output.markdown { "" } else { &self.files.client_ids },
         };
         let mut document = Document::new(output.markdown);
         layout.write(&mut document, &request.words);

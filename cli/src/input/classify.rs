@@ -1,6 +1,6 @@
 //! Decides how a file is read: as keys, as link fields, or not at all.
 
-use copartition::input::{HEAD_BYTES, Input, MAX_BYTES, Rows, TextKind, classify};
+use copartition::input::{HEAD_BYTES, Input, MAX_BYTES, Rows, TextKind, classify, classify_with_client_ids};
 use copartition::scenario::link;
 
 use super::packed::Inside;
@@ -16,14 +16,20 @@ pub enum Class {
 }
 
 /// Unrecognised text is an error that does not quote it. `earlier` has the link fields of the cluster output so far.
-pub fn file(file: &mut Inside, earlier: &[String], request: &Request, args: &args::Reading) -> Result<Class> {
+pub fn file(
+    file: &mut Inside,
+    earlier: &[String],
+    client_ids: &mut String,
+    request: &Request,
+    args: &args::Reading,
+) -> Result<Class> {
     if args.form.is_some() || args.key.is_some() || request.sets("a.key") {
         return Ok(Class::Rows(Rows::default()));
     }
     let head = file.peek(HEAD_BYTES)?;
-    let mut input = classify(&head);
+    let mut input = classify_with_client_ids(&head, client_ids);
     if head.len() == HEAD_BYTES && input.needs_rest() {
-        input = classify(&file.peek(MAX_BYTES + 1)?);
+        input = classify_with_client_ids(&file.peek(MAX_BYTES + 1)?, client_ids);
     }
     if matches!(input, Input::Keys(_)) && is_offset_of_known_topic(&head, earlier) {
         input = classify(&[b"$ kafka-get-offsets\n", &head[..]].concat());

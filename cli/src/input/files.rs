@@ -24,6 +24,8 @@ pub struct Files {
     count: usize,
     /// Whether the first of them has partitions.
     pub has_records: bool,
+    /// Those of the consumers in cluster output.
+    pub client_ids: String,
     has_cluster_output: bool,
     has_warnings: bool,
 }
@@ -46,7 +48,7 @@ impl Files {
                 if request.sets("redis.tags") && Recording::starts(&file.peek(HEAD_BYTES)?) {
                     return record(file, recorder.get_or_insert_default());
                 }
-                match classify::file(&mut file, &outputs, request, args)? {
+                match classify::file(&mut file, &outputs, &mut files.client_ids, request, args)? {
                     Class::Fields(fields) => outputs.push(fields),
                     Class::Rows(rows) => all_keys.push(files.read_keys(file, rows, source, request, args)?),
                 }

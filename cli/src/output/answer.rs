@@ -17,11 +17,13 @@ pub struct Layout<'a> {
     pub hints: &'a [String],
     /// Whether the load of a single topic is also drawn.
     pub has_bars: bool,
+    /// Those of pasted consumers.
+    pub client_ids: &'a str,
 }
 
 impl Layout<'_> {
     pub fn write(&self, document: &mut Document, words: &Words) {
-        let voice = Voice::new(self.report, words).with_whole_names();
+        let voice = Voice::new(self.report, words).with_whole_names().with_client_ids(self.client_ids);
         let verdict = voice.verdict();
         headline(document, self.report, &voice, verdict.tone, words);
         document.hint(&self.hints.join(" "));
@@ -53,7 +55,7 @@ impl Layout<'_> {
     }
 
     fn main_table(&self, document: &mut Document, words: &Words) {
-        let voice = Voice::new(self.listed, words).with_whole_names();
+        let voice = Voice::new(self.listed, words).with_whole_names().with_client_ids(self.client_ids);
         let summary = panel::summary_table(self.report.panel());
         let Some(table) = summary.map_or_else(|| voice.first_table(self.rows), |id| voice.table(id)) else { return };
         if self.has_bars && table.id == "load" && self.listed.is_single() {

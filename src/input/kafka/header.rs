@@ -18,6 +18,7 @@ pub enum Role {
     Bytes,
     Consumer,
     Host,
+    ClientId,
     /// The number of partitions of a consumer, or of a topic in a topic list.
     PartitionCount,
     /// A consumer's partitions, as a list.
@@ -36,7 +37,7 @@ pub enum Role {
 
 /// Roles with their column names, in lower case and letters only.
 #[rustfmt::skip]
-const ROLES: [(Role, &[&str]); 19] = [
+const ROLES: [(Role, &[&str]); 20] = [
     (Role::Group, &["group", "groupid", "consumergroup"]),
     (Role::Topic, &["topic", "topicname", "kafkatopic"]),
     (Role::Partition, &["partition", "partitionid", "partitionno", "partitionnumber", "partitionnum",
@@ -47,6 +48,7 @@ const ROLES: [(Role, &[&str]); 19] = [
     (Role::Lag, &["lag", "consumerlag", "offsetlag", "messagesbehind"]),
     (Role::Consumer, &["consumerid", "memberid", "owner", "consumer"]),
     (Role::Host, &["host"]),
+    (Role::ClientId, &["clientid"]),
     (Role::PartitionCount, &["partitions"]),
     (Role::Assignment, &["assignment", "currentassignment"]),
     (Role::Members, &["members"]),
@@ -59,7 +61,7 @@ const ROLES: [(Role, &[&str]); 19] = [
     (Role::StartOffset, &["logstartoffset", "startoffset", "start", "firstoffset", "earliestoffset", "earliest",
         "oldestoffset", "beginningoffset", "minoffset", "low", "lowwatermark"]),
     (Role::Ignored, &["", "leader", "replicas", "isr", "insyncreplicas", "epoch", "leaderepoch", "broker", "share",
-        "percent", "percentage", "pct", "oftotal", "clientid", "laststableoffset"]),
+        "percent", "percentage", "pct", "oftotal", "laststableoffset"]),
 ];
 
 /// The words that the name of a column of record counts is made of.
@@ -137,7 +139,7 @@ impl Header {
             Role::Lag,
             Role::Consumer,
             Role::Host,
-            Role::Ignored,
+            Role::ClientId,
         ];
         let mut header = Self { delimiter: " ", roles: roles.into() };
         let cells = header.cells(line);

@@ -19,6 +19,8 @@ pub struct Partitions<'a> {
     consumers: BTreeMap<&'a str, usize>,
     /// The partition count that `--members` gives for each consumer.
     held: Vec<Option<u64>>,
+    /// By consumer id.
+    client_ids: BTreeMap<&'a str, &'a str>,
     cells: usize,
     over_limit: bool,
 }
@@ -59,6 +61,10 @@ impl<'a> Partitions<'a> {
         index as u64 + 1
     }
 
+    pub fn set_client_id(&mut self, consumer: &'a str, client: &'a str) {
+        self.client_ids.entry(consumer).or_insert(client);
+    }
+
     /// Whether every topic has partition 0 and at least half of those up to its highest. Ids in keys rarely do.
     pub fn is_dense(&self) -> bool {
         let is_dense =
@@ -70,8 +76,13 @@ impl<'a> Partitions<'a> {
         // Idle consumers come last, so that the others have the same numbers in output that omits them.
         let mut numbers = alloc::vec![0; self.held.len() + 1];
         let mut held = Vec::new();
+        let mut uses = BTreeMap::<&str, usize>::new();
+        self.client_ids.values().for_each(|client| *uses.entry(client).or_default() += 1);
         for idle in [false, true] {
-            for &index in self.consumers.values().filter(|index| (self.held[**index] == Some(0)) == idle) {
+            for (id, &index) in self.consumers.iter().filter(|(_, index)| (self.held[**index] == Some(0)) == idle) {
+                let client =
+                    self.client_ids.get(id).filter(|client| uses[*client] == 1 && !client.contains(char::is_control));
+                source.client_ids.push(client.copied().unwrap_or_default().into());
                 held.push(self.held[index]);
                 numbers[index + 1] = held.len() as u64;
             }

@@ -268,6 +268,9 @@ impl<'a> Reader<'a> {
         }
         if let Some(id) = cell(Role::Consumer).filter(|id| !matches!(*id, "-" | "" | "none")) {
             let client = header.index(Role::Host).and_then(|host| cells.get(host + 1)).unwrap_or(&"");
+            if let Some(client) = cell(Role::ClientId).filter(|client| *client != "-") {
+                self.now.partitions.set_client_id(id, client);
+            }
             self.now.libraries.push(library_of(client, group).or(library_of(id, group)));
             let has_epoch = cell(Role::Epoch).and_then(number).is_some();
             let of_member = if has_epoch { Some(GroupType::Consumer) } else { type_of_member(id, client) };

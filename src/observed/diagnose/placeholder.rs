@@ -24,6 +24,8 @@ pub(crate) enum Value {
     Unit(Unit),
     /// The ids of clients.
     Clients(Vec<String>),
+    /// The number of each consumer from 0, and one of its partitions, such as `orders-4`.
+    Consumers(Vec<(usize, Option<String>)>),
     Rules(Vec<RuleKind>),
 }
 

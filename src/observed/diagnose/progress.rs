@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Caveat, Finding, FindingKind};
+use super::{Caveat, Finding, FindingKind, Value};
 use crate::observed::{
     GroupType, Note,
     model::{Observations, ObservedTopic},
@@ -232,14 +232,15 @@ impl<'a> Reader<'a> {
     pub fn finding(&self, kind: FindingKind) -> Finding {
         let part = self.in_worst_topic();
         // Owners are stored from 1, and named from 0.
-        let mut consumers: Vec<_> =
-            part.0.iter().filter_map(|position| (position.consumer? as usize).checked_sub(1)).collect();
-        consumers.order_by(Ord::cmp);
-        consumers.dedup();
+        let consumer = |one: &Position| {
+            Some(((one.consumer? as usize).checked_sub(1)?, Some(one.topic.partition_name(one.partition))))
+        };
+        let consumers =
+            Self::by_consumer(part.0.iter().copied()).iter().filter_map(|reader| consumer(&reader.0[0])).collect();
         let partitions: Vec<_> = part.0.iter().map(|position| position.partition).collect();
         let finding = Finding::new(kind).about(part.0.first().map_or("", |position| &position.topic.name));
         let finding = finding.count("lag", part.lag()).count("before", part.change().lag_before);
-        finding.numbers("consumers", &consumers).numbers("list", &partitions)
+        finding.set("consumers", Value::Consumers(consumers)).numbers("list", &partitions)
     }
 }
 

@@ -52,8 +52,6 @@ pub(crate) struct View {
     pub row_kind: RowKind,
     /// The name of each row.
     pub labels: Vec<String>,
-    /// For consumers, the client id of each row; empty where it is unknown.
-    pub client_ids: Vec<String>,
     pub columns: Vec<Column>,
 }
 
@@ -115,7 +113,7 @@ impl Column {
 
 impl View {
     pub(super) fn new(row_kind: RowKind, rows: usize, label: &dyn Fn(usize) -> String) -> Self {
-        Self { row_kind, labels: (0..rows).map(label).collect(), client_ids: Vec::new(), columns: Vec::new() }
+        Self { row_kind, labels: (0..rows).map(label).collect(), columns: Vec::new() }
     }
 
     /// Rows that are labelled with consecutive numbers, starting at `first`.

@@ -1,11 +1,15 @@
 //! The selected group as a whole.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 
 use super::ObservedTopic;
 use crate::{
     choice::choice,
-    observed::{Field, Note, Source, SourceKind, source::MAX_COUNT, stats::Stats},
+    observed::{
+        Field, Note, Source, SourceKind, client_ids,
+        source::{Fact, MAX_COUNT},
+        stats::Stats,
+    },
 };
 
 choice! {
@@ -65,8 +69,12 @@ pub struct Group<'a> {
     pub is_complete: bool,
     pub is_rebalancing: bool,
     pub assignor: Option<&'a str>,
-    /// Pairs of a consumer's number, from 1, and its client id.
-    pub client_ids: Vec<(u64, &'a str)>,
+    /// Whether a list of the members shows that they have no partitions but those with a known consumer.
+    pub holds_no_others: bool,
+    /// By consumer, the client id that `inspect` read; empty where it is unknown.
+    pub client_ids: Vec<String>,
+    /// Identifies the description that the consumers' numbers come from.
+    pub fingerprint: Option<String>,
 }
 
 impl<'a> Group<'a> {
@@ -96,9 +104,12 @@ impl<'a> Group<'a> {
                 topic.consumers.clear();
             }
         }
-        let client_ids = latest.all(Field::ClientId).into_iter();
-        group.client_ids = client_ids.filter_map(|fact| Some((fact.at(0)?, &*fact.name))).collect();
         group.count_partitions(topics, stated, is_whole);
+        let ids = latest.all(Field::ClientId);
+        let id = |number| ids.iter().find(|fact| fact.at(0) == Some(number)).map(|fact| fact.name.clone());
+        group.client_ids = (1..=group.held.len() as u64).map(|number| id(number).unwrap_or_default()).collect();
+        group.fingerprint =
+            sources.iter().copied().rfind(|source| numbers_consumers(source, topics)).map(client_ids::fingerprint);
         Some(group)
     }
 
@@ -114,6 +125,8 @@ impl<'a> Group<'a> {
             && has_owners
             && owners().all(Option::is_some)
             && Stats::of(&held).total >= Stats::of(&self.held).total;
+        self.holds_no_others =
+            is_whole && has_owners && !self.held.is_empty() && Stats::of(&held).total == Stats::of(&self.held).total;
         self.lists_idle = stated.is_some_and(|stated| stated >= held.len());
         if self.is_complete || self.held.is_empty() {
             held.resize(held.len().max(stated.unwrap_or(0)), self.is_complete.then_some(0));
@@ -130,4 +143,18 @@ impl<'a> Group<'a> {
     pub fn is_stable(&self) -> bool {
         !self.is_rebalancing && self.members != Some(0)
     }
+}
+
+/// Whether a source has the current assignment of every topic. An earlier one may give the same numbers to other consumers.
+fn numbers_consumers(source: &Source, topics: &[ObservedTopic]) -> bool {
+    let is_current = |fact: &Fact| {
+        let topic = topics.binary_search_by_key(&&fact.name, |topic| &topic.name).map(|index| &topics[index]);
+        topic.is_ok_and(|topic| {
+            if fact.field == Field::Lag { &topic.lag } else { &topic.consumers }.starts_with(&fact.values)
+        })
+    };
+    let owners = source.all(Field::Owners);
+    (!owners.is_empty() || source.get(Field::PartitionsPerConsumer).is_some())
+        && owners.len() == topics.iter().filter(|topic| !topic.consumers.is_empty()).count()
+        && owners.into_iter().chain(source.all(Field::Lag)).all(is_current)
 }

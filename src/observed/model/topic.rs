@@ -1,6 +1,6 @@
 //! A topic's values by partition, from any number of sources.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 use core::mem::replace;
 use serde::Serialize;
 
@@ -127,6 +127,11 @@ impl ObservedTopic {
 
     pub(crate) fn load(&self) -> &[Option<u64>] {
         self.values(self.metric())
+    }
+
+    /// Such as `orders-4`.
+    pub(crate) fn partition_name(&self, partition: usize) -> String {
+        if self.name.is_empty() { format!("partition {partition}") } else { format!("{}-{partition}", self.name) }
     }
 
     /// The records written to a partition between the two snapshots of its lag.

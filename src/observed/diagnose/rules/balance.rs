@@ -27,6 +27,10 @@ fn check(case: &Case) -> Vec<Outcome> {
     let (held, load) = (Stats::of(&group.held), Stats::of(&now.load));
     let finding = Finding::new(FindingKind::Unbalanced).stats(load).unit(metric.unit());
     let finding = finding.count("members", group.held.len() as u64).count("partitions", held.total);
+    let partition = assignment.topics.iter().find_map(|topic| {
+        Some(topic.partition_name(topic.consumers.iter().position(|owner| *owner == Some(load.top as u64 + 1))?))
+    });
+    let finding = finding.set("consumers", Value::Consumers(vec![(load.top, partition)]));
     if !group.is_complete && (!group.lists_idle || group.idle.is_none()) {
         return vec![Outcome::Undecided(finding.with_kind(FindingKind::NoAssignment), Step::Describe)];
     }

@@ -40,8 +40,6 @@ pub(super) fn add(case: &Case, observed: &Observed, diagnosis: &mut Diagnosis) {
     let is_asked = assignment.can_simulate && (observed.assignor.is_some() || observed.members > 0);
     let simulated = is_asked.then(|| assignment.simulate(assignor, size)).flatten();
     let mut view = View::numbered(RowKind::Consumer, if simulated.is_some() { members.max(size) } else { members }, 1);
-    let client_id = |number| group.client_ids.iter().find(|(other, _)| *other == number).map_or("", |(_, id)| id);
-    view.client_ids = (1..=members).map(|number| client_id(number as u64).into()).collect();
     view.values(metric.unit(), Style::bars(is_unbalanced.then(|| Stats::of(&now.load).max)), &now.load);
     let mut others = assignment.alternatives.clone();
     let widest = assignment.topics.iter().map(|topic| topic.consumers.len()).max().unwrap_or(0);

@@ -52,7 +52,7 @@ fn table(builder: &TableBuilder) -> Table {
     let rows = (0..row_count(view)).map(|row| {
         // Links the row to its bar in the chart. The chart reuses `Pick::Count` for this: `count` is the row's index.
         let bar = if is_charted { Some(Pick::Count { count: row as u32 }) } else { None };
-        Row::new(cells(words, view, row))
+        Row::new(cells(voice, view, row))
             .describing(bar)
             .highlight_if(view.columns.iter().any(|column| column.is_hot(row)), Highlight::Busiest)
     });
@@ -78,7 +78,7 @@ pub(super) fn tooltip(voice: &Voice, pick: &Pick) -> Option<Text> {
     let words = &voice.words;
     let kind_of_row = labels::row(words, view.row_kind);
     // Such as "partition 3".
-    let name = format!("{kind_of_row} {}", row_name(words, view, row));
+    let name = format!("{kind_of_row} {}", row_name(voice, view, row));
     let values = view
         .columns
         .iter()
@@ -98,8 +98,9 @@ fn columns(words: &Words, view: &View) -> Vec<SaidColumn> {
 }
 
 /// A row's name, then its values.
-fn cells(words: &Words, view: &View, row: usize) -> Vec<Cell> {
-    let name = row_name(words, view, row);
+fn cells(voice: &Voice, view: &View, row: usize) -> Vec<Cell> {
+    let words = &voice.words;
+    let name = row_name(voice, view, row);
     let name_cell = match view.row_kind {
         RowKind::Key | RowKind::HashTag => Text::key(&name).into(),
         // Numeric names, such as partitions, sort by value.
@@ -118,10 +119,10 @@ fn numbers_consumers_from_zero(words: &Words) -> bool {
 }
 
 /// What identifies a row, such as its partition number or its key.
-fn row_name(words: &Words, view: &View, row: usize) -> String {
-    if view.row_kind == RowKind::Consumer && numbers_consumers_from_zero(words) {
+fn row_name(voice: &Voice, view: &View, row: usize) -> String {
+    if view.row_kind == RowKind::Consumer && numbers_consumers_from_zero(&voice.words) {
         // The consumers are listed in order, so a row's index is its consumer's number from 0.
-        match view.client_ids.get(row).filter(|id| !id.is_empty()) {
+        match voice.client_ids.get(row).filter(|id| !id.is_empty()) {
             Some(id) => format!("{row} ({id})"),
             None => row.to_string(),
         }

@@ -1,7 +1,7 @@
 //! Fills messages with the values of a *finding*, which is a conclusion from pasted cluster output, or of a *caveat*, which says what is
 //! missing from that output or assumed about it.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 
 use super::{findings, labels};
 use crate::{
@@ -33,7 +33,7 @@ impl<'a> Template<'a> {
         let words: &Words = &voice.words;
         let mut values =
             Vec::from([("topic", labels::topic(voice, topic).into()), ("group", diagnosis.group.clone().into())]);
-        values.extend(placeholders.iter().map(|(name, value)| (*name, format_value(words, value))));
+        values.extend(placeholders.iter().map(|(name, value)| (*name, format_value(voice, value))));
         Self { words, values, is_singular: placeholders.is_singular() }
     }
 
@@ -54,7 +54,8 @@ impl<'a> Template<'a> {
 }
 
 /// Formats a finding's typed value, such as a share or a duration, as the text that a message's placeholder takes.
-fn format_value(words: &Words, value: &Value) -> words::Value {
+fn format_value(voice: &Voice, value: &Value) -> words::Value {
+    let words = &voice.words;
     let text = match value {
         Value::Count(count) => words.weight(*count as f64),
         Value::Share(share) => words.share(Some(*share)),
@@ -64,6 +65,7 @@ fn format_value(words: &Words, value: &Value) -> words::Value {
         Value::Key(key) => return Text::key(&truncate(key, MAX_KEY_LENGTH)).into(),
         Value::Unit(unit) => labels::unit(words, unit),
         Value::Clients(ids) => ids.iter().map(|id| names::title(id, words)).collect::<Vec<_>>().join(", "),
+        Value::Consumers(consumers) => return name_consumers(voice, consumers),
         Value::Rules(rules) => rules
             .iter()
             .filter_map(|rule| findings::rule_name(*rule))
@@ -72,4 +74,18 @@ fn format_value(words: &Words, value: &Value) -> words::Value {
             .join(", "),
     };
     text.into()
+}
+
+/// By client id if each has its own, or else by a partition. A number would be mistaken for the end of a client id.
+fn name_consumers(voice: &Voice, consumers: &[(usize, Option<String>)]) -> words::Value {
+    let is_distinct = |id: &&String| !id.is_empty() && voice.client_ids.iter().filter(|other| other == id).count() == 1;
+    let ids: Option<Vec<_>> =
+        consumers.iter().map(|(number, _)| voice.client_ids.get(*number).filter(is_distinct).cloned()).collect();
+    let partitions: Vec<_> = consumers.iter().filter_map(|(_, partition)| partition.clone()).collect();
+    let list = |items: Vec<String>| format_value(voice, &Value::list(items.into_iter()));
+    match ids {
+        Some(ids) if !ids.is_empty() => list(ids),
+        _ if partitions.is_empty() => voice.message("observed.that-consumer").into(),
+        _ => voice.plural_message("observed.consumer-of", &[("list", list(partitions))], consumers.len() as u32).into(),
+    }
 }
