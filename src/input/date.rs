@@ -1,7 +1,10 @@
 //! The `date` lines around snapshots, which give the time between them.
 
 use super::{output::Output, pattern::Pattern, text::number};
-use crate::{calendar::day, observed::Field};
+use crate::{
+    calendar::day,
+    observed::{Field, Source},
+};
 
 const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
@@ -10,8 +13,11 @@ static CLOCK: Pattern = Pattern::new(r"(\d\d?):(\d\d):(\d\d)(?: ([AP])M)?");
 
 /// Gives each snapshot its time, if there is exactly one date for each.
 pub fn add_times(dates: &[&str], output: &mut Output) {
-    let snapshots: alloc::vec::Vec<_> =
-        output.sources.iter_mut().filter(|source| source.get(Field::Lag).is_some()).collect();
+    let is_dated = |source: &&mut Source| source.get(Field::Lag).or(source.get(Field::StartOffsets)).is_some();
+    let mut snapshots: alloc::vec::Vec<_> = output.sources.iter_mut().filter(is_dated).collect();
+    if snapshots.len() > dates.len() {
+        snapshots.retain(|source| source.get(Field::Lag).is_some());
+    }
     if snapshots.len() == dates.len() {
         for (source, time) in
             snapshots.into_iter().zip(dates).filter_map(|(source, date)| Some((source, seconds(date)?)))

@@ -64,6 +64,8 @@ pub enum Caveat {
     Note { note: Note, n: u64, m: u64 },
     /// Some offsets of this topic rose and others fell.
     NotComparable { topic: String },
+    /// The earliest offsets of this topic are newer than its other offsets.
+    LaterStarts { topic: String },
     /// This topic [is silent](Observations::is_silent).
     SilentTopic { topic: String },
     /// These partitions of a topic have an unknown value.
@@ -97,6 +99,10 @@ impl<'a> Observations<'a> {
         }
         let is_extracted = out.has_note(Note::Extracted);
         for topic in &mut out.topics {
+            if topic.has_later_starts() {
+                topic.starts.clear();
+                out.caveats.push(Caveat::LaterStarts { topic: topic.name.clone() });
+            }
             topic.finish(is_extracted);
         }
         out.group = Group::merge(&sources, &mut out.topics, !has_dropped_rows(&sources));

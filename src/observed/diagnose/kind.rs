@@ -221,6 +221,7 @@ pub(crate) enum Wording {
     OwnedUnread,
     /// The whole group has a short lag that neither grows nor shrinks.
     SteadyDelay,
+    SlowRise,
     /// The masters' keys are in proportion to their memory limits.
     EvenByCapacity,
 }

@@ -141,6 +141,12 @@ impl<'a> Progress<'a> {
         lag >= MIN_BACKLOG && lag as f64 > traffic as f64 * part
     }
 
+    /// The most that the timing of commits can move a lag; unlimited if the interval is unknown.
+    pub fn commit_noise(&self, traffic: u64, commit_interval: u64) -> u64 {
+        self.interval
+            .map_or(u64::MAX, |interval| MIN_BACKLOG.max(traffic.saturating_mul(commit_interval + SLACK) / interval))
+    }
+
     /// Whether a partition had a backlog in either of two snapshots.
     fn has_backlog(&self, position: &Position) -> bool {
         position.change.is_some_and(|change| {

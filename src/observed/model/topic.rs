@@ -12,6 +12,8 @@ use crate::observed::{
 
 /// Two snapshots show the current load if they differ by this many records per partition.
 const MIN_RECENT: u64 = 10;
+/// Kafka's default `log.retention.check.interval.ms`, in seconds.
+const RETENTION_CHECK: u64 = 300;
 
 /// A topic's offsets, sizes, lag and consumers, as the output of Kafka's tools gives them.
 ///
@@ -61,6 +63,9 @@ pub struct ObservedTopic {
     /// The earliest offsets.
     #[serde(skip)]
     pub(crate) starts: Vec<Option<u64>>,
+    /// When they were read, in seconds.
+    #[serde(skip)]
+    pub(super) starts_time: Option<u64>,
     /// The last stable offsets at the latest snapshot.
     #[serde(skip)]
     pub(crate) stable: Vec<Option<u64>>,
@@ -194,7 +199,10 @@ impl ObservedTopic {
                     self.is_lifetime = fact.field == Field::EndOffsets;
                     &mut self.records
                 }
-                Field::StartOffsets => &mut self.starts,
+                Field::StartOffsets => {
+                    self.starts_time = time;
+                    &mut self.starts
+                }
                 Field::StableOffsets => &mut self.stable,
                 Field::CommitSeconds => &mut self.commit_seconds,
                 Field::Bytes => &mut self.bytes,
@@ -206,6 +214,14 @@ impl ObservedTopic {
             }
         }
         is_comparable
+    }
+
+    /// Whether the earliest offsets were read so long after the other offsets that they cannot be compared.
+    pub(super) fn has_later_starts(&self) -> bool {
+        let ends =
+            if self.snapshots[1].ends.is_empty() && self.is_lifetime { &self.records } else { &self.snapshots[1].ends };
+        self.starts.iter().zip(ends).any(|(start, end)| end.is_some() && start > end)
+            || self.starts_time.zip(self.snapshots[1].time).is_some_and(|(starts, lag)| starts > lag + RETENTION_CHECK)
     }
 
     /// Gives all lists the same length and derives the rest. In extracted values, a missing lag was just not logged.

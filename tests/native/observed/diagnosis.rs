@@ -9,7 +9,7 @@ use copartition::{
     scenario::{Lang, link},
 };
 
-use simulator::{HEALTHY, Incident, SICK};
+use simulator::{Condition, HEALTHY, Incident, SICK};
 
 mod causes;
 mod facts;
@@ -78,6 +78,34 @@ fn at_most_one_in_twenty_simulated_groups_is_misjudged() {
         let row = format!("| {name} | {count} of {all} ({:.1}%) |", 100.0 * count as f64 / all as f64);
         assert!(docs.contains(&row), "docs/cluster-output.md lacks {row}\n{alarms:?}\n{misses:?}\n{early_alarms:?}");
     }
+}
+
+#[test]
+fn the_manual_has_the_rates_for_small_shortfalls_and_long_gaps() {
+    const HOUR: f64 = 3600.0;
+    // The numbers of groups with a problem, without a decision on their lag, and with neither.
+    let outcomes = |conditions: &[Condition], pause| {
+        let mut counts = [0; 3];
+        for (seed, condition) in (0..GROUPS).flat_map(|seed| conditions.iter().map(move |one| (seed, *one))) {
+            let Incident { pastes } = Incident::with_pause(condition, seed, pause);
+            let findings = paste(&pastes.iter().map(String::as_str).collect::<Vec<_>>(), "").observed.unwrap().findings;
+            let is_undecided = findings.iter().any(|finding| finding.id == "lag-undecided");
+            counts[if findings[0].tone == "off" { 0 } else { 2 - usize::from(is_undecided) }] += 1;
+        }
+        counts
+    };
+    let rows = [
+        ("90–99% of the needed capacity", outcomes(&[Condition::SlightlyShort], 0.0)),
+        ("The same, an hour apart", outcomes(&[Condition::SlightlyShort], HOUR)),
+        ("Healthy, an hour apart", outcomes(&HEALTHY, HOUR)),
+    ];
+    let table = rows
+        .map(|(name, [problem, undecided, none])| format!("| {name} | {problem} | {undecided} | {none} |\n"))
+        .concat();
+    assert!(
+        fs::read_to_string("docs/cluster-output.md").unwrap().contains(&table),
+        "docs/cluster-output.md lacks\n{table}"
+    );
 }
 
 #[test]

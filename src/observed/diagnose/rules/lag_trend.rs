@@ -5,9 +5,9 @@
 //! - `slow-consumer`, `hot-lag`: Some consumers have a backlog that is not shrinking. On hot partitions it is `hot-lag`.
 //! - `uneven-share`: Exactly the consumers with an extra partition have a backlog, although they are no slower than the rest.
 //! - `group-behind`: Three quarters of the consumers have a backlog that is not shrinking, and no partition stands out.
-//! - `catching-up`: Every backlog shrank by a tenth of the traffic or more. Partitions whose consumers are unknown count as one backlog
+//! - `catching-up`: Every backlog shrank by more than commits explain. Partitions whose consumers are unknown count as one backlog
 //!   if their total shrank.
-//! - `lag-undecided`: The lag would be normal if the snapshots were only seconds apart.
+//! - `lag-undecided`: The lag would be normal if the snapshots were only seconds apart, or it rose no more than commits explain.
 //! - `keeps-up`: No consumer has a backlog. It is a risk if all have a steady one of up to two minutes of traffic.
 
 use alloc::{format, vec, vec::Vec};
@@ -30,8 +30,12 @@ pub(super) const RULE: Rule = Rule { kind: RuleKind::LagTrend, panel: FindingPan
 
 /// With snapshots a minute apart, commits move the lag by less than one in this many records of the traffic.
 const NOISE_ONE_IN: u64 = 10;
+/// A group that leaves one in this many records of the traffic unread is not said to keep pace.
+const SHORTFALL_ONE_IN: u64 = 200;
 /// A steady lag of up to this many seconds of traffic may be a delay by design.
 const MAX_DELAY: u64 = 120;
+/// The timing of commits rarely multiplies a total lag by this much.
+const UNDATED_GROWTH: u64 = 5;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Trend {
@@ -53,23 +57,33 @@ fn trend(progress: &Progress, reader: &Reader) -> Trend {
                 Trend::KeepsUp
             }
         }
-        () if has_shrunk(reader) => Trend::CatchingUp,
+        () if has_shrunk(progress, reader) => Trend::CatchingUp,
         // A steady lag is also what two snapshots within a few seconds show.
         () if grew || progress.interval.is_some() || is_backlog(lag / 4) => Trend::Behind,
         () => Trend::Unclear,
     }
 }
 
-fn has_shrunk(reader: &Reader) -> bool {
+fn has_shrunk(progress: &Progress, reader: &Reader) -> bool {
     let Change { lag_before, traffic } = reader.change();
-    reader.lag().saturating_add(traffic / NOISE_ONE_IN) < lag_before
+    let noise = progress.commit_noise(traffic, reader.commit_interval()).min(traffic / NOISE_ONE_IN);
+    reader.lag().saturating_add(noise) < lag_before
 }
 
-/// Whether a reader processes as many records as arrive, a short time after they do.
+/// Whether a reader may be processing as many records as arrive, a short time after they do.
 fn is_delayed(progress: &Progress, reader: &Reader) -> bool {
     let (lag, Change { lag_before, traffic }) = (reader.lag(), reader.change());
     let is_short = |interval: u64| lag.saturating_mul(interval) <= traffic.saturating_mul(MAX_DELAY);
-    lag.abs_diff(lag_before) <= traffic / NOISE_ONE_IN / 2 && progress.interval.is_some_and(is_short)
+    let commit_interval = if progress.is_watched { reader.commit_interval() } else { RARE_COMMITS };
+    let noise = progress.commit_noise(traffic, commit_interval).min(traffic / NOISE_ONE_IN / 2);
+    lag.abs_diff(lag_before) <= noise && progress.interval.is_some_and(is_short)
+}
+
+/// Whether the lag rose by enough to be a small shortfall of capacity.
+fn has_risen(progress: &Progress, all: &Reader) -> bool {
+    let Change { lag_before, traffic } = all.change();
+    let least = progress.commit_noise(traffic, all.commit_interval()).min(traffic / SHORTFALL_ONE_IN);
+    all.lag().saturating_sub(lag_before) > least.max(MIN_BACKLOG)
 }
 
 fn check(case: &Case) -> Vec<Outcome> {
@@ -87,7 +101,7 @@ fn check(case: &Case) -> Vec<Outcome> {
     // One consumer may read all of these, and drain one partition at a time.
     let is_unowned = |reader: &&Reader| reader.0[0].consumer.is_none();
     let unowned = Reader::join(readers.iter().filter(is_unowned));
-    let takes_turns = behind.iter().any(is_unowned) && has_shrunk(&unowned);
+    let takes_turns = behind.iter().any(is_unowned) && has_shrunk(&progress, &unowned);
     if takes_turns {
         behind.retain(|reader| !is_unowned(reader));
         catching_up.retain(|reader| !is_unowned(reader));
@@ -95,11 +109,17 @@ fn check(case: &Case) -> Vec<Outcome> {
     }
     let all = Reader::join(&readers);
     let undecided = Reader::join(unclear.iter().copied());
-    let outcome = if !behind.is_empty()
+    let are_delayed = !behind.is_empty()
         && stalled.is_empty()
         && readers.iter().all(|one| is_delayed(&progress, one))
-        && behind.len() == readers.len()
-    {
+        && behind.len() == readers.len();
+    // Undated snapshots may be an hour apart, and then a small part of the traffic is a backlog.
+    let has_multiplied = progress.interval.is_none()
+        && has_risen(&progress, &all)
+        && all.lag() / UNDATED_GROWTH > all.change().lag_before.max(MIN_BACKLOG);
+    let outcome = if are_delayed && has_risen(&progress, &all) {
+        Outcome::Undecided(totals(&all, FindingKind::LagUndecided).worded(Wording::SlowRise).suspected(), Step::Again)
+    } else if are_delayed {
         let finding = totals(&all, FindingKind::KeepsUp).worded(Wording::SteadyDelay).step(Step::Again);
         Outcome::Risk(finding.set("seconds", Value::Seconds(seconds_of(&progress, &all).unwrap_or(0.0))))
     } else if !behind.is_empty() {
@@ -126,7 +146,7 @@ fn check(case: &Case) -> Vec<Outcome> {
         } else {
             finding.step(Step::Again)
         })
-    } else if !unclear.is_empty() {
+    } else if !unclear.is_empty() || (has_multiplied && stalled.is_empty()) {
         // The second snapshot refutes nothing, so what one alone shows still holds.
         let is_undecided = |part: &&Reader| undecided.0.iter().any(|one| one.topic.name == part.0[0].topic.name);
         let outliers: Vec<_> =
@@ -286,6 +306,20 @@ mod tests {
         assert_eq!(lags("2000,2000,2000", "2010,1990,2000", Some(60)), "risk keeps-up");
         assert_eq!(lags("2000,2000,2000", "2900,2900,2900", Some(60)), "problem group-behind");
         assert_eq!(lags("80000,80000,80000", "80000,80000,80000", Some(60)), "problem group-behind");
+    }
+
+    #[test]
+    fn a_rise_that_commits_can_explain_is_undecided() {
+        assert_eq!(lags("2000,2000,2000", "2200,2200,2200", Some(60)), "undecided lag-undecided");
+        assert_eq!(lags("10,10,10", "190,190,190", Some(3600)), "problem group-behind");
+        assert_eq!(lags("10,10,10", "300,300,300", None), "undecided lag-undecided");
+        assert_eq!(lags("200,200,200", "300,300,300", None), "clear keeps-up");
+    }
+
+    #[test]
+    fn a_slow_recovery_shows_after_an_hour() {
+        assert_eq!(lags("2000,2000,2000", "1700,1700,1700", Some(3600)), "risk catching-up");
+        assert_eq!(lags("2000,2000,2000", "1990,1990,1990", Some(3600)), "problem group-behind");
     }
 
     #[test]

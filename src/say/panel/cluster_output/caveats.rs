@@ -33,6 +33,7 @@ pub(super) fn text(voice: &Voice, diagnosis: &Diagnosis, caveat: &Caveat) -> Opt
         }
         // "Some offsets of {topic} rose and others fell between the snapshots, so only the last is used."
         Caveat::NotComparable { topic } => ("observed.caveat.not-comparable", topic),
+        Caveat::LaterStarts { topic } => ("observed.caveat.later-starts", topic),
         Caveat::SilentTopic { topic } => ("observed.caveat.silent", topic),
         Caveat::MissingValues { topic, partitions } => {
             placeholders.set_list("list", partitions.iter().map(ToString::to_string));

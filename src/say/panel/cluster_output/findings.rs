@@ -65,6 +65,7 @@ const fn names(wording: Wording) -> [&'static str; 2] {
         Wording::Pinned => ["pinned"; 2],
         Wording::OwnedUnread => ["owned-unread"; 2],
         Wording::SteadyDelay => ["steady-delay"; 2],
+        Wording::SlowRise => ["slow-rise"; 2],
         Wording::EvenByCapacity => ["even-by-capacity"; 2],
     }
 }

@@ -67,6 +67,13 @@ proptest! {
         let mut before = BTreeSet::new();
         for count in 1..=facts.len() {
             let now = named(&facts[..count]);
+            // Whichever snapshot comes first shows a lone lagging partition of a topic.
+            let has_snapshot = facts[..count].iter().any(|fact| fact.contains("LAG"));
+            for (topic, partitions) in TOPICS.into_iter().zip(&slow).filter(|_| has_snapshot) {
+                if let [only] = (0..PARTITIONS).filter(|index| partitions[*index].is_some()).collect::<Vec<_>>()[..] {
+                    prop_assert!(now.contains(&(topic, only)), "{now:?} lacks {topic}-{only} with\n{}", facts[..count].join("\n"));
+                }
+            }
             prop_assert!(now.is_superset(&before), "{before:?} became {now:?} with\n{}", facts[..count].join("\n"));
             let is_slow = |(topic, partition): &(&str, usize)| slow[usize::from(*topic == TOPICS[1])][*partition].is_some();
             before = now.into_iter().filter(is_slow).collect();

@@ -34,6 +34,8 @@ pub enum Condition {
     NeverCommits,
     /// Several small topics with the range assignor.
     IdleByRange,
+    /// With 90 to 99% of the needed capacity.
+    SlightlyShort,
 }
 use Condition::*;
 
@@ -120,12 +122,18 @@ pub struct Incident {
 
 impl Incident {
     pub fn simulate(condition: Condition, seed: u64) -> Self {
+        Self::with_pause(condition, seed, 0.0)
+    }
+
+    /// The descriptions are `pause` seconds further apart. That time passes in steps of a second.
+    pub fn with_pause(condition: Condition, seed: u64, pause: f64) -> Self {
         let mut group = Group::new(condition, Random(SplitMix64::new(seed * 100 + condition as u64)));
         let has_dates = group.random.below(2) == 0;
         let (onset, interval) = (group.random.between(60.0, 300.0), group.random.between(30.0, 180.0));
-        group.run(onset);
+        group.run(onset, STEP);
         let first = group.describe(has_dates);
-        group.run(interval);
+        group.run(pause, 1.0);
+        group.run(interval, STEP);
         Self { pastes: vec![first, group.describe(has_dates), group.members()] }
     }
 }
@@ -142,7 +150,8 @@ impl Group {
             _ => 2 + random.below(count.min(8) - 1),
         };
         // Below one record a second, a minute has too few records for a fault in the traffic or the capacity to show.
-        let least = if matches!(condition, SlowConsumer | Overloaded | HotKey | Starved) { 1.0 } else { 0.05 };
+        let least =
+            if matches!(condition, SlowConsumer | Overloaded | SlightlyShort | HotKey | Starved) { 1.0 } else { 0.05 };
         let rate = random.between(least, 10_000.0);
         let age = if condition == Young { random.between(1.0, 600.0) } else { random.between(600.0, 2_592_000.0) };
         let mut partitions = Vec::new();
@@ -215,11 +224,12 @@ impl Group {
     fn break_consumers(&mut self, condition: Condition) {
         let chosen = self.random.below(self.partitions.len());
         let (victim, part) = (self.partitions[chosen].consumer, self.random.between(0.2, 0.8));
+        let part = if condition == SlightlyShort { self.random.between(0.9, 0.99) } else { part };
         for (index, consumer) in self.consumers.iter_mut().enumerate() {
             let own = self.partitions.iter().filter(|partition| partition.consumer == index);
             let traffic: f64 = own.map(|partition| partition.rate).sum();
             match condition {
-                Overloaded => consumer.capacity = traffic * part,
+                Overloaded | SlightlyShort => consumer.capacity = traffic * part,
                 SlowConsumer if index == victim => consumer.capacity = traffic * part,
                 HungConsumer if index == victim => consumer.capacity = 0.0,
                 NeverCommits => consumer.next_commit = f64::INFINITY,
@@ -250,14 +260,14 @@ impl Group {
         }
     }
 
-    fn run(&mut self, seconds: f64) {
-        for _ in 0..(seconds / STEP) as u32 {
-            self.time += STEP;
-            self.produce(STEP);
+    fn run(&mut self, seconds: f64, step: f64) {
+        for _ in 0..(seconds / step) as u32 {
+            self.time += step;
+            self.produce(step);
             for (index, consumer) in self.consumers.iter_mut().enumerate() {
                 let mut own: Vec<_> =
                     self.partitions.iter_mut().filter(|partition| partition.consumer == index).collect();
-                consumer.drain(&mut own);
+                consumer.drain(&mut own, step);
                 if self.time >= consumer.next_commit {
                     consumer.next_commit += self.commit_interval;
                     for partition in own {
@@ -270,7 +280,8 @@ impl Group {
 
     fn describe(&self, has_date: bool) -> String {
         let seconds = self.time as u32;
-        let date = format!("Mon Mar  2 10:{:02}:{:02} UTC 2026\n", seconds / 60, seconds % 60);
+        let date =
+            format!("Mon Mar  2 {}:{:02}:{:02} UTC 2026\n", 10 + seconds / 3600, seconds / 60 % 60, seconds % 60);
         let mut out = if has_date { date } else { String::new() };
         out += "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n";
         for Partition { topic, number, consumer, end, committed, .. } in &self.partitions {
@@ -296,10 +307,10 @@ impl Group {
 }
 
 impl Consumer {
-    fn drain(&mut self, own: &mut [&mut Partition]) {
+    fn drain(&mut self, own: &mut [&mut Partition], seconds: f64) {
         let waiting =
             |partition: &Partition| if partition.is_paused { 0.0 } else { partition.end - partition.position };
-        let mut budget = self.capacity * STEP;
+        let mut budget = self.capacity * seconds;
         while budget > 1e-9 && own.iter().any(|partition| waiting(partition) > 1e-6) {
             if self.fetched <= 1e-6 {
                 self.turn = (self.turn + 1) % own.len();
