@@ -121,6 +121,9 @@ const ADMIN_COLUMNS: &[&str] = &[
     "COMMAND", "CPU(cores)", "MEMORY(bytes)", "Filesystem", "Mounted",
 ];
 
+/// A line about one partition, such as a list of its keys.
+static ABOUT_PARTITION: Pattern = Pattern::new(r"^\s*(?:[Pp]artition|PARTITION)[ #_-]*\d+\s*(?::|[-=]+>|=)(?:\s|\[|$)");
+
 /// A line of `INFO`, `CLUSTER INFO` or `CLIENT LIST`, whose fields look like Redis keys.
 static REDIS_INFO: Pattern = Pattern::new(
     r"^(?:# (?:Server|Clients|Memory|Stats|Replication|CPU|Cluster|Errorstats)$|(?:redis|used_memory|cluster|connected|total|instantaneous|master|maxmemory|errorstat)_\w+:\S*$|id=\d+ addr=)",
@@ -154,6 +157,9 @@ pub fn by_signature(lines: &[&str]) -> Option<TextKind> {
         && (head.iter().any(|line| is_frame(line)) || (lines.len() <= 3 && is_prose(lines)))
     {
         return Some(TextKind::StackTrace);
+    }
+    if 2 * head.iter().filter(|line| ABOUT_PARTITION.is_match(line)).count() > head.len() {
+        return Some(TextKind::Other);
     }
     let is_admin_header = |line: &&str| {
         let names = words(line);

@@ -208,7 +208,7 @@ impl Fix {
         FixKind::named(self.id)
     }
 
-    #[cfg(any(all(test, feature = "svg"), all(feature = "wasm", target_arch = "wasm32")))]
+    #[cfg(feature = "say")]
     pub(crate) fn is_salt(&self) -> bool {
         matches!(self.kind(), FixKind::Salt | FixKind::SaltAll)
     }

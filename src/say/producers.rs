@@ -5,7 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{Block, Note, Text, Voice, Words, names};
 use crate::{
     key::Format,
-    observed::diagnose::{Finding, FindingKind, Value},
+    observed::diagnose::{Finding, FindingKind, Remark, Value},
     report::fix::command::key_schema,
 };
 
@@ -44,7 +44,11 @@ pub(super) fn remark(client: &str, words: &Words) -> Option<String> {
 pub(super) fn how_it_partitions(voice: &Voice, finding: &Finding) -> Option<Text> {
     let (_, client) = finding.placeholders.iter().find(|(name, _)| *name == "client")?;
     match (finding.kind(), client) {
-        (FindingKind::IgnoresKeys, Value::Clients(ids)) => remark(ids.first()?, &voice.words).map(Text::from),
+        (kind, Value::Clients(ids))
+            if kind == FindingKind::IgnoresKeys || finding.remarks.contains(&Remark::PlacedByProducer) =>
+        {
+            remark(ids.first()?, &voice.words).map(Text::from)
+        }
         (FindingKind::Partitioner, Value::Clients(ids)) => {
             super::client_facts::summary(ids.first()?, &voice.words).map(Text::from)
         }

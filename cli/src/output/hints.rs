@@ -91,7 +91,12 @@ fn ignored_settings(request: &Request, scenario: &Scenario, report: &Report) -> 
 pub fn missing(request: &Request, report: &Report) -> Option<String> {
     let words = &request.words;
     if report.answer.id == "no-keys" {
-        return Some(words.text("cli.needs.keys"));
+        let has_keys = report.keys.distinct > 0;
+        return Some(if has_keys {
+            copartition::say::Voice::new(report, words).sentence().plain()
+        } else {
+            words.text("cli.needs.keys")
+        });
     }
     let settings: Vec<_> = report.missing.iter().filter_map(|field| Setting::set_by(field)).collect();
     needs(request, report, &settings).filter(|_| report.observations().is_none())

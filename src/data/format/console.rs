@@ -63,7 +63,7 @@ pub(crate) fn split(line: &[u8], separator: &[u8], dialect: &Dialect, cells: &mu
     let pair = if dialect.has_value { key_and_value(rest, separator) } else { None };
     let key = pair.map_or(rest, |(key, _)| key);
     // The console consumer prints a null key as `null`, so its empty field is the empty key. kcat's is null.
-    cells.push(key, if dialect.metadata > 0 && key != b"null" { Empty::Text } else { Empty::Null });
+    cells.push(key, if dialect.prints_null && key != b"null" { Empty::Text } else { Empty::Null });
     if let Some((_, value)) = pair {
         cells.push(value, Empty::Null);
     }
@@ -92,7 +92,9 @@ pub(crate) fn dialect(separator: Separator, lines: &[&[u8]]) -> Dialect {
     }
     let pairs = rests.iter().filter(|rest| key_and_value(rest, mark).is_some()).count();
     let has_value = if metadata > 0 { pairs == rests.len() } else { pairs > 0 };
-    Dialect { metadata, has_headers, has_value, ..Form::Record(separator).into() }
+    let has_null = |rest: &&[u8]| key_and_value(rest, mark).is_some_and(|(key, _)| key == b"null");
+    let prints_null = metadata > 0 || rests.iter().any(has_null);
+    Dialect { metadata, has_headers, has_value, prints_null, ..Form::Record(separator).into() }
 }
 
 /// The punctuation that follows the first label on every line.
@@ -156,7 +158,7 @@ pub(crate) fn schema(text: &[u8], dialect: &Dialect, rows: &[Row]) -> Option<Sch
     });
     let is_blank =
         |line: &[u8]| matches!(dialect.form, Form::Record(separator) if line.starts_with(separator.as_bytes()));
-    let has_blanks = key == 0 && text.split(|byte| *byte == b'\n').any(is_blank);
+    let has_blanks = key == 0 && !dialect.prints_null && text.split(|byte| *byte == b'\n').any(is_blank);
     let blanks = has_blanks.then(|| Warning::new(WarningKind::BlankKeys, ""));
     Some(Schema {
         tool: is_console.then_some("console-consumer"),

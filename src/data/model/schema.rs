@@ -212,6 +212,8 @@ pub(crate) struct Dialect {
     pub(crate) has_headers: bool,
     /// Whether the record value follows the key.
     pub(crate) has_value: bool,
+    /// Whether a null key is printed as `null`, so that a blank is the empty key.
+    pub(crate) prints_null: bool,
     /// Empty unless the rows are nested in a JSON document.
     pub(crate) path: JsonPath,
     /// Whether to remove the indentation that a tool added to JSON keys.
@@ -258,6 +260,7 @@ impl From<Form> for Dialect {
             before: 0,
             metadata: 0,
             has_headers: false,
+            prints_null: false,
             has_value: true,
             path: Vec::new(),
             compact: false,

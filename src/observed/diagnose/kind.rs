@@ -179,6 +179,8 @@ pub(crate) enum Wording {
     HotOrOldestPartition,
     /// `unassigned` for partitions that the description of the group lacks.
     Unlisted,
+    /// The list of members shows that no row was cut off.
+    NotHeld,
     /// `crossslot` for a command whose keys share a slot.
     CrossSlotElsewhere,
     /// `crossslot` where the text names the command, but no keys.

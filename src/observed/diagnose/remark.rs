@@ -15,6 +15,8 @@ pub(crate) enum Remark {
     PartitionZeroCauses,
     /// The producer ignores keys, which rules out the usual causes.
     CausesWithoutKeys,
+    /// The producer chooses the partition by something other than the key, such as the source table.
+    PlacedByProducer,
     EmptyCauses,
     StarvedCauses,
     /// The sample has too many keys for their number to be the cause.
@@ -70,6 +72,9 @@ pub(crate) enum Remark {
     SubscriptionsDiffer,
     MaybeRange,
     NotRange,
+    /// The group uses range, which would not give this assignment.
+    OtherRange,
+    OnlyPartition,
     AssumesRange,
     // Redis slots and masters
     SlotRanges,

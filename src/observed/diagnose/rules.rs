@@ -282,6 +282,10 @@ fn summarize(case: &Case, checks: &[Check], findings: &mut Vec<Finding>) {
         .set("checked", Value::Rules(clear))
         .remark(Remark::TotalLag)
         .remark_if(lag.kind() == FindingKind::LittleLag, Remark::NoTrend)
+        .remark_if(
+            matches!(&observations.topics[..], [topic] if super::capacity::has_one_partition(case, topic)),
+            Remark::OnlyPartition,
+        )
         .remark_if(may_hide_idle, Remark::IdleUnlisted)
         .steps(may_hide_idle.then_some(Step::ListIdle));
     findings.insert(0, healthy);

@@ -152,7 +152,7 @@ impl<'a> Parser<'a> {
         ] {
             choice(field, asked, (is_unset(field) || asked.is_empty() || asked == found).then_some(()), found, issues);
         }
-        if is_example {
+        if is_example && is_unset("assumed") {
             scenario.assumed =
                 [Setting::Partitions(TopicId::A), Setting::Client(TopicId::A), Setting::Consumers, Setting::Masters]
                     .into();

@@ -21,10 +21,12 @@ fn check(case: &Case) -> Vec<Outcome> {
     let finding = Finding::new(FindingKind::PartitionsSplit).count("split", now.split).count("numbers", now.numbers);
     // No assignor can put two topics on a consumer that subscribes to one.
     let is_separate = assignment.reads_one_topic_each();
+    let uses_range = assignment.group.assignor.is_some_and(|id| id.contains("range"));
     let finding = finding
+        .remark_if(uses_range && !is_separate, Remark::OtherRange)
         .remark_if(is_separate, Remark::SubscriptionsDiffer)
-        .steps(is_separate.then_some(Step::CompareSubscriptions))
-        .step(Step::CoAssign);
+        .steps((is_separate || uses_range).then_some(Step::CompareSubscriptions))
+        .steps((!uses_range).then_some(Step::CoAssign));
     Vec::from_iter((now.split > 0).then_some(Outcome::problem_if_joined(case, finding)))
 }
 

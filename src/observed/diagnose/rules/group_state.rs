@@ -43,7 +43,8 @@ fn check(case: &Case) -> Vec<Outcome> {
         (!unread.is_empty()).then_some(outcome)
     });
     let is_watched = observations.has_note(Note::CommitInterval);
-    unassigned.chain(observations.topics.iter().filter_map(|topic| unlisted(topic, is_watched))).collect()
+    let unlisted = observations.topics.iter().filter_map(|topic| unlisted(topic, is_watched, group.holds_no_others));
+    unassigned.chain(unlisted).collect()
 }
 
 fn without_members(case: &Case) -> Outcome {
@@ -71,13 +72,14 @@ fn without_members(case: &Case) -> Outcome {
 /// Partitions that get records, and have no row in a description of the group that has other partitions of their topic.
 ///
 /// Metrics may omit any partition, but `inspect` reads all committed offsets, even if it cannot list the members.
-fn unlisted(topic: &ObservedTopic, is_watched: bool) -> Option<Outcome> {
+fn unlisted(topic: &ObservedTopic, is_watched: bool, holds_no_others: bool) -> Option<Outcome> {
     let partitions =
         if is_watched && Stats::of(&topic.lag).count > 0 { topic.lag.len() } else { topic.consumers.len() };
     let has_no_row = |index: usize| at(&topic.consumers, index).is_none() && at(&topic.lag, index).is_none();
-    let unread = indexes(partitions, &|index| has_no_row(index) && at(&topic.recent, index) > Some(0));
-    let finding =
-        Finding::new(FindingKind::Unassigned).worded(Wording::Unlisted).about(&topic.name).numbers("list", &unread);
+    let (records, wording) =
+        if holds_no_others { (&topic.records, Wording::NotHeld) } else { (&topic.recent, Wording::Unlisted) };
+    let unread = indexes(partitions, &|index| has_no_row(index) && at(records, index) > Some(0));
+    let finding = Finding::new(FindingKind::Unassigned).worded(wording).about(&topic.name).numbers("list", &unread);
     (!unread.is_empty()).then(|| Outcome::Problem(finding.step(Step::Members), Confidence::Likely))
 }
 

@@ -15,7 +15,7 @@
 use alloc::{string::String, vec, vec::Vec};
 
 use super::{
-    Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Wording,
+    Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value, Wording,
     sampled_keys::FEW_KEYS,
 };
 use crate::{
@@ -62,6 +62,7 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
         spread => spread,
     };
     let ignores_keys = matches!(rule, Some(partitioner::Rule::IgnoresKey(_)));
+    let is_placed = matches!(rule, Some(partitioner::Rule::IgnoresKey(Placement::NotComputed | Placement::At(_))));
     let earlier = sample.as_ref().and_then(|sample| sample.earlier_count).map(|count| count as usize);
     let is_gapped = stats.count < values.len() as u64 && spread != Spread::Partial;
     let outcome = match spread {
@@ -131,9 +132,10 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
     };
     Some(outcome.map(|mut finding| {
         for remark in finding.remarks.iter_mut().filter(|remark| ignores_keys && remark.blames_keys()) {
-            *remark = Remark::CausesWithoutKeys;
+            *remark = if is_placed { Remark::PlacedByProducer } else { Remark::CausesWithoutKeys };
         }
         finding
+            .set("client", Value::Clients(Vec::from_iter(client)))
             .remark_if(is_gapped, Remark::ListedPartitionsOnly)
             .remark_if(metric != Metric::Recent && !topic.recent.is_empty(), Remark::LittleRecentTraffic)
             .remark_if(is_lifetime && stats.total > 0, Remark::EndOffsetsIncludeHistory)

@@ -42,6 +42,7 @@ const fn names(wording: Wording) -> [&'static str; 2] {
         Wording::NoRecords => ["no-records"; 2],
         Wording::HotOrOldestPartition => ["hot-or-first"; 2],
         Wording::Unlisted => ["unlisted"; 2],
+        Wording::NotHeld => ["unassigned", "not-held"],
         Wording::CrossSlotElsewhere => ["crossslot-elsewhere"; 2],
         Wording::PartlyRead => ["partly-read"; 2],
         Wording::CrossSlotAtomic => ["crossslot-splittable", "crossslot-atomic"],

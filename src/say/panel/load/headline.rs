@@ -75,9 +75,19 @@ pub(super) fn caveat(voice: &Voice) -> Text {
         }
         LoadAnswer::SmallSample => voice.message("say.load.small-sample.more"),
         LoadAnswer::OnePartitionSample => voice.message("say.load.one-partition-sample.caveat"),
-        LoadAnswer::Measured(_) => remarks_on_spread_topics(voice),
+        LoadAnswer::Measured(_) => Text::join([finer_key(voice), remarks_on_spread_topics(voice)]),
     };
     headline::with_exclusions(voice, limit)
+}
+
+/// Advises a finer key if there are fewer keys than partitions, and the input has no other column to offer.
+fn finer_key(voice: &Voice) -> Text {
+    let Report { answer, load, settings, panel_fixes, .. } = voice.report;
+    let hotter = voice.topic(load.hotter_topic().unwrap_or(TopicId::A));
+    let has_one_column = load.candidates.is_empty() && settings.columns.len() <= 1;
+    let is_coarse = answer.is_problem() && hotter.load.keys < hotter.settings.partitions;
+    let applies = settings.is_own && has_one_column && is_coarse && panel_fixes.iter().any(crate::report::Fix::is_salt);
+    if applies { voice.message("say.load.finerKey") } else { Text::default() }
 }
 
 /// The keys are a sample that omits partitions, or that has the same number of records from each.

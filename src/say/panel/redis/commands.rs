@@ -288,6 +288,7 @@ fn reply_message(row: &CommandRow) -> &'static str {
         Reason::NotInCluster if ["SELECT", "MOVE", "database"].iter().any(|word| row.text.contains(word)) => {
             "reply.other-database"
         }
+        Reason::InvalidArguments if row.text.contains("DB index") => "reply.other-database",
         Reason::NotInCluster => "reply.not-in-cluster",
         Reason::InvalidArguments => "reply.invalid-arguments",
     }
