@@ -296,7 +296,7 @@ impl Table {
     }
 
     /// The non-null cells of a column.
-    fn column(&self, column: usize) -> impl Iterator<Item = &[u8]> {
+    pub(super) fn column(&self, column: usize) -> impl Iterator<Item = &[u8]> {
         (0..self.len()).filter_map(move |row| self.cell(row, column))
     }
 

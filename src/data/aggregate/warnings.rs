@@ -36,6 +36,9 @@ pub fn warnings(shape: &Shape, table: &Table) -> Vec<Warning> {
     let key = table.names.iter().position(|one| Some(one) == name).unwrap_or(0);
     if !matches!(shape.form, Form::KcatLength | Form::Raw) && !shape.coding.base64 {
         all.extend(table.find_value(key, b'+', is_rounded).map(|id| Warning::new(WarningKind::Rounded, &lossy(id))));
+        if table.column(key).all(|id| id.strip_suffix(b".0").is_some_and(is_integer)) {
+            all.extend(table.column(key).next().map(|id| Warning::new(WarningKind::FloatIds, &lossy(id))));
+        }
         let invisible = [0x1b, 0xe2, 0xef].into_iter().find_map(|byte| table.find_value(key, byte, has_invisible));
         all.extend(invisible.map(|key| Warning::new(WarningKind::Invisible, &lossy(key))));
         if has(Code::NotUtf8)

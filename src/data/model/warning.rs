@@ -63,6 +63,8 @@ pub enum WarningKind {
     BlankKeys,
     /// A partition column was ignored, because no partitioner puts the guessed key in those partitions.
     PartitionIgnored,
+    /// Every key is a whole number with `.0`, as pandas writes an id column with gaps.
+    FloatIds,
 }
 
 impl WarningKind {
@@ -96,6 +98,7 @@ impl WarningKind {
         Self::KeyAndValue,
         Self::BlankKeys,
         Self::PartitionIgnored,
+        Self::FloatIds,
     ];
 
     /// The kind's id: its name in kebab case, such as `whole-line`. Its localized message has the id `warning.` followed by this one.
@@ -129,6 +132,7 @@ impl WarningKind {
             Self::KeyAndValue => "key-and-value",
             Self::BlankKeys => "blank-keys",
             Self::PartitionIgnored => "partition-ignored",
+            Self::FloatIds => "float-ids",
         }
     }
 }

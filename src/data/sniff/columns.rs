@@ -111,7 +111,7 @@ impl SampleTable {
         let describes = |((_, column, profile), kind): ((u32, &Column, &Profile), &Kind)| match kind {
             Kind::Id | Kind::Category => column.name.contains('.'),
             Kind::Measure => !column.name.is_empty() || profile.integers.is_none(),
-            Kind::Time | Kind::Prose => true,
+            Kind::Time | Kind::Prose | Kind::Amount => true,
         };
         let is_table = self.columns.len() > 2 || self.columns.len() == 2 && !self.columns[0].name.is_empty();
         self.columns.len() > MAX_KEY_PARTS || is_table && self.iter().zip(&self.kinds).any(describes)
@@ -133,7 +133,7 @@ impl SampleTable {
                 Kind::Measure => {
                     Hint::of(&self.columns[place].name) != Hint::Index && values(&self.rows, place).all(is_whole_number)
                 }
-                Kind::Prose | Kind::Time => false,
+                Kind::Prose | Kind::Time | Kind::Amount => false,
             }
     }
 

@@ -136,7 +136,8 @@ impl<'a> Ranking<'a> {
         let is_rival = |&&(place, other): &&(u32, Rank)| {
             let (is_free, profile) = (!metadata.contains(&Some(place)), &table.profiles[place as usize]);
             let is_value = matches!(self.form, Form::Record(_)) && table.has_documents(place as usize);
-            let is_unfit = matches!(other, Rank::Other(Kind::Time) | Rank::RowCounter) || profile.is_constant();
+            let is_unfit =
+                matches!(other, Rank::Other(Kind::Time | Kind::Amount) | Rank::RowCounter) || profile.is_constant();
             if is_value || is_unfit && other > rank && other > Rank::NamedKey {
                 return false;
             }

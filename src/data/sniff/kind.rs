@@ -26,6 +26,8 @@ pub(super) enum Kind {
     /// A quantity, or the number of a row.
     Measure,
     Time,
+    /// It has a currency sign.
+    Amount,
 }
 
 /// Unknown words with more values than this name things.
@@ -41,9 +43,11 @@ pub(super) fn of(name: &str, rows: &[Row], profiles: &[Profile], before: &[Kind]
     let is_code =
         |value: &String| value.contains(|sign: char| sign.is_ascii_digit()) && value.contains(char::is_alphabetic);
     let is_numeric = mostly(is_signed_number) || profile.is_number && !values(rows, place).any(is_code);
+    let ends_log_line = name.is_empty() && place + 1 == profiles.len() && place > 1 && before.contains(&Kind::Time);
     match hint {
         Hint::Id => Kind::Id,
         Hint::Index => Kind::Measure,
+        _ if mostly(is_amount) => Kind::Amount,
         _ if mostly(is_date_or_clock) => Kind::Time,
         Hint::Time => Kind::Time,
         _ if hint > Hint::Entity && (profile.is_time() || mostly(resembles_clock)) && follows_rows(rows, place) => {
@@ -56,7 +60,9 @@ pub(super) fn of(name: &str, rows: &[Row], profiles: &[Profile], before: &[Kind]
         Hint::Entity if profile.integers.is_some() => Kind::Id,
         _ if is_numeric => Kind::Measure,
         Hint::Measure if mostly(|value| value.contains(|sign: char| sign.is_ascii_digit())) => Kind::Measure,
-        _ if is_prose(rows, place, profile) => Kind::Prose,
+        // An unnamed JSON object may be a record key.
+        _ if !name.is_empty() && mostly(|value| value.starts_with("{\"")) => Kind::Prose,
+        _ if is_prose(rows, place, profile, ends_log_line) => Kind::Prose,
         Hint::Entity => Kind::Id,
         Hint::Category => Kind::Category,
         _ if mostly(is_value_like) => Kind::Id,
@@ -89,6 +95,14 @@ fn of_integers(hint: Hint, rows: &[Row], profiles: &[Profile], before: &[Kind]) 
         Hint::Group if profile.distinct > MAX_CATEGORIES => true,
         Hint::Group | Hint::Category => return Kind::Category,
         Hint::Measure => false,
+        // Times repeat in runs, and a name would say that they are times.
+        _ if profile.is_time()
+            && profile.meaning != Meaning::Unnamed
+            && profile.repeats()
+            && is_shuffled(rows, place, profile) =>
+        {
+            true
+        }
         _ if profile.is_time() || is_date => return Kind::Time,
         Hint::Code => profile.distinct > MAX_CATEGORIES || is_long,
         _ if profile.meaning != Meaning::Unnamed => is_long && has_fixed_length,
@@ -111,15 +125,31 @@ fn of_integers(hint: Hint, rows: &[Row], profiles: &[Profile], before: &[Kind]) 
     if is_id { Kind::Id } else { Kind::Measure }
 }
 
+/// Whether most repeats of a value are apart from each other.
+fn is_shuffled(rows: &[Row], place: usize, profile: &Profile) -> bool {
+    let adjacent = values(rows, place).zip(values(rows, place).skip(1)).filter(|(one, next)| one == next).count();
+    4 * adjacent < profile.non_null - profile.distinct
+}
+
 fn is_signed_number(text: &str) -> bool {
     text.contains(|sign: char| sign.is_ascii_digit()) && text.trim().replace(',', ".").parse::<f64>().is_ok()
 }
 
-/// Three words or more on average, or a whole document.
-fn is_prose(rows: &[Row], place: usize, profile: &Profile) -> bool {
+/// `$1,042.10` or `12,50 €`.
+fn is_amount(text: &str) -> bool {
+    const SIGNS: [&str; 6] = ["$", "€", "£", "¥", "₹", "Rp"];
+    let text = text.trim().trim_start_matches('-');
+    let number = SIGNS.iter().find_map(|sign| text.strip_prefix(sign).or(text.strip_suffix(sign)));
+    number.is_some_and(|number| is_signed_number(&number.replace(['.', ','], "")))
+}
+
+/// Three words or more on average, or a whole document. The message of a log line needs only more than a full name has.
+fn is_prose(rows: &[Row], place: usize, profile: &Profile, ends_log_line: bool) -> bool {
     const MAX_ID_BYTES: usize = 128;
     let words: usize = values(rows, place).map(|value| value.split_whitespace().count()).sum();
     let is_document = |value: &&String| value.starts_with('[') || value.len() > MAX_ID_BYTES;
     profile.non_null > 0
-        && (words >= 3 * profile.non_null || 2 * values(rows, place).filter(is_document).count() > profile.non_null)
+        && (words >= 3 * profile.non_null
+            || (ends_log_line && 4 * words > 9 * profile.non_null)
+            || 2 * values(rows, place).filter(is_document).count() > profile.non_null)
 }

@@ -2,7 +2,8 @@
 
 use crate::calendar::day;
 
-const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+/// In English, and in Indonesian where the first three letters are the same.
+const MONTHS: &str = "january february march april may june july august september october november december januari februari maret juni juli";
 
 /// A whole number that is nothing but digits.
 pub(crate) fn whole(text: &[u8]) -> Option<u64> {
@@ -73,12 +74,15 @@ pub(crate) fn is_date_or_clock(text: &str) -> bool {
     let mut numbers = text.split(|sign: char| !sign.is_ascii_digit()).filter(|digits| !digits.is_empty());
     let is_year = |digits: &str| digits.len() == 4 && (digits.starts_with("19") || digits.starts_with("20"));
     let (Some(first), second, third) = (numbers.next(), numbers.next(), numbers.next()) else { return false };
-    let is_month =
-        |word: &str| word.get(..3).is_some_and(|start| MONTHS.iter().any(|month| start.eq_ignore_ascii_case(month)));
+    let is_month = |word: &str| {
+        word.len() >= 3
+            && MONTHS
+                .split(' ')
+                .any(|month| month.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word)))
+    };
+    let has_clock = text.as_bytes().windows(3).any(|bytes| matches!(bytes, [b'0'..=b'9', b':', b'0'..=b'9']));
     let has_month_name = text.split(|sign: char| !sign.is_ascii_alphabetic()).take(5).any(is_month);
-    if has_month_name
-        && [Some(first), second, third].into_iter().flatten().any(|digits| is_year(digits) || text.contains(':'))
-    {
+    if has_month_name && (has_clock || [Some(first), second, third].into_iter().flatten().any(is_year)) {
         return first.len() <= 2 || is_year(first);
     }
     let Some(second) = second.filter(|second| second.len() <= 2 && text.starts_with(first)) else { return false };

@@ -33,7 +33,8 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
             inconclusive_sample(voice, hotter, "say.load.unique", "say.load.unique.rest")
         }
         LoadAnswer::SmallSample if voice.report.is_as_given() && voice.report.settings.is_own => {
-            few_keys(voice, hotter)
+            let Sentence { lead, rest, .. } = few_keys(voice, hotter);
+            Sentence::new(super::candidates::under_key_column(voice, lead), rest)
         }
         // "This sample is too small to judge the load. Every key occurs once, so the busiest partition's {share} is chance."
         LoadAnswer::SmallSample => {
@@ -43,9 +44,10 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         LoadAnswer::OnePartitionSample => {
             inconclusive_sample(voice, hotter, "say.load.one-partition-sample", "say.load.one-partition-sample.rest")
         }
-        LoadAnswer::Measured(skew) if voice.report.topic_with_hot_empty_key().is_some() => {
-            Sentence::new(lead(voice, hotter, skew), empty_key::explanation(voice))
-        }
+        LoadAnswer::Measured(skew) if voice.report.topic_with_hot_empty_key().is_some() => Sentence::new(
+            super::candidates::under_key_column(voice, lead(voice, hotter, skew)),
+            empty_key::explanation(voice),
+        ),
         LoadAnswer::Measured(skew) => super::candidates::sentence(voice, skew, cause(voice, hotter, skew))
             .unwrap_or_else(|| {
                 Sentence::new(
@@ -171,7 +173,8 @@ fn inconclusive_sample(voice: &Voice, Topic { settings, load, .. }: Topic, lead_
         key = voice.words.short_key(load.busiest_key.as_deref()),
         keyShare = voice.percent(load.busiest_key_share),
     ];
-    Sentence::new(voice.message_with(lead_id, &values), voice.message_with(rest_id, &values))
+    let lead = super::candidates::under_key_column(voice, voice.message_with(lead_id, &values));
+    Sentence::new(lead, voice.message_with(rest_id, &values))
 }
 
 /// The verdict, with the share of the hot keys or else of the busiest partition.
