@@ -210,6 +210,9 @@ pub struct Output {
     /// Print every row of the answer's table as CSV
     #[arg(long, group = "output", help_heading = "Output")]
     pub csv: bool,
+    /// Like --csv, with a ' before each cell that a spreadsheet would run as a formula
+    #[arg(long, conflicts_with_all = ["json", "markdown"], help_heading = "Output")]
+    pub spreadsheet: bool,
     /// Print the answer as Markdown
     #[arg(long, group = "output", help_heading = "Output")]
     pub markdown: bool,
@@ -219,6 +222,10 @@ pub struct Output {
 }
 
 impl Output {
+    pub const fn is_csv(&self) -> bool {
+        self.csv || self.spreadsheet
+    }
+
     pub fn row_limit(&self) -> usize {
         self.rows.unwrap_or(DEFAULT_ROWS)
     }

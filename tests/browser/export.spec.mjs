@@ -273,7 +273,9 @@ test("CSV has every row and every key as it is, however many and whatever they h
   const rows = keys.map((key) => encodeURIComponent(key)).join(";");
   await go(page, `v1:rows=${rows}`);
   await expect(page.locator('[data-table="mapping"] tbody tr')).toHaveCount(1000);
-  const [, ...found] = parsed((await saved(page, page.locator(".csv:visible"))).bytes.toString());
+  await page.locator(".csv:visible").click();
+  await expect(act(page, "save-sheet")).toBeFocused();
+  const [, ...found] = parsed((await saved(page, act(page, "save-exact"))).bytes.toString());
   expect(found.map(([key]) => key)).toEqual(keys);
   expect(new Set(found.map((row) => row.length))).toEqual(new Set([5]));
   await expect(page.locator(".more:visible").last()).toContainText("515 more");
@@ -283,7 +285,9 @@ test("a spreadsheet gets no formula, and the page reads the same keys out of its
   const keys = ["=1+1", "+3", "-2", "@x", "\tt", "\rr", "'=1", "''-", "'plain", 'a"b', '"\'=q', ",'=z", "é", "a;'=b", "=a,b"];
   await open(page, `v1:rows=${keys.map(encodeURIComponent).join(";")}`);
   await openBox(page);
-  const exact = await saved(page, act(page, "save-csv"));
+  await expect(act(page, "save-sheet")).toBeHidden();
+  await act(page, "save-csv").click();
+  const exact = await saved(page, act(page, "save-exact"));
   const sheet = await saved(page, act(page, "save-sheet"));
   expect(sheet.name).toBe("copartition-mapping-spreadsheet.csv");
   const cells = parsed(sheet.bytes.toString().replace(/^\ufeff/, "")).flat().filter(Boolean);

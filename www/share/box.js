@@ -9,6 +9,7 @@ import { el, setAttribute, setText } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { pageAddress, presetPage, shortAddress, siteOf } from './address.js';
 import { AT_ONCE, csv } from './csv.js';
+import { hasMarks } from './sheet.js';
 import { disclosure, settingsLink } from './disclosure.js';
 import { fileName, maySave, save } from './files.js';
 import { pngBlob, svgText } from './picture.js';
@@ -26,6 +27,8 @@ const NAME = 'Copartition';
 export class ShareBox {
   #stage;
   #scale = '2';
+  /** The table for which the user is asked to choose a form. */
+  #asked = '';
   /** @type {Shown | null} */
   #now = null;
   /** The table or GIF that is being written, until another one is wanted or none. */
@@ -56,8 +59,9 @@ export class ShareBox {
       png: button('save-png', () => this.#savePng()),
       gif: button('save-gif', () => this.#saveGif()),
       lesson: button('add-to-lesson', () => stage.openLesson('new', withStep(stepFor(this.#shown.report, this.#shown.words)))),
-      exact: button('save-csv', () => this.saveTable(this.table.value, this.#shown)),
-      sheet: button('save-sheet', () => this.saveTable(this.table.value, this.#shown, true)),
+      table: button('save-csv', () => this.saveTable(this.table.value, this.#shown)),
+      sheet: button('save-sheet', () => this.saveTable(this.#asked, this.#shown, true)),
+      exact: button('save-exact', () => this.saveTable(this.#asked, this.#shown, false)),
     };
     this.buttons.link.classList.add('primary');
     this.scale = new Choice('scale', SCALES, (_, scale) => {
@@ -73,7 +77,10 @@ export class ShareBox {
     this.byHand = el('textarea', { readonly: true, rows: 4, spellcheck: 'false', hidden: true });
     this.image = el('img', { hidden: true });
     this.heads = { offline: el('h3'), link: el('h3'), embed: el('h3'), markdown: el('h3'), picture: el('h3'), animation: el('h3'), lesson: el('h3'), table: el('h3') };
-    const { link, settings, embed, markdown, svg, png, gif, lesson, exact, sheet } = this.buttons;
+    const { link, settings, embed, markdown, svg, png, gif, lesson, table, exact, sheet } = this.buttons;
+    this.formulas = el('p', { class: 'hint', id: freshId() });
+    sheet.setAttribute('aria-describedby', this.formulas.id);
+    this.#askForm('');
     this.offline = el('a', { download: '' });
     const row = (/** @type {HTMLElement} */ head, /** @type {Node[]} */ ...parts) => el('div', { class: 'sharerow' }, head, el('div', {}, ...parts));
     this.picture = row(this.heads.picture, this.chart, svg, png, this.scale.element);
@@ -82,12 +89,13 @@ export class ShareBox {
     this.whole = row(this.heads.offline, this.offline);
     this.element = el('div', {}, this.warning,
       row(this.heads.link, link, this.typed, settings), row(this.heads.embed, embed), row(this.heads.markdown, markdown), this.picture, this.animation,
-      row(this.heads.table, this.table, exact, sheet), this.lesson, this.whole,
+      row(this.heads.table, this.table, table, this.formulas, sheet, exact), this.lesson, this.whole,
       this.said, this.byHand, this.image);
   }
 
   /** @param {Shown} now */
   update(now) {
+    if (now.report !== this.#now?.report) this.#askForm('');
     this.#now = now;
     const { words, report, charts } = now;
     const say = (/** @type {string} */ id) => words.text(`share.${id}`);
@@ -118,7 +126,7 @@ export class ShareBox {
     this.whole.hidden = file === null;
     setText(this.offline, say('offline'));
     setAttribute(this.offline, 'href', file);
-    setAttribute(this.buttons.sheet, 'title', say('sheetHint'));
+    setText(this.formulas, say('sheetHint'));
     this.#showScale(now);
   }
 
@@ -271,19 +279,37 @@ export class ShareBox {
     this.image.hidden = false;
   }
 
+  /** Offers both forms of a table, or of none. @param {string} table */
+  #askForm(table) {
+    this.#asked = table;
+    for (const part of [this.formulas, this.buttons.sheet, this.buttons.exact]) part.hidden = table === '';
+    if (table) this.focusAnswer();
+  }
+
+  /** Focuses what the user must do to get a table that was not saved. */
+  focusAnswer() {
+    (this.#asked ? this.buttons.sheet : this.byHand).focus();
+  }
+
   /**
-   * Saves a table; `false` where that is not sure and it stands in the box instead.
+   * Saves a table. Returns `false` if the box asks for its form, or shows it to be copied instead.
    * @param {string} table @param {Shown} now @param {boolean} [forSheets]
    */
-  async saveTable(table, now, forSheets = false) {
+  async saveTable(table, now, forSheets) {
     this.update(now);
     this.#writing.abort();
     const whole = this.#stage.whole();
     if (!whole) return true;
     this.#writing = new AbortController();
     try {
-      const parts = await this.#write(csv(table, whole, forSheets), this.#writing.signal);
+      const parts = await this.#write(csv(table, whole, forSheets ?? true), this.#writing.signal);
       if (!parts) return true;
+      if (forSheets === undefined) {
+        // Without formulas, the two forms differ only in the byte order mark.
+        if (parts.length > 0) parts[0] = parts[0].subarray(3);
+        this.#askForm(parts.some(hasMarks) ? table : '');
+        if (this.#asked) return false;
+      }
       const saved = this.#save(new Blob(/** @type {BlobPart[]} */ (parts), { type: 'text/csv;charset=utf-8' }), fileName([table, now.preset?.id, forSheets ? 'spreadsheet' : null], 'csv'));
       if (!saved) this.#offer(await new Blob(/** @type {BlobPart[]} */ (parts)).text());
       return saved;

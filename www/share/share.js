@@ -116,6 +116,6 @@ export class Share {
     if (await box?.saveTable(name, this.#stage.shown())) return;
     this.#show(true);
     this.onFailure();
-    box?.byHand.focus();
+    box?.focusAnswer();
   }
 }

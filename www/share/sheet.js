@@ -6,9 +6,8 @@ const FORMULA = [...'=+-@\t\r'].map((sign) => sign.charCodeAt(0));
 /** What stands between cells: a spreadsheet that saves the file again may choose another. */
 const SEPARATORS = [...',;\t'].map((sign) => sign.charCodeAt(0));
 
-/** @param {Uint8Array<ArrayBuffer>} bytes without what the file begins with */
-export function withoutMarks(bytes) {
-  const separator = bytes.find((byte) => SEPARATORS.includes(byte));
+/** @param {Uint8Array<ArrayBuffer>} bytes without what the file begins with @param {number} [separator] */
+export function withoutMarks(bytes, separator = bytes.find((byte) => SEPARATORS.includes(byte))) {
   const exact = new Uint8Array(bytes.length);
   let [length, isFirst, isQuoted] = [0, true, false];
   bytes.forEach((byte, at) => {
@@ -25,3 +24,6 @@ export function withoutMarks(bytes) {
   });
   return exact.subarray(0, length);
 }
+
+/** Whether a formula was escaped in some comma-separated rows. @param {Uint8Array} rows */
+export const hasMarks = (rows) => rows.includes(MARK) && withoutMarks(rows.slice(), SEPARATORS[0]).length < rows.length;

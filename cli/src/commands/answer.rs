@@ -60,10 +60,10 @@ impl Answer {
         output: &args::Output,
         checks: Checks,
     ) -> Result<Self> {
-        if output.rows.is_some() && (output.json || output.csv) {
+        if output.rows.is_some() && (output.json || output.is_csv()) {
             request.warn_unused("--rows", if output.json { "--json" } else { "--csv" });
         }
-        let defaults = if output.json || output.csv { request.defaults_for_programs() } else { Defaults::Assumed };
+        let defaults = if output.json || output.is_csv() { request.defaults_for_programs() } else { Defaults::Assumed };
         let listed = if output.json { usize::MAX } else { MAX_ROWS };
         let (scenario, report) = files.report(&request, defaults, listed)?;
         files.warn(&request, &scenario, &report, reading)?;
@@ -117,8 +117,8 @@ impl Answer {
         if output.json {
             return Ok(export::json(report)?);
         }
-        if output.csv {
-            return Ok(export::csv(scenario, report, &Words::of(request.words.lang()))?);
+        if output.is_csv() {
+            return Ok(export::csv(scenario, report, &Words::of(request.words.lang()), output.spreadsheet)?);
         }
         let layout = answer::Layout {
             report,

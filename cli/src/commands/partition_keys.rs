@@ -4,7 +4,7 @@ use std::io::Write;
 use std::rc::Rc;
 
 use copartition::report::{MAX_ROWS, Origin, Report, keys_on, report_listing};
-use copartition::say::{CsvForm, Voice, Words};
+use copartition::say::{Voice, Words};
 use copartition::scenario::{Scenario, Setting, TopicId};
 use serde_json::{Value, json};
 
@@ -12,6 +12,7 @@ use super::answer::Answer;
 use crate::Result;
 use crate::args::{self, questions::On};
 use crate::output::document::Document;
+use crate::output::export::CsvWriter;
 use crate::output::{export, hints, terminal};
 
 /// The table with each key's partitions and weight.
@@ -72,8 +73,8 @@ impl PartitionKeys {
     }
 
     pub fn write(mut self, output: &args::Output, words: &Words) -> Result {
-        if output.csv {
-            return self.write_csv(words);
+        if output.is_csv() {
+            return self.write_csv(words, output.spreadsheet);
         }
         let total = self.report.keys.weight + self.report.keys.no_key_weight;
         self.list(0, if output.json { MAX_ROWS } else { output.row_limit() });
@@ -119,14 +120,14 @@ impl PartitionKeys {
         Ok(terminal::write_data((serde_json::to_string_pretty(&list)? + "\n").as_bytes())?)
     }
 
-    fn write_csv(&mut self, words: &Words) -> Result {
+    fn write_csv(&mut self, words: &Words, for_sheets: bool) -> Result {
         let words = Words::of(words.lang()).for_programs();
-        let form = CsvForm { line_end: "\n", for_sheets: false };
+        let mut writer = CsvWriter::new(&words, for_sheets);
         for first in (0..).step_by(BATCH) {
             self.list(first, BATCH);
             let voice = Voice::new(&self.report, &words).with_whole_names();
             let Some(table) = voice.table(TABLE) else { break };
-            terminal::write_data(&voice.csv(&table, first == 0, &|row| self.scenario.rows.name(row), form))?;
+            writer.write(&voice, &table, &self.scenario)?;
             if table.rows.len() < BATCH {
                 break;
             }

@@ -177,7 +177,7 @@ fn respond(mut request: Request, common: &Common, checks: Checks, on: Option<&On
         return Err(message.into());
     }
     answer.partition = on.map(|on| PartitionKeys::new(&answer, on)).transpose()?;
-    if common.output.csv && Voice::new(&answer.report, &answer.request.words).tables().is_empty() {
+    if common.output.is_csv() && Voice::new(&answer.report, &answer.request.words).tables().is_empty() {
         return Err(answer.request.words.text("cli.needs.rows").into());
     }
     let status = answer.print(&common.output)?;
