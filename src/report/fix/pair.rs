@@ -5,7 +5,7 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{Fix, FixKind, Requirement, Risk, Target, count::resize, edit, group, verify};
+use super::{Fix, FixKind, Requirement, Risk, Target, count::roll_out, edit, group, verify};
 use crate::{
     key::Format,
     partitioner::{
@@ -134,7 +134,7 @@ impl Proposals<'_> {
 /// Gives a topic the other topic's partition count.
 fn match_partition_count(kind: FixKind, scenario: &Scenario, id: TopicId) -> Fix {
     let count = scenario.pair_topic(id.other()).partitions.get();
-    resize(scenario, Fix::new(kind, Target::Count).for_topic(id), &[id], count)
+    roll_out(scenario, Fix::new(kind, Target::Count).for_topic(id), &[id], count)
 }
 
 fn default_key_format(client_id: &str) -> Format {

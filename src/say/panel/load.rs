@@ -87,8 +87,14 @@ fn advice(voice: &Voice) -> Option<String> {
     }
     // There is a hotter topic only if some record has a fixed partition, so `busiest` is not `None`.
     let null_keys_are_on_busiest = hotter.null_keys().partition == hotter.busiest;
-    // Either "give those records a key", or "no other key or salt spreads the load much better".
-    Some(voice.plain_message(if null_keys_are_on_busiest { "fix.load.null" } else { "fix.load.none" }))
+    let topic = voice.report.settings.topic(load.hotter_topic()?);
+    let takes_suffix =
+        crate::key::Format::from_id(topic.format, topic.schema).is_none_or(|format| format.bytes(b"1-0").is_ok());
+    Some(voice.plain_message(match () {
+        () if null_keys_are_on_busiest => "fix.load.null",
+        () if takes_suffix => "fix.load.none",
+        () => "fix.load.textKey",
+    }))
 }
 
 pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
