@@ -281,6 +281,16 @@ test("CSV has every row and every key as it is, however many and whatever they h
   await expect(page.locator(".more:visible").last()).toContainText("515 more");
 });
 
+test("pasted client ids are shown, and are in no link, report or file", async ({ page }) => {
+  await open(page, "", false);
+  await page.locator("input[type=file]").first().setInputFiles("tests/fixtures/observed/answers/consumer-name.txt");
+  await expect(page.getByText(/host of consumer-billing-3/)).toBeVisible();
+  const exports = [page.url(), await page.locator("co-partition").evaluate((element) => JSON.stringify(element.report))];
+  await openBox(page);
+  for (const name of ["save-svg", "save-csv"]) exports.push((await saved(page, act(page, name))).bytes.toString());
+  expect(exports.filter((text) => text.includes("consumer-billing"))).toEqual([]);
+});
+
 test("a spreadsheet gets no formula, and the page reads the same keys out of its file", { tag: "@source" }, async ({ page }) => {
   const keys = ["=1+1", "+3", "-2", "@x", "\tt", "\rr", "'=1", "''-", "'plain", 'a"b', '"\'=q', ",'=z", "é", "a;'=b", "=a,b"];
   await open(page, `v1:rows=${keys.map(encodeURIComponent).join(";")}`);

@@ -22,6 +22,7 @@ mod questions;
 mod records;
 mod released;
 mod same_answer;
+mod twins;
 
 use std::io::Write;
 use std::path::{Path, PathBuf};

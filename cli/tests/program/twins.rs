@@ -1,0 +1,218 @@
+//! Inputs that once got a wrong answer, each with a twin that must get the opposite one.
+
+use std::fs;
+
+use super::{command, finish, out, run};
+
+const FOLDER: &str = "../tests/fixtures/observed/answers";
+const LOAD: &str = "load - -p 12 --client java";
+
+fn fixture(name: &str) -> String {
+    fs::read_to_string(format!("{FOLDER}/{name}")).unwrap()
+}
+
+/// Both streams.
+fn answer(args: &str, input: &str) -> String {
+    let ended = finish(command(args).current_dir(FOLDER), Some(input.as_bytes()));
+    ended.out + &ended.said
+}
+
+/// Checks that a fixture gets `said`, and its twin `twin_said`, and neither the other's. `edit` makes the twin's input and arguments.
+#[track_caller]
+fn check(args: &str, name: &str, said: &str, edit: [&str; 2], twin_said: &str) {
+    let input = fixture(name);
+    let [from, to] = edit;
+    let (one, twin) = (answer(args, &input), answer(&args.replace(from, to), &input.replace(from, to)));
+    assert!(one.contains(said) && !one.contains(twin_said), "{one}");
+    assert!(twin.contains(twin_said) && !twin.contains(said), "twin: {twin}");
+}
+
+#[test]
+fn a_consumer_is_named_by_a_distinct_client_id_or_else_by_its_partition() {
+    check(
+        "-",
+        "consumer-name.txt",
+        "consumer-billing-3 keeps up",
+        ["billing-2\n", "billing-3\n"],
+        "the consumer of orders-4",
+    );
+}
+
+#[test]
+fn no_export_has_a_client_id() {
+    for format in ["--json", "--csv", "--markdown"] {
+        let text = answer(&format!("- {format}"), &fixture("consumer-name.txt"));
+        assert!(text.contains("284") && !text.contains("consumer-billing"), "{text}");
+    }
+}
+
+#[test]
+fn the_latest_snapshot_names_the_consumers_in_either_order() {
+    let later = fixture("consumer-name.txt").replace("consumer-billing", "restarted");
+    let later = later.replace("1210652", "1220652").replace("284113", "294113");
+    for args in ["consumer-name.txt -", "- consumer-name.txt"] {
+        let text = answer(args, &later);
+        assert!(text.contains("restarted-3") && !text.contains("consumer-billing"), "{text}");
+    }
+}
+
+#[test]
+fn a_group_keeps_pace_only_if_its_lag_is_steady() {
+    check("- slow-growth-2.txt", "slow-growth.txt", "Confidence", [" 500 ", " 85000 "], "keeps pace");
+}
+
+#[test]
+fn earliest_offsets_show_a_loss_only_at_the_time_of_the_commits() {
+    let is_lost = |starts: &str| answer("later-start.txt -", starts).contains("Retention deleted");
+    let next_day = fixture("later-start-2.txt");
+    let within_log = next_day.replace("950000", "899999");
+    let same_day = |text: &str| text.replace("Wed Mar 4", "Tue Mar 3").replace("Wed Mar  4", "Tue Mar 3");
+    assert_eq!(
+        [is_lost(&same_day(&next_day)), is_lost(&within_log), is_lost(&same_day(&within_log))],
+        [false, false, true]
+    );
+}
+
+#[test]
+fn range_is_advised_only_to_a_group_without_it() {
+    check(
+        "range-already.txt - join=keyed",
+        "range-already-state.txt",
+        "upgrade it",
+        ["range  ", "sticky "],
+        "use the range assignor",
+    );
+}
+
+#[test]
+fn a_list_of_members_tells_unread_partitions_from_a_cut_table() {
+    let args = "added-unread.txt - added-unread-topic.txt added-unread-offsets.txt";
+    check(args, "added-unread-members.txt", "4, 5 of parcels have no consumer", [" 2\n", " 3\n"], "lists only 4");
+}
+
+#[test]
+fn a_lone_partition_gets_a_note() {
+    let one = fixture("lone-partition.txt");
+    let two = format!("{one}{}\n", one.lines().last().unwrap().replacen(" 0 ", " 1 ", 1));
+    let [one, two] = [one, two].map(|text| answer("-", &text));
+    assert!(one.starts_with("No problem") && one.contains("only one consumer can work"), "{one}");
+    assert!(two.starts_with("No problem") && !two.contains("only one consumer"), "{two}");
+}
+
+#[test]
+fn a_connector_that_routes_by_source_is_the_cause() {
+    check(
+        "- --client maxwell",
+        "routes-by-source.txt",
+        "database name",
+        ["maxwell", "kafka-go-round-robin"],
+        "short-lived producers",
+    );
+}
+
+#[test]
+fn only_an_empty_input_has_no_keys() {
+    check("load - -p 10 --client maxwell", "has-keys.txt", "not simulated", [&fixture("has-keys.txt"), ""], "no keys");
+}
+
+#[test]
+fn lines_about_partitions_are_not_keys() {
+    let status = |text: &str| run("- -p 3 --client java", Some(text.as_bytes())).status;
+    assert_eq!(status(&fixture("keys-by-partition.txt")), 2);
+    assert_eq!(status("Partition 0: otter, heron\nPartition 1: mole, vole\nPartition 2: badger, fox\n"), 2);
+    assert_eq!(status("partition-0:otter\npartition-1:heron\n"), 0);
+}
+
+#[test]
+fn a_rebalance_without_moves_does_not_show_even_slots() {
+    let text = answer("-", &fixture("rebalance-skips-empty.txt"));
+    assert!(text.contains("--cluster-use-empty-masters") && !text.contains("even"), "{text}");
+}
+
+#[test]
+fn a_finer_key_comes_before_a_salt_only_with_fewer_keys_than_partitions() {
+    let [few, enough] =
+        [9, 4].map(|count| answer(&format!("load - -p {count} --client java"), &fixture("few-even-keys.txt")));
+    assert!(few.find("before a salt").unwrap() < few.find("Salt the").unwrap());
+    assert!(enough.contains("Salt") && !enough.contains("before a salt"), "{enough}");
+}
+
+#[test]
+fn a_database_that_valkey_may_have_is_no_invalid_argument() {
+    check(
+        "- redis.server=valkey-9.1",
+        "valkey-databases-2.txt",
+        "cluster-databases",
+        [" 2", " 0"],
+        "arguments are invalid",
+    );
+}
+
+#[test]
+fn a_blank_beside_null_is_the_empty_key() {
+    check("- -p 12 --client java", "blank-as-null-2.txt", "(weight 3)", ["null", ""], "(weight 18)");
+}
+
+#[test]
+fn a_producer_command_does_not_confirm_a_partition_count() {
+    check(
+        "finding-lost-2-command.txt -",
+        "finding-lost-2.txt",
+        "all on partition 0",
+        [".txt -", ".txt - -p 1"],
+        "candidates match",
+    );
+}
+
+#[test]
+fn a_column_is_the_key_unless_it_is_a_date_a_price_or_a_message() {
+    check(LOAD, "month-prefix.csv", "key stream", ["market:", "3 Mar 10:"], "key side");
+    check(LOAD, "id-as-time.txt", "badge", ["badge", "timestamp"], "adding partitions cannot");
+    check(LOAD, "price-as-key.txt", "key Volume", ["$", "S"], "key Last");
+    assert!(answer(LOAD, &fixture("message-as-key.txt")).contains("key column 2"));
+    assert!(answer(LOAD, &fixture("message-as-key.txt").replace(' ', "_")).contains("key column 4"));
+}
+
+#[test]
+fn a_payload_is_not_recommended_as_the_key() {
+    let payloads = fixture("payload-recommended.txt");
+    assert!(!answer(LOAD, &payloads).contains("by Data"));
+    assert!(answer(LOAD, &payloads.replace("{\\\"src", "src")).contains("by Data"));
+}
+
+#[test]
+fn ids_get_a_warning_if_all_end_in_point_zero() {
+    let ids = fixture("float-id.txt");
+    assert!(answer(LOAD, &ids).contains("Every key ends in .0"));
+    assert!(!answer(LOAD, "version\n1.0\n1.1\n2.0\n").contains("ends in .0"));
+}
+
+#[test]
+fn a_headline_names_a_column_only_if_it_is_a_guess() {
+    check(LOAD, "unnamed-all-clear.txt", "Keyed by order_id", ["java", "java --key order_id"], "Unique keys");
+}
+
+#[test]
+fn a_salt_needs_a_text_key() {
+    let load = |format| answer(&format!("{LOAD} a.format={format}"), "key,count\n1,7000\n2,1000\n3,1000\n4,1000\n");
+    assert!(load("long").contains("Send the key as text") && load("text").contains("Salt "));
+}
+
+#[test]
+fn a_join_fix_drains_before_it_adds_partitions() {
+    assert!(out("join a:6:java b:8:java", None).contains("First stop the producers"));
+    assert!(!out("join a:8:java b:8:java", None).contains("First stop the producers"));
+}
+
+#[test]
+fn a_formula_is_noted_in_csv_and_escaped_for_a_spreadsheet() {
+    let csv = |flag: &str, key: &str| {
+        run(&format!("-p 6 --client java --form raw {flag}"), Some(format!("{key}\n").as_bytes()))
+    };
+    for key in ["=1+1", "@x", "\tx"] {
+        let (exact, safe) = (csv("--csv", key), csv("--spreadsheet", key));
+        assert!(exact.said.contains("--spreadsheet") && exact.out.contains(key) && !exact.out.contains('\''), "{key}");
+        assert!(safe.out.contains(&format!("'{key}")) && !safe.said.contains("--spreadsheet"), "{key}");
+    }
+    assert!(!csv("--csv", "a=1").said.contains("--spreadsheet"));
+}
