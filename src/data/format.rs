@@ -1,4 +1,14 @@
 //! One parser per format, and the detection of tool output, whose schema is fixed.
+//!
+//! For Kafka records as JSON or CSV with named fields, extend `src/data/format/envelope.rs`. For a new line format, follow
+//! `src/data/format/consumer_record.rs`:
+//!
+//! 1. Add a `Form` variant in `src/data/model/form.rs` and a `data.form.ID` message.
+//! 2. Write its detector, parser and schema in one file in `src/data/format`.
+//! 3. Register them in `TOOL_FORMATS` and `schema` in `src/data/format.rs`, in `src/data/format/reader.rs`, and in
+//!    `src/data/sniff/tool.rs`.
+//! 4. Test it with real output of the tool in `tests/native/data/formats.rs`, and give it a `// Manual:` comment, which becomes
+//!    its row in `docs/files.md`.
 
 pub(crate) mod access_log;
 pub(crate) mod changes;

@@ -3,6 +3,16 @@
 //!
 //! The phases are `head`, `dialect`, `comments`, `layout`, `columns`, `roles` and `ambiguity`. Each sampled column has a `profile` and a `kind`, from which the rules in
 //! `header`, `weight`, `key` and `partition` assign the roles.
+//!
+//! - Header: Needs evidence: text above a numeric column, known column names (`email,plan`), or a shape that differs from its
+//!   column (`shipment` above `SH-40020`). `key-1` is data.
+//! - Key: A column named key, then the first id, then a category, then whole numbers that repeat. An id with a name such as
+//!   `user_id` or `customer` comes first, and one with fewer than eight values last.
+//! - Weight: A row is one record, unless a column is named `weight`, or its whole name means the number of records (`count`,
+//!   `jumlah`, `msgs_per_day`), in about fifteen languages. A name such as `orders` or `total` needs one row per key, and no sign
+//!   of events. Without names: numbers next to unique keys, or after a comma.
+//! - `1.204`: Decided by the whole column (`2.350.118` or `0,5` in another row), then by the separator and the column name. An
+//!   undecided `1,500` is rejected.
 
 mod ambiguity;
 mod columns;

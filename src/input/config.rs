@@ -1,5 +1,14 @@
 //! Client configuration: a `ProducerConfig values:` log, properties, environment variables, YAML, JSON or code.
 //! Only ids of our own catalogs leave this module, never a value of the input.
+//!
+//! 1. The library is identified by names that only it uses, such as `SerializingProducer` or `spring.kafka`. If there are none,
+//!    no client is assumed and `--expect` exits with 2.
+//! 2. A partitioner setting is compared with those in the client reference. An unknown value selects the `custom` client, whose
+//!    partitions are not computed.
+//! 3. Any other mention of a partition, partitioner or balancer outside a comment line means *cannot tell*, unless it is known to
+//!    be harmless, like `max.partition.fetch.bytes`. So does text beyond a limit. The client then counts as assumed, and
+//!    `--expect` exits with 2.
+//! 4. Otherwise the library's default applies, unless the code merges in settings from elsewhere.
 
 // Manual: [client configuration](#client-configuration) | partitioner and key serializer of the selected topic, and the assignor
 

@@ -1,4 +1,8 @@
 //! Positive evidence that an input is keys or records: a tool's schema, a consistent table, or lines without other syntax.
+//!
+//! Fewer than three lines in ten may have the syntax of code, settings, logs or sentences.
+//! Names with spaces, URLs, `tenant=7` and `GET /api/x` are keys. A list of whole sentences, or of lines that assign different
+//! names, needs *Use each line as a key*.
 
 use alloc::{string::String, vec::Vec};
 

@@ -1,4 +1,9 @@
 //! What the weights of a topic's keys show: which keys are hot, and whether they are a sample. Weights are in thousandths.
+//!
+//! Keys are a sample if each occurs once, or if there are 15 or more with whole counts and a tenth of them occur once;
+//! `plan.keys=stable` says that they are not. A sample's standard deviation allows for keys that repeat. One key that exceeds
+//! both a partition's mean and chance needs no larger sample. No key is hot if the heaviest has less than 1.25× the mean of the
+//! keys.
 
 use super::balance::{FEW, UNEVEN, is_beyond_chance};
 

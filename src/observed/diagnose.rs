@@ -6,7 +6,7 @@
 //! # Rules and findings
 //!
 //! These are the values of [`Check::rule`](field@Check::rule), each with its values of [`Finding::id`]. A snapshot is one run of a command that prints offsets
-//! or lag. The thresholds are heuristics, which `docs/cluster-output.md` in the repository lists in full.
+//! or lag. The thresholds are heuristics, which the files in `src/observed/diagnose/rules` document.
 //!
 //! - **`join-error`**: a Kafka Streams or ksqlDB co-partitioning error, where the partition counts differ (`count-differs`), are not given
 //!   (`count-unknown`) or are equal now (`counts-equal`).

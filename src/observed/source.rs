@@ -1,5 +1,5 @@
 //! Observations as a link stores them: facts of the form `field+name+1,2,,4`, joined by `;`. An empty number is unknown.
-//! `docs/cluster-output.md` lists the fields.
+//! `source+KIND` starts a source, and [`Field`] lists the fields.
 
 use alloc::{
     string::{String, ToString},

@@ -8,6 +8,20 @@
 //!   *leading* finding is the first that concerns it, and becomes its headline.
 //! - An *own scenario* is one that the user started from nothing, rather than from a built-in example. Its unset values are placeholders.
 //! - A panel's *section* is the part of the report that only this panel computes.
+//!
+//! To add a panel:
+//!
+//! 1. Add a `Panel` variant in `src/scenario.rs`.
+//! 2. Write its answer enum and `PanelModel` in a new file of `src/report/panel`, and its `PanelText` in one of `src/say/panel`.
+//!    Register them in the two `panel.rs` files. For numbers of its own, add a field to `Report` in `src/report.rs`, start it
+//!    empty in `src/report/evaluate.rs`, and fill it in `analyze`.
+//! 3. Add the messages `tabs.ID` and `tabs.asks.ID`.
+//! 4. Register its parts in `www/panels/panels.js`, its tab in `www/app/tabs.js` and its row of controls in
+//!    `www/app/controls.js`. Where it differs from the defaults, name it in `www/app/details.js`, `www/figure/legend.js`,
+//!    `www/styles/tabs.css`, `src/say/caption/line.rs` (its result line), `www/base/heights.js` (its reserved height) and the
+//!    CLI's choice of static chart.
+//! 5. Add scenarios to `tests/fixtures/say/links.txt` and the panel to `tests/browser/pictures.spec.mjs`. List the ID in
+//!    `tests/links/ids.txt` and `docs/links.md`, and add a task to the guide.
 
 use alloc::{boxed::Box, vec::Vec};
 

@@ -119,18 +119,20 @@ const hashing = Object.entries({
 const editRows = Object.entries({ keystroke: 'a keystroke', add: 'adding the key', count: 'one more partition, from 9 to 29' })
   .map(([kind, label]) => [label, ...editing.edits.map((run) => `${number(run[kind].median)} (${number(run[kind].max)})`)]);
 
+const against = (budget, { median, max }) => `${number(median)} (${number(max)})${median > budget ? ', **missed**' : ''}`;
+
 const listRows = Object.entries({ filter: 'a keystroke that filters the list', select: 'selecting a partition' })
-  .map(([kind, label]) => [label, ...editing.lists.map((run) => `${number(run[kind].median)} (${number(run[kind].max)})`)]);
+  .map(([kind, label]) => [label, ...editing.lists.map((run, index) => against([16, 100][index], run[kind]))]);
 
 const { chart: charted, drag: dragged } = editing.patterns;
 const patternRows = [
-  ['from Enter to the chart, over five fresh pages', `${number(charted.median)} (${number(charted.max)})`, '500'],
+  ['from Enter to the chart, over five fresh pages', against(500, charted), '500'],
   ['the longest frame meanwhile', number(charted.frame), ''],
-  ["repainting Load's bars while a share is dragged", `${number(dragged.median)} (${number(dragged.max)})`, '50'],
+  ["repainting Load's bars while a share is dragged", against(50, dragged), '50'],
 ];
 
 const toggleRows = [
-  ['the first toggle', ...editing.toggles.map((run) => `${number(run.median)} (${number(run.max)})`)],
+  ['the first toggle', ...editing.toggles.map((run, index) => against([150, Infinity][index], run))],
   ['the longest frame during the toggle', ...editing.toggles.map((run) => number(run.frame))],
   ['the longest frame while the file opens', ...editing.toggles.map((run) => number(run.openingFrame))],
 ];
@@ -196,7 +198,7 @@ ${table(['action', 'ms', 'budget, ms'], patternRows)}
 
 A step of the partition count, including the work after input has paused, takes ${number(editing.steps[0].processor)} ms of the main thread's processor time with ten keys, and ${number(editing.steps[1].processor)} ms with 1,000.
 
-A step of a salt's slider beside 100,000 keys, with the whole report and both charts, takes ${number(editing.salt.median)} ms (${number(editing.salt.max)}). The budget is 50 ms.
+A step of a salt's slider beside 100,000 keys, with the whole report and both charts, has a budget of 50 ms, and takes ${against(50, editing.salt)}.
 
 Hash tags on a file of Redis keys in ten families, over five fresh pages. The budget for the first toggle is 150 ms with 100,000 keys.
 

@@ -35,8 +35,9 @@ fn findings() -> Vec<String> {
         let docs: Vec<_> = source.lines().map_while(|line| line.strip_prefix("//!")).map(str::trim).collect();
         let docs = docs.join("\n").replace("\n- `", "\0`").replace('\n', " ").replace("  ", " ");
         let (about, findings) = docs.split_once('\0').unwrap();
-        rows.push(format!("**`{}`** | {}", rule.replace('_', "-"), about.trim()));
-        rows.extend(findings.split('\0').map(|item| item.replacen(": ", " | ", 1)));
+        let ids: Vec<_> = findings.split('\0').map(|item| item.split(": ").next().unwrap()).collect();
+        let (name, subject) = (rule.replace('_', "-"), about.split(". ").next().unwrap());
+        rows.push(format!("[`{name}`](../src/observed/diagnose/rules/{rule}.rs) | {subject} | {}", ids.join(", ")));
         let code = source.split("#[cfg(test)]").next().unwrap();
         for rest in
             ["Finding::new(FindingKind::", ".with_kind(FindingKind::"].iter().flat_map(|call| code.split(call).skip(1))
@@ -118,7 +119,7 @@ fn the_input_page_has_the_formats_and_limits_of_the_code() {
 fn the_cluster_output_page_has_the_formats_and_findings_of_the_code() {
     let formats = ["src/input/kafka", "src/input", "src/input/redis"].map(inputs).concat();
     golden_table("cluster-output.md", "input | result", &formats);
-    golden_table("cluster-output.md", "**rule** or finding | condition", &findings());
+    golden_table("cluster-output.md", "rule | checks | findings", &findings());
 }
 
 #[test]

@@ -1,4 +1,9 @@
 //! Ranks the columns of a generic table as record keys. The first is the key, and the next are compared with it.
+//!
+//! The candidates are the ids, repeating ones first, and then the categories; without a header, only the ids. The most skewed
+//! other columns that repeat fill the free cards, except times, fractions, prose and credentials. Of two columns that determine
+//! each other, only one is compared. A column that is constant at the start of a longer file comes last, since the file may be
+//! sorted by it.
 
 use alloc::vec::Vec;
 use core::cmp::Reverse;

@@ -1,4 +1,4 @@
-//! The closed sets of a source. Their ids are released: links store them, and `docs/cluster-output.md` lists them.
+//! The closed sets of a source. Their ids are released: links store them.
 
 use crate::choice::choice;
 

@@ -6,6 +6,15 @@
 //! A [`Hypothesis`] is a partitioner, a key format and a partition count. A [`Fit`] is one together with those that the observed keys
 //! cannot distinguish from it. The *producers* are the certain fits, and the *runners-up* are other fits, listed for comparison. The report
 //! lists both as [`Candidate`]s. `?` pauses when the work budget runs out.
+//!
+//! - Partition count: The largest count, up to 1,024, at which one partitioner explains a sample of at least 30 keys, or else
+//!   that of the identified client. Otherwise the highest partition plus one, reported as a lower bound, which `--expect`
+//!   refuses.
+//! - Candidates: Every hash and sign handling in the catalog × the key formats that accept all keys × the current and possible
+//!   earlier partition counts
+//! - Partial fit: A fit to under three quarters of the keys must stand out from the same partitions shifted by any number, since
+//!   a simple hash can follow the digits of numbered keys. A partition count that is neither set nor observed needs three
+//!   quarters of the keys explained. Where a simple hash equals the key's number modulo the count, the two cannot be told apart.
 
 use alloc::{borrow::ToOwned, rc::Rc, vec, vec::Vec};
 use core::cmp::Reverse;

@@ -1,6 +1,10 @@
 //! Fixes for the user's commands whose keys are in different slots: add hash tags, or send one command per slot.
 //!
 //! A *batch* is a transaction, or one command outside a transaction. Redis Cluster requires all keys of a batch to be in one slot.
+//!
+//! The CROSSSLOT fix proposes a tag only if all the command's keys have the same ids. A shared lower-case word could be a field
+//! name, so it is not enough. If the keys differ before the tag and in their numbers after it, the tag is an attribute such as a
+//! status, and splitting the command ranks first.
 
 use alloc::{format, string::String, vec::Vec};
 

@@ -1,4 +1,15 @@
 //! Suggests the variable to tag in each family.
+//!
+//! 1. A part with a digit or an `@` is an id, except a version such as `v2`. UUIDs, addresses and random tokens stay whole. An id
+//!    is a time if all its values look like dates or Unix times.
+//! 2. A word is a name if it varies in the same way in two templates, as a queue's name does, or has 20 values.
+//! 3. A part is linked to one that has a quarter of its values. Numbers under different nouns need more: products 1 to 60 are not
+//!    users 1 to 80.
+//! 4. The tag is the first linked part that has keys of its own (`order:7` beside `order:7:line:2`), or else the shared part with
+//!    the most values. It is never a time or a constant.
+//! 5. A family is left alone if it shares nothing, has tags, or could collide with a tagged key. So are all but the 1,000 largest
+//!    families.
+//! 6. If one tag would hold over a third of the keys, and more than 12, nothing is renamed until you choose it.
 
 use alloc::{vec, vec::Vec};
 
