@@ -17,7 +17,8 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # As root on Debian, the tests install the browsers and servers that they need.
-    container: rust:bookworm
+    # Only the weekly run has the newest Rust, so that a new lint cannot block the site.
+    container: ${{ github.event_name == 'schedule' && 'rust:bookworm' || 'rust:1.95-bookworm' }}
     timeout-minutes: 180
     env:
       FULL: ${{ github.event_name == 'schedule' }}

@@ -2,7 +2,7 @@ name: Pages
 
 on:
   push:
-    tags: ["v*"]
+    branches: ["**"]
   workflow_dispatch:
 
 permissions:
@@ -10,11 +10,12 @@ permissions:
   pages: read
 
 concurrency:
-  group: pages
+  group: pages-${{ github.ref }}
   cancel-in-progress: false
 
 jobs:
   ci:
+    if: github.event.repository.has_pages && github.ref_name == github.event.repository.default_branch
     uses: ./.github/workflows/ci.yml
 
   build:
