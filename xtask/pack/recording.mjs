@@ -39,11 +39,8 @@ for (const key of ['maple', 'birch', 'cedar', 'aspen', 'willow']) {
 }
 await click('[data-act="adopt"]', 2);
 for (const seconds of [0.25, 1.5]) await click('[data-topic="b"] .step', seconds);
-for (const topic of ['a', 'b']) {
-  await click(`[data-menu="topic-${topic}"]`, 0.25);
-  await click(`.topic-${topic}-menu [data-common="java"]`, 0.5);
-}
-await hold(2.5);
+await click('role=tab[name=/Redis/]', 2);
+await click('role=switch', 3);
 await browser.close();
 
 const palette = 'split[a][b];[a]palettegen=max_colors=64[p];[b][p]paletteuse=dither=none';
