@@ -22,7 +22,7 @@ pub(super) const MARGIN_TOP: f64 = 34.0;
 /// For the partition numbers and the axis title.
 const MARGIN_BOTTOM: f64 = 42.0;
 /// For the label of the mean.
-const MARGIN_RIGHT: f64 = 55.0;
+const MIN_MARGIN_RIGHT: f64 = 55.0;
 const MIN_MARGIN_LEFT: f64 = 46.0;
 /// Between the y axis labels and the plot.
 pub(super) const TICK_LABEL_GAP: f64 = 7.0;
@@ -236,13 +236,15 @@ fn area_with_axes(pen: &Pen, scale: Scale, index: u32, count: usize, reserved_he
     // Tick labels that would take a third of the chart get no extra margin, and are omitted.
     let label_width = Font::LABEL.text_width(&number::percent(scale.max, &pen.look.labels)) + TICK_LABEL_GAP;
     let margin_left = if label_width < width / 3.0 { label_width.max(MIN_MARGIN_LEFT) } else { MIN_MARGIN_LEFT };
+    let margin_right =
+        MIN_MARGIN_RIGHT.max(super::LINE_LABEL_OFFSET + Font::LABEL.text_width(pen.look.labels.fair()) + 1.0);
     let (left, right, top, bottom) = if pen.is_narrow() {
         let row_height = height / count;
-        (margin_left, width - MARGIN_RIGHT, row_height * f64::from(index), row_height * f64::from(index + 1))
+        (margin_left, width - margin_right, row_height * f64::from(index), row_height * f64::from(index + 1))
     } else {
         let column_width = (width - margin_left) / count;
         let left = margin_left + column_width * f64::from(index);
-        (left, left + column_width - MARGIN_RIGHT, 0.0, height)
+        (left, left + column_width - margin_right, 0.0, height)
     };
     Rect::new(left, top + MARGIN_TOP, right - left, bottom - top - MARGIN_TOP - MARGIN_BOTTOM)
 }
