@@ -127,6 +127,7 @@ fn lines_about_partitions_are_not_keys() {
 fn a_rebalance_without_moves_does_not_show_even_slots() {
     let text = answer("-", &fixture("rebalance-skips-empty.txt"));
     assert!(text.contains("--cluster-use-empty-masters") && !text.contains("even"), "{text}");
+    assert!(!answer("-", &fixture("../../input/follow-up/rebalance.txt")).contains("moves no slots"));
 }
 
 #[test]
@@ -168,7 +169,7 @@ fn a_producer_command_does_not_confirm_a_partition_count() {
 fn a_column_is_the_key_unless_it_is_a_date_a_price_or_a_message() {
     check(LOAD, "month-prefix.csv", "key stream", ["market:", "3 Mar 10:"], "key side");
     check(LOAD, "id-as-time.txt", "badge", ["badge", "timestamp"], "adding partitions cannot");
-    check(LOAD, "price-as-key.txt", "key Volume", ["$", "S"], "key Last");
+    check(LOAD, "price-as-key.txt", "key Date", ["$", "S"], "key Last");
     assert!(answer(LOAD, &fixture("message-as-key.txt")).contains("key column 2"));
     assert!(answer(LOAD, &fixture("message-as-key.txt").replace(' ', "_")).contains("key column 4"));
 }
@@ -188,13 +189,17 @@ fn ids_get_a_warning_if_all_end_in_point_zero() {
 }
 
 #[test]
-fn a_headline_names_a_column_only_if_it_is_a_guess() {
-    check(LOAD, "unnamed-all-clear.txt", "Keyed by order_id", ["java", "java --key order_id"], "Unique keys");
+fn a_headline_names_a_column_only_if_there_is_a_choice() {
+    let table = fixture("unnamed-all-clear.txt");
+    let ids: Vec<_> = table.lines().filter_map(|line| line.split(',').next()).collect();
+    assert!(answer(LOAD, &table).starts_with("Keyed by order_id"));
+    assert!(!answer(LOAD, &ids.join("\n")).contains("Keyed by"));
 }
 
 #[test]
 fn a_salt_needs_a_text_key() {
-    let load = |format| answer(&format!("{LOAD} a.format={format}"), "key,count\n1,7000\n2,1000\n3,1000\n4,1000\n");
+    let load =
+        |format| answer(&format!("load - -p 48 --client java --set a.format={format}"), "key,count\n1,7000\n2,1000\n");
     assert!(load("long").contains("Send the key as text") && load("text").contains("Salt "));
 }
 

@@ -7,9 +7,11 @@ export class Classified {
     static headBytes(): number;
     kind(): string;
     static maxBytes(): number;
+    mayBeRedis(): boolean;
     needsRest(): boolean;
     constructor(bytes: Uint8Array | number[]);
     value(): string;
+    readonly clientIds: string;
 }
 
 export class Language {
@@ -70,7 +72,7 @@ export class Recorded {
     [Symbol.dispose](): void;
     get bytes(): Uint8Array;
     set bytes(value: Uint8Array | number[]);
-    spansSlots: boolean;
+    needsChanges: boolean;
 }
 
 export class RecordingReader {
@@ -121,6 +123,7 @@ export class View {
     goal(language: Language): string | undefined;
     hit(chart: string, x: number, y: number): string | undefined;
     keyLabel(id: number): string | undefined;
+    keyRow(id: number): KeyRow | undefined;
     keys(query: KeyQuery): KeyWindow;
     mark(language: Language, pick: string): string;
     markdown(language: Language, fix: string): string;
@@ -135,7 +138,7 @@ export class View {
     reveal(ids: Uint32Array | number[]): void;
     risks(language: Language, fix: string): string[];
     rows(): Uint8Array;
-    sayInPage(language: Language): Said;
+    sayInPage(language: Language, client_ids?: string | null): Said;
     say(language: Language): Said;
     see(topic: string, id: number, partition: string): string;
     select(lines: Uint8Array | number[]): Uint32Array;
@@ -146,7 +149,7 @@ export class View {
     sign(language: Language, key?: number | null): string;
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
     svg(chart: string, options: DrawOptions): string;
-    table(language: Language, id: string, from: number, to: number): SortableTable | undefined;
+    table(language: Language, id: string, from: number, to: number, client_ids?: string | null): SortableTable | undefined;
     topicCard(language: Language): TopicCard;
     topicLabel(language: Language, name: string): string;
     topicPattern(): string | undefined;

@@ -275,7 +275,7 @@ fn only_a_transaction_without_watch_may_drop_multi() {
 #[test]
 fn one_unit_outside_the_sample_changes_the_tag() {
     let mut lines: Vec<_> = (1000..4000).map(|id| format!("a RENAME app:draft:{id} app:post:{id}")).collect();
-    assert_eq!(names(&tagged(&lines))["app:post:1000"], "app:post:{1000}");
+    assert_eq!(names(&tagged(&lines))["app:draft:1000"], "app:draft:{1000}");
     lines.push("a RENAME app:draft:1000 app:post:1001".into());
-    assert_eq!(names(&tagged(&lines))["app:post:1000"], "{app}:post:1000");
+    assert_eq!(names(&tagged(&lines))["app:draft:1000"], "{app}:draft:1000");
 }
