@@ -203,6 +203,7 @@ impl Reading {
 /// The format of an answer.
 #[derive(Group)]
 #[command(group = ArgGroup::new("output").multiple(false))]
+#[expect(clippy::struct_excessive_bools, reason = "flags")]
 pub struct Output {
     /// Print the report as JSON. Totals cover all keys; lists stop at 1,000 rows
     #[arg(long, group = "output", help_heading = "Output")]

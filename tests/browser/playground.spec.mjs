@@ -132,7 +132,8 @@ test("among an author's own ids, a typed key is explained and the hash tags have
 
 test('a playground works as a downloaded file in an iframe', { tag: '@full' }, async ({ page }, info) => {
   await choosePlayground(page);
-  const [file] = await Promise.all([page.waitForEvent('download'), (await iframeAction(page, 'download')).click()]);
+  const button = await iframeAction(page, 'download');
+  const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
   await file.saveAs(info.outputPath(file.suggestedFilename()));
   const blog = await serve(info.outputPath(), { page: await shownCode(page) });
   await page.goto(`${blog.address}/page.html`);

@@ -13,7 +13,7 @@ const SITE = process.env.SITE ?? 'www';
 const read = (name) => JSON.parse(readFileSync(`www/lesson/${name}.json`, 'utf8'));
 
 const test = base.extend({
-  workshop: async ({ problems: _ }, use, info) => {
+  workshop: async ({ problems: _problems }, use, info) => {
     let server;
     await use(async (given) => {
       const lesson = await readLesson(given);

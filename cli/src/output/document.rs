@@ -135,7 +135,8 @@ impl Document {
 
     /// An answer with at most `rows` rows of its table.
     pub fn report(&mut self, report: &copartition::report::Report, rows: usize, words: &copartition::say::Words) {
-        super::answer::Layout { report, listed: report, rows, hints: &[], has_bars: false }.write(self, words);
+        super::answer::Layout { report, listed: report, rows, hints: &[], has_bars: false, client_ids: "" }
+            .write(self, words);
     }
 
     pub fn append(&mut self, other: &Self) {

@@ -54,6 +54,7 @@ impl GroupType {
 }
 
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Group<'a> {
     pub kind: GroupType,
     /// `None` unless the input shows it.

@@ -30,7 +30,7 @@ struct Key {
     /// The number of the clients' commands that have it.
     commands: u32,
     /// Whether it is more than a number or an empty string beside a script's named keys.
-    is_key: bool,
+    is_confirmed: bool,
 }
 
 /// A client's command, with the commands of its script.
@@ -103,7 +103,7 @@ impl Recorder {
         let busiest = self.busiest();
         let (mut keys, mut indexes) = (Vec::new(), vec![None; self.keys.len()]);
         for (name, key) in self.keys {
-            if key.is_key {
+            if key.is_confirmed {
                 indexes[key.number as usize] = Some(keys.len() as u32);
                 keys.push(name);
             } else {
@@ -257,11 +257,11 @@ impl Recorder {
     }
 
     /// Records a use of a key, and returns its number.
-    fn number(&mut self, name: &[u8], is_counted: bool, is_key: bool) -> u32 {
+    fn number(&mut self, name: &[u8], is_counted: bool, is_confirmed: bool) -> u32 {
         let number = self.keys.len() as u32;
         let key = self.keys.entry(name.into()).or_insert(Key { number, ..Key::default() });
         key.commands = key.commands.saturating_add(is_counted.into());
-        key.is_key |= is_key;
+        key.is_confirmed |= is_confirmed;
         key.number
     }
 

@@ -65,7 +65,7 @@ impl Replay {
         };
         let resume = |Progress { keys, slots, units, replay }: &mut Progress| {
             budget.scan(keys, COST_PER_KEY, |range| {
-                slots.extend(recording.keys[range].iter().map(|key| slot(&rename.apply(key))))
+                slots.extend(recording.keys[range].iter().map(|key| slot(&rename.apply(key))));
             })?;
             budget.scan(units, 1, |range| recording.units[range].iter().for_each(|unit| replay.add(unit, slots)))
         };

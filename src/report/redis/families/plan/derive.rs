@@ -165,14 +165,14 @@ pub(super) fn decisions(
     };
     let resume = |Progress { remaining: [unlocated, unjoined, unadded], keys, links, decisions }: &mut Progress| {
         budget.scan(unlocated, COST_PER_KEY, |range| {
-            keys.extend(recording.keys[range].iter().map(|key| Key::locate(profile, key)))
+            keys.extend(recording.keys[range].iter().map(|key| Key::locate(profile, key)));
         })?;
         let search = Search { families, keys };
         budget.scan(unjoined, COST_PER_KEY, |range| {
-            range.filter(|at| is_linking(*at)).for_each(|at| links.join(search, at, &units[at]))
+            range.filter(|at| is_linking(*at)).for_each(|at| links.join(search, at, &units[at]));
         })?;
         budget.scan(unadded, COST_PER_KEY, |range| {
-            range.for_each(|at| links.add(search, at, &units[at], is_linking(at)))
+            range.for_each(|at| links.add(search, at, &units[at], is_linking(at)));
         })?;
         links.sets.values_mut().filter(|set| set.fails()).try_for_each(|set| set.find_tag(search, units, budget))?;
         *decisions = links.decisions(search, units);
