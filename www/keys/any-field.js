@@ -54,7 +54,8 @@ export function acceptInFields(frame, imports, signal) {
     // A stepper keeps the focus after a step, and several lines are never a count.
     if (target.closest('.stepper') && (hasLines || target.readOnly)) return receive(text);
     const found = await detect(text).catch(() => null);
-    if (found && !belongsIn(field, text, found)) return receive(text);
+    if (found && !belongsIn(field, text, found))
+      return void imports.receive(text, { isCommand: field === 'redis.command' && found.kind === 'redis-command' });
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', text);
     const repeated = Object.assign(new Event('paste', { cancelable: true }), { clipboardData, isRepeated: true });

@@ -79,9 +79,9 @@ export class Importer {
   /**
    * Reads pasted text, a drop or a file.
    * @param {Blob | string} source
-   * @param {{topic?: string, into?: 'list' | 'editor'}} [target] the topic that records belong to, or the field that was pasted into
+   * @param {{topic?: string, into?: 'list' | 'editor', isCommand?: boolean}} [target] the topic that records belong to, or the field that was pasted into
    */
-  receive(source, { topic, into } = {}) {
+  receive(source, { topic, into, isCommand } = {}) {
     const isText = typeof source === 'string';
     /** @type {Import} */
     const next = {
@@ -103,7 +103,7 @@ export class Importer {
         Object.assign(next, { blob, unrecognised: await unrecognisedOf(blob, found, this.#actions.report()) });
         return;
       }
-      if (found.recording && (await this.#addRecording(blob, found.recording, signal))) return;
+      if (found.recording && !isCommand && (await this.#addRecording(blob, found.recording, signal))) return;
       if (OUTPUT.includes(found.kind)) {
         this.#actions.send({ type: 'paste-output', text: found.value, clientIds: found.clientIds }, 'link');
         this.#import = null;
