@@ -183,7 +183,7 @@ for (const [name, key] of [
           concealed: one.concealed,
         }));
         if (concealed) await guessOf(page, id).getByRole('button').last().click();
-        const [field, values] = controls.split('=');
+        const [field, values = '3|6|12'] = controls.split(' ')[0].split('=');
         for (const value of values.split('|')) {
           await figure.evaluate((one, fields) => (one.apply(fields), one.settled), `${field}=${value}`);
           const yours = await figure.evaluate((one) => one.report.yours);

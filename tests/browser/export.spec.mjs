@@ -240,7 +240,11 @@ test("CSV has what each table shows, with plain numbers", { tag: "@full" }, asyn
     expect(names.length, link).toBeGreaterThan(0);
     for (const name of names) {
       const where = `${link}, ${name}`;
-      const [heads, ...rows] = parsed((await saved(page, page.locator(`.csv:has(+ table[data-table="${name}"])`))).bytes.toString());
+      const button = page.locator(`.csv:has(+ table[data-table="${name}"])`);
+      const hasFormula = await page.locator(`table[data-table="${name}"] tbody tr > *`).evaluateAll((cells) => cells.some((cell) => /^[-=+@]/.test(cell.textContent)));
+      if (hasFormula) await button.click();
+      const [heads, ...rows] = parsed((await saved(page, hasFormula ? act(page, "save-exact") : button)).bytes.toString());
+      if (hasFormula) await closeMenu(page);
       const shown = await page.locator(`table[data-table="${name}"]`).evaluate((table) => ({
         heads: [...table.querySelectorAll("thead tr:last-child th")].map((head) => head.title),
         rows: [...table.querySelectorAll("tbody tr")].map((row) => [...row.children].flatMap((cell) => {
@@ -284,7 +288,7 @@ test("CSV has every row and every key as it is, however many and whatever they h
 test("pasted client ids are shown, and are in no link, report or file", async ({ page }) => {
   await open(page, "", false);
   await page.locator("input[type=file]").first().setInputFiles("tests/fixtures/observed/answers/consumer-name.txt");
-  await expect(page.getByText(/host of consumer-billing-3/)).toBeVisible();
+  await expect(page.getByText(/consumer-billing-3 keeps up/).first()).toBeVisible();
   const exports = [page.url(), await page.locator("co-partition").evaluate((element) => JSON.stringify(element.report))];
   await openBox(page);
   for (const name of ["save-svg", "save-csv"]) exports.push((await saved(page, act(page, name))).bytes.toString());
