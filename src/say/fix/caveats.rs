@@ -6,7 +6,7 @@ use super::{placeholders::target_topic, salt, scope};
 use crate::{
     report::{
         Fix,
-        fix::{Metrics, Regression, Requirement, Risk, Target},
+        fix::{FixKind, Metrics, Regression, Requirement, Risk, Target},
     },
     say::{Text, Voice, conditional, words::Value},
     scenario::TopicId,
@@ -61,6 +61,7 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec
     });
     let mut effects: Vec<_> = fix.regressions().map(|kind| regression(voice, fix, kind)).collect();
     effects.push(salt::remaining_problem(voice, fix));
+    effects.extend((fix.kind() == FixKind::Repartition).then(|| voice.message("fix.repartition.table")));
     let Fix { breaks: broken_topics, leaves: still_failing_checks, .. } = fix;
     if !broken_topics.is_empty() {
         // "It breaks co-partitioning with {topics}: make the same change there."
