@@ -175,7 +175,7 @@ for (const [name, key] of [
       await visit(page.locator('#hash'));
       await page.locator('#hash input').fill(key);
       await expect.poll(() => page.locator('#hash').evaluate((one) => one.report.yours.key)).toBe(key);
-      for (const figure of await page.locator('co-partition[controls]:has(+ .yours)').all()) {
+      for (const figure of await page.locator('co-partition[controls*="="]:has(+ .yours)').all()) {
         await visit(figure);
         const { id, controls, concealed } = await figure.evaluate((one) => ({
           id: one.id,
@@ -183,7 +183,7 @@ for (const [name, key] of [
           concealed: one.concealed,
         }));
         if (concealed) await guessOf(page, id).getByRole('button').last().click();
-        const [field, values = '3|6|12'] = controls.split(' ')[0].split('=');
+        const [field, values] = controls.split(' ')[0].split('=');
         for (const value of values.split('|')) {
           await figure.evaluate((one, fields) => (one.apply(fields), one.settled), `${field}=${value}`);
           const yours = await figure.evaluate((one) => one.report.yours);

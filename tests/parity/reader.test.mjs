@@ -64,7 +64,7 @@ for (const [kind, name, input, settings] of [
     `panel=${panel}`,
   ]),
   ['redis-keys', 'a scan', sample('shop-keys.txt'), TAGS],
-  ['records', 'partitions', sample('orders.txt'), 'panel=producer'],
+  ['records', 'partitions', file('../fixtures/observed/answers/finding-lost-2.txt'), 'panel=producer'],
   ['cluster-output', 'a group', sample('group.txt'), 'panel=consumers'],
   ['configuration', 'a producer', 'bootstrap.servers=localhost:9092\npartitioner.ignore.keys=true\n', 'panel=mapping'],
   ['redis-command', 'MGET', 'MGET cart:1 user:1\n', 'panel=redis'],
