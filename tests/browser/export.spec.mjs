@@ -288,7 +288,7 @@ test("CSV has every row and every key as it is, however many and whatever they h
 test("pasted client ids are shown, and are in no link, report or file", async ({ page }) => {
   await open(page, "", false);
   await page.locator("input[type=file]").first().setInputFiles("tests/fixtures/observed/answers/consumer-name.txt");
-  await expect(page.getByText(/consumer-billing-3 keeps up/).first()).toBeVisible();
+  await expect(page.getByText(/Its client id is consumer-billing-3/).first()).toBeVisible();
   const exports = [page.url(), await page.locator("co-partition").evaluate((element) => JSON.stringify(element.report))];
   await openBox(page);
   for (const name of ["save-svg", "save-csv"]) exports.push((await saved(page, act(page, name))).bytes.toString());

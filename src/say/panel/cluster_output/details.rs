@@ -2,11 +2,14 @@
 
 use alloc::vec::Vec;
 
-use super::{findings, remarks, template::Template};
+use super::{
+    findings, remarks,
+    template::{Template, client_id_sentence},
+};
 use crate::{
     observed::{
         Diagnosis,
-        diagnose::{Finding, Remark},
+        diagnose::{Finding, FindingKind, Remark},
     },
     say::{Piece, Text, Voice, producers},
     tone::Tone,
@@ -37,7 +40,11 @@ impl Details {
             ))
             .chain(others.into_iter().map(describe))
             .filter(|text| !text.is_empty());
-        let sentence = texts.next().unwrap_or_default();
+        // `inspect` names the consumer itself, with its host.
+        let needs_name =
+            matches!(finding.kind(), FindingKind::SlowConsumer | FindingKind::Stuck) && !diagnosis.is_watched();
+        let sentence =
+            Text::join(client_id_sentence(voice, finding).filter(|_| needs_name).into_iter().chain(texts.next()));
         Self { sentence, small_print: Text::join(texts.chain([template.fill_optional(confidence)])) }
     }
 }

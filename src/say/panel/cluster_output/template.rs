@@ -76,16 +76,34 @@ fn format_value(voice: &Voice, value: &Value) -> words::Value {
     text.into()
 }
 
-/// By client id if each has its own, or else by a partition. A number would be mistaken for the end of a client id.
-fn name_consumers(voice: &Voice, consumers: &[(usize, Option<String>)]) -> words::Value {
+/// The client ids of these consumers, if each has its own.
+fn client_ids(voice: &Voice, consumers: &[(usize, Option<String>)]) -> Option<words::Value> {
     let is_distinct = |id: &&String| !id.is_empty() && voice.client_ids.iter().filter(|other| other == id).count() == 1;
-    let ids: Option<Vec<_>> =
-        consumers.iter().map(|(number, _)| voice.client_ids.get(*number).filter(is_distinct).cloned()).collect();
-    let partitions: Vec<_> = consumers.iter().filter_map(|(_, partition)| partition.clone()).collect();
-    let list = |items: Vec<String>| format_value(voice, &Value::list(items.into_iter()));
-    match ids {
-        Some(ids) if !ids.is_empty() => list(ids),
-        _ if partitions.is_empty() => voice.message("observed.that-consumer").into(),
-        _ => voice.plural_message("observed.consumer-of", &[("list", list(partitions))], consumers.len() as u32).into(),
-    }
+    let ids: Vec<_> = consumers
+        .iter()
+        .map(|(number, _)| voice.client_ids.get(*number).filter(is_distinct).cloned())
+        .collect::<Option<_>>()?;
+    (!ids.is_empty()).then(|| format_value(voice, &Value::list(ids.into_iter())))
+}
+
+/// By client id, or else by a partition. A number would be mistaken for the end of a client id.
+fn name_consumers(voice: &Voice, consumers: &[(usize, Option<String>)]) -> words::Value {
+    client_ids(voice, consumers).unwrap_or_else(|| {
+        let partitions: Vec<_> = consumers.iter().filter_map(|(_, partition)| partition.clone()).collect();
+        let id = if partitions.is_empty() { "observed.that-consumer" } else { "observed.consumer-of" };
+        let list = format_value(voice, &Value::list(partitions.into_iter()));
+        voice.plural_message(id, &[("list", list)], consumers.len() as u32).into()
+    })
+}
+
+/// "Its client id is …" for the consumers that a finding is about.
+pub(super) fn client_id_sentence(voice: &Voice, finding: &Finding) -> Option<Text> {
+    finding.placeholders.iter().find_map(|(_, value)| {
+        let Value::Consumers(consumers) = value else { return None };
+        Some(voice.plural_message(
+            "observed.client-ids",
+            &[("list", client_ids(voice, consumers)?)],
+            consumers.len() as u32,
+        ))
+    })
 }
