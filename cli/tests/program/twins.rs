@@ -221,3 +221,16 @@ fn a_formula_is_noted_in_csv_and_escaped_for_a_spreadsheet() {
     }
     assert!(!csv("--csv", "a=1").said.contains("--spreadsheet"));
 }
+
+#[test]
+fn only_a_repartition_says_how_to_rebuild_a_table() {
+    assert!(out("join a:6:java b:8:java", None).contains("call toTable()"));
+    assert!(!out("join a:8:java b:8:java", None).contains("toTable"));
+}
+
+#[test]
+fn goka_needs_a_hash_constructor_only_beside_another_partitioner() {
+    let join = |other| answer(&format!("join t:10:{other} v:10:goka --keys -"), &fixture("../causes/goka-hasher.txt"));
+    assert!(join("kafka-connect").contains("func() hash.Hash32"));
+    assert!(!join("goka").contains("Hash32"));
+}
