@@ -50,7 +50,7 @@ pub use reading::{ReadColumn, Reading};
 pub use sniff::{look, look_as, sniff};
 pub use table::{TABLE_LIMIT, Table};
 pub(crate) use {
-    format::values::length as json_length,
+    format::{multiline::unfold, values::length as json_length},
     model::names::Meaning,
     text::{banner::is_certain_banner, comment},
 };

@@ -20,6 +20,7 @@ mod events;
 pub(crate) mod grid;
 mod json;
 pub(crate) mod kcat;
+pub(crate) mod multiline;
 pub(crate) mod named;
 pub(crate) mod nested;
 pub(crate) mod plain;

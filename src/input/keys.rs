@@ -64,6 +64,9 @@ pub struct Sample {
 
 impl Sample {
     pub fn of(bytes: &[u8]) -> Self {
+        let start = data::to_utf8(bytes.get(..HEAD_BYTES).unwrap_or(bytes));
+        let unfolded = data::unfold(&start, bytes.len() < HEAD_BYTES);
+        let bytes = unfolded.as_deref().unwrap_or(bytes);
         let shape = data::look(bytes);
         // The rows of a JSON document can start late.
         let head = bytes.get(..if shape.form.is_json() { SNIFF_LIMIT } else { HEAD_BYTES }).unwrap_or(bytes);

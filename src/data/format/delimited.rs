@@ -11,7 +11,7 @@ use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
 
 use crate::data::{
     model::{Dialect, Form, ROW_LIMIT},
-    text::cells::{Cells, Empty},
+    text::cells::{Cells, Empty, raw_fields},
 };
 
 /// The dialect of delimited lines.
@@ -31,20 +31,6 @@ pub(crate) fn dialect(separator: u8, lines: &[&[u8]]) -> Dialect {
         is_all_quoted: all_rows(|_, field| matches!(field.trim_ascii_start(), [b'"', .., b'"'])),
         ..Form::Delimited(separator).into()
     }
-}
-
-/// The fields of one line, with their quotes.
-fn raw_fields(line: &[u8], separator: u8) -> impl Iterator<Item = &[u8]> {
-    let (mut is_quoted, mut may_open) = (false, true);
-    line.split(move |&byte| {
-        if byte == b'"' && (is_quoted || may_open) {
-            // A doubled quote closes and opens again.
-            (is_quoted, may_open) = (!is_quoted, true);
-        } else {
-            may_open = byte == separator || may_open && byte == b' ';
-        }
-        byte == separator && !is_quoted
-    })
 }
 
 /// Corrects the cells of a row for what `csv-core` has no option for.

@@ -261,8 +261,9 @@ impl Reader {
         // Before the fields are parsed, since a comment's quotes need not close.
         if is_marked(text) && (self.dialect.comments.is_some() || self.dialect.form.is_json() && self.seeker.is_none())
         {
-            let len = memchr2(b'\n', b'\r', text).or((last || text.len() > ROW_LIMIT).then_some(text.len()))?;
+            let len = self.marked_len(text, last)?;
             if len <= ROW_LIMIT && self.dialect.comments.is_none_or(|comments| comments.contains(&text[..len])) {
+                self.lines.pass(&text[..len]);
                 sink.pass(line);
                 return Some(len);
             }
@@ -343,6 +344,23 @@ impl Reader {
         }
         self.take(line, text.get(..len).unwrap_or_default(), sink);
         Some(len)
+    }
+
+    /// The length of what starts with a comment marker: a row of the table, which may span lines, or else one line. `None` if it is not
+    /// complete.
+    fn marked_len(&mut self, text: &[u8], last: bool) -> Option<usize> {
+        if let (Kind::Delimited(delimited), Some(comments)) = (&mut self.kind, self.dialect.comments) {
+            let record = delimited.record(text, last, &mut self.cells);
+            delimited.reset();
+            match record {
+                Some(row) if row.closed && row.len <= SPAN_LIMIT && self.cells.count == comments.width => {
+                    return Some(row.len);
+                }
+                None if !last && text.len() <= SPAN_LIMIT => return None,
+                _ => {}
+            }
+        }
+        memchr2(b'\n', b'\r', text).or((last || text.len() > ROW_LIMIT).then_some(text.len()))
     }
 
     /// Hands over the fields of a row.

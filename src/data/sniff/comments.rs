@@ -31,7 +31,7 @@ impl Uncommented {
         if matches!(form, Form::Grid | Form::Raw | Form::Kcat | Form::KcatLength | Form::Binary) {
             return None;
         }
-        let lines: Vec<&[u8]> = head.text.split(|byte| *byte == b'\n').map(without_return).collect();
+        let lines: Vec<&[u8]> = head.unfolded().split(|byte| *byte == b'\n').map(without_return).collect();
         if !lines.iter().any(|line| is_marked(line)) {
             return None;
         }
@@ -58,7 +58,8 @@ impl Uncommented {
         if lines_above == 0 && marker == 0 && !lines.iter().any(|line| is_comment(line)) {
             return None;
         }
-        let above = head.text.split_inclusive(|byte| *byte == b'\n').take(top).map(<[u8]>::len).sum::<usize>() + marker;
+        let above =
+            head.unfolded().split_inclusive(|byte| *byte == b'\n').take(top).map(<[u8]>::len).sum::<usize>() + marker;
         let head = head.without(above, &is_comment);
         let dialect = if comments.is_some() { Dialect { comments, ..dialect } } else { head.dialect_for(options) };
         Some(Self { head, dialect, above, lines_above })

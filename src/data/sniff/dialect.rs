@@ -16,7 +16,7 @@ use crate::data::{
 impl Head {
     /// The dialect of the format that the user specified, or else the detected one.
     pub(super) fn dialect_for(&self, options: &Options) -> Dialect {
-        options.form.map_or_else(|| self.detect(), |form| self.dialect(form))
+        options.form.map_or_else(|| self.to_unfolded().as_ref().unwrap_or(self).detect(), |form| self.dialect(form))
     }
 
     fn detect(&self) -> Dialect {

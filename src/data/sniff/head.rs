@@ -5,6 +5,7 @@ use alloc::{string::String, vec::Vec};
 use super::{sample::Sample, tool};
 use crate::data::{
     format::{
+        multiline::unfold,
         nested::{Location, locate},
         reader::Reader,
         values::length,
@@ -22,6 +23,7 @@ pub(super) const FORMAT_ROWS: usize = 1_000;
 pub(super) struct Head {
     pub(super) encoding: Encoding,
     pub(super) text: Vec<u8>,
+    unfolded: Option<Vec<u8>>,
     /// Where the rows are, if the input is a JSON document that contains them.
     pub(super) location: Option<Location>,
     /// Whether the last line is a row: the input ends here, or has no other line.
@@ -70,26 +72,35 @@ impl Head {
                 None => is_complete = true,
             }
         }
-        Self { encoding, text, location, is_complete }
+        Self { encoding, unfolded: unfold(&text, is_complete), text, location, is_complete }
+    }
+
+    /// The text with each row of a table on one line.
+    pub(super) fn unfolded(&self) -> &[u8] {
+        self.unfolded.as_deref().unwrap_or(&self.text)
+    }
+
+    /// A head of the [unfolded](Self::unfolded) text, if that differs.
+    pub(super) fn to_unfolded(&self) -> Option<Self> {
+        Some(Self { text: self.unfolded.clone()?, unfolded: None, location: None, ..*self })
     }
 
     /// The text from byte `start` on, with spaces in place of its comments. A line within a quoted cell is no comment.
     pub(super) fn without(&self, start: usize, is_comment: &dyn Fn(&[u8]) -> bool) -> Self {
         let mut text = self.text.get(start..).unwrap_or_default().to_vec();
-        let mut is_quoted = false;
-        for line in text.split_mut(|byte| matches!(byte, b'\n' | b'\r')) {
-            if !is_quoted && is_comment(line) {
-                line.fill(b' ');
-            } else if !line.starts_with(b"{") {
-                is_quoted ^= line.split(|byte| *byte == b'"').count().is_multiple_of(2);
+        let mut at = 0;
+        for line in self.unfolded().get(start..).unwrap_or_default().split(|byte| matches!(byte, b'\n' | b'\r')) {
+            if is_comment(line) {
+                text[at..at + line.len()].fill(b' ');
             }
+            at += line.len() + 1;
         }
-        Self { encoding: self.encoding, location: location(&text), text, is_complete: self.is_complete }
+        Self { location: location(&text), unfolded: unfold(&text, self.is_complete), text, ..*self }
     }
 
     /// The first lines that are not blank, empty rows or banners.
     pub(super) fn lines(&self) -> Vec<&[u8]> {
-        let lines = self.text.split(|byte| matches!(byte, b'\n' | b'\r'));
+        let lines = self.unfolded().split(|byte| matches!(byte, b'\n' | b'\r'));
         lines
             .filter(|line| !line.trim_ascii().is_empty() && (line.contains(&b'\t') || !is_banner(line)))
             .filter(|line| !b",;".iter().any(|separator| is_empty_row(line, *separator)))
@@ -100,7 +111,7 @@ impl Head {
     /// The length of the first `count` rows, and the number of lines in it that are not blank.
     pub(super) fn first_rows(&self, count: usize, separator: u8) -> (usize, u32) {
         let (mut len, mut rows, mut lines) = (0, 0, 0);
-        for line in self.text.split_inclusive(|byte| *byte == b'\n') {
+        for line in self.unfolded().split_inclusive(|byte| *byte == b'\n') {
             if rows == count {
                 break;
             }

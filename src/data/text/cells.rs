@@ -76,3 +76,17 @@ impl Cells {
         }
     }
 }
+
+/// The fields of one line, with their quotes.
+pub(crate) fn raw_fields(line: &[u8], separator: u8) -> impl Iterator<Item = &[u8]> {
+    let (mut is_quoted, mut may_open) = (false, true);
+    line.split(move |&byte| {
+        if byte == b'"' && (is_quoted || may_open) {
+            // A doubled quote closes and opens again.
+            (is_quoted, may_open) = (!is_quoted, true);
+        } else {
+            may_open = byte == separator || may_open && byte == b' ';
+        }
+        byte == separator && !is_quoted
+    })
+}

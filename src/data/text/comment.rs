@@ -1,5 +1,6 @@
 //! Comment lines and empty rows. A key may start like a comment, so only the table around a line can tell which it is.
 
+use super::cells::raw_fields;
 use crate::data::model::Comments;
 
 /// What follows the `#`, `//` or `--` that a text starts with, however often it is repeated.
@@ -27,13 +28,13 @@ pub(crate) fn is_empty_row(line: &[u8], separator: u8) -> bool {
 }
 
 impl Comments {
-    /// Whether a line has as many separators as a row.
+    /// Whether a line has as many fields as a row.
     pub(crate) fn fits(self, line: &[u8]) -> bool {
         self.fields(line) == self.width
     }
 
     fn fields(self, line: &[u8]) -> usize {
-        line.split(|byte| *byte == self.separator).count()
+        raw_fields(line, self.separator).count()
     }
 
     /// Whether this line of the table is a comment.
@@ -42,8 +43,7 @@ impl Comments {
             return self.may_lack_space && is_marked(line) && self.fields(line) < self.width;
         }
         // `-- none --,12` is a row.
-        let is_prose =
-            || line.split(|byte| *byte == self.separator).skip(1).all(|cell| matches!(cell, [] | [b' ', ..]));
+        let is_prose = || raw_fields(line, self.separator).skip(1).all(|cell| matches!(cell, [] | [b' ', ..]));
         !self.fits(line) || self.may_fit && (line.starts_with(b"#") || is_prose())
     }
 }

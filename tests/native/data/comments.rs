@@ -10,7 +10,7 @@ use super::{gather, rows};
 const ORDERS: &str = "customer_id,city,status\nc-1,bogor,paid\nc-2,depok,open\nc-1,bogor,open\nc-3,medan,paid\n";
 
 /// The format, column names, keys and warnings of an input, which is not refused and reads the same in any chunks.
-fn read(input: &str) -> (Form, Vec<String>, Vec<String>, Vec<&'static str>) {
+pub fn read(input: &str) -> (Form, Vec<String>, Vec<String>, Vec<&'static str>) {
     let (bytes, shape) = (input.as_bytes(), look(input.as_bytes()));
     assert!(matches!(classify(bytes), Input::Keys(_)), "{input}");
     let [table, bytewise] = [bytes.len(), 1].map(|chunk| gather(bytes, &shape, &shape.proposal(), chunk));
