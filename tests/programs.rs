@@ -75,6 +75,9 @@ mod signatures_d84342d8;
 #[path = "programs/signatures_d94ca61.rs"]
 mod signatures_d94ca61;
 #[cfg(all(feature = "data", feature = "svg"))]
+#[path = "programs/signatures_d94d3ae6.rs"]
+mod signatures_d94d3ae6;
+#[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_fe844d6d.rs"]
 mod signatures_fe844d6d;
 #[cfg(feature = "data")]

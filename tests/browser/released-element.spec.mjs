@@ -567,3 +567,23 @@ test("`legend` and `heading` are attributes, properties and iframe flags", async
     expect((await part(figure, "caption").textContent()).length).toBeLessThan(withLegend.length);
   }
 });
+
+// What d94d3ae6 added, as docs/embed.md describes it.
+
+test("`playground` is a value of `controls`, also in an iframe: four tabs, a key input and a fixed height", async ({ page }) => {
+  await article(page, {
+    figure: `${RECORD_EVENTS}<co-partition controls="playground" link="v1:b=12&amp;rows=mango;kiwi"></co-partition>
+      <iframe title="keys" width="100%" height="780" src="embed.html#controls=playground&amp;v1:b=12&amp;rows=mango;kiwi"></iframe>`,
+  });
+  await ready(page);
+  for (const figure of [page.locator("co-partition"), page.frameLocator("iframe").locator("co-partition")]) {
+    await expect(figure.getByRole("tab")).toHaveCount(4);
+    await expect(figure).toHaveJSProperty("controls", "playground");
+    await expect(figure).toHaveCSS("height", "780px");
+    await figure.evaluate((element) => element.addEventListener("cp-change", ({ detail }) => (element.changed = detail.fields)));
+    await figure.getByRole("textbox").first().fill("durian");
+    await page.keyboard.press("Enter");
+    await expect(figure).toHaveJSProperty("link", "v1:b=12&rows=mango;kiwi;durian&pin=durian");
+    await expect(figure).toHaveJSProperty("changed", ["rows"]);
+  }
+});

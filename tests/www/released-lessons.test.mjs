@@ -120,3 +120,31 @@ test('`lesson.choice` of 75685204 selects the same option, where `lesson.guess` 
     assert.deepEqual([chosen, guess('lesson.guess=2')], [options, 0], `${lesson} ${number}`);
   }
 });
+
+test('a link of d94d3ae6 keeps its page and its room', () => {
+  for (const page of ['intro', 'intro2', 'held', 'why', 'fix']) {
+    const place = placeIn(`v1:lesson=partitions&lesson.step=3&lesson.choice=2&lesson.page=${page}&view=room`);
+    assert.deepEqual([place.step, place.choice, place.page, place.inRoom, place.presents], [3, 2, page, true, false]);
+  }
+});
+
+test('a lesson of d94d3ae6 keeps its introduction, its why and its fix, with their changes', async () => {
+  const step = { link: 'v1:a=6&b=8', question: 'How many match?', changes: ['b=12', 'b=6'] };
+  const texts = { intro: 'A **key**.', why: 'Two `mod`s.', fix: 'One count.' };
+  const objects = {
+    intro: { title: 'Keys', text: texts.intro },
+    why: { text: texts.why, change: 2 },
+    fix: { text: texts.fix, change: 1 },
+  };
+  const file = JSON.stringify({ title: 'Our talk', steps: [texts, objects].map((pages) => ({ ...step, ...pages })) });
+  const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
+  for (const { intros, why, fix } of steps)
+    assert.deepEqual({ intro: intros[0].text, why: why.text, fix: fix.text }, texts);
+  assert.deepEqual(
+    steps.map(({ intros, why, fix }) => [intros[0].title, why.change, fix.change]),
+    [
+      ['', 0, 2],
+      ['Keys', 2, 1],
+    ],
+  );
+});

@@ -3,7 +3,7 @@
 //! What d94ca61 and d84342d8 added follows it, recorded in the same way.
 //! So does what cae56ab5 added. Its calls name the key, the weight and the hash tag, since guesses are not held.
 //! So does what fe844d6d added. Its calls also name every key family, and their shares need no scaling.
-//! So does what 75685204 added.
+//! So does what 75685204 and d94d3ae6 added.
 
 use std::fs;
 
