@@ -1,7 +1,6 @@
 // What comes packed: the text of a .gz, which the browser unpacks, and the first sheet of a workbook as CSV, by a module that is fetched for it alone.
 
 import { isAlone, load } from '../base/files.js';
-import init, { Sheet } from '../pkg/workbook.js';
 
 /**
  * What is in a file: itself, if it is not packed.
@@ -48,14 +47,20 @@ async function members(blob) {
   return starts.map((start, at) => blob.slice(start, starts[at + 1]));
 }
 
-/** @type {Promise<unknown> | undefined} */
+/** Imported only for a workbook: after a first `serve`, the module is still being compiled. */
+async function workbookReader() {
+  const { default: init, Sheet } = await import('../pkg/workbook.js');
+  await init({ module_or_path: load('pkg/workbook_bg.wasm') });
+  return Sheet;
+}
+
+/** @type {ReturnType<typeof workbookReader> | undefined} */
 let ready;
 
 /** @param {Blob} blob @returns {Promise<Inside>} */
 async function sheetOf(blob) {
-  try {
-    await (ready ??= init({ module_or_path: load('pkg/workbook_bg.wasm') }));
-  } catch {
+  const Sheet = await (ready ??= workbookReader()).catch(() => null);
+  if (!Sheet) {
     ready = undefined;
     return { blob };
   }
